@@ -114,6 +114,11 @@ export function knownLabels(
   }));
 }
 
+/** A text that changes whenever a label does, or the time for which it holds. */
+export function labelsVersion(names: ClusterNames | undefined): string {
+  return JSON.stringify(names?.whose(() => true) ?? []);
+}
+
 function formatHandles(keys: readonly LabelledKey[]): string {
   const handles = keys.slice(0, maxHandles).map(({ handle }) => String(handle));
   return [...handles, ...(keys.length > maxHandles ? ['…'] : [])].join(', ');

@@ -33,6 +33,7 @@ import { WorkspaceSymbols } from './editor/symbols/workspaceSymbols';
 import { QueryCompletion, QueryLenses } from './queries/queryProviders';
 import { ResultColours, ResultDefinitions } from './queries/resultProviders';
 import type { Workbench } from './workbench';
+import { DocumentLabels, type LabelSource } from './editor/reading/documentLabels';
 
 /** Registers the language features. Loaded when the first log or query opens. */
 export function registerLanguage(workbench: Workbench): vscode.Disposable {
@@ -59,15 +60,18 @@ export function registerLanguage(workbench: Workbench): vscode.Disposable {
 }
 
 /** Reading and navigation features for audit logs. */
-function registerReading({ audit, decoded, locale, streams }: Workbench): vscode.Disposable {
+function registerReading(workbench: Workbench): vscode.Disposable {
+  const { audit, decoded, locale, logListings, logs, report, streams } = workbench;
+  const labels = new DocumentLabels(logListings, (uri) => logs.nameOf(uri), report);
   const { languages } = vscode;
   const hintSetting = new ConfigValue<'on' | 'off'>('inlayHints', 'on');
-  const hints = new InlayHints(audit, hintSetting);
+  const hints = new InlayHints(audit, hintSetting, labels);
   const lenses = new EndLenses(fetchedIn(streams), streams.onDidChange);
   const colours = new ViewportColours(audit);
   return vscode.Disposable.from(
-    languages.registerHoverProvider(auditLanguage, new AuditHover(audit, locale)),
-    registerOutline(audit),
+    labels,
+    languages.registerHoverProvider(auditLanguage, new AuditHover(audit, locale, labels)),
+    registerOutline(audit, labels),
     languages.registerFoldingRangeProvider(auditLanguage, new Folding(audit)),
     languages.registerDefinitionProvider(auditLanguage, new Definitions(audit, decoded)),
     languages.registerReferenceProvider(auditLanguage, new References(audit, decoded)),
@@ -79,11 +83,15 @@ function registerReading({ audit, decoded, locale, streams }: Workbench): vscode
   );
 }
 
-/** Re-registers when a setting changes: only that or an edit makes VS Code refresh an outline. */
-function registerOutline(audit: Workbench['audit']): vscode.Disposable {
+/** Re-registers when a setting or a label changes: only that or an edit makes VS Code refresh an outline. */
+function registerOutline(audit: Workbench['audit'], labels: LabelSource): vscode.Disposable {
   const groups = new ConfigValue<OutlineChoice['groups']>('outline.groups', 'day');
   const events = new ConfigValue<OutlineChoice['events']>('outline.events', 'auto');
-  const outline = new Outline(audit, () => ({ groups: groups.value, events: events.value }));
+  const outline = new Outline(
+    audit,
+    () => ({ groups: groups.value, events: events.value }),
+    labels,
+  );
   const register = (): vscode.Disposable =>
     vscode.languages.registerDocumentSymbolProvider(auditLanguage, outline, { label: 'CloudHSM' });
   let registered = register();
@@ -94,6 +102,7 @@ function registerOutline(audit: Workbench['audit']): vscode.Disposable {
   return vscode.Disposable.from(
     groups.onDidChange(again),
     events.onDidChange(again),
+    labels.onDidChange(again),
     new vscode.Disposable(() => {
       registered.dispose();
     }),
@@ -138,7 +147,7 @@ function registerProblems({
   audit,
   decoded,
   hiddenProblems,
-  knownListings,
+  logListings,
   logs,
   report,
   streams,
@@ -164,9 +173,9 @@ function registerProblems({
       checks,
       views: decoded,
       explores,
-      listings: knownListings,
       excerpts,
       rules: teamRules,
+      listings: logListings,
       nameOf,
       report,
     }),

@@ -42,6 +42,7 @@ import { Connections } from '../sources/connections/connections';
 import { openSavedText } from '../sources/files/savedText';
 import { LazySource } from '../sources/lazySource';
 import type { StreamName } from '../sources/logSource';
+import { LogListings } from './documents/logListings';
 
 /** In ms. VS Code waits five seconds for `deactivate`. */
 const shutdownTimeoutMs = 4000;
@@ -69,7 +70,7 @@ export interface WorkbenchHost {
 /** The window's state: connections, streams, decoded views and the tree. */
 export interface Workbench extends Context {
   readonly locale: Locale;
-  readonly knownListings: KnownListings;
+  readonly logListings: LogListings;
   /** Logs an error. */
   readonly report: (error: unknown) => void;
   /**
@@ -156,7 +157,23 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     hold: async (request) => (await explorers()).hold(request),
     tailLimit: () => Math.max(100, tailLimit.value),
   };
-  const decoded = new DecodedDocuments(streams, logs, explored, columns, clock, report);
+  const logListings = new LogListings(
+    knownListings,
+    async () =>
+      (
+        await import(/* webpackChunkName: "sample" */ '../sources/sample/sampleFiles.js')
+      ).readListings(),
+    report,
+  );
+  const decoded = new DecodedDocuments(
+    streams,
+    logs,
+    explored,
+    columns,
+    clock,
+    report,
+    logListings,
+  );
   const trail = trailDocuments(sourceOf, clock);
   const noLogs = noLogsDocuments(sourceOf, (name) => connections.byName(name), clock);
   const released = new LegacyDocuments(
@@ -238,6 +255,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     teamRules,
     listings,
     knownListings,
+    logListings,
     connections.onDidChange(() => {
       streams.connectionsChanged();
       tree.refresh();
@@ -278,7 +296,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     teamRules,
     assistants: new Assistants(host, connections, teamRules),
     listings,
-    knownListings,
+    logListings,
     largeLogs,
     log,
     profiles,

@@ -18,6 +18,7 @@ import { LogSet } from '../logSet';
 import { unchangedRows } from '../../log/table/unchangedRows';
 import { unclearParts } from './unclearParts';
 import { ViewLines } from './viewLines';
+import { labelsVersion } from '../labelSearch';
 
 export interface ViewRequest extends Partial<TimelineOptions> {
   readonly logs: readonly NamedLog[];
@@ -48,9 +49,7 @@ export function* decodedSteps(
       ? yield* set.senders()
       : undefined;
   const names = yield* set.names();
-  const labels = JSON.stringify(
-    names?.whose(() => true).map((key) => Object.values(key).join()) ?? [],
-  );
+  const labels = labelsVersion(names);
   const wanted = request.search && (yield* set.withLabels(request.search));
   const order = yield* set.timeline({ duplicates: 'keep', ...request, search: wanted });
   yield;

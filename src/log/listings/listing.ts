@@ -114,3 +114,11 @@ export function listedAt(
   const areDated = listings.every((one) => one.time !== undefined);
   return listings.map((one) => (areDated || one.time === undefined ? { ...one, time } : one));
 }
+
+/** Whether two lists have the very same listings. */
+export function isSameList(
+  one: readonly NamedListing[] = [],
+  other: readonly NamedListing[] = [],
+): boolean {
+  return one.length === other.length && one.every((listing, at) => listing === other[at]);
+}

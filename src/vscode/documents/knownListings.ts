@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { ReadLogs } from '../../answers/reading/readableLogs';
-import type { NamedListing } from '../../log/listings/listing';
+import { isSameList, type NamedListing } from '../../log/listings/listing';
 import { isEmptyListing } from '../../log/listings/readListing';
 import type { AddedListings } from './addedListings';
 import { explores } from './explorerAddress';
@@ -10,7 +10,7 @@ interface Explored {
   listings: readonly NamedListing[];
 }
 
-/** The listings for logs that are open as text: those added to them, and those that an explorer of them has read. */
+/** The listings that were added to logs, and those that an explorer of them has read. See `LogListings`. */
 export class KnownListings implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   readonly onDidChange = this.changes.event;
@@ -37,11 +37,7 @@ export class KnownListings implements vscode.Disposable {
   ): vscode.Disposable {
     const own: Explored = { uri, listings: [] };
     const set = (listings: readonly NamedListing[] = []): void => {
-      if (
-        listings.length === own.listings.length &&
-        listings.every((one, at) => one === own.listings[at])
-      )
-        return;
+      if (isSameList(listings, own.listings)) return;
       own.listings = [...listings];
       this.changes.fire();
     };

@@ -6,12 +6,15 @@ import { describeWho } from '../../cluster/describe/describeWho';
 import type { Locale } from '../../log/time/moments';
 import type { AuditDocuments } from './reading/auditDocuments';
 import { descriptionMarkdown } from './descriptionMarkdown';
+import type { LabelSource } from './reading/documentLabels';
+import { describeLabel } from '../../cluster/describe/describeLabel';
 
 /** Explains the field under the mouse, its value, and who sent the command. */
 export class AuditHover implements vscode.HoverProvider {
   constructor(
     private readonly documents: AuditDocuments,
     private readonly locale: Locale,
+    private readonly labels?: LabelSource,
   ) {}
 
   async provideHover(
@@ -36,7 +39,16 @@ export class AuditHover implements vscode.HoverProvider {
     );
     if (field === undefined) return undefined;
     const who = event.kind === 'audit' ? describeWho(log, row) : undefined;
-    const descriptions = [describeField(field, log, row, this.locale), ...(who ? [who] : [])];
+    const label = describeLabel(
+      field,
+      log.table.time(row),
+      this.labels?.namesOf(document.uri, log),
+    );
+    const descriptions = [
+      ...label,
+      describeField(field, log, row, this.locale),
+      ...(who ? [who] : []),
+    ];
     return new vscode.Hover(
       descriptions.map((one) => descriptionMarkdown(one, document.uri)),
       rangeOf(field.labelSpan, field.valueSpan),

@@ -8,6 +8,10 @@ import { shortMeaning } from '../../cluster/describe/shortMeaning';
 import { formatDuration } from '../../log/time/moments';
 import { eventRange } from './eventRange';
 import type { AuditDocuments } from './reading/auditDocuments';
+import type { LabelSource } from './reading/documentLabels';
+import { handleIn } from '../../cluster/describe/describeLabel';
+import type { ClusterNames } from '../../cluster/names/clusterNames';
+import { shownLabel } from '../../log/listings/keyLabel';
 
 export interface HintSetting {
   readonly value: 'on' | 'off';
@@ -19,7 +23,7 @@ const maxLength = 72;
 
 /**
  * Hints for the visible lines: the meaning of opcodes, failures and user types, the time since the
- * previous event, and who sent the command.
+ * previous event, the labels of keys, and who sent the command.
  */
 export class InlayHints implements vscode.InlayHintsProvider {
   readonly onDidChangeInlayHints: vscode.Event<void>;
@@ -27,8 +31,11 @@ export class InlayHints implements vscode.InlayHintsProvider {
   constructor(
     private readonly documents: AuditDocuments,
     private readonly setting: HintSetting,
+    private readonly labels?: LabelSource,
   ) {
-    this.onDidChangeInlayHints = setting.onDidChange;
+    const sources = [setting, ...(labels ? [labels] : [])];
+    this.onDidChangeInlayHints = (listener, self) =>
+      vscode.Disposable.from(...sources.map((source) => source.onDidChange(listener, self)));
   }
 
   async provideInlayHints(
@@ -40,10 +47,11 @@ export class InlayHints implements vscode.InlayHintsProvider {
     const log = await this.documents.readRecord(document);
     if (log === undefined) return [];
     const hints: vscode.InlayHint[] = [];
+    const names = this.labels?.namesOf(document.uri, log);
     const first = Math.max(0, log.table.rowAtLine(start.line));
     for (let row = first; row < log.length && log.table.line(row) <= end.line; row++) {
       if (token.isCancellationRequested) return [];
-      for (const hint of eventHints(log, row, document.uri)) {
+      for (const hint of eventHints(log, row, document.uri, names)) {
         if (hint.position.line >= start.line && hint.position.line <= end.line) hints.push(hint);
       }
     }
@@ -51,7 +59,12 @@ export class InlayHints implements vscode.InlayHintsProvider {
   }
 }
 
-function* eventHints(log: AuditLog, row: number, uri: vscode.Uri): Generator<vscode.InlayHint> {
+function* eventHints(
+  log: AuditLog,
+  row: number,
+  uri: vscode.Uri,
+  names: ClusterNames | undefined,
+): Generator<vscode.InlayHint> {
   for (const field of log.event(row).fields) {
     const { line, column, length } = field.valueSpan;
     const at = new vscode.Position(line, column + length);
@@ -61,6 +74,9 @@ function* eventHints(log: AuditLog, row: number, uri: vscode.Uri): Generator<vsc
     }
     const meaning = shortMeaning(field);
     if (meaning !== undefined) yield hint(at, meaning);
+    const handle = handleIn(field);
+    const label = handle === undefined ? undefined : names?.label(handle, log.table.time(row));
+    if (label !== undefined) yield hint(at, shownLabel(label));
     const by = field.id === 'opcode' ? whoHint(log, row, uri) : undefined;
     if (by !== undefined) {
       const shown = new vscode.InlayHint(at, [by]);

@@ -165,6 +165,15 @@ describe('the explorer of a cluster', () => {
     assert.equal(await explorer.search.inputValue(), 'user:payments_app');
   });
 
+  it('suggests a label, and shows the history of its key', async () => {
+    await explorer.search.fill('key:release-s');
+    await explorer.page.getByRole('option', { name: /key:release-signing\s*262155/ }).click();
+    await explorer.page.locator('.banners', { hasText: 'Key release-signing 262155:' }).waitFor();
+    await explorer.row('wrapping key').locator('.time').click();
+    await explorer.page.getByRole('heading', { name: /release-signing 262155/ }).waitFor();
+    await picture(window(), 'explorer-label');
+  });
+
   it('shows the life of a key after a click on its number', async () => {
     await explorer.search.fill('');
     await explorer.page

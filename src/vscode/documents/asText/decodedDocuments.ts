@@ -16,6 +16,9 @@ import { SourceWatch } from './sourceWatch';
 import { streamAddress } from '../streams/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { openDocument, sameUri, textUris } from '../../openTexts';
+import { withListings } from '../../../answers/namedLog';
+import { isSameList } from '../../../log/listings/listing';
+import type { LogListings } from '../logListings';
 
 interface DecodedDocument extends FileContent {
   readonly view: DecodedView;
@@ -97,12 +100,15 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     private readonly columns: ColumnSetting,
     private readonly clock: () => number,
     private readonly report: (error: unknown) => void,
+    private readonly listings?: Pick<LogListings, 'of' | 'onDidChange'>,
   ) {
+    const refreshAll = (): void => {
+      for (const key of this.documents.keys()) this.changes.fire(vscode.Uri.parse(key, true));
+    };
+    if (listings !== undefined) this.subscriptions.push(listings.onDidChange(refreshAll));
     this.subscriptions.push(
       streams.onDidChange((source) => this.refresh(source)),
-      columns.onDidChange(() => {
-        for (const key of this.documents.keys()) this.changes.fire(vscode.Uri.parse(key, true));
-      }),
+      columns.onDidChange(refreshAll),
       vscode.workspace.onDidChangeTextDocument(({ document }) => {
         this.refreshDebounced(document.uri);
       }),
@@ -218,7 +224,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
       source.scheme === explorerScheme ||
       this.held.get(view.toString())?.has(source.toString()) === true;
     const log = isHeld ? undefined : await this.sources.open(source);
-    if (log !== undefined) return [log];
+    if (log !== undefined) return [withListings(log, this.listings?.of(source) ?? [])];
     const ofView = this.held.get(view.toString()) ?? new Map<string, Promise<HeldLogs>>();
     const changed = (): void => this.refreshGrown(source);
     const held =
@@ -362,7 +368,10 @@ function isBuiltFrom(
   return (
     shown.logs.length === logs.length &&
     shown.logs.every(
-      ({ log, missing }, index) => log === logs[index]?.log && missing === logs[index].missing,
+      ({ log, missing, listings }, index) =>
+        log === logs[index]?.log &&
+        missing === logs[index].missing &&
+        isSameList(listings, logs[index].listings),
     ) &&
     shown.columns.join() === columns.join()
   );

@@ -12,6 +12,7 @@ import type { Locale } from '../../../log/time/moments';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 import { loginLine } from './decodedNavigation';
 import { cellAt } from './decodedViews';
+import { describeLabel } from '../../../cluster/describe/describeLabel';
 
 /** Returns the view behind a decoded document. */
 export type DecodedLookup = (uri: vscode.Uri) => DecodedView | undefined;
@@ -40,7 +41,10 @@ export class DecodedHover implements vscode.HoverProvider {
           ? who(view, shown)
           : ids
               .flatMap((wanted) => event.fields.find(({ id }) => id === wanted) ?? [])
-              .map((field) => describeField(field, log, row, this.locale));
+              .flatMap((field) => [
+                ...describeLabel(field, log.table.time(row), view.parts.names),
+                describeField(field, log, row, this.locale),
+              ]);
     if (descriptions.length === 0) return undefined;
     return new vscode.Hover(
       descriptions.map((one) => descriptionMarkdown(one, document.uri)),

@@ -28,7 +28,10 @@ function* daySymbols({
   parts,
 }: DecodedView): Generator<undefined, vscode.DocumentSymbol[], undefined> {
   const { order, lineOfEntry } = parts;
-  const named = logs.map(({ log }) => ({ table: log.table, names: new EventNames(log) }));
+  const named = logs.map(({ log }) => ({
+    table: log.table,
+    names: new EventNames(log, parts.names?.labelAt),
+  }));
   const logOf = (entry: number) => named[order.logs[entry] ?? 0];
   const symbol = (
     name: string,
@@ -58,7 +61,7 @@ function* daySymbols({
       const [log, row] = [logOf(entry), order.rows[entry] ?? 0];
       if (log === undefined || (isCut && log.table.ended(row) !== OutcomeCode.failure)) continue;
       day.children.push(
-        symbol(log.names.name(row), log.names.user(row), log.names.kind(row), entry),
+        symbol(log.names.name(row), log.names.subject(row), log.names.kind(row), entry),
       );
       left--;
     }

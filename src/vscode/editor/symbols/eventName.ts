@@ -5,6 +5,8 @@ import type { ShapeFacts } from '../../../log/scan/shape';
 import type { OpcodeCategory } from '../../../log/reference/opcode';
 import { classifyUnknownOpcode, opcodeByName } from '../../../log/reference/opcodes';
 import { plainLabel } from '../plainLabel';
+import { namedKeysOf } from '../../../cluster/record/subjectLife';
+import { type LabelAt, labelledHandle } from '../../../log/listings/keyLabel';
 
 const usecsPerDay = 86_400_000_000;
 
@@ -13,7 +15,10 @@ export class EventNames {
   private readonly users = new Map<string, string>();
   private readonly kinds = new Map<ShapeFacts | undefined, NamedKind>();
 
-  constructor(private readonly log: AuditLog) {}
+  constructor(
+    private readonly log: AuditLog,
+    private readonly labelAt?: LabelAt,
+  ) {}
 
   /** The UTC day since 1970; undefined if the event has no time. */
   day(row: number): number | undefined {
@@ -31,6 +36,21 @@ export class EventNames {
     const { table } = this.log;
     const user = table.user(row) ?? table.targetUser(row);
     return user === undefined ? '' : this.printed(user);
+  }
+
+  /** An event's keys if one has a label, and otherwise its user. Safe for a label. */
+  subject(row: number): string {
+    const {
+      labelAt,
+      log: { table },
+    } = this;
+    if (labelAt === undefined) return this.user(row);
+    const keys = namedKeysOf(table, row).map(
+      (key) => [key, labelAt(key, table.time(row))] as const,
+    );
+    if (keys.every(([, label]) => label === undefined)) return this.user(row);
+    // Each label is short already. A second cut could lose a handle.
+    return plainLabel(keys.map((key) => labelledHandle(...key)).join(', '), Infinity);
   }
 
   /** The icon for the opcode's category. */

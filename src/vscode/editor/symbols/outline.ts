@@ -14,6 +14,7 @@ import {
   runs,
   type OutlineGroup,
 } from './outlineGroups';
+import type { LabelSource } from '../reading/documentLabels';
 
 /** More events than this are grouped. */
 const maxUngrouped = 2000;
@@ -41,15 +42,20 @@ export class Outline implements vscode.DocumentSymbolProvider {
   constructor(
     private readonly documents: AuditDocuments,
     private readonly choice: () => OutlineChoice,
+    private readonly labels?: LabelSource,
   ) {}
 
   async provideDocumentSymbols(document: vscode.TextDocument): Promise<vscode.DocumentSymbol[]> {
     const log = await this.documents.read(document);
-    return log === undefined ? [] : inSlices(this.symbolSteps(log), backgroundSlicing);
+    if (log === undefined) return [];
+    const names = new EventNames(log, this.labels?.namesOf(document.uri, log)?.labelAt);
+    return inSlices(this.symbolSteps(log, names), backgroundSlicing);
   }
 
-  private *symbolSteps(log: AuditLog): Generator<undefined, vscode.DocumentSymbol[], undefined> {
-    const names = new EventNames(log);
+  private *symbolSteps(
+    log: AuditLog,
+    names: EventNames,
+  ): Generator<undefined, vscode.DocumentSymbol[], undefined> {
     if (log.length <= maxUngrouped) return yield* allEvents(log, names);
     const { events, groups } = this.choice();
     const branches = groups === 'session' ? groupsBySession : groupsByDay;
@@ -217,7 +223,7 @@ class EventSymbol implements vscode.DocumentSymbol {
   }
 
   get detail(): string {
-    return this.names.user(this.row);
+    return this.names.subject(this.row);
   }
 
   get kind(): vscode.SymbolKind {

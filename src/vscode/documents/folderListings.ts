@@ -1,0 +1,116 @@
+import { readdir } from 'node:fs/promises';
+import * as path from 'node:path';
+import * as vscode from 'vscode';
+import { inBatches } from '../../log/batches';
+import { dayInName, isSameList, type NamedListing } from '../../log/listings/listing';
+import { isEmptyListing } from '../../log/listings/readListing';
+import { backgroundSlicing, inSlices } from '../../log/slices';
+import { readListingFile } from '../../sources/files/listingFile';
+
+/** A log may lie among downloads, so only files that are named like text are looked at. */
+const textFile = /^[^.]+$|^[^.].*\.(?:jsonl?|ndjson|csv|tsv|txt|out|log|hsmaudit|gz|\d+)$/i;
+/** Of a larger folder only the likeliest files are looked at. */
+const maxFiles = 1000;
+const likelyName = /key|user|list|label/i;
+/** A file is written in many steps. In ms. */
+const debounceMs = 300;
+
+/** The listings that lie directly in a folder. They are found in the background, and follow the files. */
+export class FolderListings implements vscode.Disposable {
+  /** Stays the same list until a listing changes. */
+  listings: readonly NamedListing[] = [];
+  /** Grows whenever a file changes. */
+  version = 0;
+  private readonly paths = new Set<string>();
+  private readonly unread = new Set<string>();
+  private readonly lifetime = new AbortController();
+  private readonly watch: vscode.Disposable;
+  private reading: Promise<void>;
+  private debounce: NodeJS.Timeout | undefined;
+
+  /** @param onChanged called when `listings` has changed */
+  constructor(
+    private readonly folder: vscode.Uri,
+    private readonly onChanged: () => void,
+    private readonly report: (error: unknown) => void,
+  ) {
+    const watcher = vscode.workspace.createFileSystemWatcher(
+      new vscode.RelativePattern(folder, '*'),
+    );
+    const changed = (): void => this.changed();
+    const touched = ({ fsPath }: vscode.Uri): void => {
+      if (!textFile.test(path.basename(fsPath))) return;
+      this.unread.add(fsPath);
+      this.debounce ??= setTimeout(changed, debounceMs);
+    };
+    this.watch = vscode.Disposable.from(
+      watcher,
+      watcher.onDidCreate(touched),
+      watcher.onDidChange(touched),
+      watcher.onDidDelete(touched),
+    );
+    this.reading = this.read();
+  }
+
+  /** The files that were looked at: listings, logs and others. */
+  get files(): readonly string[] {
+    return [...this.paths];
+  }
+
+  dispose(): void {
+    clearTimeout(this.debounce);
+    this.lifetime.abort();
+    this.watch.dispose();
+  }
+
+  private changed(): void {
+    this.debounce = undefined;
+    this.reading = this.reading.then(() => this.read());
+  }
+
+  private async read(): Promise<void> {
+    const { signal } = this.lifetime;
+    const touched = new Set(this.unread);
+    this.unread.clear();
+    const files = await textFilesIn(this.folder.fsPath);
+    const known = new Map(this.listings.map((listing) => [listing.file, listing]));
+    const found: NamedListing[] = [];
+    const look = (at: number): void => {
+      const file = files[at] ?? '';
+      const listing =
+        this.paths.has(file) && !touched.has(file) ? known.get(file) : listingIn(file);
+      if (listing !== undefined) found.push(listing);
+    };
+    try {
+      await inSlices(inBatches(0, files.length, look, 1), backgroundSlicing, signal);
+    } catch (error) {
+      if (!signal.aborted) this.report(error);
+      return;
+    }
+    this.paths.clear();
+    for (const file of files) this.paths.add(file);
+    this.version++;
+    if (isSameList(found, this.listings)) return;
+    this.listings = found;
+    this.onChanged();
+  }
+}
+
+/** None if the folder cannot be read, although the log in it can. */
+async function textFilesIn(folder: string): Promise<readonly string[]> {
+  const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
+  // A link could lead to a pipe, which would block.
+  const names = entries.flatMap((one) => (one.isFile() && textFile.test(one.name) ? one.name : []));
+  const likelyFirst = new Set([...names.filter((name) => likelyName.test(name)), ...names]);
+  return [...likelyFirst]
+    .slice(0, maxFiles)
+    .sort()
+    .map((name) => path.join(folder, name));
+}
+
+function listingIn(file: string): NamedListing | undefined {
+  const listing = readListingFile(file);
+  return listing && !isEmptyListing(listing)
+    ? { ...listing, file, time: dayInName(file) }
+    : undefined;
+}

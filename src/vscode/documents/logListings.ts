@@ -1,0 +1,88 @@
+import * as vscode from 'vscode';
+import { isSameList, type NamedListing } from '../../log/listings/listing';
+import { sampleConnectionName } from '../../sources/connections/connection';
+import { textUris } from '../openTexts';
+import { decodedAddress } from './asText/decodedAddress';
+import { FolderListings } from './folderListings';
+import { streamAddress } from './streams/streamAddress';
+import type { KnownListings } from './knownListings';
+
+/** The listings of a log that is open as text: those in its folder, of the sample, and those that an explorer knows. */
+export class LogListings implements vscode.Disposable {
+  private readonly changes = new vscode.EventEmitter<void>();
+  readonly onDidChange = this.changes.event;
+  private readonly folders = new Map<string, FolderListings>();
+  private readonly subscription: vscode.Disposable;
+  private ofSample: readonly NamedListing[] | undefined;
+
+  /** @param readSample gives the listings of the sample cluster */
+  constructor(
+    private readonly known: Pick<KnownListings, 'of' | 'onDidChange'>,
+    private readonly readSample: () => Promise<readonly NamedListing[]>,
+    private readonly report: (error: unknown) => void,
+  ) {
+    this.subscription = vscode.Disposable.from(
+      known.onDidChange(() => this.changes.fire()),
+      vscode.workspace.onDidCloseTextDocument(({ isClosed }) => isClosed && this.forgetClosed()),
+    );
+  }
+
+  /** What is known so far. It never waits: `onDidChange` follows when more is found. */
+  of(...logs: readonly vscode.Uri[]): readonly NamedListing[] {
+    const own = logs.flatMap((log) =>
+      isOfSample(log) ? this.sample() : (this.folderOf(log)?.listings ?? []),
+    );
+    const all = [...own, ...this.known.of(...logs)];
+    return [...new Map(all.map((listing) => [listing.file, listing])).values()];
+  }
+
+  /** Whether a listing was added to this file, and not to its folder. */
+  hasOwn(log: vscode.Uri): boolean {
+    return !isSameList(this.known.of(log), this.known.of(parentOf(log)));
+  }
+
+  /** Undefined unless the log is a file. */
+  folderOf(log: vscode.Uri): FolderListings | undefined {
+    if (log.scheme !== 'file') return undefined;
+    const folder = parentOf(log);
+    let known = this.folders.get(folder.toString());
+    if (known === undefined) {
+      known = new FolderListings(folder, () => this.changes.fire(), this.report);
+      this.folders.set(folder.toString(), known);
+    }
+    return known;
+  }
+
+  dispose(): void {
+    vscode.Disposable.from(this.subscription, this.changes, ...this.folders.values()).dispose();
+  }
+
+  private sample(): readonly NamedListing[] {
+    if (this.ofSample !== undefined) return this.ofSample;
+    this.readSample().then((listings) => {
+      this.ofSample = listings;
+      this.changes.fire();
+    }, this.report);
+    return (this.ofSample = []);
+  }
+
+  private forgetClosed(): void {
+    const documents = vscode.workspace.textDocuments.filter(({ isClosed }) => !isClosed);
+    const open = [...documents.map(({ uri }) => uri), ...textUris()];
+    const logs = open.flatMap((uri) => decodedAddress(uri)?.sources ?? uri);
+    const wanted = new Set(logs.map((log) => parentOf(log).toString()));
+    for (const [key, folder] of this.folders) {
+      if (wanted.has(key)) continue;
+      folder.dispose();
+      this.folders.delete(key);
+    }
+  }
+}
+
+export function isOfSample(log: vscode.Uri): boolean {
+  return streamAddress(log)?.connection === sampleConnectionName;
+}
+
+export function parentOf(log: vscode.Uri): vscode.Uri {
+  return log.with({ path: log.path.replace(/(?<=.)\/[^/]*$|(?<=^\/)[^/]*$/, '') });
+}

@@ -1,0 +1,128 @@
+import * as vscode from 'vscode';
+import { labelsVersion } from '../../../answers/labelSearch';
+import { LogSet } from '../../../answers/logSet';
+import type { NamedLog } from '../../../answers/namedLog';
+import type { ClusterNames } from '../../../cluster/names/clusterNames';
+import { isSameList, type NamedListing } from '../../../log/listings/listing';
+import { backgroundSlicing, inSlices } from '../../../log/slices';
+import type { AuditLog } from '../../../log/table/auditLog';
+import { systemClock } from '../../../sources/clock';
+import { isOfSample, type LogListings, parentOf } from '../../documents/logListings';
+
+/** Growing logs are joined again after this multiple of the time that it last took. */
+const restFactor = 10;
+
+/** What a provider asks for labels. */
+export type LabelSource = Pick<DocumentLabels, 'namesOf' | 'onDidChange'>;
+
+interface Join {
+  readonly listings: readonly NamedListing[];
+  /** Differs whenever the logs do. */
+  readonly version: unknown;
+  readonly run: AbortController;
+  /** Until the run ends, those of the join before. */
+  names: ClusterNames | undefined;
+  /** Unix ms. */
+  restsUntil: number;
+}
+
+/**
+ * Joins listings to the logs of open documents, in the background. The life of a handle spans HSMs,
+ * so a file is joined with the other logs in its folder, as in the explorer.
+ */
+export class DocumentLabels implements vscode.Disposable {
+  private readonly changes = new vscode.EventEmitter<void>();
+  /** Fires when providers should ask again. */
+  readonly onDidChange = this.changes.event;
+  /** By folder, or by a document that is no file. */
+  private readonly joins = new Map<string, Join>();
+  private readonly subscription: vscode.Disposable;
+
+  /** @param nameOf gives a log's HSM, if its URI names one */
+  constructor(
+    private readonly listings: LogListings,
+    private readonly nameOf: (uri: vscode.Uri) => string | undefined,
+    private readonly report: (error: unknown) => void,
+  ) {
+    this.subscription = vscode.Disposable.from(
+      listings.onDidChange(() => this.changes.fire()),
+      vscode.workspace.onDidCloseTextDocument(({ isClosed }) => isClosed && this.forgetClosed()),
+    );
+  }
+
+  /** The labels as far as they are known. It never waits, and reads no log without a key list. */
+  namesOf(uri: vscode.Uri, log: AuditLog): ClusterNames | undefined {
+    const listings = this.listings.of(uri);
+    if (!listings.some(({ keys }) => keys.length > 0)) return undefined;
+    const key = this.keyOf(uri);
+    const version = isOfSample(uri) ? 0 : (this.sharedFolder(uri)?.version ?? log);
+    const known = this.joins.get(key);
+    const isCurrent =
+      known !== undefined &&
+      isSameList(known.listings, listings) &&
+      (known.version === version || systemClock.now() < known.restsUntil);
+    if (isCurrent) return known.names;
+    known?.run.abort();
+    const run = new AbortController();
+    const join = { listings, version, run, names: known?.names, restsUntil: Infinity };
+    this.joins.set(key, join);
+    void this.run(join, uri, log);
+    return join.names;
+  }
+
+  dispose(): void {
+    for (const { run } of this.joins.values()) run.abort();
+    vscode.Disposable.from(this.subscription, this.changes).dispose();
+  }
+
+  /** The folder of a file, unless the file has listings of its own, or was not looked at. */
+  private sharedFolder(uri: vscode.Uri): ReturnType<LogListings['folderOf']> {
+    const folder = this.listings.folderOf(uri);
+    const isShared = folder?.files.includes(uri.fsPath) === true;
+    return isShared && !this.listings.hasOwn(uri) ? folder : undefined;
+  }
+
+  private keyOf(uri: vscode.Uri): string {
+    return (isOfSample(uri) || this.sharedFolder(uri) ? parentOf(uri) : uri).toString();
+  }
+
+  private async run(join: Join, uri: vscode.Uri, log: AuditLog): Promise<void> {
+    const { listings, run } = join;
+    const since = systemClock.now();
+    try {
+      const logs = await this.logsWith(uri, log, run.signal);
+      const set = new LogSet(logs.map((one) => ({ ...one, listings })));
+      const before = labelsVersion(join.names);
+      join.names = await inSlices(set.names(), backgroundSlicing, run.signal);
+      if (labelsVersion(join.names) !== before) this.changes.fire();
+    } catch (error) {
+      if (!run.signal.aborted) this.report(error);
+    }
+    join.restsUntil = since + (systemClock.now() - since) * restFactor;
+  }
+
+  private async logsWith(
+    uri: vscode.Uri,
+    log: AuditLog,
+    signal: AbortSignal,
+  ): Promise<readonly NamedLog[]> {
+    const folder = this.sharedFolder(uri);
+    if (folder === undefined && !isOfSample(uri)) return [{ log, name: this.nameOf(uri) }];
+    const [{ readLogs }, { sampleLogFolder }] = await Promise.all([
+      import(/* webpackChunkName: "explorer-host" */ '../../../answers/reading/fileReading.js'),
+      import(/* webpackChunkName: "sample" */ '../../../sources/sample/sampleFiles.js'),
+    ]);
+    const listed = new Set(folder?.listings.map(({ file }) => file));
+    return readLogs(folder?.files.filter((file) => !listed.has(file)) ?? [sampleLogFolder], signal);
+  }
+
+  private forgetClosed(): void {
+    const open = vscode.workspace.textDocuments.filter(({ isClosed }) => !isClosed);
+    const wanted = new Set(open.flatMap(({ uri }) => [uri, parentOf(uri)].map(String)));
+    for (const [key, { run }] of this.joins) {
+      if (wanted.has(key)) continue;
+      run.abort();
+      this.joins.delete(key);
+    }
+  }
+}
