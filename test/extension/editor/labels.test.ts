@@ -9,7 +9,16 @@ import {
   type LabelledCluster,
   labelledCluster,
 } from '../../fixtures/labelledCluster';
-import { closeEditors, decodedUri, file, languageReady, opened, until } from '../openDocuments';
+import {
+  closeEditors,
+  decodedUri,
+  file,
+  languageReady,
+  opened,
+  resetSettings,
+  set,
+  until,
+} from '../openDocuments';
 import { hoverAt, liveMarkup } from './hovers';
 
 const handleLine = /^Priv\/Secret Key Handle/;
@@ -58,6 +67,8 @@ async function labelled(folder: string, { events, keys }: LabelledCluster) {
 
 describe('labels in a raw log', () => {
   before(languageReady);
+  before(() => set('cloudhsm.inlayHints', 'on'));
+  after(resetSettings);
   afterEach(closeEditors);
 
   it('come from the listings in its folder, and follow them', async () => {

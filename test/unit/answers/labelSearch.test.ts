@@ -163,9 +163,9 @@ describe('labels beside handles', () => {
     assert.deepEqual(
       filter?.map(({ label, state }) => [label, state]),
       [
-        ['tls-leaf 12', 'only'],
+        ['12 tls-leaf', 'only'],
         ['7', 'none'],
-        ['ledger master 8', 'none'],
+        ['8 ledger master', 'none'],
       ],
     );
   });

@@ -4,7 +4,7 @@ import { printable } from '../../../log/text/printable';
 import { stateOf, termOf } from '../../../log/search/searchTerms';
 import type { Facet } from '../shown';
 import type { CountedValues } from '../columns/valueCounts';
-import { labelledHandle } from '../../../log/listings/keyLabel';
+import { shownLabel } from '../../../log/listings/keyLabel';
 import type { Search } from '../../../log/search/search';
 import { hasWildcard } from '../../../log/search/searchTokens';
 import { exactOf } from '../../../log/text/exactNumber';
@@ -35,8 +35,6 @@ export function facetOf(
   explored: Explored,
 ): Facet | undefined {
   if (all === 0) return undefined;
-  const keyLabel = (value: string): string | undefined =>
-    field === 'key' ? labelOfHandle(explored, exactOf(BigInt(value))) : undefined;
   const searched = labelTerms(search);
   // Tokenizing the search for each of a thousand keys would take longer than running it.
   const candidates = values.filter(
@@ -54,7 +52,7 @@ export function facetOf(
   return {
     title: titles[field](),
     values: [...chosen, ...others].slice(0, maxValues).map(({ value, count, term, state }) => ({
-      label: field === 'key' ? labelledHandle(value, keyLabel(value)) : labelOf(field, value),
+      label: field === 'key' ? keyText(value, explored) : labelOf(field, value),
       count: explored.clock.count(count),
       term,
       state,
@@ -62,6 +60,12 @@ export function facetOf(
     })),
     more: Math.max(0, all - maxValues),
   };
+}
+
+/** The handle comes first here, because the narrow column cuts off the end. */
+function keyText(handle: string, explored: Explored): string {
+  const label = labelOfHandle(explored, exactOf(BigInt(handle)));
+  return label === undefined ? handle : `${handle} ${shownLabel(label)}`;
 }
 
 /** By handle, the term of a search that names the key by its label alone. */
