@@ -33,7 +33,8 @@ import { WorkspaceSymbols } from './editor/symbols/workspaceSymbols';
 import { QueryCompletion, QueryLenses } from './queries/queryProviders';
 import { ResultColours, ResultDefinitions } from './queries/resultProviders';
 import type { Workbench } from './workbench';
-import { DocumentLabels, type LabelSource } from './editor/reading/documentLabels';
+import { DocumentLabels } from './documents/documentLabels';
+import type { LabelSource } from './editor/reading/labelSource';
 
 /** Registers the language features. Loaded when the first log or query opens. */
 export function registerLanguage(workbench: Workbench): vscode.Disposable {

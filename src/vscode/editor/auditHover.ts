@@ -6,7 +6,7 @@ import { describeWho } from '../../cluster/describe/describeWho';
 import type { Locale } from '../../log/time/moments';
 import type { AuditDocuments } from './reading/auditDocuments';
 import { descriptionMarkdown } from './descriptionMarkdown';
-import type { LabelSource } from './reading/documentLabels';
+import type { LabelSource } from './reading/labelSource';
 import { describeLabel } from '../../cluster/describe/describeLabel';
 
 /** Explains the field under the mouse, its value, and who sent the command. */

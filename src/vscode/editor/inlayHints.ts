@@ -8,7 +8,7 @@ import { shortMeaning } from '../../cluster/describe/shortMeaning';
 import { formatDuration } from '../../log/time/moments';
 import { eventRange } from './eventRange';
 import type { AuditDocuments } from './reading/auditDocuments';
-import type { LabelSource } from './reading/documentLabels';
+import type { LabelSource } from './reading/labelSource';
 import { handleIn } from '../../cluster/describe/describeLabel';
 import type { ClusterNames } from '../../cluster/names/clusterNames';
 import { shownLabel } from '../../log/listings/keyLabel';

@@ -21,11 +21,9 @@ import {
 } from '../openDocuments';
 import { hoverAt, liveMarkup } from './hovers';
 
-const handleLine = /^Priv\/Secret Key Handle/;
-
 function handleLines(document: vscode.TextDocument): readonly vscode.TextLine[] {
   const lines = Array.from({ length: document.lineCount }, (_, line) => document.lineAt(line));
-  return lines.filter(({ text }) => handleLine.test(text));
+  return lines.filter(({ text }) => text.startsWith('Priv/Secret Key Handle'));
 }
 
 /** The hint behind each key handle, or ''. */

@@ -14,7 +14,7 @@ import {
   runs,
   type OutlineGroup,
 } from './outlineGroups';
-import type { LabelSource } from '../reading/documentLabels';
+import type { LabelSource } from '../reading/labelSource';
 
 /** More events than this are grouped. */
 const maxUngrouped = 2000;

@@ -1,19 +1,16 @@
 import * as vscode from 'vscode';
-import { labelsVersion } from '../../../answers/labelSearch';
-import { LogSet } from '../../../answers/logSet';
-import type { NamedLog } from '../../../answers/namedLog';
-import type { ClusterNames } from '../../../cluster/names/clusterNames';
-import { isSameList, type NamedListing } from '../../../log/listings/listing';
-import { backgroundSlicing, inSlices } from '../../../log/slices';
-import type { AuditLog } from '../../../log/table/auditLog';
-import { systemClock } from '../../../sources/clock';
-import { isOfSample, type LogListings, parentOf } from '../../documents/logListings';
+import { labelsVersion } from '../../answers/labelSearch';
+import { LogSet } from '../../answers/logSet';
+import type { NamedLog } from '../../answers/namedLog';
+import type { ClusterNames } from '../../cluster/names/clusterNames';
+import { isSameList, type NamedListing } from '../../log/listings/listing';
+import { backgroundSlicing, inSlices } from '../../log/slices';
+import type { AuditLog } from '../../log/table/auditLog';
+import { systemClock } from '../../sources/clock';
+import { isOfSample, type LogListings, parentOf } from './logListings';
 
 /** Growing logs are joined again after this multiple of the time that it last took. */
 const restFactor = 10;
-
-/** What a provider asks for labels. */
-export type LabelSource = Pick<DocumentLabels, 'namesOf' | 'onDidChange'>;
 
 interface Join {
   readonly listings: readonly NamedListing[];
@@ -109,8 +106,8 @@ export class DocumentLabels implements vscode.Disposable {
     const folder = this.sharedFolder(uri);
     if (folder === undefined && !isOfSample(uri)) return [{ log, name: this.nameOf(uri) }];
     const [{ readLogs }, { sampleLogFolder }] = await Promise.all([
-      import(/* webpackChunkName: "explorer-host" */ '../../../answers/reading/fileReading.js'),
-      import(/* webpackChunkName: "sample" */ '../../../sources/sample/sampleFiles.js'),
+      import(/* webpackChunkName: "explorer-host" */ '../../answers/reading/fileReading.js'),
+      import(/* webpackChunkName: "sample" */ '../../sources/sample/sampleFiles.js'),
     ]);
     const listed = new Set(folder?.listings.map(({ file }) => file));
     return readLogs(folder?.files.filter((file) => !listed.has(file)) ?? [sampleLogFolder], signal);
