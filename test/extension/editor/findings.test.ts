@@ -73,7 +73,7 @@ describe('the audit of open logs', () => {
   it('takes the listings of an explorer that shows the log', async () => {
     const isFound = (): boolean => sources.some((one) => findingOf(one, 'user-locked'));
     const users = await file(
-      'findings/users.json',
+      'findings-elsewhere/users.json',
       userList({ username: 'signing_app', locked: 'true' }),
     );
     await Promise.all(sources.map((source) => vscode.workspace.openTextDocument(source)));
