@@ -66,7 +66,7 @@ export function* verdictInSteps(
       all.push(new MatchFinding(match, rows, exception));
   };
   yield* visitInSteps(withoutOverlap(byCondition, detected), add, 256);
-  yield* visitInSteps(observedMatches(observed, rules.rules, facts, to), add, 256);
+  yield* visitInSteps(observedMatches(observed, rules.rules, facts, to, all), add, 256);
   const incidents = yield* groupFindings(all, rules.reviews ?? [], baseline);
   const findings = all
     .filter(({ match, incident }) => match.isContext !== true || incident !== undefined)

@@ -1,5 +1,6 @@
 /** Findings that come from outside the events, such as a checkpoint or a log group's settings. */
 import type { Place } from '../record/recordLog';
+import type { Finding } from './finding';
 import type { Match, Telling } from './match';
 import type { RecordFacts } from './recordFacts';
 import type { Level, Rule } from './rule';
@@ -61,7 +62,8 @@ export interface Observed {
   /** The ids of the rules that it is for. A rule that no look names is not part of the verdict. */
   readonly rules: readonly string[];
   readonly observations: readonly Observation[];
-  readonly groups?: readonly ObservationGroup[];
+  /** @param found the findings in the events, which may explain what was observed */
+  groups?(found: readonly Finding[]): readonly ObservationGroup[];
   /** The cause is `log` by default, which does not fail a gate. */
   readonly notTested?: readonly {
     readonly rule: string;
@@ -88,6 +90,7 @@ export function observedMatches(
   rules: readonly Rule[],
   { end }: RecordFacts,
   to: number,
+  found: readonly Finding[],
 ): readonly Match[] {
   const rowOf = (
     one: Member & Pick<Observation, 'hsm'>,
@@ -101,9 +104,9 @@ export function observedMatches(
     gaps: [],
     sentence: '',
   });
-  const all = observed.flatMap(({ observations, groups = [] }) => [
-    ...observations.map(groupOfOne),
-    ...groups,
+  const all = observed.flatMap((one) => [
+    ...one.observations.map(groupOfOne),
+    ...(one.groups?.(found) ?? []),
   ]);
   return all.flatMap((group): Match | [] => {
     const rule = observingRule(rules, group.rule);

@@ -57,7 +57,7 @@ export function observedKeys(
       tell: tellGone,
     },
   ];
-  return { rules, observations: [], groups, notTested };
+  return { rules, observations: [], groups: () => groups, notTested };
 }
 
 /** Each handle once, by the first listing that shows the difference. */

@@ -3,6 +3,8 @@ import { userKey } from '../../../log/event/who';
 import type { ListedUser } from '../../../log/listings/listing';
 import type { ComparedListing } from '../../names/comparedListings';
 import { formatUsers } from '../actionWords';
+import type { Finding } from '../finding';
+import { isSerious } from '../incidents';
 import { formatNames } from '../names';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import type { RecordFacts } from '../recordFacts';
@@ -10,6 +12,7 @@ import { distinct } from '../series';
 import { formatListings, unmatchedReason } from './listingWords';
 
 const rules = ['admin-without-mfa', 'user-locked', 'user-inconsistent'];
+const refusalRules = new Set(['old-password', 'refused-logins', 'password-spray']);
 
 interface UserMember extends Member, ListedUser {
   readonly listing: ComparedListing;
@@ -26,7 +29,7 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
     return { rules, observations: [], notTested: rules.map((rule) => ({ rule, reason })) };
   }
   const users = newestUsers(facts, usable);
-  const groups: readonly ObservationGroup<UserMember>[] = [
+  const groups = (found: readonly Finding[]): readonly ObservationGroup<UserMember>[] => [
     {
       rule: 'admin-without-mfa',
       members: users.filter(({ role, hasMfa }) => role === 'admin' && hasMfa === false),
@@ -38,15 +41,7 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
             : l10n.t('{0} are admins without MFA', who),
         ),
     },
-    {
-      rule: 'user-locked',
-      members: users.filter((one) => one.isLocked === true && !hasLoggedInSince(facts, one)),
-      sure: 'recorded',
-      tell: (own) =>
-        telling(own, (who) =>
-          own.length === 1 ? l10n.t('{0} is locked', who) : l10n.t('{0} are locked', who),
-        ),
-    },
+    ...locks(facts, users, found),
     {
       rule: 'user-inconsistent',
       members: users.filter(({ inconsistent }) => inconsistent.length > 0),
@@ -58,6 +53,43 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
     },
   ];
   return { rules, observations: [], groups };
+}
+
+/** A lock is only a change if an incident already tells of the refused logins that led to it. */
+function locks(
+  facts: RecordFacts,
+  users: readonly UserMember[],
+  found: readonly Finding[],
+): readonly ObservationGroup<UserMember>[] {
+  const refusals = found.filter(
+    ({ rule, level, exception, last }) =>
+      refusalRules.has(rule.id) &&
+      isSerious(level) &&
+      exception === undefined &&
+      last >= facts.from,
+  );
+  const isExplained = ({ user, listing }: UserMember): boolean => {
+    const { event } = facts.lastLoginOf(user) ?? {};
+    const login = event === undefined ? -Infinity : facts.timeOf(event);
+    return refusals.some(
+      (one) => one.users.includes(user) && one.last > login && one.time <= listing.time.at,
+    );
+  };
+  const locked = users.filter((one) => one.isLocked === true && !hasLoggedInSince(facts, one));
+  const tell = (own: readonly UserMember[]) =>
+    telling(own, (who) =>
+      own.length === 1 ? l10n.t('{0} is locked', who) : l10n.t('{0} are locked', who),
+    );
+  const group = { rule: 'user-locked', sure: 'recorded', tell } as const;
+  return [
+    { ...group, members: locked.filter((one) => !isExplained(one)) },
+    {
+      ...group,
+      members: locked.filter(isExplained),
+      level: 'low',
+      why: l10n.t('The refused logins that led to this are an incident of their own.'),
+    },
+  ];
 }
 
 function telling(members: readonly UserMember[], clause: (who: string) => string) {

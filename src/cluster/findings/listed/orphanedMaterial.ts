@@ -49,7 +49,7 @@ export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeySto
     listing.lookUp === undefined || calls.length === 0
       ? []
       : [`CloudTrail: ${keyStore.note.sentence}`];
-  return { rules: [rule], observations: [], groups, notTested, notes };
+  return { rules: [rule], observations: [], groups: () => groups, notTested, notes };
 }
 
 function tell(members: readonly Member[]): Telling {

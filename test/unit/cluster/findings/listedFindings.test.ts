@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import { formatUtc } from '../../../../src/log/time/moments';
 import { keyList, plainKey, userList, verboseKey } from '../../../fixtures/listings';
-import { aDay, judgeListed, makeKeys, play, times, visit } from './scenarios';
+import { aDay, guess, judgeListed, makeKeys, play, times, visit } from './scenarios';
 
 const isListed = ({ rule }: { rule: { method?: string | undefined } }): boolean =>
   rule.method === 'observation';
@@ -183,6 +183,19 @@ describe('a list of users', () => {
       'medium: The HSMs disagree on locked, cluster-coverage for "a b.", according to the listing.',
       'medium: payments_app is locked, according to the listing.',
     ]);
+  });
+
+  it('makes no second incident of a lock that refused logins explain', () => {
+    const refused = play((own) => {
+      visit(own, 'payments_app');
+      guess(own, 'payments_app', 30);
+    });
+    const incidents = ({ incidents: all }: Verdict) => all.map(({ id, extent }) => [id, extent]);
+    const locked = (username: string): Verdict =>
+      judgeListed(refused, { users: userList({ username, locked: 'true' }) });
+    assert.deepEqual(incidents(locked('payments_app')), incidents(judgeListed(refused, {})));
+    assert.match(told(locked('payments_app')).join(), /^low: payments_app is locked/);
+    assert.match(told(locked('signing_app')).join(), /^medium: signing_app is locked/);
   });
 
   it('is outdated by a later login or a later list', () => {
