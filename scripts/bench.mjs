@@ -38,6 +38,7 @@ const benches = [
   { name: 'record', what: 'replay a million events of three HSMs beside awk' },
   { name: 'audit', what: 'audit 50 MB of envelope encryption beside state', bundles: true },
   { name: 'assistant', what: 'questions of an assistant on those 50 MB', bundles: true },
+  { name: 'inventory', what: 'the Keys view with 16,666 keys beside Events' },
   {
     name: 'verify',
     what: 'checkpoint and verify 1 GB beside sha256sum, summary and check',

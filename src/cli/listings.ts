@@ -4,11 +4,10 @@ import { columnsOf, heldFile } from '../answers/input/readAhead';
 import { LogSet } from '../answers/logSet';
 import { type NamedLog, withListings } from '../answers/namedLog';
 import type { ClusterNames } from '../cluster/names/clusterNames';
-import { dayInName, listedAt, type ListingTime } from '../log/listings/listing';
+import { givenTime, listedAt } from '../log/listings/listing';
 import { needsLabels } from '../log/search/search';
 import { atOnce } from '../log/slices';
 import { quoted } from '../log/text/printable';
-import { parseMoment } from '../log/time/timeInput';
 import { type CommandArgs, type Option, stringValue } from './command';
 import type { InputProblems } from './inputProblems';
 import type { Io } from './io';
@@ -22,19 +21,10 @@ export const listedAtOption: Option = {
       'when the lists of keys and users were made (default: a date in the file name, or else the end of the log)',
     ),
   validate: (text) =>
-    listedTime(text) === undefined
+    givenTime(text, Date.now()) === undefined
       ? l10n.t('{0} is not a time. Use 2026-03-12 or 2026-03-12T03:12:07Z.', quoted(text))
       : undefined,
 };
-
-/** The value of `--listed-at`. A date means that day, as in a file name. */
-function listedTime(text: string | undefined): ListingTime | undefined {
-  if (text === undefined) return undefined;
-  const day = /^\d{4}-\d\d-\d\d$/.test(text) ? dayInName(text) : undefined;
-  if (day !== undefined) return { ...day, source: 'given' };
-  const at = parseMoment(text, Date.now());
-  return at === undefined ? undefined : { from: at, at, source: 'given' };
-}
 
 /** Logs with the listings that were among the operands. */
 export function listedSet(
@@ -42,7 +32,8 @@ export function listedSet(
   words: CommandArgs,
   { listings }: Pick<InputProblems, 'listings'>,
 ): LogSet {
-  const time = listedTime(stringValue(words, 'listed-at'));
+  const typed = stringValue(words, 'listed-at');
+  const time = typed === undefined ? undefined : givenTime(typed, Date.now());
   const timed = time === undefined ? listings : listedAt(listings, time);
   return new LogSet(logs.map((log) => withListings(log, timed)));
 }

@@ -22,6 +22,11 @@ export class ExplorerPage {
     return this.page.getByRole('tabpanel', { name: /^Findings/ });
   }
 
+  /** The row of the Users or Keys view that contains the text. */
+  entry(text: string | RegExp): Locator {
+    return this.page.locator('.inventory:visible .rows .entry', { hasText: text }).first();
+  }
+
   /** The table row that contains the text. */
   row(text: string | RegExp): Locator {
     return this.page.locator('.rows .row', { hasText: text }).first();

@@ -23,6 +23,8 @@ export class Clock {
   private readonly shortDayFormat: Intl.DateTimeFormat;
   private readonly dayOfYearFormat: Intl.DateTimeFormat;
   private readonly dateFormat: Intl.DateTimeFormat;
+  private briefFormats: readonly Intl.DateTimeFormat[] | undefined;
+  private readonly briefFormat: (year?: 'numeric') => Intl.DateTimeFormat;
   private readonly numberFormat: Intl.NumberFormat;
 
   constructor({ now, locale, zone }: ClockOptions) {
@@ -39,6 +41,7 @@ export class Clock {
     this.dayOfYearFormat = make({ ...day, weekday: 'long', year: 'numeric' });
     this.shortDayFormat = make(day);
     this.dateFormat = make({ ...day, year: 'numeric' });
+    this.briefFormat = (year) => make({ day: 'numeric', month: 'short', year });
     this.numberFormat = new Intl.NumberFormat(locale);
   }
 
@@ -129,6 +132,20 @@ export class Clock {
     const ms = usecs / 1000;
     const isThisYear = this.year(ms) === this.year(this.now());
     return (isThisYear ? this.shortDayFormat : this.dateFormat).format(ms);
+  }
+
+  /** For a narrow column: `12 Mar`, with the year unless it is the current one. */
+  shortDate(usecs: number): string {
+    if (!isDate(usecs)) return '';
+    const ms = usecs / 1000;
+    const [own, other] = (this.briefFormats ??= [this.briefFormat(), this.briefFormat('numeric')]);
+    return (this.year(ms) === this.year(this.now()) ? own : other)?.format(ms) ?? '';
+  }
+
+  /** `12 Mar 03:12`, or only the date if that needs a year. */
+  shortMoment(usecs: number): string {
+    const isThisYear = isDate(usecs) && this.year(usecs / 1000) === this.year(this.now());
+    return isThisYear ? `${this.shortDate(usecs)} ${this.minute(usecs)}` : this.shortDate(usecs);
   }
 
   /** The preceding midnight, Unix µs. */

@@ -23,7 +23,7 @@ export interface ListingNote {
 /** The most keys that a cluster can hold. */
 const maxKeys = 16_666;
 
-function listCommand(total = 0): string {
+export function listCommand(total = 0): string {
   return `cloudhsm-cli key list --verbose --max-items ${Math.max(maxKeys, total)}`;
 }
 

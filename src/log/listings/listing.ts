@@ -1,5 +1,6 @@
 import type { ExactNumber } from '../text/exactNumber';
 import type { KeyStoreCall } from '../trail/keyStoreCall';
+import { parseMoment } from '../time/timeInput';
 
 /*
  * What the CloudHSM CLI prints about keys and users, or a table of labels. All text is untrusted.
@@ -104,6 +105,17 @@ export function dayInName(file: string): ListingTime | undefined {
     return { from: ms * 1000, at: ms * 1000 + usecsPerDay - 1, source: 'name' };
   }
   return undefined;
+}
+
+/**
+ * The time that a user has typed for a listing. A date means that day, as in a file name.
+ * @param now Unix ms
+ */
+export function givenTime(text: string, now: number): ListingTime | undefined {
+  const day = /^\d{4}-\d\d-\d\d$/.test(text) ? dayInName(text) : undefined;
+  if (day !== undefined) return { ...day, source: 'given' };
+  const at = parseMoment(text, now);
+  return at === undefined ? undefined : { from: at, at, source: 'given' };
 }
 
 /** Gives a time to the listings that have none, or to all if each has one. */

@@ -57,6 +57,7 @@ import {
   searchAgain,
   mergeLogs,
   offerExplorer,
+  showView,
 } from './views/explore';
 import { exportEvents } from './export/exportEvents';
 import { exportResult } from './export/exportResult';
@@ -154,6 +155,9 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   searchEvents,
   shareWithAssistants,
   showClusterAt,
+  showFindings: showView('findings'),
+  showUsers: showView('users'),
+  showKeys: showView('keys'),
   showHiddenProblems,
   showHealth,
   showLog,

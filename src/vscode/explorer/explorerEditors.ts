@@ -12,7 +12,7 @@ import { tabIcon } from '../tabIcon';
 import { pageHtml } from '../../webview/pageHtml';
 import { openExplorerSource, type ExplorerSource, type ExplorerSourceHost } from './explorerSource';
 import { ExplorerTab, type TabHost, type TabRequest } from './explorerTab';
-import type { Audience } from '../../answers/reading/readableLogs';
+import { type Audience, ReadAction } from '../../answers/reading/readableLogs';
 
 /** The document behind one or more explorer tabs. */
 export interface ExplorerDocument extends vscode.CustomDocument {
@@ -77,12 +77,13 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   }
 
   /** Keeps the logs of an address open for a text view. */
-  async hold({ source, search: text, isTail, changed }: HoldRequest): Promise<HeldLogs> {
+  async hold({ source, search: text, isTail, isWhole, changed }: HoldRequest): Promise<HeldLogs> {
     const document = await this.openCustomDocument(source);
     const { reading, now, sourceLog } = document.explored;
     const search = parseSearch(text, clockOfNow(now() * 1000));
     const audience: Audience = { isAsked: () => false, isShown: () => true };
     const closed = new AbortController();
+    if (isWhole === true) reading.source.want(ReadAction.rest, search);
     const covered = reading.cover(search, closed.signal);
     if (isTail) reading.follow(audience);
     const subscription = reading.onDidChange(changed);

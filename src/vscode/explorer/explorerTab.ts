@@ -13,6 +13,7 @@ import { searchAround } from '../../answers/explorerModel/surroundings';
 import type { ClusterAddress } from '../documents/explorerAddress';
 import { sameUri } from '../openTexts';
 import type { RuleSet } from '../../cluster/findings/rule';
+import type { AddedListings } from '../documents/addedListings';
 import type { ColumnSetting } from '../documents/asText/decodedDocuments';
 import type { SourceLog } from '../documents/asText/sourceLogs';
 import { ChangedFile } from '../../sources/files/fileBytes';
@@ -48,6 +49,7 @@ const zoneKey = 'explorer zone';
 export interface TabHost {
   readonly globalState: vscode.Memento;
   readonly columns: ColumnSetting;
+  readonly listings: AddedListings;
   readonly rules: {
     readonly current: () => Promise<RuleSet>;
     readonly uri?: vscode.Uri | undefined;

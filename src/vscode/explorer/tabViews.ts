@@ -7,11 +7,14 @@ import {
   viewIds,
 } from '../../webview/explorer/messages';
 import { FindingsTab } from './findingsTab';
+import { InventoryTab } from './inventoryTab';
 import type { TabLink, TabView, ViewContext } from './tabView';
 
 /** The views beside Events. The page lists their other halves in `pageViews`. */
 const modules: Readonly<Partial<Record<ModuleViewId, (context: ViewContext) => TabView>>> = {
   findings: (context) => new FindingsTab(context),
+  users: (context) => new InventoryTab('users', context),
+  keys: (context) => new InventoryTab('keys', context),
 };
 
 export interface ViewsInput extends Pick<ViewContext, 'document' | 'host' | 'ask'> {

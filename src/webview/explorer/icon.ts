@@ -22,6 +22,8 @@ const paths = {
   close: 'm4 4 8 8M12 4l-8 8',
   filter: 'M2 3.5h12M4.5 8h7M6.8 12.5h2.4',
   failed: 'm5 5 6 6M11 5l-6 6',
+  file: 'M4 2h5l3 3v9H4ZM9 2v3h3',
+  warning: 'M8 2.5 14.5 13.5h-13ZM8 6.5v3.5M8 11.8v.1',
   save: 'M4 2.5h8v11l-4-3-4 3Z',
 } as const;
 

@@ -160,6 +160,20 @@ describe('exporting', () => {
     assert.doesNotMatch(report, /<td>alice<\/td>.*Crypto user.*"number">1</);
   });
 
+  it('writes the report of a cluster in the sidebar that is not open', async () => {
+    const target = vscode.Uri.joinPath(folder, 'cluster.html');
+    answer('showInputBox', () => '');
+    answer('showSaveDialog', () => target);
+    answer('showInformationMessage', () => undefined);
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport', {
+      kind: 'cluster',
+      connection: { kind: 'connection', name: connection },
+      cluster: { logGroup, name: 'cluster-exported' },
+    });
+    const report = await readFile(target.fsPath, 'utf8');
+    assert.match(report, new RegExp(`<td>bob</td>.*Crypto user.*"number">${count / 2}<`));
+  });
+
   it('takes no evidence of what is not saved', async () => {
     await vscode.window.showTextDocument(
       await opened('export/typed.hsmaudit', auditLog(loginOf('a'))),

@@ -14,7 +14,15 @@ import { searched } from '../../fixtures/filters';
 import { sampleTexts } from '../../fixtures/sample/sampleTexts';
 import { runOnDisk } from '../../unit/cli/fakeIo';
 import { answer, stopAnswering } from '../answers';
-import { activeEditor, closeEditors, file, languageReady, until } from '../openDocuments';
+import {
+  activeEditor,
+  closeEditors,
+  file,
+  languageReady,
+  resetSettings,
+  set,
+  until,
+} from '../openDocuments';
 
 type Files = Readonly<Record<string, string | Uint8Array>>;
 
@@ -66,6 +74,7 @@ describe('the command line and the editor', () => {
   before(languageReady);
   afterEach(async () => {
     stopAnswering();
+    await resetSettings();
     await closeEditors();
   });
 
@@ -136,6 +145,7 @@ describe('the command line and the editor', () => {
         eventsIn(decoded).filter(withoutSecondCopy()),
       );
 
+      await set('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
       await vscode.commands.executeCommand('cloudhsm.showClusterAt');
       const cellsOf = (text: string): readonly string[] =>
         text

@@ -167,8 +167,17 @@ describe('the audit of open logs', () => {
     );
   });
 
-  it('lists the cluster at a time, and compares two times line by line', async () => {
+  it('shows the cluster at a time in the explorer, or as text if that is preferred, and compares two times line by line', async () => {
     answer('showInputBox', () => '2026-03-02 08:05');
+    await executeCommand('cloudhsm.showClusterAt');
+    await until('the explorer opens', () => {
+      const { activeTab } = vscode.window.tabGroups.activeTabGroup;
+      return activeTab?.input instanceof vscode.TabInputCustom;
+    });
+
+    await closeEditors();
+    await set('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
+    await vscode.window.showTextDocument(first);
     await executeCommand('cloudhsm.showClusterAt');
     assert.match(activeEditor().document.getText(), /^At 2026-03-02 08:05:00 UTC\n[^]*Users \(2\)/);
 

@@ -24,6 +24,9 @@ import { pageOf, sessionAlarm, sessionsOf } from '../../fixtures/healthPages';
 import { isTextIn, stringsIn, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts, inLine } from '../../fixtures/hostileTexts';
 import { queryResult } from '../../fixtures/queryResults';
+import { recordLogs, smallCluster } from '../../fixtures/cluster/clusterStory';
+import { keyList, userList, verboseKey } from '../../fixtures/listings';
+import { listedExplorer, shownInventory } from '../../fixtures/shownInventory';
 import { shownFindings } from '../../fixtures/shownFindings';
 
 /** A result whose names and cells are all of the table. */
@@ -120,6 +123,28 @@ const surfaces: Readonly<Record<string, Surface>> = {
         const { findings } = atOnce(model.checkRules());
         assert.notEqual(findings[0]?.incident, undefined, text);
         return wordsIn([findings, model.lines(0, 3), model.details(1)]);
+      });
+    },
+  },
+  'the Users and Keys views, with listings': {
+    holds: 'all',
+    shown: () => {
+      const log = AuditLog.of(hostileLog);
+      const cluster = smallCluster();
+      const handle = cluster.connect().logIn('payments_app').makeTokenKey();
+      const keys = texts.map((text, at) =>
+        verboseKey(handle + at, text, text, { sharedWith: [text], 'key-type': text }),
+      );
+      const listings = {
+        [`${texts.join('').replace(/[/\\]/g, '')}.json`]: keyList(keys, 99),
+        'users.json': userList(...texts.map((text) => ({ username: text, role: text }))),
+      };
+      return [[{ log, name: 'hsm-a' }], recordLogs(cluster.events)].flatMap((logs) => {
+        const model = listedExplorer(logs, listings);
+        return (['users', 'keys'] as const).flatMap((kind) => {
+          const { shown, lines } = shownInventory(model, kind);
+          return wordsIn([shown, lines]);
+        });
       });
     },
   },

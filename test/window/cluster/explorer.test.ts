@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { themeSetting } from '../../host/themeSetting';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
-import { editorAction, menuItem } from '../treeActions';
+import { rowMenu, editorAction, menuItem } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
@@ -136,6 +136,46 @@ describe('the explorer of a cluster', () => {
     await findings.getByText('payments_app deleted key 262152').waitFor();
     await stolen.getByText('logged in at an unusual hour').waitFor();
     await page.getByRole('tab', { name: 'Events' }).click();
+  });
+
+  it('answers who owns a key and whether it is on all HSMs, from the menu of the cluster', async () => {
+    await rowMenu(window(), cluster, 'Show Keys');
+    const row = explorer.entry('release-signing 262155');
+    await row.getByRole('gridcell', { name: 'signing_app', exact: true }).first().waitFor();
+    await row.getByRole('gridcell', { name: '2 of 2 HSMs' }).waitFor();
+    await explorer.page.getByRole('tab', { name: 'Keys, 6 persistent keys' }).waitFor();
+    await picture(window(), 'keys-dark');
+    await explorer.search.fill('acq*');
+    await row.waitFor({ state: 'detached' });
+    await explorer.entry('acquirer-kek').click();
+    await explorer.row('Imported').waitFor();
+    assert.equal(await explorer.search.inputValue(), 'key:262158');
+    await window().page.keyboard.press('Escape');
+    await explorer.entry('acquirer-kek').waitFor();
+    await explorer.search.fill('');
+    await explorer.search.press('Enter');
+  });
+
+  it('answers who exists and has no MFA with one click on Users, and as of any time', async () => {
+    const { page } = explorer;
+    await page.getByRole('tab', { name: 'Users, 6 users' }).click();
+    await explorer.entry(/backup_officer\s*Admin/).waitFor();
+    assert.equal(await page.getByRole('gridcell', { name: 'Off', exact: true }).count(), 5);
+    await picture(window(), 'users-dark');
+    await page.getByRole('button', { name: 'Name', exact: true }).click();
+    await page.getByRole('button', { name: 'A time…' }).click();
+    await window().enter('2026-03-20 12:00');
+    await explorer.entry('archive_app').waitFor();
+
+    await window().reload();
+    await explorer.entry('archive_app').waitFor();
+    await page.locator('[aria-sort="ascending"]', { hasText: 'Name' }).waitFor();
+    await page.getByRole('button', { name: 'Now', exact: true }).click();
+    await explorer.entry('archive_app').waitFor({ state: 'detached' });
+    await page.getByRole('grid', { name: 'Users' }).press('Home');
+    await window().page.keyboard.press('Enter');
+    await explorer.row('admin').waitFor();
+    assert.equal(await explorer.search.inputValue(), 'user:admin');
   });
 
   it('goes from failure to failure with the keys that do so in a text', async () => {

@@ -2,6 +2,7 @@ import * as path from 'node:path';
 import * as assert from 'node:assert/strict';
 import { appendFile, readFile, rm, writeFile } from 'node:fs/promises';
 import { loginOf } from '../../extension/auditTexts';
+import { keyList, plainKey } from '../../fixtures/listings';
 import { tellStory } from '../../fixtures/sample/story';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
@@ -95,6 +96,37 @@ describe('the explorer in the window', () => {
     await explorer.selected('Exported');
     await explorer.covered('All 3 HSMs');
     assert.equal(await explorer.search.inputValue(), 'key:262155');
+  });
+
+  it('adds a list of 16,666 keys, scrolls and searches it, and removes it again', async () => {
+    const { page } = explorer;
+    const list = path.join(window().folder ?? '', 'keys.json');
+    const keys = Array.from({ length: 16_666 }, (_, at) => plainKey(262_153 + at, `dek-${at}`));
+    await writeFile(list, keyList(keys));
+    await explorer.search.fill('');
+    await explorer.search.press('Enter');
+    await page.getByRole('tab', { name: /^Keys/ }).click();
+    await page.getByRole('button', { name: 'Add a key list…' }).click();
+    const offered = window().page.locator('.quick-input-list .monaco-list-row');
+    await offered.first().waitFor();
+    await window()
+      .page.locator('.quick-input-box input')
+      .fill(`${path.dirname(list)}/`);
+    await offered.filter({ hasText: 'keys.json' }).click();
+    await page.getByText('Its time is assumed to be the end of the log').waitFor();
+    await page.getByRole('grid', { name: 'Keys' }).press('End');
+    await explorer.entry('dek-16665').waitFor();
+    assert.ok((await page.locator('.entry').count()) < 60, 'only the visible rows are drawn');
+    await picture(window(), 'keys-many');
+    await explorer.search.fill('key:dek-1234');
+    await explorer.entry('dek-1234 263387').waitFor();
+    await explorer.search.fill('');
+    await explorer.search.press('Enter');
+    await page.getByRole('button', { name: 'keys.json' }).click();
+    await window().enter('Remove');
+    await page.getByText('The log has no labels').waitFor();
+    await rm(list);
+    await page.getByRole('tab', { name: 'Events' }).click();
   });
 
   it('adds the columns that the settings choose', async () => {

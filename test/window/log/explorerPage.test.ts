@@ -5,6 +5,12 @@ import type { Browser, Page } from 'playwright-core';
 import type { Line, Overview, Words } from '../../../src/answers/explorerModel/shown';
 import type { ToFindings } from '../../../src/webview/explorer/findings/findingsMessages';
 import { findingsWords } from '../../../src/webview/explorer/findings/findingsWords';
+import type {
+  InventoryLine,
+  ShownInventory,
+} from '../../../src/answers/explorerModel/inventory/shownInventory';
+import type { ToInventory } from '../../../src/webview/explorer/inventory/inventoryMessages';
+import { inventoryWords } from '../../../src/webview/explorer/inventory/inventoryWords';
 import { pageWords } from '../../../src/webview/explorer/pageWords';
 import type { FromPage, PageState, ToPage } from '../../../src/webview/explorer/messages';
 import { eventLine, incident, incidentDetails, incidentLines } from '../../fixtures/explorerPages';
@@ -67,7 +73,7 @@ describe("the explorer's page in a browser of its own", () => {
         await open({ theme, size: { width, height: 710 } });
         await show({}, incidentLines, { selected: 1 });
         await view.send({ type: 'details', details: incidentDetails });
-        await page.locator('.grid').focus();
+        await page.locator('.table .grid').focus();
         await row('Backup').waitFor();
         const file = `explorer-page-${theme.replace(' ', '-')}-${width}.png`;
         await page.screenshot({ path: path.join(vscodeTestRoot, 'pictures', file) });
@@ -328,7 +334,7 @@ describe("the explorer's page in a browser of its own", () => {
     await page.getByRole('tab', { name: 'Events' }).press('ArrowRight');
     await sent('showView', { view: 'findings' });
     await page.getByRole('tabpanel', { name: 'Findings, 3 incidents to review' }).waitFor();
-    assert.equal(await page.locator('.grid').isVisible(), false);
+    assert.equal(await page.locator('.table .grid').isVisible(), false);
     const state = await page.evaluate(() => (globalThis as unknown as { kept: PageState }).kept);
     await page.close();
     await open({ state });
@@ -343,7 +349,7 @@ describe("the explorer's page in a browser of its own", () => {
   it('gives the table its height without a chart or filters', async () => {
     await open();
     await show({ chart: undefined, facets: [], findings: [] });
-    assert.ok((await page.locator('.grid').boundingBox())!.height > 300);
+    assert.ok((await page.locator('.table .grid').boundingBox())!.height > 300);
   });
 
   it('has the filters behind a button where there is little room', async () => {
@@ -462,5 +468,51 @@ describe("the explorer's page in a browser of its own", () => {
     await expanded.nth(1).waitFor({ state: 'detached' });
     const overflow = "document.querySelector('.findingsView').scrollWidth - innerWidth";
     assert.ok(Number(await page.evaluate(overflow)) <= 0, 'no text widens the view');
+  });
+
+  it('shows hostile text as text in Users and Keys, and drops columns for a narrow tab', async () => {
+    await open({ size: { width: 700, height: 710 }, state: { search: '', view: 'keys' } });
+    const texts = hostileTexts.map(({ text }) => text);
+    const notes = texts.map((text) => ({
+      words: [{ text }, { text, action: text }],
+      isWarning: true,
+    }));
+    const top = texts.map((text): InventoryLine => {
+      const cell = { words: [{ text }], below: [{ text }], title: text };
+      return {
+        kind: 'row',
+        search: text,
+        incident: { level: 'high', label: text },
+        cells: [cell, cell],
+      };
+    });
+    const columns = [
+      { id: 'kept', title: 'Kept', width: 400, grow: 1 },
+      { id: 'dropped', title: 'Dropped', width: 400, drop: 1 },
+    ];
+    const inventory: ShownInventory = {
+      ...{ version: 1, lines: top.length, count: '', asOf: undefined, sorting: undefined, columns },
+      ...{ notes, listings: notes, command: texts.join(), add: { id: '', label: '' } },
+      empty: undefined,
+      groups: texts.map((id) => ({ id, title: id, summary: id, items: [[{ text: id }]] })),
+    };
+    const words = inventoryWords();
+    const message: ToInventory = {
+      type: 'inventory',
+      words,
+      inventory,
+      top,
+      isSame: false,
+      selected: 0,
+    };
+    await view.send({ type: 'view', view: 'keys', message });
+    await page.locator('.entry[aria-selected="true"]').waitFor();
+    assert.equal(await page.locator('img, script:not(:first-of-type), iframe, a, b').count(), 0);
+    assert.equal(await page.getByRole('button', { name: 'Dropped' }).count(), 0);
+    assert.equal(await page.getByRole('columnheader', { name: 'Dropped' }).count(), 1);
+    const overflow = "document.querySelector('.inventory.keys').scrollWidth - innerWidth";
+    assert.ok(Number(await page.evaluate(overflow)) <= 0, 'no text widens the view');
+    await page.setViewportSize({ width: 1500, height: 710 });
+    await page.getByRole('button', { name: 'Dropped' }).waitFor();
   });
 });

@@ -18,7 +18,7 @@ const maxKeys = 40;
 const maxRuns = 12;
 
 /** As findings and CloudHSM CLI name it. */
-function roleName(role: string | null): string {
+export function roleName(role: string | null): string {
   const names: Partial<Record<string, string>> = {
     'crypto officer': l10n.t('admin'),
     'precrypto officer': l10n.t('unactivated admin'),

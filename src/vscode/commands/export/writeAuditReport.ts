@@ -9,14 +9,17 @@ import type { CommandFactory } from '../context';
 import { withCancellableProgress } from '../progress';
 import { shownRecord } from '../record/shownRecord';
 import { shownSafety } from '../record/shownSafety';
+import { addressOf, type Chosen } from '../views/explorerTarget';
 import { askForTarget, folderOf } from './exportTarget';
 import { offerReport } from './reportPreview';
 import { verdictOf } from '../../../answers/questions/audit';
 import { reportBytes, type ReportOptions } from '../../../answers/questions/report';
 
-/** Asks for a period, writes the report on the logs that are shown, and offers to show it. */
-export const writeAuditReport: CommandFactory = (context) => async () => {
-  const { sources, set, record } = await shownRecord(context);
+/** Asks for a period, writes the report on a cluster's row or the logs that are shown, and offers to show it. */
+export const writeAuditReport: CommandFactory = (context) => async (chosen?: Chosen) => {
+  const isRow = chosen !== undefined && 'kind' in chosen && chosen.kind === 'cluster';
+  const [cluster] = isRow ? addressOf(chosen).sources : [];
+  const { sources, set, record } = await shownRecord(context, cluster);
   const { rules, rulesFile } = await context.teamRules.read();
   const span = await askForPeriod(record);
   if (span === undefined) return;

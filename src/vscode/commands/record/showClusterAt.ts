@@ -8,7 +8,10 @@ import { parseTimeRange } from '../../../log/time/timeRange';
 import { scratchText } from '../../documents/files/scratchTexts';
 import type { CommandFactory, Context } from '../context';
 import { shownRecord } from './shownRecord';
-import { type LogSet, unreadOf } from '../../../answers/logSet';
+import { allOf, withoutTime } from '../../../log/search/search';
+import { searchOfTime } from '../../../log/search/searchText';
+import { showState } from '../views/explore';
+import { LogSet, unreadOf } from '../../../answers/logSet';
 import { noteText } from '../../../answers/note';
 import { atOnce } from '../../../log/slices';
 
@@ -19,14 +22,20 @@ interface Moments {
 }
 
 interface Question {
+  /** The view of the explorer that shows one time; undefined for a text. */
+  readonly view?: 'users' | 'keys' | undefined;
   readonly title: string;
   readonly hint: string;
   readonly parse: (text: string, log: LogTimes) => Moments | undefined;
 }
 
-/** Lists the users, keys, open logins and HSMs at one time, or compares two times. */
-export const showClusterAt: CommandFactory = (context) => () =>
+/**
+ * Shows the users, keys, open logins and HSMs at one time, or compares two times. The views that
+ * ask for a time pass their own id.
+ */
+export const showClusterAt: CommandFactory = (context) => (view?: unknown) =>
   showStates(context, {
+    view: view === 'keys' || view === 'users' ? view : context.prefersText() ? undefined : 'users',
     title: vscode.l10n.t('Show the Cluster at a Time'),
     hint: vscode.l10n.t(
       'Type a time, or two with “to” between them to compare. Leave empty for the end of the log.',
@@ -54,9 +63,30 @@ function twoMoments(text: string, { first, last }: LogTimes): Moments | undefine
 }
 
 async function showStates(context: Context, question: Question): Promise<void> {
-  const { set, record } = await shownRecord(context);
-  const moments = await askForMoments(question, record);
-  if (moments === undefined) return;
+  const tab = context.activeExplorer();
+  // An explorer has replayed its logs already, and may still be reading.
+  const times = tab && new LogSet(tab.logs).times;
+  const shown = Number.isFinite(times?.first) ? undefined : await shownRecord(context);
+  const log = shown?.record ?? times;
+  const moments =
+    log && (await askForMoments(question, log, tab?.document.explored.reading.soFar.unread));
+  if (log === undefined || moments === undefined) return;
+  const { view } = question;
+  if (view !== undefined && moments.from === undefined) {
+    const until = searchOfTime({
+      from: -Infinity,
+      to: moments.to === log.last ? Infinity : moments.to + 1,
+    });
+    const terms = tab === undefined ? '' : withoutTime(tab.search);
+    await showState(context, () => ({ view, search: allOf(terms, until) }));
+  } else await showAsText(context, shown ?? (await shownRecord(context)), moments);
+}
+
+async function showAsText(
+  context: Context,
+  { set, record }: Awaited<ReturnType<typeof shownRecord>>,
+  moments: Moments,
+): Promise<void> {
   const warnings = warningsOf(set);
   const write = (state: NamedState, other?: NamedState): Promise<vscode.Uri> =>
     scratchText(
@@ -89,6 +119,7 @@ function warningsOf(set: LogSet): string {
 async function askForMoments(
   { title, hint, parse }: Question,
   log: LogTimes,
+  unread: readonly unknown[] = [],
 ): Promise<Moments | undefined> {
   const span = vscode.l10n.t(
     'The log holds {0} to {1} (UTC).',
@@ -102,7 +133,9 @@ async function askForMoments(
     validateInput: (text) => {
       const moments = parse(text.trim(), log);
       if (moments === undefined) return ambiguousTimeMessage(text) ?? hint;
-      return moments.to < log.first ? `${span} ${vscode.l10n.t('Type a later time.')}` : undefined;
+      return moments.to < log.first && unread.length === 0
+        ? `${span} ${vscode.l10n.t('Type a later time.')}`
+        : undefined;
     },
   });
   return typed === undefined ? undefined : parse(typed.trim(), log);

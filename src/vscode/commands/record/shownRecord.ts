@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import * as vscode from 'vscode';
 import { LogSet } from '../../../answers/logSet';
 import { readLogs } from '../../../answers/reading/fileReading';
@@ -20,11 +21,13 @@ interface ShownRecord {
 }
 
 /**
- * Replays the logs that are shown.
+ * Replays the logs that are shown, or else all of a cluster, which need not be open.
  * @throws HumanError for search results, several clusters, or logs without times
  */
-export async function shownRecord(context: Context): Promise<ShownRecord> {
-  const { logs: shown } = await contiguousEvents(context);
+export async function shownRecord(context: Context, cluster?: vscode.Uri): Promise<ShownRecord> {
+  const shown = cluster
+    ? await wholeCluster(context, cluster)
+    : (await contiguousEvents(context)).logs;
   if (shown.some(({ source }) => searchAddress(source) !== undefined)) {
     throw new HumanError(
       vscode.l10n.t(
@@ -40,6 +43,21 @@ export async function shownRecord(context: Context): Promise<ShownRecord> {
       throw new HumanError(vscode.l10n.t('No event with a time was found in this log.'));
     }
     return { sources: logs.map(({ source }) => source), set, record };
+  });
+}
+
+function wholeCluster({ explorers }: Context, source: vscode.Uri): Promise<readonly SourceLog[]> {
+  return withCancellableProgress(vscode.l10n.t('Reading the cluster’s logs'), async (signal) => {
+    const request = { source, search: '', isTail: false, isWhole: true, changed: () => undefined };
+    const held = await (await explorers()).hold(request);
+    try {
+      signal.throwIfAborted();
+      const logs = await Promise.race([held.logs(), once(signal, 'abort').then(() => [])]);
+      signal.throwIfAborted();
+      return logs.map((log) => log.unbroken?.() ?? log);
+    } finally {
+      held.dispose();
+    }
   });
 }
 

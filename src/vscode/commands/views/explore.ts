@@ -166,6 +166,10 @@ export const mergeOpenLogs: CommandFactory = (context) => async () => {
   if (sources.length > 1 || more.length > 0) await showLogs(context, [...sources, ...more]);
 };
 
+export function showView(view: NonNullable<TabRequest['view']>): CommandFactory {
+  return leadingTo(() => ({ view }));
+}
+
 export const searchEvents = leadingTo(() => ({ focus: 'focusSearch' }));
 export const searchAgain = leadingTo(() => ({ readAction: ReadAction.reload }));
 export const openTimeRange = leadingTo(() => ({ focus: 'focusTime' }));

@@ -41,6 +41,8 @@ export interface HoldRequest {
   readonly search: string;
   /** Whether to follow new events. */
   readonly isTail: boolean;
+  /** Whether to read all of a cluster, however large. */
+  readonly isWhole?: boolean;
   readonly changed: () => void;
 }
 

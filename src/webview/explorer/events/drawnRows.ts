@@ -1,21 +1,23 @@
-import type { Line } from '../../../answers/explorerModel/shown';
-import { lineView, type LineState } from './lineView';
-import type { LinkHost } from '../wording';
-
-/** A visible line; `content` is undefined while it loads. */
-export interface ScreenLine extends LineState {
-  readonly content: Line | undefined;
+/** A visible line, with all that its row depends on. */
+export interface DrawnLine<Content> {
+  /** Its index in the table. */
+  readonly line: number;
+  /** Undefined while it loads. */
+  readonly content: Content | undefined;
   /** From the top of the table, in CSS pixels. */
   readonly y: number;
+  readonly isActive: boolean;
+  readonly isSelected?: boolean;
+  readonly columns?: unknown;
 }
 
 /** The visible rows. Unchanged rows are only moved, which keeps layout cheap while scrolling. */
-export class DrawnRows {
+export class DrawnRows<ScreenLine extends DrawnLine<unknown>> {
   private drawn = new Map<number, { readonly of: ScreenLine; readonly row: HTMLElement }>();
 
   constructor(
     private readonly root: HTMLElement,
-    private readonly host: LinkHost,
+    private readonly draw: (line: ScreenLine) => HTMLElement,
   ) {}
 
   show(lines: readonly ScreenLine[]): void {
@@ -23,8 +25,7 @@ export class DrawnRows {
     this.drawn = new Map(
       lines.map((of) => {
         const old = before.get(of.line);
-        const row =
-          old !== undefined && isSame(old.of, of) ? old.row : lineView(of.content, of, this.host);
+        const row = old !== undefined && isSame(old.of, of) ? old.row : this.draw(of);
         return [of.line, { of, row }];
       }),
     );
@@ -38,7 +39,7 @@ export class DrawnRows {
   }
 }
 
-function isSame(one: ScreenLine, other: ScreenLine): boolean {
+function isSame(one: DrawnLine<unknown>, other: DrawnLine<unknown>): boolean {
   return (
     (one.content === other.content ||
       JSON.stringify([one.content, one.columns]) ===

@@ -1,12 +1,10 @@
-import type { Line } from '../../../answers/explorerModel/shown';
-
 /** Lines per request. */
 const blockLength = 128;
 /** The cache limit: a few hundred screens. */
 const maxKept = 100 * blockLength;
 
 /** Caches the lines and requests of the table's current version. */
-export class LineStore {
+export class LineStore<Line> {
   private lines = new Map<number, Line>();
   private asked = new Set<number>();
   private count = 0;

@@ -1,11 +1,12 @@
 import { type Line, type Overview, textOf } from '../../../answers/explorerModel/shown';
 import { element } from '../../rendering';
-import { DrawnRows, type ScreenLine } from './drawnRows';
+import { DrawnRows, type DrawnLine } from './drawnRows';
 import type { FromPage, PageWords, RowItem } from '../messages';
 import { LineStore } from './lineStore';
-import { lineId } from './lineView';
+import { lineId, type LineState, lineView } from './lineView';
 import { RowMenu } from './rowMenu';
 import { TableHead } from './tableHead';
+import { ScrollBar } from '../scrollBar';
 import { Scroller } from '../scroller';
 import type { LinkHost } from '../wording';
 
@@ -13,6 +14,8 @@ import type { LinkHost } from '../wording';
 const lineHeight = 22;
 /** The delay before the scroll position is reported. */
 const debounceMs = 150;
+
+type ScreenLine = DrawnLine<Line> & LineState;
 
 export interface TableHost extends LinkHost {
   readonly words: PageWords;
@@ -44,14 +47,13 @@ export class Table {
   private readonly grid: HTMLElement;
   private readonly rows = element('div', { class: 'rows', role: 'rowgroup' });
   private readonly day = element('div', { class: 'row day onTop', 'aria-hidden': 'true' });
-  private readonly bar = element('div', { class: 'scrollbar', 'aria-hidden': 'true' });
   private readonly marks = element('div', { class: 'failureMarks', 'aria-hidden': 'true' });
-  private readonly track = element('div');
   private readonly head: TableHead;
   private readonly menu: RowMenu;
   private readonly scroller = new Scroller(lineHeight);
-  private readonly store: LineStore;
-  private readonly drawn: DrawnRows;
+  private readonly bar = new ScrollBar(this.scroller, () => this.moved());
+  private readonly store: LineStore<Line>;
+  private readonly drawn: DrawnRows<ScreenLine>;
   private content: TableContent | undefined;
   /** The focused line. */
   private active: number | undefined;
@@ -61,7 +63,6 @@ export class Table {
   private isStale = false;
   /** A key that needs the end of the table before it is known, and the keys pressed after it. */
   private waitingKeys: KeyboardEvent[] = [];
-  private barPlace = 0;
   private frame: number | undefined;
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -70,11 +71,9 @@ export class Table {
     this.store = new LineStore((version, first, count) =>
       host.send({ type: 'lines', version, first, count }),
     );
-    this.drawn = new DrawnRows(this.rows, host);
+    this.drawn = new DrawnRows(this.rows, (line) => lineView(line.content, line, host));
     this.head = new TableHead(words, host.send);
     this.menu = new RowMenu({ ...host, copy: () => this.copy() });
-    this.bar.append(this.track);
-    this.bar.tabIndex = -1;
     this.grid = element(
       'div',
       { class: 'grid', role: 'grid', tabindex: '0', 'aria-multiselectable': 'true' },
@@ -82,9 +81,8 @@ export class Table {
       this.rows,
     );
     this.grid.setAttribute('aria-label', words.events);
-    this.root = element('div', { class: 'table' }, this.grid, this.day, this.bar, this.marks);
+    this.root = element('div', { class: 'table' }, this.grid, this.day, this.bar.root, this.marks);
     this.root.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
-    this.bar.addEventListener('scroll', () => this.followBar());
     // Keep focus on the grid, because rows are replaced while scrolling.
     this.rows.addEventListener('mousedown', (event) => event.preventDefault());
     this.rows.addEventListener('click', (event) => this.click(event));
@@ -174,7 +172,7 @@ export class Table {
     const { scroller, store } = this;
     const { first, end } = scroller.shown;
     store.want(first, end);
-    if (this.hasEnd) this.paintBar();
+    if (this.hasEnd) this.bar.paint();
     this.marks.hidden = (this.content?.lines ?? 0) <= scroller.page;
     if (this.isStale) return;
     const lines: ScreenLine[] = [];
@@ -210,29 +208,9 @@ export class Table {
     this.day.style.transform = `translateY(${isPushed ? -(offset % lineHeight) : 0}px)`;
   }
 
-  private paintBar(): void {
-    const { track, trackPlace } = this.scroller;
-    this.track.style.height = `${track}px`;
-    if (Math.abs(this.bar.scrollTop - trackPlace) < 1) return;
-    this.bar.scrollTop = trackPlace;
-    this.barPlace = this.bar.scrollTop;
-  }
-
-  /** Follows the scroll bar, ignoring the events that `paintBar` causes. */
-  private followBar(): void {
-    if (Math.abs(this.bar.scrollTop - this.barPlace) < 1) return;
-    this.barPlace = this.bar.scrollTop;
-    this.scroller.moveToTrack(this.barPlace);
-    this.moved();
-  }
-
   private wheel(event: WheelEvent): void {
     this.waitingKeys = [];
-    if (event.ctrlKey) return; // zooms
-    event.preventDefault();
-    const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? lineHeight : 1;
-    this.scroller.moveBy(event.deltaY * unit);
-    this.moved();
+    this.bar.wheel(event);
   }
 
   private moved(): void {

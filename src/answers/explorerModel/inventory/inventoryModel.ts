@@ -1,0 +1,303 @@
+import * as l10n from '@vscode/l10n';
+import { type History, readHistory } from '../../../cluster/findings/activities';
+import { RecordFacts } from '../../../cluster/findings/recordFacts';
+import type { NamedState } from '../../../cluster/names/namedState';
+import type { NamedListing } from '../../../log/listings/listing';
+import { type Search, withoutTime } from '../../../log/search/search';
+import { searchOfTime } from '../../../log/search/searchText';
+import type { Steps } from '../../../log/slices';
+import type { LogSet } from '../../logSet';
+import { stateOf } from '../../questions/state';
+import { remark, warning } from '../../reading/readableLogs';
+import type { Explored } from '../explored';
+import type { ExplorerModel } from '../explorerModel';
+import { searchAction } from '../overview/emptyState';
+import type { Note } from '../shown';
+import { type Group, type Inventory, type Item, quiet } from './inventory';
+import { limitNotes, ListingAction, type ListingNotes, listingNotes } from './inventoryNotes';
+import { asksForEvents, eventTest, nameTest, type SubjectTest } from './inventorySearch';
+import { isListedKey, keyInventory } from './keyInventory';
+import type {
+  InventoryKind,
+  InventoryLine,
+  ShownGroup,
+  ShownInventory,
+  Sorting,
+} from './shownInventory';
+import { userInventory } from './userInventory';
+
+/** A group lists this many members. The search finds the others. */
+const maxMembers = 50;
+
+type Source = Pick<ExplorerModel, 'facts' | 'logSet' | 'selection'>;
+
+/** Caches a value as long as what it depends on stays the same. */
+class Cached<Value> {
+  private known: { readonly from: readonly unknown[]; readonly value: Value } | undefined;
+
+  get value(): Value | undefined {
+    return this.known?.value;
+  }
+
+  isFor(from: readonly unknown[]): boolean {
+    return this.known?.from.every((one, at) => one === from[at]) === true;
+  }
+
+  *of(from: readonly unknown[], compute: () => Steps<Value>): Steps<Value> {
+    if (this.known === undefined || !this.isFor(from))
+      this.known = { from, value: yield* compute() };
+    return this.known.value;
+  }
+}
+
+interface Built extends ListingNotes {
+  readonly inventory: Inventory;
+  readonly notes: readonly Note[];
+}
+
+/**
+ * The Users view or the Keys view: the `state` of the explorer's logs at the end of its search. `build`
+ * reads the record. Searching and sorting only use its result, and so are quick.
+ */
+export class InventoryModel {
+  private readonly state = new Cached<NamedState>();
+  private readonly activity = new Cached<{ facts: RecordFacts; history: History }>();
+  private readonly built = new Cached<Built>();
+  private readonly ofEvents = new Cached<SubjectTest>();
+  private sorted:
+    | { readonly from: Built; readonly by: string; readonly items: readonly Item[] }
+    | undefined;
+  private shown: readonly (Item | string)[] = [];
+  private columns: Inventory['columns'] = [];
+  private version = 0;
+
+  constructor(
+    private readonly kind: InventoryKind,
+    private readonly source: Source,
+  ) {}
+
+  /** Whether `show` would be up to date without `build`. */
+  get isBuilt(): boolean {
+    const { found, search } = this.source.selection;
+    return (
+      this.built.isFor(this.inputs) && (!asksForEvents(search) || this.ofEvents.isFor([found]))
+    );
+  }
+
+  /** Whether `count` would give what it gave last. */
+  get isCounted(): boolean {
+    const { logSet, selection } = this.source;
+    return this.state.isFor([logSet, selection.search.time.to]);
+  }
+
+  private get inputs(): readonly unknown[] {
+    const { facts, logSet, selection } = this.source;
+    return [
+      logSet,
+      selection.search.time.to,
+      facts.verdict,
+      facts.clock,
+      JSON.stringify(facts.state.unread),
+      facts.state.isReading,
+    ];
+  }
+
+  /** The logs, if they have a state. */
+  private get set(): LogSet | undefined {
+    const { logSet, facts } = this.source;
+    return logSet?.refusal === undefined && Number.isFinite(facts.record?.first)
+      ? logSet
+      : undefined;
+  }
+
+  /** How many users or keys there are, whatever the search. For the view's tab. */
+  *count(): Steps<string | undefined> {
+    const { set } = this;
+    if (set === undefined) return undefined;
+    const { users, keys } = yield* this.stateIn(set);
+    return this.source.facts.clock.count(
+      this.kind === 'users' ? users.length : keys.filter(isListedKey).length,
+    );
+  }
+
+  private stateIn(set: LogSet): Steps<NamedState> {
+    const { to } = this.source.selection.search.time;
+    return this.state.of([set, to], function* () {
+      return (yield* stateOf(set, { at: to === Infinity ? undefined : to - 1 })).state;
+    });
+  }
+
+  /** @param added the listings that the user has added, including any that could not be read */
+  *build(added: readonly NamedListing[] = []): Steps<void> {
+    const { set, kind, inputs } = this;
+    const { facts: explored, selection } = this.source;
+    if (set === undefined) return;
+    const state = yield* this.stateIn(set);
+    const isPart = set.isPart || (explored.state.unread ?? []).length > 0;
+    const activity = yield* this.activity.of([state, isPart], function* () {
+      const facts = yield* RecordFacts.read(yield* set.record(), -Infinity, state.at + 1, isPart);
+      return { facts, history: yield* readHistory(facts) };
+    });
+    yield* this.built.of(inputs, function* () {
+      const known = { ...activity, state, verdict: explored.verdict, clock: explored.clock };
+      const inventory = yield* (kind === 'users' ? userInventory : keyInventory)(known);
+      const listings = listingNotes(kind, known, added);
+      const hasListing = state.listings.some((listing) => listing[kind] > 0);
+      return { inventory, ...listings, notes: limitNotes(kind, known, explored, hasListing) };
+    });
+    if (asksForEvents(selection.search))
+      yield* this.ofEvents.of([selection.found], () => eventTest(explored, selection.found, kind));
+  }
+
+  /** Searches and sorts what was last built. */
+  show(sorting: Sorting | undefined): ShownInventory {
+    const { kind, source } = this;
+    const { facts, selection } = source;
+    const { search } = selection;
+    const reason = whyNoState(facts, source.logSet);
+    const built = reason === undefined ? this.built.value : undefined;
+    const { items = [], columns = [], groups = [] } = built?.inventory ?? {};
+    const isNamed = nameTest(search);
+    const isInEvents = asksForEvents(search) ? this.ofEvents.value : undefined;
+    const test: SubjectTest = (subject) => isNamed(subject) && isInEvents?.(subject) !== false;
+    const found = built === undefined ? [] : this.inOrder(built, sorting).filter(test);
+    const shownGroups = groups.flatMap((group) => shownGroup(group, test, facts));
+    const waiting = remark(l10n.t('Reading the logs…'));
+    const { to } = search.time;
+    this.columns = columns;
+    this.shown = withHeadings(found, kind);
+    return {
+      version: ++this.version,
+      lines: this.shown.length,
+      count: built === undefined ? '' : countText(kind, found.length, items.length, facts),
+      asOf:
+        to === Infinity
+          ? undefined
+          : `${facts.clock.shortDate(to - 1)} ${facts.clock.time(to - 1)}`,
+      columns: columns.map(({ id, title, width, grow, drop, startsDown }) => ({
+        id,
+        title,
+        width,
+        grow,
+        drop,
+        startsDown,
+      })),
+      sorting,
+      notes: built?.notes ?? [],
+      listings: built?.listings ?? [],
+      command: built?.command,
+      add: {
+        id: ListingAction.add,
+        label: kind === 'keys' ? l10n.t('Add a key list…') : l10n.t('Add a user list…'),
+      },
+      empty:
+        found.length > 0
+          ? undefined
+          : (reason ?? (built ? nothingFound(kind, search, items.length) : waiting)),
+      groups: shownGroups,
+    };
+  }
+
+  /** Up to `count` lines of the last `show`, starting at the zero-based `first`. */
+  lines(first: number, count: number): readonly InventoryLine[] {
+    return this.shown.slice(first, first + count).map((item) => {
+      if (typeof item === 'string') return { kind: 'heading', text: item };
+      const { term, involvement } = item;
+      const incident = involvement && { level: involvement.level, label: involvement.label };
+      const cells = this.columns.map((column) => column.cell(item));
+      return { kind: 'row', search: term, ...(incident && { incident }), cells };
+    });
+  }
+
+  /** The line of a row by its `search`; undefined if it is not shown. */
+  lineOf(search: string | undefined): number | undefined {
+    const line = this.shown.findIndex((item) => typeof item !== 'string' && item.term === search);
+    return line < 0 ? undefined : line;
+  }
+
+  private inOrder(built: Built, sorting: Sorting | undefined): readonly Item[] {
+    const by = JSON.stringify(sorting ?? null);
+    if (this.sorted?.from !== built || this.sorted.by !== by)
+      this.sorted = { from: built, by, items: sortedItems(built.inventory, sorting) };
+    return this.sorted.items;
+  }
+}
+
+/** Those in incidents come first, by default in the order of their incidents. */
+function sortedItems({ items, columns }: Inventory, sorting: Sorting | undefined): readonly Item[] {
+  const column = columns.find(({ id }) => id === sorting?.column);
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  const sign = sorting?.isDown === true ? -1 : 1;
+  return items
+    .map((item) => ({
+      item,
+      value: column ? column.order(item) : (item.involvement?.rank ?? null),
+    }))
+    .sort(({ item: one, value: own }, { item: other, value }) => {
+      const first = Number(!one.involvement) - Number(!other.involvement);
+      if (first !== 0 || own === null || value === null)
+        return first || Number(own === null) - Number(value === null);
+      const order =
+        typeof own === 'string' ? compare(own, String(value)) : Number(own) - Number(value);
+      return column ? sign * order : order;
+    })
+    .map(({ item }) => item);
+}
+
+function withHeadings(items: readonly Item[], kind: InventoryKind): readonly (Item | string)[] {
+  const others = items.findIndex(({ involvement }) => involvement === undefined);
+  // A user's row names the incident itself.
+  if (others <= 0 || kind === 'users') return items;
+  const [first, second] = [l10n.t('In incidents'), l10n.t('Other persistent keys')];
+  return [first, ...items.slice(0, others), second, ...items.slice(others)];
+}
+
+function shownGroup(group: Group, test: SubjectTest, { clock }: Explored): readonly ShownGroup[] {
+  const members = group.members.filter(test);
+  if (members.length === 0) return [];
+  const items = members.slice(0, maxMembers).map((member) => member.words());
+  const more = members.length - items.length;
+  if (more > 0)
+    items.push([quiet(l10n.t('{0} more. Search for one to see it.', clock.count(more)))]);
+  const { id, isCompact = false } = group;
+  return [{ id, isCompact, items, ...group.describe(members) }];
+}
+
+/** `6 keys`, `2 of 6 keys` */
+function countText(kind: InventoryKind, found: number, all: number, { clock }: Explored): string {
+  const count =
+    found === all ? clock.count(all) : l10n.t('{0} of {1}', clock.count(found), clock.count(all));
+  if (kind === 'keys') return all === 1 ? l10n.t('{0} key', count) : l10n.t('{0} keys', count);
+  return all === 1 ? l10n.t('{0} user', count) : l10n.t('{0} users', count);
+}
+
+/** Undefined also while the logs are replayed: the last table stays until the next is built. */
+function whyNoState(
+  { record, state, events }: Explored,
+  set: LogSet | undefined,
+): Note | undefined {
+  if (set?.refusal !== undefined) return warning(set.refusal);
+  if (state.isReading) return undefined;
+  if (events.length === 0)
+    return remark(l10n.t('There are no audit events, so no users or keys are known.'));
+  return record === undefined || Number.isFinite(record.first)
+    ? undefined
+    : warning(l10n.t('These events have no times. Get the log again with its Time lines.'));
+}
+
+function nothingFound(kind: InventoryKind, search: Search, all: number): Note {
+  if (all > 0) {
+    const text =
+      kind === 'keys'
+        ? l10n.t('No persistent key matches the search.')
+        : l10n.t('No user matches the search.');
+    const time = searchOfTime(search.time);
+    return remark(text, searchAction(time, l10n.t('Clear the search')));
+  }
+  const text =
+    kind === 'keys'
+      ? l10n.t('The log shows no persistent key at this time.')
+      : l10n.t('The log shows no user at this time.');
+  const now = searchAction(withoutTime(search), l10n.t('Go to the end of the log'));
+  return remark(text, search.time.to === Infinity ? undefined : now);
+}

@@ -1,0 +1,157 @@
+/** What the Users and Keys views say above their tables. */
+import { basename, isAbsolute } from 'node:path';
+import * as l10n from '@vscode/l10n';
+import type { ComparedListing } from '../../../cluster/names/comparedListings';
+import { listCommand } from '../../../cluster/names/listingNotes';
+import { userKey } from '../../../log/event/who';
+import type { NamedListing } from '../../../log/listings/listing';
+import { printable } from '../../../log/text/printable';
+import { ReadAction, remark, warning } from '../../reading/readableLogs';
+import type { Explored } from '../explored';
+import type { Note, Part } from '../shown';
+import type { InventoryFacts } from './inventory';
+import type { InventoryKind, ShownInventory } from './shownInventory';
+
+/** The ids of actions. Those about one listing are followed by its path. */
+export const ListingAction = { add: 'addListing', menu: 'listing ', time: 'listingTime ' } as const;
+
+export type ListingNotes = Pick<ShownInventory, 'listings' | 'command'>;
+
+/**
+ * Names the listings of a view and says how well they fit, or invites one.
+ * @param added those that the user has added, including any that could not be read
+ */
+export function listingNotes(
+  kind: InventoryKind,
+  known: InventoryFacts,
+  added: readonly NamedListing[],
+): ListingNotes {
+  const { listings: all, notes } = known.facts.record.names;
+  const own = all.filter(({ users, keys, pages }) =>
+    kind === 'users' ? users.length > 0 : keys.length + pages.length > 0,
+  );
+  const unread = added
+    .filter(({ file }) => !all.some((one) => one.file === file))
+    .map(({ file }) => ({ words: around(l10n.t('{0} is not used.'), file), isWarning: true }));
+  const named = own.flatMap((listing) => {
+    const about = notes.filter(({ file }) => kind === 'keys' && file === listing.file);
+    const sentenceOf = (wanted: string): readonly string[] =>
+      about.flatMap((note) => (note.kind === wanted ? note.sentence : []));
+    const [unmatched] = sentenceOf('unmatched');
+    const fit = unmatched ?? sentenceOf('matched')[0] ?? usersFit(listing, known);
+    return [
+      sourceNote(listing, fit, unmatched !== undefined, kind, known),
+      ...sentenceOf('partial').map((sentence) => warning(`${nameOf(listing.file)}: ${sentence}`)),
+    ];
+  });
+  const command = kind === 'keys' ? listCommand() : 'cloudhsm-cli user list';
+  if (own.length > 0) {
+    const isPartial = kind === 'keys' && notes.some((note) => note.kind === 'partial');
+    return { listings: [...unread, ...named], command: isPartial ? command : undefined };
+  }
+  const invitation =
+    kind === 'keys'
+      ? l10n.t(
+          'The log has no labels or key types. Save the output of this command as each crypto user:',
+        )
+      : l10n.t('The log does not show MFA, locks or older users. Save the output of this command:');
+  return { listings: [...unread, remark(invitation)], command };
+}
+
+function nameOf(file: string): string {
+  return printable(basename(file).replace(/\.gz$/, ''), 64);
+}
+
+/** Puts a file's name in the place of `{0}`. It is a link unless the file is the sample's. */
+function around(sentence: string, file: string): readonly Part[] {
+  const at = sentence.indexOf('{0}');
+  const action = isAbsolute(file) && { action: ListingAction.menu + file };
+  return [
+    { text: sentence.slice(0, at) },
+    { text: nameOf(file), ...action },
+    { text: sentence.slice(at + '{0}'.length) },
+  ];
+}
+
+function sourceNote(
+  { file, time }: ComparedListing,
+  fit: string,
+  isWarning: boolean,
+  kind: InventoryKind,
+  { clock }: InventoryFacts,
+): Note {
+  const source = kind === 'users' ? l10n.t('MFA and locks from {0}') : l10n.t('Labels from {0}');
+  const isAssumed = time.source === 'assumed';
+  // The middle of a UTC day is on the same date in nearly every time zone.
+  const when = time.from === time.at ? clock.dated(time.at) : clock.date((time.from + time.at) / 2);
+  const rest = isAssumed
+    ? l10n.t(': {0} Its time is assumed to be the end of the log.', fit)
+    : l10n.t(' of {0}: {1}', when, fit);
+  const action = { id: ListingAction.time + file, label: l10n.t('Set its time…') };
+  return {
+    words: [...around(isWarning ? '{0}' : source, file), { text: rest }],
+    isWarning,
+    ...(isAssumed && isAbsolute(file) && { action }),
+  };
+}
+
+function usersFit({ users }: ComparedListing, { state, clock }: InventoryFacts): string {
+  const listed = new Set(users.map(({ name }) => userKey(name)));
+  const { length } = state.users.filter(({ name }) => listed.has(userKey(name)));
+  return l10n.t(
+    'it has {0} of these {1} users.',
+    clock.count(length),
+    clock.count(state.users.length),
+  );
+}
+
+/** What the table may lack, and how to get the rest. */
+export function limitNotes(
+  kind: InventoryKind,
+  { facts, state: { at }, clock }: InventoryFacts,
+  { state }: Explored,
+  hasListing: boolean,
+): readonly Note[] {
+  if (facts.isPart) {
+    const canRead = state.canFetch && !state.isReading && (state.unread ?? []).length > 0;
+    const text =
+      kind === 'keys'
+        ? l10n.t(
+            'Only part of the log is loaded. Keys that were created or deleted in the rest may be missing or out of date.',
+          )
+        : l10n.t(
+            'Only part of the log is loaded. Users who were created or deleted in the rest may be missing or out of date.',
+          );
+    const rest = { id: ReadAction.rest, label: l10n.t('Read the rest') };
+    return [warning(text, canRead ? rest : undefined)];
+  }
+  if (facts.record.isMixed)
+    return [
+      warning(
+        l10n.t(
+          'A log mixes HSMs without naming them, so creators and HSMs are mostly unknown. Explore the log of each HSM as a separate file.',
+        ),
+      ),
+    ];
+  const notes: Note[] = [];
+  if (facts.lacksOtherHsms(at)) {
+    const text = l10n.t('This is the log of one HSM, and the cluster has others.');
+    notes.push(
+      warning(text, state.canFetch ? undefined : { id: 'addLogs', label: l10n.t('Add logs…') }),
+    );
+  }
+  if (!facts.record.isFromStart && !hasListing) {
+    const first = clock.date(facts.first);
+    notes.push(
+      remark(
+        kind === 'keys'
+          ? l10n.t('The log begins on {0}. Older keys are here only if an event names them.', first)
+          : l10n.t(
+              'The log begins on {0}. Older users are here only if an event names them.',
+              first,
+            ),
+      ),
+    );
+  }
+  return notes;
+}

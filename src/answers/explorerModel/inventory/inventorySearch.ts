@@ -1,0 +1,89 @@
+/** Applies the explorer's search to users and keys. Its end is their time, and its start is ignored. */
+import { userKey } from '../../../log/event/who';
+import type { Search, TermCondition } from '../../../log/search/search';
+import {
+  exactNumberOf,
+  fragmentTest,
+  hsmTest,
+  userTest,
+  wordValue,
+} from '../../../log/search/valueMatching';
+import type { Steps } from '../../../log/slices';
+import type { EventMarks } from '../columns/eventMarks';
+import type { Explored } from '../explored';
+import type { Subject } from './inventory';
+
+export type SubjectTest = (subject: Subject) => boolean;
+
+/** Tests the terms that name something. They also find what is in no event. */
+export function nameTest({ terms }: Search): SubjectTest {
+  const tests = terms.flatMap(({ isNot, wanted }) => {
+    const test = conditionTest(wanted);
+    return test === undefined ? [] : (subject: Subject) => test(subject) !== isNot;
+  });
+  return (subject) => tests.every((test) => test(subject));
+}
+
+/** Whether a search has terms that only events can match, such as `is:failed`. */
+export function asksForEvents({ terms }: Search): boolean {
+  return terms.some(({ wanted }) => conditionTest(wanted) === undefined);
+}
+
+function conditionTest(wanted: TermCondition): SubjectTest | undefined {
+  switch (wanted.kind) {
+    case 'word': {
+      const test = fragmentTest(wordValue(wanted.word));
+      const handle = exactNumberOf(wanted.word)?.toString();
+      return ({ text, keys }) =>
+        test(text) || (handle !== undefined && keys.some((key) => key.handle === handle));
+    }
+    case 'text': {
+      const lower = wanted.text.toLowerCase();
+      return ({ text }) => text.includes(lower);
+    }
+    case 'user':
+    case 'by': {
+      const test = userTest(wanted.values);
+      return ({ users }) => users.some(test);
+    }
+    case 'hsm': {
+      const test = hsmTest(wanted.values);
+      return ({ hsms }) => hsms.some(test);
+    }
+    case 'key': {
+      const handles = new Set(wanted.numbers.map(String));
+      const labels = new Set<string | null>(wanted.labelled?.map(({ label }) => label));
+      return ({ keys }) =>
+        keys.some(({ handle, label }) => handles.has(handle) || labels.has(label));
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Tests whether one of the found events names a user, or a key. */
+export function* eventTest(
+  { events, logs }: Explored,
+  found: EventMarks,
+  by: 'users' | 'keys',
+): Steps<SubjectTest> {
+  const { kinds, keys } = events.columns;
+  const column = by === 'users' ? kinds : keys;
+  const seen = new Set<number>();
+  const named = new Set<string>();
+  yield* found.visit((places) => {
+    for (const place of places) {
+      if (seen.size === seen.add(column[place] ?? 0).size) continue;
+      if (by === 'keys') {
+        const { log, row } = events.eventAt(place);
+        logs[log]?.table.visitKeys(row, (key) => named.add(String(key)));
+        continue;
+      }
+      const { who, user, target } = events.kinds.all[kinds[place] ?? 0] ?? {};
+      for (const name of [who, user, target]) if (name !== undefined) named.add(userKey(name));
+    }
+  });
+  return by === 'users'
+    ? ({ users }) => users.some((name) => named.has(userKey(name)))
+    : ({ keys: own }) => own.some(({ handle }) => named.has(handle));
+}

@@ -1,0 +1,67 @@
+import * as l10n from '@vscode/l10n';
+import { formatName, formatTimes } from '../../../cluster/findings/names';
+import { groupedBy } from '../../../cluster/findings/series';
+import { anyOf } from '../../../log/search/searchText';
+import { termOf } from '../../../log/search/searchTerms';
+import { type Group, type InventoryFacts, type Member, quiet, searchable } from './inventory';
+
+/** The summary names this many users. */
+const maxNamed = 3;
+
+/** All session keys up to the time as one row, which unfolds to one line for each user. */
+export function sessionKeys({ history, state, clock }: InventoryFacts): Group {
+  const activities = history.activities.filter(({ object }) => object === 'session keys');
+  const open = groupedBy(
+    state.keys.filter(({ kind }) => kind === 'session'),
+    ({ madeBy }) => madeBy ?? undefined,
+  );
+  const summaries = new Map<Member, string>();
+  for (const [user, own] of groupedBy(activities, (activity) => activity.user)) {
+    const total = (...verbs: readonly string[]): number =>
+      own.reduce((sum, { verb, tally }) => sum + (verbs.includes(verb) ? tally.count : 0), 0);
+    const keys = open.get(user) ?? [];
+    const counts = [total('create'), total('import'), total('export'), keys.length];
+    const name = user === undefined ? l10n.t('unknown users') : formatName(user);
+    const term = user === undefined ? '' : termOf('user', user);
+    const sentence = l10n.t(
+      'Created: {0}. Imported: {1}. Exports: {2}. Still there: {3}.',
+      ...counts.map((count) => clock.count(count)),
+    );
+    const member: Member = {
+      term,
+      text: searchable(user, 'session keys', ...keys.map(({ handle }) => handle)),
+      users: user === undefined ? [] : [user],
+      keys,
+      hsms: [],
+      count: total('create', 'import'),
+      words: () => [{ text: name, ...(term !== '' && { search: term }) }, quiet(` ${sentence}`)],
+    };
+    const summary = l10n.t('{0} by {1}', clock.count(member.count), name);
+    const exports = total('export');
+    summaries.set(
+      member,
+      exports === 0
+        ? l10n.t('{0}, none exported', summary)
+        : l10n.t('{0}, exported {1}', summary, formatTimes(exports)),
+    );
+  }
+  return {
+    id: 'sessionKeys',
+    members: [...summaries.keys()].sort((one, other) => other.count - one.count),
+    describe: (members) => {
+      const total = members.reduce((sum, { count }) => sum + count, 0);
+      const left = members.reduce((sum, { keys }) => sum + keys.length, 0);
+      const users = members.flatMap((member) => member.users);
+      const parts = members.slice(0, maxNamed).map((one) => summaries.get(one) ?? '');
+      if (members.length > maxNamed) parts.push('…');
+      parts.push(left === 0 ? l10n.t('All gone') : l10n.t('{0} still there', clock.count(left)));
+      const isNamed = users.length === members.length && users.length <= maxNamed;
+      return {
+        title:
+          total === 1 ? l10n.t('1 session key') : l10n.t('{0} session keys', clock.count(total)),
+        summary: parts.join(' · '),
+        search: `${isNamed ? `${anyOf('by', users)} ` : ''}what:key`,
+      };
+    },
+  };
+}

@@ -1,0 +1,137 @@
+/** What the Users view sums up below its table. */
+import * as l10n from '@vscode/l10n';
+import { formatName } from '../../../cluster/findings/names';
+import { eachInSteps } from '../../../cluster/findings/series';
+import { roleOf } from '../../../cluster/record/clusterState';
+import { rowOf } from '../../../cluster/record/recordLog';
+import { roleName } from '../../../cluster/report/document/inventory';
+import { userKey } from '../../../log/event/who';
+import { termOf } from '../../../log/search/searchTerms';
+import type { Steps } from '../../../log/slices';
+import { printable } from '../../../log/text/printable';
+import { type Group, type InventoryFacts, type Member, quiet, searchable } from './inventory';
+
+/** The refused logins of each name, by `userKey`. Times are Unix µs, ascending. */
+type Refusals = ReadonlyMap<string, { readonly name: string; readonly times: number[] }>;
+
+export function* refusalsByName({ facts }: InventoryFacts): Steps<Refusals> {
+  const { places, times } = yield* facts.scan.refusedLogins();
+  const all = new Map<string, { name: string; times: number[] }>();
+  yield* eachInSteps(places.length, (at) => {
+    const event = places[at] ?? 0;
+    const name = facts.record.tableOf(event).user(rowOf(event));
+    if (name === undefined) return;
+    const own = all.get(userKey(name)) ?? { name, times: [] };
+    all.set(userKey(name), own);
+    own.times.push(times[at] ?? 0);
+  });
+  return all;
+}
+
+export function userGroups(known: InventoryFacts, refusals: Refusals): readonly Group[] {
+  return [deletedUsers(known), unknownNames(known, refusals), openLogins(known), hsms(known)];
+}
+
+function member(name: string, sentence: () => string, count = 1): Member {
+  const term = termOf('user', name);
+  const words: Member['words'] = () => [
+    { text: formatName(name), search: term },
+    quiet(sentence()),
+  ];
+  return { term, text: searchable(name), users: [name], keys: [], hsms: [], count, words };
+}
+
+function deletedUsers({ facts: { record }, state, clock }: InventoryFacts): Group {
+  const living = new Map(state.users.map(({ name, made }) => [name, made]));
+  const members = record.users.toReversed().flatMap(({ name, type, made, ended }) => {
+    if (ended === undefined || ended.time > state.at || living.get(name) === (made?.time ?? null))
+      return [];
+    const role = roleOf(type);
+    const by = record.actor(ended.event).name;
+    const sentences = () => [
+      role === null ? [] : `${printable(roleName(role), 64)}.`,
+      made === undefined ? [] : l10n.t('Created on {0}.', clock.date(made.time)),
+      by === undefined
+        ? l10n.t('Deleted on {0}.', clock.date(ended.time))
+        : l10n.t('Deleted on {0} by {1}.', clock.date(ended.time), formatName(by)),
+    ];
+    return member(name, () => ` ${sentences().flat().join(' ')}`);
+  });
+  return {
+    id: 'deleted',
+    members,
+    describe: ({ length }) => ({
+      title:
+        length === 1 ? l10n.t('1 deleted user') : l10n.t('{0} deleted users', clock.count(length)),
+      summary: '',
+    }),
+  };
+}
+
+function unknownNames({ facts, state, clock }: InventoryFacts, refusals: Refusals): Group {
+  const older = facts.record.users.filter(({ made }) => (made?.time ?? -Infinity) <= state.at);
+  const users = new Set([...older, ...state.users].map(({ name }) => userKey(name)));
+  const spans = new Map<Member, readonly number[]>();
+  for (const [key, { name, times }] of refusals) {
+    const count = (): string => (times.length === 1 ? '' : ` ${clock.count(times.length)}×`);
+    if (!users.has(key)) spans.set(member(name, count, times.length), times);
+  }
+  return {
+    id: 'unknown',
+    isCompact: true,
+    members: [...spans.keys()].sort((one, other) => other.count - one.count),
+    describe: (members) => {
+      let [first, last] = [Infinity, -Infinity];
+      for (const times of members.map((one) => spans.get(one) ?? []))
+        [first, last] = [Math.min(first, times[0] ?? first), Math.max(last, times.at(-1) ?? last)];
+      return {
+        title:
+          members.length === 1
+            ? l10n.t('1 unknown name tried to log in')
+            : l10n.t('{0} unknown names tried to log in', clock.count(members.length)),
+        summary: last - first < 60e6 ? clock.moment(first) : clock.span(first, last),
+        search: 'opcode:CN_LOGIN is:failed',
+      };
+    },
+  };
+}
+
+function openLogins({ state, clock }: InventoryFacts): Group {
+  const members = state.logins.map(({ user, since, hsm }) => {
+    const where = printable(hsm, 64);
+    const sentence = (): string =>
+      since === null
+        ? l10n.t('On {0}', where)
+        : l10n.t('On {0} since {1}', where, clock.moment(since));
+    return { ...member(user, () => ` ${sentence()}`), hsms: [hsm] };
+  });
+  return {
+    id: 'logins',
+    members,
+    describe: ({ length }) => ({
+      title: length === 1 ? l10n.t('1 open login') : l10n.t('{0} open logins', clock.count(length)),
+      summary: '',
+    }),
+  };
+}
+
+function hsms({ state, clock }: InventoryFacts): Group {
+  const members = state.hsms.flatMap(({ name, first, ended }): Member[] => {
+    if (ended !== null) return [];
+    const term = termOf('hsm', name);
+    const since = first === null ? '' : l10n.t('Events since {0}', clock.date(first));
+    const words: Member['words'] = () => [
+      { text: printable(name, 64), search: term },
+      quiet(` ${since}`),
+    ];
+    return [{ term, text: searchable(name), users: [], keys: [], hsms: [name], count: 1, words }];
+  });
+  return {
+    id: 'hsms',
+    members,
+    describe: ({ length }) => ({
+      title: length === 1 ? l10n.t('1 HSM') : l10n.t('{0} HSMs', clock.count(length)),
+      summary: '',
+    }),
+  };
+}

@@ -1,0 +1,51 @@
+/** What the two halves of the Users and Keys views tell each other. */
+import type {
+  InventoryLine,
+  ShownInventory,
+  Sorting,
+} from '../../../answers/explorerModel/inventory/shownInventory';
+import type { inventoryWords } from './inventoryWords';
+
+export type InventoryWords = Readonly<ReturnType<typeof inventoryWords>>;
+
+export interface ShownTable {
+  readonly type: 'inventory';
+  readonly words: InventoryWords;
+  readonly inventory: ShownInventory;
+  /** Whether it has the same search and sorting as before, so that the table stays where it is. */
+  readonly isSame: boolean;
+  /** The line of the selected row, if it is still listed. */
+  readonly selected: number | undefined;
+  /** The first lines. */
+  readonly top: readonly InventoryLine[];
+}
+
+export type ToInventory =
+  | ShownTable
+  | {
+      readonly type: 'lines';
+      readonly version: number;
+      readonly first: number;
+      readonly lines: readonly InventoryLine[];
+    };
+
+export type FromInventory =
+  | {
+      readonly type: 'lines';
+      readonly version: number;
+      readonly first: number;
+      readonly count: number;
+    }
+  | { readonly type: 'sort'; readonly sorting: Sorting | undefined }
+  | { readonly type: 'select'; readonly row: string }
+  | { readonly type: 'listing'; readonly action: string }
+  | { readonly type: 'now' | 'chooseTime' | 'copyCommand' };
+
+/** The state that survives a reload. The time is part of the search. */
+export interface InventoryState {
+  readonly sorting?: Sorting | undefined;
+  /** The `search` of the selected row. */
+  readonly selected?: string;
+  /** The groups that the user has expanded or collapsed. */
+  readonly expanded?: Readonly<Record<string, boolean>>;
+}

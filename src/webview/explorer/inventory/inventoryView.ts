@@ -1,0 +1,181 @@
+import type {
+  InventoryKind,
+  ShownGroup,
+} from '../../../answers/explorerModel/inventory/shownInventory';
+import type { Note } from '../../../answers/explorerModel/shown';
+import { button, differs, element } from '../../rendering';
+import { icon } from '../icon';
+import type { PageView, PageViewModule, ViewHost } from '../pageView';
+import { actionButton, type LinkHost, renderWords } from '../wording';
+import style from './inventory.css';
+import type {
+  FromInventory,
+  InventoryState,
+  InventoryWords,
+  ShownTable,
+  ToInventory,
+} from './inventoryMessages';
+import { InventoryTable } from './inventoryTable';
+
+/** In CSS pixels. A user has two lines of text. */
+const lineHeights = { users: 48, keys: 23 } as const;
+/** The groups that are expanded at first. */
+const expandedAtFirst = { users: ['deleted', 'unknown'], keys: [] as readonly string[] };
+
+/** The page's half of the Users view and the Keys view. */
+class InventoryView implements PageView<ToInventory> {
+  readonly root: HTMLElement;
+  readonly tools = element('div', { class: 'asOf', role: 'group' });
+  readonly replacesTime = true;
+  private readonly notes = element('div', { class: 'sources' });
+  private readonly empty = element('div', { class: 'nothing', tabindex: '-1' });
+  private readonly groups = element('div', { class: 'groups' });
+  private readonly table: InventoryTable;
+  /** Sends the actions on listings to this view's own half. */
+  private readonly listingLinks: LinkHost;
+  private state: InventoryState;
+  private shown: ShownTable | undefined;
+
+  constructor(
+    private readonly kind: InventoryKind,
+    private readonly host: ViewHost<FromInventory, InventoryState>,
+  ) {
+    this.state = host.kept ?? {};
+    this.listingLinks = { ...host, act: (action) => host.send({ type: 'listing', action }) };
+    this.table = new InventoryTable({
+      ...host,
+      label: host.words[kind],
+      id: kind,
+      lineHeight: lineHeights[kind],
+      sort: (sorting) => {
+        this.keep({ sorting });
+        host.send({ type: 'sort', sorting });
+      },
+      select: ({ search }) => {
+        this.keep({ selected: search });
+        host.send({ type: 'select', row: search });
+      },
+    });
+    this.table.root.hidden = true;
+    const parts = [this.notes, this.table.root, this.empty, this.groups];
+    this.root = element('div', { class: `inventory ${kind}` }, ...parts);
+  }
+
+  receive(message: ToInventory): void {
+    if (message.type === 'lines') {
+      this.table.add(message.version, message.first, message.lines);
+      return;
+    }
+    const { inventory, words } = message;
+    const before = this.shown?.inventory;
+    const hadFocus = [this.empty, this.table.root].some((one) =>
+      one.contains(document.activeElement),
+    );
+    this.shown = message;
+    if (before === undefined || differs(before, inventory, 'asOf'))
+      this.showTime(inventory.asOf, words);
+    if (differs(before, inventory, 'notes', 'listings', 'command')) this.showNotes(message);
+    if (differs(before, inventory, 'empty'))
+      this.empty.replaceChildren(
+        ...(inventory.empty ? [noteView(inventory.empty, this.host)] : []),
+      );
+    if (differs(before, inventory, 'groups'))
+      this.groups.replaceChildren(...inventory.groups.map((group) => this.group(group, words)));
+    this.table.show(message);
+    if (hadFocus && (before?.lines ?? 0) * inventory.lines === 0) this.focus();
+    if (differs(before, inventory, 'count') && inventory.count !== '')
+      this.host.say(inventory.count);
+  }
+
+  focus(): void {
+    if (this.table.root.hidden) this.empty.focus();
+    else this.table.focus();
+  }
+
+  private keep(change: InventoryState): void {
+    this.state = { ...this.state, ...change };
+    this.host.keep(this.state);
+  }
+
+  private showTime(asOf: string | undefined, words: InventoryWords): void {
+    const { tools, host } = this;
+    const focused = [...tools.querySelectorAll('button')].findIndex((one) => one.matches(':focus'));
+    const buttons = [
+      button(words.now, () => host.send({ type: 'now' }), {
+        title: words.nowTitle,
+        'aria-pressed': String(asOf === undefined),
+      }),
+      button(asOf ?? words.chooseTime, () => host.send({ type: 'chooseTime' }), {
+        'aria-pressed': String(asOf !== undefined),
+      }),
+    ];
+    tools.setAttribute('aria-label', words.asOf);
+    tools.replaceChildren(
+      element('span', { 'aria-hidden': 'true' }, words.asOf),
+      element('div', {}, ...buttons),
+    );
+    buttons[focused]?.focus();
+  }
+
+  private showNotes({ inventory: { notes, listings, command, add }, words }: ShownTable): void {
+    const { host, listingLinks } = this;
+    const lines = listings.map((note) => noteView(note, listingLinks));
+    if (command !== undefined) {
+      const copy = (): void => host.send({ type: 'copyCommand' });
+      const link = button(words.copy, copy, { class: 'link', 'aria-label': words.copyTitle });
+      lines.push(element('p', { class: 'command' }, element('code', {}, command), link));
+    }
+    lines[0]?.prepend(icon('file'));
+    lines.at(-1)?.append(' ', actionButton(add, listingLinks));
+    this.notes.replaceChildren(
+      ...(lines.length === 0 ? [] : [element('span', { class: 'legend inferred' }, words.dotted)]),
+      ...lines,
+      ...notes.map((note) => noteView(note, host)),
+    );
+  }
+
+  private group(
+    { id, title, summary, items, isCompact, search }: ShownGroup,
+    words: InventoryWords,
+  ): HTMLElement {
+    const { host } = this;
+    const list = element(
+      'ul',
+      { class: isCompact === true ? 'chips' : '' },
+      ...items.map((item) => element('li', {}, ...renderWords(item, host))),
+    );
+    const show = (isExpanded: boolean): void => {
+      list.hidden = !isExpanded;
+      toggle.setAttribute('aria-expanded', String(isExpanded));
+    };
+    const toggle = button(icon('right'), () => {
+      const isExpanded = list.hidden === true;
+      show(isExpanded);
+      this.keep({ expanded: { ...this.state.expanded, [id]: isExpanded } });
+    });
+    toggle.append(
+      element('strong', {}, title),
+      element('span', { class: 'quiet', title: summary }, summary),
+    );
+    show(this.state.expanded?.[id] ?? expandedAtFirst[this.kind].includes(id));
+    const events =
+      search === undefined ? [] : renderWords([{ text: words.showEvents, search }], host);
+    return element('section', {}, element('h2', {}, toggle, ...events), list);
+  }
+}
+
+function noteView({ words, isWarning, action }: Note, links: LinkHost): HTMLElement {
+  return element(
+    'p',
+    { class: isWarning ? 'isWarning' : '' },
+    ...renderWords(words, links),
+    ...(action === undefined ? [] : [' ', actionButton(action, links)]),
+  );
+}
+
+export function inventoryView(kind: InventoryKind): PageViewModule {
+  return {
+    style: kind === 'users' ? style : '', // one sheet serves both
+    create: (host) => new InventoryView(kind, host as ViewHost<FromInventory, InventoryState>),
+  };
+}

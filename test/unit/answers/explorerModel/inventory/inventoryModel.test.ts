@@ -1,0 +1,232 @@
+import * as assert from 'node:assert/strict';
+import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
+import { textOf } from '../../../../../src/answers/explorerModel/shown';
+import { readLogs } from '../../../../../src/answers/reading/fileReading';
+import { ReadAction } from '../../../../../src/answers/reading/readableLogs';
+import { sampleLogFolder } from '../../../../../src/sources/sample/sampleFiles';
+import { recordLogs, smallCluster } from '../../../../fixtures/cluster/clusterStory';
+import { scriptedLogs } from '../../../../fixtures/cluster/scriptedLog';
+import { keyList, plainKey, userList, verboseKey } from '../../../../fixtures/listings';
+import { listedExplorer, shownInventory } from '../../../../fixtures/shownInventory';
+import { runOnDisk } from '../../../cli/fakeIo';
+
+type Row = Readonly<Record<string, string | boolean | string[] | null>>;
+
+describe('the Users and Keys views of the sample', () => {
+  let model: ExplorerModel;
+  before(async () => {
+    model = listedExplorer(await readLogs([sampleLogFolder], new AbortController().signal));
+  });
+
+  for (const at of [undefined, '2026-03-20T12:00:00Z']) {
+    it(`show the same facts as the state command, as of ${at ?? 'the end'}`, async () => {
+      const words = ['state', sampleLogFolder, '--format', 'json', ...(at ? ['--at', at] : [])];
+      const state = JSON.parse((await runOnDisk(words)).output) as Record<string, Row[]>;
+      const search = at === undefined ? '' : `until:${at}`;
+      const date = (time: unknown): string =>
+        model.facts.clock.shortDate(Date.parse(time as string) * 1000);
+      const on = (row: Row): string => `${(row.on as string[]).length} of 2 HSMs`;
+      const yes = (value: unknown): string => (value === null ? 'Unknown' : value ? 'Yes' : 'No');
+      const sorted = (rows: readonly unknown[][]) => rows.map((row) => row.join('|')).sort();
+
+      const keys = shownInventory(model, 'keys', search).rows;
+      assert.ok(keys.length > 4);
+      assert.deepEqual(
+        sorted(
+          keys.map((key) => [
+            /\d{6}/.exec(key.key!),
+            key.type,
+            key.owner,
+            key.made,
+            key.madeBy,
+            key.on,
+          ]),
+        ),
+        sorted(
+          state.keys!.map((key) => [
+            key.handle,
+            key.type ?? 'Unknown',
+            key.owner ?? key.madeBy,
+            date(key.made),
+            key.madeBy,
+            on(key),
+          ]),
+        ),
+      );
+      for (const { label, handle, extractable } of state.keys!.filter(
+        (key) => key.label !== null,
+      )) {
+        const row = keys.find(({ key }) => key === `${label as string} ${handle as string}`);
+        assert.equal(row?.extractable, yes(extractable));
+      }
+      const users = shownInventory(model, 'users', search).rows;
+      assert.deepEqual(
+        sorted(users.map((user) => [user.name, user.made, user.locked, user.on])),
+        sorted(
+          state.users!.map((user) => [
+            user.name,
+            date(user.made),
+            user.locked === null ? '–' : yes(user.locked),
+            on(user),
+          ]),
+        ),
+      );
+    });
+  }
+
+  it('put those in incidents first, in any order that is chosen', () => {
+    const { lines, terms } = shownInventory(model, 'keys', '', { column: 'key', isDown: true });
+    assert.deepEqual(
+      lines.map((line) => (line.kind === 'row' ? line.incident?.level : line.text)),
+      [
+        'In incidents',
+        'high',
+        'high',
+        'medium',
+        'medium',
+        'medium',
+        'Other persistent keys',
+        undefined,
+      ],
+    );
+    assert.deepEqual(terms.slice(0, 3), ['key:262155', 'key:262153', 'key:262162']);
+    const [first] = shownInventory(model, 'users').cells;
+    assert.match(textOf(first!.usual!.below!), /^17 Apr: reset the password of payments_app$/);
+  });
+
+  it('say what a user usually does, and when a key was last exported', () => {
+    const [payments] = shownInventory(model, 'users', 'user:pay*').cells;
+    assert.equal(textOf(payments!.usual!.words), 'Exports session keys, about 2 a day');
+    assert.equal(textOf(payments!.lastLogin!.below!), '68 refused since');
+    const exported = shownInventory(model, 'keys', 'release').rows.map((row) => row.exported);
+    assert.deepEqual(exported, ['16 Apr 23:44', 'Never']);
+  });
+
+  it('find rows by label, owner, handle and the events of a search', () => {
+    const found = (kind: 'users' | 'keys', search: string): string =>
+      shownInventory(model, kind, search).terms.toSorted().join(' ');
+    assert.equal(found('keys', 'rel*-pub'), 'key:262154');
+    assert.equal(found('keys', 'user:signing_app -ec'), 'key:262162');
+    assert.equal(found('keys', 'key:release-signing,acq*'), 'key:262155 key:262158');
+    assert.equal(found('keys', 'key:0x40009'), 'key:262153');
+    assert.equal(found('keys', 'opcode:CN_WRAP_KEY by:signing_app'), 'key:262155');
+    assert.equal(found('users', 'key:262155'), 'user:signing_app');
+    assert.equal(found('users', 'is:failed since:2026-04-17T18:30'), 'user:payments_app');
+    const { shown } = shownInventory(model, 'keys', 'nothing until:2026-04-01');
+    assert.equal(shown.count, '0 of 7 keys');
+    assert.match(shown.empty!.action!.id, /^search until:2026-04-0/);
+  });
+
+  it('sum up session keys, deleted keys and deleted users below the table', () => {
+    const titles = (kind: 'users' | 'keys', search = '') =>
+      shownInventory(model, kind, search).shown.groups.map(({ title }) => title);
+    assert.match(titles('keys').join(), /^\d deleted keys?,\d+ session keys$/);
+    assert.ok(titles('users').includes('1 deleted user'));
+    assert.ok(!titles('users', 'until:2026-03-20').includes('1 deleted user'));
+    const [deleted] = shownInventory(model, 'keys', 'key:262152').shown.groups;
+    assert.match(textOf(deleted!.items[0]!), /262152 Deleted on 10 April by payments_app\.$/);
+  });
+});
+
+describe('the Users and Keys views', () => {
+  const cluster = smallCluster();
+  const client = cluster.connect().logIn('payments_app');
+  const [whole, lost] = [client.makeTokenKey(), client.makeTokenKey()];
+  client.leave();
+  cluster.pass(60);
+  cluster.connect().logIn('admin').leave();
+  const logs = recordLogs(cluster.events);
+  const keys = keyList([
+    verboseKey(whole, 'tls-root', 'payments_app'),
+    verboseKey(7, 'old-root', 'signing_app'),
+  ]);
+
+  it('invite a listing, and hide the columns that only a listing fills', () => {
+    const model = listedExplorer(logs);
+    const { shown, cells, said } = shownInventory(model, 'keys');
+    assert.deepEqual(
+      shown.columns.map(({ id }) => id),
+      ['key', 'owner', 'made', 'origin', 'exported', 'on'],
+    );
+    assert.deepEqual(cells[0]!.owner!.words, [{ text: 'payments_app', look: 'inferred' }]);
+    assert.match(said.join(), /^The log has no labels/);
+    assert.equal(shown.command, 'cloudhsm-cli key list --verbose --max-items 16666');
+    const users = shownInventory(model, 'users').shown;
+    assert.ok(!users.columns.some(({ id }) => id === 'mfa' || id === 'locked'));
+    assert.equal(users.command, 'cloudhsm-cli user list');
+  });
+
+  it('find the keys and users that only a listing has', () => {
+    const users = userList({
+      username: 'veteran',
+      mfa: [{ strategy: 'token-sign', status: 'enabled' }],
+    });
+    const model = listedExplorer(logs, { 'keys.json': keys, 'users.json': users });
+    const [old] = shownInventory(model, 'keys', 'old-*').cells;
+    assert.deepEqual(old!.key!.words[0], { text: 'old-root', look: 'inferred' });
+    assert.equal(textOf(old!.on!.words), 'All HSMs');
+    assert.deepEqual(shownInventory(model, 'keys', 'tls').cells[0]!.key!.words[0], {
+      text: 'tls-root',
+    });
+    assert.equal(
+      shownInventory(model, 'keys', `key:${lost}`).rows[0]!.key,
+      `${lost} not in the list`,
+    );
+    assert.equal(shownInventory(model, 'users', 'user:vet*').rows[0]!.mfa, 'On');
+  });
+
+  it('say how well a listing fits, that it is partial, and that its time is assumed', () => {
+    const partial = { '/lists/keys.json': keyList([plainKey(whole, 'tls-root')], 12) };
+    const { said, shown } = shownInventory(listedExplorer(logs, partial), 'keys');
+    assert.equal(
+      said[0],
+      'Labels from keys.json: it matches 1 of 2 living keys in the log. Its time is assumed to be the end of the log.',
+    );
+    assert.equal(shown.listings[0]!.action!.label, 'Set its time…');
+    assert.match(said[1]!, /^keys\.json: it is partial: it has 1 of the 12 keys/);
+    const other = { 'other.json': keyList([plainKey(7, 'foreign')]) };
+    const unmatched = shownInventory(listedExplorer(logs, other), 'keys');
+    assert.match(unmatched.said[0]!, /^other\.json: no label is applied/);
+    assert.ok(unmatched.shown.listings[0]!.isWarning);
+  });
+
+  it('warn of a key that the log does not show on every HSM', () => {
+    const logins = (second: number) => ['a', 'b'].map((hsm) => `${second} ${hsm} 1.1 LOGIN bob`);
+    const model = listedExplorer(
+      scriptedLogs(
+        ...logins(0),
+        '1 a 1.1 GENERATE_KEY 8',
+        '1.1 a 1.1 EXTRACT_MASKED_OBJECT_USER 8',
+        '1.2 b 1.1 INSERT_MASKED_OBJECT_USER 8',
+        '2 a 1.1 GENERATE_KEY 9',
+        '2.1 a 1.1 EXTRACT_MASKED_OBJECT_USER 9',
+        ...logins(60),
+      ),
+    );
+    const [first, second] = shownInventory(model, 'keys', '', {
+      column: 'on',
+      isDown: false,
+    }).cells;
+    assert.deepEqual([textOf(first!.on!.words), first!.on!.tone], ['1 of 2 HSMs', 'warning']);
+    assert.equal(first!.on!.title, 'The log does not show it on hsm-bbbbbbbbbbb.');
+    assert.deepEqual([textOf(second!.on!.words), second!.on!.tone], ['2 of 2 HSMs', undefined]);
+  });
+
+  it('offer the rest of a cluster that is loaded in part, and claim no “Never”', () => {
+    const model = listedExplorer(logs);
+    model.setState({ ...model.facts.state, canFetch: true, unread: [{ from: 0, to: 1 }] });
+    const { shown, rows } = shownInventory(model, 'keys');
+    assert.match(textOf(shown.notes[0]!.words), /^Only part of the log is loaded/);
+    assert.equal(shown.notes[0]!.action!.id, ReadAction.rest);
+    assert.equal(rows[0]!.exported, 'Not in log');
+  });
+
+  it('say why they are empty', () => {
+    const why = (model: ExplorerModel, search = ''): string =>
+      textOf(shownInventory(model, 'users', search).shown.empty!.words);
+    assert.match(why(listedExplorer([])), /^There are no audit events/);
+    assert.match(why(listedExplorer(logs), 'until:2020-01-01'), /no user at this time/);
+    const several = logs.map((log, at) => ({ ...log, cluster: `cluster-${at}` }));
+    assert.match(why(listedExplorer(several)), /several clusters/);
+  });
+});
