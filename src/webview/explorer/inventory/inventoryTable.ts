@@ -92,7 +92,9 @@ export class InventoryTable {
     this.store.resize(lines);
     this.store.begin(version);
     this.store.add(version, 0, top);
-    this.active = selected;
+    // The extension may not have heard of a row that was selected a moment ago.
+    const isKept = isSame && (this.active ?? lines) < lines;
+    this.active = selected ?? (isKept ? this.active : undefined);
     this.layOut(differs(before, inventory, 'columns', 'sorting'));
     if (!isSame) this.scroller.moveTo(0);
     if (before === undefined && selected !== undefined) this.scroller.reveal(selected);
