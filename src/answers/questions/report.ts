@@ -7,7 +7,7 @@ import { reportWriter, type ReportFormat } from '../../cluster/report/reportWrit
 import type { Run } from '../../log/slices';
 import type { LogSet } from '../logSet';
 import { placeIn } from '../namedLog';
-import { eventCountsOf, filesOf, subjectOf } from './reportInputs';
+import { damagedEventsOf, eventCountsOf, filesOf, subjectOf } from './reportInputs';
 
 export interface ReportOptions extends Pick<
   ReportRequest,
@@ -37,7 +37,8 @@ export async function* reportOf(
   const task = l10n.t('Preparing the report');
   const listed = files ?? (await filesOf(set, nameOf, run));
   const eventCounts = await run(eventCountsOf(set, record, request.verdict), task);
-  const whole = { ...request, subject: subjectOf(set), files: listed, eventCounts };
+  const damagedEvents = await run(damagedEventsOf(set), task);
+  const whole = { ...request, subject: subjectOf(set), files: listed, eventCounts, damagedEvents };
   const writer = await run(reportWriter(whole, format), task);
   const { evidence } = writer;
   await set.assertUnchanged();

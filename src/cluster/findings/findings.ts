@@ -79,6 +79,7 @@ export function* verdictInSteps(
     to,
     isPart,
     rules,
+    rulesWithoutInput: given.rules.filter((rule) => !applies(rule)),
     ...order,
     routine: routine.map((one) => one.routine),
     notTested,

@@ -46,6 +46,8 @@ export interface Verdict {
   readonly isPart: boolean;
   /** The rules that were applied. */
   readonly rules: RuleSet;
+  /** The active rules that were not applied, because they need more than the events. */
+  readonly rulesWithoutInput: readonly Rule[];
   /** In rank order, reviewed ones last. Each has a finding of level medium or higher. */
   readonly incidents: readonly Incident[];
   /** The open findings that belong to no incident, newest first. */

@@ -63,7 +63,7 @@ describe('the first page of a report', () => {
     const page = firstPage(await report('md', story, checkpoint));
     assert.match(
       page,
-      /\*\*The log is complete, and verified up to its checkpoint:\*\* .* \d+ events are unchanged since/,
+      /\*\*The log is complete, and verified up to its checkpoint:\*\* .* \d+ events \(.*\) are unchanged since/,
     );
     assert.match(page, /only if somebody else keeps it/);
     const failed = firstPage(await report('md', cut, checkpoint));

@@ -1,8 +1,8 @@
-/** What the first page says about the log itself. */
+/** The first page's timeline of the HSMs' logs. */
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
-import { type CheckpointTest, differs } from '../../checkpoints/checkpointTest';
+import { differs } from '../../checkpoints/checkpointTest';
 import { rangeRuns } from '../../checkpoints/ranges';
 import { day, distinct } from '../../findings/series';
 import { type Hsm, missingEvents } from '../../record/tables/hsms';
@@ -18,72 +18,15 @@ export function hsmLines({ facts }: DocumentFacts): number {
   return Math.min(hsmsOf(facts).length, maxHsms);
 }
 
-export function completenessSentence(known: DocumentFacts): Text {
-  const { facts, checkpoint, files } = known;
-  const missing = Number(missingEvents(facts.gapsBetween(facts.from, facts.end)));
-  const isUnread = facts.isPart || files.some(({ unread }) => unread.length > 0);
-  const isGapless = missing === 0 && !isUnread && !facts.record.isMixed;
-  let [lead, numbers] = [
-    l10n.t('The log has no gaps, but was not verified:'),
-    l10n.t('no sequence number is missing'),
-  ];
-  if (missing > 0) {
-    lead = l10n.t('The log is incomplete:');
-    numbers = counted(missing, l10n.t('1 sequence number is missing'), (all) =>
-      l10n.t('{0} sequence numbers are missing', all),
-    );
-  } else if (facts.record.isMixed) {
-    lead = l10n.t('The log may be incomplete:');
-    numbers = l10n.t('missing events cannot be counted, because the HSMs cannot be told apart');
-  } else if (isUnread) {
-    lead = l10n.t('The log was read only in part:');
-    numbers = l10n.t('no sequence number is missing in that part');
-  } else if (checkpoint?.result === 'unchanged')
-    lead = l10n.t('The log is complete, and verified up to its checkpoint:');
-  if (checkpoint?.result === 'changed') lead = l10n.t('The log failed verification:');
-  const isSound = isGapless && (checkpoint?.result ?? 'unchanged') === 'unchanged';
-  const compared = comparison(checkpoint, isGapless, known);
-  const rest =
-    checkpoint?.result === 'changed' && isGapless
-      ? l10n.t('{0}, although {1}.', compared, numbers)
-      : l10n.t('{0}, and {1}.', numbers, compared);
-  return [{ kind: isSound ? 'strong' : 'alarm', text: lead }, ` ${rest}`];
-}
-
-function comparison(
-  test: CheckpointTest | undefined,
-  isGapless: boolean,
-  { calendar }: DocumentFacts,
-): string {
-  if (test === undefined) {
-    return isGapless
-      ? l10n.t('without a checkpoint, a changed event or a cut end would go unnoticed')
-      : l10n.t('the log was not verified against a checkpoint');
-  }
-  const { result, events } = test;
-  const checkpoint = l10n.t('the checkpoint of {0}', calendar.day(test.made * 1000));
-  if (result === 'incomplete')
-    return l10n.t('the log could not be fully compared with {0}', checkpoint);
-  if (result === 'unchanged') {
-    const same = counted(events.same, l10n.t('1 event is unchanged since {0}', checkpoint), (all) =>
-      l10n.t('{0} events are unchanged since {1}', all, checkpoint),
-    );
-    return events.expired === 0
-      ? same
-      : l10n.t('{0} ({1} more have expired)', same, formatInteger(events.expired));
-  }
-  if (events.missing === 0) return l10n.t('events have changed since {0}', checkpoint);
-  if (events.changed > 0)
-    return l10n.t('events have been changed and removed since {0}', checkpoint);
-  return counted(events.missing, l10n.t('1 event in {0} is gone', checkpoint), (all) =>
-    l10n.t('{0} events in {1} are gone', all, checkpoint),
-  );
+/** The number of events in the period. */
+export function eventsInPeriod({ facts, eventCounts }: DocumentFacts): number {
+  return hsmsOf(facts).reduce((sum, { name }) => sum + (eventCounts.get(name) ?? 0), 0);
 }
 
 export function completenessSection(known: DocumentFacts): Section {
-  const { facts, eventCounts, checkpoint } = known;
+  const { facts, checkpoint } = known;
   const hsms = hsmsOf(facts);
-  const events = eventCount(hsms.reduce((sum, { name }) => sum + (eventCounts.get(name) ?? 0), 0));
+  const events = eventCount(eventsInPeriod(known));
   const from = counted(hsms.length, l10n.t('{0} from 1 HSM', events), (all) =>
     l10n.t('{0} from {1} HSMs', events, all),
   );
@@ -106,8 +49,11 @@ export function completenessSection(known: DocumentFacts): Section {
   ];
   return {
     title: l10n.t('Completeness'),
-    aside:
-      left === hsms.length ? from : l10n.t('{0}, {1} of them still in the cluster', from, left),
+    aside: facts.record.isMixed
+      ? events
+      : left === hsms.length
+        ? from
+        : l10n.t('{0}, {1} of them still in the cluster', from, left),
     blocks: [timeline(hsms, known), note(remarks.filter((one) => one !== false).join(' '))],
   };
 }

@@ -16,7 +16,7 @@ export interface DocumentFacts extends ReportRequest {
   readonly facts: RecordFacts;
   /** The first moment of the period, Unix µs. `facts.end` is the last. */
   readonly begin: number;
-  /** At the end of the period, without session keys. */
+  /** At the end of the period, or of the last HSM if none is left. Without session keys. */
   readonly state: NamedState;
   readonly access: readonly Access[];
   readonly calendar: Calendar;

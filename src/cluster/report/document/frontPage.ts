@@ -5,14 +5,15 @@ import { isSerious } from '../../findings/incidents';
 import { formatLength } from '../../findings/names';
 import type { Routine } from '../../findings/routine';
 import { rankOf } from '../../findings/rule';
-import { day, distinct } from '../../findings/series';
+import { day } from '../../findings/series';
 import type { Life } from '../../record/tables/presence';
 import { routineInPeriod } from './activity';
-import { completenessSection, completenessSentence, hsmLines } from './completeness';
+import { completenessSection, eventsInPeriod, hsmLines } from './completeness';
 import type { FrontPage, Section, Text } from './document';
 import { type DocumentFacts, isDated } from './documentFacts';
 import { incidentLines, openIncidents } from './incidents';
-import { testedRules } from './rules';
+import { isOneOfSeveral, isPartlyRead, logSentence } from './logSentence';
+import { rulesTurnedOff, testedRules } from './rules';
 import { counted, listed, muted, note } from './wording';
 
 /** The page has room for so many lines of incidents and HSMs, of so many characters. */
@@ -38,7 +39,7 @@ export function frontPage(known: DocumentFacts): FrontPage {
     ],
     verdict: [
       incidentSentence(known),
-      completenessSentence(known),
+      logSentence(known),
       inventorySentence(known),
       routineSentence(known),
     ],
@@ -51,30 +52,42 @@ function statement(lead: string, rest: string): Text {
   return [{ kind: 'strong', text: lead }, ` ${rest}`];
 }
 
-function incidentSentence({ verdict, calendar, facts }: DocumentFacts): Text {
+/** For the middle of a sentence. A user's name keeps its case. */
+function continued(text: string): string {
+  return text.replace(/^(?:An?|The|Someone|Events) /, (word) => word.toLowerCase());
+}
+
+function quietSentence(known: DocumentFacts): Text {
+  const { verdict } = known;
+  const lead = isPartlyRead(known)
+    ? l10n.t('No incident needs attention in the part that was read:')
+    : l10n.t('No incident needs attention:');
+  if (eventsInPeriod(known) === 0)
+    return statement(lead, l10n.t('the log has no events in this period.'));
+  const tested = testedRules(verdict).length;
+  const untested = verdict.rules.rules.length + verdict.rulesWithoutInput.length - tested;
+  const off = rulesTurnedOff(verdict).length;
+  const found = verdict.findings.some(({ level }) => isSerious(level))
+    ? l10n.t('all that the {0} tested rules found is minor or has been accepted', tested)
+    : l10n.t('the {0} rules that were tested found nothing serious', tested);
+  const others = listed(
+    [
+      untested > 0 ? l10n.t('{0} more could not be tested', untested) : [],
+      off > 0 ? l10n.t('the rules file turns off {0} more', off) : [],
+    ].flat(),
+  );
+  return statement(lead, others === '' ? `${found}.` : l10n.t('{0}; {1}.', found, others));
+}
+
+function incidentSentence(known: DocumentFacts): Text {
+  const { verdict, calendar, facts } = known;
   const open = openIncidents(verdict);
   const [first] = open;
-  if (first === undefined) {
-    const [tested, untested] = [
-      testedRules(verdict),
-      distinct(verdict.notTested.map(({ rule }) => rule)),
-    ];
-    const found = verdict.findings.some(({ level }) => isSerious(level))
-      ? l10n.t('all that the {0} tested rules found is minor or has been accepted', tested.length)
-      : l10n.t('the {0} rules that were tested found nothing serious', tested.length);
-    return statement(
-      l10n.t('No incident needs attention:'),
-      untested.length === 0
-        ? `${found}.`
-        : l10n.t('{0}, and {1} more could not be tested.', found, untested.length),
-    );
-  }
+  if (first === undefined) return quietSentence(known);
   const urgent = open.filter(({ level }) => rankOf(level) >= rankOf('high')).length;
-  const headline = printable(first.headline, maxHeadline).replace(
-    /^(?:An?|The|Someone|Events) /,
-    (word) => word.toLowerCase(),
-  );
-  const rest = first.findings.some((one) => isDated(one, facts))
+  const headline = continued(printable(first.headline, maxHeadline));
+  // A silence has no day on which it happened.
+  const rest = first.findings.some((one) => isDated(one, facts) && one.rule.id !== 'hsm-silent')
     ? l10n.t('on {0}, {1}.', calendar.day(first.time), headline)
     : `${headline}.`;
   return [
@@ -98,7 +111,8 @@ function attention(open: number, urgent: number): string {
   );
 }
 
-function inventorySentence({ facts, state }: DocumentFacts): Text {
+function inventorySentence(known: DocumentFacts): Text {
+  const { facts, state } = known;
   const users = (count: number): string =>
     counted(count, l10n.t('1 user'), (all) => l10n.t('{0} users', all));
   const changed = (end: 'made' | 'ended'): string => {
@@ -117,10 +131,20 @@ function inventorySentence({ facts, state }: DocumentFacts): Text {
   const keys = counted(state.keys.length, l10n.t('1 persistent key'), (all) =>
     l10n.t('{0} persistent keys', all),
   );
-  // What is older than the log, and has done nothing since, is in no event.
-  const lead = facts.isWhole
-    ? l10n.t('The cluster has {0} and {1}:', users(state.users.length), keys)
-    : l10n.t('The log shows {0} and {1}, and there may be more:', users(state.users.length), keys);
+  // What is older than the log or was created in a gap, and has done nothing since, is in no event.
+  const isAll =
+    facts.isWhole &&
+    facts.gapsBetween(-Infinity, facts.end).length === 0 &&
+    !isPartlyRead(known) &&
+    !isOneOfSeveral(known);
+  const held = listed([users(state.users.length), keys]);
+  let lead = l10n.t('The log shows {0}, and there may be more:', held);
+  if (isAll) {
+    lead =
+      state.at < facts.end
+        ? l10n.t('The cluster’s last HSM had {0} when it was deleted:', held)
+        : l10n.t('The cluster has {0}:', held);
+  }
   if (facts.record.isMixed)
     return statement(
       lead,
@@ -144,7 +168,7 @@ function routineSentence({ verdict }: DocumentFacts): Text {
     if (!busiest.has(one.who)) busiest.set(one.who, one);
   const told = [...busiest.values()]
     .slice(0, maxRoutine)
-    .map(({ who, what, howOften }) => `${printable(who, 32)} ${what} (${howOften})`);
+    .map(({ who, what, howOften }) => `${continued(printable(who, 32))} ${what} (${howOften})`);
   const { length } = verdict.changes;
   const changes = counted(length, l10n.t('1 minor change'), (all) =>
     l10n.t('{0} minor changes', all),

@@ -169,7 +169,7 @@ function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
 }
 
 function keyTable(known: DocumentFacts, keys: readonly KeyRow[]): readonly Block[] {
-  const members = known.facts.membersAt(known.facts.end).length;
+  const members = known.facts.membersAt(known.state.at).length;
   const origins = {
     generated: l10n.t('Generated'),
     imported: l10n.t('Imported'),

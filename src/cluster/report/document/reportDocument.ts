@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import { namedStateAt } from '../../names/namedState';
+import type { RecordFacts } from '../../findings/recordFacts';
 import { accessOf, beginOf } from '../periodFacts';
 import type { ReportRequest } from '../report';
 import { acceptedSections, changesSection, routineSection } from './activity';
@@ -19,10 +20,11 @@ export function* reportDocument(request: ReportRequest): Steps<ReportDocument> {
   const { verdict, subject, version } = request;
   const { facts } = verdict;
   const begin = beginOf(facts);
-  const all = namedStateAt(facts.record, facts.end);
+  const all = namedStateAt(facts.record, lastMomentWithHsm(facts));
   // Where HSMs cannot be told apart, each one's copy of a user looks like another user.
   const users = [...new Map(all.users.map((user) => [user.name, user])).values()];
-  const state = { ...all, users, keys: all.keys.filter(({ kind }) => kind !== 'session') };
+  const { hsms } = all.at === facts.end ? all : namedStateAt(facts.record, facts.end);
+  const state = { ...all, hsms, users, keys: all.keys.filter(({ kind }) => kind !== 'session') };
   const access = yield* accessOf(verdict);
   const [calendar, evidence] = [new Calendar(begin, facts.end), new Evidence()];
   const known = { ...request, facts, begin, state, access, calendar, evidence };
@@ -57,6 +59,14 @@ export function* reportDocument(request: ReportRequest): Steps<ReportDocument> {
     appendices,
     evidence: evidence.places,
   };
+}
+
+/** A cluster without HSMs keeps its users and keys in the backup of the last one. */
+function lastMomentWithHsm(facts: RecordFacts): number {
+  const { record, end } = facts;
+  if (facts.membersAt(end).length > 0) return end;
+  const ends = record.hsms.flatMap(({ ended = Infinity }) => (ended <= end ? ended : []));
+  return ends.length === 0 ? end : Math.max(...ends) - 1;
 }
 
 function contents(appendices: readonly Section[]): Section {

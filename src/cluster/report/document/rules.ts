@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import { checkpointNotes } from '../../checkpoints/checkpointTest';
-import type { Rule } from '../../findings/rule';
+import { bundledRules, type Rule } from '../../findings/rule';
 import { groupedBy } from '../../findings/series';
 import type { Verdict } from '../../findings/verdict';
 import { controls, type Topic } from '../controls';
@@ -16,14 +16,42 @@ export function testedRules({ rules, notTested }: Verdict): readonly Rule[] {
   return rules.rules.filter(({ id }) => !notTested.some(({ rule }) => rule.id === id));
 }
 
+/** The built-in rules that the rules file has turned off. */
+export function rulesTurnedOff({ rules, rulesWithoutInput }: Verdict): readonly Rule[] {
+  const active = new Set([...rules.rules, ...rulesWithoutInput].map(({ id }) => id));
+  return bundledRules.filter(({ id }) => !active.has(id));
+}
+
+function lackingInput({ id }: Rule): string {
+  switch (id) {
+    case 'log-changed':
+      return l10n.t('No checkpoint was given.');
+    case 'kms-material-left':
+      return l10n.t('No CloudTrail events of an AWS KMS key store were read.');
+    case 'log-deleted':
+    case 'retention-changed':
+    case 'stream-created-late':
+    case 'short-retention':
+    case 'no-deletion-protection':
+      return l10n.t('The log group’s settings and history were not read from AWS.');
+    default:
+      return l10n.t('No listing of keys or users was given.');
+  }
+}
+
 export function notTestedSection({ verdict, checkpoint }: DocumentFacts): Section {
-  const untested = verdict.notTested.map(({ rule, reason }) => [l10n.t(rule.title), reason]);
+  const titles = (rules: readonly Rule[]): string =>
+    rules.map(({ title }) => l10n.t(title)).join(' · ');
+  const off = rulesTurnedOff(verdict);
+  const untested = [
+    ...verdict.notTested.map(({ rule, reason }) => [titles([rule]), reason]),
+    ...[...groupedBy(verdict.rulesWithoutInput, lackingInput)].map(([reason, rules]) => [
+      titles(rules),
+      reason,
+    ]),
+    ...(off.length === 0 ? [] : [[titles(off), l10n.t('Turned off in the rules file.')]]),
+  ];
   const onFirstPage = checkpoint === undefined ? [] : checkpointNotes(checkpoint);
-  if (checkpoint === undefined)
-    untested.unshift([
-      l10n.t('The log has changed since a checkpoint'),
-      l10n.t('No checkpoint was given.'),
-    ]);
   return {
     id: 'not-tested',
     title: l10n.t('Not tested'),
@@ -98,12 +126,17 @@ function ruleTable(verdict: Verdict): readonly Block[] {
     column(l10n.t('Usual level'), 'short'),
     column(l10n.t('Findings'), 'number'),
   ];
-  return tableOf(columns, verdict.rules.rules, (rule) => {
-    const { length } = found.get(rule.id) ?? [];
-    const count =
-      length > 0 || tested.has(rule) ? formatInteger(length) : muted(l10n.t('Not tested'));
-    return [l10n.t(rule.title), muted(rule.id), levelOf(rule.level), count];
-  });
+  const off = rulesTurnedOff(verdict);
+  return tableOf(
+    columns,
+    [...verdict.rules.rules, ...verdict.rulesWithoutInput, ...off],
+    (rule) => {
+      const untested = off.includes(rule) ? l10n.t('Turned off') : l10n.t('Not tested');
+      const { length } = found.get(rule.id) ?? [];
+      const count = length > 0 || tested.has(rule) ? formatInteger(length) : muted(untested);
+      return [l10n.t(rule.title), muted(rule.id), levelOf(rule.level), count];
+    },
+  );
 }
 
 function exceptionTable({ rules: { exceptions }, findings }: Verdict): readonly Block[] {

@@ -90,6 +90,7 @@ describe('a log group that is named by its ARN', () => {
       output,
       new RegExp(`- Cluster: cluster-a\n- Account: ${own}\n- Region: eu-west-1\n`),
     );
+    assert.match(output, /\| short-retention \| Low \| 0 \|/);
     const fetched = (await run('fetch', '--format', 'raw', arn)).output;
     const text = `${fetched.replace(/\n(?=Time:)/g, '\n\n')}\n`;
     assert.ok(output.includes(createHash('sha256').update(text).digest('hex')));

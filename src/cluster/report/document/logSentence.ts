@@ -1,0 +1,167 @@
+/** The sentence of the first page that says how far the log can be trusted. */
+import * as l10n from '@vscode/l10n';
+import { printable } from '../../../log/text/printable';
+import { formatInteger } from '../../../log/text/quantities';
+import type { CheckpointTest } from '../../checkpoints/checkpointTest';
+import type { Range } from '../../checkpoints/ranges';
+import { day, dayOf } from '../../findings/series';
+import { missingEvents } from '../../record/tables/hsms';
+import type { Text } from './document';
+import type { DocumentFacts } from './documentFacts';
+import { counted, eventCount, hsmName, listed } from './wording';
+
+/** What the log lacks: the lead of the sentence, and its first clause. */
+type Fault = readonly [lead: string, clause: string];
+
+export function logSentence(known: DocumentFacts): Text {
+  const { facts, checkpoint } = known;
+  const fault = missingNumbers(known) ?? partRead(known) ?? lackingLogs(known);
+  const [own, numbers] = fault ?? [
+    gaplessLead(known),
+    facts.from > facts.first || facts.end < facts.record.last
+      ? l10n.t('no sequence number is missing in this period')
+      : l10n.t('no sequence number is missing'),
+  ];
+  const hasChanged = checkpoint?.result === 'changed';
+  const isSound = fault === undefined && (checkpoint?.result ?? 'unchanged') === 'unchanged';
+  const compared =
+    checkpoint !== undefined
+      ? comparison(checkpoint, known)
+      : fault === undefined
+        ? l10n.t('without a checkpoint, a changed event or a cut end would go unnoticed')
+        : l10n.t('the log was not verified against a checkpoint');
+  const rest =
+    hasChanged && fault === undefined
+      ? l10n.t('{0}, although {1}.', compared, numbers)
+      : l10n.t('{0}, and {1}.', numbers, compared);
+  const lead = hasChanged ? l10n.t('The log failed verification:') : own;
+  return [{ kind: isSound ? 'strong' : 'alarm', text: lead }, ` ${rest}`];
+}
+
+/** Whether some of the input was not loaded, read or understood. */
+export function isPartlyRead({ facts, files, damagedEvents }: DocumentFacts): boolean {
+  return facts.isPart || damagedEvents > 0 || files.some(({ unread }) => unread.length > 0);
+}
+
+/** Whether the only HSM of the logs shows that there are others. */
+export function isOneOfSeveral({ facts }: DocumentFacts): boolean {
+  return facts.record.hsms.length === 1 && facts.lacksOtherHsms(facts.end);
+}
+
+function missingNumbers({ facts }: DocumentFacts): Fault | undefined {
+  const missing = Number(missingEvents(facts.gapsBetween(facts.from, facts.end)));
+  if (missing > 0) {
+    return [
+      l10n.t('The log is incomplete:'),
+      counted(missing, l10n.t('1 sequence number is missing'), (all) =>
+        l10n.t('{0} sequence numbers are missing', all),
+      ),
+    ];
+  }
+  if (!facts.record.isMixed) return undefined;
+  return [
+    l10n.t('The log may be incomplete:'),
+    l10n.t('missing events cannot be counted, because the HSMs cannot be told apart'),
+  ];
+}
+
+function partRead(known: DocumentFacts): Fault | undefined {
+  if (!isPartlyRead(known)) return undefined;
+  const isOnlyDamaged = !isPartlyRead({ ...known, damagedEvents: 0 });
+  return [
+    l10n.t('The log was read only in part:'),
+    isOnlyDamaged
+      ? l10n.t('{0} could not be understood', eventCount(known.damagedEvents))
+      : l10n.t('no sequence number is missing in that part'),
+  ];
+}
+
+/** What leaves no gap. A cluster logs a backup every day, so less than a day shows nothing. */
+function lackingLogs(known: DocumentFacts): Fault | undefined {
+  const { facts, begin, calendar } = known;
+  const { from, to, end, record } = facts;
+  const doubt = l10n.t('The log may be incomplete:');
+  if (isOneOfSeveral(known))
+    return [doubt, l10n.t('it is that of one HSM, but keys were copied to or from others')];
+  const isNewCluster = record.users.some(
+    ({ isFirst, made }) => isFirst && (made?.time ?? Infinity) < facts.first + day,
+  );
+  const outside = [
+    Number.isFinite(from) && from + day < begin && !isNewCluster
+      ? calendar.days(from, begin - day, true)
+      : [],
+    Number.isFinite(to) && end + day < to - 1 ? calendar.days(end + day, to - 1, true) : [],
+  ].flat();
+  if (outside.length > 0) {
+    return [
+      l10n.t('The log covers only part of the requested period:'),
+      l10n.t('it has no events for {0}', listed(outside)),
+    ];
+  }
+  const late = facts.gapsBetween(begin + day, end).findLast(({ isBeginning }) => isBeginning);
+  if (late === undefined) return undefined;
+  const hsm = printable(hsmName(late.hsm), 24);
+  return [doubt, l10n.t('it lacks the events of {0} before {1}', hsm, calendar.day(late.to))];
+}
+
+function gaplessLead({ facts, begin, checkpoint }: DocumentFacts): string {
+  if (checkpoint?.result !== 'unchanged')
+    return l10n.t('The log has no gaps, but was not verified:');
+  const [first, last] = [dayOf(begin), dayOf(facts.end)];
+  if (!unchanged(checkpoint).some((range) => range.day >= first && range.day <= last))
+    return l10n.t('The log has no gaps, but this period was not verified:');
+  return facts.gapsBetween(facts.from, facts.end).length > 0
+    ? l10n.t('The log has no gaps, and is verified up to its checkpoint:')
+    : l10n.t('The log is complete, and verified up to its checkpoint:');
+}
+
+/** Without certificate events, which the page does not count elsewhere. */
+function unchanged({ ranges }: CheckpointTest): readonly Range[] {
+  return ranges.filter(({ verdict, boot }) => verdict === 'same' && boot.kind !== 'certificates');
+}
+
+function comparison(test: CheckpointTest, known: DocumentFacts): string {
+  const { result, events } = test;
+  const checkpoint = l10n.t('the checkpoint of {0}', known.calendar.day(test.made * 1000));
+  if (result === 'unchanged') return unchangedEvents(test, checkpoint, known);
+  if (result === 'incomplete') {
+    return events.same === 0
+      ? l10n.t('nothing could be compared with {0}', checkpoint)
+      : l10n.t('the log could not be fully compared with {0}', checkpoint);
+  }
+  if (events.missing === 0) return l10n.t('events have changed since {0}', checkpoint);
+  if (events.changed > 0)
+    return l10n.t('events have been changed and removed since {0}', checkpoint);
+  return counted(events.missing, l10n.t('1 event in {0} is gone', checkpoint), (all) =>
+    l10n.t('{0} events in {1} are gone', all, checkpoint),
+  );
+}
+
+/** A checkpoint rarely covers just the period, so its days are named. */
+function unchangedEvents(
+  test: CheckpointTest,
+  checkpoint: string,
+  { calendar }: DocumentFacts,
+): string {
+  const ranges = unchanged(test).toSorted((one, other) => one.day - other.day);
+  const count = ranges.reduce((sum, { events }) => sum + events, 0);
+  const [first, last] = [ranges[0], ranges.at(-1)];
+  const { same, expired } = test.events;
+  const what = [
+    first === undefined || last === undefined
+      ? []
+      : `${eventCount(count)} (${calendar.days(first.day * day, last.day * day)})`,
+    same === count
+      ? []
+      : counted(same - count, l10n.t('1 certificate event'), (all) =>
+          l10n.t('{0} certificate events', all),
+        ),
+  ].flat();
+  const clause =
+    same === 1
+      ? l10n.t('{0} is unchanged since {1}', listed(what), checkpoint)
+      : l10n.t('{0} are unchanged since {1}', listed(what) || eventCount(0), checkpoint);
+  return expired === 0
+    ? clause
+    : l10n.t('{0} ({1} more have expired)', clause, formatInteger(expired));
+}

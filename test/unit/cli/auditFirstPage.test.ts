@@ -1,0 +1,187 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { projectRoot } from '../../host/projectPaths';
+import { runCommand } from './fakeIo';
+
+type Logs = Readonly<Record<string, string>>;
+
+const folder = path.join(projectRoot, 'sample/cluster-sampledemo2');
+const sample: Logs = Object.fromEntries(
+  readdirSync(folder)
+    .filter((name) => name.endsWith('.log.gz'))
+    .map((name) => [
+      name.slice(0, -3),
+      gunzipSync(readFileSync(path.join(folder, name))).toString(),
+    ]),
+);
+const [oldest, deleted] = ['hsm-a4tzqk7wnme.log', 'hsm-b6jx3rfdhyu.log'];
+const quietDays = ['--since', '2026-03-20', '--until', '2026-03-24'];
+
+const eventsOf = (text = ''): string[] => text.split(/(?=^Time:)/m);
+const timeOf = (event: string): number => Number(/usecs:(\d+)/.exec(event)?.[1]) / 1000;
+
+/** The sample's HSM logs, with only some of their events. */
+function keeping(isKept: (time: number, file: string) => boolean): Logs {
+  return Object.fromEntries(
+    Object.entries(sample)
+      .filter(([file]) => file.startsWith('hsm-'))
+      .map(
+        ([file, text]) =>
+          [
+            file,
+            eventsOf(text)
+              .filter((one) => isKept(timeOf(one), file))
+              .join(''),
+          ] as const,
+      )
+      .filter(([, text]) => text !== ''),
+  );
+}
+
+async function checkpointOf(logs: Logs): Promise<Logs> {
+  return { 'kept.json': (await runCommand(['checkpoint', ...Object.keys(logs)], logs)).output };
+}
+
+async function report(
+  logs: Logs,
+  words: readonly string[] = [],
+  others: Logs = {},
+): Promise<string> {
+  const kept = 'kept.json' in others ? ['--checkpoint', 'kept.json'] : [];
+  const all = ['audit', '--format', 'md', ...kept, ...words, ...Object.keys(logs)];
+  return (await runCommand(all, { ...logs, ...others })).output;
+}
+
+async function page(...request: Parameters<typeof report>): Promise<string> {
+  return (await report(...request)).split('\n## ')[0] ?? '';
+}
+
+describe('the first page of a report on the sample', () => {
+  const late = keeping((time) => time >= Date.parse('2026-04-01'));
+  let kept: Logs = {};
+  before(async () => {
+    kept = await checkpointOf(sample);
+  });
+
+  it('tells certificate events from those of the HSMs, so that its figures agree', async () => {
+    const text = await page(sample, [], kept);
+    const [, same] =
+      /(\d+) events \(2 March – 17 April\) and 11 certificate events are unch/.exec(text) ?? [];
+    assert.match(text, new RegExp(` ${same} events from 3 HSMs`));
+  });
+
+  it('has a cut end and a renamed officer as its first incident, which is critical', async () => {
+    const times = Object.values(keeping(() => true))
+      .flatMap(eventsOf)
+      .map(timeOf);
+    const end = times.sort((one, other) => one - other).at(-142) ?? 0;
+    const cut = await page({ ...sample, ...keeping((time) => time < end) }, [], kept);
+    assert.match(cut, /failed verification:\*\* 142 events in the checkpoint of .* are gone/);
+    assert.match(cut, /\| \*\*1\*\* \| Critical \| Events have been removed/);
+    const renamed = { ...sample, [oldest]: sample[oldest]!.replaceAll('security_o', 'backup_o') };
+    assert.match(await page(renamed, [], kept), /\| \*\*1\*\* \| Critical \| The log has changed/);
+  });
+
+  it('does not call a period verified if the checkpoint ends before it', async () => {
+    const early = await checkpointOf(keeping((time) => time < Date.parse('2026-03-09')));
+    assert.match(
+      await page(sample, ['--since', '2026-04-01'], early),
+      /this period was not verified:\*\* no sequence number is missing in this period, .*\(2–8 March\)/,
+    );
+  });
+
+  it('says when nothing could be compared', async () => {
+    const other = { 'kept.json': kept['kept.json']!.replace('sampledemo2', 'otherclust2') };
+    assert.match(
+      await page(sample, [], other),
+      /and nothing could be compared with the checkpoint/,
+    );
+  });
+
+  it('does not call a log complete whose beginning is gone', async () => {
+    assert.match(
+      await page(late, [], await checkpointOf(late)),
+      /The log has no gaps, and is verified/,
+    );
+    const one = keeping((time, file) => file !== oldest || time >= Date.parse('2026-04-01'));
+    assert.match(
+      await page(one),
+      /may be incomplete:\*\* it lacks the events of hsm-a4tz\w+ before 1 April/,
+    );
+  });
+
+  it('names the requested days that the log lacks, but not those before the cluster', async () => {
+    const halfYear = ['--since', '2026-01-01', '--until', '2026-07-01'];
+    assert.match(
+      await page(late, halfYear),
+      /only part of the requested period:\*\* it has no events for 1 January – 31 March 2026 and 18 April – 30 June 2026,/,
+    );
+    assert.match(await page(sample, halfYear), /it has no events for 18 April – 30 June 2026,/);
+  });
+
+  it('does not speak for the cluster from one HSM of several, or across a gap', async () => {
+    const alone = await page({ [oldest]: sample[oldest]! });
+    assert.match(alone, /may be incomplete:\*\* it is that of one HSM/);
+    const holed = await page({
+      ...sample,
+      [oldest]: eventsOf(sample[oldest]).toSpliced(100, 30).join(''),
+    });
+    for (const text of [alone, holed])
+      assert.match(text, /The log shows .*, and there may be more/);
+  });
+
+  it('says that events could not be understood, also if it finds no incident', async () => {
+    const text = await page(
+      { ...sample, [oldest]: `${sample[oldest]}${eventsOf(sample[oldest]).at(-1)?.slice(0, 70)}` },
+      quietDays,
+    );
+    assert.match(text, /No incident needs attention in the part that was read:/);
+    assert.match(text, /read only in part:\*\* 1 event could not be understood/);
+  });
+
+  it('does not count rules as passed in a period without events', async () => {
+    const minutes = ['--since', '2026-03-21T10:00Z', '--until', '2026-03-21T10:05Z'];
+    assert.match(
+      await page(sample, minutes),
+      /attention:\*\* the log has no events in this period/,
+    );
+  });
+
+  it('accounts for the rules that lack their input or are turned off', async () => {
+    const rules = { 'rules.json': '{"levels":{"key-exported":"off"}}' };
+    const text = await report(sample, [...quietDays, '--rules', 'rules.json'], rules);
+    const untested = text.match(/\| Not tested \|\n/g)?.length;
+    assert.match(
+      text,
+      new RegExp(`; ${untested} more could not be tested and the rules file turns off 1 more`),
+    );
+    for (const id of ['key-gone', 'user-locked', 'log-changed', 'log-deleted', 'kms-material-left'])
+      assert.match(text, new RegExp(`\\| ${id} \\| \\w+ \\| Not tested \\|`));
+    assert.match(text, /\| key-exported \| High \| Turned off \|/);
+    assert.match(text, /\| A key was exported \| Turned off in the rules file\. \|/);
+    assert.match(text, /An admin has no MFA.* \| No listing of keys or users was given\. \|/);
+  });
+
+  it('keeps the users of a cluster whose last HSM was deleted', async () => {
+    const marker = eventsOf(sample[deleted]).at(-1) ?? '';
+    const first = eventsOf(keeping((time) => time < Date.parse('2026-03-02T10:00Z'))[oldest]);
+    const ended = marker.replace(/(?<=Sequence No\s+: )\w+/, `0x${first.length.toString(16)}`);
+    assert.match(
+      await page({ [oldest]: first.join('') + ended }),
+      /The cluster’s last HSM had 2 users and 0 persistent keys when it was deleted:/,
+    );
+  });
+
+  it('gives a silence no day on which it happened', async () => {
+    const silent = keeping((time, file) => file !== oldest || time < Date.parse('2026-04-08'));
+    assert.match(await page(silent), /:\*\* hsm-a4tzqk7wnme has been silent for/);
+  });
+
+  it('does not count HSMs that it cannot tell apart', async () => {
+    const text = await page({ '-': Object.values(keeping(() => true)).join('') });
+    assert.match(text, /\*\*Completeness\.\*\* \d+ events\n/);
+    assert.match(text, /\*\* an unknown user exports/);
+  });
+});
