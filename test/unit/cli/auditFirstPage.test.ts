@@ -114,11 +114,16 @@ describe('the first page of a report on the sample', () => {
 
   it('names the requested days that the log lacks, but not those before the cluster', async () => {
     const halfYear = ['--since', '2026-01-01', '--until', '2026-07-01'];
+    const text = await page(late, halfYear);
     assert.match(
-      await page(late, halfYear),
-      /only part of the requested period:\*\* it has no events for 1 January – 31 March 2026 and 18 April – 30 June 2026,/,
+      text,
+      /only part of the requested period:\*\* its events go from 1 April to 17 April,/,
     );
-    assert.match(await page(sample, halfYear), /it has no events for 18 April – 30 June 2026,/);
+    assert.match(
+      text,
+      /not in the log: \*\*1 January – 31 March 2026 and 18 April – 30 June 2026\*/,
+    );
+    assert.match(await page(sample, halfYear), /not in the log: \*\*18 April – 30 June 2026\*/);
   });
 
   it('does not speak for the cluster from one HSM of several, or across a gap', async () => {
@@ -172,6 +177,19 @@ describe('the first page of a report on the sample', () => {
       await page({ [oldest]: first.join('') + ended }),
       /The cluster’s last HSM had 2 users and 0 persistent keys when it was deleted:/,
     );
+  });
+
+  it('lists fewer incidents beside a long verdict, to keep room for the signature', async () => {
+    const logs = Object.fromEntries(
+      Object.entries(sample).map(([file, text]) => [
+        file,
+        text.replaceAll('_app', '_application_of_europe'),
+      ]),
+    );
+    const own = await checkpointOf(logs);
+    const listed = async (...words: string[]): Promise<number> =>
+      (await page(logs, words, own)).match(/^\| \*\*\d/gm)?.length ?? 0;
+    assert.ok((await listed('--until', '2027-07-01')) < (await listed()));
   });
 
   it('gives a silence no day on which it happened', async () => {

@@ -9,16 +9,19 @@ import { day } from '../../findings/series';
 import type { Life } from '../../record/tables/presence';
 import { routineInPeriod } from './activity';
 import { completenessSection, eventsInPeriod, hsmLines } from './completeness';
-import type { FrontPage, Section, Text } from './document';
+import { type FrontPage, inlinesOf, type Section, type Text } from './document';
 import { type DocumentFacts, isDated } from './documentFacts';
 import { incidentLines, openIncidents } from './incidents';
-import { isOneOfSeveral, isPartlyRead, logSentence } from './logSentence';
+import { daysWithoutLog, isOneOfSeveral, isPartlyRead, logSentence } from './logSentence';
 import { rulesTurnedOff, testedRules } from './rules';
 import { counted, listed, muted, note } from './wording';
 
 /** The page has room for so many lines of incidents and HSMs, of so many characters. */
 const maxLines = 11;
 const lineLength = 72;
+/** That is beside a verdict of so many lines, of so many characters. */
+const verdictLines = 10;
+const verdictLineLength = 80;
 const maxIncidents = 5;
 const maxHeadline = 160;
 const maxRoutine = 3;
@@ -30,20 +33,25 @@ export function frontPage(known: DocumentFacts): FrontPage {
     length < 2 * day ? formatLength(length) : l10n.t('{0} days', Math.round(length / day));
   const given = (term: string, text: string | undefined): FrontPage['scope'] =>
     text === undefined ? [] : [[term, printable(text, 40)]];
+  const lacking = listed(daysWithoutLog(known));
+  const verdict = [
+    incidentSentence(known),
+    logSentence(known),
+    inventorySentence(known),
+    routineSentence(known),
+  ];
   return {
     scope: [
       ...given(l10n.t('Cluster'), subject.cluster ?? l10n.t('Not named in the logs')),
       ...given(l10n.t('Account'), subject.account),
       ...given(l10n.t('Region'), subject.region),
       [l10n.t('Period'), [`${calendar.days(begin, facts.end, true)} `, muted(`(${days})`)]],
+      ...(lacking === ''
+        ? []
+        : [[l10n.t('Requested, but not in the log'), { kind: 'alarm', text: lacking }] as const]),
     ],
-    verdict: [
-      incidentSentence(known),
-      logSentence(known),
-      inventorySentence(known),
-      routineSentence(known),
-    ],
-    sections: [incidentList(known), completenessSection(known)],
+    verdict,
+    sections: [incidentList(known, extraLines(verdict, known)), completenessSection(known)],
     blanks: [l10n.t('Reviewed by'), l10n.t('Signature'), l10n.t('Date')],
   };
 }
@@ -192,7 +200,23 @@ function weightOf({ verb, count }: Routine): number {
   return count * (verb === 'export' ? 4 : verb === 'login' ? 0.25 : 1);
 }
 
-function incidentList(known: DocumentFacts): Section {
+/** The lines that a long verdict, and the remarks on what the log lacks, take from the incidents. */
+function extraLines(verdict: readonly Text[], known: DocumentFacts): number {
+  const { facts } = known;
+  const lines = verdict.map((sentence) => {
+    const parts = inlinesOf(sentence).map((one) =>
+      typeof one === 'string' ? one : 'text' in one ? one.text : '',
+    );
+    return Math.ceil(parts.join('').length / verdictLineLength);
+  });
+  const beginsLate = facts
+    .gapsBetween(facts.from, facts.end)
+    .some(({ isBeginning }) => isBeginning);
+  const remarks = Number(beginsLate) + 2 * Math.sign(daysWithoutLog(known).length);
+  return Math.max(0, lines.reduce((sum, count) => sum + count, remarks) - verdictLines);
+}
+
+function incidentList(known: DocumentFacts, extra: number): Section {
   const open = openIncidents(known.verdict);
   const reviewed = known.verdict.incidents.length - open.length;
   const excepted = known.verdict.findings.filter(({ exception }) => exception !== undefined).length;
@@ -201,7 +225,7 @@ function incidentList(known: DocumentFacts): Section {
     reviewed > 0 && l10n.t('Already reviewed: {0}.', formatInteger(reviewed)),
     excepted > 0 && l10n.t('Excepted findings: {0}.', formatInteger(excepted)),
   ];
-  let lines = hsmLines(known);
+  let lines = hsmLines(known) + extra;
   const shown = open
     .slice(0, maxIncidents)
     .filter(

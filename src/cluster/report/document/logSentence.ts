@@ -76,29 +76,37 @@ function partRead(known: DocumentFacts): Fault | undefined {
   ];
 }
 
-/** What leaves no gap. A cluster logs a backup every day, so less than a day shows nothing. */
-function lackingLogs(known: DocumentFacts): Fault | undefined {
-  const { facts, begin, calendar } = known;
-  const { from, to, end, record } = facts;
-  const doubt = l10n.t('The log may be incomplete:');
-  if (isOneOfSeveral(known))
-    return [doubt, l10n.t('it is that of one HSM, but keys were copied to or from others')];
+/**
+ * The requested days before and after the log, unless the cluster did not exist yet. A cluster logs a
+ * backup every day, so less than a day shows nothing.
+ */
+export function daysWithoutLog({ facts, begin, calendar }: DocumentFacts): readonly string[] {
+  const { from, to, end, first, record } = facts;
   const isNewCluster = record.users.some(
-    ({ isFirst, made }) => isFirst && (made?.time ?? Infinity) < facts.first + day,
+    ({ isFirst, made }) => isFirst && (made?.time ?? Infinity) < first + day,
   );
-  const outside = [
+  return [
     Number.isFinite(from) && from + day < begin && !isNewCluster
       ? calendar.days(from, begin - day, true)
       : [],
     Number.isFinite(to) && end + day < to - 1 ? calendar.days(end + day, to - 1, true) : [],
   ].flat();
-  if (outside.length > 0) {
+}
+
+/** What leaves no gap. */
+function lackingLogs(known: DocumentFacts): Fault | undefined {
+  const { facts, begin, calendar } = known;
+  const doubt = l10n.t('The log may be incomplete:');
+  if (isOneOfSeveral(known))
+    return [doubt, l10n.t('it is that of one HSM, but keys were copied to or from others')];
+  if (daysWithoutLog(known).length > 0) {
+    const [first, last] = [begin, facts.end].map((time) => calendar.day(time));
     return [
       l10n.t('The log covers only part of the requested period:'),
-      l10n.t('it has no events for {0}', listed(outside)),
+      l10n.t('its events go from {0} to {1}', first ?? '', last ?? ''),
     ];
   }
-  const late = facts.gapsBetween(begin + day, end).findLast(({ isBeginning }) => isBeginning);
+  const late = facts.gapsBetween(begin + day, facts.end).findLast(({ isBeginning }) => isBeginning);
   if (late === undefined) return undefined;
   const hsm = printable(hsmName(late.hsm), 24);
   return [doubt, l10n.t('it lacks the events of {0} before {1}', hsm, calendar.day(late.to))];

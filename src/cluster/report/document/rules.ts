@@ -27,30 +27,25 @@ function lackingInput({ id }: Rule): string {
     case 'log-changed':
       return l10n.t('No checkpoint was given.');
     case 'kms-material-left':
-      return l10n.t('No CloudTrail events of an AWS KMS key store were read.');
+      return l10n.t('No CloudTrail events of a key store were read.');
     case 'log-deleted':
     case 'retention-changed':
     case 'stream-created-late':
     case 'short-retention':
     case 'no-deletion-protection':
-      return l10n.t('The log group’s settings and history were not read from AWS.');
+      return l10n.t('The log group’s settings were not read.');
     default:
       return l10n.t('No listing of keys or users was given.');
   }
 }
 
 export function notTestedSection({ verdict, checkpoint }: DocumentFacts): Section {
-  const titles = (rules: readonly Rule[]): string =>
-    rules.map(({ title }) => l10n.t(title)).join(' · ');
-  const off = rulesTurnedOff(verdict);
+  const off = l10n.t('Turned off in the rules file.');
   const untested = [
-    ...verdict.notTested.map(({ rule, reason }) => [titles([rule]), reason]),
-    ...[...groupedBy(verdict.rulesWithoutInput, lackingInput)].map(([reason, rules]) => [
-      titles(rules),
-      reason,
-    ]),
-    ...(off.length === 0 ? [] : [[titles(off), l10n.t('Turned off in the rules file.')]]),
-  ];
+    ...verdict.notTested,
+    ...verdict.rulesWithoutInput.map((rule) => ({ rule, reason: lackingInput(rule) })),
+    ...rulesTurnedOff(verdict).map((rule) => ({ rule, reason: off })),
+  ].map(({ rule, reason }) => [l10n.t(rule.title), reason]);
   const onFirstPage = checkpoint === undefined ? [] : checkpointNotes(checkpoint);
   return {
     id: 'not-tested',
