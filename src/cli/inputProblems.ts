@@ -1,5 +1,7 @@
+import { basename, dirname } from 'node:path';
 import { InputNotes } from '../answers/input/inputNotes';
 import { type Note, type NoteCode, noteText } from '../answers/note';
+import { sampleLogFolder } from '../sources/sample/sampleFiles';
 import { exitCodes } from './command';
 import type { Io } from './io';
 
@@ -31,5 +33,8 @@ export class InputProblems extends InputNotes {
 }
 
 function print(note: Omit<Note, 'code'>, io: Pick<Io, 'complain'>): void {
-  io.complain(`cloudhsm-logs: ${noteText(note)}\n`);
+  // Nobody typed the path behind --sample.
+  const isSample = note.file !== undefined && dirname(note.file) === sampleLogFolder;
+  const file = isSample ? basename(note.file) : note.file;
+  io.complain(`cloudhsm-logs: ${noteText({ ...note, file })}\n`);
 }

@@ -4,7 +4,7 @@ import { columnsOf, heldFile } from '../answers/input/readAhead';
 import { LogSet } from '../answers/logSet';
 import { type NamedLog, withListings } from '../answers/namedLog';
 import type { ClusterNames } from '../cluster/names/clusterNames';
-import { givenTime, listedAt } from '../log/listings/listing';
+import { givenTime, listedAt, namesKeys } from '../log/listings/listing';
 import { needsLabels } from '../log/search/search';
 import { atOnce } from '../log/slices';
 import { quoted } from '../log/text/printable';
@@ -69,7 +69,7 @@ export async function namesAhead(
 ): Promise<NamedFiles> {
   const search = parseWhere(words, Date.now());
   if (!showsLabels && !(search && needsLabels(search))) return { files: given };
-  const hasKeys = (): boolean => complaints.listings.some(({ keys }) => keys.length > 0);
+  const hasKeys = (): boolean => complaints.listings.some(namesKeys);
   if (given.length < 2 && !hasKeys()) return { files: given };
   // One of several may be a pipe with a listing.
   const files = given.map(heldFile);

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditField, CertificateField } from '../../log/event/auditEvent';
-import { kmsKeyId, labelledHandle } from '../../log/listings/keyLabel';
+import { inferredLabel, kmsKeyId, labelledHandle } from '../../log/listings/keyLabel';
 import type { Description } from '../../log/reference/description';
 import { exactOf, type ExactNumber } from '../../log/text/exactNumber';
 import { printable } from '../../log/text/printable';
@@ -32,8 +32,14 @@ export function describeLabel(
   const file = key.listing.file.split(/[/\\]/).at(-1) ?? '';
   return [
     {
-      title: labelledHandle(key.handle, key.label),
-      sentences: [l10n.t('Inferred: {0} lists a key with this number.', printable(file, 96))],
+      title: labelledHandle(key.handle, key.isLabelInferred ? inferredLabel(key.label) : key.label),
+      sentences: [
+        key.isLabelInferred
+          ? l10n.t(
+              'Inferred: CloudTrail has a call of AWS KMS at the time of this key’s creation or deletion.',
+            )
+          : l10n.t('Inferred: {0} lists a key with this number.', printable(file, 96)),
+      ],
       facts: facts.flatMap(([name, value]) =>
         value ? [[name, printable(value, 128)] as const] : [],
       ),

@@ -38,7 +38,7 @@ export function* verdictInSteps(
 ): Steps<Verdict> {
   const facts = yield* RecordFacts.read(record, from, to, isPart);
   const history = yield* readHistory(facts);
-  const observed = [...asked, ...observedInListings(facts, history)];
+  const observed = [...asked, ...observedInListings(facts)];
   const applies = ({ id, method }: Rule): boolean =>
     method !== 'observation' || observed.some((one) => one.rules.includes(id));
   const rules = { ...given, rules: given.rules.filter(applies) };

@@ -1,5 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import { kmsKeyId, labelledHandle, quotedLabel, shownLabel } from '../../log/listings/keyLabel';
+import {
+  inferredArn,
+  kmsKeyId,
+  labelledHandle,
+  quotedLabel,
+  shownLabel,
+} from '../../log/listings/keyLabel';
 import { formatInteger } from '../../log/text/quantities';
 import { formatSome } from './names';
 
@@ -9,22 +15,20 @@ export interface MentionedKey {
   readonly handle: string;
   /** Untrusted. */
   readonly label: string | undefined;
-  /** Whether the label comes from CloudTrail, not from a listing. */
-  readonly isPaired?: boolean;
 }
 
 /** A label that needs no quotes: one word, which cannot pass for a handle or end a sentence. */
 const plainLabel = /^(?!0x)(?=.*[a-z])\w(?:[\w./@:-]{0,62}\w)?$/i;
 
-function isKmsKey({ label, isPaired = false }: MentionedKey): boolean {
-  return !isPaired && label !== undefined && kmsKeyId(label) !== undefined;
+function isKmsKey({ label }: MentionedKey): boolean {
+  return label !== undefined && kmsKeyId(label) !== undefined;
 }
 
 /** `7`, `tls-root 7`, `"ledger master" 7` */
 function nameOf(key: MentionedKey): string {
-  const { handle, label, isPaired = false } = key;
-  if (isPaired && label !== undefined)
-    return l10n.t('{0} (inferred to be {1})', handle, shownLabel(label));
+  const { handle, label } = key;
+  const arn = inferredArn(label ?? '');
+  if (arn !== undefined) return l10n.t('{0} (inferred to be {1})', handle, shownLabel(arn));
   return label === undefined || isKmsKey(key) || plainLabel.test(label)
     ? labelledHandle(handle, label)
     : `${quotedLabel(label)} ${handle}`;

@@ -287,12 +287,7 @@ export class RecordFacts {
 
   /** A handle, with its label at a time. */
   labelled(handle: ExactNumber, time: number): MentionedKey {
-    const { names } = this.record;
-    return {
-      handle: String(handle),
-      label: names.label(handle, time),
-      isPaired: names.isPaired(handle, time),
-    };
+    return { handle: String(handle), label: this.record.names.label(handle, time) };
   }
 
   keysOf(event: Place): readonly ExactNumber[] {

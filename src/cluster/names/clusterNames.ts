@@ -1,5 +1,6 @@
 import { userKey } from '../../log/event/who';
 import {
+  inferredLabel,
   kmsKeyId,
   type LabelAt,
   type LabelledKey,
@@ -8,17 +9,20 @@ import {
 } from '../../log/listings/keyLabel';
 import type { KeyFacts, ListedUser, NamedListing } from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
+import { addTo } from '../findings/series';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
-import { type ComparedListing, compareListings, isSameUser } from './comparedListings';
+import { type ComparedListing, compareListings } from './comparedListings';
 import { KeyStore } from './keyStore';
-import { type ComparedKey, creatorOf } from './listedLives';
+import { type ComparedKey, creatorOf, firstSeen, isSameUser } from './listedLives';
 import { type ListingNote, listingNotes } from './listingNotes';
 
 /** One life of a handle, with all that the listings say about it. Its text is untrusted. */
 export interface NamedKey extends KeyFacts, Omit<ComparedKey, 'facts'> {
   /** `owner` if the listed owner also created the key in the log; `handle` if only the number agrees. */
   readonly match: 'handle' | 'owner';
+  /** Whether the label comes from CloudTrail, not from a listing. */
+  readonly isLabelInferred: boolean;
   /** The listing that is nearest in time. */
   readonly listing: ComparedListing;
 }
@@ -60,16 +64,16 @@ export class ClusterNames {
     this.listings = this.keyStore && isGiven ? [...printed, this.keyStore.listing] : printed;
     for (const listing of printed.toSorted((one, other) => one.time.at - other.time.at)) {
       for (const key of listing.isApplied ? listing.keys : [])
-        append(this.mentions, key.handle, { key, listing });
+        if (key.inLog !== 'other') addTo(this.mentions, key.handle, { key, listing });
       for (const user of listing.users)
-        append(this.listedUsers, userKey(user.name), { ...user, listing });
+        addTo(this.listedUsers, userKey(user.name), { ...user, listing });
     }
     if (this.keyStore === undefined) return;
     const { listing } = this.keyStore;
     // A listed label is surer than a pairing by time.
     for (const key of listing.keys)
       if (this.label(key.handle, key.from) === undefined)
-        append(this.mentions, key.handle, { key, listing });
+        addTo(this.mentions, key.handle, { key, listing });
   }
 
   /** How well each listing fits the log, its time, and what it lacks. */
@@ -85,20 +89,20 @@ export class ClusterNames {
     ]);
   }
 
-  /** The raw label of the key that has a handle at a time. Cheap enough for every row of a table. */
+  /**
+   * The raw label of the key that has a handle at a time. Cheap enough for every row of a table.
+   * One that comes from CloudTrail is marked: see `inferredLabel`.
+   */
   label(handle: ExactNumber, time: number): string | undefined {
-    return this.mentionsAt(handle, time).findLast(({ key }) => key.facts.label !== undefined)?.key
-      .facts.label;
+    const key = this.mentionsAt(handle, time).findLast(
+      (one) => one.key.facts.label !== undefined,
+    )?.key;
+    const label = key?.facts.label;
+    return label !== undefined && key?.source === 'trail' ? inferredLabel(label) : label;
   }
 
   /** `label` as a function that can be passed on. */
   readonly labelAt: LabelAt = (handle, time) => this.label(handle, time);
-
-  /** Whether that label is only inferred from the times of CloudTrail events. */
-  isPaired(handle: ExactNumber, time: number): boolean {
-    if (this.keyStore === undefined) return false;
-    return this.mentionsAt(handle, time).some(({ key }) => key.source === 'trail');
-  }
 
   /** `payments-root 262152`, or `262152` without a label. See `labelledHandle`. */
   text(handle: ExactNumber, time: number): string {
@@ -116,12 +120,16 @@ export class ClusterNames {
       facts.owner !== undefined && isSameUser(facts.owner, creatorOf(this.record, life));
     const match = isOwn ? 'owner' : 'handle';
     const { listing } = nearest;
-    return Object.assign({ handle, inLog, life, source, from, to, match, listing } as const, facts);
+    const isLabelInferred = mentions.some(({ key }) => key.source === 'trail');
+    return Object.assign(
+      { handle, inLog, life, source, from, to, match, listing, isLabelInferred } as const,
+      facts,
+    );
   }
 
   /** Like `key`, for a key of the record. @param time by default, as it was last listed */
   keyOf(life: KeyLife, time = Infinity): NamedKey | undefined {
-    const first = life.marks[0]?.time ?? -Infinity;
+    const first = firstSeen(life);
     const own = this.mentions.get(life.handle)?.find(({ key }) => isWithin(key, first));
     if (own === undefined) return undefined;
     return this.key(life.handle, Math.min(Math.max(time, first), own.key.to - 1, Number.MAX_VALUE));
@@ -213,10 +221,4 @@ function nearestLast<Item extends { readonly listing: ComparedListing }>(
     ...later.sort((one, other) => other.listing.time.at - one.listing.time.at),
     ...oldestFirst.filter(({ listing }) => listing.time.from <= time),
   ];
-}
-
-function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [item]);
-  else list.push(item);
 }

@@ -1,9 +1,8 @@
-import { userKey } from '../../log/event/who';
 import type { KeyPage, ListedKey, ListingTime, NamedListing } from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
-import { type ComparedKey, compareKey, creatorOf, livingKeys } from './listedLives';
+import { type ComparedKey, compareKey, creatorOf, isSameUser, livingKeys } from './listedLives';
 
 /** The pages of one run of `key list`, which may be in several files. */
 export interface KeyList {
@@ -27,6 +26,8 @@ export interface ComparedListing extends Omit<NamedListing, 'time' | 'keys'> {
   readonly matched: number;
   /** The other living keys. */
   readonly unlisted: readonly KeyLife[];
+  /** The number of its keys whose owner is not the creator of the log's key with that handle. */
+  readonly contradicted: number;
   /** False if nothing ties its keys to the log. They then give no label and no finding. */
   readonly isApplied: boolean;
 }
@@ -62,6 +63,9 @@ export function compareListings(
     const unlisted = living(time.at).filter(({ handle }) => !found.has(handle));
     // A ceremony's transcript and a table are there to name keys that are gone.
     const namesDeleted = keys.some(({ inLog, source }) => inLog === 'deleted' && source !== 'list');
+    const contradicted = keys.filter(({ inLog }) => inLog === 'other').length;
+    // Clusters give out the same handles, so some numbers agree by chance.
+    const isForeign = listing.otherCluster !== undefined || contradicted > found.size;
     return {
       ...listing,
       time,
@@ -70,12 +74,15 @@ export function compareListings(
       living: found.size + unlisted.length,
       matched: found.size,
       unlisted,
-      isApplied: found.size > 0 || namesDeleted,
+      contradicted,
+      isApplied: !isForeign && (found.size > 0 || namesDeleted),
     };
   });
   const applied = new Set(compared.flatMap((one) => (one.isApplied ? one.lists : [])));
   return compared.map((one) =>
-    one.lists.some((list) => applied.has(list)) ? { ...one, isApplied: true } : one,
+    one.otherCluster === undefined && one.lists.some((list) => applied.has(list))
+      ? { ...one, isApplied: true }
+      : one,
   );
 }
 
@@ -85,7 +92,13 @@ function pageRuns(listings: readonly NamedListing[]): readonly PageRun[] {
   const unfinished = new Map<string, PageRun>();
   for (const listing of listings) {
     for (const page of listing.pages) {
-      const id = JSON.stringify([listing.time?.at, page.user, page.total, page.isFiltered]);
+      const id = JSON.stringify([
+        listing.time?.at,
+        listing.otherCluster,
+        page.user,
+        page.total,
+        page.isFiltered,
+      ]);
       let run = unfinished.get(id);
       if (run === undefined) runs.push((run = { ...page, keys: new Map(), listings: new Set() }));
       for (const key of page.keys) run.keys.set(key.handle, key);
@@ -129,8 +142,4 @@ function mainCreator(
   if (only === undefined || other !== undefined) return [];
   const own = living.filter((key) => isSameUser(creatorOf(record, key), only));
   return listed.length * 2 > own.length ? [only] : [];
-}
-
-export function isSameUser(one: string | undefined, other: string | undefined): boolean {
-  return one !== undefined && other !== undefined && userKey(one) === userKey(other);
 }

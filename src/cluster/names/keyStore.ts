@@ -61,6 +61,7 @@ export class KeyStore {
       living: living.length,
       matched: living.length - unlisted.length,
       unlisted,
+      contradicted: 0,
       isApplied: keys.length > 0,
     };
   }
@@ -74,20 +75,23 @@ export class KeyStore {
     const { size } = new Set(this.calls.map(({ arn }) => arn));
     if (this.isAmbiguous)
       return l10n.t(
-        'it is not used: it has KMS keys of several clusters, and the logs do not name theirs. Put the logs in a folder that is named after the cluster.',
+        'these events are not used: they have KMS keys of several clusters, and the logs do not name theirs. Put the logs in a folder that is named after the cluster.',
       );
-    if (size === 0) return l10n.t('it has no CreateKey or DeleteKey of AWS KMS for this cluster.');
+    if (size === 0)
+      return l10n.t('there is no CreateKey or DeleteKey of AWS KMS for this cluster.');
     return l10n.t(
-      'it names {0} of its {1} KMS keys in the log. These names are inferred from the events of kmsuser at the same time.',
+      'the log has {0} of the {1} KMS keys in these events. Their names are inferred from what kmsuser did at the same time.',
       formatInteger(this.keys.size),
       formatInteger(size),
     );
   }
 }
 
-/** Drops the calls on other clusters. @param cluster its id, if it is known */
+/** Drops what is known to be of other clusters. @param cluster its id, if it is known */
 export function ofCluster(listing: NamedListing, cluster: string | undefined): NamedListing {
-  const { keyStoreCalls } = listing;
+  const { keyStoreCalls, clusters = [] } = listing;
+  if (cluster !== undefined && clusters.length > 0 && !clusters.includes(cluster))
+    return { ...listing, users: [], otherCluster: clusters[0] };
   if (keyStoreCalls === undefined || cluster === undefined) return listing;
   return { ...listing, keyStoreCalls: keyStoreCalls.filter((call) => call.cluster === cluster) };
 }

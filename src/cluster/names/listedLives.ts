@@ -1,10 +1,12 @@
-import type { ListedKey, ListingTime } from '../../log/listings/listing';
+import { userKey } from '../../log/event/who';
+import type { LabelledKey } from '../../log/listings/keyLabel';
+import type { KeyFacts, ListedKey, ListingTime } from '../../log/listings/listing';
 import { lastNotAbove } from '../../log/ordering/binarySearch';
+import { day } from '../findings/series';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { creationOf } from '../record/clusterState';
 import type { KeyLife } from '../record/tables/keys';
 import { hsmsHolding } from '../record/tables/presence';
-import type { LabelledKey } from '../../log/listings/keyLabel';
 
 /** A listed key, and what the log knows of its handle at the time of the listing. */
 export interface ComparedKey extends ListedKey {
@@ -12,16 +14,17 @@ export interface ComparedKey extends ListedKey {
    * - `living`: the log has the key at that time, or at some time of the listing's day
    * - `deleted`: the log deleted it before
    * - `unseen`: no event up to that time names it; it is older than the log, or its events are missing
+   * - `other`: the log's key with this handle was created by someone else, so the label is not used
    */
-  readonly inLog: 'living' | 'deleted' | 'unseen';
-  /** Undefined if it is unseen. */
+  readonly inLog: 'living' | 'deleted' | 'unseen' | 'other';
+  /** Undefined if it is unseen or another key. */
   readonly life: KeyLife | undefined;
   /** When the handle means this key: Unix µs, `to` exclusive. Both may be infinite. */
   readonly from: number;
   readonly to: number;
 }
 
-function firstSeen({ marks }: KeyLife): number {
+export function firstSeen({ marks }: KeyLife): number {
   return marks[0]?.time ?? -Infinity;
 }
 
@@ -37,7 +40,18 @@ export function compareKey(record: ClusterRecord, key: ListedKey, time: ListingT
     from: number,
     to: number,
   ): ComparedKey => ({ handle, source, facts, inLog, life, from, to });
-  const index = Math.max(0, lastNotAbove(lives.length, startOf, time.at));
+  const latest = Math.max(0, lastNotAbove(lives.length, startOf, time.at));
+  const fits = (one: KeyLife): boolean =>
+    !hasOtherOwner(record, one, facts) && (one.kind !== 'session' || facts.isToken === false);
+  let index = latest;
+  // A handle can change hands on the listing's day, after the listing was made.
+  for (let at = latest; at >= 0 && latest > 0 && startOf(at + 1) >= time.from; at--) {
+    const one = lives.at(at);
+    if ((one.ended?.time ?? Infinity) < time.from) break;
+    if (!fits(one)) continue;
+    index = at;
+    break;
+  }
   const life = lives.length === 0 ? undefined : lives.at(index);
   if (life === undefined || (life.made?.time ?? -Infinity) > time.at)
     return compared('unseen', undefined, -Infinity, startOf(0));
@@ -46,12 +60,33 @@ export function compareKey(record: ClusterRecord, key: ListedKey, time: ListingT
   const end = life.ended?.time ?? Infinity;
   // That a key ended with its connection is a guess, which a listing refutes.
   const hasSurvived = life.wentUnseen && source === 'list' && facts.isToken !== false;
+  const isOther = hasOtherOwner(record, life, facts);
   if (end >= time.from || hasSurvived || hsmsHolding(life, record.hsms, time.at) !== undefined)
-    return compared('living', life, from, to);
+    return isOther ? compared('other', undefined, NaN, NaN) : compared('living', life, from, to);
+  if (isOther) return compared('unseen', undefined, end + 1, to);
   // No backup brings a session key back, so a token key with its handle is another key.
   if (life.kind === 'session' && !life.wentUnseen && facts.isToken === true)
     return compared('unseen', undefined, end + 1, to);
-  return compared('deleted', life, from, to);
+  // After the end of the log, a new key may have been given the handle.
+  const isLater = source === 'list' && endsEarly(record, time);
+  return compared('deleted', life, isLater ? end + 1 : from, to);
+}
+
+/** A key belongs to its creator for life. One that was copied in has no creator in this log. */
+function hasOtherOwner(record: ClusterRecord, life: KeyLife, { owner }: KeyFacts): boolean {
+  if (owner === undefined || (life.origin !== 'generated' && life.origin !== 'imported'))
+    return false;
+  const creator = creatorOf(record, life);
+  return creator !== undefined && !isSameUser(creator, owner);
+}
+
+/** A cluster is backed up at least every 24 hours, so a log that ends earlier was saved before the listing. */
+export function endsEarly({ last }: ClusterRecord, { from }: ListingTime): boolean {
+  return last < from - day;
+}
+
+export function isSameUser(one: string | undefined, other: string | undefined): boolean {
+  return one !== undefined && other !== undefined && userKey(one) === userKey(other);
 }
 
 /** The keys that the log has at a time, except session keys, which no other client can list. */

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtc } from '../../log/time/moments';
-import { formatNames } from '../findings/names';
+import { formatNames, formatSome } from '../findings/names';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { ComparedListing, KeyList } from './comparedListings';
 import { isKmsUser } from './keyStorePairs';
@@ -11,10 +11,11 @@ export interface ListingNote {
   /**
    * - `matched`: how many of the log's living keys it has
    * - `unmatched`: why its labels are not used
+   * - `contradicted`: which of its keys are not those of the log
    * - `partial`: what it lacks, and how to get that
    * - `assumed`: its time is not known
    */
-  readonly kind: 'matched' | 'unmatched' | 'partial' | 'assumed';
+  readonly kind: 'matched' | 'unmatched' | 'contradicted' | 'partial' | 'assumed';
   readonly file: string;
   /** Follows the file's name and a colon. */
   readonly sentence: string;
@@ -35,10 +36,13 @@ export function listingNotes(
     const notes = (kind: ListingNote['kind'], ...sentences: readonly string[]): ListingNote[] =>
       [...new Set(sentences)].map((sentence) => ({ kind, file: listing.file, sentence }));
     const { keys, lists, isApplied, time } = listing;
-    const hasKeys = keys.length + lists.length > 0;
+    const hasKeys = keys.length + lists.length > 0 || listing.otherCluster !== undefined;
     const fit = isApplied ? matchedMessage(listing) : unmatchedMessage(listing);
     return [
       ...(hasKeys ? notes(isApplied ? 'matched' : 'unmatched', fit) : []),
+      ...(isApplied && listing.contradicted > 0
+        ? notes('contradicted', contradictedMessage(listing))
+        : []),
       ...notes('partial', ...lists.flatMap(partialMessages)),
       ...notes('partial', ...otherOwnersMessages(record, listing, listings)),
       ...(time.source === 'assumed' ? notes('assumed', assumedMessage(time.at)) : []),
@@ -50,28 +54,47 @@ function matchedMessage({ matched, living, keys }: ComparedListing): string {
   const deleted = new Set(keys.flatMap((key) => (key.inLog === 'deleted' ? [key.handle] : [])));
   const counts = [formatInteger(matched), formatInteger(living), formatInteger(deleted.size)];
   return deleted.size === 0
-    ? l10n.t('it matches {0} of {1} living keys in the log.', ...counts)
+    ? l10n.t('this listing matches {0} of {1} living keys in the log.', ...counts)
     : l10n.t(
-        'it matches {0} of {1} living keys in the log, and {2} that the log deleted.',
+        'this listing matches {0} of {1} living keys in the log, and {2} that the log deleted.',
         ...counts,
       );
 }
 
-function unmatchedMessage({ living, keys }: ComparedListing): string {
-  if (keys.length === 0) return l10n.t('it lists no keys. Run the command as their owner.');
+function contradictedMessage({ keys }: ComparedListing): string {
+  return l10n.t(
+    'keys get no label if their listed owner did not create them in the log: {0}. Check the date of this listing.',
+    formatSome(
+      keys.filter(({ inLog }) => inLog === 'other'),
+      ({ handle }) => String(handle),
+    ),
+  );
+}
+
+function unmatchedMessage({ living, keys, contradicted, otherCluster }: ComparedListing): string {
+  if (otherCluster !== undefined)
+    return l10n.t(
+      'this listing is not used: its prompts name another cluster, {0}. If that is a clone of this one, remove the prompts.',
+      otherCluster,
+    );
+  if (contradicted > 0)
+    return l10n.t(
+      'no label is applied: the owners in this listing are not the users who created these handles in the log. It may be from another cluster or time.',
+    );
+  if (keys.length === 0) return l10n.t('this listing has no keys. Run the command as their owner.');
   return living === 0
     ? l10n.t(
         'no label is applied: the log has no living key at the time of this listing, so none can match. Check its date, or read a longer log.',
       )
     : l10n.t(
-        'no label is applied: it matches none of the living keys in the log ({0}). It may be from another cluster or time, or its key references may not be the handles of this log.',
+        'no label is applied: this listing matches none of the living keys in the log ({0}). It may be from another cluster or time, or its key references may not be the handles of this log.',
         formatInteger(living),
       );
 }
 
 function assumedMessage(at: number): string {
   return l10n.t(
-    'its time is assumed to be the end of the log, {0} UTC. Put its date in the file name, or use --listed-at.',
+    'the time of this listing is assumed to be the end of the log, {0} UTC. Put its date in the file name, or use --listed-at.',
     formatUtc(at).replace(/\.\d+$/, ''),
   );
 }
@@ -80,14 +103,19 @@ function partialMessages({ keys, total, isWhole, isFiltered }: KeyList): readonl
   if (isWhole) return [];
   const command = listCommand(total);
   if (isFiltered)
-    return [l10n.t('it is partial: it was made with --filter. “{0}” lists all keys.', command)];
+    return [
+      l10n.t('this listing is partial: it was made with --filter. “{0}” lists all keys.', command),
+    ];
   if (total === undefined || total < keys.size)
     return [
-      l10n.t('it may be partial: its total is missing or wrong. “{0}” lists all keys.', command),
+      l10n.t(
+        'this listing may be partial: its total is missing or wrong. “{0}” lists all keys.',
+        command,
+      ),
     ];
   return [
     l10n.t(
-      'it is partial: it has {0} of the {1} keys that the CLI found. “{2}” lists them all.',
+      'this listing is partial: it has {0} of the {1} keys that the CLI found. “{2}” lists them all.',
       formatInteger(keys.size),
       formatInteger(total),
       command,
@@ -112,8 +140,7 @@ function otherOwnersMessages(
   if (creators.length === 0) return [];
   return [
     l10n.t(
-      'it is partial: a crypto user lists only their own, shared and public keys. For the other {0}, run “{1}” as {2}.',
-      formatInteger(creators.length),
+      'this listing is partial: a crypto user lists only their own, shared and public keys. For the others, run “{0}” as {1}.',
       listCommand(),
       formatNames([...new Set(creators)]),
     ),

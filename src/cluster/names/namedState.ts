@@ -10,13 +10,16 @@ import {
   type UserState,
 } from '../record/clusterState';
 import type { NamedKey, NamedUser } from './clusterNames';
-import { type ComparedListing, isSameUser } from './comparedListings';
+import type { ComparedListing } from './comparedListings';
+import { isSameUser } from './listedLives';
 
 /* The state of a cluster with what its listings add. Unknown values are null. */
 
 export interface NamedKeyState extends KeyState {
   /** As it is listed. See `shownLabel`. */
   readonly label: string | null;
+  /** Whether the label comes from CloudTrail. */
+  readonly labelInferred: boolean;
   readonly owner: string | null;
   readonly sharedWith: readonly string[] | null;
   readonly type: string | null;
@@ -111,7 +114,7 @@ function namedKey(key: KeyState, listed: NamedKey | undefined): NamedKeyState {
   const isToken = listed?.isToken;
   return {
     handle,
-    kind: isToken === undefined ? key.kind : isToken ? 'token' : 'session',
+    kind: isToken === undefined || key.kind === 'token' ? key.kind : isToken ? 'token' : 'session',
     origin,
     made,
     madeBy,
@@ -119,6 +122,7 @@ function namedKey(key: KeyState, listed: NamedKey | undefined): NamedKeyState {
     sure,
     event,
     label: listed?.label ?? null,
+    labelInferred: listed?.isLabelInferred === true,
     owner: listed?.owner ?? null,
     sharedWith: listed?.sharedWith ?? null,
     type: listed?.type ?? null,
@@ -154,7 +158,7 @@ function listingState(listing: ComparedListing, partial: boolean): ListingState 
     users: new Set(listing.users.map(({ name }) => name)).size,
     matched,
     living,
-    applied: listing.isApplied || listing.keys.length === 0,
+    applied: listing.isApplied || (listing.keys.length === 0 && listing.otherCluster === undefined),
     partial,
   };
 }

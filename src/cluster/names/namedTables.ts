@@ -1,5 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { type LabelAt, labelledHandle, shownLabel } from '../../log/listings/keyLabel';
+import {
+  inferredLabel,
+  type LabelAt,
+  labelledHandle,
+  shownLabel,
+} from '../../log/listings/keyLabel';
 import { columns, type Columns } from '../report/columns';
 import type { RecordRow, RecordTable } from '../report/recordTable';
 import { stateTables } from '../report/stateTables';
@@ -16,6 +21,7 @@ export function namedStateTables(state: NamedState): readonly RecordTable[] {
       sharedWith: { title: l10n.t('Shared with') },
       type: { title: l10n.t('Type') },
       extractable: { title: l10n.t('Extractable') },
+      labelInferred: { title: l10n.t('Label inferred') },
     },
   };
   return [
@@ -89,14 +95,16 @@ export function forReading(table: RecordTable): RecordTable {
   const first = firstColumns[table.name];
   if (first === undefined) return table;
   const keys = [...new Set([...first, ...Object.keys(table.columns)])];
-  const ordered = Object.entries(table.columns).sort(
+  const { labelInferred: _inLabel, ...kept } = table.columns;
+  const ordered = Object.entries(kept).sort(
     ([one], [other]) => keys.indexOf(one) - keys.indexOf(other),
   );
   const [yes, no] = [l10n.t('yes'), l10n.t('no')];
   const rows = table.rows.map((row): RecordRow => {
     const shown = { ...row };
     for (const key of keys) if (typeof row[key] === 'boolean') shown[key] = row[key] ? yes : no;
-    if (typeof row.label === 'string') shown.label = shownLabel(row.label);
+    if (typeof row.label === 'string')
+      shown.label = shownLabel(row.labelInferred === true ? inferredLabel(row.label) : row.label);
     return shown;
   });
   return { ...table, columns: Object.fromEntries(ordered), rows };

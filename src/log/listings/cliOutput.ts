@@ -14,7 +14,9 @@ const memberStart = /\{\s*"(?:key-reference"\s*:|username"\s*:\s*"[^"\n]{0,256}"
 export const listingMarks =
   /"(?:matched_keys|key-reference|cluster-coverage)"\s*:|"locked"\s*:\s*"/;
 
-const commandLine = /^.{0,256}?(?:aws-cloudhsm ?>|@cluster-\w+ ?>|cloudhsm-cli\b).*$/gm;
+/** With the lines that continue it. */
+const commandLine =
+  /^.{0,256}?(?:aws-cloudhsm ?>|@cluster-\w+ ?>|cloudhsm-cli\b)(?:.*[\\`] *\r?\n){0,16}.*$/gm;
 const pageMembers = new Set([
   'matched_keys',
   'total_key_count',
@@ -61,6 +63,7 @@ class CliOutput {
   private readonly pages: KeyPage[] = [];
   private readonly users: ListedUser[] = [];
   private readonly unknown = new Set<string>();
+  private readonly clusters = new Set<string>();
   private failure: string | undefined;
   private damaged = 0;
   private unreadable = 0;
@@ -116,6 +119,8 @@ class CliOutput {
     const rest = text.replace(commandLine, (line) => {
       this.command = line;
       this.user = /([^\s@]{1,64})@cluster-\w+ ?>/.exec(line)?.[1] ?? this.user;
+      const cluster = /@(cluster-[a-z\d]{11,16}) ?>/.exec(line)?.[1];
+      if (cluster !== undefined) this.clusters.add(cluster);
       return '';
     });
     this.isClientLog ||= looksLikeClientLog(rest);
@@ -182,6 +187,7 @@ class CliOutput {
       keys,
       pages,
       users,
+      clusters: [...this.clusters],
       isClientLog,
       looksLikeClientLog: isClientLog || looksLikeClientLog(text.slice(0, 4096)),
       problems: [...this.problems()],

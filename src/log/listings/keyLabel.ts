@@ -25,8 +25,23 @@ export function kmsKeyId(label: string): string | undefined {
   return kmsArn.exec(label)?.[1];
 }
 
+const inferredMark = ' (inferred)';
+
+/** Marks an ARN that comes from CloudTrail, so that it is marked wherever a label is shown. */
+export function inferredLabel(arn: string): string {
+  return arn + inferredMark;
+}
+
+/** The ARN in an `inferredLabel`; undefined for any other label. */
+export function inferredArn(label: string): string | undefined {
+  const arn = label.endsWith(inferredMark) ? label.slice(0, -inferredMark.length) : '';
+  return kmsArn.test(arn) ? arn : undefined;
+}
+
 /** A label for people, on one line and without invisible characters. Markdown and HTML must still escape it. */
 export function shownLabel(label: string): string {
+  const arn = inferredArn(label);
+  if (arn !== undefined) return l10n.t('{0} (inferred)', shownLabel(arn));
   const id = kmsKeyId(label);
   return id === undefined
     ? printable(label, 64)
@@ -35,7 +50,10 @@ export function shownLabel(label: string): string {
 
 /** Like `shownLabel`, in quotes: for text in which a label could pass for something else. */
 export function quotedLabel(label: string): string {
-  return quoted(kmsKeyId(label) === undefined ? label : shownLabel(label), 64);
+  return quoted(
+    kmsKeyId(inferredArn(label) ?? label) === undefined ? label : shownLabel(label),
+    64,
+  );
 }
 
 /** `payments-root 262152`, or the handle alone. The handle is always there: a label is an inference. */

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { csvRecord, type Separator } from '../containers/csv/csvRecord';
+import type { ExactNumber } from '../text/exactNumber';
 import { printable } from '../text/printable';
 import { handleIn } from './listedMembers';
 import type { ListedKey, Listing } from './listing';
@@ -79,5 +80,30 @@ export function readLabelTable(text: string, header: Header): Listing {
       ),
     );
   else if (keys.length === 0) problems.push(l10n.t('this table of labels has no rows.'));
-  return { keys, pages: [], users: [], problems, isClientLog: false, looksLikeClientLog: false };
+  const doubtful = withTwoLabels(keys);
+  if (doubtful.size > 0)
+    problems.push(
+      l10n.t(
+        'handles with more than one label are left out: {0}. The first is {1}. For a reused handle, save a table for each date.',
+        doubtful.size,
+        String([...doubtful][0]),
+      ),
+    );
+  const sure = keys.filter(({ handle }) => !doubtful.has(handle));
+  return {
+    keys: sure,
+    pages: [],
+    users: [],
+    problems,
+    isClientLog: false,
+    looksLikeClientLog: false,
+  };
+}
+
+function withTwoLabels(keys: readonly ListedKey[]): ReadonlySet<ExactNumber> {
+  const named = keys.filter(({ facts }) => facts.label !== undefined);
+  const labels = new Map(named.map(({ handle, facts }) => [handle, facts.label]));
+  return new Set(
+    named.flatMap(({ handle, facts }) => (labels.get(handle) === facts.label ? [] : [handle])),
+  );
 }

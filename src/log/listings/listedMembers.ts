@@ -55,10 +55,10 @@ export function listedKey(
 }
 
 export function listedUser(user: Members, unknown: Set<string>): ListedUser | undefined {
-  const { username: name, mfa } = user;
+  const { username: name, mfa, quorum } = user;
   if (typeof name !== 'string') return undefined;
   for (const member in user) if (!userMembers.has(member)) unknown.add(member);
-  const states = Array.isArray(mfa) ? mfa.map((one) => membersOf(one)?.status) : undefined;
+  const states = statesOf(mfa);
   const isDoubtful = states?.includes(inconsistent) === true;
   return {
     name,
@@ -68,8 +68,13 @@ export function listedUser(user: Members, unknown: Set<string>): ListedUser | un
     inconsistent: [
       ...inconsistentIn(user).filter((member) => member !== 'username'),
       ...(isDoubtful ? ['mfa'] : []),
+      ...(statesOf(quorum)?.includes(inconsistent) === true ? ['quorum'] : []),
     ],
   };
+}
+
+function statesOf(strategies: unknown): readonly unknown[] | undefined {
+  return Array.isArray(strategies) ? strategies.map((one) => membersOf(one)?.status) : undefined;
 }
 
 function textOf(value: unknown): string | undefined {

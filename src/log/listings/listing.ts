@@ -63,6 +63,8 @@ export interface Listing {
   readonly keys: readonly ListedKey[];
   readonly pages: readonly KeyPage[];
   readonly users: readonly ListedUser[];
+  /** The clusters that the prompts of a transcript name. */
+  readonly clusters?: readonly string[];
   /** Only for CloudTrail events. They may be of any cluster. */
   readonly keyStoreCalls?: readonly KeyStoreCall[];
   /** What could not be read, as sentences that follow the file's name and a colon. */
@@ -88,8 +90,15 @@ export interface NamedListing extends Listing {
   readonly file: string;
   /** Undefined if it is unknown. */
   readonly time: ListingTime | undefined;
+  /** The cluster that it is of, if that is known not to be the log's. */
+  readonly otherCluster?: string | undefined;
   /** For an answer of CloudTrail itself, which is no input: why it is incomplete, if it is. */
   readonly lookUp?: { readonly unread: string | undefined } | undefined;
+}
+
+/** Whether it can give a key a label. */
+export function namesKeys({ keys, keyStoreCalls = [] }: Listing): boolean {
+  return keys.length + keyStoreCalls.length > 0;
 }
 
 const usecsPerDay = 86_400_000_000;

@@ -1,4 +1,4 @@
-import { isUtf8 } from 'node:buffer';
+import { isAscii, isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import { constants, gunzipSync } from 'node:zlib';
@@ -79,6 +79,8 @@ export function tooLarge(): Listing {
 export function listingText(bytes: Buffer): string {
   const { name, mark } = textEncoding(bytes);
   if (name !== 'utf-8') return new TextDecoder(name).decode(bytes);
+  // Several times as fast as the general case.
+  if (isAscii(bytes) && !bytes.includes(0)) return bytes.toString('latin1');
   const wide = bytes.includes(0) ? utf16Start(bytes.toString('latin1')) : undefined;
   const narrow = bytes.subarray(mark, wide);
   // The last character may be cut.

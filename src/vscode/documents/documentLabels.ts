@@ -3,7 +3,7 @@ import { labelsVersion } from '../../answers/labelSearch';
 import { LogSet } from '../../answers/logSet';
 import type { NamedLog } from '../../answers/namedLog';
 import type { ClusterNames } from '../../cluster/names/clusterNames';
-import { isSameList, type NamedListing } from '../../log/listings/listing';
+import { isSameList, type NamedListing, namesKeys } from '../../log/listings/listing';
 import { backgroundSlicing, inSlices } from '../../log/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import { systemClock } from '../../sources/clock';
@@ -50,7 +50,7 @@ export class DocumentLabels implements vscode.Disposable {
   /** The labels as far as they are known. It never waits, and reads no log without a key list. */
   namesOf(uri: vscode.Uri, log: AuditLog): ClusterNames | undefined {
     const listings = this.listings.of(uri);
-    if (!listings.some(({ keys }) => keys.length > 0)) return undefined;
+    if (!listings.some(namesKeys)) return undefined;
     const key = this.keyOf(uri);
     const version = isOfSample(uri) ? 0 : (this.sharedFolder(uri)?.version ?? log);
     const known = this.joins.get(key);

@@ -87,7 +87,17 @@ describe('the audit of a KMS key store', () => {
       const { output, complaints } = await runOnDisk(['state', logs, trail, '--format=json']);
       assert.deepEqual(schemaFaults('state', output, 2), []);
       assert.match(output, /key\/00000002-/);
-      assert.match(complaints, /it names 2 of its 2 KMS keys/);
+      assert.match(complaints, /the log has 2 of the 2 KMS keys/);
+      assert.match(output, /00a",[^}]*"labelInferred": ?true/);
+    });
+
+    it('marks those names as inferred wherever they are shown', async () => {
+      const trail = write('trail', JSON.stringify(lookedUp));
+      for (const command of ['state', 'decode', 'count --by=key', 'life --key=00000002-0000']) {
+        const { output } = await runOnDisk([...command.split(' '), logs, trail]);
+        assert.match(output, /KMS key 00000002… \(inferred\)/, command);
+        assert.doesNotMatch(output, /KMS key \w+…(?! \(inferred\))/, command);
+      }
     });
 
     it('asks for the audit logs if there is only CloudTrail', async () => {

@@ -140,7 +140,7 @@ describe('the body of a report', () => {
     assert.match(output, /\n\| payments_app \| Crypto user \| No \| Yes \|/);
     assert.match(
       output,
-      /key-list.* \| It matches 6 of 6 living keys in the log\. \| [\da-f]{64} \|/,
+      /key-list.* \| This listing matches 6 of 6 living keys in the log\. \| [\da-f]{64} \|/,
     );
     const json = (await runOnDisk(['audit', '--format', 'json', sample])).output;
     assert.deepEqual(schemaFaults('audit', json), []);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { labelledCluster } from '../../fixtures/labelledCluster';
 import { schemaFaults } from '../../fixtures/reportSchema';
-import { runCommand } from './fakeIo';
+import { runCommand, runOnDisk } from './fakeIo';
 
 const files = { 'a.log': labelledCluster.events, '-': labelledCluster.keys };
 const run = (...words: readonly string[]) => runCommand([...words, 'a.log', '-'], files);
@@ -44,6 +44,11 @@ describe('labels on the command line', () => {
     assert.match(alone.complaints, /is not a key handle.*key list/);
   });
 
+  it('name the sample’s listing without its path', async () => {
+    const { complaints } = await runOnDisk(['state', '--sample']);
+    assert.match(complaints, /^cloudhsm-logs: key-list-[\w.-]+: this listing matches 6 of 6/);
+  });
+
   it('count the keys of a reused handle separately', async () => {
     const words = ['count', '--by', 'key', '--where', 'key:7'];
     const { output, complaints } = await run(...words, '--format', 'json');
@@ -55,7 +60,7 @@ describe('labels on the command line', () => {
         ['7', 'tls-root', 2],
       ]),
     );
-    assert.match(complaints, /it matches 6 of 6 living keys/);
+    assert.match(complaints, /this listing matches 6 of 6 living keys/);
     assert.match((await run(...words)).output, /^tls-root 7 +2 +2$/m);
   });
 

@@ -71,7 +71,10 @@ describe('a listing among the inputs', () => {
         ['bob', 'crypto user', false, false],
       ],
     );
-    assert.match(complaints, /keys.json: it matches 1 of 1 [^]*keys.json: its time is assumed/);
+    assert.match(
+      complaints,
+      /keys.json: this listing matches 1 of 1 [^]*keys.json: the time .* is assumed/,
+    );
   });
 
   it('leaves the columns of CSV in their places', async () => {

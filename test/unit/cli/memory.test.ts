@@ -76,7 +76,7 @@ describe('a command under a limit', () => {
     );
     assert.match(
       stderr,
-      /^.*: it matches .*\ncloudhsm-logs: these logs need more than .*max-old-space-size=\d+\.\n$/,
+      /^.*: this listing matches .*\ncloudhsm-logs: these logs need more than .*max-old-space-size=\d+\.\n$/,
     );
     assert.equal(status, 2);
   });

@@ -41,7 +41,9 @@ export function listingNotes(
     const fit = unmatched ?? sentenceOf('matched')[0] ?? usersFit(listing, known);
     return [
       sourceNote(listing, fit, unmatched !== undefined, kind, known),
-      ...sentenceOf('partial').map((sentence) => warning(`${nameOf(listing.file)}: ${sentence}`)),
+      ...[...sentenceOf('contradicted'), ...sentenceOf('partial')].map((sentence) =>
+        warning(`${nameOf(listing.file)}: ${sentence}`),
+      ),
     ];
   });
   const command = kind === 'keys' ? listCommand() : 'cloudhsm-cli user list';

@@ -6,7 +6,7 @@ import type { NamedKey } from '../../../cluster/names/clusterNames';
 import type { NamedKeyState } from '../../../cluster/names/namedState';
 import { creationOf } from '../../../cluster/record/clusterState';
 import { hsmsHolding } from '../../../cluster/record/tables/presence';
-import { labelledHandle, shownLabel } from '../../../log/listings/keyLabel';
+import { inferredLabel, shownLabel } from '../../../log/listings/keyLabel';
 import { termOf } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/slices';
 import { printable } from '../../../log/text/printable';
@@ -197,15 +197,21 @@ function keyColumns(items: readonly KeyItem[], known: InventoryFacts): readonly 
   return all.filter((column) => column !== false);
 }
 
-function nameCell({ state: { handle, label, kind }, match }: KeyItem, hasLabels: boolean): Cell {
+function nameCell({ state, match }: KeyItem, hasLabels: boolean): Cell {
+  const { handle, label, labelInferred, kind } = state;
   if (label !== null) {
     const isSure = match === 'owner';
     const why = isSure
       ? l10n.t('The listed key has this handle and this owner.')
-      : l10n.t('The listed key has this handle. Nothing else ties the two.');
+      : labelInferred
+        ? l10n.t('CloudTrail has a call of AWS KMS at the time of this key’s creation or deletion.')
+        : l10n.t('The listed key has this handle. Nothing else ties the two.');
     return {
       words: [
-        { text: shownLabel(label), ...(!isSure && { look: 'inferred' }) },
+        {
+          text: shownLabel(labelInferred ? inferredLabel(label) : label),
+          ...(!isSure && { look: 'inferred' }),
+        },
         quiet(` ${handle}`),
       ],
       title: `${why} ${l10n.t('Its label: {0}', printable(label))}`,
@@ -275,7 +281,10 @@ function* deletedKeys({ facts, state: { at }, clock }: InventoryFacts): Steps<Gr
       hsms: [],
       count: 1,
       time,
-      words: () => [{ text: labelledHandle(handle, label), search: term }, quiet(` ${sentence()}`)],
+      words: () => [
+        { text: record.names.text(key.handle, time), search: term },
+        quiet(` ${sentence()}`),
+      ],
     });
   });
   return {

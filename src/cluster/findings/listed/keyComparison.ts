@@ -2,21 +2,31 @@
 import * as l10n from '@vscode/l10n';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { formatUtc } from '../../../log/time/moments';
-import { type ComparedListing, isSameUser } from '../../names/comparedListings';
-import { type ComparedKey, creatorOf } from '../../names/listedLives';
+import type { ComparedListing, KeyList } from '../../names/comparedListings';
+import {
+  type ComparedKey,
+  creatorOf,
+  endsEarly,
+  firstSeen,
+  isSameUser,
+} from '../../names/listedLives';
 import { documentedName } from '../../record/commands';
 import { rowOf } from '../../record/recordLog';
 import type { KeyLife } from '../../record/tables/keys';
-import type { History } from '../activities';
 import { initialisation } from '../baseline';
 import { mixedReason, partReason } from '../notTested';
 import type { RecordFacts } from '../recordFacts';
-import { day } from '../series';
+import { addTo, day, dayOf } from '../series';
+
+/** A cluster is busy if keys were created on this many of the log's last seven days. */
+const busyDays = 4;
 
 export interface Difference {
   readonly handle: ExactNumber;
   readonly life: KeyLife | undefined;
   readonly listing: ComparedListing;
+  /** What is likely to explain it, if anything is. */
+  readonly doubt: string | undefined;
 }
 
 /** A difference, or why the listing or one of its keys could not be compared. */
@@ -33,19 +43,23 @@ export function notLogged(facts: RecordFacts, listing: ComparedListing): readonl
   // A handle that the log gives out later may mean that the listing is newer than its date.
   const isUncreated = ({ life, to }: ComparedKey): boolean =>
     life === undefined ? to === Infinity : life.made === undefined && !wasCopiedIn(facts, life);
+  const doubt = laterWork(facts, listing);
   return persistent(listing)
     .filter(isUncreated)
-    .map(({ handle, life }) => ({ handle, life, listing }));
+    .map(({ handle, life }) => ({ handle, life, listing, doubt }));
 }
 
 /** The listed keys that the log had deleted. */
 export function undeleted(facts: RecordFacts, listing: ComparedListing): readonly Compared[] {
   if (listing.time.source === 'assumed')
     return [l10n.t('It needs the time of the listing: a date in the file name, or --listed-at.')];
+  const doubt = endsEarly(facts.record, listing.time)
+    ? l10n.t('The log ends before the listing, and a new key may have been given the handle since.')
+    : laterWork(facts, listing);
   return persistent(listing).flatMap(({ handle, life, inLog }) => {
     if (inLog !== 'deleted' || life?.ended === undefined || life.kind === 'session') return [];
     // A new key may have been given the handle.
-    return blindSpot(facts, life.ended.time, listing) ?? { handle, life, listing };
+    return blindSpot(facts, life.ended.time, listing) ?? { handle, life, listing, doubt };
   });
 }
 
@@ -55,44 +69,90 @@ export function undeleted(facts: RecordFacts, listing: ComparedListing): readonl
  */
 export function gone(
   facts: RecordFacts,
-  { activities }: History,
   listing: ComparedListing,
   all: readonly ComparedListing[],
 ): readonly Compared[] {
   const { record } = facts;
   const { from, at } = listing.time;
   const later = all.filter(({ time }) => time.at >= from).flatMap(({ lists }) => lists);
-  const owners = all
+  const whole = all
     .filter(({ time }) => time.at === at)
-    .flatMap(({ lists }) => lists.flatMap((list) => (list.isWhole ? list.owners : [])));
-  const sessionUsers = activities.flatMap(({ object, user }) =>
-    object === 'session keys' ? (user ?? []) : [],
-  );
+    .flatMap(({ lists }) => lists.filter(({ isWhole }) => isWhole));
   const tooEarly = earlyEnd(facts, listing);
-  const partial = l10n.t(
-    'Some living keys are not listed, and no complete, unfiltered list is known to be their owner’s.',
-  );
-  return listing.unlisted.flatMap((life) => {
+  const reasons = new Set<string>();
+  const missing = new Map<KeyList, KeyLife[]>();
+  for (const life of listing.unlisted) {
     const { handle, marks, ended } = life;
     const seen = marks.at(-1)?.time ?? -Infinity;
     // It may be newer than the listing, or it was still there afterwards.
-    if (ended !== undefined || (life.made?.time ?? -Infinity) >= from || seen > at) return [];
-    if (record.names.kindOf(life) === 'session' || later.some(({ keys }) => keys.has(handle)))
-      return [];
+    if (ended !== undefined || (life.made?.time ?? -Infinity) >= from || seen > at) continue;
+    const kind = record.names.kindOf(life);
+    if (kind === 'session' || later.some(({ keys }) => keys.has(handle))) continue;
     const owner = creatorOf(record, life) ?? record.names.keyOf(life)?.owner;
     // A user's keys are deleted with the user.
     const isOwnerDeleted = facts
       .usersNamed(record.userName(owner ?? ''))
       .some((user) => user.ended !== undefined && user.ended.time > seen && user.ended.time <= at);
-    if (isOwnerDeleted) return [];
-    if (!owners.some((name) => isSameUser(name, owner))) return partial;
-    if (
-      record.names.kindOf(life) === undefined &&
-      sessionUsers.some((name) => isSameUser(name, owner))
-    )
-      return l10n.t('Some keys of unknown kind are not listed. They may have been session keys.');
-    return tooEarly ?? blindSpot(facts, seen, listing) ?? { handle, life, listing };
+    if (isOwnerDeleted) continue;
+    const list = whole.find(({ owners }) => owners.some((name) => isSameUser(name, owner)));
+    const reason =
+      kind === undefined ? unknownKindReason() : (tooEarly ?? blindSpot(facts, seen, listing));
+    if (list === undefined) reasons.add(noOwnersListReason());
+    else if (reason !== undefined) reasons.add(reason);
+    else addTo(missing, list, life);
+  }
+  const differences = [...missing].flatMap(([list, lives]) => {
+    const doubtOn = doubtOnMissing(facts, listing, lives.length > list.keys.size);
+    return lives.map((life) => ({ handle: life.handle, life, listing, doubt: doubtOn(life) }));
   });
+  return [...reasons, ...differences];
+}
+
+function noOwnersListReason(): string {
+  return l10n.t(
+    'Some living keys are not listed. It needs the complete, unfiltered list of their owner.',
+  );
+}
+
+/** A session key ends without an event. */
+function unknownKindReason(): string {
+  return l10n.t('Some keys of unknown kind are not listed. They may have been session keys.');
+}
+
+function doubtOnMissing(
+  facts: RecordFacts,
+  listing: ComparedListing,
+  areMostMissing: boolean,
+): (life: KeyLife) => string | undefined {
+  const newest = listing.keys.reduce(
+    (most, { life }) => Math.max(most, life ? firstSeen(life) : most),
+    -Infinity,
+  );
+  const doubt = areMostMissing
+    ? l10n.t('More keys are missing than listed, so the list may have been made with --filter.')
+    : laterWork(facts, listing);
+  return (life) =>
+    listing.time.source === 'assumed' && firstSeen(life) > newest
+      ? l10n.t(
+          'The listing has no date, and may be older than the key. Put its date in the file name, or use --listed-at.',
+        )
+      : doubt;
+}
+
+/** Where persistent keys come and go every day, some do so between the end of the log and a listing. */
+function laterWork({ record }: RecordFacts, { time }: ComparedListing): string | undefined {
+  if (time.source !== 'assumed' && record.last >= time.at) return undefined;
+  const days = new Set<number>();
+  for (let at = record.keys.length - 1; at >= 0 && days.size < busyDays; at--) {
+    const life = record.keys.at(at);
+    if (firstSeen(life) < record.last - 7 * day) break;
+    if (life.made !== undefined && life.kind !== 'session') days.add(dayOf(life.made.time));
+  }
+  return days.size < busyDays
+    ? undefined
+    : l10n.t(
+        'Keys are created on most days, and the listing may be newer than the log. Read a later log, or give the exact time with --listed-at.',
+      );
 }
 
 function persistent({ keys }: ComparedListing): readonly ComparedKey[] {
@@ -119,9 +179,8 @@ function blindSpot(
     : undefined;
 }
 
-/** A cluster is backed up at least every 24 hours, so a log that ends earlier was saved before the listing. */
 function earlyEnd({ record }: RecordFacts, { time }: ComparedListing): string | undefined {
-  if (record.last >= time.from - day) return undefined;
+  if (!endsEarly(record, time)) return undefined;
   return l10n.t(
     'It needs the log up to the listing of {0}, and the log ends on {1}.',
     formatUtc(time.at).slice(0, 10),

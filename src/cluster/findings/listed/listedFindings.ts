@@ -1,18 +1,15 @@
 /** Holds listings against the log. Without them, their rules are no part of the verdict. */
-import type { History } from '../activities';
 import type { Observed } from '../observations';
 import type { RecordFacts } from '../recordFacts';
 import { observedKeys } from './listedKeys';
 import { observedUsers } from './listedUsers';
 import { observedKeyStore } from './orphanedMaterial';
 
-export function observedInListings(facts: RecordFacts, history: History): readonly Observed[] {
+export function observedInListings(facts: RecordFacts): readonly Observed[] {
   const { listings, keyStore } = facts.record.names;
   const printed = listings.filter((one) => one !== keyStore?.listing);
   return [
-    ...(printed.length === 0
-      ? []
-      : [observedKeys(facts, history, printed), observedUsers(facts, printed)]),
+    ...(printed.length === 0 ? [] : [observedKeys(facts, printed), observedUsers(facts, printed)]),
     ...(keyStore === undefined ? [] : [observedKeyStore(facts, keyStore)]),
   ];
 }

@@ -1,11 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import type { ComparedListing } from '../../names/comparedListings';
-import type { History } from '../activities';
 import { formatKeys, type MentionedKey } from '../keyWords';
 import type { Telling } from '../match';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import type { RecordFacts } from '../recordFacts';
-import { distinct } from '../series';
+import { distinct, groupedBy } from '../series';
 import { type Compared, type Difference, gone, notLogged, undeleted } from './keyComparison';
 import { formatListings, unmatchedReason } from './listingWords';
 
@@ -15,12 +14,8 @@ interface KeyMember extends Member, Difference {
   readonly named: MentionedKey;
 }
 
-/** One finding for each way in which the lists of keys differ from the log. */
-export function observedKeys(
-  facts: RecordFacts,
-  history: History,
-  listings: readonly ComparedListing[],
-): Observed {
+/** One finding for each way in which the lists of keys differ from the log. What is in doubt is low. */
+export function observedKeys(facts: RecordFacts, listings: readonly ComparedListing[]): Observed {
   const given = listings.filter(({ lists }) => lists.length > 0);
   const usable = given
     .filter(({ isApplied }) => isApplied)
@@ -30,45 +25,39 @@ export function observedKeys(
     ...(given.length > usable.length ? [unmatchedReason()] : []),
   ];
   const notTested: { rule: string; reason: string }[] = [];
-  const compare = (rule: string, find: (listing: ComparedListing) => readonly Compared[]) => {
+  const compare = (
+    rule: string,
+    find: (listing: ComparedListing) => readonly Compared[],
+    tell: (members: readonly KeyMember[]) => Telling,
+  ): readonly ObservationGroup<KeyMember>[] => {
     const all = usable.flatMap(find);
     const reasons = distinct([...unusable, ...all.filter((one) => typeof one === 'string')]);
     if (reasons.length > 0) notTested.push({ rule, reason: reasons.slice(0, 3).join(' ') });
-    const members = membersOf(
-      facts,
-      all.filter((one) => typeof one !== 'string'),
-    );
-    return { rule, members, sure: 'inferred' } as const;
+    const differences = all.filter((one) => typeof one !== 'string');
+    const byDoubt = groupedBy(membersOf(facts, differences), ({ doubt }) => doubt);
+    return Array.from(byDoubt, ([why, members]) => {
+      const level = why === undefined ? undefined : 'low';
+      return { rule, members, sure: 'inferred', level, why, tell };
+    });
   };
-  const created = compare('key-not-logged', (listing) => notLogged(facts, listing));
-  const deleted = compare('deleted-key-listed', (listing) => undeleted(facts, listing));
-  const lost = compare('key-gone', (listing) => gone(facts, history, listing, usable));
-  const isToken = ({ life }: KeyMember): boolean =>
-    life !== undefined && facts.record.names.kindOf(life) === 'token';
-  const groups: readonly ObservationGroup<KeyMember>[] = [
-    { ...created, tell: tellNotLogged },
-    { ...deleted, tell: tellUndeleted },
-    { ...lost, members: lost.members.filter(isToken), tell: tellGone },
-    {
-      ...lost,
-      members: lost.members.filter((one) => !isToken(one)),
-      level: 'low',
-      why: l10n.t('The log does not show the kind of key. A session key ends without an event.'),
-      tell: tellGone,
-    },
+  const groups = [
+    ...compare('key-not-logged', (listing) => notLogged(facts, listing), tellNotLogged),
+    ...compare('deleted-key-listed', (listing) => undeleted(facts, listing), tellUndeleted),
+    ...compare('key-gone', (listing) => gone(facts, listing, usable), tellGone),
   ];
   return { rules, observations: [], groups: () => groups, notTested };
 }
 
-/** Each handle once, by the first listing that shows the difference. */
+/** Each handle once, by the first listing that shows the difference, and beyond doubt if any does. */
 function membersOf(facts: RecordFacts, differences: readonly Difference[]): readonly KeyMember[] {
   const members = new Map<string, KeyMember>();
-  for (const { handle, life, listing } of differences) {
+  for (const { handle, life, listing, doubt } of differences) {
     const named = facts.labelled(handle, listing.time.at);
     const { event } = life?.ended ?? life?.made ?? life?.appeared ?? {};
     const [key, events] = [named.handle, event === undefined ? [] : [event]];
-    if (!members.has(key))
-      members.set(key, { handle, life, listing, named, subject: key, key, events });
+    const known = members.get(key);
+    if (known === undefined || (known.doubt !== undefined && doubt === undefined))
+      members.set(key, { handle, life, listing, doubt, named, subject: key, key, events });
   }
   return [...members.values()];
 }

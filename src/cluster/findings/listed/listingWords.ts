@@ -13,5 +13,5 @@ export function formatListings(members: readonly { readonly listing: ComparedLis
 }
 
 export function unmatchedReason(): string {
-  return l10n.t('A listing matches no living key in the log, so it is not used.');
+  return l10n.t('A listing does not match the living keys in the log, so it is not used.');
 }

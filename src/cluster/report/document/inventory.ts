@@ -1,6 +1,6 @@
 /** The users and keys at the end of the period. */
 import * as l10n from '@vscode/l10n';
-import { shownLabel } from '../../../log/listings/keyLabel';
+import { inferredLabel, shownLabel } from '../../../log/listings/keyLabel';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatName, formatNames } from '../../findings/names';
 import { dayOf } from '../../findings/series';
@@ -201,12 +201,15 @@ function keyTable(known: DocumentFacts, keys: readonly KeyRow[]): readonly Block
 }
 
 /** The handle is always there, because a label is an inference. */
-function keyName({ handle, runs, label, kind }: KeyRow): Text {
+function keyName({ handle, runs, label, labelInferred, kind }: KeyRow): Text {
   const handles = runs.map(({ first, last }) => (first === last ? first : `${first}–${last}`));
   const name: Inline[] =
     label === null
       ? [handles.join(', ')]
-      : [`${shownLabel(label)} `, { kind: 'handle', text: handle }];
+      : [
+          `${shownLabel(labelInferred ? inferredLabel(label) : label)} `,
+          { kind: 'handle', text: handle },
+        ];
   return kind === null ? [...name, ' ', muted(l10n.t('(not known to be persistent)'))] : name;
 }
 

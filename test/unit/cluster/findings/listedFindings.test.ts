@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import { formatUtc } from '../../../../src/log/time/moments';
 import { keyList, plainKey, userList, verboseKey } from '../../../fixtures/listings';
-import { aDay, guess, judgeListed, makeKeys, play, times, visit } from './scenarios';
+import { aDay, daily, guess, judgeListed, makeKeys, play, times, visit } from './scenarios';
 
 const isListed = ({ rule }: { rule: { method?: string | undefined } }): boolean =>
   rule.method === 'observation';
@@ -104,7 +104,7 @@ describe('a list of keys, held against the log', () => {
   it('makes no finding if no key matches', () => {
     const verdict = judgeListed(cluster, { [`keys-${day}`]: keyList(own(5, 6)) });
     assert.deepEqual(told(verdict), []);
-    assert.match(reason(verdict, 'key-not-logged'), /matches no living key/);
+    assert.match(reason(verdict, 'key-not-logged'), /does not match the living keys/);
   });
 
   it('says which condition does not hold', () => {
@@ -114,11 +114,11 @@ describe('a list of keys, held against the log', () => {
       assert.ok(!verdict.findings.some(({ rule }) => rule.id === id), id);
     };
     untested(judgeListed(cluster, { keys: odd }), 'deleted-key-listed', /time of the listing/);
-    untested(listed(keyList(own(kept), 2)), 'key-gone', /no complete, unfiltered list/);
+    untested(listed(keyList(own(kept), 2)), 'key-gone', /the complete, unfiltered list/);
     untested(
       judgeListed(cluster, { [`keys-${day}`]: keyList(own(kept, second)) }),
       'key-gone',
-      /their owner’s/,
+      /of their owner/,
     );
     untested(listed(odd, '2031-01-01'), 'key-not-logged', /the log ends on/);
     untested(listed(odd, '2031-01-01'), 'key-gone', /the log ends on/);
@@ -149,9 +149,41 @@ describe('a list of keys, held against the log', () => {
       });
       return judgeListed(one, { keys: keyList(own(...keys)) });
     };
-    assert.match(told(without(0)).join(), /^low: The log never deleted key \d+,/);
-    assert.deepEqual(told(without(1)), []);
-    assert.match(reason(without(1), 'key-gone'), /may have been session keys/);
+    for (const verdict of [without(0), without(1)]) {
+      assert.deepEqual(told(verdict), []);
+      assert.match(reason(verdict, 'key-gone'), /may have been session keys/);
+    }
+  });
+
+  it('is low where the listing’s time or a filter may explain the difference', () => {
+    const doubted = (verdict: Verdict): string =>
+      verdict.findings
+        .filter(isListed)
+        .map(({ level, rule, why }) => `${level} ${rule.id}: ${why}`)
+        .join('\n');
+    assert.match(
+      doubted(listed(keyList(own(kept, second, late, deleted)), '2031-01-01')),
+      /^low deleted-key-listed: The log ends before the listing.*$/,
+    );
+    assert.match(
+      doubted(judgeListed(cluster, { undated: keyList(own(kept, second)) })),
+      /^low key-gone: The listing has no date.*$/,
+    );
+    assert.match(
+      doubted(listed(keyList(own(late)), lastDay)),
+      /^low key-gone: More keys are missing than listed.*$/,
+    );
+  });
+
+  it('allows for keys that a busy cluster created after the log was saved', () => {
+    const keys: number[] = [];
+    const busy = play((played) => daily(played, 6, () => keys.push(...makeKeys(played, 1))));
+    const levelOn = (daysAgo: number): string => {
+      const date = formatUtc(Number(busy.now) - daysAgo * aDay * 1e6).slice(0, 10);
+      return told(judgeListed(busy, { [`keys-${date}`]: keyList(own(...keys, 5)) })).join();
+    };
+    assert.match(levelOn(0), /^low: The log never created key k5 5,/);
+    assert.match(levelOn(1), /^high: The log never created key k5 5,/);
   });
 
   it('takes a list without owners for that of the user who created its keys', () => {
@@ -176,11 +208,16 @@ describe('a list of users', () => {
       { username: 'backup_officer', role: 'admin' },
       { username: 'security_officer', role: 'admin', mfa },
       { username: 'payments_app', locked: 'true' },
-      { username: 'a b.', 'cluster-coverage': 'inconsistent', locked: 'inconsistent' },
+      {
+        username: 'a b.',
+        quorum: [{ status: 'inconsistent' }],
+        'cluster-coverage': 'inconsistent',
+        locked: 'inconsistent',
+      },
     );
     assert.deepEqual(told(judgeListed(cluster, { users })).sort(), [
       'low: admin and backup_officer are admins without MFA, according to the listing.',
-      'medium: The HSMs disagree on locked, cluster-coverage for "a b.", according to the listing.',
+      'medium: The HSMs disagree on locked, cluster-coverage, quorum for "a b.", according to the listing.',
       'medium: payments_app is locked, according to the listing.',
     ]);
   });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { ClusterNames } from '../../../../src/cluster/names/clusterNames';
+import { ofCluster } from '../../../../src/cluster/names/keyStore';
 import { scriptedRecord, scriptStart } from '../../../fixtures/cluster/scriptedLog';
 import {
   cliAnswer,
@@ -56,11 +57,11 @@ describe('the names of a cluster', () => {
   });
 
   it('tell living, deleted and unseen keys apart', () => {
-    const keys = [8, 6, 5].map((handle) => verboseKey(handle, 'same', 'eve'));
+    const keys = [8, 6, 5].map((handle) => verboseKey(handle, 'same', 'bob'));
     const names = namesOf({ 'a-2026-03-04': keyList(keys) });
     assert.deepEqual(
       names.withLabel('SAME').map(({ inLog, match }) => `${inLog} ${match}`),
-      ['living handle', 'deleted handle', 'unseen handle'],
+      ['living owner', 'deleted owner', 'unseen handle'],
     );
     assert.deepEqual(names.withLabel('sam'), []);
     assert.match(said(names), /matches 1 of 3 living keys in the log, and 1 that the log deleted/);
@@ -70,6 +71,62 @@ describe('the names of a cluster', () => {
     const names = namesOf({ a: keyList([plainKey(5, 'x'), plainKey(6, 'y')]) });
     assert.deepEqual([names.keysAt(at(5)), names.listings[0]?.isApplied], [[], false]);
     assert.match(said(names), /no label is applied[^]*assumed to be the end of the log/);
+  });
+
+  it('apply no label of a list whose owners are not those of the log', () => {
+    const [own, other] = [verboseKey(8, 'own', 'bob'), verboseKey(9, 'other', 'bob')];
+    const foreign = namesOf({ a: keyList([own, other, verboseKey(7, 'x', 'billing')]) });
+    assert.deepEqual(foreign.keysAt(at(9)), []);
+    assert.match(said(foreign), /no label is applied: the owners/);
+    const names = namesOf({ a: keyList([own, other]) });
+    assert.deepEqual([names.label(8, at(9)), names.label(9, at(9))], ['own', undefined]);
+    assert.match(said(names), /did not create them in the log: 9\./);
+  });
+
+  it('use nothing of a transcript whose prompts name another cluster', () => {
+    const a = `bob@cluster-aaaaaaaaaaa > key list\n${keyList([plainKey(8, 'x')])}${userList({ username: 'bob' })}`;
+    const namesIn = (cluster: string) =>
+      new ClusterNames(
+        record,
+        namedListings({ a }).map((one) => ofCluster(one, cluster)),
+      );
+    assert.equal(namesIn('cluster-aaaaaaaaaaa').label(8, at(9)), 'x');
+    const other = namesIn('cluster-bbbbbbbbbbb');
+    assert.deepEqual([other.keysAt(at(9)), other.usersAt(at(9))], [[], []]);
+    assert.match(said(other), /prompts name another cluster, cluster-aaaaaaaaaaa/);
+  });
+
+  it('do not name a deleted key after a list that is much newer than the log', () => {
+    const names = namesOf({ 'a-2026-08-01': keyList([plainKey(8, 'kept'), plainKey(6, 'new')]) });
+    assert.deepEqual([names.label(8, at(9)), names.label(6, at(4))], ['kept', undefined]);
+  });
+
+  it('choose by its owner between two keys that had a handle on the listing’s day', () => {
+    const reused = scriptedRecord(
+      '1 a 1.1 LOGIN bob',
+      '2 a 1.1 GENERATE_KEY 7',
+      '3 a 1.1 TOMBSTONE_OBJECT 7',
+      '500 a 2.1 LOGIN eve',
+      '600 a 2.1 GENERATE_KEY 7',
+    );
+    const labels = (owner: string) => {
+      const files = { 'a-2026-03-02': keyList([verboseKey(7, 'x', owner)]) };
+      const names = new ClusterNames(reused, namedListings(files));
+      return [names.text(7, at(2)), names.text(7, at(600))];
+    };
+    assert.deepEqual(
+      [labels('bob'), labels('eve')],
+      [
+        ['x 7', '7'],
+        ['7', 'x 7'],
+      ],
+    );
+  });
+
+  it('leave out a handle to which a table gives two labels', () => {
+    const names = namesOf({ a: 'handle,label\n7,old\n8,same\n7,new\n8,same' });
+    assert.deepEqual([names.label(7, at(2 * day)), names.label(8, at(9))], [undefined, 'same']);
+    assert.match(names.listings[0]!.problems.join(), /more than one label.*The first is 7\./);
   });
 
   it('name a deleted key from the transcript of its ceremony', () => {
@@ -82,9 +139,11 @@ describe('the names of a cluster', () => {
     const names = namesOf({ first, second: keyList([verboseKey(5, 'c', 'bob')], 3) });
     const [list] = names.listings[1]?.lists ?? [];
     assert.deepEqual([list?.isWhole, list?.owners, names.label(5, at(1))], [true, ['bob'], 'c']);
-    assert.match(said(names), /For the other 1, run “cloudhsm-cli key list .*” as eve/);
+    assert.match(said(names), /For the others, run “cloudhsm-cli key list .*” as eve/);
     const filtered = `aws-cloudhsm > key list --filter attr.label=b\n${keyList([plainKey(8, 'b')])}`;
     assert.match(said(namesOf({ filtered })), /made with --filter/);
+    const continued = filtered.replace('list ', 'list \\\n  ');
+    assert.match(said(namesOf({ continued })), /made with --filter/);
   });
 
   it('show and find a KMS key by its id', () => {

@@ -48,9 +48,9 @@ describe('the calls of AWS KMS', () => {
     const names = namesOf([created(1, 100)]);
     assert.deepEqual(
       [150, 600].map((second) => names.text(7, ms(second) * 1000)),
-      ['KMS key 00000001… 7', '7'],
+      ['KMS key 00000001… (inferred) 7', '7'],
     );
-    assert.match(names.notes[0]!.sentence, /names 1 of its 1 KMS keys.*inferred/);
+    assert.match(names.notes[0]!.sentence, /has 1 of the 1 KMS keys.*inferred/);
   });
 
   for (const [when, calls] of Object.entries({

@@ -180,10 +180,10 @@ describe('the Users and Keys views', () => {
     const { said, shown } = shownInventory(listedExplorer(logs, partial), 'keys');
     assert.equal(
       said[0],
-      'Labels from keys.json: it matches 1 of 2 living keys in the log. Its time is assumed to be the end of the log.',
+      'Labels from keys.json: this listing matches 1 of 2 living keys in the log. Its time is assumed to be the end of the log.',
     );
     assert.equal(shown.listings[0]!.action!.label, 'Set its time…');
-    assert.match(said[1]!, /^keys\.json: it is partial: it has 1 of the 12 keys/);
+    assert.match(said[1]!, /^keys\.json: this listing is partial: it has 1 of the 12 keys/);
     const other = { 'other.json': keyList([plainKey(7, 'foreign')]) };
     const unmatched = shownInventory(listedExplorer(logs, other), 'keys');
     assert.match(unmatched.said[0]!, /^other\.json: no label is applied/);
