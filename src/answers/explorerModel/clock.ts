@@ -106,14 +106,15 @@ export class Clock {
     return l10n.t('{0} at {1}', day, this.minute(usecs));
   }
 
-  /** `2 March – 17 April`; within a day `12 March, 03:05 – 04:00`. */
+  /** `2 March – 17 April`; within a day `12 March, 03:05 – 04:00`; within a minute `12 March, 03:05`. */
   span(first: number, last: number): string {
     if (this.year(first / 1000) < this.year(last / 1000)) {
       return [first, last].map((usecs) => this.dateFormat.format(usecs / 1000)).join(' – ');
     }
-    return this.dayStart(first) === this.dayStart(last)
-      ? `${this.moment(first)} – ${this.minute(last)}`
-      : `${this.date(first)} – ${this.date(last)}`;
+    if (this.dayStart(first) !== this.dayStart(last))
+      return `${this.date(first)} – ${this.date(last)}`;
+    const [start, end] = [this.moment(first), this.minute(last)];
+    return end === this.minute(first) ? start : `${start} – ${end}`;
   }
 
   /** For use in a sentence: `at 03:05`, `yesterday at 03:14`, `on 12 March at 03:12`. */

@@ -57,6 +57,15 @@ export async function activeLog(
   return active;
 }
 
+/**
+ * For commands that act on one event.
+ * @throws HumanError in an explorer that shows no selected row
+ */
+export function requireSelection(context: Pick<Context, 'activeExplorer'>): void {
+  if (context.activeExplorer()?.hasSelection === false)
+    throw new HumanError(vscode.l10n.t('Select an event in the Events tab first.'));
+}
+
 /** The event at the cursor, if the active editor shows `chosen` as raw or decoded text. */
 export async function cursorEvent(
   context: LogContext,

@@ -224,6 +224,11 @@ export class ExplorerTab implements vscode.Disposable {
     return this.table.events();
   }
 
+  /** Whether the user can see a selected row. */
+  get hasSelection(): boolean {
+    return this.views.current === 'events' && this.table.hasSelection;
+  }
+
   get selectedClientRow(): ClientRow | undefined {
     return this.table.selectedClientRow;
   }

@@ -39,6 +39,10 @@ export class TabTable {
     return this.selected;
   }
 
+  get hasSelection(): boolean {
+    return this.selectedLine() !== undefined;
+  }
+
   /** The ids of the events whose lines `show` looks up. */
   get anchors(): readonly string[] {
     return [this.top, this.selected].filter((id) => id !== undefined);

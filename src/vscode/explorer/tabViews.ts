@@ -57,6 +57,11 @@ export class TabViews {
     for (const view of this.views.values()) view.dispose?.();
   }
 
+  /** The view that the page shows, or is about to. */
+  get current(): ViewId {
+    return this.wanted ?? this.shown;
+  }
+
   /** Switches the page to a view with the next `update`. */
   choose(view: ViewId): void {
     this.wanted = view;

@@ -23,10 +23,12 @@ export function renderWords(words: Words, host: LinkHost, isTabStop = true): rea
     if (search !== undefined) {
       const follow = ({ altKey }: MouseEvent): void =>
         altKey && term !== undefined ? host.term(term, true) : host.follow(search);
-      return button(text, follow, {
-        class: `link ${look ?? ''}`,
-        ...(!isTabStop && { tabindex: '-1' }),
-      });
+      const looks = { class: `link ${look ?? ''}` };
+      if (isTabStop) return button(text, follow, looks);
+      // A row cuts off a span that does not fit, but would drop a whole button.
+      const link = element('span', { ...looks, role: 'button' }, text);
+      link.addEventListener('click', follow);
+      return link;
     }
     switch (look) {
       case undefined:

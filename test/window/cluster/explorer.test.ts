@@ -107,6 +107,9 @@ describe('the explorer of a cluster', () => {
     await window().page.mouse.move(200, 600);
     await page.locator('.toast').waitFor({ state: 'hidden' });
     await picture(window(), 'findings-dark');
+    await window().runCommand('CloudHSM: Copy Event as JSON');
+    await window().notification('Select an event in the Events tab first.');
+    await window().runCommand('Notifications: Clear All Notifications');
     await changeSettings(window(), { 'workbench.colorTheme': themeSetting('Light Modern') });
     await page.locator('body.vscode-light .incident').first().waitFor();
     await picture(window(), 'findings-light');

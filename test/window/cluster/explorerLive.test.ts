@@ -38,9 +38,13 @@ describe('the explorer of a cluster in CloudWatch', () => {
   }));
   const explorer = new ExplorerPage(window);
 
-  /** Writes a failed login with this sequence number. */
   function send(sequence: number, timestamp = begin + sequence * 60_000): void {
-    const message = eventText({
+    const message = failedLogin(sequence, timestamp);
+    endpoint.store.seed(logGroup, 'hsm-a4tzqk7wnme', [{ timestamp, message }]);
+  }
+
+  function failedLogin(sequence: number, timestamp: number): string {
+    return eventText({
       usecs: BigInt(timestamp) * 1000n,
       sequence,
       rebootCounter: 0xe8,
@@ -51,7 +55,6 @@ describe('the explorer of a cluster in CloudWatch', () => {
       logType: { name: 'MGMT_USER_DETAILS_LOG', code: 2 },
       details: { kind: 'user', user: { name: 'app', type: { name: 'CN_CRYPTO_USER', code: 1 } } },
     });
-    endpoint.store.seed(logGroup, 'hsm-a4tzqk7wnme', [{ timestamp, message }]);
   }
 
   it('says what is missing, goes there, and fetches it again', async () => {
@@ -91,6 +94,25 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await explorer.covered('The linked event was not found');
     assert.equal(endpoint.live.count, 0);
     await explorer.row('Login failed').locator('.time').click();
+  });
+
+  it('fetches a linked event that is older than what a cluster shows at first', async () => {
+    const busy = '/aws/cloudhsm/cluster-busybusybu2';
+    // One event a day, padded so that the newest ones use up what is fetched without asking.
+    const events = Array.from({ length: 240 }, (_, day) => {
+      const timestamp = begin - (240 - day) * 86_400_000;
+      return { timestamp, message: failedLogin(day, timestamp) + ' '.repeat(200_000) };
+    });
+    endpoint.store.seed(busy, 'hsm-a4tzqk7wnme', events);
+    const event = `${events[1]!.timestamp * 1000}+1+${0x1014006}`;
+    const link = await explorer.copiedLink();
+    await explorer.openLink(link.replace(logGroup, busy).replace(/event=[^&]*/, `event=${event}`));
+    await explorer.page.locator('.details pre', { hasText: /Sequence No : 0x1\n/ }).waitFor();
+    await explorer.selected('Login failed');
+    await explorer.covered('Read more');
+    await picture(window(), 'explorer-old-link');
+    await window().runCommand('View: Close Editor');
+    await explorer.covered('40 events');
   });
 
   it('shows failures as they come, who fails and why, and what that costs', async () => {

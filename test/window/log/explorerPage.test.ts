@@ -326,6 +326,26 @@ describe("the explorer's page in a browser of its own", () => {
     assert.match(context ?? '', /"cloudhsmItems":"user hsm opcode around"/);
   });
 
+  it('shows the start of a label that does not fit its row, and follows it', async () => {
+    await open();
+    const label = { text: 'payments-wrap-'.repeat(20), term: 'key:262153' };
+    const what = [{ text: 'Exported with ' }, label];
+    await show({}, [eventLine('03:00:00', 'app', what, { isFailed: true })], { selected: 0 });
+    await page.getByRole('grid').focus();
+    const colourOf = (selector: string) =>
+      page.evaluate(`getComputedStyle(document.querySelector('.selected ${selector}')).color`);
+    assert.equal(await colourOf('.what'), await colourOf('.who'), 'red on blue is hard to read');
+    const { x, y } = (await row('Exported').getByRole('button').boundingBox())!;
+    const withLabel = await page.screenshot({ clip: { x, y, width: 80, height: 16 } });
+    await page.mouse.click(x + 60, y + 8);
+    await sent('search', { text: 'key:262153' });
+    await page.mouse.move(0, 0);
+    await page.evaluate(
+      "document.querySelector('.selected .what .link').textContent = 'payments-wrap-payments'",
+    );
+    assert.ok(withLabel.equals(await page.screenshot({ clip: { x, y, width: 80, height: 16 } })));
+  });
+
   it('switches views with the arrow keys, names their counts, and keeps the choice', async () => {
     await open();
     await show();

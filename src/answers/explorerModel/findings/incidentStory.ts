@@ -16,7 +16,7 @@ const maxAsked = 20;
 
 /** Tells an incident in the words of `audit`. */
 export function incidentStory(
-  { incident, places, search }: OpenIncident,
+  { incident, places, from, search }: OpenIncident,
   located: LocatedVerdict,
   clock: Clock,
 ): ShownIncident {
@@ -24,6 +24,9 @@ export function incidentStory(
   const linked = linker(incident);
   const reason = review && ruleText(review.reason);
   const said = review?.by === undefined ? reason : `${reason} (${ruleText(review.by)})`;
+  // Its evidence may include a login of days before, which Show events leaves out.
+  const { times } = located.explored.events.columns;
+  const events = new Set(places.filter((place) => (times[place] ?? 0) >= from));
   const explanations = [
     [l10n.t('Why it stands out'), why],
     [l10n.t('Could be innocent'), innocent],
@@ -41,7 +44,7 @@ export function incidentStory(
     explanations: explanations.flatMap(([label, text]) =>
       text === '' ? [] : { label, words: linked(text) },
     ),
-    size: formatSize(incident.extent.findings, new Set(places).size, clock),
+    size: formatSize(incident.extent.findings, events.size, clock),
     search: places.length === 0 ? undefined : search,
   };
 }
@@ -52,8 +55,10 @@ export function capitalised(text: string): string {
 
 function formatWhen({ time, last, isOngoing }: Incident, clock: Clock): string {
   if (isOngoing) return l10n.t('Ongoing since {0}', clock.moment(time));
-  const isMoment = clock.moment(time) === clock.moment(last);
-  return capitalised(isMoment ? clock.moment(time) : clock.span(time, last));
+  const span = clock.span(time, last);
+  // Among other dates, a time alone does not read as today.
+  const isToday = clock.dayStart(time) === clock.dayStart(clock.now() * 1000);
+  return isToday ? l10n.t('Today {0}', span) : capitalised(span);
 }
 
 function stepsOf(

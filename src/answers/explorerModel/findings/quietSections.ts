@@ -20,7 +20,7 @@ export function changeRow(finding: Finding, count: number, clock: Clock): ShownC
   const { time, last, sentence, sure, exception, events } = finding;
   const remark =
     exception === undefined
-      ? count > 1 && l10n.t('The latest of {0} like it.', clock.count(count))
+      ? count > 1 && l10n.t('({0} more like it)', clock.count(count - 1))
       : l10n.t('Reason: {0}', ruleText(exception.reason));
   return {
     day: clock.date(time),

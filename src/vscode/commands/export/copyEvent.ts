@@ -6,6 +6,7 @@ import { markdownText, oneLine } from '../../../log/export/markdown';
 import { jsonText } from '../../../log/export/ndjson';
 import { originOf, type EventList } from '../../documents/export/exportedEvents';
 import { HumanError } from '../../../sources/humanError';
+import { requireSelection } from '../activeLog';
 import { chosenEvents } from './chosenEvents';
 import type { CommandFactory } from '../context';
 import { LogSet } from '../../../answers/logSet';
@@ -16,6 +17,7 @@ const maxCopiedEvents = 1000;
 /** Creates a command that copies the selected events, or the one at the cursor. */
 function copying(text: (events: readonly CopiedEvent[]) => string): CommandFactory {
   return (context) => async () => {
+    requireSelection(context);
     const { logs, event, selected } = await chosenEvents(context);
     const events = selected.length > 0 || event === undefined ? selected : [event];
     if (events.length === 0) {

@@ -12,7 +12,7 @@ import { isoMicroseconds } from '../../../log/time/moments';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
 import { parsePastedTime, type TimeContext } from '../../../log/time/timeInput';
 import { HumanError } from '../../../sources/humanError';
-import { activeLog } from '../activeLog';
+import { activeLog, requireSelection } from '../activeLog';
 import type { CommandFactory } from '../context';
 import { formatHex } from '../../../log/text/exactNumber';
 
@@ -50,6 +50,7 @@ function related(kind: Kind, direction: 'next' | 'previous'): CommandFactory {
       | { readonly log: AuditLog; readonly row: number; readonly subject: Subject }
       | undefined;
     return async () => {
+      requireSelection(context);
       const { events, at, offset, show } = await activeLog(context);
       const event = events.at(at);
       if (event === undefined) {

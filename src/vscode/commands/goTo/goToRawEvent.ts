@@ -12,6 +12,7 @@ import { activeTabUri } from '../../openTexts';
 import { resultId } from '../../queries/resultDocuments';
 import { HumanError } from '../../../sources/humanError';
 import { rangeAround } from '../../../sources/timeRange';
+import { requireSelection } from '../activeLog';
 import type { CommandFactory, Context } from '../context';
 import { chosenEvents } from '../export/chosenEvents';
 import { withCancellableProgress } from '../progress';
@@ -19,6 +20,7 @@ import { showAt, showInText } from './showAt';
 
 /** Goes from an explorer row, decoded line, search result or query result to the raw event. */
 export const goToRawEvent: CommandFactory = (context) => async () => {
+  requireSelection(context);
   const tab = context.activeExplorer();
   await showRawEvent(context);
   const text = vscode.window.activeTextEditor?.document.uri ?? activeTabUri();

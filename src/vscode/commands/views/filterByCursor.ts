@@ -13,6 +13,7 @@ import type { AuditLog } from '../../../log/table/auditLog';
 import type { EventTable } from '../../../log/table/eventTable';
 import { sessionBits } from '../../../log/event/sessionHandle';
 import { HumanError } from '../../../sources/humanError';
+import { requireSelection } from '../activeLog';
 import { chosenEvents } from '../export/chosenEvents';
 import type { CommandFactory } from '../context';
 import { plainLabel } from '../../editor/plainLabel';
@@ -33,6 +34,7 @@ function filteringBy(
   nothing: () => string,
 ): CommandFactory {
   return (context) => async () => {
+    requireSelection(context);
     const { address, logs, event, events } = await chosenEvents(context);
     const named = event && logs[event.log];
     if (event === undefined || named === undefined) throw new HumanError(nothing());

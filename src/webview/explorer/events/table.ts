@@ -270,7 +270,7 @@ export class Table {
     if (row === null) return;
     const line = Number(row.dataset.line);
     this.focus();
-    if (target.closest('button') !== null) return;
+    if (target.closest('.link') !== null) return;
     if (target.closest('.mark') !== null && row.hasAttribute('aria-expanded')) this.fold(line);
     this.select(line, event.shiftKey);
   }
@@ -290,7 +290,7 @@ export class Table {
     const there = this.store.get(line);
     this.grid.dataset.vscodeContext = this.menu.open(
       there?.kind === 'event' ? there : undefined,
-      target.closest('button')?.textContent,
+      target.closest('.link')?.textContent,
       this.content?.canLink === true,
     );
   }

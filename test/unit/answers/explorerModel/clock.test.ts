@@ -19,6 +19,14 @@ describe('the clock of the explorer', () => {
     assert.equal(clock.at(usecs('2026-03-12T03:12:07Z')), 'on 12 March at 03:12');
   });
 
+  it('names a span within one minute only once', () => {
+    const clock = clockAt('2026-04-18T03:14:20Z');
+    const span = (last: string): string => clock.span(usecs('2026-03-07T14:00:53Z'), usecs(last));
+    assert.equal(span('2026-03-07T14:00:54Z'), '7 March, 14:00');
+    assert.equal(span('2026-03-07T14:01:00Z'), '7 March, 14:00 – 14:01');
+    assert.equal(span('2026-03-08T14:00:54Z'), '7 March – 8 March');
+  });
+
   it('tells local time, with days that follow the changes of the clocks', () => {
     const days = [
       ['Europe/Berlin', '2026-03-28T23:00Z', '2026-03-29T22:00Z'],

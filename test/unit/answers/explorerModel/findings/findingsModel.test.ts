@@ -35,8 +35,8 @@ describe('the Findings view', () => {
   const audit = (options?: AuditOptions) =>
     atOnce(verdictOf(new LogSet(logs), readRules('{}'), options));
 
-  function explore(rules = '{}'): ExplorerModel {
-    const model = new ExplorerModel({ now: () => Date.UTC(2026, 3, 18), locale: 'en-GB' });
+  function explore(rules = '{}', now = Date.UTC(2026, 3, 18)): ExplorerModel {
+    const model = new ExplorerModel({ now: () => now, locale: 'en-GB' });
     atOnce(model.setLogs(logs.map(exploredLog)));
     atOnce(model.explain());
     atOnce(model.checkRules(readRules(rules)));
@@ -85,6 +85,27 @@ describe('the Findings view', () => {
     assert.deepEqual(
       shown.notTested.items.map(({ titles, reason }) => [titles, reason]),
       notTested.map(({ rule, reason }) => [[rule.title], reason]),
+    );
+  });
+
+  it('counts no more events in an incident than Show events finds', () => {
+    const model = explore();
+    for (const { size, search = '', headline } of shownFindings(model).verdict!.incidents.items) {
+      atOnce(model.search(search));
+      const count = Number(/(\d+) events?$/.exec(size)?.[1]);
+      assert.ok(count <= model.events(undefined).events.length, `${headline}: ${size}`);
+    }
+  });
+
+  it("dates today's incidents, and counts the changes that a row stands for", () => {
+    const { incidents, changes } = shownFindings(
+      explore('{}', Date.UTC(2026, 3, 16, 23, 59)),
+    ).verdict!;
+    assert.ok(incidents.items.some(({ when }) => when === 'Today 23:41 – 23:44'));
+    const more = changes.items.map(({ words }) => /\((\d+) more like it\)$/.exec(textOf(words)));
+    assert.equal(
+      more.reduce((sum, found) => sum + 1 + Number(found?.[1] ?? 0), 0),
+      audit().changes.length,
     );
   });
 
