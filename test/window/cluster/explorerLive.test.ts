@@ -120,7 +120,10 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await explorer.covered('AWS charges for each minute');
     send(40, Date.now());
     await explorer.covered('41 events');
-    await explorer.page.locator('.banners', { hasText: /app was refused \d+ times/ }).waitFor();
+    await explorer.page
+      .getByTitle(/app was refused \d+ times/)
+      .first()
+      .waitFor();
     await picture(window(), 'explorer-live');
   });
 

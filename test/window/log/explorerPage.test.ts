@@ -329,12 +329,12 @@ describe("the explorer's page in a browser of its own", () => {
   it('shows the start of a label that does not fit its row, and follows it', async () => {
     await open();
     const label = { text: 'payments-wrap-'.repeat(20), term: 'key:262153' };
-    const what = [{ text: 'Exported with ' }, label];
+    const what = [{ text: 'Exported with ', look: 'failed' } as const, label];
     await show({}, [eventLine('03:00:00', 'app', what, { isFailed: true })], { selected: 0 });
     await page.getByRole('grid').focus();
     const colourOf = (selector: string) =>
       page.evaluate(`getComputedStyle(document.querySelector('.selected ${selector}')).color`);
-    assert.equal(await colourOf('.what'), await colourOf('.who'), 'red on blue is hard to read');
+    assert.equal(await colourOf('.failed'), await colourOf('.who'), 'red on blue is hard to read');
     const { x, y } = (await row('Exported').getByRole('button').boundingBox())!;
     const withLabel = await page.screenshot({ clip: { x, y, width: 80, height: 16 } });
     await page.mouse.click(x + 60, y + 8);
