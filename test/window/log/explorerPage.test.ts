@@ -79,6 +79,8 @@ describe("the explorer's page in a browser of its own", () => {
         await page.screenshot({ path: path.join(vscodeTestRoot, 'pictures', file) });
         assert.equal(await page.locator('.facets').isVisible(), width > 760);
         assert.ok(await page.getByRole('heading', { name: 'Login failed' }).isVisible());
+        const { height } = (await page.locator('.coverage .summary').boundingBox())!;
+        assert.ok(height < 30, 'the summary takes one line');
         if (width !== 1500) await page.close();
       }
     });

@@ -9,7 +9,7 @@ export function inventoryWords() {
     chooseTime: l10n.t('A time…'),
     copy: l10n.t('Copy'),
     copyTitle: l10n.t('Copy the command'),
-    dotted: l10n.t('Dotted means inferred'),
+    dotted: l10n.t('Dotted names are inferred'),
     inferred: l10n.t('(inferred)'),
     warning: l10n.t('Warning'),
     incident: l10n.t('Incident'),
