@@ -104,7 +104,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
       return { timestamp, message: failedLogin(day, timestamp) + ' '.repeat(200_000) };
     });
     endpoint.store.seed(busy, 'hsm-a4tzqk7wnme', events);
-    const event = `${events[1]!.timestamp * 1000}+1+${0x1014006}`;
+    const event = [events[1]!.timestamp * 1000, 1, 0x1014006].join('+');
     const link = await explorer.copiedLink();
     await explorer.openLink(link.replace(logGroup, busy).replace(/event=[^&]*/, `event=${event}`));
     await explorer.page.locator('.details pre', { hasText: /Sequence No : 0x1\n/ }).waitFor();
