@@ -6,7 +6,7 @@ import { groupedBy } from '../findings/series';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
 import type { Change } from '../record/tables/presence';
-import { creatorOf } from './listedLives';
+import { creatorOf, firstSeen } from './listedLives';
 
 /** How far an event may be from the second of its call, in µs. AWS does not document the delay. */
 const maxDelay = 5_000_000;
@@ -46,7 +46,7 @@ export function keyStorePairs(
     ].filter(({ call }) => !known.has(call)),
   ];
   // A key's creation and deletion must agree.
-  const idOf = ({ life }: KeyStorePair): string => `${life.handle} ${life.marks[0]?.time}`;
+  const idOf = ({ life }: KeyStorePair): string => `${life.handle} ${firstSeen(life)}`;
   const byKey = groupedBy(pairs, idOf);
   return [...groupedBy(pairs, ({ call }) => call.arn)].flatMap(([arn, [first, ...others]]) => {
     if (first === undefined || others.some((one) => idOf(one) !== idOf(first))) return [];

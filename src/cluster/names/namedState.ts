@@ -1,5 +1,6 @@
 import { userKey } from '../../log/event/who';
 import type { ListingTime } from '../../log/listings/listing';
+import { lastNotAbove } from '../../log/ordering/binarySearch';
 import { roleOfCliName } from '../../log/reference/userTypes';
 import type { ClusterRecord } from '../record/clusterRecord';
 import {
@@ -76,10 +77,21 @@ export function namedStateAt(record: ClusterRecord, at: number): NamedState {
     users: [...otherUsers.map(listedUserState), ...state.users].map((user) => {
       const listed = names.user(user.name, at);
       const role = user.role ?? listedRole(listed);
-      return { ...user, role, mfa: listed?.hasMfa ?? null, locked: listed?.isLocked ?? null };
+      return { ...user, role, mfa: listed?.hasMfa ?? null, locked: lockAt(record, listed, at) };
     }),
     listings,
   };
+}
+
+/** A listed lock says nothing about a time from which a login separates it. */
+function lockAt(record: ClusterRecord, user: NamedUser | undefined, at: number): boolean | null {
+  if (user?.isLocked !== true) return user?.isLocked ?? null;
+  const { time } = user.listing;
+  const [from, to] = at > time.at ? [time.at, at] : [at, time.at];
+  const [logins] = record.logins.timesOf([record.userName(user.name)]).values();
+  if (logins === undefined) return true;
+  const last = lastNotAbove(logins.length, (index) => logins.at(index), to);
+  return last >= 0 && logins.at(last) > from ? null : true;
 }
 
 /** Whether a key that the log does not have at a time exists then all the same. */

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { hasEvents } from '../client/indexing/clientIndex';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { printable, terminalCodes } from '../text/printable';
 import { withoutSecrets } from '../text/secrets';
@@ -183,13 +184,16 @@ class CliOutput {
       users.some(({ inconsistent }) => inconsistent.length > 0) ||
       keys.some(({ facts }) => (facts.inconsistent?.length ?? 0) > 0);
     const isClientLog = this.isClientLog || (hasFault && text.length <= maxClientLength);
+    const isAlike = isClientLog || looksLikeClientLog(text.slice(0, 4096));
+    // Read as a log, a label that imitates an event would become one.
+    const mayBeLog = isAlike && !hasEvents(text);
     return {
       keys,
       pages,
       users,
       clusters: [...this.clusters],
-      isClientLog,
-      looksLikeClientLog: isClientLog || looksLikeClientLog(text.slice(0, 4096)),
+      isClientLog: isClientLog && mayBeLog,
+      looksLikeClientLog: mayBeLog,
       problems: [...this.problems()],
     };
   }

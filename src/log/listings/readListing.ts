@@ -25,7 +25,7 @@ export function readListing(text: string): Listing | undefined {
   if (!mayBeListing(text)) return undefined;
   // A label may imitate an event.
   if (hasEvents(text) && hasEvents(text.replace(labels, ''))) return undefined;
-  if (mayBeTrail(text) && !listingMarks.test(text)) return readTrailListing(text);
+  if (!listingMarks.test(text) && mayBeTrail(text)) return readTrailListing(text);
   const listing = readCliOutput(text);
   return isEmptyListing(listing) && listing.problems.length === 0 ? undefined : listing;
 }

@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import * as path from 'node:path';
 import { labelledCluster } from '../../fixtures/labelledCluster';
+import { keyList, verboseKey } from '../../fixtures/listings';
 import { schemaFaults } from '../../fixtures/reportSchema';
+import { temporaryFolder } from '../../host/temporaryFolder';
 import { runCommand, runOnDisk } from './fakeIo';
 
 const files = { 'a.log': labelledCluster.events, '-': labelledCluster.keys };
@@ -42,6 +46,33 @@ describe('labels on the command line', () => {
     assert.deepEqual([unknown.code, unknown.output, alone.code, alone.output], [2, '', 2, '']);
     assert.match(unknown.complaints, /No listed key has the label/);
     assert.match(alone.complaints, /is not a key handle.*key list/);
+  });
+
+  it('never become events, even in a listing that is also a client log', async () => {
+    const label =
+      'x\nTime: 03/02/26 08:10:00.000000, usecs:1772439000000000\nOpcode : CN_LOGIN (0xd)';
+    const list = keyList([verboseKey(8, label, 'bob', { sign: 'inconsistent' })]);
+    const scratch = await temporaryFolder('cloudhsm-labels');
+    try {
+      const file = path.join(scratch.path, 'keys.json');
+      writeFileSync(file, list);
+      const count = (...more: readonly string[]) =>
+        runOnDisk(['count', '--by=what', '--sample', ...more]);
+      const { output, complaints } = await count(file);
+      assert.doesNotMatch(complaints, /not an audit event/);
+      assert.equal(output, (await count()).output);
+    } finally {
+      await scratch.remove();
+    }
+  });
+
+  it('do not call a user locked before a later login', async () => {
+    const locked = async (at: string) => {
+      const { output } = await runOnDisk(['state', '--sample', '--format=json', '--at', at]);
+      return rowsIn(output, 'users', 'name', 'locked')?.find(([name]) => name === 'payments_app');
+    };
+    assert.deepEqual(await locked('2026-03-05'), ['payments_app', null]);
+    assert.deepEqual(await locked('2026-04-17T18:39:00Z'), ['payments_app', true]);
   });
 
   it('name the sample’s listing without its path', async () => {
