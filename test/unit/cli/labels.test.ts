@@ -56,11 +56,9 @@ describe('labels on the command line', () => {
     try {
       const file = path.join(scratch.path, 'keys.json');
       writeFileSync(file, list);
-      const count = (...more: readonly string[]) =>
-        runOnDisk(['count', '--by=what', '--sample', ...more]);
-      const { output, complaints } = await count(file);
+      const { output, complaints } = await runOnDisk(['state', '--format=json', '--sample', file]);
       assert.doesNotMatch(complaints, /not an audit event/);
-      assert.equal(output, (await count()).output);
+      assert.equal(rowsIn(output, 'hsms', 'name')?.length, 3);
     } finally {
       await scratch.remove();
     }
