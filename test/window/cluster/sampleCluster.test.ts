@@ -138,6 +138,7 @@ describe('the sample cluster in the window', () => {
       await window().runCommand('View: Revert and Close Editor');
       return;
     }
+    await window().runCommand('View: Close All Editors');
     await window().runCommand('CloudHSM: Stop Sharing with Assistants…');
     await window().pick(cluster);
     await window().runCommand('CloudHSM: Stop Sharing with Assistants…');
