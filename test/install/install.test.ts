@@ -19,6 +19,7 @@ import { temporaryFolder, type TemporaryFolder } from '../host/temporaryFolder';
 import { vscodeVersionNamed } from '../host/vscodeVersions';
 
 const events = auditLogText(5, 1);
+const keyList = path.join(projectRoot, 'sample/cluster-sampledemo2/key-list-2026-04-17.json.gz');
 const logGroup = '/aws/cloudhsm/cluster-likphkxygsn';
 
 describe('cloudhsm-logs, installed outside of the checkout', () => {
@@ -84,7 +85,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     try {
       for (const [options, ...logs] of [
         [revisions.current, '--sample'],
-        [revisions['2025'], 'cluster-sampledemo2', '--endpoint', endpoint.url],
+        [revisions['2025'], 'cluster-sampledemo2', keyList, '--endpoint', endpoint.url],
       ] as const) {
         const server = new StdioClientTransport({
           command,

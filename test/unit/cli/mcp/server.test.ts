@@ -101,6 +101,16 @@ describe('the server for assistants', () => {
     assert.deepEqual((await assistant.lists('events', { where: newest?.event })).events, [newest]);
   });
 
+  it('finds events by the label of their key, and gives the label beside the handle', async () => {
+    const assistant = await start(['--sample']);
+    const where = 'key:release-signing opcode:CN_WRAP_KEY';
+    const { events = [] } = await assistant.lists('events', { where });
+    assert.deepEqual(
+      events.map(({ keys, labels, by }) => [keys, labels, by]),
+      [[['262155'], ['release-signing'], 'signing_app']],
+    );
+  });
+
   it('corrects a wrong field, a misspelt name and an unknown input', async () => {
     const assistant = await start(['--sample']);
     assert.match(await assistant.error('events', { where: 'actor:admin' }), /by:/);
