@@ -11,6 +11,7 @@ import type { Search } from '../../log/search/search';
 import { atOnce, type Steps } from '../../log/slices';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { LogSet } from '../logSet';
+import { differingCopiesOf } from './differingCopies';
 import { FoundInRecord } from './foundInRecord';
 import { withKeyStoreCalls } from './keyStoreCalls';
 import { observedSafety } from './logSafety';
@@ -38,7 +39,13 @@ export function* verdictOf(
     checkpoint === undefined ? [] : [observedByCheckpoint(checkpoint, createHash('sha256'))];
   const isSome = isPart || set.isPart;
   const kept = safety === undefined ? [] : [observedSafety(safety, record, isSome)];
-  const scope = { ...period, isPart: isSome, observed: [...compared, ...kept, ...observed] };
+  const differingCopies = yield* differingCopiesOf(set);
+  const scope = {
+    ...period,
+    isPart: isSome,
+    differingCopies,
+    observed: [...compared, ...kept, ...observed],
+  };
   return yield* verdictWhere(set, yield* verdictInSteps(record, rules, scope), where);
 }
 

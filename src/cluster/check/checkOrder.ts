@@ -70,7 +70,7 @@ function* numbering(log: AuditLog, start: BootRows): Generator<undefined, Number
     if (first < 0 || start.compare(first, index) !== 0) {
       order[length++] = index;
       first = index;
-    } else if (contradict(log, start.row(first), start.row(index))) {
+    } else if (contradict(log, start.row(first), log, start.row(index))) {
       conflicting.set(index, first);
     } else {
       repeated.set(index, first);

@@ -6,11 +6,11 @@ import type { AuditLog } from '../../log/table/auditLog';
  * Whether two events differ in a field that both have. Ignores formatting, field order, omitted
  * lines, time precision and characters lost in re-encoding.
  */
-export function contradict(log: AuditLog, one: number, other: number): boolean {
+export function contradict(log: AuditLog, one: number, otherLog: AuditLog, other: number): boolean {
   // Most copies are identical.
-  if (log.eventText(one) === log.eventText(other)) return false;
-  const events = [log.event(one), log.event(other)] as const;
-  const apart = Math.abs(log.table.time(one) - log.table.time(other));
+  if (log.eventText(one) === otherLog.eventText(other)) return false;
+  const events = [log.event(one), otherLog.event(other)] as const;
+  const apart = Math.abs(log.table.time(one) - otherLog.table.time(other));
   if (apart > 0 && apart >= Math.max(...events.map(unitOf))) return true;
   const values = valuesByField(events[0]);
   for (const [field, value] of valuesByField(events[1])) {

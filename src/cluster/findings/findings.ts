@@ -34,7 +34,13 @@ import { ranked, type NotTested, type Verdict, type VerdictScope } from './verdi
 export function* verdictInSteps(
   record: ClusterRecord,
   given: RuleSet,
-  { from = -Infinity, to = Infinity, isPart = false, observed: asked = [] }: VerdictScope = {},
+  {
+    from = -Infinity,
+    to = Infinity,
+    isPart = false,
+    differingCopies = 0,
+    observed: asked = [],
+  }: VerdictScope = {},
 ): Steps<Verdict> {
   const facts = yield* RecordFacts.read(record, from, to, isPart);
   const history = yield* readHistory(facts);
@@ -58,7 +64,10 @@ export function* verdictInSteps(
   notTested.push(...observedNotTested(observed, rules.rules));
   const detected: Match[] = [];
   yield* collect(detections(history, routine, baseline), detected);
-  const notes = [...observed.flatMap((one) => one.notes ?? []), ...notesOn(baseline)];
+  const notes = [
+    ...observed.flatMap((one) => one.notes ?? []),
+    ...notesOn(baseline, differingCopies),
+  ];
   const excuse = excuser(rules, facts, notes);
   const all: MatchFinding[] = [];
   const add = (match: Match): void => {
@@ -84,6 +93,7 @@ export function* verdictInSteps(
     routine: routine.map((one) => one.routine),
     notTested,
     notes,
+    differingCopies,
     facts,
     history,
   };

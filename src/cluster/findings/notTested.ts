@@ -137,7 +137,7 @@ function undecidedColumn(
 }
 
 /** What limits the verdict as a whole. */
-export function notesOn(baseline: Baseline): readonly string[] {
+export function notesOn(baseline: Baseline, differingCopies: number): readonly string[] {
   const { facts, thresholds } = baseline;
   const expired = distinct(
     facts.record.gaps.map(({ isBeginning, hsm }) => (isBeginning ? hsm : undefined)),
@@ -163,6 +163,14 @@ export function notesOn(baseline: Baseline): readonly string[] {
         'Routine takes {0} to show, and the log covers {1}, so nothing on persistent keys counts as routine.',
         needed ?? '',
         length ?? '',
+      ),
+    );
+  }
+  if (differingCopies > 0) {
+    notes.push(
+      l10n.t(
+        'Events that occur twice with different content: {0}. One copy may have been edited, and only one was audited. “cloudhsm-logs check” shows them.',
+        formatInteger(differingCopies),
       ),
     );
   }

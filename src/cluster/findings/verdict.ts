@@ -21,6 +21,8 @@ export interface VerdictScope {
   readonly to?: number | undefined;
   /** True if only some of the cluster's logs, or only some of their time, were loaded. */
   readonly isPart?: boolean | undefined;
+  /** The number of duplicates that differ from their first copy. */
+  readonly differingCopies?: number | undefined;
   /** What was seen outside the events. */
   readonly observed?: readonly Observed[] | undefined;
 }
@@ -44,6 +46,7 @@ export interface Verdict {
   readonly from: number;
   readonly to: number;
   readonly isPart: boolean;
+  readonly differingCopies: number;
   /** The rules that were applied. */
   readonly rules: RuleSet;
   /** The active rules that were not applied, because they need more than the events. */

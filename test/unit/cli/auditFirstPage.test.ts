@@ -72,6 +72,17 @@ describe('the first page of a report on the sample', () => {
     assert.match(text, new RegExp(` ${same} events from 3 HSMs`));
   });
 
+  it('says if two copies of a log differ, but not if they are the same or one is cut', async () => {
+    const text = sample[oldest] ?? '';
+    const withCopy = (copy: string): Logs => ({ [`copy/${oldest}`]: copy, ...sample });
+    const edited = withCopy(text.replaceAll('backup_officer', 'someone_else'));
+    assert.match(await page(edited), /contradicts itself:\S* \d+ events occur twice/);
+    const { output } = await runCommand(['audit', ...Object.keys(edited)], edited);
+    assert.match(output, /occur twice with different content: \d+\./);
+    for (const copy of [text, text.slice(0, text.lastIndexOf('User Name'))])
+      assert.doesNotMatch(await page(withCopy(copy)), /contradicts/);
+  });
+
   it('has a cut end and a renamed officer as its first incident, which is critical', async () => {
     const times = Object.values(keeping(() => true))
       .flatMap(eventsOf)

@@ -15,7 +15,8 @@ type Fault = readonly [lead: string, clause: string];
 
 export function logSentence(known: DocumentFacts): Text {
   const { facts, checkpoint } = known;
-  const fault = missingNumbers(known) ?? partRead(known) ?? lackingLogs(known);
+  const fault =
+    editedCopies(known) ?? missingNumbers(known) ?? partRead(known) ?? lackingLogs(known);
   const [own, numbers] = fault ?? [
     gaplessLead(known),
     facts.from > facts.first || facts.end < facts.record.last
@@ -46,6 +47,16 @@ export function isPartlyRead({ facts, files, damagedEvents }: DocumentFacts): bo
 /** Whether the only HSM of the logs shows that there are others. */
 export function isOneOfSeveral({ facts }: DocumentFacts): boolean {
   return facts.record.hsms.length === 1 && facts.lacksOtherHsms(facts.end);
+}
+
+function editedCopies({ verdict: { differingCopies } }: DocumentFacts): Fault | undefined {
+  if (differingCopies === 0) return undefined;
+  return [
+    l10n.t('The log contradicts itself:'),
+    counted(differingCopies, l10n.t('1 event occurs twice with different content'), (all) =>
+      l10n.t('{0} events occur twice with different content', all),
+    ),
+  ];
 }
 
 function missingNumbers({ facts }: DocumentFacts): Fault | undefined {

@@ -15,7 +15,8 @@ function areApart(one: Said, other: Said): boolean {
       '\n',
     ),
   );
-  return contradict(AuditLog.of(`${texts.join('\n\n')}\n`), 0, 1);
+  const log = AuditLog.of(`${texts.join('\n\n')}\n`);
+  return contradict(log, 0, log, 1);
 }
 
 describe('two copies of an event', () => {

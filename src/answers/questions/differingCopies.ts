@@ -1,0 +1,67 @@
+import { contradict } from '../../cluster/check/contradiction';
+import { eachInSteps } from '../../cluster/findings/series';
+import type { Steps } from '../../log/slices';
+import type { AuditLog } from '../../log/table/auditLog';
+import type { EventTable } from '../../log/table/eventTable';
+import type { LogSet } from '../logSet';
+
+interface Copy {
+  readonly log: AuditLog;
+  readonly row: number;
+}
+
+/**
+ * The number of duplicates that differ from their first copy in a name, a key or the response. Answers
+ * use only one of the two, and it may be the one that was edited.
+ */
+export function* differingCopiesOf(set: LogSet): Steps<number> {
+  if ((yield* set.repeats()) === 0) return 0;
+  const distinct = yield* set.found({ duplicates: 'drop' });
+  const firstByTime = new Map<number, Copy | undefined>();
+  function* eachEvent(visit: (copy: Copy, time: number, isFirst: boolean) => void): Steps<void> {
+    for (const [number, { log }] of set.logs.entries()) {
+      let next = 0;
+      yield* eachInSteps(log.length, (row) => {
+        const isFirst = distinct[number]?.[next] === row;
+        if (isFirst) next++;
+        visit({ log, row }, log.table.time(row), isFirst);
+      });
+    }
+  }
+  // Memory goes only to the events that have a duplicate.
+  yield* eachEvent((_, time, isFirst) => isFirst || firstByTime.set(time, undefined));
+  let differing = 0;
+  yield* eachEvent((copy, time, isFirst) => {
+    const first = firstByTime.get(time);
+    if (isFirst && firstByTime.has(time)) firstByTime.set(time, copy);
+    else if (first !== undefined && differs(first, copy)) differing++;
+  });
+  return differing;
+}
+
+function differs(one: Copy, other: Copy): boolean {
+  const isSame = (read: Column): boolean =>
+    read(one.log.table, one.row) === read(other.log.table, other.row);
+  if (!identity.every(isSame) || content.every(isSame)) return false;
+  return contradict(one.log, one.row, other.log, other.row);
+}
+
+type Column = (table: EventTable, row: number) => unknown;
+
+/** Events of two HSMs can have the same time. */
+const identity: readonly Column[] = [
+  (table, row) => table.exactSequence(row),
+  (table, row) => table.exactSession(row),
+  (table, row) => table.opcode(row),
+];
+
+/** The columns are compared first, since decoding every duplicate would be slow. */
+const content: readonly Column[] = [
+  (table, row) => table.user(row),
+  (table, row) => table.targetUser(row),
+  (table, row) => table.userType(row),
+  (table, row) => table.responseCode(row),
+  (table, row) => table.exactHandle(row, 'privateKey'),
+  (table, row) => table.exactHandle(row, 'publicKey'),
+  (table, row) => table.exactHandle(row, 'key'),
+];
