@@ -30,9 +30,17 @@ export function listingNotes(
   const own = all.filter(({ users, keys, pages }) =>
     kind === 'users' ? users.length > 0 : keys.length + pages.length > 0,
   );
-  const unread = added
-    .filter(({ file }) => !all.some((one) => one.file === file))
-    .map(({ file }) => ({ words: around(l10n.t('{0} is not used.'), file), isWarning: true }));
+  const others = added
+    .filter(
+      ({ file, keyStoreCalls }) => !(keyStoreCalls ? own : all).some((one) => one.file === file),
+    )
+    .flatMap(({ file, keyStoreCalls }) => {
+      if (keyStoreCalls === undefined)
+        return { words: around(l10n.t('{0} is not used.'), file), isWarning: true };
+      // Files from CloudTrail are compared together, as one listing.
+      const words = around(l10n.t('Calls of AWS KMS from {0}.'), file);
+      return kind === 'keys' ? { words, isWarning: false } : [];
+    });
   const named = own.flatMap((listing) => {
     const about = notes.filter(({ file }) => kind === 'keys' && file === listing.file);
     const sentenceOf = (wanted: string): readonly string[] =>
@@ -49,7 +57,7 @@ export function listingNotes(
   const command = kind === 'keys' ? listCommand() : 'cloudhsm-cli user list';
   if (own.length > 0) {
     const isPartial = kind === 'keys' && notes.some((note) => note.kind === 'partial');
-    return { listings: [...unread, ...named], command: isPartial ? command : undefined };
+    return { listings: [...others, ...named], command: isPartial ? command : undefined };
   }
   const invitation =
     kind === 'keys'
@@ -57,7 +65,7 @@ export function listingNotes(
           'The log has no labels or key types. Save the output of this command as each crypto user:',
         )
       : l10n.t('The log does not show MFA, locks or older users. Save the output of this command:');
-  return { listings: [...unread, remark(invitation)], command };
+  return { listings: [...others, remark(invitation)], command };
 }
 
 function nameOf(file: string): string {

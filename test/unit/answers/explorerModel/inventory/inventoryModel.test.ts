@@ -1,12 +1,21 @@
 import * as assert from 'node:assert/strict';
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
+import { InventoryModel } from '../../../../../src/answers/explorerModel/inventory/inventoryModel';
 import { textOf } from '../../../../../src/answers/explorerModel/shown';
 import { readLogs } from '../../../../../src/answers/reading/fileReading';
 import { ReadAction } from '../../../../../src/answers/reading/readableLogs';
+import { atOnce } from '../../../../../src/log/slices';
 import { sampleLogFolder } from '../../../../../src/sources/sample/sampleFiles';
 import { recordLogs, smallCluster } from '../../../../fixtures/cluster/clusterStory';
 import { scriptedLogs } from '../../../../fixtures/cluster/scriptedLog';
-import { keyList, plainKey, userList, verboseKey } from '../../../../fixtures/listings';
+import {
+  keyList,
+  kmsCall,
+  namedListings,
+  plainKey,
+  userList,
+  verboseKey,
+} from '../../../../fixtures/listings';
 import { listedExplorer, shownInventory } from '../../../../fixtures/shownInventory';
 import { runOnDisk } from '../../../cli/fakeIo';
 
@@ -188,6 +197,25 @@ describe('the Users and Keys views', () => {
     const unmatched = shownInventory(listedExplorer(logs, other), 'keys');
     assert.match(unmatched.said[0]!, /^other\.json: no label is applied/);
     assert.ok(unmatched.shown.listings[0]!.isWarning);
+  });
+
+  it('name each added file of KMS events, so that it can be removed', () => {
+    const files = Object.fromEntries(
+      (['CreateKey', 'DeleteKey'] as const).map((name) => [
+        `/lists/${name}.json`,
+        JSON.stringify({ Records: [kmsCall(name, 1, 0, 'cluster-2kzrxm4nwde')] }),
+      ]),
+    );
+    const view = new InventoryModel('keys', listedExplorer(logs, files));
+    atOnce(view.build(namedListings(files)));
+    const notes = view.show(undefined).listings.slice(0, 2);
+    assert.deepEqual(
+      notes.map(({ words }) => [textOf(words), words[1]?.action]),
+      [
+        ['Calls of AWS KMS from CreateKey.json.', 'listing /lists/CreateKey.json'],
+        ['Calls of AWS KMS from DeleteKey.json.', 'listing /lists/DeleteKey.json'],
+      ],
+    );
   });
 
   it('warn of a key that the log does not show on every HSM', () => {
