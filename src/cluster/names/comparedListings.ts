@@ -59,7 +59,9 @@ export function compareListings(
   const compared = listings.map((listing) => {
     const { time = end } = listing;
     const keys = listing.keys.map((key) => compareKey(record, key, time));
-    const found = new Set(keys.flatMap((key) => (key.inLog === 'living' ? [key.handle] : [])));
+    const found = new Set(
+      keys.filter(({ inLog }) => inLog === 'living').map(({ handle }) => handle),
+    );
     const unlisted = living(time.at).filter(({ handle }) => !found.has(handle));
     // A ceremony's transcript and a table are there to name keys that are gone.
     const namesDeleted = keys.some(({ inLog, source }) => inLog === 'deleted' && source !== 'list');
@@ -117,10 +119,10 @@ function ownersOf(
   living: readonly KeyLife[],
 ): readonly string[] {
   if (user !== undefined) return [record.userName(user)];
-  const secrets = [...keys.values()].flatMap(({ facts }) =>
-    facts.isPublic === false ? facts : [],
+  const secrets = Array.from(keys.values(), ({ facts }) => facts).filter(
+    ({ isPublic }) => isPublic === false,
   );
-  const owners = [...new Set(secrets.flatMap(({ owner }) => owner ?? []))];
+  const owners = [...new Set(secrets.map(({ owner }) => owner))].filter((one) => one !== undefined);
   if (owners.length === 0) return mainCreator(record, keys, living);
   const [first] = secrets;
   const viewers = [first?.owner ?? [], first?.sharedWith ?? []]

@@ -6,7 +6,7 @@ import { day } from '../findings/series';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { creationOf } from '../record/clusterState';
 import type { KeyLife } from '../record/tables/keys';
-import { hsmsHolding } from '../record/tables/presence';
+import { exists } from '../record/tables/presence';
 
 /** A listed key, and what the log knows of its handle at the time of the listing. */
 export interface ComparedKey extends ListedKey {
@@ -61,7 +61,7 @@ export function compareKey(record: ClusterRecord, key: ListedKey, time: ListingT
   // That a key ended with its connection is a guess, which a listing refutes.
   const hasSurvived = life.wentUnseen && source === 'list' && facts.isToken !== false;
   const isOther = hasOtherOwner(record, life, facts);
-  if (end >= time.from || hasSurvived || hsmsHolding(life, record.hsms, time.at) !== undefined)
+  if (end >= time.from || hasSurvived || exists(life, record.hsms, time.at))
     return isOther ? compared('other', undefined, NaN, NaN) : compared('living', life, from, to);
   if (isOther) return compared('unseen', undefined, end + 1, to);
   // No backup brings a session key back, so a token key with its handle is another key.
@@ -93,9 +93,7 @@ export function isSameUser(one: string | undefined, other: string | undefined): 
 export function livingKeys(record: ClusterRecord, at: number): readonly KeyLife[] {
   return record.keys
     .candidatesAt(at)
-    .flatMap((key) =>
-      key.kind === 'session' || hsmsHolding(key, record.hsms, at) === undefined ? [] : [key],
-    );
+    .filter((key) => key.kind !== 'session' && exists(key, record.hsms, at));
 }
 
 /** The user who created a key, and so owns it. */

@@ -36,6 +36,15 @@ export function readCliOutput(whole: string): Listing {
   return output.end(text);
 }
 
+/** Like `readCliOutput`, but without searching the text; undefined unless it is just one answer. */
+export function readOnlyAnswer(text: string): Listing | undefined {
+  const answer = parsed(text);
+  if (membersOf(answer)?.error_code !== 0) return undefined;
+  const output = new CliOutput();
+  output.readValue(answer);
+  return output.end(text);
+}
+
 /** Cuts a text before each match. */
 function* partsOf(text: string, starts: RegExp): Iterable<string> {
   let from = 0;
@@ -127,7 +136,7 @@ class CliOutput {
     this.isClientLog ||= looksLikeClientLog(rest);
   }
 
-  private readValue(value: unknown): void {
+  readValue(value: unknown): void {
     const answer = membersOf(value) ?? {};
     const data = membersOf(answer.data) ?? answer;
     const { command } = this;

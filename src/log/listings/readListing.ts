@@ -1,5 +1,5 @@
 import { hasEvents } from '../client/indexing/clientIndex';
-import { listingMarks, readCliOutput } from './cliOutput';
+import { listingMarks, readCliOutput, readOnlyAnswer } from './cliOutput';
 import { labelHeader, readLabelTable } from './labelTable';
 import type { Listing } from './listing';
 import { mayBeTrail, readTrailListing } from './trailListing';
@@ -23,6 +23,8 @@ export function readListing(text: string): Listing | undefined {
   const header = labelHeader(text);
   if (header !== undefined) return readLabelTable(text, header);
   if (!mayBeListing(text)) return undefined;
+  const only = listingMarks.test(text) ? readOnlyAnswer(text) : undefined;
+  if (only !== undefined && !isEmptyListing(only)) return only;
   // A label may imitate an event.
   if (hasEvents(text) && hasEvents(text.replace(labels, ''))) return undefined;
   if (!listingMarks.test(text) && mayBeTrail(text)) return readTrailListing(text);

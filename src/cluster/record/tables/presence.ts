@@ -89,6 +89,11 @@ function isAlive(life: Life, time: number): boolean {
   return life.ended === undefined || life.ended.time > time;
 }
 
+/** Whether a user or key exists at a time. Quicker than `hsmsHolding`. */
+export function exists(life: Life, hsms: readonly Hsm[], time: number): boolean {
+  return isAlive(life, time) || hsmsHolding(life, hsms, time) !== undefined;
+}
+
 /** The HSMs known to hold a user or key at a time; undefined if it does not exist then. */
 export function hsmsHolding(
   life: Life,
