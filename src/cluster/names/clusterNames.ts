@@ -1,4 +1,4 @@
-import { userKey } from '../../log/event/who';
+import { isSameUser, userKey } from '../../log/event/who';
 import {
   inferredLabel,
   kmsKeyId,
@@ -14,7 +14,7 @@ import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
 import { type ComparedListing, compareListings } from './comparedListings';
 import { KeyStore } from './keyStore';
-import { type ComparedKey, creatorOf, firstSeen, isSameUser } from './listedLives';
+import { type ComparedKey, creatorOf, firstSeen } from './listedLives';
 import { type ListingNote, listingNotes } from './listingNotes';
 
 /** One life of a handle, with all that the listings say about it. Its text is untrusted. */

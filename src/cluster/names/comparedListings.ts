@@ -1,8 +1,9 @@
+import { isSameUser } from '../../log/event/who';
 import type { KeyPage, ListedKey, ListingTime, NamedListing } from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
-import { type ComparedKey, compareKey, creatorOf, isSameUser, livingKeys } from './listedLives';
+import { type ComparedKey, compareKey, creatorOf, livingKeys } from './listedLives';
 
 /** The pages of one run of `key list`, which may be in several files. */
 export interface KeyList {

@@ -1,4 +1,4 @@
-import { userKey } from '../../log/event/who';
+import { isSameUser } from '../../log/event/who';
 import type { LabelledKey } from '../../log/listings/keyLabel';
 import type { KeyFacts, ListedKey, ListingTime } from '../../log/listings/listing';
 import { lastNotAbove } from '../../log/ordering/binarySearch';
@@ -83,10 +83,6 @@ function hasOtherOwner(record: ClusterRecord, life: KeyLife, { owner }: KeyFacts
 /** A cluster is backed up at least every 24 hours, so a log that ends earlier was saved before the listing. */
 export function endsEarly({ last }: ClusterRecord, { from }: ListingTime): boolean {
   return last < from - day;
-}
-
-export function isSameUser(one: string | undefined, other: string | undefined): boolean {
-  return one !== undefined && other !== undefined && userKey(one) === userKey(other);
 }
 
 /** The keys that the log has at a time, except session keys, which no other client can list. */

@@ -1,4 +1,4 @@
-import { userKey } from '../../log/event/who';
+import { isSameUser, userKey } from '../../log/event/who';
 import type { ListingTime } from '../../log/listings/listing';
 import { lastNotAbove } from '../../log/ordering/binarySearch';
 import { roleOfCliName } from '../../log/reference/userTypes';
@@ -12,7 +12,6 @@ import {
 } from '../record/clusterState';
 import type { NamedKey, NamedUser } from './clusterNames';
 import type { ComparedListing } from './comparedListings';
-import { isSameUser } from './listedLives';
 
 /* The state of a cluster with what its listings add. Unknown values are null. */
 

@@ -3,7 +3,7 @@ import { hasEvents } from '../client/indexing/clientIndex';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { printable, terminalCodes } from '../text/printable';
 import { withoutSecrets } from '../text/secrets';
-import { objectsIn } from '../trail/jsonObjects';
+import { parsed, objectsIn } from '../trail/jsonObjects';
 import { listedKey, listedUser, type Members, membersOf } from './listedMembers';
 import type { KeyPage, KeySource, ListedKey, ListedUser, Listing } from './listing';
 
@@ -53,14 +53,6 @@ function* partsOf(text: string, starts: RegExp): Iterable<string> {
     from = index;
   }
   yield text.slice(from);
-}
-
-function parsed(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return undefined; // the caller reads what it can
-  }
 }
 
 /** A terminal breaks long lines anywhere, and a web page or an email indents with no-break spaces. */

@@ -43,6 +43,10 @@ export function quoted(text: string, limit = 256): string {
   return `"${escaped.replace(/(?<= ) /g, '\\u0020')}"`;
 }
 
+export function capitalised(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
 /** Many file systems limit names to 255 bytes. */
 const maxFileNameLength = 120;
 

@@ -34,3 +34,12 @@ export function objectsIn(text: string): {
   }
   return { objects, isCut: open.length > 0 };
 }
+
+/** Undefined if the text is not JSON. */
+export function parsed(json: string): unknown {
+  try {
+    return JSON.parse(json);
+  } catch {
+    return undefined; // the caller reads what it can
+  }
+}

@@ -1,5 +1,5 @@
 import { LineCount } from '../text/linePlaces';
-import { objectsIn } from './jsonObjects';
+import { parsed, objectsIn } from './jsonObjects';
 import { isTrailRecord, trailEvent, type TrailEvent } from './trailEvent';
 
 export interface TrailRecords {
@@ -83,14 +83,6 @@ function parsedLine(line: string): unknown {
 /** Whether the start of a file contains a CloudTrail record. */
 export function looksLikeTrail(head: string): boolean {
   return /\\?"eventSource\\?"\s*:\s*\\?"[a-z0-9.-]+\.amazonaws\.com\\?"/.test(head);
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 function recordsIn(value: unknown, depth: number): readonly TrailEvent[] {

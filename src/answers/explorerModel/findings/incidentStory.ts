@@ -4,7 +4,7 @@ import { formatLevel } from '../../../cluster/findings/finding';
 import type { Incident } from '../../../cluster/findings/incidents';
 import { ruleText } from '../../../cluster/findings/match';
 import { distinct } from '../../../cluster/findings/series';
-import { printable } from '../../../log/text/printable';
+import { capitalised, printable } from '../../../log/text/printable';
 import type { Clock } from '../clock';
 import type { OpenIncident } from '../overview/openIncidents';
 import { linker } from './linkedSentence';
@@ -47,10 +47,6 @@ export function incidentStory(
     size: formatSize(incident.extent.findings, events.size, clock),
     search: places.length === 0 ? undefined : search,
   };
-}
-
-export function capitalised(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function formatWhen({ time, last, isOngoing }: Incident, clock: Clock): string {

@@ -1,5 +1,6 @@
 /** The rows of the sections below the incidents. */
 import * as l10n from '@vscode/l10n';
+import { capitalised } from '../../../log/text/printable';
 import type { Finding } from '../../../cluster/findings/finding';
 import { ruleText } from '../../../cluster/findings/match';
 import type { Routine } from '../../../cluster/findings/routine';
@@ -8,7 +9,6 @@ import type { NotTested } from '../../../cluster/findings/verdict';
 import { termOf } from '../../../log/search/searchTerms';
 import { timeTerms } from '../../../log/search/searchText';
 import type { Clock } from '../clock';
-import { capitalised } from './incidentStory';
 import { linker } from './linkedSentence';
 import type { ShownChange, ShownRoutine, ShownUntested } from './shownFindings';
 

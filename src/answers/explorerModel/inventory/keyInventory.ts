@@ -5,7 +5,7 @@ import { eachInSteps, visitInSteps } from '../../../cluster/findings/series';
 import type { NamedKey } from '../../../cluster/names/clusterNames';
 import type { NamedKeyState } from '../../../cluster/names/namedState';
 import { creationOf } from '../../../cluster/record/clusterState';
-import { hsmsHolding } from '../../../cluster/record/tables/presence';
+import { exists } from '../../../cluster/record/tables/presence';
 import { inferredLabel, shownLabel } from '../../../log/listings/keyLabel';
 import { termOf } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/slices';
@@ -262,7 +262,7 @@ function* deletedKeys({ facts, state: { at }, clock }: InventoryFacts): Steps<Gr
     const key = lastingKeys[index];
     const ended = key?.ended;
     if (key === undefined || ended === undefined || ended.time > at || key.wentUnseen) return;
-    if (hsmsHolding(key, record.hsms, at) !== undefined) return;
+    if (exists(key, record.hsms, at)) return;
     const { time } = ended;
     const label = record.names.keyOf(key, time)?.label;
     const handle = String(key.handle);

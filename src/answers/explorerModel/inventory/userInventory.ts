@@ -7,8 +7,7 @@ import { roleName } from '../../../cluster/report/document/inventory';
 import { userKey } from '../../../log/event/who';
 import { termOf } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/slices';
-import { printable } from '../../../log/text/printable';
-import { capitalised } from '../../../cluster/report/document/wording';
+import { capitalised, printable } from '../../../log/text/printable';
 import {
   type Column,
   createdCell,

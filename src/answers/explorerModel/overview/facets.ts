@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../../log/event/hsmId';
-import { printable } from '../../../log/text/printable';
+import { capitalised, printable } from '../../../log/text/printable';
 import { stateOf, termOf } from '../../../log/search/searchTerms';
 import type { Facet } from '../shown';
 import type { CountedValues } from '../columns/valueCounts';
@@ -102,5 +102,5 @@ function labelOf(field: FacetField, value: string): string {
   }
   if (field === 'hsm') return shortHsm(value);
   const label = printable(value, 64);
-  return field === 'what' ? label.charAt(0).toUpperCase() + label.slice(1) : label;
+  return field === 'what' ? capitalised(label) : label;
 }

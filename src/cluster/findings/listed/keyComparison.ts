@@ -1,15 +1,10 @@
 /** Where lists of keys and the log disagree. Session keys never count. */
 import * as l10n from '@vscode/l10n';
+import { isSameUser } from '../../../log/event/who';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { formatUtc } from '../../../log/time/moments';
 import type { ComparedListing, KeyList } from '../../names/comparedListings';
-import {
-  type ComparedKey,
-  creatorOf,
-  endsEarly,
-  firstSeen,
-  isSameUser,
-} from '../../names/listedLives';
+import { type ComparedKey, creatorOf, endsEarly, firstSeen } from '../../names/listedLives';
 import { documentedName } from '../../record/commands';
 import { rowOf } from '../../record/recordLog';
 import type { KeyLife } from '../../record/tables/keys';

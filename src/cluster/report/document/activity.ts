@@ -1,5 +1,6 @@
 /** All that is not an open incident: routine, minor changes, and what has been accepted. */
 import * as l10n from '@vscode/l10n';
+import { capitalised } from '../../../log/text/printable';
 import { shortHsm } from '../../../log/event/hsmId';
 import { formatInteger } from '../../../log/text/quantities';
 import type { Finding } from '../../findings/finding';
@@ -11,7 +12,7 @@ import { backupsOf, hsmsOf } from '../periodFacts';
 import { type Inline, inlinesOf, type Section, type Text } from './document';
 import { type DocumentFacts, isDated, sentenceOf } from './documentFacts';
 import { daysOf } from './incidents';
-import { capitalised, column, evidenceColumn, muted, note, tableOf } from './wording';
+import { column, evidenceColumn, muted, note, tableOf } from './wording';
 
 const maxRoutine = 60;
 const maxChanges = 60;

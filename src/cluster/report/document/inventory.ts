@@ -1,5 +1,6 @@
 /** The users and keys at the end of the period. */
 import * as l10n from '@vscode/l10n';
+import { capitalised } from '../../../log/text/printable';
 import { inferredLabel, shownLabel } from '../../../log/listings/keyLabel';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatName, formatNames } from '../../findings/names';
@@ -9,7 +10,7 @@ import { userRole } from '../periodFacts';
 import type { Block, Column, Inline, Section, Text } from './document';
 import type { DocumentFacts } from './documentFacts';
 import { openIncidents } from './incidents';
-import { capitalised, column, heading, muted, note, tableOf } from './wording';
+import { column, heading, muted, note, tableOf } from './wording';
 
 /** In rows. Further ones are in an appendix. */
 const maxUsers = 60;

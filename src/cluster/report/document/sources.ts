@@ -1,5 +1,6 @@
 /** The appendix on what the report was made from. */
 import * as l10n from '@vscode/l10n';
+import { capitalised } from '../../../log/text/printable';
 import { formatHex } from '../../../log/text/exactNumber';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
@@ -9,7 +10,7 @@ import { day } from '../../findings/series';
 import { hsmsOf } from '../periodFacts';
 import type { Block, Inline, Section } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { capitalised, column, evidenceColumn, heading, muted, note, tableOf } from './wording';
+import { column, evidenceColumn, heading, muted, note, tableOf } from './wording';
 
 /** More than the objects of most archives, because each has a checksum. */
 const maxFiles = 2000;

@@ -1,5 +1,6 @@
 /** Dates, counts and tables as the report words them. Times are Unix µs, and shown in UTC. */
 import * as l10n from '@vscode/l10n';
+import { capitalised } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import { formatLevel } from '../../findings/finding';
@@ -70,10 +71,6 @@ export function listed(items: readonly string[]): string {
 /** An HSM that is known only by its file is named after that, without the folders. */
 export function hsmName(name: string): string {
   return name.slice(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
-}
-
-export function capitalised(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 export function levelOf(level: Level): Inline {
