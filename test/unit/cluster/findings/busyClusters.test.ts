@@ -4,6 +4,7 @@ import { defaultRules } from '../../../../src/cluster/findings/rule';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
+import { assertStoredVerdict } from '../../../fixtures/verdictSnapshot';
 import { heldBackClusters } from '../../../fixtures/workloads/heldBackClusters';
 import { knownClusters } from '../../../fixtures/workloads/knownClusters';
 import { figures, score, type Score } from '../../../fixtures/workloads/score';
@@ -14,7 +15,9 @@ function scoreOf(recipe: ClusterRecipe): Score {
   const logs = cluster.logs.map(({ hsm, text }) => ({ table: AuditLog.of(text).table, name: hsm }));
   const record = new ClusterRecord(logs);
   const numbers = new Map(logs.map(({ name }, number) => [name, number]));
-  const { findings } = atOnce(verdictInSteps(record, defaultRules.rules));
+  const verdict = atOnce(verdictInSteps(record, defaultRules.rules));
+  const { findings } = verdict;
+  assertStoredVerdict(recipe.name, verdict);
   return score(cluster, findings, (hsm, row) => record.by(numbers.get(hsm) ?? 0, row, false).name);
 }
 
