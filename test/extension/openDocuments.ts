@@ -1,10 +1,11 @@
 import * as assert from 'node:assert/strict';
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { viewUri } from '../../src/vscode/documents/asText/decodedAddress';
-import { waitMs } from '../host/timeouts';
+import { until } from '../host/until';
+
+export { until };
 
 /** Activates the extension and returns it. */
 export async function activated(): Promise<vscode.Extension<unknown>> {
@@ -29,19 +30,6 @@ export async function languageReady(): Promise<void> {
     );
     return hovers.length > 0;
   });
-}
-
-/** Waits until a condition holds. */
-export async function until(
-  what: string,
-  holds: () => boolean | Promise<boolean>,
-  withinMs = waitMs,
-): Promise<void> {
-  const deadline = Date.now() + withinMs;
-  while (!(await holds())) {
-    if (Date.now() > deadline) throw new Error(`Not within ${withinMs} ms: ${what}.`);
-    await sleep(20);
-  }
 }
 
 /** Writes a file into the workspace folder, which goes when the run ends. */

@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { testSettings } from '../host/quietSettings';
 import type { Settings } from '../host/quietSettings';
 import { themeSetting } from '../host/themeSetting';
-import { ignoreTimeout, pollMs, retryMs, type VSCodeWindow } from './vscodeWindow';
-import { waitMs } from '../host/timeouts';
+import { until } from '../host/until';
+import { ignoreTimeout, retryMs, type VSCodeWindow } from './vscodeWindow';
 
 /**
  * Changes user settings through the settings.json editor, because a served VS Code can miss changes
@@ -27,22 +27,27 @@ export async function changeSettings(window: VSCodeWindow, settings: Settings): 
   await page.keyboard.press('Control+V');
   await editor.locator('.view-line', { hasText: mark }).waitFor();
   await page.keyboard.press('Control+S');
-  await isSaved(window, mark);
+  await until('the settings are saved', async () =>
+    (await readFile(window.settingsFile, 'utf8')).includes(mark),
+  );
   window.settings = settings;
-  const isModal = await page.locator('.monaco-modal-editor-block').isVisible();
-  for (let left = waitMs; left > 0 && (await editor.isVisible()); left -= retryMs) {
-    // Escape may only close the suggestions.
-    if (isModal) await page.keyboard.press('Escape');
-    else await window.runCommand('View: Close Editor');
-    await editor.waitFor({ state: 'hidden', timeout: retryMs }).catch(ignoreTimeout);
-  }
+  await closeSettings(window);
 }
 
-/** Waits until the settings file contains the text. */
-async function isSaved(window: VSCodeWindow, text: string): Promise<void> {
-  for (let left = waitMs; left > 0; left -= pollMs) {
-    if ((await readFile(window.settingsFile, 'utf8')).includes(text)) return;
-    await window.page.waitForTimeout(pollMs);
+async function closeSettings(window: VSCodeWindow): Promise<void> {
+  const { page } = window;
+  const modal = page.locator('.monaco-modal-editor-block');
+  if (await modal.isVisible()) {
+    // Escape may only close the suggestions.
+    return until('the settings editor is closed', async () => {
+      await page.keyboard.press('Escape');
+      return modal.waitFor({ state: 'hidden', timeout: retryMs }).then(() => true, ignoreTimeout);
+    });
   }
-  throw new Error('The settings were not saved.');
+  // Unlike a command, the tab's button closes this editor whichever one is active.
+  const tab = page.locator('.tab[data-resource-name="settings.json"]');
+  await tab.and(page.locator(':not(.dirty)')).locator('.tab-actions .action-label').click();
+  await tab.waitFor({ state: 'detached' });
+  // The next tab moves under the mouse and would show its tooltip.
+  await page.mouse.move(1, 1);
 }

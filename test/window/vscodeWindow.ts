@@ -13,6 +13,7 @@ import {
   type TreeRow,
 } from './pageText';
 import { waitMs } from '../host/timeouts';
+import { until } from '../host/until';
 
 const modifier = process.platform === 'darwin' ? 'Meta' : 'Control';
 /** The wait before retrying an action that may have come too early. */
@@ -66,15 +67,21 @@ export class VSCodeWindow {
   }
 
   /**
-   * Runs a command from the palette by its title as shown there: `CloudHSM: Export as CSV…`.
+   * Runs a command from the palette by its whole title as shown there: `CloudHSM: Export as CSV…`.
    *
    * @throws Error when the palette does not offer it
    */
   async runCommand(title: string): Promise<void> {
+    // Match all of it: a longer title that was used recently stands first, such as
+    // "View: Close Editors in Other Groups" before "View: Close Editor".
+    const label = new RegExp(`^${title.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')}$`);
     // The palette must be reopened to show newly registered commands.
     for (let left = waitMs; left > 0; left -= retryMs) {
       await this.page.keyboard.press('F1');
-      const offered = await this.pick(title, `>${title}`, retryMs).then(() => true, ignoreTimeout);
+      const offered = await this.choose(label, `>${title}`, retryMs).then(
+        () => true,
+        ignoreTimeout,
+      );
       if (offered) return;
       await this.page.keyboard.press('Escape');
     }
@@ -82,22 +89,8 @@ export class VSCodeWindow {
   }
 
   /** Chooses the row with this label in the open quick pick, after typing `filter` (default: the label). */
-  async pick(label: string, filter = label, withinMs = waitMs): Promise<void> {
-    const input = this.quickInput();
-    await input.waitFor({ timeout: withinMs });
-    await input.fill(filter);
-    const row = this.page
-      .locator('.quick-input-list .monaco-list-row')
-      .filter({ has: this.page.locator('.label-name', { hasText: label }) });
-    await row.first().waitFor({ timeout: withinMs });
-    // Use the keyboard, since a tooltip may cover the row.
-    const rows = await row.first().getAttribute('aria-setsize');
-    for (let left = Number(rows ?? 0); left > 0; left--) {
-      const look = await row.first().getAttribute('class');
-      if (look?.split(' ').includes('focused') === true) break;
-      await this.page.keyboard.press('ArrowDown');
-    }
-    await this.page.keyboard.press('Enter');
+  pick(label: string, filter = label): Promise<void> {
+    return this.choose(label, filter, waitMs);
   }
 
   /** Types into the open input box and accepts it. */
@@ -342,6 +335,25 @@ export class VSCodeWindow {
   async screenshot(file: string): Promise<void> {
     await mkdir(path.dirname(file), { recursive: true });
     await this.page.screenshot({ path: file, animations: 'disabled' });
+  }
+
+  private async choose(label: string | RegExp, filter: string, withinMs: number): Promise<void> {
+    const input = this.quickInput();
+    await input.waitFor({ timeout: withinMs });
+    await input.fill(filter);
+    const row = this.page
+      .locator('.quick-input-list .monaco-list-row')
+      .filter({ has: this.page.locator('.label-name', { hasText: label }) })
+      .first();
+    await row.waitFor({ timeout: withinMs });
+    // Use the keyboard, since a tooltip may cover the row.
+    await until(`the row ${String(label)} has the focus`, async () => {
+      const look = await row.getAttribute('class');
+      if (look?.split(' ').includes('focused') === true) return true;
+      await this.page.keyboard.press('ArrowDown');
+      return false;
+    });
+    await this.page.keyboard.press('Enter');
   }
 
   private quickInput(): Locator {

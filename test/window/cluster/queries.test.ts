@@ -46,7 +46,7 @@ describe('a query with Logs Insights in the window', () => {
 
   it('gives a table, after its range was changed, with what it scanned', async () => {
     const { page } = window();
-    await window().runCommand('CloudHSM: Change the Range of This Query');
+    await window().runCommand('CloudHSM: Change the Range of This Query…');
     await page.locator('.quick-input-title', { hasText: 'range' }).waitFor();
     await page.locator('.quick-input-box input').fill('2026-03-01 to 2026-06-01');
     await page.keyboard.press('Enter');

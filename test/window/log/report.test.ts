@@ -17,7 +17,7 @@ describe('the audit report in the editor', () => {
 
   it('opens rendered, and leads from a step to its event', async () => {
     await window().openFile(file);
-    await window().runCommand('CloudHSM: Write Audit Report');
+    await window().runCommand('CloudHSM: Write Audit Report…');
     await window().page.getByText('Leave empty for the whole log').first().waitFor();
     await window().enter('2026-03');
     await window().saveAs('audit-report.html', path.join(window().folder!, 'audit-report.html'));
