@@ -9,6 +9,7 @@ import type { PostedToPage, ToPage } from '../../src/webview/explorer/messages';
 import { projectRoot } from '../host/projectPaths';
 import { servedInstall } from '../host/servedInstall';
 import { temporaryFolder } from '../host/temporaryFolder';
+import { waitMs } from '../host/timeouts';
 import { vscodeVersionNamed } from '../host/vscodeVersions';
 import { ExplorerPage } from '../window/explorerPage';
 import { openWindow } from '../window/openWindow';
@@ -114,13 +115,14 @@ async function letterTimes(window: VSCodeWindow, searches: readonly string[]): P
     await search.selectText();
     for (let length = 1; length <= text.length; length++) {
       const answer = await search.evaluateHandle(
-        (_input, typed) => {
+        (_input, { typed, withinMs }) => {
           const scope = globalThis as unknown as BrowserScope;
           let [pressed, isAnswered] = [NaN, false];
           scope.addEventListener('keydown', ({ timeStamp }) => (pressed = timeStamp), {
             once: true,
           });
-          const ms = new Promise<number>((resolve) => {
+          const ms = new Promise<number>((resolve, reject) => {
+            setTimeout(() => reject(new Error(`The search "${typed}" has no answer.`)), withinMs);
             const listening = new AbortController();
             const receive = (message: ToPage): void => {
               isAnswered ||= message.type === 'overview' && message.overview.search === typed;
@@ -140,7 +142,7 @@ async function letterTimes(window: VSCodeWindow, searches: readonly string[]): P
           });
           return { ms };
         },
-        text.slice(0, length),
+        { typed: text.slice(0, length), withinMs: waitMs },
       );
       await window.page.keyboard.type(text.charAt(length - 1));
       times.push(await answer.evaluate(({ ms }) => ms));

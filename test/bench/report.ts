@@ -1,3 +1,5 @@
+import { failIfAbandoned } from '../host/abandonedWait';
+
 /** A goal, and whether this run meets it. */
 export interface Goal {
   readonly words: string;
@@ -87,10 +89,8 @@ export function sizeWords(bytes: number): string {
 
 /** Runs a benchmark. On error, prints the reason and exits with 1. */
 export function runBench(bench: () => Promise<void> | void): void {
-  Promise.resolve()
-    .then(bench)
-    .catch((error: unknown) => {
-      console.error(error);
-      process.exitCode = 1;
-    });
+  failIfAbandoned(bench).catch((error: unknown) => {
+    console.error(error);
+    process.exitCode = 1;
+  });
 }

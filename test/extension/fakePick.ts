@@ -1,5 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
+import { waitMs } from '../host/timeouts';
 
 type Row = vscode.QuickPickItem;
 
@@ -96,7 +97,9 @@ export class FakePick {
 
   /** Waits until the window has been told all, and nothing came of it. */
   async settled(): Promise<void> {
+    const deadline = Date.now() + waitMs;
     for (let quiet = 0; quiet < 3; quiet++) {
+      if (Date.now() > deadline) throw new Error('The quick pick keeps changing.');
       if (this.untold.size > 0) quiet = 0;
       await new Promise((resolve) => setTimeout(resolve));
       await vscode.commands.executeCommand('setContext', 'cloudhsm.isAnswered', true);

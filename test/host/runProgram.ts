@@ -1,3 +1,4 @@
+import { failIfAbandoned } from './abandonedWait';
 import { exitOnSignals } from './childProcess';
 
 /**
@@ -6,7 +7,7 @@ import { exitOnSignals } from './childProcess';
  */
 export function runProgram(main: () => Promise<void>): void {
   exitOnSignals();
-  main().then(
+  failIfAbandoned(main).then(
     () => process.exit(0),
     (error: unknown) => {
       console.error(error instanceof Error ? error.message : error);

@@ -108,10 +108,10 @@ export class VSCodeWindow {
   async saveAs(proposed: string, file: string): Promise<void> {
     const input = this.quickInput();
     // Once the dialog has read the folder, it overwrites any typed text with its default.
-    for (let left = waitMs; left > 0; left -= pollMs) {
-      if ((await input.isVisible()) && (await input.inputValue()).endsWith(proposed)) break;
-      await this.page.waitForTimeout(pollMs);
-    }
+    await until(
+      `the save dialog proposes ${proposed}`,
+      async () => (await input.isVisible()) && (await input.inputValue()).endsWith(proposed),
+    );
     await this.enter(file);
     await input.waitFor({ state: 'hidden' });
   }
@@ -122,11 +122,13 @@ export class VSCodeWindow {
       '.quick-input-widget:not([style*="display: none"]), .monaco-menu-container',
     );
     // Prompts can be stacked.
-    for (let left = 4; left > 0 && (await question.first().isVisible()); left--) {
+    await until('all prompts and menus are closed', async () => {
+      if (!(await question.first().isVisible())) return true;
       if (await this.quickInput().isVisible()) await this.quickInput().focus();
       await this.page.keyboard.press('Escape');
       await question.first().waitFor({ state: 'hidden', timeout: retryMs }).catch(ignoreTimeout);
-    }
+      return false;
+    });
   }
 
   /** Closes everything, discards unsaved changes and shows the file explorer. */

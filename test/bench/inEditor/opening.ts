@@ -5,17 +5,17 @@ import type { Profiler } from 'node:inspector';
 import * as path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
+import { until } from '../../host/until';
 import { amount } from '../measure';
 
 const settleMs = amount(3000, 100);
-const timeoutMs = 60_000;
 /** The profiler's sampling interval. */
 const samplingUs = 500;
 /** Shorter event loop turns are ignored. */
 const shortTurnUs = 2000;
 
 export interface Opening {
-  /** The time from the open notification to the first problems; NaN if there are none. */
+  /** The time from the open notification to the first problems; NaN if none are awaited. */
   readonly problemsMs: number;
   /** The extension thread's CPU time over that period, which excludes other load. */
   readonly problemsComputedMs: number;
@@ -54,8 +54,7 @@ export async function opening(uri: vscode.Uri, checking: Checking): Promise<Open
   await session.post('Profiler.start');
   turns.watch();
   await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(uri));
-  const deadline = nowUs() + timeoutMs * 1000;
-  while (checking !== 'nobody' && isNaN(problemsAt) && nowUs() < deadline) await sleep(10);
+  if (checking !== 'nobody') await until(`${uri.path} has problems`, () => !isNaN(problemsAt));
   await sleep(settleMs); // VS Code also requests the outline, folding, lenses and hints
   turns.stop();
   const { profile } = await session.post('Profiler.stop');

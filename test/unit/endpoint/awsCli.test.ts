@@ -6,6 +6,7 @@ import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { fillWithHealth } from '../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { essence } from './seededEvents';
+import { until } from '../../host/until';
 
 const run = promisify(execFile);
 
@@ -159,10 +160,11 @@ describe('the endpoint and the AWS command line', () => {
       status: string;
       results: { field: string; value: string }[][];
     }
-    let answer: Results;
-    do {
+    let answer: Results = { status: 'Scheduled', results: [] };
+    await until('the query has ended', async () => {
       answer = (await aws('get-query-results', '--query-id', queryId)) as Results;
-    } while (answer.status === 'Scheduled' || answer.status === 'Running');
+      return answer.status !== 'Scheduled' && answer.status !== 'Running';
+    });
     const [[opcode, pointer] = []] = answer.results;
     assert.deepEqual(opcode, { field: 'opcode', value: 'CN_LOGIN' });
     assert.equal(pointer?.field, '@ptr');

@@ -12,6 +12,7 @@ import { startEndpoint } from '../../endpoint/server';
 import { clientOf, startEndpointClient } from './endpointClient';
 import { failureOf } from './serviceFailure';
 import { waitMs } from '../../host/timeouts';
+import { until } from '../../host/until';
 
 describe('the endpoint', () => {
   it('listens on 127.0.0.1 and refuses connections after it stopped, however often it is stopped', async () => {
@@ -135,12 +136,12 @@ describe('the endpoint', () => {
     endpoint.faults.add({ kind: 'latency', milliseconds: 1 });
     const answer = client.send(new DescribeLogGroupsCommand({}));
     const broken = assert.rejects(answer, { code: 'ECONNRESET' });
-    while (signal === undefined) await new Promise((resolve) => setImmediate(resolve));
+    await until('the request is held back', () => signal !== undefined);
 
     await stop();
 
     await broken;
-    assert.ok(signal.aborted);
+    assert.ok(signal?.aborted);
   });
 
   it('stops while a request is still coming in', async () => {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { inSlices, PauseQueue } from '../../../src/log/slices';
+import { until } from '../../host/until';
 
 function* steps(clock: { ms: number }, count: number): Generator<undefined, number, undefined> {
   for (let step = 0; step < count; step++) {
@@ -62,7 +63,7 @@ describe('turns', () => {
     const ended: number[] = [];
     const all = [1, 2, 3].map((number) => pause().then(() => ended.push(number)));
     for (const number of [1, 2, 3]) {
-      while (waiting.length === 0) await Promise.resolve();
+      await until('a turn is requested', () => waiting.length > 0);
       assert.equal(waiting.length, 1);
       assert.equal(ended.length, number - 1);
       waiting.shift()?.();

@@ -5,7 +5,7 @@ import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
 import { rowAction, editorAction, menuItem } from '../treeActions';
 import { useWindow } from '../useWindow';
-import { pollMs } from '../vscodeWindow';
+import { until } from '../../host/until';
 
 const cluster = 'cluster-abcdefghij2';
 const logGroup = `/aws/cloudhsm/${cluster}`;
@@ -76,9 +76,8 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await picture(window(), 'explorer-deleted-stream');
   });
 
-  const sessions = async (count: number): Promise<void> => {
-    while (endpoint.live.count !== count) await window().page.waitForTimeout(pollMs);
-  };
+  const sessions = (count: number): Promise<void> =>
+    until(`${count} live tails are open`, () => endpoint.live.count === count);
 
   it('lets a link neither add a connection nor start a tail', async () => {
     await explorer.row('Login failed').locator('.time').click({ button: 'right' });

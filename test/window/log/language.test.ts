@@ -9,6 +9,7 @@ import { plainText } from '../pageText';
 import { picture } from '../pictures';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
+import { until } from '../../host/until';
 
 const failure = { code: 163, verdict: 'error' as const, text: 'RET_USER_LOGIN_FAILURE' };
 const key = { kind: 'keys', secret: 262_152, public: 0 } as const;
@@ -141,10 +142,12 @@ describe('reading an audit log with the tools of the editor', () => {
     const { page } = window();
     const sticky = page.locator('.sticky-widget .sticky-line-content');
     const time = page.locator('.view-line', { hasText: lines[first] ?? '' });
-    while ((await time.count()) > 0) {
+    await until('the time is scrolled out of sight', async () => {
+      if ((await time.count()) === 0) return true;
       await page.keyboard.press('Control+ArrowDown');
       await page.waitForTimeout(50); // it may be drawn a moment later, and the event has 14 lines
-    }
+      return false;
+    });
     await sticky.first().waitFor();
     assert.deepEqual((await sticky.allTextContents()).map(plainText), [lines[first]]);
   });

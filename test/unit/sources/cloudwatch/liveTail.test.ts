@@ -4,6 +4,7 @@ import { HumanError } from '../../../../src/sources/humanError';
 import type { LiveOptions, LiveUpdate } from '../../../../src/sources/logSource';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';
 import { type AwsFiles, makeAwsFiles } from './awsFiles';
+import { until } from '../../../host/until';
 
 const logGroup = '/aws/cloudhsm/cluster-a';
 const cluster = { logGroup, name: 'cluster-a', arn: undefined };
@@ -118,7 +119,7 @@ describe('a live tail of CloudWatch', () => {
   it('lets go of the session when nobody listens any more', async () => {
     await start();
     await updates({}, () => send('hsm-a', 'a'), 1);
-    while (endpoint.live.count > 0) await new Promise((resolve) => setTimeout(resolve, 5));
+    await until('the session has ended', () => endpoint.live.count === 0);
   });
 
   for (const [what, options, fault, sentence] of [

@@ -12,6 +12,7 @@ import { fullAfter } from './fullDisk';
 import { MemorySource } from './memorySource';
 import { all } from '../pages';
 import { scratchSpool, spooled, stream, type ScratchSpool } from './scratchSpool';
+import { until } from '../../../host/until';
 
 const start = 1_600_000_000_000;
 const now = 1_750_000_000_000;
@@ -438,7 +439,7 @@ describe('fetching a time range', () => {
           list: async (folder) => {
             // The second lane finds that the first has already evicted everything.
             const isLate = folder === scratch.folder && files.isFull() && looks++ > 0;
-            while (isLate && files.isFull()) await turns(1)();
+            if (isLate) await until('there is room again', () => !files.isFull());
             return nodeSpoolFiles.list(folder);
           },
           remove: async (path) => {
