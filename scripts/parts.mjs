@@ -10,6 +10,7 @@
  * @property {readonly string[]} [needs] parts that must succeed first
  * @property {boolean} [counts] it writes mocha's counts; without it the part is one test
  * @property {Record<string, string>} [env]
+ * @property {boolean} [onRequest] it runs only when named, since another part covers it
  */
 
 const mocha = 'node_modules/mocha/bin/mocha.js';
@@ -96,11 +97,20 @@ export const parts = [
   })),
   {
     name: 'unit',
-    what: 'unit tests',
+    what: 'unit tests, including the slow ones',
     run: [roomy, mocha, ...unitOptions, '--reporter', reporter, 'out/test/unit/**/*.test.js'],
     after: ['types'],
     counts: true,
   },
+  // One for each of two cores.
+  ...['1', '2'].map((half) => ({
+    name: `quick-${half}`,
+    what: `unit tests that are not marked @slow: half ${half}`,
+    run: [roomy, 'out/test/host/runQuickTests.js', half, '2'],
+    after: ['types'],
+    counts: true,
+    onRequest: true,
+  })),
   {
     name: `window-${oldest}`,
     what: `window tests of what all rests on, in VS Code ${oldest}`,
@@ -139,17 +149,18 @@ export function before({ after = [], needs = [] }) {
 }
 
 /**
- * The named parts and their prerequisites. `window` selects every part with that prefix.
+ * The named parts and their prerequisites. `window` selects every part with that prefix, and
+ * `quick` also selects `lint`.
  * @param {readonly string[]} names empty for all
  */
 export function chosenParts(names) {
-  if (names.length === 0) return parts;
+  if (names.length === 0) return parts.filter((part) => !part.onRequest);
   const chosen = new Set();
   const choose = (part) => {
     chosen.add(part);
     for (const need of before(part)) choose(parts.find((other) => other.name === need));
   };
-  for (const name of names) {
+  for (const name of names.includes('quick') ? [...names, 'lint'] : names) {
     const meant = parts.filter((part) => part.name === name || part.name.startsWith(`${name}-`));
     if (meant.length === 0) {
       const known = parts.map((part) => part.name).join(', ');

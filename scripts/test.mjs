@@ -1,6 +1,8 @@
 // npm test: every part of the tests, or those that are named.
 //
 //   npm test                      everything
+//   npm test -- quick             lint, types and the unit tests that are not slow
+//   npm test -- quick --watch     the same after every change
 //   npm test -- unit lint         these parts, and what they need
 //   npm test -- unit --grep login only the tests whose name holds the text
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -10,6 +12,7 @@ import { parseArgs } from 'node:util';
 import { runNode, stopAll } from './command.mjs';
 import { before, chosenParts, parts as allParts } from './parts.mjs';
 import { root, setup } from './setup.mjs';
+import { watch } from './watch.mjs';
 
 const atOnce = 2;
 /** How many lines of a failure the summary repeats. */
@@ -20,10 +23,11 @@ const totalMs = 40 * 60_000;
 async function main() {
   const { positionals, values } = parseArgs({
     allowPositionals: true,
-    options: { grep: { type: 'string' }, help: { type: 'boolean' } },
+    options: { grep: { type: 'string' }, watch: { type: 'boolean' }, help: { type: 'boolean' } },
   });
   if (values.help) {
-    console.log('npm test [-- PART ... [--grep TEXT]]\n\nParts:');
+    console.log('npm test [-- PART ... [--grep TEXT] [--watch]]\n\nParts:');
+    console.log(`  ${'quick'.padEnd(16)} lint, types, quick-1 and quick-2`);
     for (const part of allParts) console.log(`  ${part.name.padEnd(16)} ${part.what}`);
     return 0;
   }
@@ -31,11 +35,21 @@ async function main() {
   setup();
   const scratch = mkdtempSync(path.join(tmpdir(), 'cloudhsm-npm-test-'));
   process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
-  return summary(await runParts(parts, scratch, values.grep));
+  const run = async (signal) => {
+    // A folder for each run, or a part that crashes would show its previous counts.
+    const folder = mkdtempSync(path.join(scratch, 'run-'));
+    const results = await runParts(parts, folder, values.grep, signal);
+    return results && summary(results);
+  };
+  return values.watch ? watch(run) : run();
 }
 
-/** Runs the parts two at a time, each after what it needs, and prints each one's output whole. */
-async function runParts(parts, scratch, grep) {
+/**
+ * Runs the parts two at a time, each after what it needs, and prints each one's output whole.
+ * @param {AbortSignal} [signal] stops the run, which then has no results
+ */
+async function runParts(parts, scratch, grep, signal) {
+  signal?.addEventListener('abort', () => void stopAll());
   const waiting = [...parts];
   const done = new Map();
   const active = new Map();
@@ -56,6 +70,10 @@ async function runParts(parts, scratch, grep) {
       );
     }
     const [part, result] = await Promise.race(active.values());
+    if (signal?.aborted) {
+      await Promise.all(active.values());
+      return undefined;
+    }
     active.delete(part);
     done.set(part.name, result);
     print(part, result);
@@ -77,7 +95,7 @@ async function runPart(part, scratch, grep, leftMs) {
     },
     timeoutMs: leftMs,
   });
-  return counted(part, result, Date.now() - start, part.counts ? counts(file) : undefined);
+  return counted(part, result, Date.now() - start, part.counts ? counts(file) : undefined, grep);
 }
 
 /** Mocha's counts; undefined if it did not finish. */
@@ -90,20 +108,23 @@ function counts(file) {
   }
 }
 
-/** A part that did not finish, or ran no tests, counts as a failure. */
-function counted(part, { output, problem }, ms, mochaCounts) {
+/**
+ * A part that did not finish, or ran no tests, counts as a failure. With `grep`, the matching tests
+ * may all be in another part.
+ */
+function counted(part, { output, problem }, ms, mochaCounts, grep) {
   if (!part.counts || !mochaCounts) {
     const reason = problem ?? (part.counts ? 'it ended without counts' : undefined);
     const failed = reason ? 1 : 0;
     return { part, ms, output, problem: reason, passed: 1 - failed, failed, skipped: 0 };
   }
-  const { passed, failed, skipped, failures } = mochaCounts;
-  if (passed + failed + skipped === 0) {
+  const { passed, failed, skipped, leftOut, failures } = mochaCounts;
+  if (passed + failed + skipped === 0 && !grep) {
     return { part, ms, output, problem: 'no test ran', passed, failed: 1, skipped };
   }
   if (problem && failed === 0) return { part, ms, output, problem, passed, failed: 1, skipped };
   const said = failed > 0 ? `${failed} failed` : undefined;
-  return { part, ms, output, problem: said, passed, failed, skipped, failures };
+  return { part, ms, output, problem: said, passed, failed, skipped, leftOut, failures };
 }
 
 function print(part, { output, problem, ms }) {
@@ -113,7 +134,7 @@ function print(part, { output, problem, ms }) {
 }
 
 function summary(results) {
-  const sum = (key) => results.reduce((total, result) => total + result[key], 0);
+  const sum = (key) => results.reduce((total, result) => total + (result[key] ?? 0), 0);
   const row = (name, passed, failed, skipped, time, note) =>
     `${name.padEnd(16)} ${String(passed).padStart(6)} ${String(failed).padStart(6)} ${String(skipped).padStart(7)} ${time.padStart(7)}  ${note}`.trimEnd();
   console.log(`\n${row('part', 'passed', 'failed', 'skipped', 'time', '')}`);
@@ -121,8 +142,15 @@ function summary(results) {
     console.log(row(part.name, passed, failed, skipped, seconds(ms), problem ?? ''));
   }
   for (const result of results.filter(({ failed }) => failed > 0)) repeatFailures(result);
-  const [passed, failed, skipped] = [sum('passed'), sum('failed'), sum('skipped')];
-  console.log(`\n${passed} passed, ${failed} failed${skipped ? `, ${skipped} skipped` : ''}`);
+  const counting = results.filter(({ part }) => part.counts);
+  const ranNone =
+    counting.length > 0 && counting.every((one) => one.passed + one.failed + one.skipped === 0);
+  if (ranNone) console.log('\n✖ No test ran. Check the text after --grep.');
+  const failed = sum('failed') + (ranNone ? 1 : 0);
+  const totals = [`${sum('passed')} passed`, `${failed} failed`];
+  if (sum('skipped') > 0) totals.push(`${sum('skipped')} skipped`);
+  if (sum('leftOut') > 0) totals.push(`${sum('leftOut')} left out as slow`);
+  console.log(`\n${totals.join(', ')}`);
   return failed > 0 ? 1 : 0;
 }
 

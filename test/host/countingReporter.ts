@@ -1,7 +1,8 @@
-import { appendFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { format } from 'node:util';
 import { reporters } from 'mocha';
 import type { MochaOptions, Runner, Test } from 'mocha';
+import { recordCounts } from './counts';
 import { testEnvironment } from './testEnvironment';
 
 /** Mocha's `spec` reporter, plus counts and failures as JSON in the file set in the environment. */
@@ -16,16 +17,7 @@ class CountingReporter extends reporters.Spec {
       reporters.Base.consoleLog = (...words: unknown[]) =>
         appendFileSync(output, `${format(...words)}\n`);
     }
-    const file = process.env[testEnvironment.results];
-    if (!file) return;
-    const failures: { name: string; message: string }[] = [];
-    runner.on('fail', (test: Test, error: Error) => {
-      failures.push({ name: test.fullTitle(), message: error.message });
-    });
-    runner.once('end', () => {
-      const { passes, failures: failed, pending } = this.stats;
-      writeFileSync(file, JSON.stringify({ passed: passes, failed, skipped: pending, failures }));
-    });
+    recordCounts(runner);
   }
 }
 

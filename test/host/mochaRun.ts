@@ -27,11 +27,16 @@ export async function mochaRun(
     rootHooks,
     ...(grep ? { fgrep: grep } : {}),
   });
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.test.js') && isWanted(file))
-    .sort();
+  const files = testFiles(folder).filter(isWanted);
   if (files.length === 0) throw new Error(`There is no test under ${folder}.`);
   for (const file of files) mocha.addFile(path.join(folder, file));
   const failures = await new Promise<number>((resolve) => mocha.run(resolve));
   if (failures > 0) throw new Error(`${failures} test(s) failed.`);
+}
+
+/** The relative path of every *.test.js under a folder, sorted. */
+export function testFiles(folder: string): readonly string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.test.js'))
+    .sort();
 }
