@@ -14,7 +14,6 @@ import { before, chosenParts, parts as allParts } from './parts.mjs';
 import { root, setup } from './setup.mjs';
 import { watch } from './watch.mjs';
 
-const atOnce = 2;
 /** How many lines of a failure the summary repeats. */
 const repeatedLines = 12;
 /** A guard against hangs: after this, running parts are killed and the summary is printed. */
@@ -45,11 +44,14 @@ async function main() {
 }
 
 /**
- * Runs the parts two at a time, each after what it needs, and prints each one's output whole.
+ * Runs the parts side by side, each after what it needs, and prints each one's output whole.
  * @param {AbortSignal} [signal] stops the run, which then has no results
  */
 async function runParts(parts, scratch, grep, signal) {
   signal?.addEventListener('abort', () => void stopAll());
+  // One for each of two cores. The halves of the quick run must not wait for the linter, or one
+  // would end much later than the other.
+  const atOnce = parts.some((part) => part.name.startsWith('quick-')) ? 3 : 2;
   const waiting = [...parts];
   const done = new Map();
   const active = new Map();
