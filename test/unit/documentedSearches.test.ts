@@ -73,7 +73,7 @@ describe('the searches in the manual and the walkthrough', () => {
     }
   });
 
-  it('find events in the sample wherever the explorer is introduced', async () => {
+  it('find events in the sample wherever the explorer is introduced @slow', async () => {
     assert.notEqual(ofWalkthrough.length, 0);
     const model = await exploredSample();
     const searches = [

@@ -79,7 +79,7 @@ describe('the layer rule', () => {
     }
   });
 
-  it('lets a layer import what it may and refuses every other', async () => {
+  it('lets a layer import what it may and refuses every other @slow', async () => {
     const names = Object.keys(config.layers);
     const fileOf = (layer: string): string => `../../${layer}/x`;
     const refused = await refusals(config, names.map(fileOf));
@@ -89,7 +89,7 @@ describe('the layer rule', () => {
     }
   });
 
-  it('lets no front end open a log, build a record or apply rules', async () => {
+  it('lets no front end open a log, build a record or apply rules @slow', async () => {
     const modules = [
       '../../sources/files/openLog',
       '../../sources/files/indexedFile',
@@ -103,7 +103,7 @@ describe('the layer rule', () => {
       assert.deepEqual(refused(layer), modules, layer);
   });
 
-  it('keeps VS Code, Node and AWS out of the layers that run without them', async () => {
+  it('keeps VS Code, Node and AWS out of the layers that run without them @slow', async () => {
     const aws = '@aws-sdk/client-cloudwatch-logs';
     const refused = await refusals(config, ['vscode', 'node:fs', aws, '../../extension']);
     for (const [layer, { vscode, node }] of Object.entries(config.layers)) {

@@ -46,7 +46,7 @@ describe('a search for a label', () => {
     ['key:7d1f*', 1],
   ] as const;
 
-  it('finds the same events in the explorer, decode and count', async () => {
+  it('finds the same events in the explorer, decode and count @slow', async () => {
     const model = explorer();
     for (const [search, count] of counts) {
       const decoded = await run('decode', '--format', 'ndjson', '--where', search);
@@ -72,7 +72,7 @@ describe('a search for a label', () => {
     ['count', '--by', 'hsm'],
   ];
 
-  it('says in every command that a label is not unique', async () => {
+  it('says in every command that a label is not unique @slow', async () => {
     for (const command of commands) {
       const { complaints } = await run(...command, '--where', 'key:twin');
       assert.match(complaints, /"twin" is not unique. All 2 keys .*: 9, 10\./, command[0]);

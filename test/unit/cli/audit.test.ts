@@ -179,7 +179,7 @@ describe('the report of an audit', () => {
     );
   });
 
-  it('is the same twice, in every format, and as it comes from standard input', async () => {
+  it('is the same twice, in every format, and as it comes from standard input @slow', async () => {
     for (const format of ['text', 'html', 'md', 'json', 'csv', 'sarif']) {
       assert.equal(await audit(['--format', format]), await audit(['--format', format]));
     }
@@ -196,13 +196,13 @@ describe('the report of an audit', () => {
     );
   });
 
-  it('keeps to its schema, also for no more than a few events', async () => {
+  it('keeps to its schema, also for no more than a few events @slow', async () => {
     assert.deepEqual(schemaFaults('audit', await audit(['--format', 'json'])), []);
     const few = { 'a.log': auditLog(auditText()) };
     assert.deepEqual(schemaFaults('audit', await audit(['--format', 'json'], few)), []);
   });
 
-  it('has the same rows as CSV', async () => {
+  it('has the same rows as CSV @slow', async () => {
     const rows = parse(await audit(['--format', 'csv']), { columns: true });
     const json = await report();
     for (const [name, table] of Object.entries(json)) {
@@ -225,7 +225,7 @@ describe('the findings of an audit', () => {
     assert.match(text, /\nFindings: \d+ high, \d+ low\.\n/);
   });
 
-  it('end the command with 1 from a level on, but for known exceptions', async () => {
+  it('end the command with 1 from a level on, but for known exceptions @slow', async () => {
     const run = async (level: string, rules?: object): Promise<number> => {
       const named = rules === undefined ? [] : ['--rules', 'rules.json'];
       const input = { ...files, 'rules.json': JSON.stringify(rules ?? {}) };
@@ -290,7 +290,7 @@ describe('the incidents of an audit', () => {
     Record<string, string>[]
   >;
 
-  it('are the same, in the same order, in every format, with routine, reviews and untested rules', async () => {
+  it('are the same, in the same order, in every format, with routine, reviews and untested rules @slow', async () => {
     const [first] = (JSON.parse(await audit(['--format', 'json'], input)) as Verdict).incidents;
     const reviews = [{ incident: first?.id, findings: 1, reason: 'Ticket 4711' }];
     const reviewed = { ...input, 'rules.json': JSON.stringify({ reviews }) };
@@ -310,7 +310,7 @@ describe('the incidents of an audit', () => {
     }
   });
 
-  it('take no more room with ten times the routine, except for programs', async () => {
+  it('take no more room with ten times the routine, except for programs @slow', async () => {
     const busier = busy(20);
     for (const format of ['text', 'html', 'md', 'sarif']) {
       const [little, much] = [
@@ -400,14 +400,14 @@ describe('hostile names in the report of an audit', () => {
     }
   });
 
-  it('are formulas in no spreadsheet, and drive no terminal', async () => {
+  it('are formulas in no spreadsheet, and drive no terminal @slow', async () => {
     const rows = parse(await audit(['--format', 'csv'], hostile)) as readonly string[][];
     for (const cell of rows.flat()) assert.doesNotMatch(cell, /^[=+@\t\r]|^-(?!$|\d)/);
     const text = await audit([], hostile);
     assert.doesNotMatch(text, /[^\P{Cc}\n]|[\u202a-\u202e\u2066-\u2069]/u);
   });
 
-  it('keep to the schemas for programs', async () => {
+  it('keep to the schemas for programs @slow', async () => {
     assert.deepEqual(schemaFaults('audit', await audit(['--format', 'json'], hostile)), []);
     assert.deepEqual(sarifFaults(JSON.parse(await audit(['--format', 'sarif'], hostile))), []);
   });

@@ -32,7 +32,7 @@ describe('audit --checkpoint', () => {
     }
   });
 
-  it('fails on a renamed user with or without a gate, until that change is reviewed', async () => {
+  it('fails on a renamed user with or without a gate, until that change is reviewed @slow', async () => {
     const { code, output } = await audit(renamed);
     assert.equal(code, 1);
     assert.match(

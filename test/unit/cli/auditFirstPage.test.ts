@@ -72,7 +72,7 @@ describe('the first page of a report on the sample', () => {
     assert.match(text, new RegExp(` ${same} events from 3 HSMs`));
   });
 
-  it('says if two copies of a log differ, but not if they are the same or one is cut', async () => {
+  it('says if two copies of a log differ, but not if they are the same or one is cut @slow', async () => {
     const text = sample[oldest] ?? '';
     const withCopy = (copy: string): Logs => ({ [`copy/${oldest}`]: copy, ...sample });
     const edited = withCopy(text.replaceAll('backup_officer', 'someone_else'));
@@ -83,7 +83,7 @@ describe('the first page of a report on the sample', () => {
       assert.doesNotMatch(await page(withCopy(copy)), /contradicts/);
   });
 
-  it('has a cut end and a renamed officer as its first incident, which is critical', async () => {
+  it('has a cut end and a renamed officer as its first incident, which is critical @slow', async () => {
     const times = Object.values(keeping(() => true))
       .flatMap(eventsOf)
       .map(timeOf);

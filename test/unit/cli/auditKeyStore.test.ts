@@ -146,9 +146,9 @@ describe('the audit of a KMS key store', () => {
       );
     }
 
-    it('asks CloudTrail', async () => assertTold((await audit('kmsuser')).output));
+    it('asks CloudTrail @slow', async () => assertTold((await audit('kmsuser')).output));
 
-    it('does not ask without a kmsuser', async () => {
+    it('does not ask without a kmsuser @slow', async () => {
       assert.doesNotMatch((await audit('bob')).output, /KMS/i);
       assert.doesNotMatch(JSON.stringify(endpoint.requests), /CreateKey/);
     });

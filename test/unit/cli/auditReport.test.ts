@@ -133,7 +133,7 @@ describe('the body of a report', () => {
     assert.match(output, /\| hsm-c2pmvg5lsoa \| Restore \| 1 \| 26 Mar 07:24 \|/);
   });
 
-  it('names keys by label and number, and the listings by checksum and match', async () => {
+  it('names keys by label and number, and the listings by checksum and match @slow', async () => {
     const { output } = await runOnDisk(['audit', '--format', 'md', sample]);
     assert.match(output, /^# AWS CloudHSM audit report: cluster-sampledemo2\n/);
     assert.match(output, /\n\| payments-wrap 262153 \| AES-256 \| payments_app \| No \|/);

@@ -75,7 +75,7 @@ describe('the safety of an audited log group', () => {
     };
   }
 
-  it('has no finding if it is protected, whatever happens to other log groups', async () => {
+  it('has no finding if it is protected, whatever happens to other log groups @slow', async () => {
     const group = endpoint.store.group(logGroup);
     Object.assign(group, { retentionInDays: 365, deletionProtectionEnabled: true });
     call('DeleteLogGroup', { logGroupName: `${logGroup}-old` });
@@ -93,7 +93,7 @@ describe('the safety of an audited log group', () => {
     );
   });
 
-  it('is put in doubt by its settings, a stream written again, and calls in CloudTrail', async () => {
+  it('is put in doubt by its settings, a stream written again, and calls in CloudTrail @slow', async () => {
     const group = endpoint.store.group(logGroup);
     group.retentionInDays = 30;
     endpoint.store.deleteStream(logGroup, first!.name);
@@ -120,7 +120,7 @@ describe('the safety of an audited log group', () => {
     assert.equal(code, 1);
   });
 
-  it('fails a nightly gate once, although the log grows', async () => {
+  it('fails a nightly gate once, although the log grows @slow', async () => {
     call('DeleteLogStream', { logStreamName: 'hsm-gone' });
     const gate = ['--format', 'sarif', '--fail-on', 'low'];
     const last = (await audit(gate)).output;
@@ -149,7 +149,7 @@ describe('the safety of an audited log group', () => {
     );
   });
 
-  it('says how far back it has read a busy history, and keeps what it found', async () => {
+  it('says how far back it has read a busy history, and keeps what it found @slow', async () => {
     call('DeleteLogStream', { logStreamName: 'hsm-gone' });
     times(500, () => call('DeleteLogStream', { logGroupName: '/aws/lambda/busy' }));
     const { findings, notTested } = await judged();

@@ -32,7 +32,7 @@ describe('an audit as SARIF', () => {
   let files: Files;
   before(() => void (files = filesOf(clusterStory())));
 
-  it('puts each finding at its event, also for a rule without any text of its own', async () => {
+  it('puts each finding at its event, also for a rule without any text of its own @slow', async () => {
     const rule = { id: 'logins', level: 'low', title: 'A login', table: 'logins', where: {} };
     const input = { ...files, rules: JSON.stringify({ rules: [rule] }) };
     const { results } = await sarif(input, '--rules', 'rules');
@@ -45,7 +45,7 @@ describe('an audit as SARIF', () => {
     }
   });
 
-  it('has no result for what is excepted or reviewed, and says why', async () => {
+  it('has no result for what is excepted or reviewed, and says why @slow', async () => {
     const { results } = await sarif(files);
     const of = (rule: string): SarifResult => results.find(({ ruleId }) => ruleId === rule)!;
     const [, incident] = /Incident (\S+):/.exec(of('login-after-failures').message.text)!;

@@ -23,7 +23,7 @@ const sarif = async (files: Readonly<Record<string, string>>): Promise<Sarif> =>
 };
 
 describe('the findings of a check as SARIF', () => {
-  it('fit the schema of SARIF 2.1.0, for logs with events left out, doubled and moved', async () => {
+  it('fit the schema of SARIF 2.1.0, for logs with events left out, doubled and moved @slow', async () => {
     await fc.assert(
       fc.asyncProperty(
         streamLogs,
@@ -349,7 +349,7 @@ describe('the check of what was not all read', () => {
     });
   }
 
-  it('finds the same in a log that is read in many parts as in one', async () => {
+  it('finds the same in a log that is read in many parts as in one @slow', async () => {
     const file = path.join(folder.path, 'parts.log');
     const lines = auditLogText(1500, 5).split('\n');
     await writeFile(file, lines.filter((_, at) => at % 397 !== 396).join('\n'));

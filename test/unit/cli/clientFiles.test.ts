@@ -49,7 +49,7 @@ describe('a client log on the disk', () => {
   after(() => rmSync(join(file, '..'), { recursive: true }));
 
   for (const workers of [0, 1]) {
-    it(`has the same rows in parts as in one piece, with ${workers} workers`, async () => {
+    it(`has the same rows in parts as in one piece, with ${workers} workers @slow`, async () => {
       writeFileSync(file, `\ufeff${text}`);
       const source = openClientFile(file, new LineMatchers(), {
         workers,
@@ -151,7 +151,7 @@ describe('a client log on the disk', () => {
     });
   });
 
-  it('says where it changes to UTF-16', async () => {
+  it('says where it changes to UTF-16 @slow', async () => {
     const a = Buffer.concat([
       Buffer.from(`${text}\n`),
       Buffer.from('some words that were appended\n', 'utf16le'),
@@ -160,7 +160,7 @@ describe('a client log on the disk', () => {
     assert.match(complaints, new RegExp(`from byte ${text.length + 1} on it is written in UTF-16`));
   });
 
-  it('is read from a large gzip file up to where that is cut', async () => {
+  it('is read from a large gzip file up to where that is cut @slow', async () => {
     const random = seededRandom(5);
     const word = () => random.integer(0, 2 ** 31).toString(36);
     const lines = Array.from({ length: 4000 }, () => Array.from({ length: 40 }, word).join(' '));
@@ -176,7 +176,7 @@ describe('a client log on the disk', () => {
     }
   });
 
-  it('keeps its own name and line numbers in a merge with logs like it', async () => {
+  it('keeps its own name and line numbers in a merge with logs like it @slow', async () => {
     const log = clientLogLines(1);
     const files = { a: '', b: '' };
     for (let at = 0; at < 3000; at++) files[at % 2 === 0 ? 'a' : 'b'] += `${log.next().value}\n`;

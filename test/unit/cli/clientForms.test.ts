@@ -70,12 +70,12 @@ describe('a client log', () => {
     });
   }
 
-  it('is recognised after megabytes of application output', async () => {
+  it('is recognised after megabytes of application output @slow', async () => {
     const run = await decoded(`${'app '.repeat(250)}\n`.repeat(2200) + text);
     assert.deepEqual(run.messages.slice(2200), messages);
   });
 
-  it('loses no record of a line that is too long to hold', async () => {
+  it('loses no record of a line that is too long to hold @slow', async () => {
     const message = 'long '.repeat(200);
     const records = new Array<string>(2500).fill(clientRecord({ message }));
     for (const log of [records.join(''), JSON.stringify(events(records))]) {
@@ -92,7 +92,7 @@ describe('a client log', () => {
     assert.deepEqual(places.slice(1), lines);
   });
 
-  it('is read up to where its compressed file is cut off, with an error', async () => {
+  it('is read up to where its compressed file is cut off, with an error @slow', async () => {
     const run = await decoded(gzipSync(text.repeat(500)).subarray(0, -100));
     assert.deepEqual([run.messages.slice(0, 4), run.code], [messages, 2]);
     assert.match(run.complaints, /cut off/);

@@ -38,7 +38,7 @@ describe('a client log beside the audit log', () => {
     return clientLinks.map(({ what }) => what).join('\n');
   }
 
-  it('gives the life of a key up to the failure', async () => {
+  it('gives the life of a key up to the failure @slow', async () => {
     const on = (day: string) =>
       links([clientRecord({ time: `2026-${day}T00:00:00.000Z`, message: 'Key 262152 failed' })]);
     assert.match(await on('03-01'), /shows no key 262152/);
@@ -54,7 +54,7 @@ describe('a client log beside the audit log', () => {
     assert.match(await on('04-12'), new RegExp(`deleted at ${deleted}Z by payments_app`));
   });
 
-  it('links no session, object handle or node', async () => {
+  it('links no session, object handle or node @slow', async () => {
     const messages = [
       'Invalid session handle: 262152',
       'Bad object handle: 262152',
@@ -71,7 +71,7 @@ describe('a client log beside the audit log', () => {
     assert.match(await links(logins(3_600_000).slice(0, 1)), /^Failed logins without/);
   });
 
-  it('notices a clock that is off, and still finds the events', async () => {
+  it('notices a clock that is off, and still finds the events @slow', async () => {
     assert.match(await links(logins(7_200_000)), /2 h.* ahead of .*\n.*of payments_app by time.*$/);
     assert.match(
       (await run(['decode'], logins(-7_200_000))).complaints,

@@ -26,7 +26,7 @@ const files = { 'hsm-aaaaaaaaaaa.log': event, 'client.log': `${lines.join('\n')}
 const names = Object.keys(files);
 
 describe('logs of the client', () => {
-  it('are decoded beside audit logs, by time', async () => {
+  it('are decoded beside audit logs, by time @slow', async () => {
     const { output, code } = await runCommand(['decode', '--format', 'ndjson', ...names], files);
     const printed = output.trimEnd().split('\n');
     const kinds = printed.map((line) => (JSON.parse(line) as { kind: string }).kind);

@@ -23,7 +23,7 @@ describe('decoding files on the command line', () => {
       ['hsm-a', 'hsm-b', 'hsm-c'],
     ],
   ] as const) {
-    it(`gives each event of ${form} its stream, and its place without the prefix`, async () => {
+    it(`gives each event of ${form} its stream, and its place without the prefix @slow`, async () => {
       const events = auditLogText(900, 3)
         .trim()
         .split('\n\n')
@@ -234,7 +234,7 @@ describe('decoding files on the command line', () => {
     }
   });
 
-  it('says where in the bytes of the file an event is, however the file is cut into pieces', async () => {
+  it('says where in the bytes of the file an event is, however the file is cut into pieces @slow', async () => {
     await fc.assert(
       fc.asyncProperty(auditLogs, fc.integer({ min: 1, max: 400 }), async ({ text }, chunk) => {
         // Multi-byte characters after a byte order mark.
@@ -287,7 +287,7 @@ describe('decoding files on the command line', () => {
     assert.equal(complaints, '');
   });
 
-  it('ends with 1 when a file has no audit events, and prints nothing of it', async () => {
+  it('ends with 1 when a file has no audit events, and prints nothing of it @slow', async () => {
     for (const command of ['summary', 'check']) {
       assert.equal((await runCommand([command, 'a'], { a: 'hello\n' })).code, 1);
     }

@@ -33,7 +33,7 @@ describe('the command as a process', () => {
   after(() => folder.remove());
 
   for (const format of ['table', 'ndjson', 'csv']) {
-    it(`ends quietly when its reader goes away from ${format}`, async () => {
+    it(`ends quietly when its reader goes away from ${format} @slow`, async () => {
       const file = path.join(folder.path, 'long.log');
       const events = Array.from({ length: 5000 }, (_, index) => event(index, 'CN_LOGIN'));
       await writeFile(file, events.join(''));
@@ -46,7 +46,7 @@ describe('the command as a process', () => {
     });
   }
 
-  it('decodes what it is piped, without its control characters', async () => {
+  it('decodes what it is piped, without its control characters @slow', async () => {
     const input = event(1, 'CN_\u001b]0;x\u0007\u009b31m\u202e');
     const { output, complaints, code } = await run(input, 'decode', '-');
     assert.deepEqual([code, complaints], [0, '']);
@@ -55,7 +55,7 @@ describe('the command as a process', () => {
     assert.doesNotMatch(output, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
   });
 
-  it('prints an event as soon as the next one comes through the pipe', async () => {
+  it('prints an event as soon as the next one comes through the pipe @slow', async () => {
     const child = start('decode', '--format', 'ndjson', '-');
     const lines: string[] = [];
     child.stdout.on('data', (chunk: Buffer) => lines.push(chunk.toString()));
@@ -67,7 +67,7 @@ describe('the command as a process', () => {
     assert.match(lines.join(''), /"0x2"[^\n]*\n$/);
   });
 
-  it('decodes the files of a folder merged, those in it too', async () => {
+  it('decodes the files of a folder merged, those in it too @slow', async () => {
     const inner = path.join(folder.path, 'logs', 'inner');
     await mkdir(inner, { recursive: true });
     await writeFile(path.join(folder.path, 'logs', 'hsm-aaaaaaaaaaa.log'), event(5, 'CN_LOGIN'));
@@ -77,7 +77,7 @@ describe('the command as a process', () => {
     assert.match(output, /hsm-a[^]*0x5[^]*hsm-b[^]*0x3[^]*0x4/);
   });
 
-  it('reads a file once that it finds by several names, and says so', async () => {
+  it('reads a file once that it finds by several names, and says so @slow', async () => {
     const logs = path.join(folder.path, 'twice');
     await mkdir(logs);
     await writeFile(path.join(logs, 'hsm-aaaaaaaaaaa.log'), event(5, 'CN_LOGIN'));
@@ -87,7 +87,7 @@ describe('the command as a process', () => {
     assert.match(complaints, /^[^\n]*aaa\.log: this file is named twice; it is read once\.\n$/);
   });
 
-  it('reads pipes that have a name, once', async function () {
+  it('reads pipes that have a name, once @slow', async function () {
     if (process.platform === 'win32') this.skip();
     const file = path.join(folder.path, 'piped.log');
     await writeFile(file, event(1, 'CN_LOGIN') + event(2, 'CN_LOGIN'));
@@ -117,7 +117,7 @@ describe('the command as a process', () => {
     assert.match(output, /CN_LOGIN/);
   });
 
-  it('reads events behind the prefixes of other tools, each with its own stream', async () => {
+  it('reads events behind the prefixes of other tools, each with its own stream @slow', async () => {
     const tailed = [1, 2, 3].map(
       (sequence) =>
         `2026-03-12T03:12:0${sequence}.000000+00:00 hsm-aaaaaaaaaa${sequence % 2} ${event(sequence, 'CN_LOGIN')}`,
@@ -146,7 +146,7 @@ describe('the command as a process', () => {
     assert.match(output, /"code":"sequence-gap"[^\n]*"stream":"hsm-aaaaaaaaaa1"[^\n]*"line":9,/);
   });
 
-  it('says in a sentence what it could not do', async () => {
+  it('says in a sentence what it could not do @slow', async () => {
     const missing = path.join(folder.path, 'missing\u001b[2J.log');
     const empty = path.join(folder.path, 'empty');
     await mkdir(empty);
@@ -157,7 +157,7 @@ describe('the command as a process', () => {
     assert.doesNotMatch(complaints, /ENOENT|EISDIR|\bat /);
   });
 
-  it('ends with 1 when there are no audit events in what it reads, with 0 for its version and with 2 for a wrong word', async () => {
+  it('ends with 1 when there are no audit events in what it reads, with 0 for its version and with 2 for a wrong word @slow', async () => {
     const nothing = await run('hello\n', 'summary', '-');
     assert.equal(nothing.code, 1);
     assert.match(nothing.complaints, /^cloudhsm-logs: standard input: there are no audit events/);
@@ -168,7 +168,7 @@ describe('the command as a process', () => {
     assert.match(wrong.complaints, /^cloudhsm-logs: there is no command "encode"\nusage: /);
   });
 
-  it('checks what it is piped: 0 for nothing but notes, 1 for findings, 2 for a missing file', async () => {
+  it('checks what it is piped: 0 for nothing but notes, 1 for findings, 2 for a missing file @slow', async () => {
     const whole = (sequence: number) =>
       `${event(sequence, 'CN_LOGIN').trimEnd()}\nReboot counter : 0x1\nCommand Type(hex) : CN_MGMT_CMD (0x0)\nSession Handle : 0x1\nResponse : 0:HSM Return: SUCCESS\nLog type : MINIMAL_LOG_ENTRY (0)\n\n`;
     assert.equal((await run(whole(0) + whole(1), 'check', '-')).code, 0);

@@ -14,7 +14,7 @@ const sampleLog = path.join(
 );
 
 describe('a command that runs out of memory', () => {
-  it('says so in a sentence, with what to do', () => {
+  it('says so in a sentence, with what to do @slow', () => {
     const records = sampleEvents()
       .map((event) => `${JSON.stringify(event)}\n`)
       .join('');
@@ -28,7 +28,7 @@ describe('a command that runs out of memory', () => {
   });
 });
 
-describe('a pipe with more text than the heap holds', () => {
+describe('a pipe with more text than the heap holds @slow', () => {
   const events = 150_000;
   let input: string;
 
@@ -52,7 +52,7 @@ describe('a pipe with more text than the heap holds', () => {
   });
 });
 
-describe('a command under a limit', () => {
+describe('a command under a limit @slow', () => {
   const inShell = (script: string) =>
     spawnSync('bash', ['-c', script, process.execPath, program, sampleLog], { encoding: 'utf8' });
   const run = (...words: readonly string[]) =>

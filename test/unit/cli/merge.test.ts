@@ -9,7 +9,7 @@ import { runCommand, systemError } from './fakeIo';
 
 const countLines = (text: string): number => text.split('\n').length - 1;
 
-describe('merging files', () => {
+describe('merging files @slow', () => {
   const log = auditLogText(200, 5);
 
   it('prints what can be read of a truncated file that is out of order', async () => {
@@ -89,7 +89,7 @@ describe('merging files on the command line', () => {
     assert.deepEqual(output.trim().split('\n').slice(1).map(Number), [...numbers, 41]);
   });
 
-  it('gives back what was dealt out to several files, in whatever order each has it', async () => {
+  it('gives back what was dealt out to several files, in whatever order each has it @slow', async () => {
     await fc.assert(
       fc.asyncProperty(
         streamLogs,

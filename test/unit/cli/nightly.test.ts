@@ -26,7 +26,7 @@ printf '%s\\t' "$@" >&3 && echo >&3 && read -r code <&3
 cat "$0.output" && cat "$0.complaints" >&2 && exit "$code"`;
 
 /** The tests are consecutive nights of one cluster. */
-describe('the nightly job', () => {
+describe('the nightly job @slow', () => {
   let awsFiles: AwsFiles;
   let endpoint: Endpoint;
   let folder: TemporaryFolder;

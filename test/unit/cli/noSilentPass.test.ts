@@ -52,7 +52,7 @@ describe('an answer on files', () => {
 
   describe('in a folder with other things', () => {
     for (const format of ['html', 'md', 'json', 'csv', 'sarif', 'text']) {
-      it(`is not changed by its own report as ${format}`, async () => {
+      it(`is not changed by its own report as ${format} @slow`, async () => {
         const before = await runOnDisk(['state', logs]);
         write('logs/report', (await runOnDisk(['audit', '--format', format, logs])).output);
         const { output, complaints, code } = await runOnDisk(['state', logs]);
@@ -110,7 +110,7 @@ describe('an answer on files', () => {
       assert.equal((await runOnDisk(['audit', logs])).code, 2);
     });
 
-    it('reads a log whose events come after megabytes of other text', async () => {
+    it('reads a log whose events come after megabytes of other text @slow', async () => {
       const { name, events } = hsms[0]!;
       const late = `${'a line of something else\n'.repeat(100_000)}\n${joined(events)}`;
       write('late/export.gz', gzipSync(`${events[0]!.split('\n')[0]}\n\n${late}`));
@@ -149,7 +149,7 @@ describe('an answer on files', () => {
       });
     }
 
-    it('is that of life on one export if only one of them names its streams', async () => {
+    it('is that of life on one export if only one of them names its streams @slow', async () => {
       const words = ['life', '--user', 'admin'];
       for (const { name, events } of sampleEvents().own) {
         write(`both/${name}.log`, joined(events));
@@ -167,7 +167,7 @@ describe('an answer on files', () => {
     });
 
     for (const name of ['console.txt', 'whole-cluster.txt']) {
-      it(`assigns the events of ${name}, which mixes HSMs, to the logs of these HSMs`, async () => {
+      it(`assigns the events of ${name}, which mixes HSMs, to the logs of these HSMs @slow`, async () => {
         const { own, all } = sampleEvents();
         const early = new Set(all.slice(0, 600));
         for (const hsm of own)
@@ -194,7 +194,7 @@ describe('an answer on files', () => {
     assert.equal(code, 1);
   });
 
-  it('finds the gap that a lost file leaves among files without a name', async () => {
+  it('finds the gap that a lost file leaves among files without a name @slow', async () => {
     const { events } = sampleEvents().own[0]!;
     write('rotated/audit.log.2', joined(events.slice(0, 100)));
     write('rotated/audit.log', joined(events.slice(130)));
@@ -255,7 +255,7 @@ describe('an answer on files', () => {
       ]);
     });
 
-    it('tells HSMs apart across objects that have lost their stream names', async () => {
+    it('tells HSMs apart across objects that have lost their stream names @slow', async () => {
       const { all } = sampleEvents();
       for (let at = 0; at < all.length; at += 25)
         write(`s3/${1000 + at}`, joined(all.slice(at, at + 25)));
@@ -266,14 +266,14 @@ describe('an answer on files', () => {
       assert.doesNotMatch((await runOnDisk(['check', archive])).output, /error:|missing/);
     });
 
-    it('tells HSMs apart if each object has one event', async () => {
+    it('tells HSMs apart if each object has one event @slow', async () => {
       const { all } = sampleEvents();
       for (const [at, event] of all.slice(330, 400).entries()) write(`s3/${1000 + at}`, event);
       const { output } = await runOnDisk(['state', '--format=json', path.join(scratch.path, 's3')]);
       assert.equal((JSON.parse(output) as { hsms: unknown[] }).hsms.length, 3);
     });
 
-    it('counts no missing events if the objects of two HSMs look alike', async () => {
+    it('counts no missing events if the objects of two HSMs look alike @slow', async () => {
       const { events } = sampleEvents().own[0]!;
       for (let at = 0; at < 60; at += 10) {
         const text = joined(events.slice(at, at + 10));
@@ -287,14 +287,14 @@ describe('an answer on files', () => {
       assert.match(output, /missing events cannot be counted/);
     });
 
-    it('takes more objects than a cluster can have HSMs', async () => {
+    it('takes more objects than a cluster can have HSMs @slow', async () => {
       const { all } = sampleEvents();
       for (let at = 0; at < 1001; at++) write(`s3/${1000 + at}`, all[at % all.length]!);
       const { output } = await runOnDisk(['state', '--format=json', path.join(scratch.path, 's3')]);
       assert.equal((JSON.parse(output) as { hsms: unknown[] }).hsms.length, 3);
     });
 
-    it('checks objects of one event each as one log', async () => {
+    it('checks objects of one event each as one log @slow', async () => {
       for (const [at, event] of sampleEvents().own[0]!.events.slice(0, 40).entries())
         if (at !== 35) write(`s3/${100 + at}`, event);
       const { output } = await runOnDisk(['check', path.join(scratch.path, 's3')]);
@@ -358,7 +358,7 @@ describe('an answer on files', () => {
   });
 
   for (const format of ['text', 'html']) {
-    it(`keeps to --fail-on when nobody reads its ${format}`, async () => {
+    it(`keeps to --fail-on when nobody reads its ${format} @slow`, async () => {
       const program = path.resolve(__dirname, '../../../src/cli/main.js');
       const child = spawn(process.execPath, [
         program,

@@ -223,7 +223,7 @@ describe('what people paste', () => {
     }
   }
 
-  it('has its passwords masked in every format, in explanations and in the explorer', async () => {
+  it('has its passwords masked in every format, in explanations and in the explorer @slow', async () => {
     // Often enough for the lines around the passwords to be matched instead of decoded.
     const lines = typedPasswords.flatMap((one) => [...one.split('\n'), 'done']);
     const failing = typedPasswords.map((one) => `CKR_GENERAL_ERROR ${one.split('\n')[0]}`);
@@ -246,14 +246,14 @@ describe('what people paste', () => {
     assert.doesNotMatch(JSON.stringify([shownTexts(model), eventLinesOf(model)]), /Tr0ub/);
   });
 
-  it('has its passwords masked in the note on text before an audit event', async () => {
+  it('has its passwords masked in the note on text before an audit event @slow', async () => {
     for (const one of typedPasswords) {
       const { output, complaints } = await run(['decode'], `${one}\n\n${auditText({})}`);
       assert.doesNotMatch(output + complaints, /Tr0ub/, one);
     }
   });
 
-  it('has its passwords masked directly after an audit event', async () => {
+  it('has its passwords masked directly after an audit event @slow', async () => {
     for (const one of typedPasswords) {
       const text = `${auditText({})}\n${one}\n`;
       const { output, complaints } = await run(['decode', '--format', 'ndjson'], text);

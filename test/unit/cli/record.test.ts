@@ -57,7 +57,7 @@ async function report(command: string, ...options: readonly string[]): Promise<R
 const iso = (usecs: number): string => isoMicroseconds(BigInt(usecs)) ?? '';
 
 describe('the state of a cluster', () => {
-  it('has what there was at any time, once for all HSMs', async () => {
+  it('has what there was at any time, once for all HSMs @slow', async () => {
     for (const { time, users, keys, logins } of story.states.filter((_, at) => at % 25 === 3)) {
       const state = await report('state', '--at', iso(time));
       assert.equal(state.at, iso(time));
@@ -198,7 +198,7 @@ describe('the state of a cluster', () => {
     });
   }
 
-  it('takes a record without a name for one of the only HSM of its file', async () => {
+  it('takes a record without a name for one of the only HSM of its file @slow', async () => {
     const { name, events } = story.hsms[0]!;
     const stateOf = async (unnamed: number): Promise<string> => {
       const records = events.map(({ text }, at) => ({
@@ -225,7 +225,7 @@ describe('the state of a cluster', () => {
     );
   });
 
-  it('leaves out a file without times, and names it', async () => {
+  it('leaves out a file without times, and names it @slow', async () => {
     const timeless = { 'a.log': auditLogText(30, 1).replace(/^Time.*\n/gm, ''), ...files };
     const { code, output, complaints } = await runCommand(
       ['state', ...Object.keys(timeless)],
@@ -335,7 +335,7 @@ describe('the formats of the record', () => {
 });
 
 describe('the logs of more than 1,000 HSMs', () => {
-  it('are refused as one cluster, but decoded', async () => {
+  it('are refused as one cluster, but decoded @slow', async () => {
     const message =
       'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)';
     const events = Array.from({ length: 1001 }, (_, at) => ({ logStreamName: `h${at}`, message }));

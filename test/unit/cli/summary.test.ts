@@ -165,7 +165,7 @@ describe('the summary of logs', () => {
     assert.match(complaints, /none is a response\. Failures among them are not counted/);
   });
 
-  it('lists more users than a call takes arguments', () => {
+  it('lists more users than a call takes arguments @slow', () => {
     const summary = new LogSummary();
     for (let user = 0; user < 150_000; user++)
       summary.users.set(`u${user}`, { events: 1, failures: 0 });
@@ -217,7 +217,7 @@ describe('the summary of logs', () => {
     assert.deepEqual(unnamed.streams, [{ name: null, events: 1, failures: 0 }]);
   });
 
-  it('agrees with the decoder on every event, and every byte is an event or is not', async () => {
+  it('agrees with the decoder on every event, and every byte is an event or is not @slow', async () => {
     await fc.assert(
       fc.asyncProperty(auditLogs, fc.integer({ min: 1, max: 400 }), async ({ text }, chunk) => {
         const bytes = Buffer.from(`# \u00e9\u4e16\n${text}end`);
@@ -390,7 +390,7 @@ describe('the summary of what is in a container', () => {
     assert.deepEqual(more, []);
   });
 
-  it('says that a file is a compressed bomb', async () => {
+  it('says that a file is a compressed bomb @slow', async () => {
     const bytes = gzipSync(
       Buffer.concat([Buffer.from(`${login(1, 'x')}\n`), Buffer.alloc(40 << 20)]),
     );
@@ -404,7 +404,7 @@ describe('the summary of what is in a container', () => {
     assert.deepEqual(more, []);
   });
 
-  it('says once that a line is too long, and again of another one', async () => {
+  it('says once that a line is too long, and again of another one @slow', async () => {
     const tailed = (event: string): string => `2026-03-12T03:12:07+00:00 hsm-aaaaaaaaaaa ${event}`;
     const long = (mebibytes: number): string => tailed(`Time: ${'x'.repeat(mebibytes << 20)}\n`);
     const events = tailed(login(1, 'x')) + tailed(login(2, 'x'));

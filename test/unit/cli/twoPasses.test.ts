@@ -30,7 +30,7 @@ describe('decode in two passes', () => {
   });
   afterEach(() => folder.remove());
 
-  it('indexes a file once, and prints it whole although it is rotated meanwhile', async () => {
+  it('indexes a file once, and prints it whole although it is rotated meanwhile @slow', async () => {
     const expected = await runCommand(['decode', file], {}, { openClient, openRaw });
     assert.deepEqual(opened, [file]);
     assert.equal(expected.output.trimEnd().split('\n').length, 601);

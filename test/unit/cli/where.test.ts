@@ -34,7 +34,7 @@ const where = (search: string, files: Files = { 'a.log': first }, ...more: reado
   runCommand(['decode', '--where', search, ...more, ...Object.keys(files)], files);
 
 describe('--where', () => {
-  it('attributes each selected event to the same user as without it', async () => {
+  it('attributes each selected event to the same user as without it @slow', async () => {
     for (const files of [{ 'a.log': first }, merged] satisfies readonly Files[]) {
       const all = new Set(await lines(files, '--who'));
       for (const search of ['opcode:CN_LOGIN', '-opcode:CN_LOGIN', '-is:failed']) {
@@ -45,7 +45,7 @@ describe('--where', () => {
     }
   });
 
-  it('finds the commands of a user who first logs in late in a long file', async () => {
+  it('finds the commands of a user who first logs in late in a long file @slow', async () => {
     const late = first.replace(/(User Name\s*: )\S+/g, '$1latecomer');
     const alone = await lines({ 'a.log': late }, '--where', 'by:latecomer');
     const files = { 'a.log': `${auditLogText(4000, 5)}\n${late}` };
@@ -53,13 +53,13 @@ describe('--where', () => {
     assert.equal((await lines(files, '--where', 'by:latecomer')).length, alone.length);
   });
 
-  it('finds the inferred commands of the users that a wildcard matches', async () => {
+  it('finds the inferred commands of the users that a wildcard matches @slow', async () => {
     const whole = await lines(merged, '--where', 'by:payments_app is:ok');
     assert.ok(whole.some((line) => (JSON.parse(line) as Row).user === undefined));
     assert.deepEqual(await lines(merged, '--where', 'who:PAY*s_app outcome:succeeded'), whole);
   });
 
-  it('prints the events that match as they are printed without it, in files of any form', async () => {
+  it('prints the events that match as they are printed without it, in files of any form @slow', async () => {
     const [json] = recordForms;
     assert.ok(json);
     const records: Files = { 'a.json': json.write(sampleEvents(1, 40)) };
@@ -73,7 +73,7 @@ describe('--where', () => {
     }
   });
 
-  it('knows who sent a command that does not print it, whatever the format', async () => {
+  it('knows who sent a command that does not print it, whatever the format @slow', async () => {
     const parsed = (all: readonly string[]) => all.map((line) => JSON.parse(line) as Row);
     const all = parsed(await lines(merged, '--who'));
     const name = all.find(({ by, user }) => by?.sure === 'inferred' && user === undefined)?.by
@@ -126,7 +126,7 @@ describe('--where', () => {
     assert.match(complaints, /^cloudhsm-logs: Time: \d{4}-.* to the end\.\n$/);
   });
 
-  it('selects what state, check and audit report, who read everything all the same', async () => {
+  it('selects what state, check and audit report, who read everything all the same @slow', async () => {
     const run = async (command: string, search?: string): Promise<string> => {
       const words = [command, ...(search === undefined ? [] : ['--where', search])];
       return (await runCommand([...words, ...Object.keys(merged)], merged)).output;

@@ -73,14 +73,14 @@ describe('who did it, on the command line', () => {
     }
   });
 
-  it('keeps to the schema of version 2, whatever a log holds', async () => {
+  it('keeps to the schema of version 2, whatever a log holds @slow', async () => {
     const schema = new PublishedSchema(2);
     const given = { ...files, 'hostile.log': hostileLog };
     const output = await decoded(given, '--who', '--format', 'ndjson');
     for (const line of output.trimEnd().split('\n')) assert.deepEqual(schema.faults(line), []);
   });
 
-  it('leaves the other formats as they are where nobody asks', async () => {
+  it('leaves the other formats as they are where nobody asks @slow', async () => {
     for (const given of [files, Object.fromEntries(Object.entries(files).slice(0, 1))]) {
       const plain = await decoded(given, '--format', 'ndjson');
       const all = await decoded(given, '--format', 'ndjson', '--who');
@@ -95,7 +95,7 @@ describe('who did it, on the command line', () => {
     }
   });
 
-  it('has the same in CSV, behind the other columns', async () => {
+  it('has the same in CSV, behind the other columns @slow', async () => {
     const cells = parse<Record<string, string>>(await decoded(files, '--who', '--format', 'csv'), {
       columns: true,
       record_delimiter: '\r\n',
@@ -123,7 +123,7 @@ describe('who did it, on the command line', () => {
     assert.match(chosen, /^CN_DELETE_USER +security_officer \(inferred\)\n/m);
   });
 
-  it('is marked shortly where a terminal has little room', async () => {
+  it('is marked shortly where a terminal has little room @slow', async () => {
     const { output } = await runCommand(['decode', ...Object.keys(files)], files, {
       isTerminal: true,
       width: 100,

@@ -10,7 +10,7 @@ import { until } from '../../host/until';
 
 const run = promisify(execFile);
 
-describe('the endpoint and the AWS command line', () => {
+describe('the endpoint and the AWS command line @slow', () => {
   let endpoint: Endpoint;
 
   before(async function () {

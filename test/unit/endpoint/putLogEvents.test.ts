@@ -67,7 +67,7 @@ describe('PutLogEvents of the endpoint', () => {
     assert.equal(failure.message, 'Upload too large: 1048577 bytes exceeds limit of 1048576');
   });
 
-  it('takes 1 to 10,000 events', async () => {
+  it('takes 1 to 10,000 events @slow', async () => {
     const tenThousand = Array.from({ length: 10_000 }, () => at(NOW, 'x'));
 
     await put(tenThousand);

@@ -185,7 +185,7 @@ describe('the endpoint', () => {
     await assert.rejects(late.send(new DescribeLogGroupsCommand({})), { code: 'ECONNREFUSED' });
   });
 
-  describe('lets the process end', () => {
+  describe('lets the process end @slow', () => {
     const rows: [when: string, stop: string][] = [
       ['after it stopped, with a client that keeps its connection', 'await endpoint.stop();'],
       ['when it was never stopped', ''],

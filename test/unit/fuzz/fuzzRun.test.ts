@@ -5,7 +5,7 @@ import { eventPool, mutatedLog } from '../../fuzz/mutatedLog';
 
 const events = 4000;
 
-describe('damaged logs', () => {
+describe('damaged logs @slow', () => {
   it('are indexed as they are decoded, and lose nothing', () => {
     let seen = 0;
     for (const result of fuzzRun(20_260_312)) {

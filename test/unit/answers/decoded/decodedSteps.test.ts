@@ -95,7 +95,7 @@ describe('a decoded view of logs that are not whole', () => {
 });
 
 describe('a decoded view of a log that grew', () => {
-  it('is the same as one built from scratch, at whichever end it grew', () => {
+  it('is the same as one built from scratch, at whichever end it grew @slow', () => {
     fc.assert(
       fc.property(
         auditLogs,
@@ -115,7 +115,7 @@ describe('a decoded view of a log that grew', () => {
     );
   });
 
-  it('is the same as one built from scratch when one of several merged logs grew', () => {
+  it('is the same as one built from scratch when one of several merged logs grew @slow', () => {
     fc.assert(
       fc.property(auditLogs, auditLogs, auditLogs, filters, (one, other, more, filter) => {
         const before = view([one.text, other.text], { filter });
@@ -189,7 +189,7 @@ describe('a decoded view', () => {
     assertPlaces(now);
   });
 
-  it('of several logs has every event once', () => {
+  it('of several logs has every event once @slow', () => {
     fc.assert(
       fc.property(auditLogs, auditLogs, (one, other) => {
         const now = view([one.text, other.text]);
@@ -199,7 +199,7 @@ describe('a decoded view', () => {
     );
   });
 
-  it('that would be too long ends with how many events are left', () => {
+  it('that would be too long ends with how many events are left @slow', () => {
     fc.assert(
       fc.property(auditLogs, fc.nat({ max: 2000 }), ({ text, events }, maxCharacters) => {
         const now = view([text], { maxCharacters });

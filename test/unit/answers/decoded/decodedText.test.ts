@@ -14,7 +14,7 @@ const event = (...more: string[]) =>
   );
 
 describe('the decoded text', () => {
-  it('has a header and one line an event, whatever the events hold', () => {
+  it('has a header and one line an event, whatever the events hold @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text, events }) => {
         const decoded = decodedText(AuditLog.of(text), 'hsm-abcdefghijk');
@@ -26,7 +26,7 @@ describe('the decoded text', () => {
     );
   });
 
-  it('parts nine cells by two blanks and no cell by any', () => {
+  it('parts nine cells by two blanks and no cell by any @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         for (const line of lines(text, 'hsm-abcdefghijk')) {

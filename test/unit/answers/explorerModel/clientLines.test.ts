@@ -46,7 +46,7 @@ function follow(model: ExplorerModel, link: string): string {
 }
 
 describe('client lines in the explorer', () => {
-  it('are each shown once among the events, by time, in either order', () => {
+  it('are each shown once among the events, by time, in either order @slow', () => {
     const cluster = smallCluster();
     const events = shownTexts(exploredCluster(cluster));
     const random = seededRandom(4);
@@ -111,7 +111,7 @@ describe('client lines in the explorer', () => {
     assert.equal(model.overview.coverage.shown, 15);
   });
 
-  it('count every key and address in the facets, however many there are', () => {
+  it('count every key and address in the facets, however many there are @slow', () => {
     const cluster = smallCluster();
     const lines = (at: number, later = 0) => {
       const time = timeOf(cluster, later);

@@ -42,7 +42,7 @@ const searches = [
 ];
 
 describe('the explorer', () => {
-  it('marks the parts of the table that have a failure', () => {
+  it('marks the parts of the table that have a failure @slow', () => {
     const long = clusterStory(3);
     work(long, 2500);
     for (const model of [exploredCluster(clusterStory(3)), exploredCluster(long)]) {
@@ -78,7 +78,7 @@ describe('the explorer', () => {
     assert.deepEqual(shown('is:failed since:2026-03-02T08:00Z'), [2, 2, false]);
   });
 
-  it('has a row with words for an event that is barely one', () => {
+  it('has a row with words for an event that is barely one @slow', () => {
     const beyondDates =
       'Time: 01/01/26 00:00:00.0, usecs:9000000000000000000\nOpcode : CN_LOGIN (0xd)';
     for (const text of [
@@ -99,7 +99,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('shows each event that a search finds once, in either order', () => {
+  it('shows each event that a search finds once, in either order @slow', () => {
     const cluster = clusterStory(3);
     const logs = recordLogs(cluster.events);
     const model = emptyExplorer(cluster);
@@ -126,7 +126,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('shows the same whether a search is typed or pasted', () => {
+  it('shows the same whether a search is typed or pasted @slow', () => {
     const cluster = clusterStory(3);
     const [typed, pasted] = [exploredCluster(cluster), exploredCluster(cluster)];
     const text = 'app -by:admin key:262145';
@@ -141,7 +141,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('counts for each filter what a click on it would show', () => {
+  it('counts for each filter what a click on it would show @slow', () => {
     const model = exploredCluster(clusterStory(4));
     for (const { values } of model.overview.facets) {
       for (const { term, count } of values) {
@@ -153,7 +153,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('takes the heading and the label of each filter as a term', () => {
+  it('takes the heading and the label of each filter as a term @slow', () => {
     const model = exploredCluster(clusterStory(4));
     const { facets } = model.overview;
     assert.equal(facets.length, 5);
@@ -174,7 +174,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('finds each line again by its id, in either order', () => {
+  it('finds each line again by its id, in either order @slow', () => {
     const model = exploredCluster(clusterStory());
     for (const order of ['newest', 'oldest'] as const) {
       model.sort(order);
@@ -185,7 +185,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('shows the same whether logs arrive whole or in parts, newest first', () => {
+  it('shows the same whether logs arrive whole or in parts, newest first @slow', () => {
     const cluster = clusterStory(2);
     const whole = exploredCluster(cluster);
     const model = emptyExplorer(cluster);
@@ -208,7 +208,7 @@ describe('the explorer', () => {
     assert.equal(lines(model), lines(whole));
   });
 
-  it('counts an event once if two logs contain it', () => {
+  it('counts an event once if two logs contain it @slow', () => {
     const cluster = clusterStory();
     const logs = recordLogs(cluster.events);
     const whole = exploredCluster(cluster);
@@ -224,7 +224,7 @@ describe('the explorer', () => {
     assert.ok(notes.includes(`Duplicates left out: ${repeats}`), notes.join());
   });
 
-  it('starts over when a file has been replaced', () => {
+  it('starts over when a file has been replaced @slow', () => {
     const [old, cluster] = [clusterStory(7), clusterStory(8)];
     const model = exploredCluster(old);
     atOnce(model.setLogs(recordLogs(cluster.events).slice(0, 2)));
@@ -234,7 +234,7 @@ describe('the explorer', () => {
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
   });
 
-  it('reads the new events of a growing log and finds their actors', () => {
+  it('reads the new events of a growing log and finds their actors @slow', () => {
     const cluster = clusterStory(6);
     const model = emptyExplorer(cluster);
     const ends = cluster.states.filter((_, at) => at % 25 === 0).map(({ time }) => BigInt(time));
@@ -253,7 +253,7 @@ describe('the explorer', () => {
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
   });
 
-  it('says who did it in each line, as it was', () => {
+  it('says who did it in each line, as it was @slow', () => {
     const cluster = clusterStory(5);
     const model = exploredCluster(cluster);
     const known = new Map(cluster.events.flat().map(({ text, by }) => [text, by]));

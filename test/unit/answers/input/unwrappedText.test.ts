@@ -37,7 +37,7 @@ describe('a log taken out of its container', () => {
     });
   }
 
-  it('keeps apart more streams than 16 bits can number', () => {
+  it('keeps apart more streams than 16 bits can number @slow', () => {
     const message = events[0]?.message ?? '';
     const streams = Array.from({ length: 50_000 }, (_, index) => `hsm-${index}`);
     const records = streams.map((logStreamName) => ({ logStreamName, timestamp: 1, message }));
@@ -65,7 +65,7 @@ describe('a log taken out of its container', () => {
       assert.equal(hsms.filter((name) => name.startsWith('file 0x')).length, streams.length);
     });
 
-    it('keeps their names if only its first record has none', () => {
+    it('keeps their names if only its first record has none @slow', () => {
       assert.deepEqual(new Set(hsmsWith((index) => index > 0)), new Set(['file', ...streams]));
     });
   });

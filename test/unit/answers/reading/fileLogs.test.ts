@@ -51,7 +51,7 @@ describe('files in the explorer', () => {
     assert.equal(clients?.length, 1);
   });
 
-  it('are read in every form, compressed or not', async () => {
+  it('are read in every form, compressed or not @slow', async () => {
     const forms = recordForms.map(({ title, write: make }) => ({ title, content: make(events) }));
     for (const { title, content } of [{ title: 'raw', content: raw }, ...forms]) {
       for (const [name, bytes] of [

@@ -13,7 +13,7 @@ import { runCommand } from '../fakeIo';
 const program = path.resolve(__dirname, '../../../../src/cli/main.js');
 const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
 
-describe('--cache', () => {
+describe('--cache @slow', () => {
   const story = clusterStory();
   work(story, 400);
   const streams = story.hsms.map(({ name, events }) => ({

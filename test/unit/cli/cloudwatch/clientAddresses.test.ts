@@ -33,7 +33,7 @@ describe('addresses in a client log beside a cluster', () => {
     );
   }
 
-  it('are linked to the HSMs that AWS lists', async () => {
+  it('are linked to the HSMs that AWS lists @slow', async () => {
     const { output } = await state();
     assert.match(output, /10\.0\.1\.17 is now the address of hsm-a4tzqk7wnme/);
     assert.match(output, /No HSM of the cluster has the address 10\.0\.9\.9 now/);

@@ -216,7 +216,7 @@ describe('the CloudWatch commands', () => {
     );
   });
 
-  it('fetch the text of every event and a line end, ordered by time and sequence over all streams', async () => {
+  it('fetch the text of every event and a line end, ordered by time and sequence over all streams @slow', async () => {
     await serve({ pageLimits: { events: 7 } });
     const stored: { timestamp: number; message: string; usecs: number; sequence: number }[] = [];
     for (const [stream, seed] of [
@@ -256,7 +256,7 @@ describe('the CloudWatch commands', () => {
     assert.deepEqual(output, 'hsm-c 1000\nhsm-a 1000\nhsm-c 2000\nhsm-a 2000\n');
   });
 
-  it('fetch decoded, each event with its cluster and its stream', async () => {
+  it('fetch decoded, each event with its cluster and its stream @slow', async () => {
     await serve();
     const long = { timestamp: start, message: event(start, 1) };
     endpoint.store.seed(group, 'hsm-a', [long, { timestamp: start + 1, message: 'no event' }]);
@@ -289,7 +289,7 @@ describe('the CloudWatch commands', () => {
     );
   });
 
-  it('fetch all of the sample, with no event lost or double', async () => {
+  it('fetch all of the sample, with no event lost or double @slow', async () => {
     await serve({ pageLimits: { events: 50 } });
     const sample = new SampleSource();
     await fillWithSample(endpoint, sample);
@@ -305,7 +305,7 @@ describe('the CloudWatch commands', () => {
     for (const message of messages) assert.ok(output.includes(message));
   });
 
-  it('end with 1 and a sentence that says what is missing, and print what there is', async () => {
+  it('end with 1 and a sentence that says what is missing, and print what there is @slow', async () => {
     await serve({ pageLimits: { events: 10 } });
     const events = Array.from({ length: 200 }, (_, index) => ({
       timestamp: start + index,
@@ -389,7 +389,7 @@ describe('the CloudWatch commands', () => {
     }
   });
 
-  describe('as a process', () => {
+  describe('as a process @slow', () => {
     const program = path.resolve(__dirname, '../../../../src/cli/main.js');
     let folder: TemporaryFolder;
     before(async () => (folder = await temporaryFolder('cloudhsm-cli-fetch')));

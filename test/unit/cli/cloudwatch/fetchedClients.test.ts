@@ -95,7 +95,7 @@ describe('client logs in CloudWatch', () => {
     assert.match(complaints, /1 entry is not an audit event/);
   });
 
-  it('are read after an application has named an opcode', async () => {
+  it('are read after an application has named an opcode @slow', async () => {
     assert.match((await run('state', '/ecs/opcodes')).output, /C_OpenSession failed/);
   });
 

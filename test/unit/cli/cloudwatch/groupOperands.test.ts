@@ -61,7 +61,7 @@ describe('a log group that is named by its ARN', () => {
   };
 
   for (const words of commands) {
-    it(`is read by ${words[0]} in that region and account, or not at all`, async () => {
+    it(`is read by ${words[0]} in that region and account, or not at all @slow`, async () => {
       const before = endpoint.requests.length;
       const read = await run(...words, `${arn}:*`);
       assert.deepEqual([read.code, read.output !== ''], [0, true], read.complaints);
@@ -84,7 +84,7 @@ describe('a log group that is named by its ARN', () => {
     });
   }
 
-  it('has its account, its region and the checksum of its events in a report', async () => {
+  it('has its account, its region and the checksum of its events in a report @slow', async () => {
     const { output } = await run('audit', '--format', 'md', arn);
     assert.match(
       output,
@@ -96,7 +96,7 @@ describe('a log group that is named by its ARN', () => {
     assert.ok(output.includes(createHash('sha256').update(text).digest('hex')));
   });
 
-  it('is verified by audit as it is now, never from a cache', async () => {
+  it('is verified by audit as it is now, never from a cache @slow', async () => {
     const files = { 'kept.json': (await run('checkpoint', arn)).output };
     const words = ['audit', '--checkpoint', 'kept.json', arn, '--endpoint', endpoint.url];
     const audit = (...more: readonly string[]) =>
@@ -111,7 +111,7 @@ describe('a log group that is named by its ARN', () => {
     assert.equal((await audit('--stream', hsms[0]!.name)).code, 2);
   });
 
-  it('is checked by the service if log groups may not be listed', async () => {
+  it('is checked by the service if log groups may not be listed @slow', async () => {
     const off = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
     const [read, foreign] = [
       await run('fetch', arn),

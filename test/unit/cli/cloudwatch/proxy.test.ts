@@ -118,7 +118,7 @@ describe('the CloudWatch commands behind a proxy', () => {
     assert.match(complaints, /The proxy address must begin with .* Correct HTTPS_PROXY/);
   });
 
-  it('end when they are interrupted, though it never answers', async () => {
+  it('end when they are interrupted, though it never answers @slow', async () => {
     const asked = new EventEmitter();
     const silent = createServer((socket) => {
       socket.on('error', () => undefined); // the command exits mid-request

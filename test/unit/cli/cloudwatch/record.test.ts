@@ -51,7 +51,7 @@ describe('the record of a cluster in CloudWatch', () => {
     hsms.map(({ name, events }) => [`${name}.log`, events.map(({ text }) => text).join('\n\n')]),
   );
 
-  it('is that of its files, by the id of the cluster and by its log group', async () => {
+  it('is that of its files, by the id of the cluster and by its log group @slow', async () => {
     for (const words of [
       ['state', '--format', 'json'],
       ['life', '--format', 'json', '--user', everyUser[1]?.name ?? ''],

@@ -58,7 +58,7 @@ describe('the command that searches', () => {
     [['--failed', '--category', 'login'], { outcomes: ['failure'], categories: ['login'] }],
   ];
   for (const [words, filter] of filters) {
-    it(`finds what the log itself shows for ${words.join(' ')}`, async () => {
+    it(`finds what the log itself shows for ${words.join(' ')} @slow`, async () => {
       const { code, output, complaints } = await search(...words, ...range, '--format', 'ndjson');
       assert.deepEqual([code, complaints], [0, said]);
       const count = shown(filter);
@@ -81,7 +81,7 @@ describe('the command that searches', () => {
     ],
   ];
   for (const [where, filter, sent] of searches) {
-    it(`lets CloudWatch filter what it can of ${where}, and does the rest`, async () => {
+    it(`lets CloudWatch filter what it can of ${where}, and does the rest @slow`, async () => {
       for (const command of ['search', 'fetch']) {
         const words = ['--where', `${where} since:2026-01-01`, '--format', 'ndjson'];
         const { code, output, complaints } = await run(command, ...words);
@@ -122,7 +122,7 @@ describe('the command that searches', () => {
     );
   });
 
-  it('says in an outage what it waits out, and then finds all', async () => {
+  it('says in an outage what it waits out, and then finds all @slow', async () => {
     const tries = 3 * 4; // the SDK itself makes four attempts
     endpoint.faults.add({ kind: 'serviceUnavailable' }, { next: tries });
     const { code, complaints } = await search('--failed', ...range);
@@ -136,7 +136,7 @@ describe('the command that searches', () => {
     assert.ok(complaints.startsWith(`${said}cloudhsm-logs: Nothing was found. --since searches`));
   });
 
-  it('finds the events of every stream that it is given, in one order', async () => {
+  it('finds the events of every stream that it is given, in one order @slow', async () => {
     const found = async (...names: string[]): Promise<string[]> => {
       const named = names.flatMap((name) => ['--stream', name]);
       const { output } = await search('--failed', ...named, ...range, '--format', 'ndjson');

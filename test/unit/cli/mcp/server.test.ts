@@ -69,7 +69,7 @@ describe('the server for assistants', () => {
     `${auditLog(...sequences.map((sequence) => loginOf('alice', { sequence })))}\n\n`;
 
   for (const [revision, options] of Object.entries(revisions)) {
-    it(`offers seven read-only tools to a client of the ${revision} revision`, async () => {
+    it(`offers seven read-only tools to a client of the ${revision} revision @slow`, async () => {
       const assistant = await start(['--sample'], { options });
       const { tools } = await assistant.client.listTools();
       assert.deepEqual(
@@ -85,7 +85,7 @@ describe('the server for assistants', () => {
     });
   }
 
-  it('lists the events of decode, newest first, each named by a search that finds it', async () => {
+  it('lists the events of decode, newest first, each named by a search that finds it @slow', async () => {
     const assistant = await start(['--sample']);
     const words = ['decode', '--sample', '--format', 'ndjson', '--who', '--where', 'is:failed'];
     const decoded = (await runOnDisk(words)).output.trim().split('\n').reverse();
@@ -101,7 +101,7 @@ describe('the server for assistants', () => {
     assert.deepEqual((await assistant.lists('events', { where: newest?.event })).events, [newest]);
   });
 
-  it('finds events by the label of their key, and gives the label beside the handle', async () => {
+  it('finds events by the label of their key, and gives the label beside the handle @slow', async () => {
     const assistant = await start(['--sample']);
     const where = 'key:release-signing opcode:CN_WRAP_KEY';
     const { events = [] } = await assistant.lists('events', { where });
@@ -111,7 +111,7 @@ describe('the server for assistants', () => {
     );
   });
 
-  it('corrects a wrong field, a misspelt name and an unknown input', async () => {
+  it('corrects a wrong field, a misspelt name and an unknown input @slow', async () => {
     const assistant = await start(['--sample']);
     assert.match(await assistant.error('events', { where: 'actor:admin' }), /by:/);
     assert.match(await assistant.error('count', { where: 'a OR b' }), /OR/);
@@ -125,7 +125,7 @@ describe('the server for assistants', () => {
     assert.match(await assistant.error('events', { cursor: '99-1' }), /expired/);
   });
 
-  it('takes what a model is likely to send, but not the cursor of another tool', async () => {
+  it('takes what a model is likely to send, but not the cursor of another tool @slow', async () => {
     const assistant = await start(['--sample']);
     const { tools } = await assistant.client.listTools();
     assert.match(JSON.stringify(tools), /The categories: [a-z, ]*key deletion/);
@@ -151,7 +151,7 @@ describe('the server for assistants', () => {
     assert.match(untrusted.notes.join(), /The log ends earlier/);
   });
 
-  it('gives no verdict, history or state without audit events that have times', async () => {
+  it('gives no verdict, history or state without audit events that have times @slow', async () => {
     const line = '2026-03-12T03:12:07.140Z ERROR [42] ThreadId(1) [cloudhsm_pkcs11::user] failed\n';
     const untimed = logins(0, 1).replaceAll(/^Time.*\n/gm, '');
     for (const text of [line, untimed]) {
@@ -207,7 +207,7 @@ describe('the server for assistants', () => {
     assert.equal(incidents?.[0]?.level, 'critical');
   });
 
-  it('keeps text from the log short, printable and under “untrusted”', async () => {
+  it('keeps text from the log short, printable and under “untrusted” @slow', async () => {
     const assistant = await start([folderWith({ 'hsm-aaaaaaaaaaa.log': hostileLog })]);
     const seen = new Set<string>();
     const visit = (value: unknown): void => {
@@ -333,7 +333,7 @@ describe('the server for assistants', () => {
       assert.deepEqual((await assistant.page('count')).covers, covers);
     });
 
-    it('leaves no events on the disk if the assistant closes the output', async () => {
+    it('leaves no events on the disk if the assistant closes the output @slow', async () => {
       const env = { ...process.env, TMPDIR: folderWith({}) };
       const program = path.resolve('out/src/cli/main.js');
       const server = spawn(process.execPath, [program, 'mcp', ...operands], { env });

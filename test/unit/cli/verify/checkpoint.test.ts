@@ -34,7 +34,7 @@ describe('checkpoint', () => {
     });
   }
 
-  it('has hashes that plain SHA-256 recomputes, also for a day that takes many reads', async () => {
+  it('has hashes that plain SHA-256 recomputes, also for a day that takes many reads @slow', async () => {
     const { message } = events.find(({ stream }) => stream === hsmA)!;
     const texts = Array.from({ length: 6000 }, (_, number) =>
       message.trim().replace('No : 0x0', `No : 0x${number.toString(16)}`),
@@ -56,7 +56,7 @@ describe('checkpoint', () => {
     assert.ok(manual.includes(hash));
   });
 
-  it('gives the same hashes for every form of a log', async () => {
+  it('gives the same hashes for every form of a log @slow', async () => {
     const some = events.filter(({ stream }) => stream === hsmA || stream.startsWith('cluster-'));
     const expected = hashesIn(await checkpointOf(rawFiles(some)));
     const refused: string[] = [];
@@ -73,7 +73,7 @@ describe('checkpoint', () => {
     assert.doesNotMatch(await checkpointOf(rawFiles(events)), /CN_|admin|officer|Object/);
   });
 
-  it('refuses events that were split into fields', async () => {
+  it('refuses events that were split into fields @slow', async () => {
     for (const format of ['ndjson', 'csv']) {
       const { output: log } = await runCommand(
         ['decode', 'logs', '--format', format],
@@ -109,7 +109,7 @@ describe('checkpoint', () => {
     }
   });
 
-  it('is skipped with a note if it is named among the logs, but is no log by itself', async () => {
+  it('is skipped with a note if it is named among the logs, but is no log by itself @slow', async () => {
     const logs = rawFiles(events);
     const files = { ...logs, 'saved.json': await checkpointOf(logs) };
     for (const command of ['check', 'summary', 'decode', 'audit', 'checkpoint']) {
@@ -120,7 +120,7 @@ describe('checkpoint', () => {
     assert.equal((await runCommand(['check', 'saved.json'], files)).code, 1);
   });
 
-  it('can be saved in the folder of the logs', async () => {
+  it('can be saved in the folder of the logs @slow', async () => {
     const files = rawFiles(events);
     const beside = { ...files, 'logs/checkpoint.json': await checkpointOf(files) };
     for (const command of ['summary', 'check', 'state', 'decode']) {
@@ -161,7 +161,7 @@ describe('checkpoint', () => {
       });
     }
 
-    it('covers the old logs too if it is given only the new ones', async () => {
+    it('covers the old logs too if it is given only the new ones @slow', async () => {
       for (let cut = 1; cut < events.length; cut += 29) {
         const { code, output, complaints } = await next(events.slice(0, cut), events.slice(cut));
         assert.equal(code, 0);

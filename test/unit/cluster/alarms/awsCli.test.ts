@@ -66,7 +66,7 @@ describe('alarms as AWS CLI', () => {
     assert.ok(call?.includes("--filter-pattern=-DEBUG -'x'"), String(call));
   });
 
-  it('are taken by the AWS command line where it is installed', function () {
+  it('are taken by the AWS command line where it is installed @slow', function () {
     if (!isInstalled('aws')) this.skip();
     const plan = plans[2]!;
     const short = {

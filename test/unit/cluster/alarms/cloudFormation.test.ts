@@ -124,7 +124,7 @@ describe('alarms as CloudFormation', () => {
     ]);
   });
 
-  it('pass cfn-lint where it is installed', function () {
+  it('pass cfn-lint where it is installed @slow', function () {
     if (!isInstalled('cfn-lint')) this.skip();
     // Its alarms are on a metric and on several, with and without dimensions.
     const linted = spawnSync('cfn-lint', ['--non-zero-exit-code', 'informational'], {

@@ -66,7 +66,7 @@ describe('an alarm on a query', () => {
     }
   });
 
-  it('is a call of the AWS CLI, whatever its query holds, and wants to know the role', () => {
+  it('is a call of the AWS CLI, whatever its query holds, and wants to know the role @slow', () => {
     const stub = 'aws() { printf "%s\\0" "$@"; printf "\\1\\0"; }\n';
     const run = (script: string, env: NodeJS.ProcessEnv) =>
       spawnSync('bash', ['-c', stub + script], {

@@ -90,7 +90,7 @@ describe('what the alarm of a search counts', () => {
     ];
   }
 
-  it('is what the search finds, for any fields', () => {
+  it('is what the search finds, for any fields @slow', () => {
     const searches = fc.constantFrom(...entries).chain((entry) =>
       fc.array(fc.tuple(fc.constantFrom('', '', '', '-'), fc.constantFrom(...termsOf(entry))), {
         minLength: 1,
@@ -115,7 +115,7 @@ describe('what the alarm of a search counts', () => {
     assert.ok(telling > 60, `only ${telling} searches found something`);
   });
 
-  it('is what the search finds, for any quoted text', () => {
+  it('is what the search finds, for any quoted text @slow', () => {
     const pieces = fc
       .tuple(fc.constantFrom(...entries), fc.nat(300), fc.integer({ min: 1, max: 12 }))
       .map(([{ event }, at, length]) =>

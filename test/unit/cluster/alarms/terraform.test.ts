@@ -33,7 +33,7 @@ async function parsedTerraform(plan: AlarmPlan): Promise<ParsedTerraform> {
 }
 
 describe('alarms as Terraform', () => {
-  it('are resources with every filter, alarm and number of the plan', async () => {
+  it('are resources with every filter, alarm and number of the plan @slow', async () => {
     for (const plan of plans) {
       const { resource, variable } = await parsedTerraform(plan);
       const { aws_cloudwatch_log_metric_filter: filters, aws_cloudwatch_metric_alarm: alarms } =
@@ -91,7 +91,7 @@ describe('alarms as Terraform', () => {
     assert.equal(new Set(names.map(([line]) => line)).size, names.length);
   });
 
-  it('are formatted as terraform fmt does it, where that is installed', function () {
+  it('are formatted as terraform fmt does it, where that is installed @slow', function () {
     if (!isInstalled('terraform')) this.skip();
     for (const plan of plans) {
       const formatted = spawnSync('terraform', ['fmt', '-'], {
@@ -103,7 +103,7 @@ describe('alarms as Terraform', () => {
     }
   });
 
-  it('keep every text what it is', async () => {
+  it('keep every text what it is @slow', async () => {
     for (const hostile of hostileValues) {
       const { resource } = await parsedTerraform(hostilePlan(hostile));
       const [filter] = resource.aws_cloudwatch_log_metric_filter!.a!;
@@ -117,7 +117,7 @@ describe('alarms as Terraform', () => {
     }
   });
 
-  it('describe themselves in no more than CloudWatch takes', async () => {
+  it('describe themselves in no more than CloudWatch takes @slow', async () => {
     const { resource } = await parsedTerraform(longPlan);
     const [alarm] = resource.aws_cloudwatch_metric_alarm!.b!;
     assert.equal(alarm?.alarm_description, maxDescriptionLength);

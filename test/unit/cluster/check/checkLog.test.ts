@@ -70,7 +70,7 @@ const upTo = (count: number, from = 0): readonly number[] =>
   Array.from({ length: count }, (_, index) => from + index);
 
 describe('the check of a log', () => {
-  it('finds nothing to worry about in what an HSM writes, in whichever form', () => {
+  it('finds nothing to worry about in what an HSM writes, in whichever form @slow', () => {
     fc.assert(
       fc.property(streamLogs, (log) => {
         assert.deepEqual(alarms(written(log, log.events)), []);
@@ -78,7 +78,7 @@ describe('the check of a log', () => {
     );
   });
 
-  it('finds nothing to worry about when the newest event comes first, and says so', () => {
+  it('finds nothing to worry about when the newest event comes first, and says so @slow', () => {
     fc.assert(
       fc.property(streamLogs, (log) => {
         const findings = checkLog(written(log, [...log.events].reverse()));
@@ -88,7 +88,7 @@ describe('the check of a log', () => {
     );
   });
 
-  it('finds one event that was dropped, and only that', () => {
+  it('finds one event that was dropped, and only that @slow', () => {
     fc.assert(
       fc.property(logWithPlace, ({ log, at }) => {
         assert.deepEqual(alarms(written(log, log.events.toSpliced(at, 1))), [`sequence-gap@${at}`]);
@@ -96,7 +96,7 @@ describe('the check of a log', () => {
     );
   });
 
-  it('finds one event that was doubled, and only that', () => {
+  it('finds one event that was doubled, and only that @slow', () => {
     fc.assert(
       fc.property(logWithPlace, ({ log, at }) => {
         const events = log.events.toSpliced(at, 0, log.events[at]!);

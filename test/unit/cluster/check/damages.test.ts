@@ -143,7 +143,7 @@ const generations: readonly (readonly [string, EventForm, Expected])[] = [
 
 describe('the check of a damaged event', () => {
   for (const [generation, form, expected] of generations) {
-    it(`finds what is cut, short, joined, mislabelled, doubled or missing in a ${generation} log`, () => {
+    it(`finds what is cut, short, joined, mislabelled, doubled or missing in a ${generation} log @slow`, () => {
       const whole = eventsOf(form);
       assert.equal(found(whole), '');
       const labels = new Set<string>();

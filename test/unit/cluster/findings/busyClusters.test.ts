@@ -27,7 +27,7 @@ describe('the audit of simulated clusters', () => {
     ['the held-back incidents', heldBackClusters, 20, 19],
   ] as const;
   for (const [what, recipes, planted, least] of sets) {
-    it(`finds ${least} of ${planted} incidents with few false alarms on ${what}`, () => {
+    it(`finds ${least} of ${planted} incidents with few false alarms on ${what} @slow`, () => {
       const scores = recipes.map(scoreOf);
       const result = figures(scores);
       const missed = scores.flatMap((one) => one.missed.map(({ name }) => name));

@@ -34,7 +34,7 @@ describe('the record of a cluster', () => {
     }
   });
 
-  it('has no gap and no restart for a log that is cut within an event', () => {
+  it('has no gap and no restart for a log that is cut within an event @slow', () => {
     const { log, name } = recordLogs(clusterStory().events)[0]!;
     for (let end = log.table.start(20); end < log.table.end(20); end++) {
       const { gaps, hsms } = new ClusterRecord([
@@ -130,7 +130,7 @@ describe('the record of a cluster', () => {
     }
   });
 
-  it('finds the key that had a handle at a time, and the last event before it', () => {
+  it('finds the key that had a handle at a time, and the last event before it @slow', () => {
     const { table } = AuditLog.of(auditLogText(20_000, 1));
     const record = new ClusterRecord([{ table, name: 'hsm' }]);
     const [hsm = assert.fail()] = record.hsms;
@@ -152,7 +152,7 @@ describe('the record of a cluster', () => {
     assert.deepEqual(record.logins.length, new ClusterRecord(logs).logins.length);
   });
 
-  it('has the users, keys and logins of any time, with the HSMs that they are on', () => {
+  it('has the users, keys and logins of any time, with the HSMs that they are on @slow', () => {
     for (const seed of seeds) {
       const cluster = clusterStory(seed);
       const record = new ClusterRecord(recordLogs(cluster.events));

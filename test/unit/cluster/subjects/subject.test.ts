@@ -59,7 +59,7 @@ describe('what events are about', () => {
     assert.equal(subjectOfKind(log, 0, 'key'), undefined);
   });
 
-  it('is found again by its places in every event of its rows, as the decoder has them', () => {
+  it('is found again by its places in every event of its rows, as the decoder has them @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         const log = AuditLog.of(text);

@@ -181,7 +181,7 @@ describe('the failures of a client log', () => {
 });
 
 describe('a long client log', () => {
-  it('has every failure counted when there are too many kinds to list', () => {
+  it('has every failure counted when there are too many kinds to list @slow', () => {
     const failures = failuresIn(
       Array.from({ length: 2000 }, (_, at) =>
         clientRecord({ module: `part${at}`, thread: at, message: 'Unknown' }),

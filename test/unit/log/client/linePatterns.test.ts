@@ -128,7 +128,7 @@ describe('client lines that are recognised by a pattern', () => {
     else process.env.TZ = zone;
   });
 
-  it('mean what they mean to the decoder', () => {
+  it('mean what they mean to the decoder @slow', () => {
     const log = atOnce(clientLogOf(text));
     assert.ok(log.kinds.filter((_, row) => log.pattern(row) !== undefined).length > 2500);
     const facts = (line: ClientLine) => [
@@ -149,7 +149,7 @@ describe('client lines that are recognised by a pattern', () => {
   });
 
   for (const head of ['\n', '{\n"events"']) {
-    it(`leave JSON undecoded only if it is one line of the application, after ${JSON.stringify(head)}`, () => {
+    it(`leave JSON undecoded only if it is one line of the application, after ${JSON.stringify(head)} @slow`, () => {
       const random = seededRandom(7);
       const values = ['a', 'b c\n', '', '\n', 'a\nb', 'a "log"', '@message', 'CKR_PIN_LOCKED'];
       const member = (): string =>
@@ -180,7 +180,7 @@ describe('client lines that are recognised by a pattern', () => {
     });
   }
 
-  it('are still right when there are more patterns than memory', () => {
+  it('are still right when there are more patterns than memory @slow', () => {
     const long = Array.from({ length: 800 * 18 }, (_, row) => {
       const length = 1150 + Math.floor(row / 18);
       return clientRecord({
@@ -227,14 +227,14 @@ describe('client lines that are recognised by a pattern', () => {
     );
   });
 
-  it('never include a line with a PIN', () => {
+  it('never include a line with a PIN @slow', () => {
     const log = atOnce(clientLogOf(`${'pin[1234567a]=abcd\n'.repeat(1000)}pin[12345678]=abcd\n`));
     assert.equal(log.text(1000), 'pin[12345678]=****');
     const { terms } = parseSearch('"abcd"', clockOfNow(0));
     assert.equal(atOnce(matchingClientRows(log, terms))[1000], 0);
   });
 
-  it('are found by their own text', () => {
+  it('are found by their own text @slow', () => {
     const log = atOnce(clientLogOf(text));
     const texts = Array.from(log.kinds, (_, row) => log.text(row));
     for (const wanted of ['262151', 'ThreadId(3)', 'ab', 'invoked', '12345678']) {
@@ -253,7 +253,7 @@ describe('client lines that are recognised by a pattern', () => {
     'a narrow table in colour': new TableFormat({ width: 70, hasColours: true }),
     'a table in local time': new TableFormat({}, { isLocal: true }),
   })) {
-    it(`are printed in ${name} as each is alone`, async () => {
+    it(`are printed in ${name} as each is alone @slow`, async () => {
       const piece = new ClientReader(text, 9_999_700_000).read(Buffer.from(text));
       assert.notEqual(piece.pattern(piece.length - 5), undefined);
       const batch = new ClientBatch(piece, { path: 'größe 1.log', hasPlaces: true }, NaN);

@@ -64,7 +64,7 @@ describe('the pattern of a search', () => {
     );
   });
 
-  it('lets every event through that the search finds, in both generations', () => {
+  it('lets every event through that the search finds, in both generations @slow', () => {
     const queries = fc.record(
       {
         ofSession: fc.boolean(),

@@ -28,7 +28,7 @@ const inputs: Readonly<Record<string, readonly [content: string, events: number]
   'CSV cells with more behind their quotes': [`a,message\n${'"x"y,'.repeat(300_000)}\n`, 0],
 };
 
-describe('a long input', () => {
+describe('a long input @slow', () => {
   for (const [title, [content, events]] of Object.entries(inputs)) {
     it(`is read in one pass: ${title}`, () => {
       assert.equal(readBytes(content).records.length, events);

@@ -61,7 +61,7 @@ describe('record containers', () => {
       }
     });
 
-    it(`${title}: gives what stands before a cut at any byte, and says that it is cut`, () => {
+    it(`${title}: gives what stands before a cut at any byte, and says that it is cut @slow`, () => {
       const events = sampleEvents(1, 1).slice(0, 2);
       const bytes = Buffer.from(write(events) as string);
       const whole = read(bytes).records.map(({ message }) => message);

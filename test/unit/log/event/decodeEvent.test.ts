@@ -89,7 +89,7 @@ describe('decoding an event', () => {
     );
   });
 
-  it('gives the exact place of every part by line, column and offset', () => {
+  it('gives the exact place of every part by line, column and offset @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         for (const event of AuditLog.of(text).events()) {
@@ -192,7 +192,7 @@ describe('decoding an event', () => {
     }
   });
 
-  it('reads a line of a megabyte without slowing down', () => {
+  it('reads a line of a megabyte without slowing down @slow', () => {
     const long = 'x'.repeat(1 << 20);
     for (const text of [
       `${login}\nMechanism : ${long}`,
@@ -222,7 +222,7 @@ describe('a line of a megabyte', () => {
     'of braces': '{'.repeat(1 << 20),
   };
   for (const [what, text] of Object.entries(lines)) {
-    it(`${what} is decoded in one go`, () => {
+    it(`${what} is decoded in one go @slow`, () => {
       const decoded = decodedText(AuditLog.of(text), undefined);
       assert.ok(decoded.text.length > 0);
     });

@@ -75,7 +75,7 @@ describe('a transcript directly after an audit event', () => {
     'audit --format md',
     'audit --format json',
   ]) {
-    it(`shows no password in ${command}`, async () => {
+    it(`shows no password in ${command} @slow`, async () => {
       const { output, complaints } = await runCommand([...command.split(' '), 'a.log'], {
         'a.log': log,
       });

@@ -19,7 +19,7 @@ function rows(text: string): readonly Row[] {
 }
 
 describe('events as CSV', () => {
-  it('read back as what the decoder says, each cell printable and harmless', () => {
+  it('read back as what the decoder says, each cell printable and harmless @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         const events = [...AuditLog.of(text).events()];

@@ -21,12 +21,12 @@ describe('the published schema of the JSON format', () => {
     }
   }
 
-  it('fits events of both generations and certificate events, whole ones', () => {
+  it('fits events of both generations and certificate events, whole ones @slow', () => {
     fc.assert(fc.property(auditLogs, ({ text }) => assertFits(text)));
     fc.assert(fc.property(certificates, assertFits));
   });
 
-  it('fits what is left of damaged events', () => {
+  it('fits what is left of damaged events @slow', () => {
     const damage = fc.record({
       at: fc.double({ min: 0, max: 0.999, noNaN: true }),
       cut: fc.nat({ max: 40 }),

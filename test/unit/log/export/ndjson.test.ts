@@ -203,7 +203,7 @@ describe('an event as a line of JSON', () => {
     );
   });
 
-  it('is the same over several lines', () => {
+  it('is the same over several lines @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         for (const one of AuditLog.of(text).events()) {

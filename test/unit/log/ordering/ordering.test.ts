@@ -27,7 +27,7 @@ describe('ordering by time', () => {
     );
   });
 
-  it('merges any number of sequences, empty ones too', () => {
+  it('merges any number of sequences, empty ones too @slow', () => {
     class Cursor {
       constructor(readonly left: number[]) {}
 

@@ -49,7 +49,7 @@ function watched(format: Format, onCall: (origin: EventOrigin) => void): EventFo
 
 describe('the writer of events', () => {
   for (const [name, format] of Object.entries(formats)) {
-    it(`writes ${name} as the formatter does, by templates or not`, () => {
+    it(`writes ${name} as the formatter does, by templates or not @slow`, () => {
       const logs = {
         usual: auditLogText(3000, 11),
         changed: changedLog(3000, 12),
@@ -64,7 +64,7 @@ describe('the writer of events', () => {
     });
   }
 
-  it('keeps events of several files apart, in runs of any length', () => {
+  it('keeps events of several files apart, in runs of any length @slow', () => {
     for (const run of [1, 7, 200]) {
       const { written, expected, alone } = writtenAndExpected(auditLogText(3000, 14), json, run);
       assert.equal(written, expected);
@@ -81,7 +81,7 @@ describe('the writer of events', () => {
   });
 
   for (const [name, format] of Object.entries(formats)) {
-    it(`shares templates among thousands of files and streams of any name, as ${name}`, () => {
+    it(`shares templates among thousands of files and streams of any name, as ${name} @slow`, () => {
       const text = auditLogText(1, 15).trim();
       const bytes = new MemoryBytes(Buffer.from(text));
       const table = indexBytes(bytes, text.length);
@@ -112,7 +112,7 @@ describe('the writer of events', () => {
     });
   }
 
-  it('writes the same for logs of every form, damaged anywhere', () => {
+  it('writes the same for logs of every form, damaged anywhere @slow', () => {
     const damage = fc.record({
       at: fc.double({ min: 0, max: 0.999, noNaN: true }),
       cut: fc.nat({ max: 30 }),

@@ -6,7 +6,7 @@ import { textForms } from '../../../fixtures/containers/textForms';
 import { checkIndex } from '../../../fuzz/checkIndex';
 
 describe('the index of a log with prefixes', () => {
-  it('agrees with the decoder where they come, change and go, over more than the scanner holds', () => {
+  it('agrees with the decoder where they come, change and go, over more than the scanner holds @slow', () => {
     const events = sampleEvents(1, 100);
     const forms = [...textForms, ...textForms.toReversed()];
     let count = 0;

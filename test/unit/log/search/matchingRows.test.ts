@@ -83,7 +83,7 @@ function isShown(log: AuditLog, row: number, { from, to, ...lists }: StoredFilte
   );
 }
 
-describe('a search in a log', () => {
+describe('a search in a log @slow', () => {
   it('finds what a filter shows, whatever the names in it', () => {
     fc.assert(
       fc.property(searchedLogs, kinds, ([{ text }, picks], which) => {

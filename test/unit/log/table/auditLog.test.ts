@@ -6,7 +6,7 @@ import { auditLogs } from '../../../fixtures/auditLogs';
 import { tableRows } from '../../../fixtures/tableRows';
 
 describe('a log of a text that changed', () => {
-  it('has the rows of a fresh index, wherever the texts diverge', () => {
+  it('has the rows of a fresh index, wherever the texts diverge @slow', () => {
     fc.assert(
       fc.property(
         fc.array(auditLogs, { minLength: 1, maxLength: 3 }),
@@ -47,7 +47,7 @@ describe('a log of a text that changed', () => {
 });
 
 describe('a log indexed in steps', () => {
-  it('has the first events after the first step, and all at last', () => {
+  it('has the first events after the first step, and all at last @slow', () => {
     const text = auditLogText(5000, 3);
     const steps = AuditLog.inSteps(text);
     const first = steps.next();

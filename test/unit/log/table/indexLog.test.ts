@@ -95,7 +95,7 @@ describe('the index', () => {
     );
   });
 
-  it('agrees with the decoder where lines are missing, doubled, cut or changed', () => {
+  it('agrees with the decoder where lines are missing, doubled, cut or changed @slow', () => {
     const change = fc.record({
       at: fc.nat({ max: 4000 }),
       length: fc.constantFrom(0, 1, 1, 7, 40),

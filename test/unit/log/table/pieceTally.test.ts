@@ -61,7 +61,7 @@ describe('the tally of a piece', () => {
     );
   });
 
-  it('counts full pieces in which all names differ', () => {
+  it('counts full pieces in which all names differ @slow', () => {
     const event = (at: number): string =>
       `${head}User Name : a${at}\nTarget User Name : b${at}\n\n`;
     assertTallies(Array.from({ length: 21_000 }, (_, at) => event(at)).join(''));

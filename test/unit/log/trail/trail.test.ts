@@ -276,7 +276,7 @@ describe('a decoded event of CloudTrail', () => {
     assert.equal(trailEvent(record({ requestParameters: many })).parameters.length, 12);
   });
 
-  it('has room for the events of a busy account', () => {
+  it('has room for the events of a busy account @slow', () => {
     const event = trailEvent(record({}));
     const { eventOfLine } = trailText(Array.from({ length: 150_000 }, () => event));
     assert.equal(eventOfLine.length, 150_001);

@@ -104,7 +104,7 @@ describe('Logs Insights of a CloudWatch source', () => {
   const asked = (operation: string): number =>
     endpoint.requests.filter((request) => request.operation === operation).length;
 
-  it('gives every event of several log groups once, the newest first', async () => {
+  it('gives every event of several log groups once, the newest first @slow', async () => {
     await begin();
     const table = await run();
 
@@ -128,7 +128,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.equal(counted.rows[0]?.[0], String(stored(range.from, range.to).length));
   });
 
-  it('gives 25,000 rows of a query that is asked and paid for once', async () => {
+  it('gives 25,000 rows of a query that is asked and paid for once @slow', async () => {
     await begin();
     const more = Array.from({ length: 22_000 }, (_, index) => ({
       timestamp: start + 60_000 + (index % 9000),
@@ -160,7 +160,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     ['answers that never come', { kind: 'dropBeforeAnswer' }, { probability: 0.3 }],
     ['credentials that expire once', { kind: 'expiredToken' }, { after: 5, next: 1 }],
   ] as const) {
-    it(`loses and doubles nothing through ${what}`, async () => {
+    it(`loses and doubles nothing through ${what} @slow`, async () => {
       await begin({ insights: { runningMs: 60_000 } }, false);
       endpoint.faults.add(fault, scope);
       const table = await run();
@@ -169,7 +169,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     });
   }
 
-  it('waits for its turn where the account runs as many queries as it may', async () => {
+  it('waits for its turn where the account runs as many queries as it may @slow', async () => {
     await begin({ insights: { scheduledMs: 0, runningMs: 1000, concurrent: 1 } }, false);
     for (const table of await Promise.all([run(), run(), run()])) {
       assert.deepEqual(messages(table), stored());
@@ -209,7 +209,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.equal(asked('StartQuery'), 2);
   });
 
-  it('finds the quota of requests a second', async () => {
+  it('finds the quota of requests a second @slow', async () => {
     // Source: CloudWatch Logs quotas.
     const quotas = { StartQuery: { perSecond: 10 }, GetQueryResults: { perSecond: 10 } };
     await begin({ insights: { scheduledMs: 200, runningMs: 3000 }, quotas }, false);
@@ -218,7 +218,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     }
   });
 
-  it('asks for a sign-in where credentials stay expired', async () => {
+  it('asks for a sign-in where credentials stay expired @slow', async () => {
     await begin();
     endpoint.faults.add({ kind: 'expiredToken' }, { operation: 'GetQueryResults' });
     await assert.rejects(run(), (error) => {

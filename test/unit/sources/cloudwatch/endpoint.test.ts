@@ -63,7 +63,7 @@ describe('CloudWatch source at an endpoint', () => {
     await files.remove();
   });
 
-  it('reads what the sample holds, event for event, in both directions', async () => {
+  it('reads what the sample holds, event for event, in both directions @slow', async () => {
     const source = await start({ pageLimits: { events: 40 } });
     const sample = new SampleSource();
     await fillWithSample(endpoint, sample);
@@ -99,7 +99,7 @@ describe('CloudWatch source at an endpoint', () => {
     }
   });
 
-  it('makes many requests at once under one signal without a warning of a leak', async () => {
+  it('makes many requests at once under one signal without a warning of a leak @slow', async () => {
     const source = await start({ pageLimits: { events: 1 }, latencyMs: 5 });
     const events = Array.from({ length: 5 }, (_, timestamp) => ({ timestamp, message: 'Time' }));
     endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', events);
@@ -276,7 +276,7 @@ describe('CloudWatch source at an endpoint', () => {
     assert.equal(asked('GetLogEvents'), 1);
   });
 
-  it('goes on from the place of an earlier page', async () => {
+  it('goes on from the place of an earlier page @slow', async () => {
     const source = await start({ pageLimits: { events: 30 } });
     await fillWithSample(endpoint, new SampleSource());
     const stream = await firstStream(source);

@@ -105,7 +105,7 @@ describe('a fetch from an endpoint', () => {
     assert.deepEqual(kept, rest);
   }
 
-  it('gives what the paginators of the SDK give', async () => {
+  it('gives what the paginators of the SDK give @slow', async () => {
     await serve(1500, { pageLimits: { events: 40 } });
     const client = new CloudWatchLogsClient({
       endpoint: endpoint.url,
@@ -163,7 +163,7 @@ describe('a fetch from an endpoint', () => {
       });
     }
 
-    it('when all of that comes together', async () => {
+    it('when all of that comes together @slow', async () => {
       await serve(600);
       for (const [, fault, scope] of faults) {
         if (scope.probability === undefined) continue;
@@ -177,7 +177,7 @@ describe('a fetch from an endpoint', () => {
     });
   });
 
-  it('serves two windows that read the same stream at once, and a third one from what they kept', async () => {
+  it('serves two windows that read the same stream at once, and a third one from what they kept @slow', async () => {
     await serve(600);
     endpoint.faults.add({ kind: 'throttling' }, { probability: 0.2 });
     const windows = [scratch.other(), scratch.other()];
@@ -209,7 +209,7 @@ describe('a fetch from an endpoint', () => {
       ['when credentials are revoked', 'unrecognizedClient', /does not accept the access key/],
       ['when a permission is taken away', 'accessDenied', /do not allow logs:GetLogEvents/],
     ] as const) {
-      it(`${what}, and fetches only that when it is right again`, async () => {
+      it(`${what}, and fetches only that when it is right again @slow`, async () => {
         await serve(600);
         const off = endpoint.faults.add({ kind }, { after: 7 });
 
@@ -292,7 +292,7 @@ describe('a fetch from an endpoint', () => {
     });
   });
 
-  it('takes in what arrives, late and out of order, before its time is read, and finds the rest the next time', async () => {
+  it('takes in what arrives, late and out of order, before its time is read, and finds the rest the next time @slow', async () => {
     let asked = 0;
     let arriving = true;
     /** When each late event arrived, by its text. Unix ms. */

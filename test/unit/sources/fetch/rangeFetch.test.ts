@@ -66,7 +66,7 @@ describe('fetching a time range', () => {
     return fetch;
   }
 
-  it('brings every event once, in order, whatever times they have and however pages come', async () => {
+  it('brings every event once, in order, whatever times they have and however pages come @slow', async () => {
     const times = fc.array(
       fc.oneof(
         fc.integer({ min: 0, max: 40 }), // many per millisecond
@@ -125,7 +125,7 @@ describe('fetching a time range', () => {
     assert.equal((await spooled(spool)).at(-1)?.message, 'event 999\n');
   });
 
-  it('asks for little more than the pages there are', async () => {
+  it('asks for little more than the pages there are @slow', async () => {
     const source = new MemorySource(evenly(6000), 30);
 
     await toEnd(fetchOf(source));
@@ -152,7 +152,7 @@ describe('fetching a time range', () => {
       return seen;
     }
 
-    it('has no more lanes than that has requests for, and hardly asks for a page in vain', async () => {
+    it('has no more lanes than that has requests for, and hardly asks for a page in vain @slow', async () => {
       const source = new MemorySource(evenly(6000), 30);
       const seen = slowly(source);
       const window = scratch.other({ files: memoryFiles() });
@@ -183,7 +183,7 @@ describe('fetching a time range', () => {
     });
   });
 
-  it('asks for little more where long silences lie between the events', async () => {
+  it('asks for little more where long silences lie between the events @slow', async () => {
     const times = Array.from(
       { length: 5000 },
       (_, index) => start + index * 10 + Math.floor(index / 170) * 36_000_000,
@@ -197,7 +197,7 @@ describe('fetching a time range', () => {
     assert.ok(source.asked <= 215, `${source.asked} pages for 200`);
   });
 
-  it('cuts again what turns out dense', async () => {
+  it('cuts again what turns out dense @slow', async () => {
     const lonely = [start, start + 1_000_000_000];
     const dense = Array.from({ length: 5000 }, (_, index) => start + 700_000_000 + index);
     const source = new MemorySource(eventsAt([...lonely, ...dense]), 50);

@@ -28,7 +28,7 @@ describe('the reader of ranges', () => {
 
   const reader = (): RangeReader => new RangeReader(scratch.spool, clock, () => 0.5);
 
-  it('names every part that it has not read of a range that is too long for a document', async () => {
+  it('names every part that it has not read of a range that is too long for a document @slow', async () => {
     const stored = events(start, 120, 1000, 'x'.repeat(1_000_000));
     const source = new MemorySource(stored, 2);
     const range = { from: start, to: start + 120_000 };
@@ -71,7 +71,7 @@ describe('the reader of ranges', () => {
     });
   }
 
-  it('does not let grow what it keeps of a log that is read again and again', async () => {
+  it('does not let grow what it keeps of a log that is read again and again @slow', async () => {
     const range = { from: start - hour, to: endOfTime };
     const source = new MemorySource(events(start - hour, 60, 60_000, 'x'.repeat(1000)), 100);
     let shown: readonly StoredEvent[] = [];

@@ -29,7 +29,7 @@ describe('opening a compressed log', () => {
   before(() => (folder = mkdtempSync(path.join(tmpdir(), 'logs-'))));
   after(() => rmSync(folder, { recursive: true }));
 
-  it('reads members of gzip back to back, in chunks of any size', async () => {
+  it('reads members of gzip back to back, in chunks of any size @slow', async () => {
     await fc.assert(
       fc.asyncProperty(storedEvents, fc.integer({ min: 1, max: 3000 }), async (some, size) => {
         const bytes = Buffer.concat(some.map((event) => gzipSync(subscriptionRecord([event]))));
@@ -63,7 +63,7 @@ describe('opening a compressed log', () => {
     assert.deepEqual(messages(await piped([gzipSync(bytes)])), stored);
   });
 
-  it('gives what a compressed file holds before a cut at any byte, and says that it is cut', async () => {
+  it('gives what a compressed file holds before a cut at any byte, and says that it is cut @slow', async () => {
     const short = Buffer.from(stored.slice(0, 4).join('\n'));
     const bytes = gzipSync(short);
     let most = 0;
@@ -101,7 +101,7 @@ describe('opening a compressed log', () => {
     );
   });
 
-  it('gives every event before a fault in a long member of a file, and nearly every one of a pipe', async () => {
+  it('gives every event before a fault in a long member of a file, and nearly every one of a pipe @slow', async () => {
     const random = seededRandom(3);
     const audit = stored.filter((message) => message.startsWith('Time'));
     const texts = Array.from({ length: 3500 }, (_, index) => {
@@ -137,7 +137,7 @@ describe('opening a compressed log', () => {
     );
   });
 
-  it('stops unpacking at the limit on the size or the ratio, and says what to do', async () => {
+  it('stops unpacking at the limit on the size or the ratio, and says what to do @slow', async () => {
     const bomb = gzipSync(Buffer.concat([raw, Buffer.alloc(2 << 20, 0x20)]));
     const ratioFrom = 1 << 20;
     for (const limits of [{ size: ratioFrom }, { ratio: 100, ratioFrom }]) {

@@ -36,7 +36,7 @@ function assertParts(text: string, firstSize: number, size: number): void {
   assert.deepEqual(tableRows(table), tableRows(indexBytes(log, bytes.length)));
 }
 
-describe('a log cut into parts', () => {
+describe('a log cut into parts @slow', () => {
   it('has the same rows as all of it in one pass, wherever it is cut', () => {
     fc.assert(
       fc.property(
@@ -76,7 +76,7 @@ describe('an indexed file', () => {
     return file;
   }
 
-  it('has the same rows from workers as from one pass', async () => {
+  it('has the same rows from workers as from one pass @slow', async () => {
     const text = auditLogText(3000, 5);
     const file = written('workers.log', text);
     const expected = tableRows(AuditLog.of(text).table);
@@ -86,7 +86,7 @@ describe('an indexed file', () => {
     }
   });
 
-  it('has more names than the scanner can number, and leaves few of them to the decoder', async () => {
+  it('has more names than the scanner can number, and leaves few of them to the decoder @slow', async () => {
     const [login] = /Time.*\nSeq(?:.+\n)+User Name.*\n(?:.+\n)*\n/.exec(auditLogText(100, 5))!;
     const names = Array.from({ length: 60_000 }, (_, at) => `payments-${at}-eu-central`);
     const text = names.map((name) => login.replace(/(?<=\nUser Name : ).*/, name)).join('');
@@ -105,7 +105,7 @@ describe('an indexed file', () => {
     assert.deepEqual(found, names);
   });
 
-  it('shows its first events while the rest is indexed, and then more in their order', async () => {
+  it('shows its first events while the rest is indexed, and then more in their order @slow', async () => {
     const text = auditLogText(3000, 6);
     const file = written('progress.log', text);
     const seen: number[] = [];
@@ -154,7 +154,7 @@ describe('an indexed file', () => {
     assert.throws(() => rotated.eventAlone(0), /rotated/);
   });
 
-  it('says that it was cut while it was indexed, whichever thread meets its end', async () => {
+  it('says that it was cut while it was indexed, whichever thread meets its end @slow', async () => {
     const file = written('cut.log', auditLogText(300, 8));
     const opened = new RawFile(file, { workers: 1, partSize: 60_000 }).whole(() => {
       truncateSync(file, 0);
@@ -168,7 +168,7 @@ describe('an indexed file', () => {
     });
   });
 
-  it('ends when it is aborted, with the reason of the signal', async () => {
+  it('ends when it is aborted, with the reason of the signal @slow', async () => {
     const file = written('abort.log', auditLogText(3000, 8));
     const abort = new AbortController();
     const opened = new RawFile(file, {

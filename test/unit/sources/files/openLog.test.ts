@@ -62,7 +62,7 @@ describe('opening a log', () => {
     });
   }
 
-  it('gives the same, however a damaged file is cut, compressed or not', async () => {
+  it('gives the same, however a damaged file is cut, compressed or not @slow', async () => {
     const pool = eventPool(1);
     await fc.assert(
       fc.asyncProperty(fc.integer(), fc.boolean(), async (seed, isCompressed) => {
@@ -95,7 +95,7 @@ describe('opening a log', () => {
     }
   });
 
-  it('waits for as much of a pipe as shows the form, wherever it pauses', async () => {
+  it('waits for as much of a pipe as shows the form, wherever it pauses @slow', async () => {
     const cuts = [60, 120, 240, 360, 480];
     const reads = [...textForms, ...recordForms].flatMap(({ title, write: make }) => {
       const bytes = Buffer.from(make(events));
@@ -254,7 +254,7 @@ describe('opening a log', () => {
     assert.deepEqual(records, stored);
   });
 
-  it('gives what was read of a file that became shorter meanwhile, and says so', async () => {
+  it('gives what was read of a file that became shorter meanwhile, and says so @slow', async () => {
     const file = write(
       'rotated.log',
       Buffer.concat(Array.from({ length: 600 }, () => Buffer.from(raw))),

@@ -93,7 +93,7 @@ describe('a run of Logs Insights', () => {
     assert.ok(progress.some(({ rows }) => rows === 20_000));
   });
 
-  it('says that there may be more where the rows are as many as the service gives', async () => {
+  it('says that there may be more where the rows are as many as the service gives @slow', async () => {
     for (const [maxOfService, count] of [
       [100_000, '100,000'],
       [10_000, '10,000'],

@@ -118,7 +118,7 @@ describe('the library of queries', () => {
     assert.ok(audit.length > 1900, String(audit.length));
   });
 
-  it('reads every field as the decoder does', async () => {
+  it('reads every field as the decoder does @slow', async () => {
     const table = await tableOf(
       `${auditParse}\n| filter ispresent(opcode)\n| display @logStream, @timestamp, sequence, rebootCounter, opcode, sessionHandle, responseText, userName, userType, targetUserName, targetUserType, privateKey, publicKey, key, failure`,
     );
@@ -241,7 +241,7 @@ describe('the library of queries', () => {
     assert.deepEqual(hours, hours.toSorted().reverse());
   });
 
-  it('lists the history of keys, and of one where the comment is taken away', async () => {
+  it('lists the history of keys, and of one where the comment is taken away @slow', async () => {
     const withKeys = audit.filter((event) =>
       Object.values(keys(event)).some((handle) => handle !== undefined),
     );

@@ -13,7 +13,7 @@ import { sampleSeed, sampleTexts } from '../../../fixtures/sample/sampleTexts';
 import { tellStory } from '../../../fixtures/sample/story';
 
 describe('the files of the sample', () => {
-  it('are what the generator makes', () => {
+  it('are what the generator makes @slow', () => {
     const texts = sampleTexts();
     const files = readdirSync(sampleFolder, { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.gz'))

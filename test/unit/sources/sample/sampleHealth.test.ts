@@ -34,7 +34,7 @@ describe('the health of the sample cluster', () => {
     return found;
   }
 
-  it('has every metric of the HSMs that are in the cluster', async () => {
+  it('has every metric of the HSMs that are in the cluster @slow', async () => {
     for (const metric of metricNames) {
       for (const hsm of [first, replacement]) {
         const { times } = await series(metric, hsm, sampleNow - hour, sampleNow);

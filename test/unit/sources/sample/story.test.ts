@@ -107,7 +107,7 @@ describe('sample story', () => {
     assert.ok(text.length < 300_000, String(text.length));
   });
 
-  it('numbers every stream from 0 without a gap', () => {
+  it('numbers every stream from 0 without a gap @slow', () => {
     for (const { name, events } of seeds.flatMap(hsms)) {
       const numbers = events.map(({ message }) => fieldOf(audit(message), 'sequence')!.value);
       assert.deepEqual(
@@ -118,7 +118,7 @@ describe('sample story', () => {
     }
   });
 
-  it('says the same time in both forms and as the time of the stored event, in rising order', () => {
+  it('says the same time in both forms and as the time of the stored event, in rising order @slow', () => {
     for (const { name, events } of seeds.flatMap(hsms)) {
       let before = 0n;
       for (const { timestamp, message } of events) {
@@ -328,7 +328,7 @@ describe('sample story', () => {
     }
   });
 
-  it('never lets two clients hold one connection at the same time', () => {
+  it('never lets two clients hold one connection at the same time @slow', () => {
     for (const seed of seeds) {
       const holders = new Map<string, string>();
       for (const { hsm, handle, opcode, user, target, response } of told(seed)) {

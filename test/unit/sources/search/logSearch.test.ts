@@ -74,7 +74,7 @@ describe('searching a cluster', () => {
     { text: 'Public Key Handle' },
   ];
   for (const query of queries) {
-    it(`finds exactly what the service holds: ${JSON.stringify(query)}`, async () => {
+    it(`finds exactly what the service holds: ${JSON.stringify(query)} @slow`, async () => {
       const { events, unread, failure } = await search(query);
       assert.deepEqual(texts(events), wanted(query));
       assert.ok(events.length > 0, 'the sample has no such event');
@@ -82,7 +82,7 @@ describe('searching a cluster', () => {
     });
   }
 
-  it('gives events in their order', async () => {
+  it('gives events in their order @slow', async () => {
     const { events } = await search({});
     const times = events.map(({ timestamp }) => timestamp);
     assert.deepEqual(
@@ -114,7 +114,7 @@ describe('searching a cluster', () => {
     assert.deepEqual(texts(events), texts(matching(query, inside, ({ message }) => message)));
   });
 
-  it('shares among its readers a slice that turns out dense, and asks for nothing twice', async () => {
+  it('shares among its readers a slice that turns out dense, and asks for nothing twice @slow', async () => {
     // All events lie at the end of 40 years, in one of the slices.
     const long = { from: range.from - 40 * 365 * 86_400_000, to: range.to };
     endpoint.requests.length = 0;
@@ -130,7 +130,7 @@ describe('searching a cluster', () => {
     assert.ok(endpoint.requests.length < 8 + 3 * (stored.length / 40));
   });
 
-  it('says how much it has searched, never less than before', async () => {
+  it('says how much it has searched, never less than before @slow', async () => {
     const parts: number[] = [];
     await searchLogs(
       source,
@@ -218,7 +218,7 @@ describe('searching a cluster', () => {
     assert.deepEqual([found.length, unread, failure], [200, [], undefined]);
   });
 
-  it('finds the same whatever order pages have over the streams', async () => {
+  it('finds the same whatever order pages have over the streams @slow', async () => {
     const other = await startEndpoint({
       pageLimits: { events: 40 },
       dialect: { streamsInTurn: true },
@@ -236,7 +236,7 @@ describe('searching a cluster', () => {
     }
   });
 
-  it('searches more streams than the service takes names of', async () => {
+  it('searches more streams than the service takes names of @slow', async () => {
     const names = [...new Set(stored.map(({ stream }) => stream))].slice(0, 2);
     const streams = [...names, ...Array.from({ length: 99 }, (_, index) => `hsm-${index}`)];
     const { events } = await search({}, { streams });
@@ -257,7 +257,7 @@ describe('searching a cluster', () => {
     );
   });
 
-  it('finds the same through throttling, empty pages and failures of the service', async () => {
+  it('finds the same through throttling, empty pages and failures of the service @slow', async () => {
     endpoint.faults.add({ kind: 'emptyPage' }, { operation: 'FilterLogEvents', next: 5 });
     endpoint.faults.add({ kind: 'internalFailure' }, { operation: 'FilterLogEvents', next: 3 });
     endpoint.faults.add({ kind: 'throttling' }, { operation: 'FilterLogEvents', next: 3 });

@@ -160,7 +160,7 @@ describe('a live tail', () => {
     assert.deepEqual(texts.slice(300).sort(), live.sort());
   });
 
-  it('gives all of a backlog whose pages take longer to come than the time that they span', async () => {
+  it('gives all of a backlog whose pages take longer to come than the time that they span @slow', async () => {
     const old = (_: unknown, index: number): StoredEvent =>
       event(now - 590_000 + index, `${index}`);
     source.add('hsm-a', ...Array.from({ length: 1000 }, old));
@@ -275,7 +275,7 @@ describe('a live tail', () => {
     assert.deepEqual(states, []);
   });
 
-  it('where nobody can be seen to look, polls after three hours and begins no other session', async () => {
+  it('where nobody can be seen to look, polls after three hours and begins no other session @slow', async () => {
     source.add('hsm-a');
     whyNotLive = liveForOneSession(clock);
     void clock.sleep(3.5 * hour).then(() => source.add('hsm-a', event(clock.now(), 'polled')));

@@ -172,7 +172,7 @@ describe('a tail by polling', () => {
     await assert.rejects(ending, { message: 'Gone.' });
   });
 
-  it('keeps its memory flat over ten minutes of 500 events a second, and loses none', async () => {
+  it('keeps its memory flat over ten minutes of 500 events a second, and loses none @slow', async () => {
     let given = 0;
     let last = '';
     // Generate events on demand, as the whole log would be too large to hold.

@@ -50,7 +50,7 @@ describe("the work on an explorer's model", () => {
     return { model, work, update };
   }
 
-  it('answers a search between any two steps of explaining, which still comes to its end', async () => {
+  it('answers a search between any two steps of explaining, which still comes to its end @slow', async () => {
     const typed = [''];
     const answered: string[] = [];
     const { model, work, update } = stepwise(() => {
@@ -67,7 +67,7 @@ describe("the work on an explorer's model", () => {
     assert.deepEqual(model.overview.findings, findings);
   });
 
-  it('shows the top of a large table, and then finishes it unasked', async () => {
+  it('shows the top of a large table, and then finishes it unasked @slow', async () => {
     const duringRests: unknown[] = [];
     const { model, work, update } = stepwise(undefined, () => {
       duringRests.push(model.overview.hasMoreLines);

@@ -131,7 +131,7 @@ describe('the timeline of a health view', () => {
     assert.deepEqual(timelineEvents([], [event]).timeline.kinds, ['a\\u202eb']);
   });
 
-  it('has room for as many names as there are events', () => {
+  it('has room for as many names as there are events @slow', () => {
     const count = 70_000;
     const events = Array.from({ length: count }, (_, index) =>
       trailEvent({

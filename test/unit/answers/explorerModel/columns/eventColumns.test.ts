@@ -5,7 +5,7 @@ import { EventColumns } from '../../../../../src/answers/explorerModel/columns/e
 import { auditLogText } from '../../../../bench/fixtures/auditLog';
 
 describe('the columns of many small logs', () => {
-  it('hold each event once and in order, without a merge for each log', () => {
+  it('hold each event once and in order, without a merge for each log @slow', () => {
     const texts = auditLogText(600, 3).trim().split('\n\n');
     // Newest first, and each overlaps the next.
     const logs = texts

@@ -29,7 +29,7 @@ describe("a search in the explorer's columns", () => {
   const stories = recordLogs(clusterStory().events).map(({ log }) => log);
   const [story = AuditLog.of('')] = stories;
 
-  it('finds a number, bare or in a field, where the decoded events have it', () => {
+  it('finds a number, bare or in a field, where the decoded events have it @slow', () => {
     const logs = fc.oneof(
       auditLogs.map(({ text }) => AuditLog.of(text)),
       fc.constantFrom(...stories),

@@ -88,7 +88,7 @@ describe('the Findings view', () => {
     );
   });
 
-  it('counts no more events in an incident than Show events finds', () => {
+  it('counts no more events in an incident than Show events finds @slow', () => {
     const model = explore();
     for (const { size, search = '', headline } of shownFindings(model).verdict!.incidents.items) {
       atOnce(model.search(search));
@@ -109,7 +109,7 @@ describe('the Findings view', () => {
     );
   });
 
-  it('keeps what audit --where keeps, but every incident whole', () => {
+  it('keeps what audit --where keeps, but every incident whole @slow', () => {
     const [model, view, whole] = [explore(), new FindingsModel(), audit()];
     for (const search of ['key:262155', 'by:backup_officer', 'is:failed', 'user:signing_app']) {
       atOnce(model.search(search));

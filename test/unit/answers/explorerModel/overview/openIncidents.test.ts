@@ -53,7 +53,7 @@ describe('the incidents in the explorer', () => {
     assert.equal(overview.findings[0]?.incident?.when, 'yesterday at 18:31, ongoing');
   });
 
-  it('each link to a search that shows every step, marked', () => {
+  it('each link to a search that shows every step, marked @slow', () => {
     const model = explore(logs);
     for (const [index, { steps, headline }] of audited().entries()) {
       const overview = atOnce(model.search(model.facts.incidents[index]?.search ?? ''));

@@ -4,7 +4,7 @@ import type { ExplorerModel } from '../../../../../src/answers/explorerModel/exp
 import { busyDays } from '../../../../fixtures/cluster/clusterStory';
 import { eventLinesOf, exploredCluster, linesOf } from '../../../../fixtures/exploredCluster';
 
-describe('the top of a large table', () => {
+describe('the top of a large table @slow', () => {
   let whole: ExplorerModel;
   let model: ExplorerModel;
   before(() => {

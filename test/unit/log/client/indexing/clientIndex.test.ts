@@ -59,7 +59,7 @@ describe('the index of a client log', () => {
     ['timestamp,message', ''],
     ['timestamp,message,logStreamName', ',ecs/signer/1'],
   ]) {
-    it(`has a row for each message of a CSV file with ${header}, if they end with a newline`, () => {
+    it(`has a row for each message of a CSV file with ${header}, if they end with a newline @slow`, () => {
       for (const count of [2, 2000]) {
         const messages = Array.from({ length: count }, (_, at) => unavailable(at));
         const csv = messages.map((message) => `1773285127140,"${message}\n"${rest}\r\n`);
@@ -76,7 +76,7 @@ describe('the index of a client log', () => {
     assert.deepEqual(rowsOf(atOnce(clientLogOf(`${clientRecord()}\n"\n`))).at(-1), [2, '"']);
   });
 
-  it('has few kinds when each line is unique, and still finds each key', () => {
+  it('has few kinds when each line is unique, and still finds each key @slow', () => {
     const lines = Array.from(
       { length: 3000 },
       (_, at) => `${unavailable(at)}\napp ${at.toString(36)}`,
@@ -136,7 +136,7 @@ describe('the index of a client log', () => {
       );
     });
 
-    it('says that audit events were appended to it', async () => {
+    it('says that audit events were appended to it @slow', async () => {
       const { notes } = (await read(`${clientRecord()}\n`.repeat(1000) + loginOf('bob')))!;
       assert.match(notes.join(), /also contains audit events/);
     });

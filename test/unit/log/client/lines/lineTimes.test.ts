@@ -76,7 +76,7 @@ describe('the time of an application’s line', () => {
     'events with sorted members': sorted,
     results,
   })) {
-    it(`is that of its event among CloudWatch’s ${name}`, () => {
+    it(`is that of its event among CloudWatch’s ${name} @slow`, () => {
       const pasted = (value: unknown) => `$ aws logs filter-log-events\n${indented(value)}`;
       for (const print of [indented, pasted, JSON.stringify]) {
         const many = new Array<unknown[]>(200).fill(list).flat();

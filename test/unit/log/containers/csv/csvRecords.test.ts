@@ -25,7 +25,7 @@ describe('CSV that lost a closing quote', () => {
     });
   }
 
-  it('hides no other event where a quote was lost or put in anywhere', () => {
+  it('hides no other event where a quote was lost or put in anywhere @slow', () => {
     const events = sampleEvents(1, 6);
     const whole = events.map(({ message }) => message);
     for (const { title, write } of csv) {

@@ -38,7 +38,7 @@ describe('flat JSON', () => {
     }
   });
 
-  it('is read as the events that it was made from, however it is written and cut', () => {
+  it('is read as the events that it was made from, however it is written and cut @slow', () => {
     const styles = fc.record({
       indent: fc.constantFrom(0, 1, 2),
       around: fc.constantFrom(['', '\n', ''], ['', '', ''], ['[', ', ', ']'], ['', '\n\n', '\n']),
@@ -66,7 +66,7 @@ describe('flat JSON', () => {
     );
   });
 
-  it('is one event for any object with two known keys, each of its members a line', () => {
+  it('is one event for any object with two known keys, each of its members a line @slow', () => {
     const key = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 12 }),
       fc.constantFrom(
@@ -210,7 +210,7 @@ describe('our own exports', () => {
     );
   });
 
-  it('say the same where a tool has joined the names of their members with any sign', () => {
+  it('say the same where a tool has joined the names of their members with any sign @slow', () => {
     const audit = lines.filter((line) => line.includes('"kind":"audit"'));
     for (const sign of ['.', '_', ':', '/', ' ']) {
       const flat = audit.map((line) =>

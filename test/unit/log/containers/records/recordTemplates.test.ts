@@ -146,7 +146,7 @@ function storedEvents(seed: number): readonly StoredEvent[] {
 /** Templates do not cover pages of events, unknown member names or dateless times. */
 const isUnknown = /back to back|forwarder|success alone|Toolkit's/;
 
-describe('records that are alike', () => {
+describe('records that are alike @slow', () => {
   it('are indexed with the text, stream and place of each record, also once spilled', async () => {
     const lines = storedEvents(21).map(({ stream, message }) =>
       JSON.stringify({ logStreamName: stream, message }),

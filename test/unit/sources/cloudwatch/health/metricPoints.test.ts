@@ -71,7 +71,7 @@ describe('the metrics of a cluster by way of CloudWatch', () => {
     );
   });
 
-  it('follows the pages of an answer with many points', async () => {
+  it('follows the pages of an answer with many points @slow', async () => {
     const whole = await served.source().metrics(cluster, day);
     const paged = served.source({
       apis: {

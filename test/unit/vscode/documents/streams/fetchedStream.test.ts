@@ -256,7 +256,7 @@ describe('a stream that is open', () => {
       assert.equal(again.eventCount, 20);
     });
 
-    it('begins at its newest page where nothing of it is kept and the service gives too much', async () => {
+    it('begins at its newest page where nothing of it is kept and the service gives too much @slow', async () => {
       const big = 'x'.repeat(1_000_000);
       const stored = events(60).map((event) => ({ ...event, message: event.message + big }));
       const source = new MemorySource(stored, 2);
