@@ -36,6 +36,8 @@ export async function rowMenu(
       .then(() => true, ignoreTimeout);
     if (left <= 1) return menuItem(window, item);
     if (isMeant && (await menuItem(window, item, picksMs).then(() => true, ignoreTimeout))) return;
+    const problem = isMeant ? 'the item was disabled or gone' : 'it did not open';
+    console.log(`    tried again: the menu of ${label} (${problem})`);
     await window.page.keyboard.press('Escape');
   }
 }
