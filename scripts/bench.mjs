@@ -37,6 +37,7 @@ const benches = [
   },
   { name: 'record', what: 'replay a million events of three HSMs beside awk' },
   { name: 'audit', what: 'audit 50 MB of envelope encryption beside state', bundles: true },
+  { name: 'verdict', what: 'audit 1 GB beside state and wc, and many exceptions', bundles: true },
   { name: 'assistant', what: 'questions of an assistant on those 50 MB', bundles: true },
   { name: 'inventory', what: 'the Keys view with 16,666 keys beside Events' },
   {

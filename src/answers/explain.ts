@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { describeOpcode } from '../cluster/describe/describeName';
+import { describeRule } from '../cluster/findings/describeRule';
 import { ClientFailures } from '../log/client/clientFailures';
 import { clientOutcome } from '../log/client/lineRoles';
 import {
@@ -38,11 +39,14 @@ export interface Explanations {
 }
 
 /**
- * Explains codes, or else the words as one text of one or more lines.
+ * Explains codes or the ids of rules, or else the words as one text of one or more lines.
  * @param iso chooses the time zone; by default, times are as printed
  */
 export async function explainWords(words: readonly string[], iso?: IsoTime): Promise<Explanations> {
   if (words.length > 0 && words.every(isCode)) return explainCodes(words);
+  const rules = words.flatMap((word) => describeRule(word) ?? []);
+  if (rules.length > 0 && rules.length === words.length)
+    return { descriptions: rules, isExplained: true, unknownCodes: [] };
   const text = words.join(' ');
   const reader = new ClientReader(text);
   return explainLog([reader.read(new TextEncoder().encode(text)), reader.end()], iso);

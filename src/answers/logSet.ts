@@ -51,6 +51,12 @@ export class LogSet {
     return this.logs.some(({ isPart, missing }) => isPart === true || missing !== undefined);
   }
 
+  /** When the logs were fetched from AWS, Unix µs; undefined if any of them is a file. */
+  get readAt(): number | undefined {
+    const first = this.logs.reduce((least, { readAt = NaN }) => Math.min(least, readAt), Infinity);
+    return Number.isFinite(first) ? first * 1000 : undefined;
+  }
+
   /** The lists of keys and users that came with the logs. The `names` of the record joins them to it. */
   get listings(): readonly NamedListing[] {
     return [...new Set(this.logs.flatMap(({ listings }) => listings ?? []))];

@@ -22,6 +22,8 @@ export interface NamedLog {
   readonly clusters?: ReadonlySet<string>;
   /** Whether it is known to hold only some of its HSM's time. */
   readonly isPart?: boolean;
+  /** For a log that was fetched from AWS up to the present: when, Unix ms. */
+  readonly readAt?: number | undefined;
   /** The file, pipe or log group that it was read from. */
   readonly input?: LogInput;
   /** For a log extracted from JSON or CSV: an event's offset there, in UTF-16 code units. */

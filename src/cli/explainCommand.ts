@@ -10,14 +10,14 @@ import { pastedPieces } from '../answers/input/clientFiles';
 
 export const explain: Command = {
   name: 'explain',
-  operands: 'CODE|TEXT…',
+  operands: 'CODE|RULE|TEXT…',
   options: {
     local: { about: () => l10n.t('show times in the local time zone (default: as printed)') },
   },
-  summary: () => l10n.t('explain a code or log line, and what to do about it'),
+  summary: () => l10n.t('explain a code, rule or log line, and what to do about it'),
   about: () =>
     l10n.t(
-      'Explains what codes, messages and opcodes mean, what usually causes them and what to do. TEXT is one or more lines from a client, an application or an audit log, in quotes; - reads it from standard input. Given several lines, it explains each distinct failure once.',
+      'Explains what codes, messages and opcodes mean, what usually causes them and what to do. RULE is the id of a built-in rule of audit. TEXT is one or more lines from a client, an application or an audit log, in quotes; - reads it from standard input. Given several lines, it explains each distinct failure once.',
     ),
   exits: () => [
     l10n.t('an explanation was printed'),

@@ -8,6 +8,8 @@ export interface Io extends Disk {
   /** The terminal's width in columns, if there is one. */
   readonly width?: number;
   readonly hasColours?: boolean;
+  /** The time at which a log group counts as read, Unix ms; by default the system's. */
+  readonly now?: (() => number) | undefined;
   /**
    * Sets the status line, which lasts until the next output. An empty string clears it. Undefined
    * if standard error is not a terminal. It does nothing in the first two seconds.

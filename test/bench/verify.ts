@@ -4,11 +4,12 @@
  * node out/test/bench/verify.js [BUNDLE_FOLDER]
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { busyHsm, writeBusyYear } from './fixtures/busyYear';
 import { amount, mediansInTurn } from './measure';
+import { PeakMemory } from './peakMemory';
 import { type Figure, printReport, ratio, runBench, sizeWords, timeWords } from './report';
 import { runProcess } from './wholeProcess';
 
@@ -22,31 +23,17 @@ const cli =
     : path.join(bundles, 'cli.js');
 
 function verifyBench(folder: string): void {
-  const [log = '', saved = '', hook = '', peakFile = ''] = [
-    `${busyHsm}.log`,
-    'checkpoint.json',
-    'peak.cjs',
-    'peak',
-  ].map((name) => path.join(folder, name));
+  const log = path.join(folder, `${busyHsm}.log`);
+  const saved = path.join(folder, 'checkpoint.json');
   writeBusyYear(log, amount(1e9, 2e6));
-  // The command may run in a child process, so each process adds a line.
-  writeFileSync(
-    hook,
-    `process.on('exit', () => require('node:fs').appendFileSync(${JSON.stringify(peakFile)}, process.resourceUsage().maxRSS + '\\n'));`,
-  );
-  const peaks = new Map<string, number>();
-  const hooked = ['--require', hook, cli];
-  const notePeak = (command: string): void => {
-    const kilobytes = readFileSync(peakFile, 'utf8').split('\n').map(Number);
-    peaks.set(command, Math.max(peaks.get(command) ?? 0, 1024 * Math.max(...kilobytes)));
-    rmSync(peakFile);
-  };
+  const memory = new PeakMemory(folder);
+  const hooked = [...memory.nodeOptions, cli];
   const run =
     (command: string, ...words: readonly string[]) =>
     (): number => {
       const done = runProcess(process.execPath, [...hooked, command, log, ...words]);
       if (command === 'checkpoint') writeFileSync(saved, done?.output ?? '');
-      notePeak(command);
+      memory.note(command);
       return done?.ms ?? NaN;
     };
   const ms = mediansInTurn(
@@ -62,10 +49,10 @@ function verifyBench(folder: string): void {
   // The log has a gap, for which `check` exits with 1.
   const { status } = spawnSync(process.execPath, [...hooked, 'check', log], { stdio: 'ignore' });
   if (status !== 0 && status !== 1) throw new Error(`check: exit code ${status}`);
-  notePeak('check');
-  const [both, ofCheck = NaN] = [ms.sha256sum + ms.summary, peaks.get('check')];
+  memory.note('check');
+  const [both, ofCheck] = [ms.sha256sum + ms.summary, memory.of('check')];
   const figures = (['checkpoint', 'verify'] as const).flatMap((command): Figure[] => {
-    const peak = peaks.get(command) ?? NaN;
+    const peak = memory.of(command);
     return [
       {
         what: `\`${command}\``,

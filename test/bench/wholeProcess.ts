@@ -7,18 +7,20 @@ const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 /**
  * Times a command and captures its output. Uses a pipe, because grep stops at the first match when
  * writing to `/dev/null`.
+ * @param output `ignore` for a command that prints more than a megabyte
  * @returns undefined if the command is not installed
  * @throws Error if it fails
  */
 export function runProcess(
   command: string,
   args: readonly string[],
+  output: 'pipe' | 'ignore' = 'pipe',
 ): { readonly ms: number; readonly output: string } | undefined {
   const start = process.hrtime.bigint();
   const { status, stdout, stderr, error } = spawnSync(command, args, {
     encoding: 'utf8',
     env,
-    stdio: ['ignore', 'pipe', 'pipe'],
+    stdio: ['ignore', output, 'pipe'],
     maxBuffer: maxOutput,
   });
   const ms = Number(process.hrtime.bigint() - start) / 1e6;

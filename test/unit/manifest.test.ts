@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
-import { checks } from '../../src/cluster/check/checks';
-import { bundledRules } from '../../src/cluster/findings/rule';
+import { generatedParts, writtenPart } from '../fixtures/generatedFiles';
 
 interface Entry {
   readonly command?: string;
@@ -142,17 +141,16 @@ describe('the walkthrough', () => {
   });
 });
 
-describe('the setting cloudhsm.check.rules', () => {
-  it('offers every check and bundled rule, and accepts the ids of other rules', () => {
+describe('what is generated from the rules', () => {
+  for (const part of generatedParts()) {
+    it(`is up to date in ${part.file}, at ${part.at.join('.')}`, () => {
+      assert.deepEqual(writtenPart(part), part.value, 'Run `npm run generate`.');
+    });
+  }
+
+  it('leaves the setting open to the ids of other rules', () => {
     const { properties = {}, additionalProperties } =
       configuration.properties['cloudhsm.check.rules'] ?? {};
-    // What is observed outside the events has no place in a log, and so none in Problems.
-    const rules = bundledRules.filter(({ method }) => method !== 'observation');
-    const ids = [...checks.map(({ code }) => code), ...rules.map(({ id }) => id)];
-    assert.deepEqual(
-      ids.filter((id) => !(id in properties)),
-      [],
-    );
     assert.deepEqual(additionalProperties, Object.values(properties)[0]);
   });
 });

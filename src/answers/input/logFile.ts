@@ -47,6 +47,8 @@ export interface LogFile {
    * @throws ChangedFile unless it still holds them
    */
   readonly assertUnchanged?: () => Promise<void>;
+  /** For a log group: when its reading begins, Unix ms. */
+  readonly readAt?: number;
   /** For a log group that was read: asks AWS how well it keeps its events. */
   readonly safety?: ((hasKeyStore: boolean) => Promise<GroupSafety | undefined>) | undefined;
   /** For a log group that was read: asks AWS for the HSMs of its cluster; undefined if there is no such cluster. */

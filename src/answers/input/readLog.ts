@@ -45,7 +45,7 @@ export async function readLog(
       read.log ??= namedLog(
         parts,
         batch,
-        name,
+        file,
         inputOf(parts.log.table, batch.context.file !== undefined),
       );
     } else read.isClient = true;
@@ -60,7 +60,7 @@ export async function readLog(
 function namedLog(
   parts: FileParts,
   { context }: EventBatch,
-  fileName: string,
+  { name: fileName, readAt }: LogFile,
   input: LogInput,
 ): NamedLog {
   const { log, clusters, placeOf } = parts;
@@ -73,6 +73,7 @@ function namedLog(
     arn,
     clusters,
     input,
+    readAt,
     isOnDisk: true,
     ...(placeOf && { placeOf }),
   };

@@ -41,6 +41,7 @@ export function* verdictOf(
   const kept = safety === undefined ? [] : [observedSafety(safety, record, isSome)];
   const differingCopies = yield* differingCopiesOf(set);
   const scope = {
+    readAt: set.readAt,
     ...period,
     isPart: isSome,
     differingCopies,

@@ -51,7 +51,7 @@ export class FoundInRecord {
     const byLabel = new Set<unknown>(this.labelled.map(({ handle }) => String(handle)));
     const isOtherLife = ({ handle, made, time = made }: RecordRow): boolean =>
       byLabel.has(handle) &&
-      !isLabelled(exactOf(BigInt(String(handle))), Number(time ?? -Infinity));
+      !isLabelled(exactOf(BigInt(handle as string)), Number(time ?? -Infinity));
     return tables.map((table) => ({
       ...table,
       rows: table.rows.filter((row) => {

@@ -443,7 +443,12 @@ export class ClusterLogs implements ReadableLogs {
 
   private soFar(readTo = this.progressMessage): ReadLogs {
     const { indexed } = this.logs;
-    const logs = indexed.logs.map((log) => withListings(log, this.host.listings ?? []));
+    // The sample has no present.
+    const readAt = this.host.source().settings === undefined ? undefined : this.readAt;
+    const logs = indexed.logs.map((log) => ({
+      ...withListings(log, this.host.listings ?? []),
+      readAt,
+    }));
     return { ...indexed, logs, readTo, unread: this.unread().map(inUsecs) };
   }
 

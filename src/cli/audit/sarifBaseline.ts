@@ -3,12 +3,14 @@ import { readWhole, textOf } from '../../answers/input/wholeFile';
 import { noteText } from '../../answers/note';
 import { isOpen, type Finding } from '../../cluster/findings/finding';
 import {
+  isCovered,
   noveltyOf,
   type Novelty,
   type Reported,
   withoutReported,
 } from '../../cluster/findings/reported';
 import { levels } from '../../cluster/findings/rule';
+import { distinct, groupedBy } from '../../cluster/findings/series';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { readErrorMessage } from '../../sources/files/readErrors';
 import { type Io, tell } from '../io';
@@ -31,14 +33,28 @@ export function alertsOf(
   { findings, incidents }: Verdict,
   baseline: Baseline | undefined,
 ): readonly Alert[] {
-  const extents = new Map(incidents.map(({ id, extent }) => [id, extent]));
+  const byId = new Map(incidents.map((incident) => [incident.id, incident]));
   const fingerprintOf = fingerprinter();
+  const ofFirstVersion = [...(baseline?.values() ?? [])].filter((one) => one.isOfFirstVersion);
+  const byIncident = groupedBy(ofFirstVersion, ({ incident }) => incident);
+  const known = new Map(
+    (byIncident.size === 0 ? [] : incidents).map((incident) => [
+      incident.id,
+      distinct([incident.id, ...incident.names()]).flatMap((id) => byIncident.get(id) ?? []),
+    ]),
+  );
   return findings.filter(isOpen).map((finding) => {
-    const { identity, level, last, isState, incident = '' } = finding;
+    const { identity, otherIdentities, level, last, isState, incident } = finding;
     const fingerprint = fingerprintOf(identity);
-    const through = isState ? undefined : extents.get(incident)?.through;
-    const reported = { level, last, through };
-    const novelty = baseline && noveltyOf(reported, baseline.get(fingerprint));
+    const through = isState ? undefined : byId.get(incident ?? '')?.extent.through;
+    const reported = { level, last, through, incident };
+    if (baseline === undefined) return { finding, fingerprint, reported, novelty: undefined };
+    // Another rule may have told the same commands.
+    const before = [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))]
+      .map((one) => baseline.get(one))
+      .find((one) => one !== undefined);
+    const isKnown = before === undefined && isCovered(finding, known.get(incident ?? '') ?? []);
+    const novelty = isKnown ? 'unchanged' : noveltyOf(finding, reported, before);
     return { finding, fingerprint, reported, novelty };
   });
 }
@@ -52,8 +68,8 @@ export function newsOf(verdict: Verdict, baseline: Baseline | undefined): Verdic
 
 /** The properties of a SARIF result from which `readBaseline` restores `reported`. */
 export function reportedProperties({ finding, reported }: Alert): object {
-  const { level, last, through } = reported;
-  return { level, incident: finding.incident, lastUsecs: last, throughUsecs: through };
+  const { level, incident, last, through } = reported;
+  return { level, incident, ongoing: finding.isOngoing, lastUsecs: last, throughUsecs: through };
 }
 
 interface WrittenRun {
@@ -72,7 +88,7 @@ export async function readBaseline(file: string, io: Io): Promise<Baseline | nul
   let text: string | undefined;
   try {
     text = textOf(await readWhole(file, io));
-    return baselineOf((JSON.parse(text) as { runs: [WrittenRun] }).runs[0]);
+    return baselineOf(text);
   } catch (error) {
     const sentence =
       text === undefined
@@ -83,16 +99,19 @@ export async function readBaseline(file: string, io: Io): Promise<Baseline | nul
   }
 }
 
-/** @throws TypeError if the run has another shape */
-function baselineOf({ tool, results }: WrittenRun): Baseline {
+/** @throws Error if the text is not the SARIF of an audit */
+export function baselineOf(text: string): Baseline {
+  const [{ tool, results }] = (JSON.parse(text) as { runs: [WrittenRun] }).runs;
   if (tool.driver.name !== toolName) throw new TypeError('Another tool');
   return new Map(
     results.map(({ partialFingerprints, properties }) => {
-      const { lastUsecs, throughUsecs } = properties;
+      const { lastUsecs, throughUsecs, ongoing } = properties;
       const level = levels.find((one) => one === properties.level);
       if (level === undefined) throw new TypeError('No level');
       const through = typeof throughUsecs === 'number' ? throughUsecs : undefined;
-      const reported = { level, last: Number(lastUsecs), through };
+      const incident = typeof properties.incident === 'string' ? properties.incident : undefined;
+      const isOfFirstVersion = ongoing === undefined;
+      const reported = { level, last: Number(lastUsecs), through, incident, isOfFirstVersion };
       return [partialFingerprints.primaryLocationLineHash, reported];
     }),
   );

@@ -51,6 +51,7 @@ export function groupLog(
   return {
     name,
     isOnce: true,
+    readAt: io.now?.() ?? systemClock.now(),
     async hsms() {
       const health = await source?.health?.();
       return (await health?.facts(clusterOf(name)))?.hsms;

@@ -210,7 +210,7 @@ export const tools: Readonly<Record<string, Tool>> = {
   }),
   explain: tool({
     description:
-      'Explains an opcode (CN_WRAP_KEY), a response or PKCS #11 code (0xa3, CKR_PIN_LOCKED), or lines of a client log: meaning, causes and remedy.',
+      'Explains an opcode (CN_WRAP_KEY), a response or PKCS #11 code (0xa3, CKR_PIN_LOCKED), a rule (key-exported), or lines of a client log: meaning, causes and remedy.',
     input: { text: z.string().min(1).max(65_536) },
     lists: { explanations: 'With a link to the source, if there is one.' },
     async answer({ text }) {

@@ -68,12 +68,17 @@ export function formatUsers(names: readonly string[], isShort: boolean): string 
   return isShort ? count : `${count} (${formatNames(names)})`;
 }
 
+/** Who sent some commands. Names are given only if they are known for every command. */
+export function formatSenders(rows: readonly ActionRow[]): string {
+  const names = rows.map(({ by }) => by);
+  return names.includes(undefined) ? formatSender(undefined) : formatUsers(distinct(names), true);
+}
+
 function clauseOf(rows: readonly ActionRow[], isShort: boolean): string {
   const [first] = rows;
   if (first === undefined) return '';
   const { opcode } = first;
-  // A name is given only if it is known for every command.
-  const by = formatSender(rows.every((row) => row.by === first.by) ? first.by : undefined);
+  const by = formatSenders(rows);
   const keys = formatKeys(
     rows.flatMap(({ labelledKeys }) => labelledKeys),
     isShort,

@@ -1,66 +1,112 @@
 import * as l10n from '@vscode/l10n';
-import type { Activity } from './activities';
-import type { Routine } from './routine';
+import { capitalised } from '../../log/text/printable';
+import { formatInteger } from '../../log/text/quantities';
+import { actionHeadline, actionSentence, formatSenders } from './actionWords';
+import type { Act, Activity } from './activity';
+import { formatKeys } from './keyWords';
+import type { Telling } from './match';
+import { formatLength, formatName, formatTimes } from './names';
+import { settled } from './recordFacts';
+import { distinct, lengthOf } from './series';
+import type { ActionRow } from './tables/actionTable';
 
-/** `exports session keys` */
-export function formatActivity({ verb, object }: Pick<Routine, 'verb' | 'object'>): string {
+/** @param isFirst whether it begins a sentence */
+export function formatSubject({ subject, verb }: Activity, isFirst = false): string {
+  if (typeof subject === 'string') return formatName(subject);
+  if (verb === 'backup') return l10n.t('AWS');
+  const label = subject?.label ?? l10n.t('an unknown user');
+  return isFirst && label.includes(' ') ? capitalised(label) : label;
+}
+
+type Tense = 'present' | 'past' | 'gerund';
+
+/** `exports session keys`, `exported session keys`, `exporting session keys` */
+export function formatActivity(
+  { verb, object, detail = '' }: Act,
+  tense: Tense = 'present',
+): string {
   const keys = object === 'session keys' ? l10n.t('session keys') : l10n.t('persistent keys');
   const users = object === 'admins' ? l10n.t('admins') : l10n.t('users');
+  const of = (what: string, present: string, past: string, gerund: string): string =>
+    l10n.t({ present, past, gerund }[tense], what);
   switch (verb) {
     case 'create':
-      return l10n.t('creates {0}', keys);
-    case 'import':
-      return l10n.t('imports {0}', keys);
-    case 'export':
-      return l10n.t('exports {0}', keys);
-    case 'share':
-      return l10n.t('shares {0}', keys);
-    case 'modify':
-      return l10n.t('changes the attributes of {0}', keys);
-    case 'delete':
-      return l10n.t('deletes {0}', keys);
     case 'createUser':
-      return l10n.t('creates {0}', users);
+      return of(verb === 'create' ? keys : users, 'creates {0}', 'created {0}', 'creating {0}');
+    case 'delete':
     case 'deleteUser':
-      return l10n.t('deletes {0}', users);
+      return of(verb === 'delete' ? keys : users, 'deletes {0}', 'deleted {0}', 'deleting {0}');
+    case 'import':
+      return of(keys, 'imports {0}', 'imported {0}', 'importing {0}');
+    case 'export':
+      return of(keys, 'exports {0}', 'exported {0}', 'exporting {0}');
+    case 'share':
+      return of(keys, 'shares {0}', 'shared {0}', 'sharing {0}');
+    case 'copy':
+      return of(keys, 'copies {0}', 'copied {0}', 'copying {0}');
+    case 'modify':
+      return formatChanging(l10n.t('the attributes of {0}', keys), tense);
     case 'resetPassword':
-      return object === 'own password'
-        ? l10n.t('changes its own password')
-        : l10n.t('resets the passwords of {0}', users);
+      if (object === 'own password') return formatChanging(l10n.t('its own password'), tense);
+      return of(l10n.t('the passwords of {0}', users), 'resets {0}', 'reset {0}', 'resetting {0}');
     case 'changeQuorum':
-      return l10n.t('changes the quorum');
+      return formatChanging(l10n.t('the quorum'), tense);
     case 'login':
-      return l10n.t('logs in');
+      return of('', 'logs in', 'logged in', 'logging in');
     case 'backup':
-      return l10n.t('backs up the cluster');
+      return of(l10n.t('the cluster'), 'backs up {0}', 'backed up {0}', 'backing up {0}');
+    case 'run':
+      return of(formatName(detail), 'runs {0}', 'ran {0}', 'running {0}');
+    case 'fail':
+      return of('', 'has this failure', 'had this failure', 'having this failure');
   }
 }
 
-/** `escrow exported persistent keys`. Not for session keys. */
-export function formatPastActivity({ verb, object }: Activity, who: string): string {
-  const users = object === 'admins' ? l10n.t('admins') : l10n.t('users');
-  switch (verb) {
-    case 'create':
-      return l10n.t('{0} created persistent keys', who);
-    case 'import':
-      return l10n.t('{0} imported persistent keys', who);
-    case 'export':
-      return l10n.t('{0} exported persistent keys', who);
-    case 'share':
-      return l10n.t('{0} shared keys', who);
-    case 'modify':
-      return l10n.t('{0} changed the attributes of keys', who);
-    case 'delete':
-      return l10n.t('{0} deleted persistent keys', who);
-    case 'createUser':
-      return l10n.t('{0} created {1}', who, users);
-    case 'deleteUser':
-      return l10n.t('{0} deleted {1}', who, users);
-    case 'resetPassword':
-      return object === 'own password'
-        ? l10n.t('{0} changed its own password', who)
-        : l10n.t('{0} reset the passwords of {1}', who, users);
-    case 'changeQuorum':
-      return l10n.t('{0} changed the quorum', who);
-  }
+function formatChanging(what: string, tense: Tense): string {
+  return l10n.t(
+    { present: 'changes {0}', past: 'changed {0}', gerund: 'changing {0}' }[tense],
+    what,
+  );
+}
+
+/** A telling whose sentence is its headline. */
+export function tellClause(headline: string): Telling {
+  return { headline, sentence: `${headline}.` };
+}
+
+export function tellActions(rows: readonly ActionRow[]): Telling {
+  const keys = rows[0]?.labelledKeys.slice(0, 1) ?? [];
+  const keyPhrase = keys.length === 0 ? undefined : formatKeys(keys);
+  return { headline: actionHeadline(rows), keyPhrase, sentence: actionSentence(rows) };
+}
+
+/** Tells some acts of an activity. Persistent keys and users are named, and the rest is counted. */
+export function tellActs(activity: Activity, rows: readonly ActionRow[]): Telling {
+  const { verb, object } = activity;
+  if (object !== 'session keys' && object !== 'cluster') return tellActions(rows);
+  const who = verb === 'backup' ? formatSubject(activity) : formatSenders(rows);
+  const did = `${who} ${formatCounted(activity, rows)}`;
+  const headline =
+    rows.length === 1 ? did : l10n.t('{0} in {1}', did, formatLength(lengthOf(rows)));
+  const wrapping = verb === 'export' ? rows.flatMap((row) => row.labelledWrappingKey ?? []) : [];
+  if (wrapping.length === 0) return tellClause(headline);
+  return { headline, sentence: l10n.t('{0}, wrapped with {1}.', headline, formatKeys(wrapping)) };
+}
+
+/** `imported 200 session keys`, `logged in 150 times` */
+function formatCounted(activity: Activity, rows: readonly ActionRow[]): string {
+  const { verb, object } = activity;
+  const did = formatActivity(activity, 'past');
+  if (object !== 'session keys' && verb !== 'copy') return `${did} ${formatTimes(rows.length)}`;
+  // A handle is given out again once its key is gone.
+  const count = distinct(rows.map((row) => row.key?.made?.event ?? row.handles[0] ?? row)).length;
+  if (verb === 'copy' && count > 1 && rows.every(({ keyAge = Infinity }) => keyAge < settled))
+    return l10n.t('made {0} persistent keys', formatInteger(count));
+  if (verb === 'copy')
+    return count === 1
+      ? l10n.t('copied a persistent key out of an HSM')
+      : l10n.t('copied {0} persistent keys out of an HSM', formatInteger(count));
+  const keys =
+    count === 1 ? l10n.t('a session key') : l10n.t('{0} session keys', formatInteger(count));
+  return did.replace(l10n.t('session keys'), keys);
 }

@@ -2,6 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import type { Place } from '../record/recordLog';
 import type { Gap } from '../record/tables/hsms';
+import type { Measure, Question } from './detector';
+import type { Lowering } from './levels';
 import { type Exception, type Level, type Review, type Rule, type Where, levels } from './rule';
 
 /** One line in the story of an incident. */
@@ -16,12 +18,27 @@ export interface Step {
   readonly sure: 'recorded' | 'inferred';
 }
 
+/** Why something is a finding, and why at its level. */
+export interface Basis {
+  /** Undefined for a rule that states a fact. */
+  readonly question: Question | undefined;
+  readonly measure: Measure | undefined;
+  readonly lowered: readonly Lowering[];
+}
+
 /** What a rule found on one occasion. Its sentences contain names from the log, made printable. */
 export interface Finding extends Step {
   readonly rule: Rule;
   readonly level: Level;
+  /** The level that it keeps when it is no longer ongoing. */
+  readonly lastingLevel: Level;
+  readonly basis: Basis;
+  /** Whether it describes the circumstances of an incident, rather than what was done. */
+  readonly isCircumstantial: boolean;
   /** Tells it from other findings. Stays the same as the log grows, and whatever the period. */
   readonly identity: string;
+  /** Its identity under each of the other rules that found the same. */
+  readonly otherIdentities: readonly string[];
   /** A short form of the sentence, without a full stop. */
   readonly headline: string;
   /** The headline for use after that of the change to a user that led up to it. */

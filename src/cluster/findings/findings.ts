@@ -1,30 +1,30 @@
-import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../log/slices';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { Place } from '../record/recordLog';
-import { readHistory, type History } from './activities';
-import { Baseline } from './baseline';
-import { accountMatches } from './detectors/accounts';
-import { activityMatches } from './detectors/activityMatches';
+import { tellActions } from './activityWords';
+import { AuditContext } from './auditContext';
+import { detected } from './detection';
+import type { Search } from './detector';
 import { conditionMatches } from './detectors/conditions';
-import { failedCommands } from './detectors/failedCommands';
-import { floods } from './detectors/floods';
-import { missingEventMatches, stoppedRoutines } from './detectors/missing';
-import { refusalSeries } from './detectors/refusals';
-import { RefusedLogins } from './detectors/refusedLogins';
-import { silentHsms } from './detectors/silentHsms';
+import { excuser } from './exceptions';
+import { isOpen } from './finding';
 import { groupFindings } from './grouping';
+import { withHabitsFolded } from './habits';
+import { readHistory } from './history';
+import { isSerious } from './incidents';
+import { gradeOf } from './levels';
 import { observedInListings } from './listed/listedFindings';
-import { MatchFinding, type Match, type Matches } from './match';
+import { MatchFinding, type Match } from './match';
 import { notesOn, undecided } from './notTested';
 import { observedMatches, observedNotTested } from './observations';
 import { RecordFacts } from './recordFacts';
-import { routineOf, type TalliedRoutine } from './routine';
-import { usesCondition, type Exception, type Rule, type RuleSet } from './rule';
+import { routineOf } from './routine';
+import { usesCondition, type Rule, type RuleSet } from './rule';
 import { resolveWhere } from './ruleValues';
-import { addTo, distinct, groupedBy, visitInSteps } from './series';
+import { addTo, day, dayOf, distinct, endOf, groupedBy, startOf, visitInSteps } from './series';
+import { ruleOf } from './stakes';
+import { actionsIn } from './tables/actionTable';
 import type { FactRow } from './tables/factTable';
-import { rowTest } from './values';
 import { ranked, type NotTested, type Verdict, type VerdictScope } from './verdict';
 
 /**
@@ -40,6 +40,7 @@ export function* verdictInSteps(
     isPart = false,
     differingCopies = 0,
     observed: asked = [],
+    readAt,
   }: VerdictScope = {},
 ): Steps<Verdict> {
   const facts = yield* RecordFacts.read(record, from, to, isPart);
@@ -48,25 +49,28 @@ export function* verdictInSteps(
   const applies = ({ id, method }: Rule): boolean =>
     method !== 'observation' || observed.some((one) => one.rules.includes(id));
   const rules = { ...given, rules: given.rules.filter(applies) };
-  const baseline = new Baseline(facts, rules);
-  const routine = routineOf(history, baseline);
+  const context = yield* AuditContext.of(facts, history, rules, readAt);
   const notTested: NotTested[] = [];
   const byCondition: Match[] = [];
   for (const written of rules.rules) {
     const { rule, mistakes } = resolveRule(written, facts);
-    const reason = undecided(rule, history, baseline);
+    const reason = undecided(rule, context);
     if (mistakes.length > 0)
       notTested.push({ rule: written, cause: 'rule', reason: mistakes.join(' ') });
     else if (reason !== undefined) notTested.push({ rule: written, cause: 'log', reason });
-    if (mistakes.length === 0 && usesCondition(rule))
-      yield* collect(conditionMatches(rule, baseline), byCondition);
+    // A team's rule may still match on what the log does show.
+    const canMatch = mistakes.length === 0 && (reason === undefined || rule.method === undefined);
+    if (canMatch && usesCondition(rule))
+      yield* collect(conditionMatches(rule, context), byCondition);
   }
   notTested.push(...observedNotTested(observed, rules.rules));
-  const detected: Match[] = [];
-  yield* collect(detections(history, routine, baseline), detected);
+  const found = withoutOverlap(
+    withHabitsFolded(byCondition, context),
+    withRepeats(withHabitsFolded(yield* detected(context), context), from),
+  );
   const notes = [
     ...observed.flatMap((one) => one.notes ?? []),
-    ...notesOn(baseline, differingCopies),
+    ...notesOn(context, differingCopies),
   ];
   const excuse = excuser(rules, facts, notes);
   const all: MatchFinding[] = [];
@@ -74,12 +78,11 @@ export function* verdictInSteps(
     for (const [exception, rows] of groupedBy(match.rows, (row) => excuse(match, row)))
       all.push(new MatchFinding(match, rows, exception));
   };
-  yield* visitInSteps(withoutOverlap(byCondition, detected), add, 256);
+  yield* visitInSteps(found, add, 256);
+  yield* visitInSteps(yield* routineChanges(found, context), add, 256);
   yield* visitInSteps(observedMatches(observed, rules.rules, facts, to, all), add, 256);
-  const incidents = yield* groupFindings(all, rules.reviews ?? [], baseline);
-  const findings = all
-    .filter(({ match, incident }) => match.isContext !== true || incident !== undefined)
-    .flatMap((finding) => finding.since(from) ?? []);
+  const incidents = yield* groupFindings(all, rules.reviews ?? [], context);
+  const findings = inPeriod(all, from);
   facts.scan.release();
   yield;
   const order = ranked(findings, incidents);
@@ -90,7 +93,7 @@ export function* verdictInSteps(
     rules,
     rulesWithoutInput: given.rules.filter((rule) => !applies(rule)),
     ...order,
-    routine: routine.map((one) => one.routine),
+    routine: routineOf(context),
     notTested,
     notes,
     differingCopies,
@@ -99,28 +102,84 @@ export function* verdictInSteps(
   };
 }
 
-function* detections(
-  history: History,
-  routine: readonly TalliedRoutine[],
-  baseline: Baseline,
-): Matches {
-  const refused = new RefusedLogins(yield* refusalSeries(history, baseline), history, baseline);
-  yield* refused.matches();
-  yield* activityMatches(
-    history,
-    routine.map((one) => one.routine),
-    refused.before,
-    baseline,
-  );
-  yield* accountMatches(history, baseline);
-  yield* floods(history, baseline);
-  yield* failedCommands(baseline);
-  yield* missingEventMatches(baseline);
-  yield* silentHsms(history, baseline);
-  yield* stoppedRoutines(routine, baseline);
+/** Adds the later occasions of each serious routine that began before the period. */
+function withRepeats(matches: readonly Match[], from: number): readonly Match[] {
+  return matches.flatMap((match) => {
+    const rows =
+      isSerious(match.level) && endOf(match.rows) < from ? (match.repeats?.() ?? []) : [];
+    if (rows.length === 0) return match;
+    return [
+      match,
+      {
+        ...match,
+        ...gradeOf(match.level, ['repeat']),
+        rows,
+        repeatOf: match,
+        isContext: true,
+        joins: 'none',
+      },
+    ];
+  });
 }
 
-function* collect(matches: Matches, into: Match[]): Steps<void> {
+/**
+ * The changes to users that are no finding by themselves, on the days around those that are. However
+ * often an admin resets passwords, the reset before an export is part of that story.
+ */
+function* routineChanges(found: readonly Match[], context: AuditContext): Steps<readonly Match[]> {
+  const rule = context.rule('user-changed');
+  if (rule === undefined) return [];
+  const days = new Set<number>();
+  const told = new Set<Place | undefined>();
+  for (const { level, rows, began, activity, joins, rule: own } of found) {
+    if (activity !== undefined && ruleOf(activity) === 'user-changed' && joins !== 'start')
+      for (const { event } of rows) told.add(event);
+    if (joins === 'none' || !isSerious(own.isLevelSet === true ? own.level : level)) continue;
+    const start = began ?? startOf(rows);
+    const end = joins === 'start' || rows[0]?.event === undefined ? start : endOf(rows);
+    for (let at = dayOf(start - day); at <= dayOf(end + day); at++) days.add(at);
+  }
+  const changes: Match[] = [];
+  const tell = (rows: readonly FactRow[]) => tellActions(actionsIn(rows));
+  for (const activity of context.activities.filter((one) => ruleOf(one) === 'user-changed')) {
+    const { times } = activity;
+    for (const range of activity.runs(context.thresholds.occasionPause)) {
+      if (!days.has(dayOf(times[range.from] ?? 0)) && !days.has(dayOf(times[range.to - 1] ?? 0)))
+        continue;
+      const rows = activity.rows(range).filter(({ event }) => !told.has(event));
+      const grade = gradeOf(rule.level);
+      if (
+        rows.length > 0 &&
+        changes.push({ rule, ...grade, rows, tell, isContext: true }) % 64 === 0
+      )
+        yield;
+    }
+  }
+  return changes;
+}
+
+/**
+ * What reaches into the period. A habit that began before it is told by its repeats, at its first
+ * level, until its incident is reviewed.
+ */
+function inPeriod(all: readonly MatchFinding[], from: number): readonly MatchFinding[] {
+  const past = new Map<Match | undefined, MatchFinding>();
+  for (const one of all)
+    if (one.last < from && isOpen(one) && isSerious(one.level)) past.set(one.match, one);
+  const standing = new Set<MatchFinding>();
+  return all.flatMap((finding) => {
+    const { match, incident, exception } = finding;
+    const first = exception === undefined ? past.get(match.repeatOf) : undefined;
+    const part = first && !standing.has(first) ? finding.standingFor(first, from) : undefined;
+    if (first !== undefined && part !== undefined) standing.add(first);
+    return (
+      part ??
+      (match.isContext === true && incident === undefined ? [] : (finding.since(from) ?? []))
+    );
+  });
+}
+
+function* collect(matches: Search<Match>, into: Match[]): Steps<void> {
   for (const match of matches) {
     if (match === undefined || into.push(match) % 1024 === 0) yield;
   }
@@ -147,7 +206,7 @@ function resolveRule(
  */
 function withoutOverlap(
   byCondition: readonly Match[],
-  detected: readonly Match[],
+  byDetector: readonly Match[],
 ): readonly Match[] {
   const owners = new Map<Rule, Map<Place | undefined, Match>>();
   for (const match of byCondition.filter(({ rule }) => rule.method === 'both')) {
@@ -155,8 +214,8 @@ function withoutOverlap(
     owners.set(match.rule, own);
     for (const { event } of match.rows) own.set(event, match);
   }
-  const reasons = new Map<Match, (string | undefined)[]>();
-  const others = detected.flatMap((match) => {
+  const reasons = new Map<Match, Match['why'][]>();
+  const others = byDetector.flatMap((match) => {
     const own = owners.get(match.rule);
     if (own === undefined) return match;
     for (const owner of distinct(match.rows.map(({ event }) => own.get(event))))
@@ -166,37 +225,7 @@ function withoutOverlap(
   });
   const explained = byCondition.map((match) => {
     const why = reasons.get(match)?.[0];
-    return why === undefined ? match : { ...match, why };
+    return why === undefined ? match : { ...match, why: () => why() ?? match.why?.() };
   });
   return [...explained, ...others];
-}
-
-/**
- * Returns a function that finds the exception for one row of a match.
- * @param notes gets a sentence for each value that can never match
- */
-function excuser(
-  { rules, exceptions }: RuleSet,
-  facts: RecordFacts,
-  notes: string[],
-): (match: Match, row: FactRow) => Exception | undefined {
-  const tests = exceptions.flatMap((exception) => {
-    const table = rules.find(({ id }) => id === exception.rule)?.table;
-    if (table === undefined) return [];
-    const { where, mistakes } = resolveWhere(exception.where, table, facts);
-    for (const mistake of mistakes)
-      notes.push(
-        l10n.t(
-          'An exception to {0} has a value that matches nothing. {1}',
-          exception.rule,
-          mistake,
-        ),
-      );
-    return { exception, covers: rowTest(where) };
-  });
-  return ({ rule, alsoExcusedBy }, row) =>
-    tests.find(({ exception: { rule: id, since = -Infinity, until }, covers }) => {
-      const isMeant = id === rule.id || id === alsoExcusedBy;
-      return isMeant && row.time >= since && row.time < until && covers(row);
-    })?.exception;
 }

@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../log/slices';
-import { formatUtc } from '../../log/time/moments';
-import type { Baseline } from './baseline';
+import type { AuditContext } from './auditContext';
 import type { Step } from './finding';
 import { isSerious, type IncidentFacts } from './incidents';
 import type { MatchFinding } from './match';
 import { formatName } from './names';
+import { idOf, latestOf, namesOf, reviewOf } from './reviews';
 import type { Review } from './rule';
-import { addTo, byTime, groupedBy, hashOf, startOf, visitInSteps } from './series';
+import { addTo, byTime, day, groupedBy, visitInSteps } from './series';
 
 /**
  * Groups findings into incidents and marks each finding with its incident and review. The findings
@@ -16,35 +16,58 @@ import { addTo, byTime, groupedBy, hashOf, startOf, visitInSteps } from './serie
 export function* groupFindings(
   findings: readonly MatchFinding[],
   reviews: readonly Review[],
-  baseline: Baseline,
+  context: AuditContext,
 ): Steps<readonly IncidentFacts[]> {
   const reviewsOf = groupedBy(reviews, ({ incident }) => incident);
   const ids = new Map<string, number>();
   const groups: IncidentFacts[] = [];
   const open = findings.filter(({ exception }) => exception === undefined).sort(byTime);
-  const group = (members: readonly MatchFinding[]): void => {
-    if (!members.some(({ level }) => isSerious(level))) return;
-    const base = idOf(members, baseline);
-    const earlier = ids.get(base) ?? 0;
-    ids.set(base, earlier + 1);
-    const id = earlier === 0 ? base : `${base}-${earlier + 1}`;
-    const own = reviewsOf.get(id) ?? [];
-    const latest = members.reduce(
-      (most, one) => Math.max(most, latestOf(one, baseline)),
+  const all = (yield* linked(open, context.thresholds.occasionPause)).filter((members) =>
+    members.some(({ level }) => isSerious(level)),
+  );
+  const ownIds: string[] = [];
+  yield* visitInSteps(
+    all,
+    (members) => {
+      const base = idOf(members, context);
+      const earlier = ids.get(base) ?? 0;
+      ids.set(base, earlier + 1);
+      ownIds.push(earlier === 0 ? base : `${base}-${earlier + 1}`);
+    },
+    64,
+  );
+  const taken = new Set(ownIds);
+  const hasOthers = reviews.some(({ incident }) => !taken.has(incident));
+  const group = (members: readonly MatchFinding[], index: number): void => {
+    const own = ownIds[index] ?? '';
+    const names = (): readonly string[] => namesOf(members, context);
+    // An incident keeps the id under which it was reviewed, whatever has been found around it since.
+    const former = hasOthers
+      ? names().filter((name) => reviewsOf.has(name) && !taken.has(name))
+      : [];
+    for (const name of former) taken.add(name);
+    const reviewed = [own, ...former].filter((name) => reviewsOf.has(name));
+    const [id = own, ...formerIds] = reviewed;
+    const given = reviewed.map((name) => reviewsOf.get(name) ?? []);
+    const review = reviewOf(members, given, context);
+    const through = members.reduce(
+      (most, one) => Math.max(most, latestOf(one, context)),
       -Infinity,
     );
-    const extent = { findings: members.length, through: latest };
-    // What is observed without a time moves with the end of the log.
-    const isDated = members[0]?.match.identity?.isDated !== false;
-    const review = own.findLast(
-      ({ findings: count = Infinity, through = Infinity }) =>
-        members.length <= count && (!isDated || latest < through),
-    );
     for (const finding of members) Object.assign(finding, { incident: id, review });
-    const lapsedReview = review === undefined ? own.at(-1) : undefined;
-    groups.push({ id, review, lapsedReview, extent, logins: loginSteps(members) });
+    const lapsedReview = review === undefined ? given[0]?.at(-1) : undefined;
+    const extent = { findings: members.length, through };
+    groups.push({
+      id,
+      names,
+      formerIds,
+      review,
+      lapsedReview,
+      extent,
+      logins: loginSteps(members),
+    });
   };
-  yield* visitInSteps(yield* linked(open, baseline.thresholds.occasionPause), group, 64);
+  yield* visitInSteps(all, group, 64);
   return groups;
 }
 
@@ -71,7 +94,7 @@ function* linked(findings: readonly MatchFinding[], pause: number): Steps<MatchF
       if (!firstObserved.has(subject)) firstObserved.set(subject, index);
     }
     if (match.joins === 'none' || (isState && match.began === undefined)) return;
-    const last = isState ? time : finding.last;
+    const last = isState || match.joins === 'start' ? time : finding.last;
     const join = (subject: string): void => {
       const near = waiting.get(subject)?.filter(({ until }) => until >= time) ?? [];
       for (const other of near) parents[rootOf(other.index)] = rootOf(index);
@@ -98,44 +121,14 @@ function* linked(findings: readonly MatchFinding[], pause: number): Steps<MatchF
         addTo(waiting, `on ${hsm}`, { index, until: last + pause });
       }
     }
-    if (match.joins !== 'hsm') share(`event ${finding.event}`);
+    if (match.cause !== undefined)
+      share(`cause ${match.cause}`, Math.min(finding.last, last + day / 2) + pause);
+    if (match.joins !== 'hsm' && match.joins !== 'start') share(`event ${finding.event}`);
   };
   yield* visitInSteps(findings, link, 64);
   const groups = new Map<number, MatchFinding[]>();
   yield* visitInSteps(findings, (finding, index) => addTo(groups, rootOf(index), finding));
   return [...groups.values()];
-}
-
-/** When a finding's latest occasion began. A finding about state dates from its evidence. */
-function latestOf(finding: MatchFinding, baseline: Baseline): number {
-  if (finding.match.identity !== undefined) return finding.time;
-  if (!finding.isState) return startOf(baseline.occasionsOf(finding.rows).at(-1) ?? []);
-  if (finding.match.began !== undefined) return finding.match.began;
-  const event = finding.events.at(-1);
-  return event === undefined ? baseline.facts.first : baseline.facts.timeOf(event);
-}
-
-/**
- * Names an incident after its first event, or the login just before it. Rules and users are left out, because later events can
- * turn an export into a burst, or reveal who was logged in. So are the low findings that vanish
- * if their activity becomes routine.
- */
-function idOf(members: readonly MatchFinding[], baseline: Baseline): string {
-  const steady = members.filter(
-    ({ level, rule }) => isSerious(level) || rule.id === 'user-changed',
-  );
-  const first = steady.find(({ isState }) => !isState) ?? steady[0];
-  if (first === undefined) return '';
-  const { isState, match } = first;
-  if (match.identity !== undefined) return `${first.rule.id}-${hashOf(match.identity.subject)}`;
-  const login = first.logins[0]?.time ?? Infinity;
-  const isFresh = first.time - login <= baseline.thresholds.occasionPause;
-  const time = isState
-    ? latestOf(first, baseline)
-    : Math.min(first.time, isFresh ? login : Infinity);
-  const kind = isState ? `${first.rule.id} ${first.users.join()}` : match.joins === 'hsm';
-  const stamp = formatUtc(time).replace(/[-:]/g, '').replace(' ', '-');
-  return `${stamp}-${hashOf(`${time} ${kind}`).slice(0, 4)}`;
 }
 
 /** Bounds the logins that an incident can tell. */

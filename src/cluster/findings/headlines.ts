@@ -1,10 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import type { Finding } from './finding';
 import { formatName } from './names';
+import { isRule } from './rule';
 
 /** Tells two findings as one clause, without repeating who acted or on which key. */
 export function joinHeadlines(first: Finding, second: Finding): string {
-  let then = first.rule.id === 'user-changed' ? second.briefHeadline : second.headline;
+  let then = isRule(first.rule, 'user-changed') ? second.briefHeadline : second.headline;
   if (first.rule.method !== undefined && second.rule.method !== undefined) {
     const actor = second.users.map(formatName).find((name) => hasSubject(then, name));
     if (actor !== undefined && isDoneBy(first, actor)) then = then.slice(actor.length + 1);
@@ -20,7 +21,7 @@ export function joinHeadlines(first: Finding, second: Finding): string {
 
 function isDoneBy({ headline, rule }: Finding, name: string): boolean {
   // That rule's headline describes the account instead of starting with its name.
-  if (rule.id === 'shared-account') return name.toLowerCase() === 'admin';
+  if (isRule(rule, 'shared-account')) return name.toLowerCase() === 'admin';
   return hasSubject(headline, name);
 }
 

@@ -3,13 +3,17 @@ import type { Place } from '../record/recordLog';
 import type { Finding, Step } from './finding';
 import { joinHeadlines } from './headlines';
 import { ruleText } from './match';
-import { rankOf, type Level, type Review } from './rule';
+import { isRule, rankOf, type Level, type Review } from './rule';
 import { byTime, distinct } from './series';
 
 /** Findings that belong together. Its sentences contain names from the log, made printable. */
 export interface Incident {
   /** Stays the same as the log grows: `20260417-183124-9f2c`, or `log-changed-5d41402a`. */
   readonly id: string;
+  /** The ids that it may have had in an earlier audit, which found less. */
+  names(): readonly string[];
+  /** Those among them that a review names, other than its id. */
+  readonly formerIds: readonly string[];
   /** The highest level of its findings. */
   readonly level: Level;
   /** Whether it was still going on at the end of the period. */
@@ -45,7 +49,10 @@ export interface Incident {
 }
 
 /** What an incident keeps when only some of its findings are shown. */
-export type IncidentFacts = Pick<Incident, 'id' | 'review' | 'lapsedReview' | 'extent'> & {
+export type IncidentFacts = Pick<
+  Incident,
+  'id' | 'names' | 'formerIds' | 'review' | 'lapsedReview' | 'extent'
+> & {
   /** The logins in which its findings happened. */
   readonly logins: readonly Step[];
 };
@@ -70,8 +77,11 @@ export class FindingsIncident implements Incident {
   readonly time: number;
   readonly last: number;
   readonly isOngoing: boolean;
+  /** 1 if something serious is failing now, and 2 if the log has changed, because all else rests on it. */
+  readonly urgency: number;
   /** The highest finding of each rule, highest first. */
   readonly leading: readonly Finding[];
+  private known: readonly number[] | undefined;
 
   constructor(
     readonly facts: IncidentFacts,
@@ -82,6 +92,10 @@ export class FindingsIncident implements Incident {
     this.time = findings.reduce((least, { time }) => Math.min(least, time), Infinity);
     this.last = findings.reduce((most, { last }) => Math.max(most, last), -Infinity);
     this.isOngoing = findings.some(({ isOngoing }) => isOngoing);
+    const serious = findings.filter(({ level }) => isSerious(level));
+    this.urgency = serious.some(({ rule }) => isRule(rule, 'log-changed'))
+      ? 2
+      : Number(serious.some(({ isOngoing }) => isOngoing));
     const rules = new Set<string>();
     this.leading = this.findings
       .filter(({ rule }) => rules.size < rules.add(rule.id).size)
@@ -93,6 +107,29 @@ export class FindingsIncident implements Incident {
 
   get id(): string {
     return this.facts.id;
+  }
+
+  names(): readonly string[] {
+    return this.facts.names();
+  }
+
+  get formerIds(): readonly string[] {
+    return this.facts.formerIds;
+  }
+
+  /** What ranks it among incidents of its level, the most telling first. */
+  get weights(): readonly number[] {
+    const serious = this.leading.filter(({ level }) => isSerious(level));
+    return (this.known ??= [
+      serious.length,
+      Number(
+        serious.some(({ rule }) =>
+          isRule(rule, 'key-exported', 'key-deleted', 'admin-changed', 'quorum-changed'),
+        ),
+      ),
+      this.leading.length,
+      serious.reduce((most, { basis }) => Math.max(most, basis.measure?.days ?? 0), 0),
+    ]);
   }
 
   get review(): Review | undefined {
@@ -111,11 +148,15 @@ export class FindingsIncident implements Incident {
   get headline(): string {
     const [main, ...others] = this.leading;
     if (main === undefined) return '';
-    const apart = others.filter(({ event, time }) => event !== main.event && time !== main.time);
+    // A weak circumstance is a step, and no part of the headline.
+    const apart = others.filter(
+      ({ event, time, isCircumstantial, level }) =>
+        event !== main.event && time !== main.time && (!isCircumstantial || isSerious(level)),
+    );
     const before = apart.filter(({ time }) => time < main.time).sort(byTime);
     // A user's change of its own password is seldom how a story begins.
     const isOwnChange = ({ rule, users }: Finding): boolean =>
-      rule.id === 'user-changed' && users.length === 1;
+      isRule(rule, 'user-changed') && users.length === 1;
     const causes = before.filter((one) => !isOwnChange(one));
     const users = new Set(main.users);
     const cause = causes.find((one) => one.users.some((user) => users.has(user))) ?? causes[0];
@@ -194,18 +235,21 @@ export function byLevel(one: { readonly level: Level }, other: { readonly level:
   return rankOf(other.level) - rankOf(one.level);
 }
 
-/** Among equals, what still goes on leads an incident, then what happened to keys. */
-function weightOf({ isOngoing, keys }: Finding): number {
-  return 2 * Number(isOngoing) + Number(keys.length > 0);
+/** Among equals, what still goes on leads an incident, then what happened to keys. An hour says least. */
+function weightOf({ isOngoing, keys, basis }: Finding): number {
+  return 2 * Number(isOngoing) + Number(keys.length > 0) - Number(basis.question === 'off-hours');
 }
 
-/** Open before reviewed, then by level, ongoing before over, more kinds first, newest first. */
+/**
+ * Open before reviewed, then what is failing now, then by level. Among equals: more rules that agree,
+ * keys or control at stake, more steps, more history against it, and the newest.
+ */
 export function byRank(one: FindingsIncident, other: FindingsIncident): number {
   return (
     Number(one.review !== undefined) - Number(other.review !== undefined) ||
+    other.urgency - one.urgency ||
     byLevel(one, other) ||
-    Number(other.isOngoing) - Number(one.isOngoing) ||
-    other.leading.length - one.leading.length ||
+    one.weights.reduce((order, weight, at) => order || (other.weights[at] ?? 0) - weight, 0) ||
     other.time - one.time
   );
 }

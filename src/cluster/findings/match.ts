@@ -2,8 +2,10 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { placeOf, type Place } from '../record/recordLog';
 import type { Gap } from '../record/tables/hsms';
-import type { Finding, Step } from './finding';
-import type { Exception, Level, Review, Rule, Where } from './rule';
+import type { Facts } from './detector';
+import type { Basis, Finding, Step } from './finding';
+import type { Grade } from './levels';
+import { atLeast, type Exception, type Level, type Review, type Rule, type Where } from './rule';
 import { distinct, endOf, startOf } from './series';
 import type { FactRow, LoginEvent } from './tables/factTable';
 import { factTables } from './tables/factTables';
@@ -19,33 +21,23 @@ export interface Telling {
   readonly steps?: readonly Step[];
 }
 
-/**
- * Rows that a rule has picked out together. Exceptions and the audited period apply row by row, so
- * a match can tell any part of its rows.
- */
-export interface Match<Row extends FactRow = FactRow> {
+/** Facts with their rule, level and words. It can tell any part of its rows. */
+export interface Match extends Omit<Facts, 'rule' | 'lowered'>, Grade {
   readonly rule: Rule;
-  readonly level: Level;
-  /** In time order, at least one. */
-  readonly rows: readonly Row[];
-  tell(rows: readonly Row[]): Telling;
+  tell(rows: readonly FactRow[]): Telling;
   /** Why it stands out; by default the rule's description. */
-  readonly why?: string | undefined;
-  /** When what led up to the first row began, Unix µs. */
-  readonly began?: number | undefined;
-  readonly isOngoing?: boolean | undefined;
-  /** The id of a rule on the same table whose exceptions cover this too. */
-  readonly alsoExcusedBy?: string | undefined;
+  readonly why?: (() => string | undefined) | undefined;
+  /** The other rules that found its first act. */
+  readonly agreeing?: readonly string[] | undefined;
+  /** See `Detector.isCircumstantial`. */
+  readonly isCircumstantial?: boolean | undefined;
   /** Routine work, which is a finding only as a step of an incident. */
   readonly isContext?: boolean | undefined;
-  /** `hsm`: it is about the HSM as a whole. `none`: it sums up too long a time to join others. */
-  readonly joins?: 'hsm' | 'none' | undefined;
+  /** For the repeats of a habit: its first occasion. */
+  readonly repeatOf?: Match | undefined;
   /** For an observation: what its incident is named after, and whether it has a time of its own. */
   readonly identity?: { readonly subject: string; readonly isDated: boolean } | undefined;
 }
-
-/** Yields matches, with undefined between steps of about a millisecond. */
-export type Matches = Generator<Match | undefined, void, undefined>;
 
 /** The longest text of a rules file that a finding or an incident repeats. */
 const maxRuleText = 1000;
@@ -88,6 +80,16 @@ export class MatchFinding implements Finding {
     return Object.assign(part, { incident: this.incident, review: this.review });
   }
 
+  /** These repeats as a part of the habit's first finding, for a period that does not have that. */
+  standingFor(first: MatchFinding, from: number): MatchFinding | undefined {
+    const rows = this.rows.filter(({ time, last = time }) => last >= from);
+    if (rows.length === 0) return undefined;
+    const { level, lowered, why } = first.match;
+    const match = { ...this.match, level, lowered, why, rows };
+    const part = new MatchFinding(match, rows, undefined, first);
+    return Object.assign(part, { incident: first.incident });
+  }
+
   get rule(): Rule {
     return this.match.rule;
   }
@@ -103,8 +105,28 @@ export class MatchFinding implements Finding {
     return JSON.stringify([this.rule.id, isDated ? this.rows[0]?.time : undefined, subject]);
   }
 
+  get otherIdentities(): readonly string[] {
+    const { agreeing = [] } = this.match;
+    return agreeing.map((id) => JSON.stringify([id, this.rows[0]?.time, undefined]));
+  }
+
+  /** What is failing now is high. */
   get level(): Level {
+    const { lastingLevel, isOngoing, rule } = this;
+    return isOngoing && rule.isLevelSet !== true ? atLeast(lastingLevel, 'high') : lastingLevel;
+  }
+
+  get lastingLevel(): Level {
     return this.rule.isLevelSet === true ? this.rule.level : this.match.level;
+  }
+
+  get basis(): Basis {
+    const { question, measure, lowered } = this.match;
+    return { question, measure, lowered: this.rule.isLevelSet === true ? [] : lowered };
+  }
+
+  get isCircumstantial(): boolean {
+    return this.match.isCircumstantial === true;
   }
 
   get isState(): boolean {
@@ -149,7 +171,7 @@ export class MatchFinding implements Finding {
   }
 
   get why(): string {
-    return this.match.why ?? ruleText(this.rule.description);
+    return this.match.why?.() ?? ruleText(this.rule.description);
   }
 
   private get ends(): readonly FactRow[] {

@@ -1,40 +1,56 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
-import type { History } from './activities';
-import type { Baseline } from './baseline';
-import { ruleIdOf } from './detectors/activityJudge';
+import { formatUtc } from '../../log/time/moments';
+import type { AuditContext } from './auditContext';
+import type { Detector, Need } from './detector';
 import { formatLength, formatNames } from './names';
+import { detectors } from './registry';
 import { usesCondition, type Rule } from './rule';
 import { distinct } from './series';
+import { ruleOf } from './stakes';
 import { amount, isList } from './values';
 
 /** Says where the log cannot decide a rule, so that "nothing found" is never claimed for it. */
 
-/** The rules that compare with the past, or rest on the absence of events. */
-const needWholeLog: ReadonlySet<string> = new Set([
-  'session-keys',
-  'user-changed',
-  'burst',
-  'spree',
-  'flood',
-  'unusual-login',
-  'deleted-user-login',
-  'events-missing',
-  'routine-stopped',
-]);
-const needSeparateHsms: ReadonlySet<string> = new Set([
-  'events-missing',
-  'hsm-silent',
-  'deleted-user-login',
-  'routine-stopped',
-]);
-
 /** Why the log cannot decide a rule, wholly or in part; undefined if it can. */
-export function undecided(rule: Rule, history: History, baseline: Baseline): string | undefined {
-  if (!usesCondition(rule)) return undecidedDetector(rule, history, baseline);
-  return Object.keys(rule.where)
-    .map((column) => undecidedColumn(rule, column, baseline))
-    .find((reason) => reason !== undefined);
+export function undecided(rule: Rule, context: AuditContext): string | undefined {
+  const reasons = usesCondition(rule)
+    ? Object.keys(rule.where).map((column) => undecidedColumn(rule, column, context))
+    : detectors
+        .filter(({ rules }) => rules.some((id) => id === rule.id))
+        .map((detector) => unmetNeed(detector, context));
+  const reason = reasons.find((one) => one !== undefined);
+  if (reason !== partReason() || usesCondition(rule)) return reason;
+  const { facts, history } = context;
+  const commands = history.activities
+    .filter((one) => one.object === 'persistent keys' && ruleOf(one) === rule.id)
+    .reduce((sum, { tally }) => sum + tally.between(facts.from, Infinity), 0);
+  if (commands === 0) return reason;
+  return l10n.t(
+    'Only the whole log can show whether this is routine. Such commands in the loaded part: {0}.',
+    formatInteger(commands),
+  );
+}
+
+/** Why a detector cannot run; undefined if it can. */
+export function unmetNeed(
+  { needs }: Pick<Detector, 'needs'>,
+  context: AuditContext,
+): string | undefined {
+  const { facts, thresholds, length } = context;
+  const reasonOf = (need: Need): string | undefined => {
+    switch (need) {
+      case 'whole log':
+        return facts.isPart ? partReason() : undefined;
+      case 'separate HSMs':
+        return facts.record.isMixed ? mixedReason() : undefined;
+      case 'two HSMs':
+        return facts.record.hsms.length < 2 ? aloneReason() : undefined;
+      default:
+        return lengthReason(need(thresholds), length);
+    }
+  };
+  return needs.map(reasonOf).find((reason) => reason !== undefined);
 }
 
 export const partReason = (): string =>
@@ -54,38 +70,10 @@ function lengthReason(needed: number, length: number): string | undefined {
     : l10n.t('It needs {0} of log without a gap, and the log has {1}.', least, most);
 }
 
-function undecidedDetector(
-  { id, isLevelSet }: Rule,
-  { activities }: History,
-  baseline: Baseline,
-): string | undefined {
-  const { facts, thresholds, length } = baseline;
-  if (facts.record.isMixed && needSeparateHsms.has(id)) return mixedReason();
-  if (facts.isPart) {
-    const commands = activities
-      .filter((one) => one.object === 'persistent keys' && ruleIdOf(one) === id)
-      .reduce((sum, { rows }) => sum + rows.filter(({ time }) => facts.isInTime(time)).length, 0);
-    if (commands > 0)
-      return l10n.t(
-        'Only the whole log can show whether this is routine. Such commands in the loaded part: {0}.',
-        formatInteger(commands),
-      );
-    if (id === 'hsm-silent')
-      return l10n.t('An HSM that is still silent cannot be told from a log that is not loaded.');
-    if (needWholeLog.has(id) && !(id === 'user-changed' && isLevelSet === true))
-      return partReason();
-  }
-  if (id === 'hsm-silent' && facts.record.hsms.length < 2) return aloneReason();
-  if (id === 'flood') return lengthReason(thresholds.learningPeriod, length);
-  if (id === 'unusual-login')
-    return lengthReason(thresholds.retiredAfter + thresholds.routineSpan, length);
-  return id === 'routine-stopped' ? lengthReason(thresholds.routineSpan, length) : undefined;
-}
-
 function undecidedColumn(
   { where, table }: Rule,
   column: string,
-  { facts }: Baseline,
+  { facts }: AuditContext,
 ): string | undefined {
   const { record, isPart, end } = facts;
   const mixed = record.isMixed ? mixedReason() : undefined;
@@ -137,8 +125,8 @@ function undecidedColumn(
 }
 
 /** What limits the verdict as a whole. */
-export function notesOn(baseline: Baseline, differingCopies: number): readonly string[] {
-  const { facts, thresholds } = baseline;
+export function notesOn(context: AuditContext, differingCopies: number): readonly string[] {
+  const { facts, thresholds } = context;
   const expired = distinct(
     facts.record.gaps.map(({ isBeginning, hsm }) => (isBeginning ? hsm : undefined)),
   );
@@ -156,14 +144,20 @@ export function notesOn(baseline: Baseline, differingCopies: number): readonly s
         formatNames(expired),
       ),
     );
-  if (baseline.isTooShort && !facts.isPart) {
-    const [needed, length] = [thresholds.routineSpan, baseline.length].map(formatLength);
+  if (context.isTooShort && !facts.isPart) {
+    const [needed, length] = [thresholds.routineSpan, context.length].map(formatLength);
     notes.push(
       l10n.t(
         'Routine takes {0} to show, and the log covers {1}, so nothing on persistent keys counts as routine.',
         needed ?? '',
         length ?? '',
       ),
+    );
+  }
+  if (context.horizon > facts.end && !facts.isPart) {
+    const until = formatUtc(context.horizon).slice(0, 16);
+    notes.push(
+      l10n.t('The log group has no later event, so silences are measured until {0} UTC.', until),
     );
   }
   if (differingCopies > 0) {

@@ -121,7 +121,8 @@ export function observedMatches(
       level: group.level ?? rule.level,
       rows: [...byRow.keys()],
       tell: (rows) => group.tell(rows.flatMap((row) => byRow.get(row) ?? [])),
-      why: group.why,
+      lowered: [],
+      why: () => group.why,
       joins: 'none',
       identity: { subject, isDated: first.time !== undefined },
     };

@@ -78,7 +78,7 @@ function thresholdsOf(reader: RuleReader, node: Node | undefined): Partial<Thres
   const members = node === undefined ? [] : reader.members(node, Object.keys(bundledThresholds));
   for (const [key, value] of members) {
     const name = key as keyof Thresholds;
-    const kind = typeof bundledThresholds[name] === 'string' ? 'length' : 'number';
+    const kind = typeof bundledThresholds[name].default === 'string' ? 'length' : 'number';
     const number = amount(valueOf(reader, value, kind) as string | number);
     if (kind === 'number' && number < 1) reader.fail(value, l10n.t('expected 1 or more'));
     if (kind === 'number' && !name.endsWith('Factor')) reader.count(value);

@@ -2,6 +2,7 @@ import type { ClusterRecord } from '../record/clusterRecord';
 import { inBatches } from '../../log/batches';
 import { lastNotAbove, partitionPoint } from '../../log/ordering/binarySearch';
 import { keysOf } from '../record/commands';
+import { IntegerList, RowViews } from '../record/tables/columns';
 import type { Gap, Hsm } from '../record/tables/hsms';
 import type { KeyLife } from '../record/tables/keys';
 import type { Login } from '../record/tables/loginColumns';
@@ -48,8 +49,8 @@ export class RecordFacts {
   readonly end: number;
   /** The time of the first event of the logs. */
   readonly first: number;
-  /** All keys other than session keys, which are usually far more. */
-  readonly lastingKeys: KeyLife[] = [];
+  /** The indexes of all keys other than session keys, which are usually far more. */
+  private readonly lasting = new IntegerList();
   /** How many session keys were created in the audited period. */
   sessionKeys = 0;
   /** When a quorum was first set; Infinity if none was. */
@@ -94,9 +95,14 @@ export class RecordFacts {
     const { names } = this.record;
     for (let at = from; at < to; at++) {
       const key = this.record.keys.at(at);
-      if (names.kindOf(key) !== 'session') this.lastingKeys.push(key);
+      if (names.kindOf(key) !== 'session') this.lasting.add(at);
       else if (this.isInTime(key.made?.time ?? NaN)) this.sessionKeys++;
     }
+  }
+
+  /** All keys other than session keys. */
+  get lastingKeys(): RowViews<KeyLife> {
+    return new RowViews(this.lasting.length, (at) => this.record.keys.at(this.lasting.at(at)));
   }
 
   private *readCopies(): Generator<undefined, void, undefined> {
@@ -162,6 +168,24 @@ export class RecordFacts {
       this.lastEvents.set(id, last);
     }
     return last > time + settled;
+  }
+
+  /** Whether the logs have every event of an inclusive time range, from every HSM. */
+  isComplete(from: number, to: number): boolean {
+    return (
+      !this.lacksOtherHsms(from) &&
+      this.gapsBetween(from, to).length === 0 &&
+      this.membersAt(from).every((hsm) => this.wroteAfter(hsm, to))
+    );
+  }
+
+  /** Whether an HSM joined or restarted shortly before a time, so that running clients log in to it. */
+  isJoinTime(time: number, within: number): boolean {
+    const isRecent = (began: number): boolean => time >= began && time - began < within;
+    return this.record.hsms.some(
+      ({ first, restarts }) =>
+        (first > this.first + within && isRecent(first)) || restarts.some(isRecent),
+    );
   }
 
   /** The gaps that overlap an inclusive time range. */

@@ -11,6 +11,10 @@ export interface Reported {
   readonly last: number;
   /** When the latest occasion of its incident began, Unix µs; undefined for a state or a mere change. */
   readonly through: number | undefined;
+  /** The id of its incident, if any. */
+  readonly incident: string | undefined;
+  /** Whether it is from a version that asked no general questions and graded differently. */
+  readonly isOfFirstVersion?: boolean;
 }
 
 export type Novelty = 'new' | 'updated' | 'unchanged';
@@ -19,10 +23,25 @@ export type Novelty = 'new' | 'updated' | 'unchanged';
  * Compares a finding with an earlier report of it. One that merely goes on is unchanged. As after a
  * review, it takes a further occasion, or else a higher level, to call for attention again.
  */
-export function noveltyOf(now: Reported, before: Reported | undefined): Novelty {
+export function noveltyOf(finding: Finding, now: Reported, before: Reported | undefined): Novelty {
   if (before === undefined) return 'new';
-  const hasRecurred = now.last > before.last && (now.through ?? 0) > (before.through ?? Infinity);
-  return hasRecurred || rankOf(now.level) > rankOf(before.level) ? 'updated' : 'unchanged';
+  const hasGrown = now.last > before.last;
+  const hasRecurred = hasGrown && (now.through ?? 0) > (before.through ?? Infinity);
+  const isRegraded = before.isOfFirstVersion === true && finding.rule.isLevelSet !== true;
+  const level = isRegraded ? finding.lastingLevel : now.level;
+  const hasRisen = rankOf(level) > rankOf(before.level) && (hasGrown || !isRegraded);
+  return hasRecurred || hasRisen ? 'updated' : 'unchanged';
+}
+
+/**
+ * Whether the first version has reported all that a finding is about, under other names: it is a
+ * circumstance of a reported incident, or a surge whose start is now drawn elsewhere.
+ * @param reported what it has reported of that incident
+ */
+export function isCovered(finding: Finding, reported: readonly Reported[]): boolean {
+  const last = reported.reduce((most, one) => Math.max(most, one.last), -Infinity);
+  if (finding.isCircumstantial) return finding.time <= last;
+  return finding.basis.question === 'more' && finding.last <= last;
 }
 
 /** Leaves out findings that were reported before. An incident with any other finding stays whole. */

@@ -1,21 +1,20 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
-import type { Verb } from './actionWords';
-import type { History, ObjectClass } from './activities';
-import { formatActivity } from './activityWords';
-import type { Baseline } from './baseline';
-import { formatName } from './names';
+import type { Act } from './activity';
+import { formatActivity, formatSubject } from './activityWords';
+import type { AuditContext } from './auditContext';
 import { dayOf } from './series';
-import type { Tally } from './tally';
 
 /** Regular work that is not counted as a finding. It is listed so that someone can sign it off. */
 export interface Routine {
-  /** As the log prints it. Undefined for the service, and where the sender is unknown. */
+  /** As the log prints it. Undefined for the service, for a family of accounts, and where the sender is unknown. */
   readonly user: string | undefined;
+  /** Whether it is the routine of an account, or of the family that the account belongs to. */
+  isOf(user: string | undefined): boolean;
   /** The user's name made printable, or what stands for it. */
   readonly who: string;
-  readonly verb: Verb | 'login' | 'backup';
-  readonly object: ObjectClass | 'cluster';
+  readonly verb: Act['verb'];
+  readonly object: Act['object'];
   /** `exports session keys` */
   readonly what: string;
   /** `about 195 a day` */
@@ -31,11 +30,6 @@ export interface Routine {
   readonly events: Float64Array;
 }
 
-export interface TalliedRoutine {
-  readonly routine: Routine;
-  readonly tally: Tally;
-}
-
 /** What a reviewer should read first. */
 const objectOrder: readonly Routine['object'][] = [
   'quorum',
@@ -47,30 +41,21 @@ const objectOrder: readonly Routine['object'][] = [
   'cluster',
 ];
 
-export function routineOf(history: History, baseline: Baseline): readonly TalliedRoutine[] {
-  const logins = Array.from(history.logins, ([user, { tally }]) => ({ user, tally }));
-  const all = [
-    ...history.activities,
-    ...logins.map((one) => ({ ...one, verb: 'login', object: 'cluster' }) as const),
-    { user: undefined, tally: history.backups, verb: 'backup', object: 'cluster' } as const,
-  ];
-  return all
-    .filter(({ tally }) => baseline.isRoutine(tally.marks))
-    .sort((one, other) => objectOrder.indexOf(one.object) - objectOrder.indexOf(other.object))
-    .map(({ user, verb, object, tally }) => {
+export function routineOf(context: AuditContext): readonly Routine[] {
+  return context.routines
+    .toSorted((one, other) => objectOrder.indexOf(one.object) - objectOrder.indexOf(other.object))
+    .map((activity) => {
+      const { user, verb, object, tally } = activity;
       const { count, first, last, perDay } = tally;
-      const unnamed = verb === 'backup' ? l10n.t('AWS') : l10n.t('An unknown user');
-      const who = user === undefined ? unnamed : formatName(user);
       const words = {
-        who,
-        what: formatActivity({ verb, object }),
+        who: formatSubject(activity, true),
+        what: formatActivity(activity),
         howOften: formatRate({ count, first, last, perDay }),
       };
       const events = tally.places.values();
-      return {
-        tally,
-        routine: { user, verb, object, ...words, count, first, last, perDay, events },
-      };
+      const isOf = (name: string | undefined): boolean =>
+        context.subjectOf(name) === activity.subject;
+      return { user, isOf, verb, object, ...words, count, first, last, perDay, events };
     });
 }
 

@@ -1,4 +1,8 @@
-import file from './rules.json';
+import rules from './rules.json';
+import thresholds from './thresholds.json';
+
+/** The id of a built-in rule. */
+export type RuleId = keyof typeof rules;
 
 /** Sigma's severity levels, lowest first. */
 export const levels = ['informational', 'low', 'medium', 'high', 'critical'] as const;
@@ -11,6 +15,10 @@ export function rankOf(level: Level): number {
 
 export function atMost(level: Level, limit: Level): Level {
   return rankOf(level) > rankOf(limit) ? limit : level;
+}
+
+export function atLeast(level: Level, limit: Level): Level {
+  return rankOf(level) < rankOf(limit) ? limit : level;
 }
 
 /** A condition on a column: a value, a list of alternatives, or a comparison. */
@@ -50,7 +58,7 @@ export interface Rule {
   /**
    * How a built-in rule finds things. A team's rule has none: each matching row is a finding.
    * - `condition`: the rows that match `where`, one finding for each occasion.
-   * - `detector`: code in `detectors/`, which uses the thresholds.
+   * - `detector`: code that is listed in `registry.ts`, and uses the thresholds.
    * - `both`: a detector, and also the condition if the rules file sets the level.
    * - `observation`: what is seen outside the events. See `observations.ts`.
    */
@@ -90,8 +98,8 @@ export interface Review {
   readonly through?: number | undefined;
 }
 
-/** The numbers and durations that the detectors use, as a rules file writes them. */
-export const bundledThresholds = file.thresholds;
+/** Every number and duration that the detectors use, with its default as a rules file writes it. */
+export const bundledThresholds = thresholds;
 
 /** Durations are in µs. */
 export type Thresholds = Readonly<Record<keyof typeof bundledThresholds, number>>;
@@ -111,7 +119,15 @@ export interface LoadedRules {
 }
 
 /** The built-in rules. */
-export const bundledRules = file.rules as unknown as readonly Rule[];
+export const bundledRules = Object.entries(rules).map(([id, rule]) => ({
+  id,
+  ...rule,
+})) as unknown as readonly Rule[];
+
+/** Whether a rule has one of these built-in ids. */
+export function isRule({ id }: Pick<Rule, 'id'>, ...ids: readonly RuleId[]): boolean {
+  return ids.some((one) => one === id);
+}
 
 /** Used when there is no rules file. */
 export const defaultRules: LoadedRules = {

@@ -1,10 +1,12 @@
 import { inBatches } from '../../log/batches';
+import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { Steps } from '../../log/slices';
 
 /** Plain counting over things in time order. Times and durations are in µs. */
 
 export const hour = 3600e6;
 export const day = 24 * hour;
+export const week = 7 * day;
 
 export interface Timed {
   readonly time: number;
@@ -93,21 +95,35 @@ export function dayOf(time: number): number {
   return Math.floor(time / day);
 }
 
-/** Counts the days on which something happened. Work that runs past midnight is one day. */
-export function daysOf(items: readonly Timed[]): number {
-  let [days, began] = [0, -Infinity];
-  for (const { time } of items) {
-    if (dayOf(time) > dayOf(began) && time - began >= 6 * hour) [days, began] = [days + 1, time];
+export function timesOf(items: readonly Timed[]): readonly number[] {
+  return items.map(({ time }) => time);
+}
+
+/**
+ * Counts the days on which something happened. Work that runs past midnight is one day.
+ * @param times ascending
+ * @param most where to stop counting
+ */
+export function daysOf(times: ArrayLike<number>, most = Infinity): number {
+  let days = 0;
+  for (let at = 0; at < times.length && days < most; days++) {
+    const began = times[at] ?? 0;
+    at = Math.max(at + 1, firstAtLeast(times, Math.max((dayOf(began) + 1) * day, began + day / 4)));
   }
   return days;
 }
 
 /** The longest time between two neighbours. */
-export function longestPause(items: readonly Timed[]): number {
-  return items.reduce(
-    (most, { time }, at) => Math.max(most, time - (items[at - 1]?.time ?? time)),
-    0,
-  );
+export function longestPause(times: ArrayLike<number>): number {
+  let longest = 0;
+  for (let at = 1; at < times.length; at++)
+    longest = Math.max(longest, (times[at] ?? 0) - (times[at - 1] ?? 0));
+  return longest;
+}
+
+/** The middle value, or the lower of the two; 0 if there is none. */
+export function median(values: ArrayLike<number>): number {
+  return Float64Array.from(values).sort()[(values.length - 1) >> 1] ?? 0;
 }
 
 /** FNV-1a, as eight hex digits. */

@@ -68,6 +68,23 @@ function oneOf(wanted: readonly (string | number | boolean)[]): Test {
   };
 }
 
+/** Every value that meets a condition, as {@link exactForm} has it. Undefined for a range or a pattern. */
+export function exactValues(condition: Condition): readonly unknown[] | undefined {
+  if (typeof condition === 'object' && !isList(condition)) return undefined;
+  const wanted = [condition].flat();
+  if (wanted.some((one) => String(one).includes('*'))) return undefined;
+  const amounts = wanted.map((one) => (typeof one === 'string' ? amount(one) : one));
+  return [...wanted.map((one) => String(one).toLowerCase()), ...amounts];
+}
+
+export function exactForm(value: Value): unknown {
+  return typeof value === 'string'
+    ? value.toLowerCase()
+    : typeof value === 'function'
+      ? value()
+      : value;
+}
+
 /** Escapes wildcards. */
 export function literal(text: string): string {
   return text.replaceAll('*', '\\*');

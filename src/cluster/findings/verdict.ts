@@ -1,5 +1,5 @@
 import type { Place } from '../record/recordLog';
-import type { History } from './activities';
+import type { History } from './history';
 import { isOpen, type Finding } from './finding';
 import {
   byLevel,
@@ -23,6 +23,8 @@ export interface VerdictScope {
   readonly isPart?: boolean | undefined;
   /** The number of duplicates that differ from their first copy. */
   readonly differingCopies?: number | undefined;
+  /** For a log group: when it was read, Unix µs. That nothing has arrived since is a fact too. */
+  readonly readAt?: number | undefined;
   /** What was seen outside the events. */
   readonly observed?: readonly Observed[] | undefined;
 }

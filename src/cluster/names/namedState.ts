@@ -76,7 +76,12 @@ export function namedStateAt(record: ClusterRecord, at: number): NamedState {
     users: [...otherUsers.map(listedUserState), ...state.users].map((user) => {
       const listed = names.user(user.name, at);
       const role = user.role ?? listedRole(listed);
-      return { ...user, role, mfa: listed?.hasMfa ?? null, locked: lockAt(record, listed, at) };
+      // A spread with further members is several times slower.
+      return Object.assign({}, user, {
+        role,
+        mfa: listed?.hasMfa ?? null,
+        locked: lockAt(record, listed, at),
+      });
     }),
     listings,
   };

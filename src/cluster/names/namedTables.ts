@@ -56,7 +56,7 @@ export function withKeyLabels(
   return tables.map((table) => {
     if (table.name !== 'keys') return table;
     const rows = table.rows.map((row) => {
-      const label = labelAt(exactOf(BigInt(String(row.handle))), Number(row.time));
+      const label = labelAt(exactOf(BigInt(row.handle as string)), Number(row.time));
       return { ...row, label: label ?? null };
     });
     return { ...table, columns: { ...table.columns, label: { title: l10n.t('Label') } }, rows };

@@ -1,6 +1,5 @@
 /** What both forms of the report say about the audited period. */
 import * as l10n from '@vscode/l10n';
-import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { Steps } from '../../log/slices';
 import type { RecordFacts } from '../findings/recordFacts';
 import { eachInSteps } from '../findings/series';
@@ -77,8 +76,8 @@ export function* accessOf({ facts, history }: Verdict): Steps<readonly Access[]>
 }
 
 /** A tally ends with the period. */
-export function countInPeriod({ count, times }: Tally, { from }: RecordFacts): number {
-  return count - firstAtLeast(times.values(), from);
+export function countInPeriod(tally: Tally, { from }: RecordFacts): number {
+  return tally.between(from, Infinity);
 }
 
 export interface BackupEvent {
@@ -97,7 +96,7 @@ export function backupsOf({ facts, history }: Verdict): readonly BackupEvent[] {
       hsm: facts.hsmOf(event),
       event,
     }));
-  return [...listed('backup', history.backups), ...listed('restore', history.restores)]
+  return [...listed('backup', history.backups.tally), ...listed('restore', history.restores.tally)]
     .filter(({ time }) => facts.isInTime(time))
     .sort((one, other) => one.time - other.time);
 }

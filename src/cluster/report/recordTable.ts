@@ -12,7 +12,13 @@ export type CellValue =
   | boolean
   | readonly string[]
   | readonly number[]
+  | Members
   | null;
+
+/** An object in a cell, which only JSON can hold. */
+export type Members = Readonly<
+  Record<string, string | number | boolean | readonly string[] | null>
+>;
 
 /** How to format a column: unchanged, as a time (Unix µs) or in hexadecimal. */
 export type Form = 'plain' | 'time' | 'hex';
@@ -40,7 +46,8 @@ export function cellText(value: CellValue | undefined, form: Form): string | und
   if (value === null || value === undefined) return undefined;
   if (form === 'time') return isoMicroseconds(Number(value));
   if (form === 'hex') return formatHex(value as bigint);
-  return typeof value === 'object' ? value.join(', ') : String(value);
+  if (typeof value !== 'object') return String(value);
+  return Array.isArray(value) ? value.join(', ') : jsonString(value);
 }
 
 function json(value: CellValue | undefined, form: Form): string {

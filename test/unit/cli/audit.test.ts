@@ -297,17 +297,31 @@ describe('the incidents of an audit', () => {
     for (const format of ['text', 'html', 'md', 'json', 'csv', 'sarif']) {
       const text = await audit(['--format', format, '--rules', 'rules.json'], reviewed);
       const order = new Set(text.match(/(?:exported|deleted) key [789]/g));
-      const open = ['exported key 7', 'deleted key 8'];
+      const open = ['exported key 9', 'deleted key 8'];
       // SARIF's notices, which tell of reviews, precede its results.
       assert.deepEqual(
         [...order],
-        open.toSpliced(format === 'sarif' ? 0 : 2, 0, 'exported key 9'),
+        open.toSpliced(format === 'sarif' ? 0 : 2, 0, 'exported key 7'),
         format,
       );
       for (const part of ['Ticket 4711', 'exports session keys', 'It needs 90 days'])
         assert.ok(text.includes(part), `${format}: ${part}`);
       if (format === 'json') assert.deepEqual(schemaFaults('audit', text), []);
     }
+  });
+
+  it('give the basis of each finding in JSON, and no new column in CSV', async () => {
+    const { findings } = JSON.parse(await audit(['--format', 'json'], input)) as {
+      findings: { rule: string; basis: { lowered: string[] } }[];
+    };
+    assert.deepEqual(findings[0]?.basis, {
+      ...{ question: 'new', measured: 1, usual: 0, limit: null, unit: 'commands', days: 10 },
+      ...{ lowered: [], ongoing: false },
+    });
+    assert.deepEqual(findings.find(({ rule }) => rule === 'admin-changed')?.basis.lowered, [
+      'set-up',
+    ]);
+    assert.doesNotMatch(await audit(['--format', 'csv'], input), /basis/);
   });
 
   it('take no more room with ten times the routine, except for programs @slow', async () => {

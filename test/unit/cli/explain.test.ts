@@ -17,6 +17,16 @@ describe('the explain command', () => {
     assert.match(output, /“returning”.*“Internal error code”/);
   });
 
+  it('explains a rule by its id', async () => {
+    const { code, output } = await explain(['few-hsms']);
+    assert.equal(code, 0);
+    assert.match(
+      output,
+      /^Rule few-hsms\n {2}The cluster had fewer HSMs[^]*Usual level: +high[^]*DeleteHsm/,
+    );
+    assert.equal((await explain(['no-such-rule'])).code, 1);
+  });
+
   it('takes decimal numbers, names and opcodes, and several of them', async () => {
     const words = ['187', 'ckr_pin_incorrect', 'RET_USER_LOGIN_FAILURE', 'CN_LOGIN', 'wrap_key'];
     const { code, output } = await explain(words);

@@ -86,8 +86,8 @@ export async function runCommand(
 }
 
 /** Runs a command over files on the disk. */
-export function runOnDisk(words: readonly string[]): Promise<Outcome> {
-  return outcomeOf(words, processIo(process, { take: () => () => undefined }));
+export function runOnDisk(words: readonly string[], now?: () => number): Promise<Outcome> {
+  return outcomeOf(words, { ...processIo(process, { take: () => () => undefined }), now });
 }
 
 async function outcomeOf(

@@ -55,7 +55,9 @@ describe('the nightly job @slow', () => {
       const [line] = (await once(createInterface(socket), 'line')) as [string];
       const words = line.split('\t').slice(0, -1);
       commands.push(words);
-      const { code, output, complaints } = await runOnDisk(words);
+      const { code, output, complaints } = await runOnDisk(words, () =>
+        Number(cluster.now / 1000n),
+      );
       await program('cloudhsm-logs.output', output);
       await program('cloudhsm-logs.complaints', complaints);
       socket.end(`${code}\n`);
@@ -156,7 +158,7 @@ describe('the nightly job @slow', () => {
     steal(7);
     const { code, complaints } = await nextNight();
     assert.equal(code, 1);
-    assert.match(complaints, /^high: signing_app exported key 7/m);
+    assert.match(complaints, /^high: signing_app .*exported key 7/m);
     assert.equal(complaints.match(/Incident:/g)?.length, 1);
     assert.equal(argument('verify', '--since'), String(yesterday - 7 * aDay));
     assert.equal(argument('checkpoint', '--since'), argument('verify', '--since'));
@@ -197,6 +199,14 @@ describe('the nightly job @slow', () => {
     const { code, complaints } = await nextNight();
     assert.equal(code, 1);
     assert.match(complaints, /exported key 9/);
+  });
+
+  it('fails once for an application that has fallen silent, although no event has arrived', async () => {
+    cluster.pass(3 * aDay);
+    const { code, complaints } = await night();
+    assert.equal(code, 1);
+    assert.match(complaints, /^high, ongoing: payments_app has stopped logging in/m);
+    assertQuiet(await nextNight());
   });
 
   it('finds a rewrite of old days within four weeks, and then fails every night', async () => {

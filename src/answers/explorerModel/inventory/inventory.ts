@@ -1,6 +1,6 @@
 /** What the Users and Keys views have in common: items, their columns and their groups. */
 import * as l10n from '@vscode/l10n';
-import type { History } from '../../../cluster/findings/activities';
+import type { History } from '../../../cluster/findings/history';
 import { type Finding, formatLevel } from '../../../cluster/findings/finding';
 import { formatName, formatNames } from '../../../cluster/findings/names';
 import type { RecordFacts } from '../../../cluster/findings/recordFacts';

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { type History, readHistory } from '../../../cluster/findings/activities';
+import { type History, readHistory } from '../../../cluster/findings/history';
 import { RecordFacts } from '../../../cluster/findings/recordFacts';
 import type { NamedState } from '../../../cluster/names/namedState';
 import type { NamedListing } from '../../../log/listings/listing';

@@ -88,9 +88,9 @@ function coverageOf(key: NamedKey | undefined): Held['coverage'] {
 
 function* lastExports({ history }: InventoryFacts): Steps<ReadonlyMap<string, number>> {
   const times = new Map<string, number>();
-  for (const { verb, object, rows } of history.activities) {
-    if (verb !== 'export' || object !== 'persistent keys') continue;
-    yield* visitInSteps(rows, ({ handles: [handle = ''], time }) =>
+  for (const activity of history.activities) {
+    if (activity.verb !== 'export' || activity.object !== 'persistent keys') continue;
+    yield* visitInSteps(activity.rows(), ({ handles: [handle = ''], time }) =>
       times.set(handle, Math.max(time, times.get(handle) ?? time)),
     );
   }
@@ -259,9 +259,9 @@ function* deletedKeys({ facts, state: { at }, clock }: InventoryFacts): Steps<Gr
   const { record, lastingKeys } = facts;
   const members: (Member & { readonly time: number })[] = [];
   yield* eachInSteps(lastingKeys.length, (index) => {
-    const key = lastingKeys[index];
-    const ended = key?.ended;
-    if (key === undefined || ended === undefined || ended.time > at || key.wentUnseen) return;
+    const key = lastingKeys.at(index);
+    const { ended } = key;
+    if (ended === undefined || ended.time > at || key.wentUnseen) return;
     if (exists(key, record.hsms, at)) return;
     const { time } = ended;
     const label = record.names.keyOf(key, time)?.label;

@@ -1,32 +1,30 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import { verbOf } from '../actionWords';
-import type { Baseline } from '../baseline';
-import { ruleText, type Match, type Matches, type Telling } from '../match';
+import { tellActions } from '../activityWords';
+import type { AuditContext } from '../auditContext';
+import type { Search } from '../detector';
+import { gradeOf } from '../levels';
+import { ruleText, type Match, type Telling } from '../match';
 import { formatLength, formatTimes } from '../names';
-import { atMost, type Rule } from '../rule';
-import { addTo, byTime, lengthOf } from '../series';
-import { ActionRow } from '../tables/actionTable';
+import { isRule, type Rule } from '../rule';
+import { addTo, byTime, endOf, lengthOf } from '../series';
+import { actionsIn, ActionRow } from '../tables/actionTable';
 import type { FactRow } from '../tables/factTable';
 import { factTables } from '../tables/factTables';
 import { rowTest } from '../values';
-import { tellActions } from './activityJudge';
-import { withHabitFolded } from './habits';
 
 const rowsPerStep = 256;
 
-/** The rules whose matches are unavoidable while a cluster is being set up. */
-const partOfSetUp: ReadonlySet<string> = new Set(['shared-account', 'key-store-reset']);
-
 /** Finds the rows of a rule's table that meet its conditions. */
-export function* conditionMatches(rule: Rule, baseline: Baseline): Matches {
-  const rows = yield* matchingRows(rule, baseline);
+export function* conditionMatches(rule: Rule, context: AuditContext): Search<Match> {
+  const rows = yield* matchingRows(rule, context);
   const tell = (own: readonly FactRow[]): Telling => tellRows(rule, own);
   if (rule.method === undefined) {
     const { raise, level } = rule;
     const isRaised = rowTest(raise?.where ?? {});
     for (const row of rows)
-      yield { rule, level: raise && isRaised(row) ? raise.level : level, rows: [row], tell };
+      yield { rule, ...gradeOf(raise && isRaised(row) ? raise.level : level), rows: [row], tell };
     return;
   }
   const subjects = new Map<string, FactRow[]>();
@@ -34,29 +32,21 @@ export function* conditionMatches(rule: Rule, baseline: Baseline): Matches {
     addTo(subjects, subjectOf(row), row);
     yield;
   }
-  const why =
+  const why = (): string | undefined =>
     rule.method === 'both' ? l10n.t('The rules file asks for every such finding.') : undefined;
-  for (const own of subjects.values()) {
-    const matches = baseline.occasionsOf(own.sort(byTime)).map((occasion): Match => {
-      const isSetUp = partOfSetUp.has(rule.id) && baseline.isSetUp(occasion);
-      return {
-        rule,
-        level: isSetUp ? atMost(rule.level, 'low') : rule.level,
-        rows: occasion,
-        began: occasion[0]?.since,
-        why,
-        tell,
-      };
-    });
-    yield* matches.filter(({ level }) => level !== rule.level);
-    yield* withHabitFolded(
-      matches.filter(({ level }) => level === rule.level),
-      baseline,
-    );
+  // These cannot be avoided while a cluster is being set up.
+  const isPartOfSetUp = isRule(rule, 'shared-account', 'key-store-reset');
+  for (const [subject, own] of subjects) {
+    for (const occasion of context.occasionsOf(own.sort(byTime))) {
+      const isSetUp = isPartOfSetUp && context.isSetUp(endOf(occasion));
+      const grade = gradeOf(rule.level, [isSetUp && 'set-up']);
+      const habit = isSetUp ? undefined : subject;
+      yield { rule, ...grade, rows: occasion, began: occasion[0]?.since, habit, why, tell };
+    }
   }
 }
 
-function* matchingRows({ table, where }: Rule, { facts }: Baseline): Steps<readonly FactRow[]> {
+function* matchingRows({ table, where }: Rule, { facts }: AuditContext): Steps<readonly FactRow[]> {
   const isFound = rowTest(where);
   const rows: FactRow[] = [];
   let tested = 0;
@@ -80,8 +70,8 @@ function tellRows(rule: Rule, rows: readonly FactRow[]): Telling {
   const title = ruleText(rule.title);
   if (rule.method === undefined) return { headline: title, sentence: first?.sentence ?? '' };
   if (first instanceof ActionRow) {
-    const told = tellActions(rows.filter((row) => row instanceof ActionRow));
-    if (rule.id !== 'user-without-quorum') return told;
+    const told = tellActions(actionsIn(rows));
+    if (!isRule(rule, 'user-without-quorum')) return told;
     return { ...told, headline: l10n.t('{0} without quorum approval', told.headline) };
   }
   const sentence = first?.sentence ?? '';

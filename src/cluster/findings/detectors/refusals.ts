@@ -2,11 +2,11 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import { roleOf } from '../../record/clusterState';
 import { rowOf, type Place } from '../../record/recordLog';
-import type { History } from '../activities';
-import type { Baseline } from '../baseline';
+import type { AuditContext } from '../auditContext';
 import { formatName } from '../names';
+import { isStillGoing } from '../questions/failing';
 import { settled, type RecordFacts } from '../recordFacts';
-import { addTo, eachInSteps, endOf, lengthOf, startOf } from '../series';
+import { addTo, eachInSteps, endOf, startOf } from '../series';
 import type { FactRow, Involved } from '../tables/factTable';
 import type { LoginRow } from '../tables/loginTable';
 import type { Value } from '../values';
@@ -64,10 +64,10 @@ export interface Series {
 
 /** All series of refused logins, by user and in time order. */
 export function* refusalSeries(
-  { logins }: History,
-  baseline: Baseline,
+  context: AuditContext,
 ): Steps<ReadonlyMap<string, readonly Series[]>> {
-  const { facts } = baseline;
+  const { facts } = context;
+  const { logins } = context.history;
   const { places, times } = yield* facts.scan.refusedLogins();
   const byUser = new Map<string, Refusal[]>();
   yield* eachInSteps(places.length, (at) => {
@@ -78,40 +78,19 @@ export function* refusalSeries(
     const refusal = new Refusal(facts, event, time, user);
     // An HSM that lacks a user refuses a login that the others accept.
     const isAccepted = (): boolean =>
-      (logins.get(user)?.after(time - settled)?.time ?? Infinity) < time + settled;
+      (logins.get(user)?.loginAfter(time - settled)?.time ?? Infinity) < time + settled;
     if (refusal.isWrongPassword || !isAccepted()) addTo(byUser, user.toLowerCase(), refusal);
   });
   const all = new Map<string, readonly Series[]>();
   for (const [name, refusals] of byUser) {
     const user = refusals[0]?.user ?? name;
     const seriesOf = (rows: readonly Refusal[]): Series => {
-      const nextLogin = logins.get(user)?.after(endOf(rows));
-      const isOngoing = isStillGoing(rows, nextLogin !== undefined, baseline);
+      const nextLogin = logins.get(user)?.loginAfter(endOf(rows));
+      const isOngoing = isStillGoing(rows, nextLogin !== undefined, context);
       return { user, rows, time: startOf(rows), last: endOf(rows), nextLogin, isOngoing };
     };
-    all.set(user, baseline.occasionsOf(refusals).map(seriesOf));
+    all.set(user, context.occasionsOf(refusals).map(seriesOf));
     if (all.size % 256 === 0) yield;
   }
   return all;
-}
-
-/** Without a sign of recovery, a series is ongoing for this long after its last event, in µs. */
-const graceTime = 600e6;
-
-/**
- * Whether the next failure of a series is not yet overdue at the end of the period.
- * @param hasSucceeded whether a success has followed, which may be that of another client
- */
-export function isStillGoing(
-  rows: readonly FactRow[],
-  hasSucceeded: boolean,
-  baseline: Baseline,
-): boolean {
-  const quiet = baseline.facts.end - endOf(rows);
-  const lastPause = lengthOf(rows.slice(-2));
-  const due = 2 * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));
-  return (
-    quiet <=
-    Math.min(baseline.thresholds.occasionPause, hasSucceeded ? due : Math.max(due, graceTime))
-  );
 }

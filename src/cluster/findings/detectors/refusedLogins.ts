@@ -1,320 +1,359 @@
+/** Finds guessed, outdated and sprayed passwords. */
 import * as l10n from '@vscode/l10n';
 import { lastNotAbove } from '../../../log/ordering/binarySearch';
+import type { Steps } from '../../../log/slices';
 import { formatInteger } from '../../../log/text/quantities';
 import type { Change } from '../../record/tables/presence';
-import type { History } from '../activities';
-import type { Baseline } from '../baseline';
-import type { Match, Matches, Telling } from '../match';
+import type { AuditContext } from '../auditContext';
+import type { Detector, Facts } from '../detector';
 import { formatLength, formatName, formatSender, formatTimes } from '../names';
-import { atMost, type Level } from '../rule';
-import { byTime, groupedBy, runsOf, startOf } from '../series';
-import type { ActionRow } from '../tables/actionTable';
-import type { FactRow } from '../tables/factTable';
+import { isStillGoing } from '../questions/failing';
+import { surgesOf } from '../questions/surges';
+import { byTime, groupedBy, lengthOf, runsOf, startOf, timesOf } from '../series';
 import type { LoginRow } from '../tables/loginTable';
-import { withHabitFolded } from './habits';
-import type { Refusal, Series } from './refusals';
+import { refusalSeries, type Refusal, type Series } from './refusals';
 import { tellLogin, tellRefusals, tellSpray } from './refusalWords';
-import { surgesOf } from './surges';
 
-/** Counts the refusals in the series that led up to a command's login. */
-export type RefusalsBefore = (row: ActionRow) => number;
+interface Refusals extends Facts<Refusal | LoginRow> {
+  readonly refusals: readonly Refusal[];
+  /** The change of the password that may explain them. */
+  readonly change?: Change | undefined;
+  /** The login that followed. */
+  readonly login?: LoginRow | undefined;
+  /** Whether the password was changed between the refusals and that login. */
+  readonly wasReset?: boolean;
+}
 
-/** Finds guessed, outdated and sprayed passwords. Each series is told by the first rule that fits. */
-export class RefusedLogins {
-  private readonly told = new Set<Series>();
-  private readonly total: number;
+/** Each series has one cause: an old password, a spray, or else a guess. */
+interface Causes {
+  readonly found: readonly Refusals[];
+  /** By user, the series that are too short to be a finding by themselves. */
+  readonly untold: readonly (readonly Series[])[];
+  /** The number of all refusals. */
+  readonly total: number;
+}
 
-  constructor(
-    private readonly series: ReadonlyMap<string, readonly Series[]>,
-    private readonly history: History,
-    private readonly baseline: Baseline,
-  ) {
-    this.total = [...series.values()].flat().reduce((sum, { rows }) => sum + rows.length, 0);
+function* causesOf(context: AuditContext): Steps<Causes> {
+  const all = [...(yield* context.shared(refusalSeries)).values()];
+  const told = new Set<Series>();
+  const found: Refusals[] = [];
+  for (const own of all) {
+    for (const one of oldPasswords(own, told, context)) found.push(one);
+    yield;
   }
+  const fresh = all.map((own) => own.filter((one) => !told.has(one)));
+  for (const one of sprays(fresh.flat(), told, context)) found.push(one);
+  for (const own of fresh) {
+    for (const series of own) found.push(...guesses(series, told, context));
+    yield;
+  }
+  const total = all.flat().reduce((sum, { rows }) => sum + rows.length, 0);
+  return { found, untold: fresh.map((own) => own.filter((one) => !told.has(one))), total };
+}
 
-  readonly before: RefusalsBefore = (row) => {
-    const all = this.series.get(row.by ?? '');
-    const login = all && row.login;
-    if (all === undefined || login === undefined) return 0;
-    const own = all[lastNotAbove(all.length, (at) => all[at]?.time ?? 0, login.time)];
-    if (own === undefined || login.time - own.last > this.baseline.thresholds.occasionPause)
-      return 0;
-    return lastNotAbove(own.rows.length, (at) => own.rows[at]?.time ?? 0, login.time) + 1;
+export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
+  rules: ['old-password', 'password-spray', 'login-after-failures', 'refused-logins'],
+  needs: [],
+  *find(context) {
+    const { found, total } = yield* context.shared(causesOf);
+    for (const one of found) yield { ...one, total };
+  },
+  tell({ rule, refusals, login }, some) {
+    if (rule === 'login-after-failures' && login !== undefined) return tellLogin(login, refusals);
+    const rows = some as readonly Refusal[];
+    if (rule !== 'old-password')
+      return rule === 'password-spray' ? tellSpray(rows) : tellRefusals(rows);
+    const [user, times] = [formatName(rows[0]?.user ?? ''), formatTimes(rows.length)];
+    const outcome =
+      login === undefined
+        ? l10n.t('It has not logged in since.')
+        : l10n.t(
+            'A login succeeded {0} after the last.',
+            formatLength(login.time - (refusals.at(-1)?.time ?? 0)),
+          );
+    return {
+      headline: l10n.t('{0} was refused {1} after a password change', user, times),
+      briefHeadline: l10n.t('{0} was refused {1}', user, times),
+      sentence: `${tellRefusals(rows).sentence} ${outcome}`,
+    };
+  },
+  why({ rule, refusals, change, wasReset, total }, context) {
+    const [own, length] = [formatInteger(refusals.length), formatLength(context.length)];
+    const share =
+      refusals.length === total
+        ? l10n.t('These {0} are the only refused logins in {1}.', own, length)
+        : l10n.t(
+            'These are {0} of the {1} refused logins in {2}.',
+            own,
+            formatInteger(total),
+            length,
+          );
+    const changed =
+      change &&
+      l10n.t(
+        '{0} changed the password {1} before the first refusal.',
+        formatSender(context.facts.record.actor(change.event).name),
+        formatLength(startOf(refusals) - change.time),
+      );
+    const reset = wasReset === true && l10n.t('The password was changed before that login.');
+    return (rule === 'old-password' ? [changed, share] : [share, changed, reset])
+      .filter(Boolean)
+      .join(' ');
+  },
+};
+
+function claim(series: readonly Series[], told: Set<Series>): readonly Refusal[] {
+  for (const one of series) told.add(one);
+  return series.flatMap(({ rows }) => rows).sort(byTime);
+}
+
+function failingOf(
+  refusals: readonly Refusal[],
+  limit: number,
+): Pick<Refusals, 'rows' | 'refusals' | 'question' | 'measure' | 'size'> {
+  const size = refusals.length;
+  return {
+    rows: refusals,
+    refusals,
+    size,
+    question: 'failing',
+    measure: { unit: 'logins', measured: size, limit },
   };
+}
 
-  *matches(): Matches {
-    for (const own of this.series.values()) {
-      yield* this.oldPasswords(own);
-      yield;
-    }
-    const stale = new Set(this.told);
-    yield* this.sprays();
-    for (const own of this.series.values()) {
-      yield* this.guesses(own.filter((one) => !stale.has(one)));
-      yield;
-    }
-    if (this.baseline.facts.isPart) return;
-    yield* this.slowSprays();
-    for (const own of this.series.values()) yield* this.slowGuesses(own);
+/** The last change of a user's password before a time. */
+function changeBefore(user: string, time: number, { facts }: AuditContext): Change | undefined {
+  const { passwords = [], activated } = facts.userAt(user, time) ?? {};
+  const change = passwords[lastNotAbove(passwords.length, (at) => passwords[at]?.time ?? 0, time)];
+  // No client has a password from before the cluster's activation.
+  return change === activated ? undefined : change;
+}
+
+function oldPasswords(
+  all: readonly Series[],
+  told: Set<Series>,
+  context: AuditContext,
+): readonly Refusals[] {
+  const {
+    oldPasswordWindow,
+    refusalsBeforeLogin,
+    refusalsWithoutLogin,
+    manyFailures,
+    occasionPause,
+  } = context.thresholds;
+  const outages: { readonly change: Change; readonly series: Series[] }[] = [];
+  for (const [at, one] of all.entries()) {
+    const outage = outages.at(-1);
+    const before = all[at - 1];
+    const change = changeBefore(one.user, one.time, context);
+    // A job that runs every few hours is still down if it has not logged in since.
+    const goesOn =
+      outage?.series.at(-1) === before && (before?.nextLogin?.time ?? Infinity) > one.time;
+    if (outage !== undefined && goesOn && outage.change === change) outage.series.push(one);
+    else if (change !== undefined && one.time - change.time <= oldPasswordWindow)
+      outages.push({ change, series: [one] });
   }
+  return outages.flatMap(({ change, series }): Refusals | [] => {
+    const rows = claim(series, told);
+    const last = series.at(-1);
+    if (last === undefined || rows.length < refusalsBeforeLogin) return [];
+    const { isOngoing, nextLogin: login, user } = last;
+    // An application that has given up is still down.
+    const isLockedOut = login === undefined && rows.length >= refusalsWithoutLogin;
+    // Between the stragglers of a rotation, other clients log in.
+    const isDown =
+      (context.history.logins.get(user)?.tally.between(startOf(rows), last.last) ?? 0) === 0;
+    const isLoss =
+      isLockedOut ||
+      rows.length >= manyFailures * (isDown ? 1 : 2) ||
+      lengthOf(rows) > occasionPause;
+    return {
+      ...failingOf(rows, refusalsBeforeLogin),
+      ...{
+        rule: 'old-password',
+        change,
+        login,
+        isOngoing,
+        habit: user,
+        alsoExcusedBy: 'login-after-failures',
+      },
+      lowered: isOngoing ? [] : ['over', !isLoss && 'few'],
+    };
+  });
+}
 
-  private get untold(): readonly Series[] {
-    return [...this.series.values()]
-      .flat()
-      .filter((one) => !this.told.has(one))
-      .sort(byTime);
-  }
-
-  private claim(series: readonly Series[]): readonly Refusal[] {
-    for (const one of series) this.told.add(one);
-    return series.flatMap(({ rows }) => rows).sort(byTime);
-  }
-
-  /** The last change of a user's password before a time. */
-  private changeBefore({ user, time }: Pick<Series, 'user' | 'time'>): Change | undefined {
-    const { passwords = [], activated } = this.baseline.facts.userAt(user, time) ?? {};
-    const change =
-      passwords[lastNotAbove(passwords.length, (at) => passwords[at]?.time ?? 0, time)];
-    // No client has a password from before the cluster's activation.
-    return change === activated ? undefined : change;
-  }
-
-  private wasReset({ user, time }: Series, login: LoginRow): boolean {
-    return (this.changeBefore({ user, time: login.time })?.time ?? -Infinity) > time;
-  }
-
-  private formatChange({ event, time }: Change, series: Series): string {
-    const by = formatSender(this.baseline.facts.record.actor(event).name);
-    return l10n.t(
-      '{0} changed the password {1} before the first refusal.',
-      by,
-      formatLength(series.time - time),
-    );
-  }
-
-  private oldPasswords(all: readonly Series[]): readonly Match[] {
-    const { thresholds } = this.baseline;
-    const rule = this.baseline.rule('old-password');
-    const outages: { readonly change: Change; readonly series: Series[] }[] = [];
-    for (const [at, one] of all.entries()) {
-      const outage = outages.at(-1);
-      const before = all[at - 1];
-      const change = this.changeBefore(one);
-      // A job that runs every few hours is still down if it has not logged in since.
-      const goesOn =
-        outage?.series.at(-1) === before && (before?.nextLogin?.time ?? Infinity) > one.time;
-      if (outage !== undefined && goesOn && outage.change === change) outage.series.push(one);
-      else if (change !== undefined && one.time - change.time <= thresholds.oldPasswordWindow)
-        outages.push({ change, series: [one] });
-    }
-    const matches = outages.flatMap(({ change, series }): Match<Refusal>[] => {
-      const rows = this.claim(series);
-      const [first, last] = [series[0], series.at(-1)];
-      if (rule === undefined || !first || !last || rows.length < thresholds.refusalsBeforeLogin)
-        return [];
-      const { isOngoing, nextLogin } = last;
-      const outcome =
-        nextLogin === undefined
-          ? l10n.t('It has not logged in since.')
-          : l10n.t(
-              'A login succeeded {0} after the last.',
-              formatLength(nextLogin.time - last.last),
-            );
-      const tell = (own: readonly Refusal[]): Telling => ({
-        headline: l10n.t(
-          '{0} was refused {1} after a password change',
-          formatName(first.user),
-          formatTimes(own.length),
-        ),
-        briefHeadline: l10n.t(
-          '{0} was refused {1}',
-          formatName(first.user),
-          formatTimes(own.length),
-        ),
-        sentence: `${tellRefusals(own).sentence} ${outcome}`,
-      });
-      // An application that has given up is still down.
-      const isLockedOut = nextLogin === undefined && rows.length >= thresholds.refusalsWithoutLogin;
-      const level = isOngoing ? rule.level : atMost(rule.level, isLockedOut ? 'medium' : 'low');
-      const why = `${this.formatChange(change, first)} ${this.share(rows.length)}`;
-      return [{ rule, level, rows, tell, why, isOngoing, alsoExcusedBy: 'login-after-failures' }];
-    });
-    return withHabitFolded(matches, this.baseline);
-  }
-
-  /** Puts a number of refusals beside those in the rest of the log. */
-  private share(count: number): string {
-    const [own, length] = [formatInteger(count), formatLength(this.baseline.length)];
-    return count === this.total
-      ? l10n.t('These {0} are the only refused logins in {1}.', own, length)
-      : l10n.t(
-          'These are {0} of the {1} refused logins in {2}.',
-          own,
-          formatInteger(this.total),
-          length,
-        );
-  }
-
-  private sprays(): readonly Match[] {
-    const { sprayNames, sprayPause } = this.baseline.thresholds;
-    const rule = this.baseline.rule('password-spray');
-    if (rule === undefined) return [];
-    // A client that is refused all day must not join mistakes that are hours apart.
-    const spans = this.untold.map((one) => ({
+function sprays(
+  all: readonly Series[],
+  told: Set<Series>,
+  context: AuditContext,
+): readonly Refusals[] {
+  const { sprayNames, sprayPause, occasionPause } = context.thresholds;
+  if (context.rule('password-spray') === undefined) return [];
+  // A client that is refused all day must not join mistakes that are hours apart.
+  const spans = all
+    .filter((one) => typeof context.subjectOf(one.user) === 'string' || !endsInLogin(one, context))
+    .map((one) => ({
       one,
       time: one.time,
-      last: lastWithin(one, sprayPause),
-    }));
-    const matches = runsOf(spans, sprayPause)
-      .filter((run) => new Set(run.map(({ one }) => one.user)).size >= sprayNames)
-      .map((run): Match<Refusal> => {
-        const rows = this.claim(run.map(({ one }) => one));
-        const isOngoing = run.some(({ one }) => one.isOngoing);
-        return {
-          rule,
-          level: rule.level,
+      last: runsOf(one.rows, sprayPause, occasionPause)[0]?.at(-1)?.time,
+    }))
+    .sort(byTime);
+  return runsOf(spans, sprayPause).flatMap((run): Refusals | [] => {
+    const series = run.map(({ one }) => one);
+    const measured = new Set(series.map(({ user }) => user)).size;
+    if (measured < sprayNames) return [];
+    return {
+      ...failingOf(claim(series, told), sprayNames),
+      ...{ rule: 'password-spray', habit: '', isOngoing: series.some((one) => one.isOngoing) },
+      measure: { unit: 'users', measured, limit: sprayNames },
+    };
+  });
+}
+
+function endsInLogin({ nextLogin, last }: Series, { thresholds }: AuditContext): boolean {
+  return (nextLogin?.time ?? Infinity) - last <= thresholds.occasionPause;
+}
+
+function guesses(series: Series, told: Set<Series>, context: AuditContext): readonly Refusals[] {
+  const { refusalsBeforeLogin: least, refusalsWithoutLogin } = context.thresholds;
+  const { rows, isOngoing, user, time } = series;
+  if (rows.length < Math.min(least, refusalsWithoutLogin)) return [];
+  const isSprayed = told.has(series);
+  const latest = changeBefore(user, time, context);
+  const isUnused =
+    latest && (context.history.logins.get(user)?.loginAfter(latest.time)?.time ?? Infinity) > time;
+  const change = isUnused === true ? latest : undefined;
+  const found: Refusals[] = [];
+  const { login, refusals = [] } = loginAfter(series, context) ?? {};
+  if (login !== undefined && context.rule('login-after-failures') !== undefined) {
+    found.push({
+      ...failingOf(refusals, least),
+      ...{
+        rule: 'login-after-failures',
+        rows: [login],
+        began: startOf(refusals),
+        login,
+        change,
+        habit: user,
+      },
+      wasReset: (changeBefore(user, login.time, context)?.time ?? -Infinity) > time,
+      // People mistype, so each further refusal raises the level.
+      lowered: [refusals.length === least && 'few', refusals.length === least + 1 && 'several'],
+    });
+    if (refusals.length > least) told.add(series);
+  }
+  if (!isSprayed && !endsInLogin(series, context) && rows.length >= refusalsWithoutLogin) {
+    const failing = failingOf(claim([series], told), refusalsWithoutLogin);
+    found.push({
+      ...failing,
+      rule: 'refused-logins',
+      change,
+      isOngoing,
+      habit: user,
+      alsoExcusedBy: 'login-after-failures',
+    });
+  }
+  return found;
+}
+
+/** The login that ends a series, or else the one within it that follows the most refusals in a row. */
+function loginAfter(
+  series: Series,
+  context: AuditContext,
+): { readonly login: LoginRow; readonly refusals: readonly Refusal[] } | undefined {
+  const { rows, nextLogin, user } = series;
+  const least = context.thresholds.refusalsBeforeLogin;
+  if (rows.length < least) return undefined;
+  if (nextLogin !== undefined && endsInLogin(series, context))
+    return { login: nextLogin, refusals: rows };
+  const logins = context.history.logins.get(user);
+  const runs = groupedBy(rows, ({ time }) => logins?.loginAfter(time)?.time);
+  runs.delete(nextLogin?.time);
+  const [refusals = []] = [...runs.values()].sort((one, other) => other.length - one.length);
+  const login = logins?.loginAfter(startOf(refusals));
+  return login !== undefined && refusals.length >= least ? { login, refusals } : undefined;
+}
+
+/** A few guesses every few hours, at one name or at many, stay below the limit of any one series. */
+export const slowRefusals: Detector<Facts<Refusal>> = {
+  rules: ['password-spray', 'refused-logins'],
+  needs: ['whole log'],
+  *find(context) {
+    const {
+      sprayNames,
+      spreeOccasions,
+      spreeWindow: window,
+      spreeFactor: factor,
+    } = context.thresholds;
+    const { untold } = yield* context.shared(causesOf);
+    const surges = function* (
+      times: readonly number[],
+      values: Int32Array | undefined,
+      least: number,
+    ) {
+      const all = yield* surgesOf(
+        Float64Array.from(times),
+        values,
+        { window, least, factor },
+        context,
+      );
+      return all.filter(
+        ({ laterDays, from }) => laterDays === 0 || !context.isEarly(times[from] ?? 0),
+      );
+    };
+    const told = new Set<Series>();
+    if (context.rule('password-spray') !== undefined) {
+      const failed = untold
+        .flatMap((own, user) =>
+          own.flatMap((one) => (endsInLogin(one, context) ? [] : { one, user, time: one.time })),
+        )
+        .sort(byTime);
+      for (const { from, to, size, peak, limit } of yield* surges(
+        timesOf(failed),
+        Int32Array.from(failed, ({ user }) => user),
+        sprayNames,
+      )) {
+        const rows = claim(
+          failed.slice(from, to).map(({ one }) => one),
+          told,
+        );
+        const measure = { unit: 'users', measured: size, usual: peak, limit } as const;
+        yield { rule: 'password-spray', question: 'more', rows, measure, lowered: ['several'] };
+      }
+    }
+    for (const own of untold) {
+      const all = own.flatMap((one) => (told.has(one) ? [] : one.rows));
+      for (const { from, to, size, peak, limit } of yield* surges(
+        timesOf(all),
+        undefined,
+        spreeOccasions,
+      )) {
+        const rows = all.slice(from, to);
+        const measure = { unit: 'logins', measured: size, usual: peak, limit } as const;
+        const hasSucceeded =
+          context.history.logins.get(rows[0]?.user ?? '')?.loginAfter(startOf(rows)) !== undefined;
+        const isOngoing = !hasSucceeded && isStillGoing(rows, false, context);
+        yield {
+          rule: 'refused-logins',
+          question: 'more',
           rows,
-          tell: tellSpray,
-          why: this.share(rows.length),
+          measure,
           isOngoing,
+          alsoExcusedBy: 'login-after-failures',
         };
-      });
-    return withHabitFolded(matches, this.baseline);
-  }
-
-  private *slowSprays(): Matches {
-    const { baseline } = this;
-    const { sprayNames: least, spreeWindow: window, spreeFactor: factor } = baseline.thresholds;
-    const rule = baseline.rule('password-spray');
-    if (rule === undefined) return;
-    const failed = this.untold.filter((one) => !this.endsInLogin(one));
-    const surges = yield* surgesOf(failed, ({ user }) => user, { window, least, factor }, baseline);
-    for (const { items, size, peak, isUsual } of surges) {
-      if (isUsual && baseline.isEarly(startOf(items))) continue;
-      const why = l10n.t(
-        'That is {0} names within {1}. The most before was {2}.',
-        size,
-        formatLength(window),
-        peak,
-      );
-      yield {
-        rule,
-        level: atMost(rule.level, 'medium'),
-        rows: this.claim(items),
-        tell: tellSpray,
-        why,
-      };
-    }
-  }
-
-  private endsInLogin({ nextLogin, last }: Series): boolean {
-    return (nextLogin?.time ?? Infinity) - last <= this.baseline.thresholds.occasionPause;
-  }
-
-  private guesses(all: readonly Series[]): readonly Match[] {
-    const { baseline } = this;
-    const [afterFailures, refused] = ['login-after-failures', 'refused-logins'].map((id) =>
-      baseline.rule(id),
-    );
-    const sizes = new Map<FactRow | undefined, number>();
-    const matches: Match[] = [];
-    for (const one of all) {
-      const { rows, isOngoing } = one;
-      const isSprayed = this.told.has(one);
-      const found = this.loginAfter(one);
-      const change = this.changeBefore(one);
-      const isUnused =
-        change &&
-        (this.history.logins.get(one.user)?.after(change.time)?.time ?? Infinity) > one.time;
-      const why = (count: number): string =>
-        isUnused === true
-          ? `${this.share(count)} ${this.formatChange(change, one)}`
-          : this.share(count);
-      if (found !== undefined && afterFailures !== undefined) {
-        const { login, refusals } = found;
-        // People mistype, so each further refusal raises the level.
-        const level: Level =
-          (['low', 'medium'] as const)[refusals.length - baseline.thresholds.refusalsBeforeLogin] ??
-          'critical';
-        const tell = (): Telling => tellLogin(login, refusals);
-        matches.push({
-          rule: afterFailures,
-          level: atMost(afterFailures.level, level),
-          rows: [login],
-          began: startOf(refusals),
-          tell,
-          why: `${why(refusals.length)}${this.wasReset(one, login) ? ` ${l10n.t('The password was changed before that login.')}` : ''}`,
-        });
-        sizes.set(login, refusals.length);
-        if (level !== 'low') this.told.add(one);
-      }
-      const isAlone =
-        !this.endsInLogin(one) && rows.length >= baseline.thresholds.refusalsWithoutLogin;
-      if (isAlone && !isSprayed && refused !== undefined) {
-        const match: Match<Refusal> = {
-          rule: refused,
-          level: refused.level,
-          rows: this.claim([one]),
-          tell: tellRefusals,
-          why: why(rows.length),
-          isOngoing,
-        };
-        matches.push({ ...match, alsoExcusedBy: 'login-after-failures' });
       }
     }
-    const alike = groupedBy(matches, ({ rule, level }) => `${rule.id} ${level}`);
-    return [...alike.values()].flatMap((own) =>
-      withHabitFolded(own, baseline, ({ rows }) => sizes.get(rows[0]) ?? rows.length),
-    );
-  }
-
-  /** The login that ends a series, or else the one within it that follows the most refusals in a row. */
-  private loginAfter(
-    series: Series,
-  ): { readonly login: LoginRow; readonly refusals: readonly Refusal[] } | undefined {
-    const { rows, nextLogin, user } = series;
-    const least = this.baseline.thresholds.refusalsBeforeLogin;
-    if (rows.length < least) return undefined;
-    if (nextLogin !== undefined && this.endsInLogin(series))
-      return { login: nextLogin, refusals: rows };
-    const logins = this.history.logins.get(user);
-    const runs = groupedBy(rows, ({ time }) => logins?.after(time)?.time);
-    runs.delete(nextLogin?.time);
-    const [refusals = []] = [...runs.values()].sort((one, other) => other.length - one.length);
-    const login = logins?.after(startOf(refusals));
-    return login !== undefined && refusals.length >= least ? { login, refusals } : undefined;
-  }
-
-  /** A few guesses every few hours stay below the limit of any one series. */
-  private *slowGuesses(all: readonly Series[]): Matches {
-    const { baseline } = this;
-    const { spreeOccasions: least, spreeWindow: window, spreeFactor: factor } = baseline.thresholds;
-    const rule = baseline.rule('refused-logins');
-    if (rule === undefined) return;
-    const rows = all.flatMap((one) => (this.told.has(one) ? [] : one.rows));
-    const surges = yield* surgesOf(rows, (row) => row, { window, least, factor }, baseline);
-    for (const { items, size, peak, isUsual } of surges) {
-      if (isUsual && baseline.isEarly(startOf(items))) continue;
-      const why = l10n.t(
-        'That is {0} refusals within {1}. The most for this user before was {2}.',
-        size,
-        formatLength(window),
-        peak,
-      );
-      yield {
-        rule,
-        level: rule.level,
-        rows: items,
-        tell: tellRefusals,
-        why,
-        alsoExcusedBy: 'login-after-failures',
-      };
-    }
-  }
-}
-
-/** When the first spell of a series ends: at its first long pause, or after an hour's worth of pauses. */
-function lastWithin({ rows, time }: Series, pause: number): number {
-  const [first = []] = runsOf(rows, pause, 6 * pause);
-  return first.at(-1)?.time ?? time;
-}
+  },
+  tell: ({ rule }, rows) => (rule === 'password-spray' ? tellSpray(rows) : tellRefusals(rows)),
+  why({ rule, measure: { measured = 0, usual = 0 } = {} }, { thresholds }) {
+    const length = formatLength(thresholds.spreeWindow);
+    return rule === 'password-spray'
+      ? l10n.t('That is {0} names within {1}. The usual peak is {2}.', measured, length, usual)
+      : l10n.t(
+          'That is {0} refusals within {1}. The usual peak for this user is {2}.',
+          measured,
+          length,
+          usual,
+        );
+  },
+};

@@ -5,14 +5,12 @@ import type { Steps } from '../../../log/slices';
 import { formatInteger } from '../../../log/text/quantities';
 import { placeOf, type Place, type RecordLog, type TimedEvent } from '../../record/recordLog';
 import { hsmOf } from '../../record/replay/startEvents';
-import type { History } from '../activities';
-import type { Baseline } from '../baseline';
-import type { Match, Matches, Telling } from '../match';
+import type { AuditContext } from '../auditContext';
+import type { Detector, Facts } from '../detector';
 import { formatLength, formatName } from '../names';
 import { settled, type RecordFacts } from '../recordFacts';
 import { addTo, byTime, lengthOf } from '../series';
 import type { FactRow } from '../tables/factTable';
-import { withHabitFolded } from './habits';
 import { absence } from './missing';
 
 /** A stretch of an HSM's log without a long pause. */
@@ -74,15 +72,55 @@ function addSpells(
   }
 }
 
+type SilenceRow = FactRow & { readonly logins: number; readonly isOpen: boolean };
+
+interface Silence extends Facts<SilenceRow> {
+  readonly hsm: string;
+}
+
+const words: Pick<Detector<Silence>, 'tell' | 'why'> = {
+  tell({ hsm, isOngoing }, rows) {
+    const [name, length] = [formatName(hsm), formatLength(lengthOf(rows))];
+    const headline =
+      isOngoing === true
+        ? l10n.t('{0} has been silent for {1}', name, length)
+        : l10n.t('{0} was silent for {1}', name, length);
+    return { headline, sentence: l10n.t('{0}, while the other HSMs kept logging.', headline) };
+  },
+  why: ({ measure }) =>
+    l10n.t(
+      'The other HSMs logged {0} logins in that time, and no end marker says that this one was deleted.',
+      formatInteger(measure?.measured ?? 0),
+    ),
+};
+
 /** Clients log in to every HSM, so the logins on the others show what a silent one has missed. */
-export function* silentHsms({ loginTimes }: History, baseline: Baseline): Matches {
-  const { facts, thresholds } = baseline;
+export const silentHsms: Detector<Silence> = {
+  rules: ['hsm-silent'],
+  needs: ['separate HSMs', 'two HSMs'],
+  *find(context) {
+    for (const one of yield* context.shared(silencesOf)) if (one.isOngoing !== true) yield one;
+  },
+  ...words,
+};
+
+/** An HSM that is still silent cannot be told from a log that is not loaded. */
+export const stillSilentHsms: Detector<Silence> = {
+  ...silentHsms,
+  needs: ['separate HSMs', 'two HSMs', 'whole log'],
+  *find(context) {
+    for (const one of yield* context.shared(silencesOf)) if (one.isOngoing === true) yield one;
+  },
+};
+
+export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
+  const { facts, thresholds } = context;
+  const { loginTimes } = context.history;
   const { record, end, isPart } = facts;
-  const rule = baseline.rule('hsm-silent');
-  if (rule === undefined || record.isMixed || record.hsms.length < 2) return;
+  const found: Silence[] = [];
   const spells = yield* spellsOf(facts, thresholds.silenceLength);
   for (const { name: hsm, ended, restarts } of record.hsms) {
-    const rows: (FactRow & { readonly logins: number; readonly isOpen: boolean })[] = [];
+    const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const [time, last] = [before.time, after?.time ?? end];
       const from = firstAtLeast(loginTimes, time + settled);
@@ -106,24 +144,16 @@ export function* silentHsms({ loginTimes }: History, baseline: Baseline): Matche
       if (latest === undefined || last.time > latest.time) latest = last;
     }
     if (latest !== undefined && !(ended !== undefined && ended < facts.to)) test(latest, undefined);
-    const matches = baseline.occasionsOf(rows).map((own): Match => {
-      const logins = formatInteger(own.reduce((sum, row) => sum + row.logins, 0));
-      const isOngoing = own.at(-1)?.isOpen;
-      const tell = (some: readonly FactRow[]): Telling => {
-        const [name, length] = [formatName(hsm), formatLength(lengthOf(some))];
-        const headline =
-          isOngoing === true
-            ? l10n.t('{0} has been silent for {1}', name, length)
-            : l10n.t('{0} was silent for {1}', name, length);
-        return { headline, sentence: l10n.t('{0}, while the other HSMs kept logging.', headline) };
-      };
-      const why = l10n.t(
-        'The other HSMs logged {0} logins in that time, and no end marker says that this one was deleted.',
-        logins,
-      );
-      return { rule, level: rule.level, rows: own, tell, why, isOngoing, joins: 'hsm' };
-    });
-    yield* withHabitFolded(matches, baseline, (match) => lengthOf(match.rows));
+    for (const own of context.occasionsOf(rows)) {
+      const measured = own.reduce((sum, row) => sum + row.logins, 0);
+      found.push({
+        ...{ rule: 'hsm-silent', question: 'stopped', hsm, rows: own, joins: 'hsm', habit: hsm },
+        measure: { unit: 'logins', measured, limit: thresholds.silenceLogins },
+        size: lengthOf(own),
+        isOngoing: own.at(-1)?.isOpen,
+      });
+    }
     yield;
   }
+  return found;
 }

@@ -8,7 +8,7 @@ import { type ComparedKey, creatorOf, endsEarly, firstSeen } from '../../names/l
 import { documentedName } from '../../record/commands';
 import { rowOf } from '../../record/recordLog';
 import type { KeyLife } from '../../record/tables/keys';
-import { initialisation } from '../baseline';
+import { initialisation } from '../auditContext';
 import { mixedReason, partReason } from '../notTested';
 import type { RecordFacts } from '../recordFacts';
 import { addTo, day, dayOf } from '../series';

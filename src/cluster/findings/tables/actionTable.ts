@@ -246,3 +246,7 @@ export class ActionRow implements FactRow<Columns> {
     return `${summary} ${l10n.t('That login came after {0} wrong passwords.', formatInteger(count))}`;
   }
 }
+
+export function actionsIn(rows: readonly FactRow[]): readonly ActionRow[] {
+  return rows.filter((row) => row instanceof ActionRow);
+}

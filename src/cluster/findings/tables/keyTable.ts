@@ -32,7 +32,6 @@ export const keyTable: FactTable<Columns> = {
     const copying = { everywhere: 0, all: 0 };
     yield* eachInSteps(keys.length, (index) => {
       const key = keys.at(index);
-      if (key === undefined) return;
       const { kind, made } = key;
       if (made === undefined || made.time >= facts.to) return;
       rows.push(new KeyRow(facts, key, made, copying));

@@ -1,10 +1,12 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import { partitionPoint } from '../../../log/ordering/binarySearch';
-import type { HsmLife, Backup } from '../tables/hsms';
+import type { HsmLife, Backup, Turn } from '../tables/hsms';
 import type { ReplayEvent, RecordTables, ReplayStart } from '../tables/recordTables';
 
 /** Only the latest HSMs are asked about a gap. A cluster has at most 28 at a time, but a file may name any number. */
 const maxWitnesses = 256;
+/** An HSM may number two events in another order than it timed them. In µs. */
+const maxDisorder = 1_000_000;
 
 /** Tracks each HSM's restarts, gaps, backups and end of log. */
 export class HsmEvents {
@@ -24,6 +26,8 @@ export class HsmEvents {
     if (life.ended !== undefined && event.fields.facts.command !== 'end') life.ended = undefined;
     if (start.isOneHsm) {
       if (sequence !== start.sequence + 1) this.number(event, sequence);
+      if (time < start.time - maxDisorder && sequence > start.sequence)
+        this.addTurn('setback', event, start);
       start.sequence = sequence;
       start.before = event.place;
       start.time = time;
@@ -44,7 +48,10 @@ export class HsmEvents {
       this.stop(before, event);
       // A log may be cut within its first event, after the reboot counter.
       const wasCut = before.rebootCounter === undefined && sequence !== 0;
-      if (start.isOneHsm && before.isOneHsm && !wasCut) life.restarts.push(time);
+      if (start.isOneHsm && before.isOneHsm && !wasCut) {
+        life.restarts.push(time);
+        this.addTurn('restart', event, before);
+      }
     }
     this.current.set(life, start);
     start.isCurrent = true;
@@ -79,6 +86,13 @@ export class HsmEvents {
       0,
       life,
     );
+  }
+
+  /** @param previous the start that has the event before it */
+  private addTurn(what: Turn['what'], event: ReplayEvent, previous?: ReplayStart): void {
+    const { start, place, time } = event;
+    const before = previous && { place: previous.before, time: previous.time };
+    start.life.turns.push({ what, place, time, before });
   }
 
   private addRestore({ start, time }: ReplayEvent): void {
@@ -151,6 +165,7 @@ export class HsmEvents {
         return;
       case 'restore-begin':
         this.addRestore(event);
+        this.addTurn('restore', event);
         return;
       case 'initialise':
         this.tables.users.initialise(time, event.place);
@@ -162,6 +177,7 @@ export class HsmEvents {
       case 'end':
         this.stop(start, event);
         this.end(life, time);
+        this.addTurn('end', event);
         return;
       default:
         return;

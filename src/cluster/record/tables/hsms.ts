@@ -1,4 +1,4 @@
-import type { Place } from '../recordLog';
+import type { Place, TimedEvent } from '../recordLog';
 
 /** An HSM, as seen in its own log. */
 export interface Hsm {
@@ -14,6 +14,15 @@ export interface Hsm {
   /** The HSM that ended before this one joined. */
   readonly replaces: string | undefined;
   readonly restores: readonly Restore[];
+  /** What happened to the HSM itself, in the order of its log. */
+  readonly turns: readonly Turn[];
+}
+
+/** An event at which an HSM restarted, set its clock back, began a restore or ended. */
+export interface Turn extends TimedEvent {
+  readonly what: 'restart' | 'setback' | 'restore' | 'end';
+  /** For a restart or a setback, the event before it. */
+  readonly before?: TimedEvent | undefined;
 }
 
 /** A restore or an erasure, which replaces all contents of an HSM. */
@@ -44,6 +53,7 @@ export class HsmLife implements Hsm {
   ended: number | undefined;
   replaces: string | undefined;
   readonly restores: Restore[] = [];
+  readonly turns: Turn[] = [];
   /** `LoginStart.ahead` of its current start. */
   ahead = 0;
   /** The end of its last gap, Unix µs. */

@@ -28,11 +28,17 @@ export class KeyLives extends RowViews<KeyLife> {
 
   /** The key that had a handle at a time (Unix µs), or else the first to get it later. */
   withHandleAt(handle: ExactNumber, time: number): KeyLife | undefined {
+    const key = this.indexAt(handle, time);
+    return key === none ? undefined : this.at(key);
+  }
+
+  /** The index of that key, or `none`. */
+  indexAt(handle: ExactNumber, time: number): number {
     const { keys, from, count } = this.rangeOf(handle);
-    if (count === 0) return undefined;
+    if (count === 0) return none;
     const { since } = this.columns;
     const index = lastNotAbove(count, (at) => since.at(keys[from + at] ?? 0), time);
-    return this.at(keys[from + Math.max(0, index)] ?? 0);
+    return keys[from + Math.max(0, index)] ?? 0;
   }
 
   /**

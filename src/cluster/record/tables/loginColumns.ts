@@ -16,6 +16,11 @@ export interface Login {
   readonly event: Place | undefined;
   /** Unix µs; undefined while it is open. */
   readonly until: number | undefined;
+  /**
+   * When an HSM recorded that its client left, Unix µs. Without that, `until` is only the latest
+   * time at which it can have ended.
+   */
+  readonly left: number | undefined;
 }
 
 /** A login as one HSM sees it: a range of events on one connection. */
@@ -50,6 +55,7 @@ export class LoginColumns {
   readonly event = new NumberList();
   /** Infinity while it is open. */
   readonly until = new NumberList();
+  readonly left = new NumberList();
   /** `known` and `until` by the cluster's clock: see `LoginStart.ahead`. */
   readonly clusterKnown = new NumberList();
   readonly clusterUntil = new NumberList();
@@ -66,6 +72,7 @@ export class LoginColumns {
     this.known.add(known);
     this.event.add(event);
     this.until.add(Infinity);
+    this.left.add(NaN);
     this.clusterKnown.add(known - ahead);
     this.clusterUntil.add(Infinity);
     return this.length - 1;
@@ -102,6 +109,7 @@ export class LoginColumns {
       known,
       event,
       until: this.isOpen(login) ? undefined : this.until.at(login),
+      left: unlessNaN(this.left.at(login)),
     };
   }
 }

@@ -127,6 +127,7 @@ export class Logins {
       const isExecuting = !this.copiedEnds[kind] || this.all.firstHsmLogin.at(login) === open;
       const endsTwin = isExecuting && this.twins.has(login);
       hsmLogins.named.set(open, sequence);
+      this.all.left.set(login, event.time);
       if (endsTwin) this.twins.separate(open);
       if (isLogout || endsTwin) this.all.end(login, start, event.time);
       this.leave(open, sequence, event);
@@ -179,6 +180,7 @@ export class Logins {
     this.foundLate++;
     all.hsm.set(login, hsmNumber);
     all.end(login, start, end.time);
+    all.left.set(login, end.time);
     const hsmLogin = this.addHsmLogin(login, connection, NaN, gapEnd);
     hsmLogins.to.set(hsmLogin, sequence);
     hsmLogins.named.set(hsmLogin, sequence);

@@ -8,7 +8,7 @@ import type { Routine } from '../../findings/routine';
 import { dayOf, groupedBy } from '../../findings/series';
 import type { Verdict } from '../../findings/verdict';
 import type { Place } from '../../record/recordLog';
-import { backupsOf, hsmsOf } from '../periodFacts';
+import { hsmsOf } from '../periodFacts';
 import { type Inline, inlinesOf, type Section, type Text } from './document';
 import { type DocumentFacts, isDated, sentenceOf } from './documentFacts';
 import { daysOf } from './incidents';
@@ -116,35 +116,19 @@ function latestOf(
   return [{ time: latest.time, isDated: isDated(latest, facts), text, events: latest.events }];
 }
 
-function hsmChanges({ facts, verdict }: DocumentFacts): readonly Change[] {
-  const change = (time: number, text: string, events: readonly Place[] = []): Change[] =>
-    facts.isInTime(time) ? [{ time, isDated: true, text, events }] : [];
-  const restores = backupsOf(verdict)
-    .filter((one) => one.change === 'restore')
-    .flatMap(({ time, hsm, event }) =>
-      change(time, l10n.t('HSM {0} was restored from a backup.', shortHsm(hsm)), [event]),
-    );
-  const others = hsmsOf(facts).flatMap(({ name, first, ended = NaN, replaces, restarts }) => {
+/** Restarts and restores are findings. */
+function hsmChanges({ facts }: DocumentFacts): readonly Change[] {
+  const change = (time: number, text: string): Change[] =>
+    facts.isInTime(time) ? [{ time, isDated: true, text, events: [] }] : [];
+  return hsmsOf(facts).flatMap(({ name, first, ended = NaN, replaces }) => {
     const hsm = shortHsm(name);
-    const own = restarts.filter((time) => facts.isInTime(time));
     return [
       ...(replaces === undefined
         ? []
         : change(first, l10n.t('HSM {0} replaced {1}.', hsm, shortHsm(replaces)))),
       ...change(ended, l10n.t('HSM {0} left the cluster.', hsm)),
-      ...change(
-        own.at(-1) ?? NaN,
-        own.length === 1
-          ? l10n.t('HSM {0} restarted.', hsm)
-          : l10n.t(
-              'HSM {0} restarted, the latest of {1} restarts.',
-              hsm,
-              formatInteger(own.length),
-            ),
-      ),
     ];
   });
-  return [...restores, ...others];
 }
 
 /** Reviewed incidents and known exceptions. There is no such section without them. */

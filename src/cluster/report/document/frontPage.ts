@@ -95,7 +95,7 @@ function incidentSentence(known: DocumentFacts): Text {
   const urgent = open.filter(({ level }) => rankOf(level) >= rankOf('high')).length;
   const headline = continued(printable(first.headline, maxHeadline));
   // A silence has no day on which it happened.
-  const rest = first.findings.some((one) => isDated(one, facts) && one.rule.id !== 'hsm-silent')
+  const rest = first.findings.some((one) => isDated(one, facts) && one.basis.question !== 'stopped')
     ? l10n.t('on {0}, {1}.', calendar.day(first.time), headline)
     : `${headline}.`;
   return [
@@ -125,7 +125,7 @@ function inventorySentence(known: DocumentFacts): Text {
     counted(count, l10n.t('1 user'), (all) => l10n.t('{0} users', all));
   const changed = (end: 'made' | 'ended'): string => {
     const [ofUsers = 0, ofKeys = 0] = [facts.record.users, facts.lastingKeys].map(
-      (lives: readonly Life[]) =>
+      (lives: { filter(test: (life: Life) => boolean): readonly Life[] }) =>
         lives.filter((life) => facts.isInTime(life[end]?.time ?? NaN)).length,
     );
     if (ofUsers + ofKeys === 0) return '';

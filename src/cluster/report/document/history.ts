@@ -1,8 +1,8 @@
 /** The appendix that lists each change, whether it is a finding or not. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
-import { actionSentence, type Verb } from '../../findings/actionWords';
-import type { Activity } from '../../findings/activities';
+import { actionSentence } from '../../findings/actionWords';
+import type { Activity } from '../../findings/activity';
 import { day, distinct, groupedBy, hour, runsOf, startOf } from '../../findings/series';
 import type { ActionRow } from '../../findings/tables/actionTable';
 import { backupsOf, countInPeriod } from '../periodFacts';
@@ -17,7 +17,7 @@ const maxSingle = 40;
 const maxInFull = 60;
 
 export function historyAppendix(known: DocumentFacts): Section {
-  const list = (title: string, ...verbs: readonly Verb[]): readonly Block[] => [
+  const list = (title: string, ...verbs: readonly Activity['verb'][]): readonly Block[] => [
     heading(title),
     ...commands(
       known.verdict.history.activities.filter(({ verb }) => verbs.includes(verb)),
@@ -50,16 +50,16 @@ function commands(activities: readonly Activity[], known: DocumentFacts): readon
   const { facts, verdict, calendar, evidence } = known;
   const lasting = activities
     .filter(({ object }) => object !== 'session keys')
-    .map((one) => ({ ...one, rows: eachOnce(one).filter(({ time }) => facts.isInTime(time)) }));
-  const count = (some: readonly Activity[]): number =>
+    .map((activity) => ({ activity, rows: eachOnce(activity, facts.from) }));
+  const count = (some: typeof lasting): number =>
     some.reduce((sum, { rows }) => sum + rows.length, 0);
   const pause = count(lasting) > maxSingle ? hour : -1;
-  const occasionsOf = (some: readonly Activity[]): readonly (readonly ActionRow[])[] =>
+  const occasionsOf = (some: typeof lasting): readonly (readonly ActionRow[])[] =>
     some
       .flatMap(({ rows }) => runsOf(rows, pause, day))
       .sort((one, other) => startOf(one) - startOf(other));
-  const isRoutine = ({ user, verb, object }: Activity): boolean =>
-    verdict.routine.some((one) => one.user === user && one.verb === verb && one.object === object);
+  const isRoutine = ({ activity: { user, verb, object } }: (typeof lasting)[number]): boolean =>
+    verdict.routine.some((one) => one.verb === verb && one.object === object && one.isOf(user));
   const all = occasionsOf(lasting);
   const routine = all.length > maxInFull ? count(lasting.filter(isRoutine)) : 0;
   const shown = routine === 0 ? all : occasionsOf(lasting.filter((one) => !isRoutine(one)));
@@ -95,7 +95,9 @@ function commands(activities: readonly Activity[], known: DocumentFacts): readon
 }
 
 /** A client deletes a persistent key with two commands. */
-function eachOnce({ verb, rows }: Activity): readonly ActionRow[] {
+function eachOnce(activity: Activity, from: number): readonly ActionRow[] {
+  const { verb, tally } = activity;
+  const rows = activity.rows({ from: tally.indexAt(from), to: tally.count });
   if (verb !== 'delete') return rows;
   return rows.filter(({ key, event }) => (key?.ended?.event ?? event) === event);
 }

@@ -25,8 +25,9 @@ export function jsonWriter(report: ReportTables): ReportWriter {
         yield `,\n${jsonString(name)}:[`;
         let before = '\n';
         for (const table of tables.filter((one) => one.name === name)) {
+          const members = { ...table.columns, ...table.inJson };
           for (const row of table.rows) {
-            yield before + rowJson(table.columns, row);
+            yield before + rowJson(members, row);
             before = ',\n';
           }
         }

@@ -3,7 +3,7 @@ import { formatHex } from '../../../log/text/exactNumber';
 import type { Finding } from '../../findings/finding';
 import { groupedBy } from '../../findings/series';
 import type { Gap } from '../../record/tables/hsms';
-import type { RecordRow } from '../recordTable';
+import type { Members, RecordRow } from '../recordTable';
 import { forms, type ReportTable, type TableFacts } from './tableFacts';
 
 /** The incidents, every finding, the routine, and what was not tested. */
@@ -47,7 +47,11 @@ function incidentTable({ verdict, citations }: TableFacts): ReportTable {
 }
 
 function reviewTable({ verdict: { rules, incidents } }: TableFacts): ReportTable {
-  const byId = new Map(incidents.map((incident) => [incident.id, incident]));
+  const byId = new Map(
+    incidents.flatMap((incident) =>
+      [incident.id, ...incident.formerIds].map((id) => [id, incident]),
+    ),
+  );
   return {
     name: 'reviews',
     columns: forms('incident', 'reason', 'by', 'holds'),
@@ -55,7 +59,9 @@ function reviewTable({ verdict: { rules, incidents } }: TableFacts): ReportTable
     rows: (rules.reviews ?? []).map((review) => {
       const { incident, reason, by = null } = review;
       const found = byId.get(incident);
-      return { incident, reason, by, holds: found === undefined ? null : found.review === review };
+      // Incidents that have grown together are closed by all their reviews.
+      const holds = found?.id === incident ? found.review === review : found?.review !== undefined;
+      return { incident, reason, by, holds: found === undefined ? null : holds };
     }),
   };
 }
@@ -72,6 +78,7 @@ function findingTable({ citations }: TableFacts, found: readonly Finding[]): Rep
       ...forms('evidence', ...added),
     },
     added,
+    inJson: forms('basis'),
     rows: found.map((finding): RecordRow => {
       const { time, last, count, rule, level, sentence, why, sure, gaps, users, keys, hsms } =
         finding;
@@ -85,9 +92,26 @@ function findingTable({ citations }: TableFacts, found: readonly Finding[]): Rep
         exception: finding.exception?.reason ?? null,
         incident: finding.incident ?? null,
         review: finding.review?.reason ?? null,
+        basis: basisOf(finding),
       };
       return citations.cite(row, finding.events);
     }),
+  };
+}
+
+function basisOf({ basis: { question, measure, lowered }, isOngoing }: Finding): Members {
+  const isLength = measure?.unit === 'µs';
+  const amount = (value: number | undefined): number | null =>
+    value === undefined ? null : isLength ? value / 1e6 : value;
+  return {
+    question: question ?? null,
+    measured: amount(measure?.measured),
+    usual: amount(measure?.usual),
+    limit: amount(measure?.limit),
+    unit: isLength ? 'seconds' : (measure?.unit ?? null),
+    days: measure?.days ?? null,
+    lowered,
+    ongoing: isOngoing,
   };
 }
 

@@ -14,6 +14,8 @@ export interface ReportTable {
   readonly rows: readonly RecordRow[];
   /** Columns that came after the first release. CSV puts them last, so that the others keep their places. */
   readonly added?: readonly string[] | 'all';
+  /** Further columns, which CSV leaves out. */
+  readonly inJson?: Forms;
 }
 
 /** The input shared by all tables. */

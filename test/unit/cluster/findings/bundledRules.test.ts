@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { bundledRules, bundledThresholds } from '../../../../src/cluster/findings/rule';
+import { loweringNames } from '../../../../src/cluster/findings/levels';
+import { detectors } from '../../../../src/cluster/findings/registry';
+import { bundledRules } from '../../../../src/cluster/findings/rule';
+import { silentRules } from '../../../../src/cluster/findings/summaries';
+import type { Verdict } from '../../../../src/cluster/findings/verdict';
+import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { opcodes, userTypes } from '../../../fixtures/sample/codes';
 import { projectRoot } from '../../../host/projectPaths';
 import {
@@ -13,7 +18,9 @@ import {
   guess,
   judge,
   makeKeys,
+  play,
   times,
+  verdictOn,
   visit,
   type Scenario,
 } from './scenarios';
@@ -75,6 +82,24 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
     },
     /^medium: signing_app logged in 100 times in \d+ minutes\.$/,
   ],
+  surge: [
+    (cluster) => {
+      daily(cluster, 6, () => visit(cluster, 'signing_app'));
+      times(20, () => visit(cluster, 'signing_app'));
+    },
+    /^medium: signing_app logged in 20 times in \d+ \w+\.$/,
+  ],
+  'unusual-command': [
+    (cluster) => {
+      daily(cluster, 6, () => visit(cluster, 'signing_app'));
+      visit(cluster, 'signing_app', (client) => {
+        const key = client.makeSessionKey();
+        client.exportKey(key, 77);
+        client.deleteKey(key);
+      });
+    },
+    /^medium: signing_app exported a session key, wrapped with key 77\.$/,
+  ],
   'masked-copy-out': [
     (cluster) => {
       const [key = 0] = makeKeys(cluster, 1);
@@ -133,6 +158,14 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
       }),
     /^high: report_app exists on hsm-aaaaaaaaaaa, hsm-bbbbbbbbbbb, but not on hsm-ccccccccccc\.$/,
   ],
+  'hsms-differ': [
+    (cluster) =>
+      visit(cluster, 'security_officer', (client) => {
+        client.lose(cluster.hsms[2]!);
+        client.changePassword('signing_app');
+      }),
+    /^medium: security_officer reset the password of signing_app, but not on hsm-ccccccccccc\.$/,
+  ],
   'login-after-failures': [
     (cluster) => {
       guess(cluster, 'signing_app', 5);
@@ -142,7 +175,7 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
   ],
   'refused-logins': [
     (cluster) => guess(cluster, 'signing_app', 5),
-    /^medium: signing_app was refused 5 times in \d+ seconds for a wrong password\.$/,
+    /^high: signing_app was refused 5 times in \d+ seconds for a wrong password\.$/,
   ],
   'old-password': [
     (cluster) => {
@@ -162,6 +195,13 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
       visit(cluster, 'signing_app');
     },
     /^medium: signing_app logged in after 20 days of silence\.$/,
+  ],
+  'long-login': [
+    (cluster) => {
+      daily(cluster, 7, () => times(3, () => visit(cluster, 'signing_app')));
+      visit(cluster, 'signing_app', () => cluster.pass(3 * anHour));
+    },
+    /^medium: signing_app stayed logged in for 3 hours\.$/,
   ],
   'deleted-user-login': [
     (cluster) => {
@@ -225,12 +265,36 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
     },
     /^high: hsm-bbbbbbbbbbb was silent for 4 days, while the other HSMs kept logging\.$/,
   ],
+  'hsm-restarted': [
+    (cluster) => times(2, () => cluster.restart(cluster.hsms[1]!)),
+    /^medium: hsm-bbbbbbbbbbb restarted twice in 6\d seconds\.$/,
+  ],
+  'clock-jumped': [
+    (cluster) => {
+      cluster.backUp(cluster.hsms[1]!);
+      cluster.pass(-47 * 60);
+      cluster.backUp(cluster.hsms[1]!);
+      cluster.pass(anHour);
+    },
+    /^medium: The clock of hsm-bbbbbbbbbbb went back by 4\d minutes\.$/,
+  ],
+  'hsm-restored': [
+    (cluster) => cluster.internal(cluster.hsms[1]!, opcodes.restoreBegin),
+    /^high: hsm-bbbbbbbbbbb was restored from a backup\.$/,
+  ],
+  'few-hsms': [
+    (cluster) => {
+      for (const hsm of cluster.hsms.slice(1)) cluster.fail(hsm);
+      cluster.pass(2 * anHour);
+    },
+    /^medium: The cluster has only one HSM left, after hsm-ccccccccccc ended\.$/,
+  ],
   'routine-stopped': [
     (cluster) => {
-      daily(cluster, 8, () => visit(cluster, 'signing_app'));
-      cluster.pass(5 * aDay);
+      daily(cluster, 10, () => visit(cluster, 'signing_app'));
+      cluster.pass(2 * aDay);
     },
-    /^low: signing_app no longer logs in\. The last time was 6 days before the end of the log\.$/,
+    /^high: signing_app has stopped logging in\. There has been none for 3 days, since 2026-/,
   ],
 };
 
@@ -258,6 +322,36 @@ describe('the built-in rules', () => {
     });
   }
 
+  const damages: Readonly<Record<string, (cluster: SimulatedCluster) => Verdict>> = {
+    'a part of the logs': ({ events }) => verdictOn(events, {}, { isPart: true }),
+    'the log of one HSM': ({ events }) => verdictOn(events.slice(0, 1)),
+  };
+  for (const [what, audit] of Object.entries(damages)) {
+    it(`find their case in ${what}, or else are not tested @slow`, () => {
+      const silent = Object.entries(cases).flatMap(([id, [happens]]) =>
+        silentRules(audit(play(happens))).some((rule) => rule.id === id) ? id : [],
+      );
+      // What happens to another HSM is not in this one's log.
+      const ofOthers = [
+        'deleted-user-login',
+        'initialised-again',
+        'events-missing',
+        'hsm-restarted',
+        'clock-jumped',
+        'hsm-restored',
+      ];
+      assert.deepEqual(silent, what.includes('one HSM') ? ofOthers : []);
+    });
+  }
+
+  it('each have a detector, unless a condition or an observation finds them', () => {
+    const detected = new Set<string>(detectors.flatMap(({ rules }) => rules));
+    const expected = bundledRules.filter(
+      ({ method }) => method === 'detector' || method === 'both',
+    );
+    assert.deepEqual(detected, new Set(expected.map(({ id }) => id)));
+  });
+
   it('count a password that several HSMs refused at once as one', () => {
     const found = foundBy('login-after-failures', (cluster) => {
       const { now } = cluster;
@@ -282,21 +376,12 @@ describe('the built-in rules', () => {
     assert.equal(found.filter((one) => one.startsWith('medium')).length, 9);
   });
 
-  it('are in the manual with their thresholds, and those in the schema', () => {
-    const read = (file: string): string => readFileSync(path.join(projectRoot, file), 'utf8');
-    const manual = read('docs/findings.md');
-    const names = [...bundledRules.map(({ id }) => id), ...Object.keys(bundledThresholds)];
+  it('are in the manual, with the reasons for a lower level', () => {
+    const manual = readFileSync(path.join(projectRoot, 'docs/findings.md'), 'utf8');
+    const names = [...bundledRules.map(({ id }) => id), ...loweringNames];
     assert.deepEqual(
       names.filter((name) => !manual.includes(`\`${name}\``)),
       [],
     );
-    const schema = JSON.parse(read('schemas/rules-1.schema.json')) as {
-      properties: { thresholds: { properties: Record<string, { default: unknown }> } };
-    };
-    const defaults = Object.entries(schema.properties.thresholds.properties).map(([name, one]) => [
-      name,
-      one.default,
-    ]);
-    assert.deepEqual(Object.fromEntries(defaults), bundledThresholds);
   });
 });

@@ -1,5 +1,10 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { alertsOf, baselineOf } from '../../../../src/cli/audit/sarifBaseline';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
+import { readRules } from '../../../../src/cluster/findings/readRules';
 import { defaultRules } from '../../../../src/cluster/findings/rule';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/slices';
@@ -7,28 +12,38 @@ import { AuditLog } from '../../../../src/log/table/auditLog';
 import { assertStoredVerdict } from '../../../fixtures/verdictSnapshot';
 import { heldBackClusters } from '../../../fixtures/workloads/heldBackClusters';
 import { knownClusters } from '../../../fixtures/workloads/knownClusters';
-import { figures, score, type Score } from '../../../fixtures/workloads/score';
+import { figures, score } from '../../../fixtures/workloads/score';
 import type { ClusterRecipe } from '../../../fixtures/workloads/truth';
+import { projectRoot } from '../../../host/projectPaths';
 
-function scoreOf(recipe: ClusterRecipe): Score {
+function audit(recipe: ClusterRecipe) {
   const cluster = recipe.generate({ scale: 0.3 });
   const logs = cluster.logs.map(({ hsm, text }) => ({ table: AuditLog.of(text).table, name: hsm }));
   const record = new ClusterRecord(logs);
   const numbers = new Map(logs.map(({ name }, number) => [name, number]));
   const verdict = atOnce(verdictInSteps(record, defaultRules.rules));
-  const { findings } = verdict;
-  assertStoredVerdict(recipe.name, verdict);
-  return score(cluster, findings, (hsm, row) => record.by(numbers.get(hsm) ?? 0, row, false).name);
+  const senderOf = (hsm: string, row: number) => record.by(numbers.get(hsm) ?? 0, row, false).name;
+  return { name: recipe.name, record, verdict, score: score(cluster, verdict.findings, senderOf) };
 }
 
-describe('the audit of simulated clusters', () => {
-  const sets = [
-    ['ordinary workloads', knownClusters, 40, 38],
-    ['the held-back incidents', heldBackClusters, 20, 19],
-  ] as const;
-  for (const [what, recipes, planted, least] of sets) {
-    it(`finds ${least} of ${planted} incidents with few false alarms on ${what} @slow`, () => {
-      const scores = recipes.map(scoreOf);
+/** What version 0.1.0 wrote about a cluster: a review of each incident, or its SARIF. */
+function released(file: string): Buffer {
+  return readFileSync(path.join(projectRoot, 'test/fixtures/released/verdicts', file));
+}
+
+const sets = [
+  ['ordinary workloads', knownClusters, 40, 40],
+  ['the held-back incidents', heldBackClusters, 20, 20],
+] as const;
+
+for (const [what, recipes, planted, least] of sets) {
+  describe(`the audit of simulated clusters with ${what} @slow`, () => {
+    let audits: readonly ReturnType<typeof audit>[] = [];
+    before(() => (audits = recipes.map(audit)));
+    after(() => (audits = []));
+
+    it(`finds ${least} of ${planted} incidents with few false alarms`, () => {
+      const scores = audits.map((one) => one.score);
       const result = figures(scores);
       const missed = scores.flatMap((one) => one.missed.map(({ name }) => name));
       assert.equal(result.planted, planted);
@@ -36,5 +51,55 @@ describe('the audit of simulated clusters', () => {
       assert.ok(result.falseAlarms <= 3 && result.findings <= 20, JSON.stringify(result));
       assert.equal(result.wrongNames, 0);
     });
-  }
-});
+
+    it('gives the stored verdicts', () => {
+      for (const { name, verdict } of audits) assertStoredVerdict(name, verdict);
+    });
+
+    it('keeps closed what was reviewed in version 0.1.0, also where it now finds more', () => {
+      let grown = 0;
+      for (const { name, record } of audits) {
+        const rules = readRules(released(`${name}.json`).toString());
+        const { incidents } = atOnce(verdictInSteps(record, rules));
+        for (const { incident, findings = 0 } of rules.reviews ?? []) {
+          const now = incidents.find(({ id, formerIds }) => [id, ...formerIds].includes(incident));
+          // An incident may also have become a mere change.
+          assert.ok(now === undefined || now.review !== undefined, `${name} ${incident}`);
+          if ((now?.findings.length ?? 0) > findings) grown++;
+        }
+        const renamed = incidents.filter(
+          ({ review, findings }) =>
+            review === undefined &&
+            findings.some((one) => one.level !== 'low' && !one.isCircumstantial),
+        );
+        assert.deepEqual(
+          renamed.map(({ headline }) => headline),
+          [],
+          name,
+        );
+      }
+      assert.ok(grown > 0);
+    });
+
+    it('calls nothing new in an incident that a baseline of version 0.1.0 has', () => {
+      for (const { name, record, verdict } of audits) {
+        const baseline = baselineOf(gunzipSync(released(`${name}.sarif.gz`)).toString());
+        const rules = readRules(released(`${name}.json`).toString());
+        const known = atOnce(verdictInSteps(record, rules)).incidents.filter(
+          ({ review }) => review,
+        );
+        const times = new Set(known.flatMap(({ findings }) => findings.map(({ time }) => time)));
+        const news = alertsOf(verdict, baseline).filter(
+          ({ finding, novelty }) =>
+            novelty !== 'unchanged' && finding.level !== 'low' && times.has(finding.time),
+        );
+        assert.deepEqual(
+          news.map(({ finding }) => finding.sentence),
+          [],
+          name,
+        );
+        assert.ok(times.size > 0, name);
+      }
+    });
+  });
+}

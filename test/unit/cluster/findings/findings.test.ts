@@ -37,15 +37,23 @@ describe('an ordinary month', () => {
   const seeds = [1, 2, 3];
   const months = seeds.map((seed) => ordinaryMonth(seed));
   /** True of the damaged log: without its first event, the set-up is a change like any other. */
-  const ofDamage = ['admin-changed', 'quorum-changed', 'hsm-silent', 'events-missing'];
+  const ofDamage = [
+    'admin-changed',
+    'quorum-changed',
+    'hsm-silent',
+    'events-missing',
+    'hsm-restarted',
+  ];
+  /** The work, the backups or the new HSM may be in what is missing. These findings say so. */
+  const ofLacking = ['routine-stopped', 'few-hsms'];
   const accusations = (events: readonly (readonly KnownEvent[])[]): readonly string[] =>
-    idsOf(found(events)).filter((id) => !ofDamage.includes(id));
+    idsOf(found(events)).filter((id) => ![...ofDamage, ...ofLacking].includes(id));
 
-  it('has only low findings', () => {
-    for (const { events } of months) assert.deepEqual(idsOf(found(events)), []);
+  it('has only low findings, apart from its restart', () => {
+    for (const { events } of months) assert.deepEqual(idsOf(found(events)), ['hsm-restarted']);
   });
 
-  it('accuses no one where the log of an HSM is missing, begins late or ends early', () => {
+  it('accuses no one where the log of an HSM is missing, begins late or ends early @slow', () => {
     for (const { events } of months) {
       for (const [left, own] of events.entries()) {
         assert.deepEqual(accusations(events.filter((_, index) => index !== left)), []);
@@ -59,7 +67,7 @@ describe('an ordinary month', () => {
     }
   });
 
-  it('accuses no one where events are missing', () => {
+  it('accuses no one where events are missing @slow', () => {
     const random = seededRandom(7);
     for (const { events } of months) {
       for (let time = 0; time < 12; time++) {

@@ -146,7 +146,7 @@ describe('an incident', () => {
     assert.deepEqual([inOneLogin.incidents.length, apart.incidents.length], [1, 2]);
   });
 
-  it('is ranked by level, then ongoing, then by its kinds, then newest first', () => {
+  it('is ranked ongoing first, then by level, then by its kinds, then newest first', () => {
     const steps: readonly Scenario[] = [
       theft,
       (cluster) => exportKeys(cluster, [8], 77),
@@ -253,7 +253,7 @@ describe('a verdict', () => {
       {},
       { isPart: true },
     );
-    assert.deepEqual(alarms(verdict), ['medium refused-logins']);
+    assert.deepEqual(alarms(verdict), ['high refused-logins']);
     const reason = verdict.notTested.find(({ rule }) => rule.id === 'key-exported')?.reason;
     assert.match(reason ?? '', /Such commands in the loaded part: 2\.$/);
   });

@@ -80,13 +80,13 @@ describe('routine', () => {
     );
   });
 
-  it('is told once when it begins: low early in the log, and medium later', () => {
+  it('is told once when it begins: low early in the log, and at its level later', () => {
     assert.deepEqual(alarms(judge(escrow)), []);
     const late = judge((cluster) => {
-      cluster.pass(20 * aDay);
+      cluster.pass(15 * aDay);
       escrow(cluster);
     });
-    assert.deepEqual(alarms(late), ['medium key-exported']);
+    assert.deepEqual(alarms(late), ['high key-exported']);
     assert.match(late.findings[0]?.sentence ?? '', /It has happened 8 times since\.$/);
   });
 
@@ -182,7 +182,7 @@ describe('a departure from routine', () => {
         visit(cluster, 'payments_app', (client) => client.deleteKey(old));
       },
       'medium key-deleted',
-      /^The key was at least 11 days old\. None of the 11 earlier keys/,
+      /^The key was at least 11 days old\. None of the earlier keys/,
     ],
     [
       'three times the earlier peak',
@@ -195,7 +195,7 @@ describe('a departure from routine', () => {
         purge(33);
       },
       'high burst',
-      /^That is 33 keys within 1 hour\. The most by payments_app before was 11\.$/,
+      /^That is 33 keys within 1 hour\. The usual peak of payments_app is 11\.$/,
     ],
     [
       'an hour at which the user never logs in',
@@ -205,7 +205,7 @@ describe('a departure from routine', () => {
         visit(cluster, 'signing_app');
       },
       'medium unusual-login',
-      /^On 21 earlier days, this never happened within 4 hours of \d\d:\d\d UTC\.$/,
+      /^On 21 earlier days, signing_app never logged in within 4 hours of \d\d:\d\d UTC\.$/,
     ],
   ];
   for (const [what, happens, alarm, why] of departures) {

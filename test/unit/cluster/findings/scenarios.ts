@@ -87,6 +87,17 @@ export function daily(
   });
 }
 
+/** Like `daily`, from 09:00 UTC on the next Monday. */
+export function onDays(
+  cluster: SimulatedCluster,
+  days: number,
+  work: (day: number, isWeekend: boolean) => unknown,
+): void {
+  const [week, monday] = [BigInt(7 * aDay * 1e6), BigInt((4 * aDay + 9 * anHour) * 1e6)];
+  cluster.now += week - ((cluster.now - monday) % week);
+  daily(cluster, days, (day) => work(day, day % 7 >= 5));
+}
+
 export function makeKeys(cluster: SimulatedCluster, count: number): readonly number[] {
   return visit(cluster, 'payments_app', (client) => times(count, () => client.makeTokenKey()));
 }

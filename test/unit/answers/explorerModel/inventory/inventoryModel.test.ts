@@ -100,7 +100,10 @@ describe('the Users and Keys views of the sample', () => {
     );
     assert.deepEqual(terms.slice(0, 3), ['key:262155', 'key:262153', 'key:262162']);
     const [first] = shownInventory(model, 'users').cells;
-    assert.match(textOf(first!.usual!.below!), /^17 Apr: reset the password of payments_app$/);
+    assert.match(
+      textOf(first!.usual!.below!),
+      /^17 Apr: logged in for the first time in at least 46 days$/,
+    );
   });
 
   it('say what a user usually does, and when a key was last exported', () => {

@@ -1,0 +1,100 @@
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../log/text/quantities';
+import type { AuditContext } from './auditContext';
+import { gradeOf } from './levels';
+import { ruleText, type Match } from './match';
+import { formatTimes } from './names';
+import { rankOf } from './rule';
+import { byTime, daysOf, groupedBy, startOf } from './series';
+import type { FactRow } from './tables/factTable';
+
+/** Up to this many repeats stay separate findings. They are low either way. */
+const maxRepeats = 3;
+
+/**
+ * Tells once what keeps coming back. Its first occasion keeps its level and gives the number, and
+ * so does one that is far larger or still going on. The rest are low, and one finding if they are many.
+ */
+export function withHabitsFolded(
+  matches: readonly Match[],
+  context: AuditContext,
+): readonly Match[] {
+  return [...groupedBy(matches, ({ habit }) => habit)].flatMap(([habit, own]) => {
+    if (habit === undefined) return own;
+    const alike = groupedBy(own, ({ rule, level, question }) => `${rule.id} ${level} ${question}`);
+    return [...alike.values()].flatMap((some) =>
+      folded(
+        some.sort((one, other) => startOf(one.rows) - startOf(other.rows)),
+        context,
+      ),
+    );
+  });
+}
+
+/** @param matches in time order */
+function folded(matches: readonly Match[], context: AuditContext): readonly Match[] {
+  const [first, ...later] = matches;
+  if (first === undefined || first.rule.isLevelSet === true) return matches;
+  const { routineDays, habitDays, habitOccasions, burstFactor } = context.thresholds;
+  const starts = matches.map(({ rows }) => startOf(rows));
+  const isHigh = rankOf(first.level) >= rankOf('high');
+  const isOften =
+    starts.length > habitOccasions &&
+    (first.isCircumstantial === true || typeof first.habit === 'object');
+  if (!isOften && !context.isRoutine(starts, isHigh ? habitDays : routineDays)) return matches;
+  const sizeOf = ({ size, rows }: Match): number => size ?? rows.length;
+  const [kept, repeats]: [Match[], Match[]] = [[], []];
+  let peak = sizeOf(first);
+  // The log's first days have no past, so they are compared with those after them.
+  const isMatchedLater = (match: Match, at: number): boolean =>
+    context.isEarly(startOf(match.rows)) &&
+    context.isRoutine(
+      later.slice(at).flatMap((one) => (2 * sizeOf(one) >= sizeOf(match) ? startOf(one.rows) : [])),
+    );
+  for (const [at, match] of later.entries()) {
+    const isLarger = sizeOf(match) >= burstFactor * peak && !isMatchedLater(match, at);
+    (match.isOngoing === true || isLarger ? kept : repeats).push(match);
+    peak = Math.max(peak, sizeOf(match));
+  }
+  if (repeats.length === 0) return matches;
+  const days = daysOf(starts);
+  const habit =
+    days === starts.length
+      ? l10n.t('This has happened on {0} days.', days)
+      : l10n.t('This has happened {0}.', formatTimes(starts.length));
+  const told: Match = {
+    ...first,
+    why: () => `${first.why?.() ?? ruleText(first.rule.description)} ${habit}`,
+  };
+  const grade = gradeOf(first.level, ['repeat']);
+  const lowered = {
+    level: grade.level,
+    lowered: [...first.lowered, ...grade.lowered],
+    why: () => habit,
+    repeatOf: told,
+  };
+  const rest = repeats.length <= maxRepeats ? repeats : [joined(repeats, first)];
+  return [told, ...kept, ...rest.map((one) => ({ ...one, ...lowered }))];
+}
+
+function joined(repeats: readonly Match[], first: Match): Match {
+  const owners = new Map<FactRow | undefined, Match>();
+  for (const match of repeats) for (const row of match.rows) owners.set(row, match);
+  const { rule, level, lowered, question, alsoExcusedBy, isCircumstantial } = first;
+  return {
+    ...{ rule, level, lowered, question, alsoExcusedBy, isCircumstantial },
+    rows: ([...owners.keys()] as FactRow[]).sort(byTime),
+    joins: 'none',
+    tell(rows) {
+      const latest = owners.get(rows.at(-1)) ?? first;
+      const { headline, sentence } = latest.tell(rows.filter((row) => owners.get(row) === latest));
+      const occasions = new Set(rows.map((row) => owners.get(row))).size;
+      if (occasions === 1) return { headline, sentence };
+      const count = formatInteger(occasions);
+      return {
+        headline,
+        sentence: l10n.t('{0} It is the latest of {1} repeats.', sentence, count),
+      };
+    },
+  };
+}

@@ -1,0 +1,55 @@
+import { atMost, rankOf, type Level } from './rule';
+
+/** Every reason for a level below that of the rule, with the highest level that it allows. */
+const lowerings = {
+  /** It happened on the cluster's first day. */
+  'set-up': 'low',
+  /** The routine began so early in the log that it may be older than the log. */
+  'from-the-start': 'low',
+  /** An earlier finding tells of the same. */
+  repeat: 'low',
+  /** A routine moved on to a new key, as it does from time to time. */
+  rotation: 'low',
+  /** A full run of a routine took in keys that were created since the last one. */
+  addition: 'low',
+  /** The pause looks like a holiday of a routine that rests on weekends. */
+  holiday: 'low',
+  /** Another account took over the work. */
+  handover: 'low',
+  /** The past is too thin to show that it is unusual. */
+  'thin-past': 'low',
+  /** There were too few commands, failures or refusals to mean harm. */
+  few: 'low',
+  /** It is part of how a new HSM joins the cluster. */
+  'new-hsm': 'low',
+  /** It began early in the log, but keeps reaching for other keys. */
+  early: 'medium',
+  /** No key left or was destroyed, and no one lost control. */
+  harmless: 'medium',
+  /** Only its time is unusual. */
+  'only-the-hour': 'medium',
+  /** The refusals were spread out, or one short of the highest level. */
+  several: 'medium',
+  /** The failure has ended. */
+  over: 'medium',
+  /** At least one HSM kept working. */
+  'some-left': 'medium',
+} as const satisfies Record<string, Level>;
+
+export type Lowering = keyof typeof lowerings;
+
+export const loweringNames = Object.keys(lowerings) as readonly Lowering[];
+
+/** A level, with the reasons that made it lower than what is at stake. */
+export interface Grade {
+  readonly level: Level;
+  readonly lowered: readonly Lowering[];
+}
+
+/** @param stake the level of the rule */
+export function gradeOf(stake: Level, reasons: readonly (Lowering | false)[] = []): Grade {
+  const lowered = loweringNames.filter(
+    (name) => reasons.includes(name) && rankOf(lowerings[name]) < rankOf(stake),
+  );
+  return { level: lowered.reduce((level, name) => atMost(level, lowerings[name]), stake), lowered };
+}

@@ -1,0 +1,109 @@
+/** Does a command keep failing? Refused logins have causes of their own: see `refusedLogins.ts`. */
+import * as l10n from '@vscode/l10n';
+import { responseByCode } from '../../../log/reference/responses';
+import { printable } from '../../../log/text/printable';
+import { rowOf } from '../../record/recordLog';
+import { formatSenders } from '../actionWords';
+import type { Activity } from '../activity';
+import { formatSubject } from '../activityWords';
+import type { AuditContext } from '../auditContext';
+import type { Detector, Facts } from '../detector';
+import { isAttempt } from '../history';
+import { formatKeys } from '../keyWords';
+import type { Telling } from '../match';
+import { formatLength, formatNames, formatTimes } from '../names';
+import type { RecordFacts } from '../recordFacts';
+import { daysOf, distinct, endOf, lengthOf, type Timed } from '../series';
+import type { ActionRow } from '../tables/actionTable';
+
+/** Refused attempts to take, change or delete something are serious, as are many new failures. */
+export const failing: Detector<Facts<ActionRow> & { readonly activity: Activity }> = {
+  rules: ['failed-commands'],
+  needs: [],
+  *find(context) {
+    const { occasionPause, failedCommands, manyFailures, burstFactor } = context.thresholds;
+    for (const activity of context.activities) {
+      if (activity.verb !== 'fail') continue;
+      const first = activity.rowAt(0);
+      const isTried = isAttempt(first.opcode, responseOf(first, context.facts).responseCode);
+      const isUsual = context.isHabit(activity);
+      const isOld = isUsual && context.isEarly(first.time);
+      let peak = 0;
+      for (const range of activity.runs(occasionPause)) {
+        const measured = range.to - range.from;
+        const limit =
+          isUsual && peak > 0 ? Math.max(manyFailures, burstFactor * peak) : failedCommands;
+        const isNew = measured >= limit && !(isOld && peak === 0);
+        const measure = { unit: 'commands', measured, usual: peak, limit } as const;
+        peak = Math.max(peak, measured);
+        if (measured < failedCommands) continue;
+        const rows = activity.rows(range);
+        const isOngoing = isNew && isStillGoing(rows, false, context);
+        const isFew = !isOngoing && !isTried && measured < manyFailures;
+        const lowered = [!isNew && 'repeat', isFew && 'few'] as const;
+        const cause = isFew || isTried ? undefined : activity.detail;
+        yield {
+          cause,
+          rule: 'failed-commands',
+          activity,
+          question: 'failing',
+          rows,
+          measure,
+          isOngoing,
+          lowered,
+          habit: `${activity.kind} ${formatSubject(activity)}`,
+        };
+      }
+      yield;
+    }
+  },
+  tell: (_, rows, { facts }) => tellFailures(rows, facts),
+  why({ activity }, context) {
+    const [length, days] = [formatLength(context.length), daysOf(activity.times)];
+    return days === 1
+      ? l10n.t('In {0}, this failure occurred on no other day.', length)
+      : l10n.t('In {0}, this failure occurred on {1} days.', length, days);
+  },
+};
+
+/**
+ * Whether the next failure of a series is not yet overdue at the end of the period.
+ * @param hasSucceeded whether a success has followed, which may be that of another client
+ */
+export function isStillGoing(
+  rows: readonly Timed[],
+  hasSucceeded: boolean,
+  { horizon, thresholds }: AuditContext,
+): boolean {
+  const lastPause = lengthOf(rows.slice(-2));
+  const due = 2 * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));
+  const patience = hasSucceeded ? due : Math.max(due, thresholds.graceTime);
+  return horizon - endOf(rows) <= Math.min(thresholds.occasionPause, patience);
+}
+
+function responseOf(
+  row: ActionRow | undefined,
+  { record }: RecordFacts,
+): { readonly responseCode?: number | undefined; readonly responseText?: string | undefined } {
+  return (row && record.tableOf(row.event).facts(rowOf(row.event))) ?? {};
+}
+
+export function tellFailures(rows: readonly ActionRow[], facts: RecordFacts): Telling {
+  const { responseCode: code, responseText = '' } = responseOf(rows[0], facts);
+  const meaning = code === undefined ? undefined : responseByCode(BigInt(code))?.meaning;
+  const reason =
+    meaning === undefined
+      ? l10n.t('The response was {0}.', printable(responseText, 100) || '?')
+      : l10n.t(meaning);
+  const command = formatNames(distinct(rows.map(({ opcode }) => opcode)));
+  const times = formatTimes(rows.length);
+  const headline =
+    rows[0]?.by === undefined
+      ? l10n.t('{0} failed {1}', command, times)
+      : l10n.t('{0} from {1} failed {2}', command, formatSenders(rows), times);
+  const keys = rows.flatMap((row) => row.labelledKeys);
+  const timed =
+    rows.length === 1 ? headline : l10n.t('{0} in {1}', headline, formatLength(lengthOf(rows)));
+  const whole = keys.length === 0 ? timed : l10n.t('{0}, on {1}', timed, formatKeys(keys));
+  return { headline, sentence: `${whole}. ${reason}` };
+}

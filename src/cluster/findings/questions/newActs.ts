@@ -1,0 +1,279 @@
+/** Is it new for its subject, or too rare to be routine? */
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../log/slices';
+import { formatInteger } from '../../../log/text/quantities';
+import { commandOf } from '../../record/commands';
+import { formatSenders, verbOf } from '../actionWords';
+import type { Activity, Range } from '../activity';
+import { formatActivity, formatSubject, tellActions, tellActs, tellClause } from '../activityWords';
+import type { AuditContext } from '../auditContext';
+import type { Detector, Facts } from '../detector';
+import { formatTimes } from '../names';
+import { settled } from '../recordFacts';
+import { formatRate } from '../routine';
+import { day, daysOf, eachInSteps, groupedBy, startOf } from '../series';
+import { isOnOwnNewKeys, keyRules, ruleOf } from '../stakes';
+import type { ActionRow } from '../tables/actionTable';
+import { isAlwaysTold } from '../detectors/changesOfControl';
+import { tellFailures } from './failing';
+import { formatRarity } from './rarity';
+
+interface NewAct extends Facts<ActionRow> {
+  readonly activity: Activity;
+  /** For the start of a routine: how many occasions have followed. */
+  readonly since?: number;
+  /** For a routine of exports: how many different keys it has reached, if it keeps reaching for more. */
+  readonly drained?: number | undefined;
+}
+
+const rules = [...Object.values(keyRules), 'user-changed'] as const;
+
+/** The work on persistent keys and users, which needs no past to be a finding. */
+function* workOf(context: AuditContext): Generator<Pick<NewAct, 'rule' | 'activity' | 'question'>> {
+  for (const activity of context.activities) {
+    const rule = ruleOf(activity);
+    if (rule !== undefined && !isAlwaysTold(activity, context))
+      yield { rule, activity, question: 'new' };
+  }
+}
+
+function measured(
+  activity: Activity,
+  range: Range,
+  context: AuditContext,
+): Pick<NewAct, 'rows' | 'measure'> {
+  const rows = activity.rows(range);
+  const days = context.pastOf(activity.subject, startOf(rows));
+  return { rows, measure: { unit: 'commands', measured: rows.length, usual: 0, days } };
+}
+
+/** The first time that a subject does such work. What follows never lowers it, except early in the log. */
+export const firstOccasions: Detector<NewAct> = {
+  rules,
+  needs: ['whole log'],
+  *find(context) {
+    const { occasionPause } = context.thresholds;
+    for (const work of workOf(context)) {
+      const { activity } = work;
+      const { verb, tally } = activity;
+      const isRoutine = context.isHabit(activity);
+      const [first, ...later] = activity.runs(occasionPause, undefined, isRoutine ? day : Infinity);
+      if (first === undefined) continue;
+      const found = { ...work, ...measured(activity, first, context) };
+      if (!isRoutine) {
+        yield found;
+        continue;
+      }
+      const keys = verb === 'export' ? yield* olderKeysOf(activity, context) : 0;
+      const drained = 2 * keys > tally.count ? keys : undefined;
+      const isEarly = context.isEarly(tally.first);
+      const isOld = isEarly && drained === undefined;
+      const repeats =
+        isOld || verb === 'create'
+          ? undefined
+          : () => activity.rows({ from: first.to, to: tally.count });
+      yield {
+        ...found,
+        since: later.length,
+        drained,
+        repeats,
+        lowered: [isEarly && (isOld ? 'from-the-start' : 'early')],
+      };
+    }
+  },
+  tell({ since, rows: own }, rows) {
+    const told = tellActions(rows);
+    if (since === undefined || startOf(rows) > (own.at(-1)?.time ?? 0)) return told;
+    return {
+      ...told,
+      sentence: `${told.sentence} ${l10n.t('It has happened {0} since.', formatTimes(since))}`,
+    };
+  },
+  why({ activity, since, drained, rows }, context) {
+    if (since === undefined) return formatRarity(activity, rows.length, context);
+    const why = l10n.t(
+      'A routine begins here: {0} {1}, {2}.',
+      formatSubject(activity),
+      formatActivity(activity),
+      formatRate(activity.tally),
+    );
+    if (drained === undefined) return why;
+    return `${why} ${l10n.t('So far it has exported {0} different keys.', formatInteger(drained))}`;
+  },
+};
+
+/** How many different keys an activity has reached, other than those that it had just made. */
+function* olderKeysOf(activity: Activity, context: AuditContext): Steps<number> {
+  const keys = yield* activity.keys();
+  const [seen, older] = [new Set<number>(), new Set<number>()];
+  yield* eachInSteps(
+    keys.length,
+    (at) => {
+      const key = keys[at] ?? 0;
+      if (seen.size < seen.add(key).size && !isOnOwnNewKeys([activity.rowAt(at)], context))
+        older.add(key);
+    },
+    512,
+  );
+  return older.size;
+}
+
+/** The further occasions of such work, as long as it is not routine. */
+export const laterOccasions: Detector<NewAct> = {
+  rules,
+  needs: ['whole log'],
+  *find(context) {
+    const { occasionPause, routineSpan, toldOccasions, burstKeys } = context.thresholds;
+    for (const work of workOf(context)) {
+      const { activity } = work;
+      const { verb, times } = activity;
+      if (context.isHabit(activity)) continue;
+      for (const run of activity.runs(routineSpan)) {
+        const occasions = [...activity.runs(occasionPause, run)];
+        const rest = occasions.splice(toldOccasions);
+        if (rest[0] !== undefined) occasions.push({ from: rest[0].from, to: run.to });
+        for (const [at, range] of occasions.entries()) {
+          if (range.from === 0) continue;
+          const found = { ...work, ...measured(activity, range, context) };
+          const before = occasions[at - 1];
+          // A migration goes on for days, and is news once.
+          const isSequel =
+            before !== undefined &&
+            !context.isSetUp(times[before.to - 1] ?? 0) &&
+            (verb === 'delete'
+              ? isOnOwnNewKeys(found.rows, context)
+              : verb === 'import' || (verb !== 'export' && before.to - before.from >= burstKeys));
+          yield { ...found, lowered: [isSequel && 'repeat'] };
+        }
+      }
+    }
+  },
+  tell: (_, rows) => tellActions(rows),
+  why: ({ activity, rows }, context) => formatRarity(activity, rows.length, context),
+};
+
+/** Any other command, or a refused attempt, that a subject with a steady past never sent before. */
+export const newCommands: Detector<NewAct> = {
+  rules: ['unusual-command'],
+  needs: ['whole log', ({ pastDays }) => pastDays * day],
+  isCircumstantial: true,
+  *find(context) {
+    const { occasionPause, pastDays, failedCommands } = context.thresholds;
+    const unknown = new Map(
+      context.activitiesOf(undefined).map((one) => [one.kind, one.tally.first]),
+    );
+    for (const activity of context.activities) {
+      const { subject, verb, object, tally, times } = activity;
+      if (subject === undefined || (unknown.get(activity.kind) ?? Infinity) < tally.first) continue;
+      if (verb === 'copy') yield keptKeys(activity, context);
+      const [first] = activity.runs(occasionPause, undefined, day);
+      if (
+        first === undefined ||
+        context.pastOf(subject, tally.first - occasionPause, pastDays) < pastDays
+      )
+        continue;
+      const isAsked =
+        verb === 'fail'
+          ? first.to < failedCommands && isRefusedControl(activity.rowAt(0))
+          : verb === 'run' ||
+            (object === 'session keys' && (verb === 'export' || verb === 'import'));
+      if (!isAsked || (context.isEarly(tally.first) && context.isRoutine(times))) continue;
+      if (commandOf({ opcode: activity.detail }) === 'insert-key' && mayBeCopies(activity, context))
+        continue;
+      const alsoExcusedBy = verb === 'fail' ? 'failed-commands' : 'session-keys';
+      // People try things on their own keys.
+      const isFew = verb === 'fail' && first.to === 1 && activity.rowAt(0).handles.length > 0;
+      yield {
+        rule: 'unusual-command',
+        activity,
+        question: 'new',
+        alsoExcusedBy,
+        lowered: [isFew && 'few'],
+        ...measured(activity, first, context),
+      };
+    }
+  },
+  tell: ({ activity }, rows, { facts }) =>
+    activity.verb === 'fail' ? tellFailures(rows, facts) : tellActs(activity, rows),
+  why({ activity, measure }) {
+    const [days, who] = [measure?.days ?? 0, formatSubject(activity)];
+    return activity.verb === 'copy'
+      ? l10n.t(
+          'On {0} earlier days, the new keys of {1} stayed on one HSM, as session keys do. These remain until they are deleted.',
+          days,
+          who,
+        )
+      : l10n.t(
+          'On {0} earlier days of work, {1} never {2}.',
+          days,
+          who,
+          formatActivity(activity, 'past'),
+        );
+  },
+};
+
+/** Whether keys that were inserted without an extraction may come from an HSM whose log lacks it. */
+function mayBeCopies(activity: Activity, { facts, activities }: AuditContext): boolean {
+  const { first } = activity.tally;
+  return (
+    !facts.isComplete(first - settled, first) ||
+    activities.some((one) => one !== activity && one.kind === activity.kind)
+  );
+}
+
+/** The keys of a subject that has long made only session keys, once they begin to reach the other HSMs. */
+function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {
+  const { facts, thresholds } = context;
+  const { subject, tally } = copies;
+  const making = context
+    .activitiesOf(subject)
+    .filter(({ verb }) => verb === 'create' || verb === 'import');
+  // An application gets its persistent keys on its first day.
+  const born = Math.min(...making.map((one) => one.tally.first));
+  const from = tally.indexAt(born + thresholds.setUpPeriod);
+  const [first] = copies.runs(
+    thresholds.spreeWindow,
+    { from, to: tally.count },
+    thresholds.routineSpan,
+  );
+  if (first === undefined || first.to - first.from < thresholds.burstKeys) return undefined;
+  const rows = copies.rows(first);
+  const time = startOf(rows);
+  const earlier = making.map((one) =>
+    one.times.subarray(0, one.tally.indexAt(time - thresholds.occasionPause)),
+  );
+  const days = Math.max(...earlier.map((times) => daysOf(times)));
+  // A lone HSM copies no key.
+  const hadOthers = facts.membersAt(time - thresholds.pastDays * day).length > 1;
+  if (days < thresholds.pastDays || !hadOthers || !isOnOwnNewKeys(rows, context)) return undefined;
+  if (context.isEarly(time) && context.isRoutine(copies.times.subarray(from))) return undefined;
+  const measure = {
+    unit: 'keys',
+    measured: rows.length,
+    usual: 0,
+    limit: thresholds.burstKeys,
+    days,
+  } as const;
+  return { rule: 'unusual-command', activity: copies, question: 'new', rows, measure };
+}
+
+/** Whether a failed command tried to get a key out, or to change who controls something. */
+function isRefusedControl({ opcode, handles, key, time }: ActionRow): boolean {
+  const verb = verbOf(opcode);
+  // A handle that no key has is a typing error.
+  if (handles.length > 0 && (key === undefined || (key.ended?.time ?? Infinity) < time))
+    return false;
+  return verb !== undefined && verb !== 'create' && verb !== 'import' && verb !== 'delete';
+}
+
+/** A subject's first work with session keys. */
+export const sessionKeys: Detector<Facts<ActionRow>> = {
+  rules: ['session-keys'],
+  needs: ['whole log'],
+  *find(context) {
+    const all = context.history.activities.filter(({ object }) => object === 'session keys');
+    for (const [first] of groupedBy(all, ({ user }) => context.subjectOf(user)).values())
+      yield first && { rule: 'session-keys', question: 'new', rows: [first.rowAt(0)] };
+  },
+  tell: (_, rows) => tellClause(l10n.t('{0} began to work with session keys', formatSenders(rows))),
+};
