@@ -34,22 +34,27 @@ function decodeAudit(
   visitLines(text, start, end, (field, from, to) => {
     const announced = above;
     above = field?.label === undefined ? announcer(text.slice(from, to), above) : undefined;
-    const value = field && shownValue(text, field, announced);
+    const value = field && shownValue(text, from, field, announced);
     if (field !== undefined && value !== undefined) {
       fields.push(decodeField(text, field, value, places));
       return;
     }
-    const words = withoutSecrets(text.slice(from, to).trim(), announced);
+    const words = withoutSecrets(text.slice(from, to), announced).trim();
     if (words !== '') unparsed.push({ ...places.span(from, to), text: words });
   });
   return { kind: 'audit', span: places.span(start, end), fields, unparsed };
 }
 
 /** Undefined if the colon is within a password, as in `--pin bob:…`: that line has no label. */
-function shownValue(text: string, line: FieldLine, above?: string): string | undefined {
+function shownValue(
+  text: string,
+  from: number,
+  line: FieldLine,
+  above?: string,
+): string | undefined {
   if (line.label !== undefined) return valueOf(text, line);
   const label = text.slice(line.labelStart, line.valueStart);
-  const shown = withoutSecrets(text.slice(line.labelStart, line.valueEnd), above);
+  const shown = withoutSecrets(text.slice(from, line.valueEnd), above).trimStart();
   return shown.startsWith(label) ? shown.slice(label.length) : undefined;
 }
 

@@ -5,13 +5,18 @@ const hidden = '****';
 /** What continues a command on the next line in sh, PowerShell and cmd. */
 const continuation = '[\\\\`^]';
 
-/** A value that is not yet masked: quoted, quoted inside a JSON string, or up to whitespace. */
-const value = String.raw`(?!\*{4,}(?!\S)|${continuation}\s*$)(?:\\+"(?:(?!\\").)*(?:\\")?|(?:"(?:[^"\\]|\\.)*"?|'[^']*'?|“[^”]*”?|‘[^’]*’?)(?:"(?:[^"\\]|\\.)*"?|'[^']*'?|[^\s,;)}\]])*|\S(?:(?!\\ )\S)*)`;
+const inQuotes = String.raw`"(?:[^"\\]|\\.)*"?|'[^']*'?`;
+/** Inside a JSON string, a quoted string or a CSV cell. */
+const inEscapedQuotes = String.raw`\\+"(?:(?!\\").)*(?:\\")?|\\'(?:(?!\\').)*(?:\\')?|""[^\s"][^"]*""`;
+
+/** A value that is not yet masked: quoted, or up to whitespace. In `user:"…"`, only its end is quoted. */
+const value = String.raw`(?!\*{4,}(?!\S)|${continuation}\s*$)(?:${inEscapedQuotes}|(?:${inQuotes}|“[^”]*”?|‘[^’]*’?|\x60[^\x60]+\x60)(?:${inQuotes}|[^\s,;)}\]])*|\S(?:(?<=\w:)(?:${inEscapedQuotes}|${inQuotes})|(?!\\ )\S)*)`;
 
 /** Every rule needs one of these in any case, or an `@` after a colon in the same word. */
 export const secretClues = [
   ...['pass', 'pswd', 'pwd', 'pin', 'secret', 'cred', '_pw', '-pw', 'identified'],
   ...['toCharArray', 'SecureString', 'value:', 'migrate using', 'sqlplus', ' -k ', '-lp '],
+  ...['authorization', 'CallBackHandler', 'C_InitToken'],
   ...[
     'login',
     'createUser',
@@ -52,6 +57,9 @@ const variable = String.raw`\w{0,64}_(?:pass(?:w(?:or)?d|phrase)?|pwd?|pin|secre
 /** The member that holds the value of a named entry, in YAML, JSON or XML. */
 const valueMember = String.raw`\b(?:Parameter|Default)?value(?:${quote})?\s*[:=]\s*`;
 
+/** What begins a block of lines in YAML: `|`, `>-`, `|2 # comment`. */
+const blockMark = String.raw`[|>][+\d-]{0,2}(?: +#.*)?`;
+
 /** `/m`, `-gx`, `/s HOST`, `/t REG_SZ` */
 const switches = String.raw`(?:\s+(?:\/[supt]\s+\S+|\/[a-z]|--?[a-z]{1,9})(?=\s)){0,5}`;
 /** The start of a line, or the end of what a runtime or the journal puts before it. */
@@ -60,11 +68,26 @@ const noPort = String.raw`(?!\d{1,5}(?::\d{1,5})?(?![^\s"'\\]))`;
 /** The commands of cloudhsm_mgmt_util that take a user type, a user name and a password. */
 const userCommand = String.raw`\b(?:loginHSM|createUser|changePswd|registerQuorumPubKey)`;
 const userType = '(?:CO|CU|AU|PCO|PRECO)';
+/** The calls and constructors that take a password among their arguments. */
+const loginCall = String.raw`(?:login\w{0,32}|CallBackHandler|PasswordProtection|C_(?:SetPIN|InitPIN|InitToken))\(`;
+/** An argument in a PKCS #11 call trace: `pPin[ulPinLen]`, `pNewPin`. */
+const tracedPin = String.raw`\bp(?:Old|New)?Pin(?:\[\w{1,16}\]|\b)`;
 
 /** Prose has words of letters alone. */
 const noWord = String.raw`(?=[a-z]{0,64}[\d_&@#$%!*])`;
 
 const secrets = [
+  // "HSM_PASSWORD=… …", 'pass:… …', -u "user:… …": the quote opens before the name
+  new RegExp(
+    String.raw`((?<![^\s[(,=:\\])(["'])(?:[^\s"']{0,200}?${name}[=:]|(?<=\s(?:-u|--user)[ =].)[\w.-]{1,64}:))(?![\s"']|CKR_)(?:\\.|(?!\2)[^\\])+(?=\2|$)`,
+    'gi',
+  ),
+  // Authorization: Basic …
+  secretAfter(String.raw`authorization[\s"'\\:=,>[]{1,12}(?:Basic|Bearer)\s+`),
+  // p11-kit: pPin = (10) "…"; pkcs11-spy with its dump on the same line
+  new RegExp(String.raw`(${tracedPin}(?: = (?=\(\d)| (?:\S+ \/ \d+|\[size[^\]]*\]) +))\S.*`),
+  // C_Login(0x1, CKU_USER, user:…, 10)
+  secretAfter(String.raw`\bC_Login ?\([^()"',]{1,64},[^()"',]{1,64}, ?(?=[\w.-]{1,64}:\S)`, 'g'),
   // const password: string = "…", var pin string = "…"
   secretAfter(String.raw`${name}(?:: ?| )&?\w{1,16} = (?=${quote})`),
   // keytool -storepasswd -new …, openssl enc -k …
@@ -92,12 +115,12 @@ const secrets = [
   ),
   // - value: …, "value": "…", on a line of its own: the entry's name may follow on the next
   new RegExp(
-    String.raw`(^value: +|${afterPrefix}\s{0,64}(?:- +value: +|"value": ?(?=".*",\s*$)))(?![|>][+-]?\s*$)\S.*`,
+    String.raw`(^value: +|${afterPrefix}\s{0,64}(?:- +value: +|"value": ?(?=".*",\s*$)))(?!${blockMark}\s*$)\S.*`,
     'i',
   ),
   // HSM_PASSWORD=…, ${env:HSM_PASSWORD} = …, password: …, pin-value=…, char[] pin = …
   secretAfter(
-    String.raw`${name}(?:\[\d*\])?\\*["']*(?:[\]}](?=\s*=))?\s*(?:=>|:=|=(?!>\s)|:(?![:=]))\s*(?:(?:new \w+\(|[bru])(?=["']))?(?!CKR_|[|>][+-]?\s*$|[{[]\s*$)`,
+    String.raw`${name}(?:\[\d*\])?\\*["']*(?:[\]}](?=\s*=))?\s*(?:=>|:=|=(?!>\s)|:(?![:=]))\s*(?:(?:new \w+\(|[bru])(?=["']))?(?!CKR_|${blockMark}\s*$|[{[]\s*$)`,
   ),
   // ENV HSM_PASSWORD …, setx /m n3fips_password …, set -x CLOUDHSM_PIN …
   secretAfter(String.raw`\b(?:ENV|setx|setenv)\s+\w*(?:PASSWORD|PIN)\s+(?!\/[mM](?!\S))`, 'g'),
@@ -116,9 +139,11 @@ const secrets = [
   /()"(?:[^"\\]|\\.){1,256}"(?=\.toCharArray\b)/g,
   secretAfter(String.raw`ConvertTo-SecureString\s+(?:-(?:AsPlainText|Force|String)\s+){0,3}`),
   // login("user:…"), C_Login(session, CKU_USER, "user:…"), login("PARTITION_1", "user", "…")
-  new RegExp(String.raw`(login\w{0,32}\()(?=[^()"']{0,80}["'])(?:"[^"]*"|'[^']*'|[^)])*`, 'gi'),
+  new RegExp(String.raw`(${loginCall})(?=[^()"']{0,80}["'])(?:"[^"]*"|'[^']*'|[^)])*`, 'gi'),
   // keytool -storepass …, openssl -passin …, --new-password …, /password:…
   secretAfter(String.raw`(?:^|[\s"'])(?:--?|–|—|\/)${wholeName}${gap}(?!--[a-z])(?<!-hpswd\s+)`),
+  // -hpswd takes no password, but people type one
+  secretAfter(String.raw`-hpswd${gap}(?!-(?:2fa|[su])(?!\S))`),
   // PIN user:password, with password "…"
   secretAfter(String.raw`(?:\b|_)pin\s+(?:is\s+)?(?=[^\s:]+:\S)`),
   secretAfter(String.raw`\b(?:password|passphrase|pin|secret)\s+(?:is\s+)?(?=["'“][^\s,:}\]])`),
@@ -198,7 +223,7 @@ function masked(line: string): string {
 }
 
 /** How a line announces a secret on the next one. */
-type Announcement = 'argument' | 'entry' | 'block' | 'label';
+type Announcement = 'argument' | 'entry' | 'block' | 'indented' | 'dump' | 'label';
 
 /** Longer than any option or name with the command before it. */
 const tailLength = 256;
@@ -213,7 +238,11 @@ const openEntry = new RegExp(
 );
 const openLabel = new RegExp(String.raw`${name}(?:${quote})?(?:\s*[:=]|>)$`, 'i');
 const betweenNameAndValue = /\b(?:type|description)\\?"?: /i;
-const openBlock = new RegExp(String.raw`${name}: *[|>][+-]?$`, 'i');
+const openBlock = new RegExp(String.raw`${name}["']?: *${blockMark}$`, 'i');
+const openCall = new RegExp(`${loginCall}$`, 'i');
+const openDump = new RegExp(String.raw`${tracedPin} (?:\S+ \/ \d+|\[size[^\]]*\])$`);
+/** Stands for the lines of a YAML block so far, in the column of its name. */
+const inBlock = '(password block)';
 
 function announcement(line: string): Announcement | undefined {
   if (line === '') return undefined;
@@ -221,9 +250,12 @@ function announcement(line: string): Announcement | undefined {
   if (!clue.test(`${tail} `)) return undefined;
   if (continued.test(tail))
     return masked(`${tail.slice(0, -1)}word`).endsWith('word') ? undefined : 'argument';
+  if (tail.endsWith('-hpswd')) return undefined; // a prompt follows
   if (openArgument.test(tail)) return 'argument';
   if (openEntry.test(tail)) return 'entry';
-  if (openBlock.test(tail)) return 'block';
+  if (openBlock.test(tail) || openCall.test(tail)) return 'block';
+  if (tail.endsWith(inBlock)) return 'indented';
+  if (openDump.test(tail)) return 'dump';
   return openLabel.test(tail) && !/<\/[^<]*$/.test(tail) ? 'label' : undefined;
 }
 
@@ -237,23 +269,45 @@ export function announcesSecret(line: string): boolean {
  * @param above the result for the line before
  */
 export function announcer(line: string, above: string | undefined): string | undefined {
-  if (above !== undefined && /\bvalue: *[|>][+-]?\s*$/.test(line))
-    return line.replace('value:', 'password:');
-  if (above !== undefined && betweenNameAndValue.test(line) && announcement(above) === 'entry')
-    return above;
-  if (!announcesSecret(line)) return undefined;
+  const goingOn = above === undefined ? undefined : stillAnnounced(line, above);
+  if (goingOn !== undefined || !announcesSecret(line)) return goingOn;
   const shown = withoutSecrets(line, above);
   // A mask may have taken the backslash.
   return announcesSecret(shown) ? shown : `${shown} --password`;
 }
 
+/** The `announcer` after a line that does not end what the line above has announced. */
+function stillAnnounced(line: string, above: string): string | undefined {
+  const announced = announcement(above);
+  if (announced === 'indented' && isIndented(line, above)) return above;
+  if (valueBlock.test(line)) return line.replace('value:', 'password:');
+  if (announced === 'entry') return betweenNameAndValue.test(line) ? above : undefined;
+  if (announced === 'dump') return below.dump.test(line) ? above : undefined;
+  const column = announced === 'block' ? withoutCodes(above).search(blockName) : -1;
+  return column < 0 ? undefined : ' '.repeat(column) + inBlock;
+}
+
+const valueBlock = new RegExp(String.raw`\bvalue: *${blockMark}\s*$`);
+const blockName = new RegExp(String.raw`(?<!\S)\S+: *${blockMark}\s*$`);
+
+/** Whether a line begins to the right of a block's name, whatever a log puts before both. */
+function isIndented(line: string, above: string): boolean {
+  const column = above.indexOf(inBlock);
+  return line.slice(Math.max(0, column - 1), column + 1).trim() === '';
+}
+
 /** A shell's or SQL*Plus's second prompt, or the dash of a YAML list. */
 const lineStart = String.raw`^\s*(?:(?:>{1,2}|More\?|\d{1,2}|-)\s+)?`;
-const below: Readonly<Record<Announcement, RegExp>> = {
+const below: Readonly<Record<Exclude<Announcement, 'indented'>, RegExp>> = {
   // Not an error or a record that follows a command without its argument.
   argument: secretAfter(String.raw`${lineStart}(?!--[a-z]|\{|\d{4}-\d\d-\d\dT)`, ''),
-  entry: new RegExp(String.raw`((?:${valueMember})|<[\w-]{0,32}value>)(?![|>][+-]?\s*$)\S.*`, 'i'),
+  entry: new RegExp(
+    String.raw`((?:${valueMember})|<[\w-]{0,32}value>)(?!${blockMark}\s*$)\S.*`,
+    'i',
+  ),
   block: /^(\s*)\S.*/,
+  // An offset and bytes with their letters, or words of four bytes.
+  dump: /((?:^|\s) {2})(?:[\dA-F]{8}(?= |\r?$)|(?:[\dA-F]{2}){1,3} ?\r?$).*/i,
   // A prompt does not echo the password, and is followed by the answer or another prompt.
   label: new RegExp(String.raw`(${lineStart})(?:["'].*|[^\s{[]\S*(?<!:)\s*$)`),
 };
@@ -261,7 +315,13 @@ const below: Readonly<Record<Announcement, RegExp>> = {
 function maskedBelow(above: string, line: string): string {
   const announced = announcement(above);
   if (announced === undefined) return line;
-  const prefix = announced === 'entry' ? 0 : sharedPrefix(withoutCodes(above), line);
+  if (announced === 'indented') {
+    const column = above.indexOf(inBlock);
+    const rest = line.slice(column);
+    return isIndented(line, above) ? line.slice(0, column) + rest.replace(/\S.*/, hidden) : line;
+  }
+  const isWhole = announced === 'entry' || announced === 'dump';
+  const prefix = isWhole ? 0 : sharedPrefix(withoutCodes(above), line);
   return line.slice(0, prefix) + line.slice(prefix).replace(below[announced], `$1${hidden}`);
 }
 

@@ -49,9 +49,22 @@ describe('a password or PIN', () => {
       'Enter password:\nError: login failed',
       `tool --password\n${clientRecord()}`,
       'tool --verbose \\\n  file',
+      'loginHSM CO admin -hpswd\nEnter password:',
       '- name: HSM_USER\n  value: bob',
     ])
       assert.equal(withoutSecrets(text), text);
+  });
+
+  it('is hidden up to the end of its block, dump or quotes', () => {
+    for (const [text, shown] of [
+      ['- pin: |\n    a\n\n    b\n  user: bob', '- pin: |\n    ****\n\n    ****\n  user: bob'],
+      [
+        '[in] pNewPin[ulNewLen] [size : 0x6 (6)]\n    31323334 3536\nReturned:  0 CKR_OK',
+        '[in] pNewPin[ulNewLen] [size : 0x6 (6)]\n    ****\nReturned:  0 CKR_OK',
+      ],
+      ['-e "HSM_PIN=a b" -e "HSM_USER=bob"', '-e "HSM_PIN=**** -e "HSM_USER=bob"'],
+    ] as const)
+      assert.equal(withoutSecrets(text), shown);
   });
 
   it('does not hide which known message a line has', () => {
@@ -81,6 +94,8 @@ describe('a password or PIN', () => {
     for (const line of [
       'Command:  loginHSM -u CU -s bob -p ****',
       'aws-cloudhsm>loginHSM CO admin -hpswd',
+      'loginHSM CO admin -hpswd -2fa /tmp/authdata',
+      'Authorization failed for bob',
       'Enter password:',
       'docker run -p 8080:80 app',
       'mkdir -p /opt/cloudhsm/run',
