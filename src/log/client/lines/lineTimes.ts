@@ -182,8 +182,14 @@ function timeOf(parts: Readonly<Partial<Record<string, string>>>, logClock: LogC
     return isDate && index < 12 && number > 1970 && number < 2200 ? midnight + ms - ahead : NaN;
   };
   if (year !== undefined) return inYear(Number(year));
-  const last = new Date(logClock.latest).getUTCFullYear();
-  return inYear(last) <= logClock.latest ? inYear(last) : inYear(last - 1);
+  return lastBefore(logClock.latest, inYear);
+}
+
+/** The last time that a date without a year came round. Leap years are at most eight apart. */
+function lastBefore(latest: number, inYear: (year: number) => number): number {
+  const last = new Date(latest).getUTCFullYear();
+  for (let year = last; year >= last - 8; year--) if (inYear(year) <= latest) return inYear(year);
+  return NaN;
 }
 
 function offsetOf(zone: string): number {
@@ -194,6 +200,7 @@ function offsetOf(zone: string): number {
 const recordTime = /\d{4}-\d\d-\d\dT[\d:.]{8,18}(Z|[+-]\d\d:\d\d) +[A-Z]{4,5} +\[\d+\] ThreadId\(/;
 const zonedTime = /^\[?\d{4}-\d\d-\d\d[T ][\d:.,]{8,18} ?(Z|[+-]\d\d:?\d\d)/m;
 const anyDate = /\b(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d)/;
+const leapDay = /(?:\b(?:feb|févr)\.? 29|\b[IWEF]0229) \d\d:/i;
 
 /**
  * Client SDK 5 prints the machine's offset, so its records tell the zone of the application's lines.
@@ -205,7 +212,12 @@ export function clockOf(head: string, now: number): LogClock {
   const zoneMs = offsetOf(zone);
   const [, year, month, day, time] = anyDate.exec(head) ?? [];
   const first = Date.parse(`${year}-${month}-${day}T${time}Z`) - zoneMs;
-  return { zoneMs, first, latest: Number.isNaN(first) ? now + dayMs : first + 183 * dayMs };
+  if (!Number.isNaN(first)) return { zoneMs, first, latest: first + 183 * dayMs };
+  // The days around 29 February are in its year.
+  const leap = leapDay.test(head)
+    ? lastBefore(now + dayMs, (one) => (one % 4 === 0 ? Date.UTC(one, 1, 29) : NaN))
+    : now;
+  return { zoneMs, first, latest: Math.min(now + dayMs, leap + 183 * dayMs) };
 }
 
 /** ISO 8601 on the clock of a log. */

@@ -105,6 +105,17 @@ describe('the time of an application’s line', () => {
     assert.equal(lineStamp('May  4 14:30:00 host a[1]: b', clock)?.time, time);
   });
 
+  it('is in the last leap year on 29 February, and on the days around it', () => {
+    const lines = ['Feb 28', 'Feb 29', 'Mar  1'].map((day) => `${day} 00:00:02 host a[1]: b`);
+    const datesBelow = (head: string) =>
+      lines.map((line) => {
+        const stamp = lineStamp(line, clockOf(head, Date.parse('2027-06-01')));
+        return new Date(stamp?.time ?? 0).toISOString().slice(0, 10);
+      });
+    assert.deepEqual(datesBelow(lines.join('\n')), ['2024-02-28', '2024-02-29', '2024-03-01']);
+    assert.equal(datesBelow('')[1], '2024-02-29');
+  });
+
   it('is neither that of an SDK record above it nor one in its message', () => {
     assert.deepEqual(timesIn(`${morning}\n${exception} at 2030-01-01 00:00:00`), [undefined]);
   });
