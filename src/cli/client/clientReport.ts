@@ -9,6 +9,9 @@ import { ClientMentions } from '../../log/client/links/clientMentions';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import { ClientFailures } from '../../log/client/clientFailures';
 import { failureFact, failureTitle } from '../../log/client/describeClientFailure';
+import { remedyOf } from '../../log/client/lines/describeClientLine';
+import type { ClientFact } from '../../log/client/reference/clientMessage';
+import { adviceFacts } from '../../log/reference/description';
 import { HumanError } from '../../sources/humanError';
 import { styled } from '../colours';
 import type { InputProblems } from '../inputProblems';
@@ -36,6 +39,13 @@ export class ClientReport {
   /** True if none of the files was a client log. */
   get isEmpty(): boolean {
     return this.files.size === 0;
+  }
+
+  /** Whether it has no failures, and no logs but these files. */
+  isSilentBut(files: readonly string[]): boolean {
+    return [...this.files].every(
+      ([file, { failures }]) => files.includes(file) && failures.all.length === 0,
+    );
   }
 
   add(file: string, batch: ClientBatch): void {
@@ -124,7 +134,8 @@ export class ClientReport {
           last: usecs(last.time),
           hsm: first.line.hsm ?? null,
           key: first.line.key ?? null,
-          remedy: fact?.whatToDo === undefined ? null : l10n.t(fact.whatToDo),
+          remedy: (fact && remedyOf(fact)) ?? null,
+          advice: fact === undefined ? [] : adviceLines(fact),
           file,
           line: first.at + 1,
         };
@@ -151,6 +162,11 @@ export class ClientReport {
   }
 }
 
+/** For people, in place of the column `remedy`. */
+function adviceLines(fact: ClientFact): readonly string[] {
+  return [l10n.t(fact.meaning), ...adviceFacts(fact).map(([name, text]) => `${name}: ${text}`)];
+}
+
 function paragraph(row: RecordRow, isLocal: boolean): string {
   const text = (key: string): string => printable(cellText(row[key], 'plain') ?? '', 1024);
   const times = [...new Set([row.first, row.last])].flatMap((time) =>
@@ -161,6 +177,6 @@ function paragraph(row: RecordRow, isLocal: boolean): string {
     Number(row.count) > 1 ? l10n.t('{0} times', formatInteger(Number(row.count))) : '',
     times.join(' – '),
   ];
-  const lines = [text('what'), where.filter(Boolean).join(', '), text('remedy')];
+  const lines = [text('what'), where.filter(Boolean).join(', '), ...[row.advice].flat()];
   return `  ${lines.filter(Boolean).join('\n    ')}\n`;
 }

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { givesCause } from './failureCauses';
 import type { ClientPiece } from './indexing/clientPiece';
 import { addRowsOfKinds } from './indexing/pieceColumns';
 import { failureKey, isBareAnswer, isReturn, roleOf, sameness, type Role } from './lineRoles';
@@ -19,6 +20,8 @@ export interface ClientFailure {
   readonly count: number;
   /** The call that failed as a result, if a later line reports it. */
   readonly result: PlacedLine | undefined;
+  /** The error just before its first occurrence, if that says why it happened. */
+  readonly cause: ClientLine | undefined;
   /** After repeated connection attempts, the line that reports success. */
   readonly connected: PlacedLine | undefined;
 }
@@ -52,6 +55,7 @@ interface Counted {
   readonly last: { at: number; time: number };
   count: number;
   result: PlacedLine | undefined;
+  readonly cause: ClientLine | undefined;
   connected: PlacedLine | undefined;
 }
 
@@ -74,7 +78,7 @@ interface FailedLine {
 /**
  * Collects a log's failures piece by piece. An error followed by `… failed, returning …` in the same
  * process and thread counts as one failure. So do an `error_code` and its `data`, a tool's result and
- * the same code from each node, and an exception and a cause that says the same.
+ * the same code from each node, and a log message, its exception and a cause that say the same.
  */
 export class ClientFailures {
   private readonly found = new Map<string, Counted>();
@@ -90,7 +94,7 @@ export class ClientFailures {
   /** An `error_code` that counts unless its `data` follows. */
   private answer: SeenLine | undefined;
   /** The last failure outside a thread, which the next lines may repeat. */
-  private told: { readonly key: string; readonly seen: SeenLine } | undefined;
+  private told: { readonly key: string; readonly seen: SeenLine; isTraced: boolean } | undefined;
 
   /** The key of the last failure, if it was first seen there and has a code but no call. */
   private withoutCall: string | undefined;
@@ -148,29 +152,35 @@ export class ClientFailures {
     }
   }
 
-  private outsideThread(seen: SeenLine, { key, repeats }: NonNullable<Role>): void {
+  private outsideThread(seen: SeenLine, role: NonNullable<Role>): void {
     const { told } = this;
+    const { key, mayRepeat = false, isException = false } = role;
     const isData = seen.line.kind === 'answer' && !hasErrorCode(seen.line.message);
     if (isData) this.answer = undefined;
     this.countAnswer();
     if (isBareAnswer(seen.line)) {
       // With sorted members, the text comes first.
-      const isTold =
+      const hasText =
         told?.seen.at === seen.at - 1 &&
         told.seen.line.kind === 'other' &&
         answerText(told.seen.line.message) !== undefined;
-      if (!isTold) this.answer = seen;
+      if (!hasText) this.answer = seen;
       return;
     }
     const isNear = told !== undefined && seen.at - told.seen.at <= maxRepeatLines;
-    if (isNear && repeats !== undefined && repeats === told.key && isSameMoment(told.seen, seen))
+    const isTold = isNear && sameness(seen.line) === told.key && isSameMoment(told.seen, seen);
+    if (isTold && mayRepeat) return;
+    if (seen.line.isEcho === true || (isTold && isException && !told.isTraced)) {
+      if (told !== undefined) told.isTraced = true;
+      if (seen.line.function !== undefined) this.nameCall(seen.line.function, seen);
       return;
+    }
     const { count, first } = this.failure(seen, key, undefined);
     const isOpen = first.line.function === undefined && first.line.codes.length > 0;
     this.withoutCall = count === 1 && isOpen ? key : undefined;
     // A cause whose exception says nothing of the HSM is a failure each time.
-    const isCause = seen.line.kind === 'other' && repeats !== undefined;
-    this.told = isCause ? undefined : { key: sameness(seen.line), seen };
+    const isCause = seen.line.kind === 'other' && mayRepeat;
+    this.told = isCause ? undefined : { key: sameness(seen.line), seen, isTraced: isException };
   }
 
   /** Java names the call that returned a code only below it, in the stack trace. */
@@ -237,9 +247,20 @@ export class ClientFailures {
       return known;
     }
     const last = { at: seen.at, time: seen.time };
-    const made = { first: placed(seen), last, count: 1, result: undefined, connected: undefined };
+    const [first, cause] = [placed(seen), this.causeOf(seen)];
+    const made = { first, last, cause, count: 1, result: undefined, connected: undefined };
     this.found.set(key, made);
     return made;
+  }
+
+  private causeOf({ line, at, time }: SeenLine): ClientLine | undefined {
+    if (explanationOf(line)?.fact.guessesAt === undefined) return undefined;
+    return [...this.found.values()].findLast(({ first, result, last }) =>
+      givesCause(
+        { cause: first.line, result: result?.line, lines: at - last.at, ms: time - last.time },
+        line,
+      ),
+    )?.first.line;
   }
 
   /** One attempt is normal at startup, so it counts only once a retry follows. */

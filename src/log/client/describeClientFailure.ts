@@ -11,9 +11,12 @@ import type { ClientFact } from './reference/clientMessage';
 import { messageStart } from './reference/messages';
 import {
   codeFacts,
-  describeClientLine,
+  describeExplained,
+  type Explanation,
+  explanationBelow,
   explanationOf,
   isConnecting,
+  saysMore,
 } from './lines/describeClientLine';
 
 /** Formats Unix ms as ISO 8601 in some time zone. */
@@ -65,16 +68,20 @@ function failureWords(line: ClientLine): string {
   return name === undefined || words.includes(name) ? words : `${words} (${printable(name, 64)})`;
 }
 
-/** The line that explains a failure: its first, or else the call's return code if that says more than “failed”. */
-function explainedLine({ first, result }: ClientFailure): ClientLine {
-  const fact = result && explanationOf(result.line)?.fact;
-  const isTelling = fact !== undefined && fact.name !== 'CKR_FUNCTION_FAILED';
-  return result && isTelling && explanationOf(first.line) === undefined ? result.line : first.line;
+/** What explains a failure: its first line, or else the call's return code if that says more. */
+function explained({ first, result, cause }: ClientFailure): {
+  readonly line: ClientLine;
+  readonly explanation: Explanation | undefined;
+} {
+  if (result !== undefined && saysMore(result.line, first.line))
+    return { line: result.line, explanation: explanationBelow(result.line, first.line) };
+  const { line } = first;
+  return { line, explanation: cause ? explanationBelow(line, cause) : explanationOf(line) };
 }
 
 /** The reference entry that explains a failure, if any. */
 export function failureFact(failure: ClientFailure): ClientFact | undefined {
-  return explanationOf(explainedLine(failure))?.fact;
+  return explained(failure).explanation?.fact;
 }
 
 /** `3 times since 08:35`; undefined for a single occurrence or if the title has the count. */
@@ -89,11 +96,11 @@ export function failureCount(failure: ClientFailure, iso?: IsoTime): string | un
 /** A failure, with what it means, what usually causes it and what to do. */
 export function describeClientFailure(failure: ClientFailure, iso?: IsoTime): Description {
   const { result } = failure;
-  const line = explainedLine(failure);
-  const { title, sentences, facts, ...links } = describeClientLine(line) ?? nothing;
+  const { line, explanation } = explained(failure);
+  const { title, sentences, facts, ...links } = describeExplained(line, explanation) ?? nothing;
   const count = failureCount(failure, iso);
   const name = failureTitle(failure, iso);
-  const isCode = line.codes.length > 0 && explanationOf(line)?.kind !== 'message';
+  const isCode = line.codes.length > 0 && explanation?.kind !== 'message';
   return {
     title: count === undefined ? name : l10n.t('{0} ({1})', name, count),
     sentences: isCode ? [title, ...sentences] : sentences,

@@ -1,7 +1,6 @@
 import type { Outcome } from '../event/outcome';
 import { answerText } from './lines/cliAnswers';
 import { perSample, type ClientLine } from './lines/clientLine';
-import { decodeClientLines } from './lines/decodeClientLine';
 import {
   explanationOf,
   isFailed,
@@ -16,8 +15,10 @@ export type Role =
       /** `call`: the frame of a Java stack trace that names a PKCS #11 function, which is the key. */
       readonly is: 'connecting' | 'connected' | 'failure' | 'call';
       readonly key: string;
-      /** For a node's response or an exception's cause: the `sameness` of a failure that it only repeats. */
-      readonly repeats?: string | undefined;
+      /** Whether it is a node's response or an exception's cause, which may only repeat a failure. */
+      readonly mayRepeat?: boolean;
+      /** Whether it begins a stack trace, whose log message may have told the same. */
+      readonly isException?: boolean;
     }
   | undefined;
 
@@ -31,14 +32,25 @@ export const roleOf = perSample((line): Role => {
     return call === undefined ? undefined : { is: 'call', key: call };
   }
   const mayRepeat = line.kind === 'node' || line.message.includes('Caused by: ');
-  return { is: 'failure', key: failureKey(line), repeats: mayRepeat ? sameness(line) : undefined };
+  const isException = line.kind !== 'record' && exceptionStart.test(afterTime(line.message));
+  return { is: 'failure', key: failureKey(line), mayRepeat, isException };
 });
+
+/** As Java, Python, Node.js and .NET print it. */
+const exceptionStart = /^\s*(?:[\w.$]{0,200}(?:Exception|Error)|pkcs11\.exceptions\.\w+)(?::|$)/;
 
 /** Equal for the lines that tell of one error, whichever call or HSM they name. */
 export const sameness = perSample(
   (line) =>
     explanationOf(line)?.fact.name ?? String(line.codes.find(isFailed)?.code ?? failureKey(line)),
 );
+
+/** The name of a line's error code, which is quick to find, or else its `sameness` if it is a failure. */
+export function failureIn(line: ClientLine): string | undefined {
+  const name = line.codes.find(isFailed)?.name;
+  if (name !== undefined && reportsFailure(line)) return name;
+  return roleOf(line)?.is === 'failure' ? sameness(line) : undefined;
+}
 
 /** Whether a line has the `error_code` of a failed answer without its text. */
 export function isBareAnswer({ kind, message }: ClientLine): boolean {
@@ -62,23 +74,6 @@ function isFailure(line: ClientLine, tells: string | undefined): boolean {
 /** Whether a line only reports a call's return code. */
 export function isReturn({ codes, function: name, thread }: ClientLine): boolean {
   return thread !== undefined && name !== undefined && codes.length > 0;
-}
-
-/**
- * The error that made a call fail: the previous line of the same process and thread.
- * @param above the preceding lines, nearest first
- */
-export function causeOf(line: ClientLine, above: Iterable<string>): ClientLine | undefined {
-  if (!isReturn(line)) return undefined;
-  for (const text of above) {
-    if (!text.includes(`ThreadId(${line.thread})`)) continue;
-    const cause = decodeClientLines(text).findLast(
-      ({ process, thread }) => process === line.process && thread === line.thread,
-    );
-    if (cause === undefined) continue;
-    return isFailedRecord(cause) && !isReturn(cause) ? cause : undefined;
-  }
-  return undefined;
 }
 
 /** Groups failures whose messages differ only in numbers and names. */

@@ -10,7 +10,6 @@ export type Source =
   | 'aws-limits'
   | 'aws-monitoring-guidance'
   | 'aws-siem-sample'
-  | 'aws-user-guide-issue'
   | 'azure-tables'
   | 'azure-operation-logging'
   | 'azure-sample'
@@ -21,6 +20,7 @@ export type Source =
   | 'aws-client-sample'
   | 'client-log-reports'
   | 'azure-client'
+  | 'alibaba-client'
   | 'pkcs11-standard';
 
 /**

@@ -21,6 +21,23 @@ export interface HsmResponse extends Fact {
 const userCheck =
   'Check the name and the role that the client sends, then run “user list”: the user must exist with cluster-coverage full.';
 
+export const existingUser =
+  'Check with “user list” that every HSM has the user. Then choose another name, or keep the user and set a new password with “user change-password”.';
+
+export const wrongUser = {
+  usualCause:
+    'The command needs another user. Only admins manage users and only crypto users work with keys. Only its owner can delete, export, share or change a key.',
+  whatToDo:
+    'Log in with the right role, which “user list” shows. For a key, log in as the owner that “key list --verbose” shows.',
+};
+
+const yoltScripts = {
+  seenIn: ['client'],
+  link: 'https://github.com/Yolt-group/aws-cloudhsm-scripts',
+  source: 'public-code',
+  confidence: 'observed',
+} as const;
+
 export const responses: readonly HsmResponse[] = table<HsmResponse>([
   {
     name: 'SUCCESS',
@@ -37,7 +54,8 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     code: 0x1bn,
     meaning: 'The signature does not fit the data and the key.',
     usualCause: 'The data, the key or the mechanism is not that of the signature.',
-    whatToDo: 'Nothing: this is the result of the verification.',
+    whatToDo:
+      'If the signature should be valid, verify it with the data, key and mechanism that made it.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-verify'),
     source: 'aws-client-docs',
@@ -129,8 +147,8 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     code: 198n,
     meaning: 'The user may not do this with the key.',
     usualCause:
-      'The user does not own the key: users it is shared with can use it but not delete it.',
-    whatToDo: 'Run the command as the owner of the key.',
+      'The user does not own the key. Users with whom it is shared can use it, but not delete, export, share or change it.',
+    whatToDo: 'Run the command as the key’s owner, whom “key list --verbose” or getKeyInfo shows.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-Error2String'),
     source: 'aws-client-docs',
@@ -140,13 +158,12 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     name: "This user doesn't exist",
     short: 'no such user',
     code: 206n,
-    meaning: 'The login failed because the HSM has no user of this name and type.',
+    meaning: 'The HSM has no user of this name and type.',
     provenance: 'Captured logs show it where AWS documents 157.',
     usualCause:
       'The user name is wrong, the user has another role, or the user does not exist on this HSM.',
     whatToDo: userCheck,
     seenIn: ['audit log', 'client'],
-    link: 'https://github.com/awsdocs/aws-cloudhsm-user-guide/issues/20',
     source: 'third-party-capture',
     confidence: 'observed',
   },
@@ -156,7 +173,8 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     code: 219n,
     meaning: 'The type of the user does not fit the command.',
     usualCause: 'Someone other than a crypto user tried to log in to key_mgmt_util.',
-    whatToDo: 'Log in with a user of the type that the tool needs.',
+    whatToDo:
+      'Log in as a crypto user (CU) to work with keys, and as a crypto officer (CO) to manage users.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-Error2String'),
     source: 'aws-client-docs',
@@ -212,12 +230,49 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     confidence: 'documented',
   },
   {
+    name: 'This user is already created',
+    short: 'user exists',
+    meaning: 'A user with this name already exists.',
+    usualCause: 'The user was created before, perhaps by an earlier run of the same script.',
+    whatToDo: existingUser,
+    ...yoltScripts,
+  },
+  {
+    name: 'Invalid input data/params',
+    short: 'invalid argument',
+    meaning: 'The HSM refused an argument of the command.',
+    usualCause:
+      'An argument is invalid. For a user, it may be the name or the length of the password.',
+    whatToDo:
+      'Compare the arguments with the command’s help. A user name has at most 31 letters, digits and underscores, and a password at most 32 characters.',
+    ...yoltScripts,
+  },
+  {
+    name: 'No user is logged in to do this operation',
+    short: 'not logged in',
+    meaning: 'The command needs a login.',
+    usualCause: 'Nobody has logged in yet, or the login failed.',
+    whatToDo: 'Log in with loginHSM, then repeat the command.',
+    seenIn: ['client'],
+    source: 'alibaba-client',
+    confidence: 'vendor',
+  },
+  {
+    name: 'The current logged in user is not authorized to do this operation',
+    short: 'not allowed for this user',
+    meaning: 'The user who is logged in may not run the command.',
+    ...wrongUser,
+    seenIn: ['client'],
+    source: 'alibaba-client',
+    confidence: 'vendor',
+  },
+  {
     name: 'This type of user has already logged in',
     short: 'already logged in',
     meaning: 'The login was probably refused because a user of this type is already logged in.',
     provenance: "AWS's SIEM sample filters it out as noise.",
     usualCause: 'A client logged in again without logging out.',
-    whatToDo: 'Nothing, as long as the client works.',
+    whatToDo: 'This is harmless as long as the client works.',
     seenIn: ['audit log'],
     source: 'aws-siem-sample',
     confidence: 'inferred',

@@ -51,10 +51,6 @@ export const sources: Readonly<Record<Source, SourceReference>> = tableById<
     title: 'AWS sample: SIEM on Amazon OpenSearch Service, CloudHSM loader',
     url: 'https://github.com/aws-samples/siem-on-amazon-opensearch-service',
   },
-  'aws-user-guide-issue': {
-    title: 'AWS CloudHSM User Guide repository: issue 20, response 206 at login',
-    url: 'https://github.com/awsdocs/aws-cloudhsm-user-guide/issues/20',
-  },
   'azure-tables': {
     title: 'Azure Monitor reference: CHSMManagementAuditLogs',
     url: 'https://learn.microsoft.com/azure/azure-monitor/reference/tables/chsmmanagementauditlogs',
@@ -80,7 +76,7 @@ export const sources: Readonly<Record<Source, SourceReference>> = tableById<
     url: 'https://github.com/RadiumGu/pix-proxy-samples',
   },
   'public-code': {
-    title: 'Comments in public client code, such as forks of the CloudHSM JCE examples',
+    title: 'Public code that works with CloudHSM',
     url: 'https://github.com/aws-samples/aws-cloudhsm-jce-examples',
   },
   'aws-client-sample': {
@@ -88,12 +84,16 @@ export const sources: Readonly<Record<Source, SourceReference>> = tableById<
     url: 'https://github.com/aws-samples/aws-cloudhsm-jce-examples',
   },
   'client-log-reports': {
-    title: 'Public reports with excerpts of client logs',
+    title: 'Public reports of client messages',
     url: 'https://github.com/aws-samples/aws-cloudhsm-pkcs11-examples/issues',
   },
   'azure-client': {
     title: 'Azure Cloud HSM documentation, whose client is of the same family',
     url: 'https://learn.microsoft.com/en-us/azure/cloud-hsm/',
+  },
+  'alibaba-client': {
+    title: 'Alibaba Cloud HSM documentation, whose tools are of the same family',
+    url: 'https://www.alibabacloud.com/help/en/kms/cloud-hardware-security-module/user-guide/hsm-user-rights-table',
   },
   'pkcs11-standard': {
     title: 'OASIS PKCS #11 specification',

@@ -88,7 +88,7 @@ const pasted: Readonly<Record<string, Pasted>> = {
     failed: [3, 4, 5, 6],
     findings: 1,
     failures: [
-      [3, /^C_Login: .*Give the PIN/],
+      [3, /^C_Login: .*a colon.*Pass the PIN/],
       [4, /^PyKCS11.* null$/],
       [5, /callbacks/],
       [6, / null$/],
@@ -155,7 +155,16 @@ const pasted: Readonly<Record<string, Pasted>> = {
       'Node id 1 and err state 0x000000c6 : HSM Error: Key Access is denied',
     ],
     failed: [2],
-    failures: [[2, /owner of the key/]],
+    failures: [[2, /key’s owner/]],
+  },
+  'a log message with its stack trace': {
+    lines: [
+      'ERROR login failed: CKR_PIN_INCORRECT',
+      'sun.security.pkcs11.wrapper.PKCS11Exception: CKR_PIN_INCORRECT',
+      '\tat com.example.Signer.start(Signer.java:12)',
+    ],
+    failed: [1, 2],
+    failures: [[1, /user:password/]],
   },
   'text from a web page': {
     lines: [

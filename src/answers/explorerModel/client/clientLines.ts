@@ -12,7 +12,8 @@ import { type Details, type EventLine, type Part, type Words, textOf } from '../
 import type { Explored } from '../explored';
 import { citedWords } from '../table/sentences';
 import { searchAround } from '../surroundings';
-import { causeOf, clientOutcome } from '../../../log/client/lineRoles';
+import { causeOf } from '../../../log/client/failureCauses';
+import { clientOutcome } from '../../../log/client/lineRoles';
 import type { ExploredClients } from './clientSelection';
 
 /** How far above a failed call its cause is looked for, in rows. */

@@ -1,3 +1,4 @@
+import { failureIn } from '../lineRoles';
 import { decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { LineContexts } from '../lines/lineContext';
 import { stampsIn } from '../lines/lineTimes';
@@ -62,9 +63,15 @@ export class LineDecoder {
     if (content.trim() === '') return [];
     const { timeLine, clock } = this.form;
     let stampOfRecord: ReturnType<typeof stampsIn> | undefined;
+    /** The failures of the JSON record so far. */
+    let told: string[] = [];
     return recordsIn(content).map((record, at, all) => {
       const context = this.contexts.next(record.text);
-      const line = decodeRecord(record.text, at === all.length - 1 ? next : '', context);
+      let line = decodeRecord(record.text, at === all.length - 1 ? next : '', context);
+      if (record.isSibling !== true && record.start !== all[at - 1]?.start) told = [];
+      const failure = all.length > 1 ? failureIn(line) : undefined;
+      if (failure !== undefined && !told.includes(failure)) told.push(failure);
+      else if (failure !== undefined && record.isSibling === true) line = { ...line, isEcho: true };
       if (line.printedTime !== undefined) return { line, context, time: line.time ?? NaN };
       if (timeLine !== undefined) return { line, context, time: undefined };
       stampOfRecord ??= stampsIn(content, clock);

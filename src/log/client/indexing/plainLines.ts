@@ -21,7 +21,13 @@ export const clues: readonly string[] = distinct([
 
 /** assembly/plainLines.ts compares the first 14 letters, and has room for 255 clues. */
 function distinct(all: readonly string[]): readonly string[] {
-  const kept = [...new Set(all.map((clue) => clue.slice(0, 14).toLowerCase()))];
+  const kept: string[] = [];
+  for (const clue of all.toSorted((one, other) => one.length - other.length)) {
+    const lower = clue.toLowerCase();
+    // A line with a typographic apostrophe is never plain.
+    if (!lower.includes('’') && !kept.some((part) => lower.includes(part)))
+      kept.push(lower.slice(0, 14));
+  }
   if (kept.length > 255) throw new RangeError(`${kept.length} clues`);
   return kept;
 }

@@ -1,6 +1,12 @@
-import { responseByCode, responseByText } from '../../reference/responses';
+import {
+  type HsmResponse,
+  responseByCode,
+  responseByText,
+  responses,
+} from '../../reference/responses';
 import type { ClientCode } from './clientLine';
 import { pkcs11ByCode, pkcs11ByName } from '../reference/pkcs11Codes';
+import { spellingsOf } from '../reference/spellings';
 
 /** Every line with a code has one of these. */
 export const codeClues = [
@@ -55,8 +61,15 @@ export function codesIn(line: string): readonly ClientCode[] {
   return [...codes.values()];
 }
 
-function responseNamed(words: string | undefined): ReturnType<typeof responseByText> {
-  return words === undefined ? undefined : responseByText(words.replace(/[\s".,]+$/, ''));
+const responseWordings = responses.flatMap((response) =>
+  spellingsOf(response.name).map((text) => ({ response, text: text.toLowerCase() })),
+);
+
+/** The response whose text the words begin with, in any spelling. */
+function responseNamed(words: string | undefined): HsmResponse | undefined {
+  if (words === undefined) return undefined;
+  const lower = words.toLowerCase();
+  return responseWordings.find(({ text }) => lower.startsWith(text))?.response;
 }
 
 /** An application may be “returning 0x10” bytes, and HTTP has a “Response Code” too. */
@@ -78,5 +91,9 @@ export function pkcs11Code(code: number): ClientCode {
 
 /** @param words the printed response text, used if the code is unknown */
 export function hsmCode(code: number, words?: string): ClientCode {
-  return { set: 'hsm', code, name: responseByCode(BigInt(code))?.name ?? words };
+  return {
+    set: 'hsm',
+    code,
+    name: (responseByCode(BigInt(code)) ?? responseNamed(words))?.name ?? words,
+  };
 }

@@ -3,7 +3,7 @@ import type { EventSource } from '../../export/exportedEvent';
 import { jsonString } from '../../export/jsonText';
 import { formatHex } from '../../text/exactNumber';
 import type { ClientLine } from './clientLine';
-import { explanationOf } from './describeClientLine';
+import { explanationOf, remedyOf } from './describeClientLine';
 
 /** The version of the format that `schemas/client-1.schema.json` describes. */
 const clientJsonVersion = 1;
@@ -43,7 +43,7 @@ export function messageMembers(line: ClientLine, key: string | undefined): strin
     member('hsm', line.hsm) +
     member('key', key) +
     member('meaning', fact && l10n.t(fact.meaning)) +
-    member('remedy', fact?.whatToDo && l10n.t(fact.whatToDo));
+    member('remedy', fact && remedyOf(fact));
   return members.slice(1);
 }
 

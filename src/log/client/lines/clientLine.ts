@@ -57,6 +57,8 @@ export interface ClientLine {
    * above, or a known message that was masked as a password.
    */
   readonly hint?: string | undefined;
+  /** Whether it repeats a failure of its own JSON record, as a stack repeats the message. */
+  readonly isEcho?: boolean;
   /** Whether it represents all lines of a pattern or kind. */
   readonly isSample?: boolean;
   /** The number of lines it spans: the daemon may print its message on the next line. */

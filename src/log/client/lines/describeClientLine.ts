@@ -29,10 +29,53 @@ export const explanationOf = perSample((line): Explanation | undefined => {
   return found;
 });
 
-/** The PKCS #11 function that a line is about. Applications rarely name it, but do say “login”. */
+/** Applications rarely name the PKCS #11 function, but do say what they were doing. */
+const callWords = [
+  ['C_Login', /(?:\b|_)log ?in\b(?! first| required)/i],
+  ['C_WrapKey', /\b(?:un)?wrap(?:ping|_?key)?\b/i],
+] as const;
+
+/** The PKCS #11 function that a line is about. */
 function callOf({ function: name, module, message }: ClientLine): string | undefined {
   const named = name ?? module?.match(/\bC_\w+$/)?.[0];
-  return named ?? (/(?:\b|_)log ?in\b(?! first| required)/i.test(message) ? 'C_Login' : undefined);
+  return named ?? callWords.find(([, words]) => words.test(message))?.[0];
+}
+
+/** What explains a line once the error that caused it is known: advice that only guesses gives way. */
+export function explanationBelow(line: ClientLine, cause: ClientLine): Explanation | undefined {
+  const own = explanationOf(line);
+  const isKnown = explanationOf(cause) !== undefined;
+  // An unknown message may not say why there is no connection.
+  if (own?.fact.guessesAt === undefined || (own.fact.guessesAt === 'connection' && !isKnown))
+    return own;
+  const whatToDo =
+    isKnown || line.thread === undefined
+      ? l10n.t('An error just before this one probably gives the cause. Deal with that first.')
+      : l10n.t(
+          'Correct what the SDK’s message names. If it names nothing, “cloudhsm-logs explain {0}” lists the usual causes.',
+          own.fact.name,
+        );
+  if (own.kind === 'code')
+    return { ...own, fact: { ...(pkcs11ByName(own.fact.name) ?? own.fact), whatToDo } };
+  const { usualCause: _guess, ...fact } = own.fact;
+  return { ...own, fact: { ...fact, whatToDo } };
+}
+
+/** Whether a return code says more than the error before it. */
+export function saysMore(result: ClientLine, cause: ClientLine): boolean {
+  const name = explanationOf(result)?.fact.name;
+  const above = explanationOf(cause);
+  const isVague =
+    above === undefined || (above.kind === 'message' && above.fact.tells === 'common');
+  return isVague && name !== undefined && name !== 'CKR_FUNCTION_FAILED';
+}
+
+/** What to do, after the cause that it refers to; undefined if the row has no remedy. */
+export function remedyOf({ meaning, usualCause, whatToDo }: ClientFact): string | undefined {
+  if (whatToDo === undefined) return undefined;
+  const cause =
+    usualCause === undefined ? l10n.t(meaning) : l10n.t('Usual cause: {0}', l10n.t(usualCause));
+  return `${cause} ${l10n.t(whatToDo)}`;
 }
 
 /** Whether a line reports an attempt to connect to an HSM. */
@@ -55,20 +98,23 @@ function factOf({ set, code, name }: ClientCode, call?: string): ClientFact | un
 
 /**
  * What a line means, what usually causes it and what to do.
- * @param cause the error before a failed call, which then supplies the explanation
+ * @param cause the error before a failed call, which then supplies the explanation if it has one
  * @returns undefined if there is nothing to explain
  */
 export function describeClientLine(line: ClientLine, cause?: ClientLine): Description | undefined {
-  if (cause !== undefined) {
-    const { facts, ...description } = describeClientLine(cause) ?? unexplained(cause);
-    const shown = [
-      [l10n.t('Cause'), printable(cause.message)],
-      ...facts,
-      ...codeFacts(line),
-    ] as const;
-    return { ...description, facts: shown };
-  }
-  const explanation = explanationOf(line);
+  if (cause === undefined) return describeExplained(line, explanationOf(line));
+  const isOwn = saysMore(line, cause);
+  const { facts, ...description } =
+    (isOwn ? describeExplained(line, explanationBelow(line, cause)) : describeClientLine(cause)) ??
+    unexplained(cause);
+  const shown = [l10n.t('Cause'), printable(cause.message)] as const;
+  return { ...description, facts: [shown, ...facts, ...(isOwn ? [] : codeFacts(line))] };
+}
+
+export function describeExplained(
+  line: ClientLine,
+  explanation: Explanation | undefined,
+): Description | undefined {
   if (explanation === undefined) {
     const [code] = line.codes;
     if (code !== undefined) return describeClientCode(code);

@@ -6,6 +6,8 @@ export interface WrappedRecord {
   readonly text: string;
   readonly start: number;
   readonly end: number;
+  /** Whether it is in the same JSON record as the one before, but in a later member. */
+  readonly isSibling?: boolean;
 }
 
 /** A JSON record, or one member of an indented JSON document. */
@@ -15,6 +17,8 @@ const jsonMember =
   /"([\w@.-]{1,64})"\s*(?:,\s*"value"\s*)?:\s*"(?!@message",)([^"\\]*(?:\\.[^"\\]*)*)/g;
 /** The members in which container runtimes, CloudWatch Logs and journalctl store a line. */
 const messageName = /^(?:log|@?message|MESSAGE)$/;
+/** Between two records of a JSON document on one line. */
+const nextElement = /[}\]]\s*,?\s*[{[]/;
 /** A row of a CSV file from the CloudWatch console: the time, then the message. */
 const csvRow = /^(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}),(?:"([^"]*(?:""[^"]*)*)|([^,]*))/;
 const csvHeader = /^\ufeff?"?@?timestamp"?,"?@?message\b/;
@@ -34,11 +38,19 @@ export function recordsIn(line: string): readonly WrappedRecord[] {
   const messages = jsonStart.test(plain) ? jsonMessages(plain) : rowMessages(plain);
   if (messages.length === 0) return mergedRecords(plain);
   const records: WrappedRecord[] = [];
-  for (const { text: message, start, end } of messages) {
+  for (const [index, { text: message, start, end }] of messages.entries()) {
+    const before = messages[index - 1];
+    const isSibling = before !== undefined && !nextElement.test(plain.slice(before.end, start));
     // A message may have several lines, each of which may be nested JSON, as FireLens forwards it.
     for (const part of message.match(/[^\r\n]+/g) ?? []) {
       const inner = jsonStart.test(part) ? recordsIn(part) : mergedRecords(withoutDecoration(part));
-      for (const { text } of inner) records.push({ text, start, end });
+      for (const one of inner)
+        records.push({
+          text: one.text,
+          start,
+          end,
+          isSibling: isSibling || one.isSibling === true,
+        });
     }
   }
   return records;

@@ -3,6 +3,25 @@ import { documented, inferred, reported, type ClientMessage } from './clientMess
 /** Calls that a library or tool rejects. */
 export const callMessages: readonly ClientMessage[] = [
   {
+    name: 'warning: PKCS11 function C_GetAttributeValue…CKR_ATTRIBUTE_TYPE_INVALID',
+    also: ['warning: PKCS11 function C_GetAttributeValue…CKR_ATTRIBUTE_SENSITIVE'],
+    tells: 'failure',
+    meaning:
+      'This warning is harmless: pkcs11-tool asked for an attribute that CloudHSM does not give.',
+    whatToDo: 'Ignore it. The tool prints it even when the command succeeds.',
+    ...reported('mode51software/vaultplugin-hsmpki#25'),
+  },
+  {
+    name: 'Ed25519 key generation not available',
+    tells: 'failure',
+    isShared: true,
+    meaning: 'The cluster does not generate Ed25519 keys.',
+    usualCause: 'Ed25519 needs an hsm2m.medium cluster that is not in FIPS mode.',
+    whatToDo: 'Use a curve such as P-256, or a cluster in non-FIPS mode.',
+    explains: 'call',
+    ...documented('cloudhsm_cli-key-attributes-table'),
+  },
+  {
     name: 'ReadOnly cannot be created by Hsm1 provider',
     tells: 'failure',
     meaning: 'The PKCS #11 library does not open read-only sessions.',
@@ -10,14 +29,18 @@ export const callMessages: readonly ClientMessage[] = [
     provenance: 'A public report says that 5.5.0 and later do.',
     usualCause: 'The application opens its session without CKF_RW_SESSION.',
     whatToDo: 'Open the session with CKF_RW_SESSION, or update the client SDK.',
+    explains: 'call',
     ...documented('ki-pkcs11-sdk'),
   },
   {
     name: 'Notify callback function is not supported',
     tells: 'failure',
     meaning: 'The PKCS #11 library takes no callback when a session is opened.',
-    usualCause: 'The application, or a layer such as pkcs11-provider, gives C_OpenSession one.',
-    whatToDo: 'Pass NULL for both; in pkcs11-provider set the option no-session-callbacks.',
+    usualCause:
+      'The application, or a layer such as pkcs11-provider, passes a callback to C_OpenSession.',
+    whatToDo:
+      'Pass NULL for pApplication and Notify. In pkcs11-provider, set the option no-session-callbacks.',
+    explains: 'call',
     ...reported('openssl-projects/pkcs11-provider#342'),
   },
   {
@@ -37,7 +60,7 @@ export const callMessages: readonly ClientMessage[] = [
     meaning: 'No slot has a token with the label or serial number that the application looks for.',
     usualCause: 'The token is called hsm1 with Client SDK 5, and cavium with Client SDK 3.',
     whatToDo: inferred(
-      'Configure that label. If “pkcs11-tool --list-slots” shows no token, the library has not reached an HSM.',
+      'Configure that token label. If “pkcs11-tool --list-slots” shows no token, the library has not reached an HSM.',
     ),
     ...reported('eclipse-keypont/crypto11#18'),
   },
@@ -46,9 +69,11 @@ export const callMessages: readonly ClientMessage[] = [
     tells: 'failure',
     meaning: 'The client refuses an ECDSA signature whose hash is weaker than the key.',
     note: 'Applications see an invalid mechanism. TLS 1.0 and 1.1 fail too, because they sign with SHA-1.',
-    usualCause: 'Client SDK 5.16 and later enforce FIPS 186-5 on a cluster in FIPS mode.',
+    usualCause:
+      'On a cluster in FIPS mode, Client SDK 5.16 and later refuse ECDSA with a hash that is weaker than the key.',
     whatToDo:
       'Use a hash as strong as the key, such as SHA-256 for P-256 and SHA-384 for P-384. As a last resort, configure with --enable-ecdsa-with-weak-hash-function.',
+    explains: 'call',
     ...documented('ki-all'),
   },
   {
@@ -56,7 +81,7 @@ export const callMessages: readonly ClientMessage[] = [
     tells: 'common',
     meaning: 'The mechanism is unknown or cannot be used with this key.',
     usualCause:
-      'For an ECDSA signature with Client SDK 5.16 or later: the hash is weaker than the key.',
+      'CloudHSM does not support the mechanism. Or, for ECDSA with Client SDK 5.16 or later, the hash is weaker than the key.',
     whatToDo: 'Choose a supported mechanism; for ECDSA, a hash at least as strong as the key.',
     ...documented('ki-all'),
   },
@@ -64,7 +89,8 @@ export const callMessages: readonly ClientMessage[] = [
     name: 'Error in deserialization of data: Invalid integer conversion',
     tells: 'failure',
     meaning: 'Client SDK 5.12.0 cannot read some attributes of keys on hsm2m.medium.',
-    usualCause: 'The cluster was migrated from hsm1.medium.',
+    usualCause:
+      'The cluster was migrated to hsm2m.medium, which Client SDK 5.12.0 does not fully support.',
     whatToDo: 'Update the client SDK.',
     ...documented('ki-hsm2-old-sdk'),
   },

@@ -1,14 +1,23 @@
 import type { Fact } from '../../reference/fact';
 import { userGuide } from '../../reference/userGuide';
 
+/** What went wrong: the way to the HSMs, or one call. */
+type Trouble = 'connection' | 'call';
+
 /** A reference entry for a client code or message. */
 export interface ClientFact extends Fact {
+  /** Stands without `meaning`. Several causes come likeliest first. */
   readonly usualCause?: string;
+  /** Always shown after the cause, or else after `meaning`. */
   readonly whatToDo?: string;
+  /** The cause is only a guess, which gives way to a nearby error that `explains` such trouble. */
+  readonly guessesAt?: Trouble;
+  readonly explains?: Trouble;
 }
 
 /**
  * A message from a client SDK, tool or library. `name` is the printed text, with `…` as a wildcard.
+ * It also matches with or without contractions, and with its first letter in either case.
  */
 export interface ClientMessage extends ClientFact {
   /** The same message in the words of other tools or versions. */
@@ -39,6 +48,14 @@ export function reported(name: string): Origin {
     : `https://github.com/${name.replace('#', '/issues/')}`;
   return { link, source: 'client-log-reports', confidence: 'observed' };
 }
+
+/** Shared by the PKCS #11 code, the JCE provider's exception and the CLI's refusal. */
+export const keyUsage = {
+  usualCause:
+    'The key’s attribute for this use is false: CKA_SIGN, CKA_DECRYPT, CKA_WRAP or the like. Most are false unless they are set when the key is created.',
+  whatToDo:
+    'Look at the key with “key list --verbose”. Its owner can set the attribute with “key set-attribute” if the key is modifiable; otherwise create a key that has it.',
+};
 
 /** Marks a remedy that the source does not give or confirm. */
 export function inferred(remedy: string): string {

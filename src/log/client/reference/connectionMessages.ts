@@ -1,7 +1,11 @@
 import { userGuide } from '../../reference/userGuide';
 import { documented, inferred, reported, type ClientMessage, type Origin } from './clientMessage';
 
-const lostConnection = documented('troubleshooting-lost-connection');
+const lostConnection = {
+  ...documented('troubleshooting-lost-connection'),
+  explains: 'connection',
+} as const;
+const idleLambda = reported('aws-samples/aws-cloudhsm-jce-examples#70');
 
 const assessment: Origin = {
   link: 'https://github.com/RadiumGu/pix-proxy-samples/blob/HEAD/README-CloudHSM.zh-CN.md',
@@ -32,22 +36,52 @@ export const connectionMessages: readonly ClientMessage[] = [
     ...lostConnection,
   },
   {
+    name: 'Keep-alive failed for',
+    also: ['Maximum keep-alive attempts have been reached'],
+    tells: 'failure',
+    meaning: 'A connection to an HSM that had worked has gone stale.',
+    usualCause:
+      'The process was paused, as an idle Lambda function is between invocations. If it was running, the network dropped the connection or the HSM was replaced.',
+    whatToDo: inferred(
+      'If it follows a pause, update the client SDK, and let the application log in again and retry. Otherwise check the HSM with “aws cloudhsmv2 describe-clusters”.',
+    ),
+    explains: 'connection',
+    ...idleLambda,
+  },
+  {
+    name: 'Disconnected with server',
+    also: ['Connection retry attempts on HSM failed'],
+    tells: 'failure',
+    meaning: 'The connection to an HSM has ended.',
+    usualCause:
+      'The process was paused, as an idle Lambda function is, the network dropped the connection, or the HSM was replaced.',
+    whatToDo: inferred(
+      'This is harmless if the client connects again. If not, check the HSM with “aws cloudhsmv2 describe-clusters”, and the route to it.',
+    ),
+    guessesAt: 'connection',
+    ...idleLambda,
+  },
+  {
     name: 'Communication with the device was lost',
     tells: 'failure',
     meaning: 'The JCE provider has lost its connection to the HSMs.',
     usualCause:
-      'The network broke the connection, or the provider has no credentials to log in again.',
+      'If it fails every time, the provider probably has no credentials. If it fails now and then, the connection broke, as it does in an idle Lambda function.',
     whatToDo:
-      'Check the network to the HSMs, and give the provider credentials with which it can log in again.',
-    ...reported('aws-samples/aws-cloudhsm-jce-examples#86'),
+      'Set HSM_USER and HSM_PASSWORD, so that the provider can log in by itself. For occasional failures, retry, and check the network to the HSMs.',
+    guessesAt: 'connection',
+    ...reported('aws-samples/aws-cloudhsm-jce-examples#62'),
   },
   {
     name: 'Underlying connection to provider was lost',
+    also: ['underlying Provider connection was lost'],
     tells: 'failure',
     meaning: 'The JCE provider has lost its connection to the HSMs and did not make a new one.',
-    usualCause: 'A Lambda function that had paused was used again.',
-    whatToDo: 'Update the client SDK.',
-    ...reported('aws-samples/aws-cloudhsm-jce-examples#70'),
+    usualCause:
+      'The connection went stale while the process was paused, as an idle Lambda function is. If it was running, the network dropped the connection.',
+    whatToDo: 'Update the client SDK, and let the application log in again and retry.',
+    guessesAt: 'connection',
+    ...idleLambda,
   },
   {
     name: 'hostname has invalid value %%HSM_IP_ADDRESS%%',
@@ -55,6 +89,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     meaning: 'The client SDK was never told the address of an HSM.',
     usualCause: 'The SDK was installed and not configured, for example in a new container image.',
     whatToDo: 'Run the configure tool of the SDK, such as “configure-jce -a ADDRESS”.',
+    explains: 'connection',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#97'),
   },
   {
@@ -63,7 +98,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     isShared: true,
     meaning: 'The configure tool found no AWS credentials with which to look the cluster up.',
     usualCause:
-      'It was run with --cluster-id in a container, which the instance metadata service does not answer.',
+      'The configure tool was run with --cluster-id in a container, which the instance metadata service does not answer.',
     whatToDo:
       'Set the hop limit of the instance metadata service to 2, or configure by address (-a).',
     ...documented('ki-all'),
@@ -113,6 +148,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     usualCause: 'The file customerCA.crt is missing.',
     whatToDo:
       'Copy the certificate that initialised the cluster to /opt/cloudhsm/etc/customerCA.crt.',
+    explains: 'connection',
     link: userGuide('cluster-connect'),
     source: 'client-log-reports',
     confidence: 'observed',
@@ -124,6 +160,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     meaning: 'The HSM’s certificate appears not to be signed by the CA that the client trusts.',
     usualCause: 'Probably customerCA.crt is that of another cluster.',
     whatToDo: 'Copy the certificate of this cluster to /opt/cloudhsm/etc/customerCA.crt.',
+    explains: 'connection',
     source: 'azure-client',
     confidence: 'vendor',
   },
@@ -142,17 +179,19 @@ export const connectionMessages: readonly ClientMessage[] = [
     tells: 'failure',
     meaning: 'The client has no connection to an HSM.',
     usualCause:
-      'The network blocks it, or the cluster enforces mTLS and the client has no certificate.',
+      'If this client has never connected, the network blocks it, or the cluster enforces mTLS and the client has no certificate. If it worked before, the connection broke, as it does in an idle Lambda function.',
     whatToDo:
-      'If mTLS is enforced, configure --client-cert-hsm-tls-file and --client-key-hsm-tls-file. Otherwise check the HSM’s address and the security group (ports 2223 to 2225).',
+      'If it worked before, log in again and retry. If not, check the HSM’s address and the security group (ports 2223 to 2225). For mTLS, configure --client-cert-hsm-tls-file and --client-key-hsm-tls-file.',
+    guessesAt: 'connection',
     ...assessment,
   },
   {
     name: 'Could not read configuration-referenced file',
     tells: 'failure',
     meaning: 'The client cannot read a file that its configuration names.',
-    usualCause: 'The path is wrong, or it was emptied instead of removed.',
+    usualCause: 'A path in the client’s configuration is wrong, or was emptied instead of removed.',
     whatToDo: inferred('Correct the path and its permissions, or remove the setting.'),
+    explains: 'connection',
     ...assessment,
   },
   {
@@ -162,6 +201,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     meaning:
       'Client SDK 5.17.0 and 5.17.1 refuse a cluster whose CA has an RSA key below 2048 bits.',
     whatToDo: 'Update to 5.17.2 or later.',
+    explains: 'connection',
     ...documented('ki-all'),
   },
   {
@@ -170,6 +210,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     tells: 'failure',
     meaning: 'The client cannot read its TLS private key, which is not in the format PKCS #8.',
     whatToDo: 'Convert the key with “openssl pkcs8 -topk8”, or update to 5.12.0 or later.',
+    explains: 'connection',
     ...documented('ki-all'),
   },
   {

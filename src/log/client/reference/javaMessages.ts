@@ -3,6 +3,14 @@ import { loginSample } from './loginMessages';
 
 const example = (issue: number) => reported(`aws-samples/aws-cloudhsm-jce-examples#${issue}`);
 
+const missingAlgorithm = {
+  usualCause:
+    'The CloudHSM provider does not support the algorithm, knows it by another name, or has it only in a later version.',
+  whatToDo:
+    'Take the name from AWS’s list of supported mechanisms, and update the client SDK. For work that needs no key in the HSM, such as reading a certificate, use another provider.',
+  ...documented('java-lib-supported_5'),
+};
+
 /** Loading and using the JCE provider. */
 export const javaMessages: readonly ClientMessage[] = [
   {
@@ -48,7 +56,7 @@ export const javaMessages: readonly ClientMessage[] = [
     name: 'Non CloudHsm key is not supported',
     tells: 'failure',
     meaning: 'The JCE provider was given a key that is not in the HSM.',
-    usualCause: 'The key comes from a file or from another provider.',
+    usualCause: 'The key is not in the HSM: it comes from a file or from another provider.',
     whatToDo: inferred(
       'Generate the key with the CloudHSM provider or import it first, or use another provider for this key.',
     ),
@@ -74,7 +82,8 @@ export const javaMessages: readonly ClientMessage[] = [
     ],
     tells: 'failure',
     meaning: 'Java could not create a key store of the type CloudHSM.',
-    usualCause: 'The provider is not registered, or it failed as the last “Caused by” line says.',
+    usualCause:
+      'The CloudHSM provider is not registered, or it failed as the last “Caused by” line says.',
     whatToDo: inferred(
       'Register CloudHsmProvider before you open the key store. On Java 16 or later, update the client SDK to 5.8 or later.',
     ),
@@ -82,11 +91,29 @@ export const javaMessages: readonly ClientMessage[] = [
   },
   {
     name: 'no such provider: CloudHSM',
-    also: ['No such provider: CloudHSM', 'o such provider: Cavium'],
+    also: ['no such provider: Cavium'],
     tells: 'failure',
     meaning: 'The application asked for the JCE provider by name, but it is not registered.',
     whatToDo: inferred('Call Security.addProvider with a CloudHsmProvider before its first use.'),
     ...loginSample,
+  },
+  {
+    name: 'no such algorithm: … for provider CloudHSM',
+    also: [
+      'no such algorithm: … for provider Cavium',
+      'Provider CloudHSM does not provide',
+      'Provider Cavium does not provide',
+    ],
+    tells: 'failure',
+    meaning: 'The JCE provider has no algorithm of this name.',
+    ...missingAlgorithm,
+  },
+  {
+    name: 'NoSuchAlgorithmException',
+    also: ['NoSuchPaddingException'],
+    tells: 'common',
+    meaning: 'Java found no such algorithm in the providers that it asked.',
+    ...missingAlgorithm,
   },
   {
     name: 'NoClassDefFoundError…com.cavium.',
@@ -111,7 +138,7 @@ export const javaMessages: readonly ClientMessage[] = [
       'reporting this to the maintainers of com.amazonaws.cloudhsm',
     ],
     tells: 'news',
-    meaning: 'Java 11 warns of a way in which the JCE provider uses it; everything works.',
+    meaning: 'This warning of Java 11 about the JCE provider is harmless; everything works.',
     note: 'Client SDK 5.8 and later do not cause the warning.',
     ...documented('ki-jce-sdk'),
   },

@@ -1,11 +1,12 @@
-import { documented, reported, type ClientMessage } from './clientMessage';
+import { documented, keyUsage, reported, type ClientMessage } from './clientMessage';
 
 const busy = {
   usualCause: 'The load is higher than what the HSMs of the cluster can serve.',
   whatToDo:
     'Retry with exponential backoff; if it persists, add HSMs. Client SDK 5 retries by itself from 5.8.0, but on hsm2m.medium fully only from 5.16.2.',
+  explains: 'call',
   ...documented('troubleshoot-hsm-throttling'),
-};
+} as const;
 
 /** Keys and throttling. */
 export const keyMessages: readonly ClientMessage[] = [
@@ -49,9 +50,10 @@ export const keyMessages: readonly ClientMessage[] = [
     tells: 'failure',
     meaning: 'The client SDK refuses the key because fewer than two HSMs have it.',
     usualCause:
-      'The cluster has one HSM, or two of which one is being replaced, or the key has not reached a second one.',
+      'Fewer than two HSMs have the key: the cluster has one HSM, one of two is being replaced, or the key has not reached a second one yet.',
     whatToDo:
-      'Add an HSM; with three, a replacement does not cause it. For tests, --disable-key-availability-check allows one HSM; its failure then loses keys.',
+      'Add an HSM; with three, a replacement does no harm. For tests, --disable-key-availability-check allows one HSM, but keys are lost if it fails.',
+    explains: 'call',
     ...documented('troubleshoot-key-availability-check'),
   },
   {
@@ -66,23 +68,37 @@ export const keyMessages: readonly ClientMessage[] = [
     name: 'Could not find the given key label',
     tells: 'failure',
     meaning: 'No key that this session can see has the label.',
-    usualCause: 'The key was a session key, which was deleted when its session closed.',
-    whatToDo: 'Create the key as a token key.',
+    usualCause:
+      'The key was a session key, which was deleted when its session closed. Otherwise it belongs to another user, or has another label.',
+    whatToDo:
+      'Run “key list” as the application’s user. If the key is missing, create it as a token key, or have its owner share it.',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#75'),
   },
   {
     name: 'KeyStore should return only one key',
     tells: 'failure',
-    meaning: 'Several keys have the label that was asked for.',
-    whatToDo: 'Give each key a label of its own.',
+    meaning: 'Several keys have the label that was asked for, which CloudHSM allows.',
+    whatToDo:
+      'Give each key a label of its own with “key set-attribute”, or search by more attributes.',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#76'),
+  },
+  {
+    name: 'attributes are not set to allow it to do',
+    also: ['exception.KeyUsageException'],
+    tells: 'failure',
+    isShared: true,
+    meaning: 'The attributes of the key do not allow this use.',
+    ...keyUsage,
+    explains: 'call',
+    ...reported('aws-samples/aws-cloudhsm-jce-examples#69'),
   },
   {
     name: 'getEncoded',
     also: ['getPrivateExponent', '.getS()'],
     tells: 'common',
     meaning: 'The JCE provider gives null for the bytes of a key unless they may leave the HSM.',
-    usualCause: 'The extraction of keys is off by default.',
+    usualCause:
+      'The application asks for the bytes of a key, and their extraction is off by default.',
     whatToDo:
       'Let the application work without the bytes, or allow the extraction if it is wanted.',
     ...documented('troubleshoot-getencoded'),

@@ -1,4 +1,4 @@
-import { documented, type ClientMessage, type Origin } from './clientMessage';
+import type { ClientMessage, Origin } from './clientMessage';
 
 const keyStorePage: Origin = {
   link: 'https://docs.aws.amazon.com/kms/latest/developerguide/fix-keystore.html',
@@ -32,7 +32,7 @@ function clusterError(name: string, meaning: string, whatToDo: string): ClientMe
   return { name, tells: 'failure', meaning, whatToDo, ...keyStorePage, link };
 }
 
-/** Errors of AWS KMS about a key store in CloudHSM, and of the CloudHSM API. */
+/** Errors of AWS KMS about a key store in CloudHSM. */
 export const keyStoreMessages: readonly ClientMessage[] = [
   connectionError(
     'CLUSTER_NOT_FOUND',
@@ -119,7 +119,7 @@ export const keyStoreMessages: readonly ClientMessage[] = [
     name: 'KMSInternalException…PKCS',
     tells: 'failure',
     meaning: 'The cluster had no free PKCS #11 session for KMS.',
-    usualCause: 'A burst of requests.',
+    usualCause: 'A burst of requests used up the sessions that KMS has with the cluster.',
     whatToDo: 'Retry with exponential backoff.',
     ...keyStorePage,
   },
@@ -156,13 +156,5 @@ export const keyStoreMessages: readonly ClientMessage[] = [
     whatToDo:
       'Disconnect the key store, log in as kmsuser, and run “key delete --filter attr.id=0x…” with the backing key ID. Then log out and connect again.',
     ...keyStorePage,
-  },
-  {
-    name: 'iam:CreateServiceLinkedRole to create the CloudHSM Service Linked Role',
-    tells: 'failure',
-    meaning: 'The cluster was not created, because the caller may not create CloudHSM’s IAM role.',
-    whatToDo:
-      'Allow iam:CreateServiceLinkedRole, or create the role AWSServiceRoleForCloudHSM first. A federated user cannot create it.',
-    ...documented('troubleshooting-create-cluster'),
   },
 ];

@@ -1,4 +1,11 @@
-import { documented, reported, type ClientMessage, type Origin } from './clientMessage';
+import { existingUser, wrongUser } from '../../reference/responses';
+import {
+  documented,
+  reported,
+  type ClientFact,
+  type ClientMessage,
+  type Origin,
+} from './clientMessage';
 
 export const loginSample: Origin = {
   link: 'https://github.com/aws-samples/aws-cloudhsm-jce-examples',
@@ -15,15 +22,16 @@ export const loginMessages: readonly ClientMessage[] = [
     isShared: true,
     meaning: 'The login failed because the user name or the password is wrong.',
     usualCause:
-      'The application has an old password, or the name of a user who is not a crypto user.',
-    whatToDo: 'Check both before five wrong passwords lock the user.',
+      'The password is wrong or out of date, or the user name is wrong or has another role.',
+    whatToDo:
+      'Check the name and role with “user list” before you retry, because five wrong passwords lock the user. Applications need a crypto user.',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#81'),
   },
   {
     name: 'AccountLockedException',
     tells: 'common',
     meaning: 'The user is locked.',
-    usualCause: 'Five logins in a row had a wrong password.',
+    usualCause: 'The user is locked, because five logins in a row had a wrong password.',
     whatToDo: 'Ask an admin to set a new password with “user change-password”.',
     ...loginSample,
   },
@@ -32,7 +40,7 @@ export const loginMessages: readonly ClientMessage[] = [
     tells: 'common',
     meaning: 'The user is already logged in.',
     usualCause: 'The application logs in twice.',
-    whatToDo: 'Ignore it: the first login is still valid.',
+    whatToDo: 'This is harmless: the first login is still valid.',
     ...loginSample,
   },
   {
@@ -55,7 +63,8 @@ export const loginMessages: readonly ClientMessage[] = [
     tells: 'failure',
     meaning: 'The application logged in a second time on the same slot.',
     usualCause: 'Each session calls C_Login, although one login applies to all sessions of a slot.',
-    whatToDo: 'Log in once for a slot. If everything works, nothing needs to be done.',
+    whatToDo:
+      'This is harmless if the application carries on. Otherwise log in only once for each slot.',
     ...reported('eclipse-keypont/crypto11#95'),
   },
   {
@@ -74,5 +83,44 @@ export const loginMessages: readonly ClientMessage[] = [
     usualCause: 'The cluster asks for a quorum, and the command was given without a signed token.',
     whatToDo: 'Generate a token, have it signed, and repeat the command with --approval.',
     ...documented('quorum-auth-chsm-cli-admin'),
+  },
+];
+
+/** AWS does not publish the CLI's messages, so these match the words that any such refusal has. */
+function refusal(wordings: readonly string[], fact: Omit<ClientFact, 'name' | keyof Origin>) {
+  const [name = '', ...also] = wordings.map((words) => `"data":…${words}`);
+  const provenance = 'AWS documents the rule, but not the words of the refusal.';
+  return { name, also, tells: 'common', provenance, ...fact } as const;
+}
+
+/** Refusals of the CloudHSM CLI whose exact words are not known. */
+export const refusalMessages: readonly ClientMessage[] = [
+  {
+    ...refusal(['User already exists', 'ser…already exist', 'ser…already created'], {
+      meaning: 'The cluster already has a user with this name.',
+      whatToDo: existingUser,
+    }),
+    ...documented('cloudhsm_cli-user-create'),
+  },
+  {
+    ...refusal(['User does not exist', 'ser…does not exist', 'ser not found'], {
+      meaning: 'The cluster has no user with this name and role.',
+      whatToDo: 'Check the name and the role with “user list”.',
+    }),
+    ...documented('cloudhsm_cli-user-list'),
+  },
+  {
+    ...refusal(['not logged in', 'must be logged in', 'o user is logged in'], {
+      meaning: 'The command needs a login.',
+      whatToDo: 'Run “login” first. For a single command, set CLOUDHSM_ROLE and CLOUDHSM_PIN.',
+    }),
+    ...documented('cloudhsm_cli-login'),
+  },
+  {
+    ...refusal(['not authorized', 'not have permission', 'ccess is denied', 'not the owner'], {
+      meaning: 'The user who is logged in may not do this.',
+      ...wrongUser,
+    }),
+    ...documented('cloudhsm_cli-key-share'),
   },
 ];

@@ -1,4 +1,5 @@
 import { table } from '../../reference/table';
+import { spellingsOf } from './spellings';
 import { callMessages } from './callMessages';
 import type { ClientMessage } from './clientMessage';
 import { connectionMessages } from './connectionMessages';
@@ -6,7 +7,8 @@ import { infoMessages } from './infoMessages';
 import { javaMessages } from './javaMessages';
 import { keyMessages } from './keyMessages';
 import { keyStoreMessages } from './keyStoreMessages';
-import { loginMessages } from './loginMessages';
+import { loginMessages, refusalMessages } from './loginMessages';
+import { serviceMessages } from './serviceMessages';
 import { signingMessages } from './signingMessages';
 import { synchronisationMessages } from './synchronisationMessages';
 
@@ -20,13 +22,18 @@ export const clientMessages: readonly ClientMessage[] = table([
   ...javaMessages,
   ...signingMessages,
   ...keyStoreMessages,
+  ...serviceMessages,
+  ...refusalMessages,
   ...infoMessages,
 ]);
 
 /** The fixed parts of each wording. Common messages come last, so that a specific match wins. */
 const wordings = clientMessages
   .flatMap((message) =>
-    [message.name, ...(message.also ?? [])].map((text) => ({ message, parts: text.split('…') })),
+    [message.name, ...(message.also ?? [])]
+      .flatMap(spellingsOf)
+      // A first word may have a capital or not.
+      .map((text) => ({ message, parts: text.replace(/^[A-Za-z](?=[a-z]+ [^…])/, '').split('…') })),
   )
   .map((wording) => ({ ...wording, clue: longest(wording.parts) }))
   .sort((one, other) => Number(isCommon(one.message)) - Number(isCommon(other.message)));

@@ -1,60 +1,89 @@
 import { table } from '../../reference/table';
-import { documented, inferred, reported, type ClientFact } from './clientMessage';
+import { documented, inferred, keyUsage, reported } from './clientMessage';
 import { pkcs11ByName, type Pkcs11Code } from './pkcs11Codes';
 
 /** What a PKCS #11 code means with CloudHSM, when certain calls return it. */
 export interface Pkcs11Advice extends Pkcs11Code {
   /** Undefined if it holds for every call. */
   readonly calls: readonly string[] | undefined;
-  /** Other calls hardly return the code, so it also holds for a line that names no call. */
+  /** These calls are where the code is usually seen, so it also holds for a line that names no call. */
   readonly isUsual?: true;
 }
 
-/** @param calls without `C_`, separated by spaces; empty for every call */
+/** @param codes without `CKR_`, and calls without `C_`, separated by spaces; no calls for every call */
 function advice(
-  code: string,
+  codes: string,
   calls: string,
-  details: Omit<ClientFact, 'name' | 'meaning'> & Pick<Pkcs11Advice, 'isUsual'>,
-): Pkcs11Advice {
-  const fact = pkcs11ByName(`CKR_${code}`);
-  if (fact === undefined) throw new RangeError(`no PKCS #11 code ${code}`);
+  details: Partial<Omit<Pkcs11Advice, 'name' | 'meaning' | 'calls'>>,
+): readonly Pkcs11Advice[] {
   const names = calls === '' ? undefined : calls.split(' ').map((call) => `C_${call}`);
-  return { ...fact, calls: names, ...details };
+  return codes.split(' ').map((code) => {
+    const fact = pkcs11ByName(`CKR_${code}`);
+    if (fact === undefined) throw new RangeError(`no PKCS #11 code ${code}`);
+    return { ...fact, calls: names, ...details };
+  });
 }
 
 const attributeErrors = { ...documented('pkcs11-v3-attr-errors'), isUsual: true } as const;
+const attributes = documented('pkcs11-attributes-interpreting');
 const knownIssues = documented('ki-pkcs11-sdk');
+const mechanisms = documented('pkcs11-mechanisms');
+const migration = documented('pkcs11-migrate-to-sdk-5');
 const throttling = documented('troubleshoot-hsm-throttling');
 const creating = 'CreateObject GenerateKey GenerateKeyPair UnwrapKey DeriveKey';
 const withTemplate = `${creating} CopyObject SetAttributeValue`;
+const readLog =
+  'Read the error before it in the SDK’s log (/opt/cloudhsm/run/cloudhsm-pkcs11.log), which gives the cause.';
 const pin = {
-  usualCause: 'For CloudHSM a PIN is the name of a crypto user, a colon and the password.',
-  whatToDo: 'Give the PIN in that form, and check name and password.',
+  usualCause:
+    'The PIN is not a crypto user’s name, a colon and the password, or the name or the password is wrong.',
+  whatToDo:
+    'Pass the PIN as user:password. Check the name with “user list” before you retry, because five wrong passwords lock the user.',
 };
 
 /** Of the rows for a code, the first that holds for the call applies. */
-export const pkcs11Advice: readonly Pkcs11Advice[] = table([
+const rows = [
   advice('HOST_MEMORY', 'VerifyInit Verify', {
     usualCause: 'On EL6, the key is on the curve secp256k1, which its OpenSSL does not know.',
     whatToDo: 'For secp256k1, use a newer system or OpenSSL.',
+    guessesAt: 'call',
     ...knownIssues,
+  }),
+  advice('SLOT_ID_INVALID', '', {
+    usualCause:
+      'The application has a fixed slot ID, such as 0 or 1. Client SDK 5 uses other IDs than Client SDK 3.',
+    whatToDo: inferred(
+      'Look the ID up with “pkcs11-tool --list-slots”, or select the token named hsm1.',
+    ),
+    ...reported('OpenSC/libp11#412'),
+  }),
+  advice('GENERAL_ERROR TOKEN_NOT_PRESENT', 'Initialize GetSlotList GetTokenInfo OpenSession', {
+    usualCause:
+      'At startup, the library has reached no HSM: it is not configured, port 2223 is blocked, or customerCA.crt is missing or wrong. With Client SDK 3, the daemon may be stopped.',
+    whatToDo: inferred(
+      'Read the SDK’s log (/opt/cloudhsm/run/cloudhsm-pkcs11.log) to tell which. Repeated “is connecting” points to the route or the security group. Otherwise run “configure-pkcs11 -a ADDRESS” and check /opt/cloudhsm/etc/customerCA.crt.',
+    ),
+    isUsual: true,
+    guessesAt: 'connection',
+    ...reported('https://github.com/virtru-corp/virtru-charts/blob/HEAD/cks/README.md'),
   }),
   advice('FUNCTION_FAILED', 'OpenSession', {
     usualCause: 'The session is read-only, which early versions of Client SDK 5 refuse.',
     whatToDo:
       'Read the error line above it in the SDK’s log, and open the session with CKF_RW_SESSION.',
+    guessesAt: 'call',
     ...knownIssues,
   }),
   advice('FUNCTION_FAILED', 'CreateObject', {
     usualCause:
       'For a certificate: 60 certificates are stored already, or more than one was written in a second.',
-    whatToDo: 'Read the error line above it in the SDK’s log: it says the cause.',
+    whatToDo: readLog,
+    guessesAt: 'call',
     ...documented('pkcs11-certificate-storage-limits'),
   }),
   advice('FUNCTION_FAILED', '', {
     note: 'Client SDK 5 returns it for many reasons, one of which is a busy HSM.',
-    whatToDo:
-      'Read the error line above it in the SDK’s log, of the same process and thread: it says the cause.',
+    whatToDo: readLog,
     ...throttling,
   }),
   advice('ARGUMENTS_BAD', 'Login', {
@@ -66,63 +95,150 @@ export const pkcs11Advice: readonly Pkcs11Advice[] = table([
   advice('ARGUMENTS_BAD', 'OpenSession', {
     usualCause: 'The application gives a callback, which the library does not support.',
     whatToDo: 'Pass NULL for callbacks.',
+    guessesAt: 'call',
     ...reported('openssl-projects/pkcs11-provider#342'),
   }),
   advice('ARGUMENTS_BAD', 'SignFinal', {
     usualCause: 'Early clients cannot sign in several parts; Client SDK 5 can.',
     whatToDo: 'Update to Client SDK 5, or hash the data yourself and sign in one part.',
+    guessesAt: 'call',
     ...knownIssues,
   }),
   advice('ATTRIBUTE_READ_ONLY', withTemplate, {
-    usualCause: 'The template sets an attribute that is read-only.',
-    whatToDo: 'Remove it from the template.',
+    usualCause: 'The template sets a read-only attribute, such as CKA_LOCAL or CKA_CHECK_VALUE.',
+    whatToDo: 'Remove that attribute from the template.',
     ...attributeErrors,
   }),
+  advice('ATTRIBUTE_SENSITIVE', '', {
+    usualCause:
+      'The application reads the value of a private or secret key, which stays in the HSM.',
+    whatToDo:
+      'This is harmless in a tool that lists keys. Otherwise use the key by its handle, or export it with C_WrapKey.',
+    ...attributes,
+  }),
   advice('ATTRIBUTE_TYPE_INVALID', 'GetAttributeValue', {
-    usualCause: 'The application reads an attribute that CloudHSM does not support.',
-    whatToDo: 'Do not read it.',
-    ...documented('pkcs11-v3-attr-errors'),
+    usualCause:
+      'The application reads an attribute that CloudHSM does not support, such as CKA_ALWAYS_AUTHENTICATE.',
+    whatToDo:
+      'This is harmless if the application carries on. If it stops, change it to treat the attribute as missing.',
+    ...attributeErrors,
   }),
   advice('ATTRIBUTE_VALUE_INVALID', creating, {
-    usualCause: 'When a key is created: CKA_PRIVATE is false, or another key has the same label.',
-    whatToDo: 'Set CKA_PRIVATE to true, and choose another label.',
+    note: 'Labels need not be unique.',
+    provenance:
+      'The attribute tables allow only the default for these attributes, and the key attribute reference allows repeated labels.',
+    usualCause:
+      'The template has a value that CloudHSM refuses. Most often CKA_PRIVATE is false, even if only for the public key. Next, CKA_SENSITIVE is false, or the cluster does not allow the curve or size.',
+    whatToDo: `${readLog} Without that log, leave these attributes out of the template one at a time.`,
     isUsual: true,
-    ...reported('pyauth/python-pkcs11#14'),
+    guessesAt: 'call',
+    ...attributes,
+  }),
+  advice('DATA_LEN_RANGE ENCRYPTED_DATA_LEN_RANGE', 'Encrypt Decrypt EncryptFinal DecryptFinal', {
+    usualCause:
+      'The data is not a multiple of the block size for a mechanism without padding, or it is too long for RSA. AES-GCM takes at most 16 KB.',
+    whatToDo: 'Use a mechanism with padding, such as CKM_AES_CBC_PAD, or encrypt smaller pieces.',
+    ...knownIssues,
   }),
   advice('DEVICE_ERROR', 'GetAttributeValue', {
     note: 'Client SDK 5.18.0 and later return CKR_FUNCTION_FAILED instead.',
     usualCause:
       'The HSM throttled the call, for example after more than ten certificates a second were read.',
     whatToDo: 'Retry with exponential backoff; if it persists, add HSMs.',
+    guessesAt: 'connection',
     ...knownIssues,
   }),
+  advice('GENERAL_ERROR DEVICE_ERROR DEVICE_REMOVED', '', { whatToDo: readLog }),
   advice('DEVICE_MEMORY', '', {
     note: 'It can occur intermittently, right after a start.',
     provenance:
       'One public report saw it intermittently, right after a start, without a known remedy.',
     ...reported('miekg/pkcs11#112'),
   }),
+  advice('FUNCTION_NOT_SUPPORTED', '', {
+    usualCause:
+      'The library has only some PKCS #11 functions. It cannot initialise a token, set a PIN or copy an object.',
+    whatToDo:
+      'Turn off the application’s feature that makes this call. Manage users and passwords with the CloudHSM CLI.',
+    ...documented('pkcs11-apis'),
+  }),
+  advice('KEY_SIZE_RANGE CURVE_NOT_SUPPORTED DOMAIN_PARAMS_INVALID', '', {
+    whatToDo:
+      'Use RSA with 2048 to 4096 bits in steps of 256, AES with 128, 192 or 256 bits, or the curve P-224, P-256, P-384, P-521 or secp256k1.',
+    ...documented('pkcs11-key-types'),
+  }),
+  advice('KEY_TYPE_INCONSISTENT', '', {
+    whatToDo:
+      'Compare the key’s type and class in “key list --verbose” with the mechanism. Labels need not be unique, so a search may have found another key.',
+  }),
+  advice('KEY_FUNCTION_NOT_PERMITTED', '', { ...keyUsage, ...attributes }),
+  advice('KEY_NOT_WRAPPABLE KEY_UNEXTRACTABLE', '', {
+    usualCause:
+      'The key is not extractable, or it has CKA_WRAP_WITH_TRUSTED and the wrapping key is not trusted.',
+    whatToDo:
+      'Check both keys with “key list --verbose”. An admin can mark a wrapping key as trusted, but a key can never be made extractable.',
+    ...documented('cloudhsm_cli-key-attributes-table'),
+  }),
+  advice('MECHANISM_INVALID', 'WrapKey UnwrapKey', {
+    usualCause:
+      'Client SDK 5 does not wrap with CKM_AES_KEY_WRAP, CKM_AES_KEY_WRAP_PAD or AES-CBC. A cluster in FIPS mode also refuses CKM_RSA_PKCS.',
+    whatToDo:
+      'Replace CKM_AES_KEY_WRAP of Client SDK 3 with CKM_CLOUDHSM_AES_KEY_WRAP_PKCS5_PAD, and CKM_AES_KEY_WRAP_PAD with CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD. With RSA, use CKM_RSA_PKCS_OAEP or CKM_RSA_AES_KEY_WRAP.',
+    ...migration,
+  }),
   advice('MECHANISM_INVALID', 'EncryptUpdate DecryptUpdate', {
     usualCause: 'AES-GCM works neither in several parts nor on more than 16 KB.',
     whatToDo: 'Encrypt smaller pieces one by one, or use AES-CBC.',
+    guessesAt: 'call',
     ...knownIssues,
   }),
   advice('MECHANISM_INVALID', 'SignInit Sign SignFinal', {
     usualCause:
-      'With ECDSA and Client SDK 5.16 or later: the hash is weaker than the key, which FIPS mode forbids.',
-    whatToDo: 'Choose a supported mechanism; for ECDSA, a hash at least as strong as the key.',
+      'CloudHSM does not sign with this mechanism. Or, for ECDSA with Client SDK 5.16 or later, the hash is weaker than the key, which FIPS mode forbids.',
+    whatToDo:
+      'Compare with “pkcs11-tool --list-mechanisms”. If an ECDSA mechanism is listed there, use a hash at least as strong as the key.',
+    guessesAt: 'call',
     ...documented('ki-all'),
   }),
-  advice('OBJECT_HANDLE_INVALID', '', {
-    note: 'A handle may be valid only in the session that found it.',
-    provenance: 'A public report suggests that handles belong to a session.',
-    usualCause: 'Perhaps the handle was found in another PKCS #11 session.',
-    whatToDo: inferred('Search for the key in the session that uses it.'),
-    ...reported('miekg/pkcs11#112'),
+  advice('MECHANISM_INVALID MECHANISM_PARAM_INVALID', 'DeriveKey', {
+    usualCause:
+      'Client SDK 5 derives keys only with the SP 800-108 counter KDF, or with ECDH and an X9.63 KDF. Early versions have no ECDH.',
+    whatToDo:
+      'Update the client SDK and use one of these. ECDH without a KDF needs “configure-pkcs11 --enable-ecdh-without-kdf”.',
+    ...mechanisms,
   }),
+  advice('MECHANISM_INVALID', '', {
+    usualCause:
+      'CloudHSM does not support the mechanism for this call. Or the cluster is in FIPS mode, which forbids Triple DES encryption and RSA encryption with PKCS #1 v1.5.',
+    whatToDo:
+      'Choose a mechanism that AWS lists as supported, such as AES-GCM or RSA-OAEP. To see the mode, run “aws cloudhsmv2 describe-clusters”.',
+    ...mechanisms,
+  }),
+  advice('MECHANISM_PARAM_INVALID', '', {
+    usualCause:
+      'With AES-GCM, the application supplies an IV, although the HSM generates it. With RSA-OAEP, the hash and that of MGF1 differ.',
+    whatToDo:
+      'To encrypt or wrap with AES-GCM, pass 12 zero bytes as the IV and read it back afterwards. With RSA-OAEP, use the same hash for both.',
+    provenance: 'AWS documents these rules, but not the code that breaking them returns.',
+    guessesAt: 'call',
+    ...mechanisms,
+  }),
+  advice(
+    'OBJECT_HANDLE_INVALID KEY_HANDLE_INVALID WRAPPING_KEY_HANDLE_INVALID UNWRAPPING_KEY_HANDLE_INVALID',
+    '',
+    {
+      usualCause:
+        'The handle comes from another session or an earlier run: with Client SDK 5, handles are specific to a session. Otherwise the key was deleted.',
+      whatToDo:
+        'Search for the key with C_FindObjects in the session that uses it, and never store a handle. If that finds nothing, look for the key with “key list”.',
+      ...migration,
+    },
+  ),
   advice('OPERATION_ACTIVE', '', {
-    usualCause: 'With Client SDK 3 it also says that the HSM is busy.',
-    whatToDo: 'End the operation before the next one; retry with exponential backoff.',
+    usualCause:
+      'An earlier operation of the session has not ended, as when threads share one. With Client SDK 3, it can also mean that the HSM is busy.',
+    whatToDo:
+      'Give each thread its own session, and finish each operation. If it happens only under load, retry with exponential backoff.',
     ...throttling,
   }),
   advice('PIN_INCORRECT', 'Login', {
@@ -130,24 +246,61 @@ export const pkcs11Advice: readonly Pkcs11Advice[] = table([
     isUsual: true,
     ...reported('mtrojnar/osslsigncode#431'),
   }),
+  advice('PIN_INVALID PIN_LEN_RANGE', 'Login', { ...pin, ...documented('pkcs11-pin') }),
+  advice('PIN_LOCKED', '', {
+    whatToDo:
+      'Correct the password in every client, then ask an admin to unlock the user with “user change-password”.',
+    ...documented('key_mgmt_util-loginHSM'),
+  }),
+  advice('SESSION_CLOSED SESSION_HANDLE_INVALID', '', {
+    usualCause:
+      'The application closed the session or inherited it through a fork, or the connection to the HSMs was lost.',
+    whatToDo:
+      'Open a new session, log in and find the keys again. After a fork, call C_Initialize in the child first.',
+    guessesAt: 'connection',
+  }),
+  advice('SESSION_COUNT', '', {
+    usualCause: 'The application has reached the limit of 1,024 sessions.',
+    whatToDo: 'Close each session after use, or keep a pool of them.',
+    ...documented('limits'),
+  }),
+  advice('SESSION_READ_ONLY', '', { whatToDo: 'Open the session with CKF_RW_SESSION.' }),
   advice('TEMPLATE_INCOMPLETE', creating, {
     note: 'The AWS documentation calls it CKR_ATTRIBUTE_INCOMPLETE.',
-    whatToDo: 'Add the attribute.',
+    whatToDo:
+      'Add the mandatory attributes: CKA_VALUE_LEN for a new AES key, CKA_MODULUS_BITS and CKA_PUBLIC_EXPONENT for RSA, CKA_EC_PARAMS for EC. An import needs CKA_CLASS and CKA_KEY_TYPE.',
     ...attributeErrors,
   }),
-  advice('TEMPLATE_INCONSISTENT', withTemplate, {
-    usualCause: 'The template has an attribute that CloudHSM does not support.',
-    whatToDo: 'Remove it from the template.',
+  advice('TEMPLATE_INCONSISTENT ATTRIBUTE_TYPE_INVALID', withTemplate, {
+    usualCause:
+      'The template has an attribute that CloudHSM does not support for this call and type of key.',
+    whatToDo: 'Compare the template with AWS’s attribute tables, and remove that attribute.',
     ...attributeErrors,
+  }),
+  advice('USER_ALREADY_LOGGED_IN CRYPTOKI_ALREADY_INITIALIZED', '', {
+    whatToDo: 'This is harmless: the first call still holds. Treat the code as success.',
+  }),
+  advice('USER_NOT_LOGGED_IN', '', {
+    usualCause:
+      'The application has not logged in, or its login ended: with C_Logout in any session, or when the last session closed.',
+    whatToDo: 'Call C_Login with the PIN user:password of a crypto user, and keep a session open.',
+    guessesAt: 'connection',
   }),
   advice('CRYPTOKI_NOT_INITIALIZED', '', {
     usualCause:
-      'C_Initialize failed before, for example as no HSM was active when the SDK was configured.',
-    whatToDo: 'Read the first error of the process, and configure the SDK again.',
+      'C_Initialize failed before, for example as no HSM was active when the SDK was configured. Otherwise the process has forked, or has called C_Finalize.',
+    whatToDo:
+      'Read the first error of the process, and configure the SDK again. If there is none, call C_Initialize again.',
+    guessesAt: 'connection',
     ...reported('bentonstark/py-hsm#13'),
   }),
-]);
+];
 
+export const pkcs11Advice: readonly Pkcs11Advice[] = table(rows.flat());
+
+const byName = new Map(
+  pkcs11Advice.map(({ name }) => [name, pkcs11Advice.filter((one) => one.name === name)]),
+);
 const advisedCalls = new Set(pkcs11Advice.flatMap(({ calls = [] }) => calls));
 
 /** The PKCS #11 function behind a method of Go or Python, such as `login`, if there is advice for it. */
@@ -160,12 +313,10 @@ export function callOfMethod(method: string | undefined): string | undefined {
 export function adviceFor(code: Pkcs11Code, call: string | undefined): Pkcs11Code {
   const holds = ({ calls, isUsual }: Pkcs11Advice): boolean =>
     calls === undefined || (call === undefined ? isUsual === true : calls.includes(call));
-  return pkcs11Advice.find((one) => one.name === code.name && holds(one)) ?? code;
+  return byName.get(code.name)?.find(holds) ?? code;
 }
 
 /** The advice on a code that holds only if the line names one of certain calls. */
 export function adviceByCall({ name }: Pkcs11Code): readonly Pkcs11Advice[] {
-  return pkcs11Advice.filter(
-    (one) => one.name === name && one.calls !== undefined && one.isUsual !== true,
-  );
+  return (byName.get(name) ?? []).filter(({ calls, isUsual }) => calls !== undefined && !isUsual);
 }

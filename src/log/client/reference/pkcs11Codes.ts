@@ -162,8 +162,7 @@ export const pkcs11Codes: readonly Pkcs11Code[] = table<Pkcs11Code>([
     name: 'CKR_ATTRIBUTE_INCOMPLETE',
     meaning: 'The template lacks an attribute that is required.',
     note: 'The standard calls it CKR_TEMPLATE_INCOMPLETE.',
-    usualCause: 'A template without all attributes that CloudHSM asks for.',
-    whatToDo: 'Add the attribute.',
+    whatToDo: 'Add the attributes that AWS’s attribute tables mark as mandatory.',
     ...documented('pkcs11-v3-attr-errors'),
   },
 ]);

@@ -48,7 +48,7 @@ export const synchronisationMessages: readonly ClientMessage[] = [
     tells: 'failure',
     isShared: true,
     meaning: 'The user’s MFA or quorum setting differs between the HSMs of the cluster.',
-    usualCause: 'The command that changed it reached only some of the HSMs.',
+    usualCause: 'A change to the user’s MFA or quorum setting reached only some of the HSMs.',
     whatToDo:
       'For MFA, ask an admin to turn it off with “user change-mfa token-sign --disable” and set a new password. The user can then turn it on again.',
     ...inconsistent,
@@ -90,8 +90,8 @@ export const synchronisationMessages: readonly ClientMessage[] = [
     name: '"cluster-coverage": "inconsistent"',
     tells: 'failure',
     meaning: 'Some HSMs of the cluster lack the listed user, key or trust anchor.',
-    usualCause: 'The command that created or removed it reached only some of the HSMs.',
-    whatToDo: 'Repeat that command.',
+    usualCause: 'A user, key or trust anchor was created or removed on only some of the HSMs.',
+    whatToDo: 'Repeat the command that created or removed it.',
     ...inconsistent,
   },
   {

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { causeOf } from '../../../log/client/lineRoles';
+import { causeOf } from '../../../log/client/failureCauses';
 import { contextBelow } from '../../../log/client/lines/lineContext';
 import { decodeClientLine, decodeRecord } from '../../../log/client/lines/decodeClientLine';
 import { describeClientLine } from '../../../log/client/lines/describeClientLine';

@@ -4,6 +4,9 @@ import {
   failureCount,
   failureTitle,
 } from '../../../../src/log/client/describeClientFailure';
+import { causeOf } from '../../../../src/log/client/failureCauses';
+import { decodeClientLine } from '../../../../src/log/client/lines/decodeClientLine';
+import { describeClientLine } from '../../../../src/log/client/lines/describeClientLine';
 import { failuresIn } from '../../../fixtures/clientFailures';
 import { clientRecord, connected, connecting } from '../../../fixtures/clientLines';
 
@@ -41,6 +44,61 @@ describe('the failures of a client log', () => {
     assert.equal(
       failuresIn([clientRecord({ process: 9, message: unavailable(77) }), result]).length,
       2,
+    );
+  });
+
+  describe('get no guess at a cause that a neighbour gives', () => {
+    const invalid = clientRecord({ message: 'C_GenerateKeyPair failed, returning 0x00000013' });
+    const inApplication = 'generate: pkcs11: 0x13: CKR_ATTRIBUTE_VALUE_INVALID';
+    const unknown = clientRecord({ message: 'The exponent is even' });
+    const stale = clientRecord({ thread: 9, message: 'Keep-alive failed for 10.0.1.10.' });
+    const lost = 'Error: HSM is disconnected';
+    const later = clientRecord({ time: minute(59, '23'), message: 'HSM is disconnected' });
+    const cases: Readonly<Record<string, readonly [readonly string[], RegExp, boolean]>> = {
+      'an unknown error of the same thread': [[unknown, invalid], /CKA_PRIVATE/, false],
+      'the SDK’s error for the same code': [
+        [unknown, invalid, inApplication],
+        /CKA_PRIVATE/,
+        false,
+      ],
+      'a stale connection': [[stale, 'INFO retrying', lost], /mTLS/, false],
+      'but not another kind of trouble': [[stale, inApplication], /CKA_PRIVATE/, true],
+      'but not one far above': [[stale, ...Array<string>(20).fill('INFO a'), lost], /mTLS/, true],
+      'but not one long before': [[stale, later], /mTLS/, true],
+    };
+    for (const [name, [lines, guess, isGuessed]] of Object.entries(cases)) {
+      it(`${name}, in lists and on the line`, () => {
+        const [last = '', ...above] = lines.toReversed();
+        const line = decodeClientLine(last);
+        const shown = [
+          describeClientFailure(failuresIn(lines).at(-1)!),
+          describeClientLine(line, causeOf(line, above)),
+        ];
+        assert.deepEqual(
+          shown.map((one) => guess.test(String(one?.facts))),
+          [isGuessed, isGuessed],
+        );
+      });
+    }
+  });
+
+  it('count a JSON record once, however many of its members have the error', () => {
+    const error = { message: 'CKR_PIN_INCORRECT', stack: 'Error: CKR_PIN_INCORRECT\n  at login' };
+    const record = { level: 50, err: error, msg: 'login: CKR_PIN_INCORRECT' };
+    const counts = (...values: readonly unknown[]) =>
+      failuresIn(values.map((one) => JSON.stringify(one))).map(({ count }) => count);
+    assert.deepEqual(counts(record), [1]);
+    assert.deepEqual(counts(record, record), [2]);
+    assert.deepEqual(counts({ events: [record, record, record] }), [3]);
+    assert.deepEqual(counts({ log: JSON.stringify(record) }), [1]);
+  });
+
+  it('count each of several exceptions below one log message', () => {
+    const exception = 'PKCS11Exception: CKR_DEVICE_ERROR';
+    const failures = failuresIn(['sign: CKR_DEVICE_ERROR', exception, exception]);
+    assert.deepEqual(
+      failures.map(({ count }) => count),
+      [2],
     );
   });
 

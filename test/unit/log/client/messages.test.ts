@@ -47,6 +47,56 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['jarsigner: Certificate chain not found for: signer.', /-certchain/],
     ['Error information: "Error: SignerSign() failed." (-1/0x80090016)', /Windows error code/],
   ],
+  'connections that went stale': [
+    [inRecord('Keep-alive failed for 10.0.9.9. Error: HSM is disconnected'), /^(?!.*mTLS).*Lambda/],
+    [inRecord('Disconnected with server. Message: Tls disconnected.'), /harmless if the client/],
+    ['The underlying Provider connection was lost', /idle Lambda/],
+  ],
+  'PKCS #11 calls': [
+    ['Method C_Initialize returned CKR_GENERAL_ERROR', /port 2223.*SDK’s log/],
+    ['PyKCS11.PyKCS11Error: CKR_GENERAL_ERROR (0x00000005)', /At startup/],
+    [returning('C_Sign', '05'), /^(?!.*2223).*SDK’s log/],
+    [returning('C_UnwrapKey', '70'), /CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD/],
+    ['cannot wrap the key: pkcs11: 0x70: CKR_MECHANISM_INVALID', /CKM_CLOUDHSM_AES_KEY_WRAP/],
+    ['pkcs11.wrapper.PKCS11Exception: CKR_MECHANISM_INVALID', /^(?!.*KEY_WRAP).*FIPS mode/],
+    [returning('C_DeriveKey', '13'), /need not be unique.*CKA_PRIVATE.*CKA_SENSITIVE/],
+    [returning('C_SignInit', '68'), /CKA_SIGN.*key set-attribute/],
+    [inRecord('Ed25519 key generation not available'), /not in FIPS mode/],
+    [
+      'warning: PKCS11 function C_GetAttributeValue(VALUE) failed: rv = CKR_ATTRIBUTE_SENSITIVE (0x11)',
+      /warning is harmless/,
+    ],
+  ],
+  'refusals about users and keys': [
+    ['createUser failed: HSM Error: This user is already created', /already exists/],
+    ['shareKey failed: HSM Error: No user is logged in to do this operation', /needs a login/],
+    ['"data": "A user with that name already exists"', /already has a user/],
+    ['"data": "User bob doesn’t exist"', /no user with this name/],
+    ['"data": "You must be logged in"', /CLOUDHSM_PIN/],
+    ['"data": "The user is not authorised to share the key"', /Only its owner/],
+    ['jce.jni.exception.KeyUsageException: An attempt has been made', /CKA_SIGN/],
+  ],
+  'missing algorithms': [
+    [
+      'NoSuchAlgorithmException: No such algorithm: ECDH for provider CloudHSM',
+      /JCE provider has no/,
+    ],
+    ['java.security.NoSuchAlgorithmException: X Signature not available', /supported mechanisms/],
+  ],
+  'the CloudHSM API': [
+    [
+      "(CloudHsmInvalidRequestException): Cluster 'a' already contains an HSM but hasn't yet been fully activated",
+      /cluster activate/,
+    ],
+    ['CloudHsmInvalidRequestException: Provided HsmType is not supported.', /hsm2m/],
+    ['CloudHsmInvalidRequestException: something new', /rest of the message/],
+    ['User: a is not authorized to perform: cloudhsm:CreateHsm', /IAM policies/],
+    ['(CloudHsmInternalFailureException)', /Retry/],
+    ['(CloudHsmResourceLimitExceededException)', /Service Quotas/],
+    ['(CloudHsmResourceNotFoundException)', /region/],
+    ['(CloudHsmServiceException)', /could not carry out/],
+    ['(CloudHsmTagException)', /its tags/],
+  ],
   'the cluster of a key store': [
     ['An error occurred (CloudHsmClusterInvalidConfigurationException)', /two Availability Zones/],
     ['An error occurred (CloudHsmClusterInUseException)', /already belongs to a key store/],
@@ -67,7 +117,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['The HSM could not queue the request for processing.', /too busy/],
     ['HSM is already busy generating the keys(or random bytes) for another', /too busy/],
     [returning('C_Sign', '90'), /the HSM is busy/],
-    [returning('C_Sign', '06'), /error line above/],
+    [returning('C_Sign', '06'), /error before it/],
     [returning('C_GetAttributeValue', '30'), /more than ten certificates a second/],
     [returning('C_CreateObject', '06'), /60 certificates are stored already/],
     ['Reached max number of sessions in session pool: 1000', /no session left/],
@@ -82,7 +132,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ],
     ['Cfm3FindKey returned: 0xa8', /no key of this handle/],
     ['Cfm3DeleteKey returned: 0xc6', /does not own the key/],
-    [returning('C_Sign', '82'), /another PKCS #11 session.*inferred/],
+    [returning('C_Sign', '82'), /handles are specific to a session/],
     ['Could not find the given key label', /was a session key/],
     ['KeyStore should return only one key but found 2', /Several keys have the label/],
     ['because the return value of "java.security.Key.getEncoded()" is null', /off by default/],
@@ -123,8 +173,8 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ],
     [returning('C_SignFinal', '07'), /sign in one part/],
     ['Cfm3GenerateKeyPair returned: 0xb3', /policy of the HSM/],
-    [returning('C_CreateObject', 'D1'), /does not support.*Remove it/],
-    [returning('C_GetAttributeValue', '12'), /Do not read it/],
+    [returning('C_CreateObject', 'D1'), /does not support.*remove that attribute/],
+    [returning('C_GetAttributeValue', '12'), /harmless/],
     ['it failed with CKR_ATTRIBUTE_INCOMPLETE', /CKR_TEMPLATE_INCOMPLETE/],
     [returning('C_CreateObject', 'D0'), /lacks an attribute/],
     [returning('C_CreateObject', '10'), /may not set this attribute/],
@@ -290,13 +340,26 @@ describe('the explanation of a client log', () => {
     for (const line of [
       returning('C_Encrypt', '07'),
       returning('C_Sign', '02'),
-      returning('C_Sign', '30'),
-      returning('C_WrapKey', '70'),
       returning('C_FindObjectsInit', '13'),
       'it failed: pkcs11: 0x7: CKR_ARGUMENTS_BAD',
     ])
       assert.doesNotMatch(explained(line), /Usual cause|What to do/, line);
     assert.doesNotMatch(explained(returning('C_Login', '07')), /callback|one part/);
+  });
+
+  it('is the same with or without contractions and capitals', () => {
+    for (const [one, ...others] of [
+      ["HSM Error: This user doesn't exist", 'HSM Error: this user does not exist on server 0'],
+      [
+        'Specified user does not exist',
+        "specified user doesn't exist",
+        'Specified user doesn’t exist',
+      ],
+      ["partition owner certificate doesn't exist", 'Partition owner certificate does not exist'],
+    ] as const) {
+      assert.match(explained(one), /What to do/);
+      for (const other of others) assert.equal(explained(other), explained(one));
+    }
   });
 
   it('says that a failure is unknown, and nothing of other text', () => {

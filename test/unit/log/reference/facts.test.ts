@@ -5,7 +5,7 @@ import {
 } from '../../../../src/log/reference/certificateEvents';
 import { commandTypes } from '../../../../src/log/reference/commandTypes';
 import { factSentences } from '../../../../src/log/reference/description';
-import type { Confidence, Fact } from '../../../../src/log/reference/fact';
+import type { Confidence, Fact, Source } from '../../../../src/log/reference/fact';
 import { certificateFieldFacts, fieldFacts } from '../../../../src/log/reference/fields';
 import { logTypes } from '../../../../src/log/reference/logTypes';
 import { metrics } from '../../../../src/log/reference/metrics';
@@ -14,6 +14,8 @@ import { opcodes } from '../../../../src/log/reference/opcodes';
 import { responses } from '../../../../src/log/reference/responses';
 import { sources } from '../../../../src/log/reference/sources';
 import { userTypes } from '../../../../src/log/reference/userTypes';
+import { maxSentenceLength as maxSentenceOfTools } from '../../../../src/cli/mcp/pages';
+import { remedyOf } from '../../../../src/log/client/lines/describeClientLine';
 import { clientMessages } from '../../../../src/log/client/reference/messages';
 import { pkcs11Advice } from '../../../../src/log/client/reference/pkcs11Advice';
 import { pkcs11Codes } from '../../../../src/log/client/reference/pkcs11Codes';
@@ -136,6 +138,17 @@ describe('the advice on PKCS #11 codes', () => {
   });
 });
 
+describe('a remedy with its cause', () => {
+  it('should be short enough to reach an assistant uncut', () => {
+    const rows = [...clientMessages, ...pkcs11Advice, ...responses];
+    const long = rows.filter((row) => (remedyOf(row)?.length ?? 0) > maxSentenceOfTools);
+    assert.deepEqual(
+      long.map(({ name }) => name),
+      [],
+    );
+  });
+});
+
 describe('the sources of the reference tables', () => {
   it('should have a title and a secure address each', () => {
     for (const { title, url } of Object.values(sources)) {
@@ -147,6 +160,23 @@ describe('the sources of the reference tables', () => {
   it('should have a row each that names them, but for those that a link or a limit names', () => {
     const named = new Set(Object.values(tables).flatMap((rows) => rows.map((row) => row.source)));
     const unnamed = Object.keys(sources).filter((key) => !named.has(key as keyof typeof sources));
-    assert.deepEqual(unnamed, ['aws-limits', 'aws-monitoring-guidance', 'aws-user-guide-issue']);
+    assert.deepEqual(unnamed, ['aws-limits', 'aws-monitoring-guidance']);
+  });
+
+  it('should be cited with a link into the source that is named', () => {
+    // These have pages in several places.
+    const places: Partial<Record<Source, RegExp>> = {
+      'aws-reference': /\/cloudhsm-audit-log-reference\.(?:html|md)$/,
+      'aws-client-sample': /^https:\/\/github\.com\/aws-samples\//,
+      'public-code': /^https:\/\/github\.com\/[^/]+\/[^/]+$/,
+      'client-log-reports': /^https:\/\/(?:github\.com|community\.letsencrypt\.org)\//,
+    };
+    for (const row of [...Object.values(tables).flat(), ...pkcs11Advice]) {
+      const own = sources[row.source];
+      for (const { title, url } of factSentences(row).citations ?? []) {
+        assert.equal(title, own.title);
+        assert.ok(places[row.source]?.test(url) ?? url.startsWith(own.url), `${row.name}: ${url}`);
+      }
+    }
   });
 });

@@ -31,7 +31,7 @@ describe('a line of a client log as JSON', () => {
       codes: [{ set: 'pkcs11', code: '0x6', name: 'CKR_FUNCTION_FAILED' }],
       meaning: 'The call failed; the code does not say why.',
       remedy:
-        'Read the error line above it in the SDK’s log, and open the session with CKF_RW_SESSION.',
+        'Usual cause: The session is read-only, which early versions of Client SDK 5 refuse. Read the error line above it in the SDK’s log, and open the session with CKF_RW_SESSION.',
       source: { file: 'a.log', line: 3 },
     });
     assert.deepEqual(json('something else'), {

@@ -1,0 +1,71 @@
+/** Finds the line that says why another one failed. */
+import { isReturn, roleOf } from './lineRoles';
+import type { ClientLine } from './lines/clientLine';
+import { decodeClientLines } from './lines/decodeClientLine';
+import { explanationOf, isFailed, isFailedRecord } from './lines/describeClientLine';
+
+/** How many lines above a failure its cause can be. A lost connection takes many. */
+const reach = { connection: 20, call: 3 };
+const maxDelayMs = 5000;
+
+/** A failure above a line. */
+interface Earlier {
+  readonly cause: ClientLine;
+  /** The return code that the SDK logged for it. */
+  readonly result: ClientLine | undefined;
+  /** How far above it is; `ms` is NaN if that is unknown. */
+  readonly lines: number;
+  readonly ms: number;
+}
+
+/** Whether an earlier failure gives the cause that the advice on a line only guesses at. */
+export function givesCause({ cause, result, lines, ms }: Earlier, line: ClientLine): boolean {
+  const { guessesAt: trouble, name } = explanationOf(line)?.fact ?? {};
+  if (trouble === undefined || lines > reach.connection || Math.abs(ms) > maxDelayMs) return false;
+  // The SDK logs the cause of a failed call in that call's thread.
+  if (trouble === 'call' && line.thread !== undefined) return false;
+  if (result !== undefined && line.thread === undefined && result.codes[0]?.name === name)
+    return true;
+  if (lines > reach[trouble]) return false;
+  const explains = explanationOf(cause)?.fact.explains;
+  if (explains !== undefined) return explains === trouble;
+  if (trouble !== 'call' || result !== undefined || isReturn(cause)) return false;
+  const isOfCall = /::C_\w+$/.test(cause.module ?? '');
+  return isOfCall || cause.codes.some((code) => code.set === 'hsm' && isFailed(code));
+}
+
+/**
+ * The error that made a call fail: the previous line of the same process and thread, or else a nearby
+ * one that `givesCause`.
+ * @param above the preceding lines, nearest first
+ */
+export function causeOf(line: ClientLine, above: Iterable<string>): ClientLine | undefined {
+  const isGuess = explanationOf(line)?.fact.guessesAt !== undefined;
+  if (!isGuess) return causeInThread(line, above);
+  const texts = [...above];
+  const own = causeInThread(line, texts);
+  if (own !== undefined) return own;
+  for (const [at, text] of texts.slice(0, reach.connection).entries()) {
+    for (const other of decodeClientLines(text)) {
+      if (roleOf(other)?.is !== 'failure') continue;
+      const first = causeInThread(other, texts.slice(at + 1));
+      const [cause, result] = first === undefined ? [other] : [first, other];
+      const ms = (line.time ?? NaN) - (other.time ?? NaN);
+      if (givesCause({ cause, result, lines: at + 1, ms }, line)) return cause;
+    }
+  }
+  return undefined;
+}
+
+function causeInThread(line: ClientLine, above: Iterable<string>): ClientLine | undefined {
+  if (!isReturn(line)) return undefined;
+  for (const text of above) {
+    if (!text.includes(`ThreadId(${line.thread})`)) continue;
+    const cause = decodeClientLines(text).findLast(
+      ({ process, thread }) => process === line.process && thread === line.thread,
+    );
+    if (cause === undefined) continue;
+    return isFailedRecord(cause) && !isReturn(cause) ? cause : undefined;
+  }
+  return undefined;
+}
