@@ -72,6 +72,10 @@ export class InputNotes {
   readonly listings: NamedListing[] = [];
   /** Includes those that list nothing. */
   private readonly listingFiles: string[] = [];
+  /** Those that are read as client logs, because there is no other input. */
+  private readonly alone: NamedListing[] = [];
+  /** What each file is that only resembles a listing. */
+  private readonly otherOutputs = new Map<string, string>();
   private hasAuditEvents = false;
   private readonly files = new Map<string, FileState>();
   /** Maps a file to the folder operand in which it was found. */
@@ -119,9 +123,29 @@ export class InputNotes {
 
   /** Takes a file that lists keys or users. */
   listed(file: string, listing: Listing): void {
+    if (listing.isOtherOutput) {
+      this.otherOutputs.set(file, listing.problems.join(' '));
+      return;
+    }
     this.listingFiles.push(file);
     if (!isEmptyListing(listing)) this.listings.push({ ...listing, file, time: dayInName(file) });
     for (const sentence of listing.problems) this.add('listing', file, sentence);
+  }
+
+  /** Takes a listing that is also read as a client log, because there is no other input. */
+  listedAlone(file: string, listing: Listing): void {
+    // One key in a transcript does not make it a list.
+    if (listing.isClientLog && listing.pages.length + listing.users.length === 0) return;
+    this.alone.push({ ...listing, file, time: undefined });
+    const problems = listing.isClientLog ? [] : listing.problems;
+    for (const sentence of [...problems, loneListingMessage(false)])
+      this.add('listing', file, sentence);
+  }
+
+  /** The lists of keys and users, if there is no audit log to apply them to. */
+  get loneListings(): readonly NamedListing[] {
+    const all = this.hasAuditEvents ? [] : [...this.listings, ...this.alone];
+    return all.filter(({ keyStoreCalls }) => keyStoreCalls === undefined);
   }
 
   private readEvents(file: string, state: FileState, batch: EventBatch): void {
@@ -192,7 +216,9 @@ export class InputNotes {
     }
     if (error instanceof SkippedFile) {
       this.files.delete(file);
-      this.skipped.add(this.folders.get(file) ?? file, file, error.message, error.records);
+      const other = this.otherOutputs.get(file);
+      const records = other === undefined ? error.records : { skipped: 0, ofOtherGroups: 0 };
+      this.skipped.add(this.folders.get(file) ?? file, file, other ?? error.message, records);
       return;
     }
     const state = this.state(file);
@@ -301,13 +327,16 @@ export class InputNotes {
       if (folder !== undefined) this.skipped.addRecords(folder, state);
       else
         for (const sentence of skippedRecordsMessages(state)) this.add('skipped', file, sentence);
+      const other = this.otherOutputs.get(file);
       if (state.events > 0) {
+        if (other !== undefined && this.clientStems.has(stemOf(file)))
+          this.add('listing', file, other);
         if (!saysBetween && state.places > 0) this.add('stray', file, strayTextMessage(state));
         if (saysBetween && state.places > state.named)
           this.add('stray', file, unlistedTextMessage(state));
       } else if (state.unread.length === 0 && !this.mayBeEventless(file, state, hasEvents)) {
         const isPipe = file === '-' || this.disk.identify?.(file)?.isPipe === true;
-        this.add('eventless', file, eventlessFileMessage(state, isPipe));
+        this.add('eventless', file, other ?? eventlessFileMessage(state, isPipe));
       }
     }
     const trails = new Set(

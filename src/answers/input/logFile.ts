@@ -60,6 +60,8 @@ interface OtherInputs {
   readonly showsClients?: boolean;
   /** Whether there are logs besides the operands, such as a log group. */
   readonly hasOthers?: boolean;
+  /** For a caller that prints a pipe's lines as they arrive. */
+  readonly isStreamed?: boolean;
 }
 
 /**
@@ -75,19 +77,28 @@ export async function namedLogs(
   words: readonly string[],
   disk: Disk,
   otherwise: string | undefined,
-  notes: Pick<InputNotes, 'again' | 'foundIn' | 'leftOut' | 'listed'>,
+  notes: Pick<InputNotes, 'again' | 'foundIn' | 'leftOut' | 'listed' | 'listedAlone'>,
   hasClients = false,
-  { showsClients = hasClients, hasOthers = false }: OtherInputs = {},
+  { showsClients = hasClients, hasOthers = false, isStreamed = false }: OtherInputs = {},
 ): Promise<readonly LogFile[]> {
   const logs: LogFile[] = [];
   const clients = hasClients ? new ClientFiles(disk) : undefined;
   const seen = new Set<string>();
   const given = new Set(words);
   const listings = new Map<LogFile, Listing>();
+  /**
+   * With no log to apply it to, the output of the CloudHSM CLI is also a client log.
+   * @returns whether the file is to be read as a log too
+   */
+  function take(file: string, listing: Listing, isAlone: boolean): boolean {
+    const isLog = isAlone && showsClients && listing.looksLikeClientLog;
+    if (isLog) notes.listedAlone(file, listing);
+    else notes.listed(file, listing);
+    return isLog || listing.isOtherOutput === true || (showsClients && listing.isClientLog);
+  }
+  const isOnlyInput = !hasOthers && words.length === 1;
   const onPiped = (file: string) =>
-    hasClients && !hasOthers && words.length === 1
-      ? undefined
-      : (listing: Listing) => notes.listed(file, listing);
+    isStreamed && isOnlyInput ? undefined : (listing: Listing) => take(file, listing, isOnlyInput);
   for (const word of words) {
     const skipped: string[] = [];
     for (const file of await disk.filesOf(word, (one) => skipped.push(one), words)) {
@@ -108,13 +119,11 @@ export async function namedLogs(
     }
     if (skipped.length > 0) notes.leftOut(word, skipped);
   }
-  // With no log to apply it to, the output of the CloudHSM CLI is only a client log.
-  const isAlone = showsClients && !hasOthers && listings.size === logs.length;
+  const isAlone =
+    !hasOthers && [...listings.values()].filter((one) => !one.isOtherOutput).length === logs.length;
   return logs.filter((log) => {
     const listing = listings.get(log);
-    if (listing === undefined || (isAlone && listing.looksLikeClientLog)) return true;
-    notes.listed(log.name, listing);
-    return showsClients && listing.isClientLog;
+    return listing === undefined || take(log.name, listing, isAlone);
   });
 }
 
@@ -123,8 +132,8 @@ interface FileOptions {
   readonly identity: FileIdentity | undefined;
   readonly clients: ClientFiles | undefined;
   readonly isInFolder: boolean;
-  /** Takes a listing that arrives through a pipe; undefined if there is no log to apply it to. */
-  readonly onPiped: ((listing: Listing) => void) | undefined;
+  /** Takes a listing that arrives through a pipe, and says whether it is to be read as a log too. */
+  readonly onPiped: ((listing: Listing) => boolean) | undefined;
 }
 
 function logFile(
@@ -167,8 +176,8 @@ function logFile(
   async function unlessListing(opened: OpenedLog): Promise<OpenedLog> {
     const piped = isOnce && onPiped !== undefined ? await pipedListing(opened) : undefined;
     if (piped === undefined) return opened;
-    onPiped?.({ ...piped.listing, sha256: checksum?.().sha256 });
-    if (clients === undefined || !piped.listing.isClientLog) throw new ListingPipe();
+    const isLog = onPiped?.({ ...piped.listing, sha256: checksum?.().sha256 });
+    if (isLog !== true) throw new ListingPipe();
     return piped.again;
   }
 

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Listing } from '../../log/listings/listing';
+import { otherOutput } from '../../log/listings/otherOutput';
 import { readListing } from '../../log/listings/readListing';
 import { listingText, maxListingBytes, tooLarge } from '../../sources/files/listingFile';
 import type { OpenedLog } from '../../sources/files/openLog';
@@ -12,7 +13,11 @@ import { DamagedFile } from './inputErrors';
 export async function pipedListing(
   opened: OpenedLog,
 ): Promise<{ readonly listing: Listing; readonly again: OpenedLog } | undefined> {
-  if (readListing(listingText(Buffer.from(opened.head))) === undefined) return undefined;
+  const head = listingText(Buffer.from(opened.head));
+  if (readListing(head) === undefined) {
+    const other = otherOutput(head);
+    return other && { listing: other, again: opened };
+  }
   const chunks: Uint8Array[] = [];
   const source = opened.text()[Symbol.asyncIterator]();
   let size = 0;

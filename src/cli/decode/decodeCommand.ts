@@ -55,7 +55,9 @@ export const decode: Command = {
   validate: (words) => validatePrintOptions(words) ?? validateFiles(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
-    const given = await namedLogs(words.words, io, stringValue(words, 'stream'), complaints, true);
+    const given = await namedLogs(words.words, io, stringValue(words, 'stream'), complaints, true, {
+      isStreamed: true,
+    });
     const format = eventFormat(stringValue(words, 'format'), words, io, given.length > 1);
     const ahead = await namesAhead(given, words, io, complaints, format.showsLabels);
     const { files: named, names } = ahead;

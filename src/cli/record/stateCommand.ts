@@ -8,6 +8,7 @@ import { stateHead } from '../../cluster/report/stateText';
 import { parseMoment } from '../../log/time/timeInput';
 import { stringValue, type Command, exitCodes } from '../command';
 import { ClientsAt } from '../client/clientsAt';
+import { loneListingsText } from '../client/loneListings';
 import { InputProblems } from '../inputProblems';
 import { validateFiles } from '../inputOptions';
 import { validateLocal } from '../localClock';
@@ -92,16 +93,22 @@ export const state: Command = {
       if (log !== undefined) await client.link(record, complaints);
       const { state: found, version, tables } = atOnce(stateOf(set, { at, where: search }));
       const ofClients = client.isEmpty ? [] : client.tables;
+      const { loneListings } = complaints;
       const isClientOnly = log === undefined && !client.isEmpty;
       await print(
         { v: version, at: formatMoment(at) },
         [...tables, ...ofClients],
-        () => [
-          // Without audit events or --at, the time of the state is only that of this command.
-          ...(isClientOnly && words.values.at === undefined ? [] : [stateHead(found, log, time)]),
-          ...(isClientOnly ? [] : texts(version === 1 ? tables : tables.map(forReading))),
-          ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
-        ],
+        () =>
+          loneListings.length > 0
+            ? [loneListingsText(loneListings, client, io, isLocal)]
+            : [
+                // Without audit events or --at, the time of the state is only that of this command.
+                ...(isClientOnly && words.values.at === undefined
+                  ? []
+                  : [stateHead(found, log, time)]),
+                ...(isClientOnly ? [] : texts(version === 1 ? tables : tables.map(forReading))),
+                ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
+              ],
         csvKeys([...stateTables(found), ...ofClients]),
       );
     } else {

@@ -17,6 +17,7 @@ import { whereOption } from '../where/whereOption';
 import { summaryOf } from '../../answers/questions/summary';
 import { summaryJson, summaryText } from './summaryText';
 import { ClientReport } from '../client/clientReport';
+import { loneListingsText } from '../client/loneListings';
 import { listedAtOption, namesAhead } from '../listings';
 
 export const summary: Command = {
@@ -62,10 +63,12 @@ export const summary: Command = {
     });
     const isJson = stringValue(words, 'format') === 'json';
     const isLocal = words.values.local === true;
-    await writeAll(
-      io,
-      isJson ? summaryJson(counted, client) : summaryText(counted, client, io, isLocal),
-    );
+    const { loneListings } = complaints;
+    const text =
+      loneListings.length > 0
+        ? [loneListingsText(loneListings, client, io, isLocal)]
+        : summaryText(counted, client, io, isLocal);
+    await writeAll(io, isJson ? summaryJson(counted, client) : text);
     where?.end();
     complaints.reportIrregularities();
     complaints.end(true);

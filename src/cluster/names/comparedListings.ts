@@ -1,6 +1,7 @@
-import { isSameUser } from '../../log/event/who';
+import { isSameUser, userKey } from '../../log/event/who';
 import type { KeyPage, ListedKey, ListingTime, NamedListing } from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
+import { groupedBy } from '../findings/series';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
 import { type ComparedKey, compareKey, creatorOf, livingKeys } from './listedLives';
@@ -10,9 +11,12 @@ export interface KeyList {
   readonly keys: ReadonlyMap<ExactNumber, ListedKey>;
   /** The number of keys that the CLI found; undefined if the list is cut. */
   readonly total: number | undefined;
-  /** Whether it has every page, and shows no `--filter`. Outside a transcript, a filter leaves no trace. */
+  /** Whether it has every page, and is not known to be filtered or split. */
   readonly isWhole: boolean;
+  /** Only a transcript shows `--filter`. */
   readonly isFiltered: boolean;
+  /** Whether a script has edited it, or its owner's other keys are in another list of its time. */
+  readonly isSplit: boolean;
   /** Whose keys it has all of if it is whole, as the record spells them. Empty if that is unknown. */
   readonly owners: readonly string[];
 }
@@ -50,12 +54,20 @@ export function compareListings(
     return keys;
   };
   const lists = new Map<NamedListing, KeyList[]>(listings.map((listing) => [listing, []]));
-  for (const run of pageRuns(listings)) {
-    const [first] = run.listings;
-    const { keys, total, isFiltered } = run;
-    const owners = ownersOf(record, run, living((first?.time ?? end).at));
-    const list = { keys, total, isFiltered, owners, isWhole: !isFiltered && keys.size === total };
-    for (const listing of run.listings) lists.get(listing)?.push(list);
+  const timeOf = ({ listings: [first] }: PageRun): number => (first?.time ?? end).at;
+  for (const [at, runs] of groupedBy(pageRuns(listings), timeOf)) {
+    const owned = runs.length > 1 ? keysByOwner(record, runs, living(at)) : [];
+    for (const run of runs) {
+      const { keys, total, isFiltered } = run;
+      const owners = ownersOf(record, run, living(at));
+      const isApart = (other: readonly ListedKey[] | undefined): boolean =>
+        other?.every(({ handle }) => !keys.has(handle)) === true;
+      const isSplit =
+        run.isEdited || owners.some((name) => owned.some((one) => isApart(one.get(userKey(name)))));
+      const isWhole = !isFiltered && !isSplit && keys.size === total;
+      const list = { keys, total, isFiltered, isSplit, owners, isWhole };
+      for (const listing of run.listings) lists.get(listing)?.push(list);
+    }
   }
   const compared = listings.map((listing) => {
     const { time = end } = listing;
@@ -86,6 +98,20 @@ export function compareListings(
     one.otherCluster === undefined && one.lists.some((list) => applied.has(list))
       ? { ...one, isApplied: true }
       : one,
+  );
+}
+
+/** The keys of each list, by the `userKey` of their owner. */
+function keysByOwner(
+  record: ClusterRecord,
+  runs: readonly PageRun[],
+  living: readonly KeyLife[],
+): readonly ReadonlyMap<string, readonly ListedKey[]>[] {
+  const lives = new Map(living.map((life) => [life.handle, life]));
+  return runs.map(({ keys }) =>
+    groupedBy(keys.values(), ({ handle, facts }) =>
+      userKey(facts.owner ?? creatorOf(record, lives.get(handle)) ?? ''),
+    ),
   );
 }
 

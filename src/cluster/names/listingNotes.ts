@@ -99,12 +99,25 @@ function assumedMessage(at: number): string {
   );
 }
 
-function partialMessages({ keys, total, isWhole, isFiltered }: KeyList): readonly string[] {
+function partialMessages({
+  keys,
+  total,
+  isWhole,
+  isFiltered,
+  isSplit,
+}: KeyList): readonly string[] {
   if (isWhole) return [];
   const command = listCommand(total);
   if (isFiltered)
     return [
       l10n.t('this listing is partial: it was made with --filter. “{0}” lists all keys.', command),
+    ];
+  if (isSplit && keys.size === total)
+    return [
+      l10n.t(
+        'this listing may be partial: it seems to be filtered, or split by a script. “{0}” lists all keys.',
+        command,
+      ),
     ];
   if (total === undefined || total < keys.size)
     return [

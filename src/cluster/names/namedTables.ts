@@ -11,9 +11,9 @@ import { stateTables } from '../report/stateTables';
 import type { NamedState } from './namedState';
 import { exactOf } from '../../log/text/exactNumber';
 
-/** The tables of a state with listings. They define `schemas/state-2.schema.json`. */
-export function namedStateTables(state: NamedState): readonly RecordTable[] {
-  const added: Readonly<Record<string, Columns>> = {
+/** The columns that listings add, by table. */
+export function listedColumns(): Readonly<Record<string, Columns>> {
+  return {
     users: { mfa: { title: l10n.t('MFA') }, locked: { title: l10n.t('Locked') } },
     keys: {
       label: { title: l10n.t('Label') },
@@ -24,6 +24,11 @@ export function namedStateTables(state: NamedState): readonly RecordTable[] {
       labelInferred: { title: l10n.t('Label inferred') },
     },
   };
+}
+
+/** The tables of a state with listings. They define `schemas/state-2.schema.json`. */
+export function namedStateTables(state: NamedState): readonly RecordTable[] {
+  const added = listedColumns();
   return [
     ...stateTables(state).map((table) => ({
       ...table,

@@ -6,6 +6,7 @@ import { withoutSecrets } from '../text/secrets';
 import { parsed, objectsIn } from '../trail/jsonObjects';
 import { listedKey, listedUser, type Members, membersOf } from './listedMembers';
 import type { KeyPage, KeySource, ListedKey, ListedUser, Listing } from './listing';
+import { readUserTables, userTableMark } from './userTables';
 
 /** No string can hold these, because its quotes are escaped. `jq -S` puts `data` first. */
 const answerStart = /\{\s*"(?:error_code"\s*:|data"\s*:\s*\{)/g;
@@ -33,6 +34,7 @@ export function readCliOutput(whole: string): Listing {
   const text = whole.includes('\u001b') ? whole.replace(terminalCodes, '') : whole;
   const output = new CliOutput();
   for (const part of partsOf(text, answerStart)) output.read(part);
+  if (userTableMark.test(text)) output.readTables(text);
   return output.end(text);
 }
 
@@ -150,14 +152,22 @@ class CliOutput {
     this.command = undefined;
   }
 
+  readTables(text: string): void {
+    const { users, isCut } = readUserTables(text);
+    this.users.push(...users);
+    if (isCut) this.damaged++;
+  }
+
   private readPage(page: Members): void {
-    for (const name in page) if (!pageMembers.has(name)) this.unknown.add(name);
+    const added = Object.keys(page).filter((name) => !pageMembers.has(name));
+    for (const name of added) this.unknown.add(name);
     const { matched_keys: keys, total_key_count: total } = page;
     this.pages.push({
       keys: this.readKeys(keys as readonly unknown[], 'list'),
       total: typeof total === 'number' ? total : undefined,
       user: this.user,
       isFiltered: this.command?.includes('--filter') === true,
+      isEdited: added.length > 0,
     });
   }
 

@@ -1,12 +1,16 @@
 import * as l10n from '@vscode/l10n';
+import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { csvRecord, type Separator } from '../containers/csv/csvRecord';
 import type { ExactNumber } from '../text/exactNumber';
 import { printable } from '../text/printable';
 import { handleIn } from './listedMembers';
-import type { ListedKey, Listing } from './listing';
+import { type ListedKey, type Listing, noListing } from './listing';
 
-const separators: readonly Separator[] = [',', ';', '\t'];
-const handleTitle = /^(?:key[-_ ]?)?(?:handle|reference)$/i;
+/** A space stands for any run of blanks and bars, as in a script's output or in Markdown. */
+type Delimiter = Separator | ' ';
+
+const separators: readonly Delimiter[] = [',', ';', '\t', ' '];
+const handleTitle = /^(?:key[-_ ]?)?(?:handle|ref|reference)$/i;
 const labelTitle = /^(?:key[-_ ]?)?label$/i;
 
 /** A title and empty rows may precede the header. */
@@ -14,14 +18,23 @@ const maxRowsAbove = 10;
 const maxHeadLength = 4096;
 
 interface Header {
-  readonly separator: Separator;
+  readonly separator: Delimiter;
   readonly handle: number;
   readonly label: number;
-  /** Its row, from 1. */
+  /** The number of rows above the first key. */
   readonly row: number;
+  /** Whether the columns were told by their content. */
+  readonly isGuessed?: true;
 }
 
-function* rowsOf(text: string, separator: Separator): Generator<readonly string[], void> {
+function* rowsOf(text: string, separator: Delimiter): Generator<readonly string[], void> {
+  if (separator === ' ') {
+    for (const [line] of text.matchAll(/^.*$(?:\r\n)?/gm))
+      yield (line.match(/"[^"]*"|[^\s|]+/g) ?? [])
+        .filter((cell) => !/^:?-{2,}:?$/.test(cell))
+        .map((cell) => cell.replace(/^"(.*)"$/, '$1'));
+    return;
+  }
   for (let at = 0; at < text.length;) {
     const record = csvRecord(text, at, true, separator);
     if (record === undefined) return;
@@ -32,10 +45,57 @@ function* rowsOf(text: string, separator: Separator): Generator<readonly string[
   }
 }
 
-/** Finds the header of a `handle,label` table at the start of a text. */
+/** Finds the columns of a table of handles and labels at the start of a text. */
 export function labelHeader(text: string): Header | undefined {
   const head = text.slice(0, maxHeadLength);
-  if (!/label/i.test(head)) return undefined;
+  const named = /label/i.test(head) ? namedColumns(head) : undefined;
+  if (named !== undefined || !handleRow.test(head.slice(0, 1024))) return named;
+  const whole = head.length < text.length ? head.slice(0, head.lastIndexOf('\n')) : head;
+  const guessed = separators.map((one) => guessedColumns(whole, one)).find(Boolean);
+  return guessed && !looksLikeClientLog(head) ? guessed : undefined;
+}
+
+/** Other numbers are small or far larger: counts, ports, times. */
+const likelyHandle = String.raw`(?:0x[\da-f]{5,16}|[1-9]\d{5,7})`;
+const handleRow = new RegExp(
+  String.raw`^[| "']{0,4}${likelyHandle}["']?[,;\s]|[,;\t ]["']?${likelyHandle}["' |,;]{0,4}\r?$`,
+  'im',
+);
+const handleCell = new RegExp(`^${likelyHandle}$`, 'i');
+
+/** An empty row, or the fence of a Markdown block. */
+function isBlank(cells: readonly string[]): boolean {
+  return /^(?:```)?$/.test(cells.join(''));
+}
+
+/** Two columns without titles that say so: one of handles and one of text. */
+function guessedColumns(head: string, separator: Delimiter): Header | undefined {
+  const rows: (readonly string[])[] = [];
+  let above = 0;
+  let hasHeader = false;
+  for (const cells of rowsOf(head, separator)) {
+    const isTitle = rows.length === 0 && !cells.some((cell) => handleIn(cell) !== undefined);
+    if (isTitle && ++above > maxRowsAbove) return undefined;
+    if (isTitle) hasHeader = cells.filter(Boolean).length === 2;
+    if (isTitle || isBlank(cells)) continue;
+    if (cells.length < 2 || cells.slice(2).join('') !== '') return undefined;
+    rows.push(cells);
+  }
+  const [handle, other] = [0, 1].filter((at) =>
+    rows.every((cells) => handleIn(cells[at] ?? '') !== undefined),
+  );
+  if (handle === undefined || other !== undefined) return undefined;
+  const likely = rows.map((cells) => cells[handle] ?? '').filter((cell) => handleCell.test(cell));
+  // Below another header, decimal numbers may be anything.
+  const isHandles =
+    likely.length * 2 >= rows.length &&
+    (!hasHeader || likely[0]?.startsWith('0x') === true || /handle|\bref/i.test(head));
+  return isHandles
+    ? { separator, handle, label: 1 - handle, row: above, isGuessed: true }
+    : undefined;
+}
+
+function namedColumns(head: string): Header | undefined {
   for (const separator of separators) {
     let row = 0;
     for (const cells of rowsOf(head, separator)) {
@@ -45,6 +105,8 @@ export function labelHeader(text: string): Header | undefined {
       if (titles[0] === 'table' || titles.some((title) => /^opcode$/i.test(title))) break;
       const handle = titles.findIndex((title) => handleTitle.test(title));
       const label = titles.findIndex((title) => labelTitle.test(title));
+      // A sentence may have both words.
+      if (separator === ' ' && cells.length > 2) continue;
       if (handle >= 0 && label >= 0) return { separator, handle, label, row };
     }
   }
@@ -63,13 +125,21 @@ export function readLabelTable(text: string, header: Header): Listing {
   let [row, bad, firstRow, firstCell] = [0, 0, 0, ''];
   for (const cells of rowsOf(text, header.separator)) {
     const { [header.handle]: cell = '', [header.label]: label = '' } = cells;
-    if (++row <= header.row || cell + label === '' || handleTitle.test(cell)) continue;
+    if (++row <= header.row || isBlank([cell, label]) || handleTitle.test(cell)) continue;
     const handle = handleIn(plainNumber(cell));
     if (handle !== undefined)
       keys.push({ handle, source: 'table', facts: label === '' ? {} : { label } });
     else if (bad++ === 0) [firstRow, firstCell] = [row, cell];
   }
   const problems: string[] = [];
+  if (header.isGuessed)
+    problems.push(
+      l10n.t(
+        'column {0} is read as key handles and column {1} as labels. To be sure, title the columns “handle” and “label”.',
+        header.handle + 1,
+        header.label + 1,
+      ),
+    );
   if (bad > 0)
     problems.push(
       l10n.t(
@@ -90,14 +160,7 @@ export function readLabelTable(text: string, header: Header): Listing {
       ),
     );
   const sure = keys.filter(({ handle }) => !doubtful.has(handle));
-  return {
-    keys: sure,
-    pages: [],
-    users: [],
-    problems,
-    isClientLog: false,
-    looksLikeClientLog: false,
-  };
+  return { ...noListing, keys: sure, problems };
 }
 
 function withTwoLabels(keys: readonly ListedKey[]): ReadonlySet<ExactNumber> {

@@ -55,6 +55,8 @@ export interface KeyPage {
   /** Who was logged in, and whether the command had `--filter`. Only a transcript shows these. */
   readonly user: string | undefined;
   readonly isFiltered: boolean;
+  /** Whether it has members that the CLI does not print, as a script that splits a list adds. */
+  readonly isEdited: boolean;
 }
 
 /** The content of one file. */
@@ -73,6 +75,8 @@ export interface Listing {
   readonly isClientLog: boolean;
   /** Whether it can be read as a client log at all, if only for its prompts. */
   readonly looksLikeClientLog: boolean;
+  /** Set for other output that people take for a listing. Its problem says what it is. */
+  readonly isOtherOutput?: true;
   /** Of the bytes that it was read from, in hexadecimal. */
   readonly sha256?: string | undefined;
 }
@@ -95,6 +99,15 @@ export interface NamedListing extends Listing {
   /** For an answer of CloudTrail itself, which is no input: why it is incomplete, if it is. */
   readonly lookUp?: { readonly unread: string | undefined } | undefined;
 }
+
+/** What is left of a file that lists nothing and is no client log. */
+export const noListing = {
+  keys: [],
+  pages: [],
+  users: [],
+  isClientLog: false,
+  looksLikeClientLog: false,
+} as const;
 
 /** Whether it can give a key a label. */
 export function namesKeys({ keys, keyStoreCalls = [] }: Listing): boolean {

@@ -3,6 +3,7 @@ import { listingMarks, readCliOutput, readOnlyAnswer } from './cliOutput';
 import { labelHeader, readLabelTable } from './labelTable';
 import type { Listing } from './listing';
 import { mayBeTrail, readTrailListing } from './trailListing';
+import { userTableMark } from './userTables';
 
 /** What `key list > FILE` leaves if it fails, or a terminal in which it failed. */
 const failedList = /(?:^\s*|\b(?:key|user) +list\b.{0,256}\s+)\{\s*"error_code"\s*:\s*[1-9]/;
@@ -12,11 +13,11 @@ const labels = /"label"\s*:\s*"[^"\\]*(?:\\.[^"\\]*)*"/g;
 /** Whether a text, or its beginning, is worth passing to `readListing`. */
 export function mayBeListing(text: string): boolean {
   if (listingMarks.test(text) || labelHeader(text) !== undefined || mayBeTrail(text)) return true;
-  return text.includes('"error_code"') && failedList.test(text);
+  return userTableMark.test(text) || (text.includes('"error_code"') && failedList.test(text));
 }
 
 /**
- * Reads the output of the CloudHSM CLI, a `handle,label` table, or CloudTrail events of AWS KMS.
+ * Reads the output of the CloudHSM CLI or of `listUsers`, a table of labels, or CloudTrail events of AWS KMS.
  * @returns undefined for any other text, and for one with audit events
  */
 export function readListing(text: string): Listing | undefined {

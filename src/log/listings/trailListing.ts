@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { type KeyStoreCall, kmsEventSource } from '../trail/keyStoreCall';
 import { looksLikeTrail, trailRecords } from '../trail/trailRecords';
-import type { Listing } from './listing';
+import { type Listing, noListing } from './listing';
 
 /** How a delivered file and the answer of `lookup-events` begin. The first `eventSource` may be far in. */
 const trailStart = /^\s*\{\s*"(?:Records"\s*:\s*\[\s*\{\s*"eventVersion"|Events"\s*:\s*\[)/;
@@ -28,6 +28,5 @@ export function trailListing(
   keyStoreCalls: readonly KeyStoreCall[],
   problems: readonly string[],
 ): Listing {
-  const printed = { keys: [], pages: [], users: [] };
-  return { ...printed, keyStoreCalls, problems, isClientLog: false, looksLikeClientLog: false };
+  return { ...noListing, keyStoreCalls, problems };
 }

@@ -5,7 +5,8 @@ import { constants, gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
 import { hasEvents } from '../../log/client/indexing/clientIndex';
 import { headLength } from '../../log/containers/containers';
-import type { Listing } from '../../log/listings/listing';
+import { type Listing, noListing } from '../../log/listings/listing';
+import { otherOutput } from '../../log/listings/otherOutput';
 import { mayBeListing, readListing } from '../../log/listings/readListing';
 import { formatBytes } from '../../log/text/quantities';
 import { isGzip } from './gunzip';
@@ -18,7 +19,7 @@ const maxSearchedBytes = 4_000_000;
 /** Every object of an archive is looked at, so little of each is unpacked. */
 const packedHeadLength = 512;
 
-/** Reads a regular file if it is a listing. */
+/** Reads a regular file if it is a listing, or short `otherOutput`. */
 export function readListingFile(path: string): Listing | undefined {
   let file: number | undefined;
   try {
@@ -29,8 +30,8 @@ export function readListingFile(path: string): Listing | undefined {
     const isPacked = isGzip(head);
     const text = listingText(isPacked ? unpacked(head.subarray(0, packedHeadLength)) : head);
     if (!mayBeListing(text)) {
-      if (isPacked || size <= head.length || size > maxSearchedBytes || hasEvents(text))
-        return undefined;
+      if (!isPacked && size <= head.length) return otherOutput(text);
+      if (isPacked || size > maxSearchedBytes || hasEvents(text)) return undefined;
       const bytes = readFileSync(file);
       const hasMark = bytes.includes('"key-reference"') || bytes.includes('"cluster-coverage"');
       return hasMark ? listingIn(bytes) : undefined;
@@ -65,14 +66,7 @@ export function tooLarge(): Listing {
     'it is larger than {0}, so its keys and users are not read. Save each list as a file of its own.',
     formatBytes(maxListingBytes),
   );
-  return {
-    keys: [],
-    pages: [],
-    users: [],
-    problems: [problem],
-    isClientLog: true,
-    looksLikeClientLog: true,
-  };
+  return { ...noListing, problems: [problem], isClientLog: true, looksLikeClientLog: true };
 }
 
 /** Decodes UTF-8, UTF-16, UTF-16 that PowerShell appended to UTF-8, and the Windows-1252 of spreadsheets. */

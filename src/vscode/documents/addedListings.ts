@@ -5,6 +5,7 @@ import {
   type Listing,
   type ListingTime,
   type NamedListing,
+  noListing,
 } from '../../log/listings/listing';
 import { readListingFile } from '../../sources/files/listingFile';
 import { watchFile } from './asText/sourceWatch';
@@ -138,6 +139,5 @@ function unreadable(path: string): Listing {
     : vscode.l10n.t(
         'the file is gone, so its labels and users are not shown. Put it back, or remove it in Keys or Users.',
       );
-  const empty = { keys: [], pages: [], users: [], isClientLog: false, looksLikeClientLog: false };
-  return { ...empty, problems: [problem] };
+  return { ...noListing, problems: [problem] };
 }

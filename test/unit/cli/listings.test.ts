@@ -115,6 +115,36 @@ describe('a listing among the inputs', () => {
     assert.equal((await runOnDisk(['check', log, file])).code, 0);
   });
 
+  it('is shown as a list if it is alone, in a file or a pipe', async () => {
+    const users = userList({ username: 'eve', locked: 'true' });
+    for (const [run, row] of [
+      [await runOnDisk(['state', path.join(folder, 'keys.json')]), /7 +=root +AES-256 +bob/],
+      [await runCommand(['summary', '-'], { '-': users }), /eve +crypto user +no +yes/],
+    ] as const) {
+      assert.equal(run.code, 0);
+      assert.match(run.output, row);
+      assert.doesNotMatch(run.output, /Failures/);
+      assert.match(run.complaints, /It is a listing/);
+    }
+  });
+
+  it('is told from other output, which is named', async () => {
+    const hsms = cliAnswer({ hsms: [{ 'serial-number': '1' }] });
+    for (const [text, code, words] of [
+      [hsms, 1, /“cluster hsm-info”.*“user list”/],
+      [`aws-cloudhsm > cluster hsm-info\n${hsms}`, 0, /“cluster hsm-info”/],
+      [cliAnswer('Logout successful'), 1, /answer of the CloudHSM CLI/],
+      ['Total number of keys present 2\n6, 7\n', 1, /“findKey”/],
+      ['key-reference,team,curve\n7,a,b\n', 1, /columns “handle” and “label”/],
+    ] as const) {
+      const run = await runOnDisk(['state', log, write('other/output.txt', text)]);
+      assert.equal(run.code, code, text);
+      assert.match(run.complaints, words);
+      const inFolder = await runOnDisk(['state', log, path.join(scratch.path, 'other')]);
+      assert.match(inFolder.complaints, words);
+    }
+  });
+
   it('is no log to check', async () => {
     const { code, complaints } = await runOnDisk(['check', path.join(folder, 'keys.json')]);
     assert.equal(code, 1);

@@ -1,10 +1,17 @@
 /** Where lists of keys and the log disagree. Session keys never count. */
 import * as l10n from '@vscode/l10n';
 import { isSameUser } from '../../../log/event/who';
+import type { ListedKey } from '../../../log/listings/listing';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { formatUtc } from '../../../log/time/moments';
 import type { ComparedListing, KeyList } from '../../names/comparedListings';
-import { type ComparedKey, creatorOf, endsEarly, firstSeen } from '../../names/listedLives';
+import {
+  type ComparedKey,
+  compareKey,
+  creatorOf,
+  endsEarly,
+  firstSeen,
+} from '../../names/listedLives';
 import { documentedName } from '../../record/commands';
 import { rowOf } from '../../record/recordLog';
 import type { KeyLife } from '../../record/tables/keys';
@@ -12,6 +19,7 @@ import { initialisation } from '../auditContext';
 import { mixedReason, partReason } from '../notTested';
 import type { RecordFacts } from '../recordFacts';
 import { addTo, day, dayOf } from '../series';
+import { mayBeFiltered } from './filteredLists';
 
 /** A cluster is busy if keys were created on this many of the log's last seven days. */
 const busyDays = 4;
@@ -96,8 +104,11 @@ export function gone(
     else if (reason !== undefined) reasons.add(reason);
     else addTo(missing, list, life);
   }
-  const differences = [...missing].flatMap(([list, lives]) => {
-    const doubtOn = doubtOnMissing(facts, listing, lives.length > list.keys.size);
+  const differences = [...missing].flatMap(([list, lives]): readonly Compared[] => {
+    const lifeOf = (key: ListedKey) => compareKey(record, key, listing.time).life;
+    if (mayBeFiltered(record, list, lives, lifeOf)) return [filterReason()];
+    const { size } = list.keys;
+    const doubtOn = doubtOnMissing(facts, listing, size === 1 || lives.length > size);
     return lives.map((life) => ({ handle: life.handle, life, listing, doubt: doubtOn(life) }));
   });
   return [...reasons, ...differences];
@@ -109,6 +120,12 @@ function noOwnersListReason(): string {
   );
 }
 
+function filterReason(): string {
+  return l10n.t(
+    'Some living keys are not listed, but the listed keys have one class, type or label, as after --filter. It needs an unfiltered list.',
+  );
+}
+
 /** A session key ends without an event. */
 function unknownKindReason(): string {
   return l10n.t('Some keys of unknown kind are not listed. They may have been session keys.');
@@ -117,14 +134,14 @@ function unknownKindReason(): string {
 function doubtOnMissing(
   facts: RecordFacts,
   listing: ComparedListing,
-  areMostMissing: boolean,
+  areFewListed: boolean,
 ): (life: KeyLife) => string | undefined {
   const newest = listing.keys.reduce(
     (most, { life }) => Math.max(most, life ? firstSeen(life) : most),
     -Infinity,
   );
-  const doubt = areMostMissing
-    ? l10n.t('More keys are missing than listed, so the list may have been made with --filter.')
+  const doubt = areFewListed
+    ? l10n.t('The list has so few of the keys that it may have been made with --filter.')
     : laterWork(facts, listing);
   return (life) =>
     listing.time.source === 'assumed' && firstSeen(life) > newest

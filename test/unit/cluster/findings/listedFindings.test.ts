@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import { formatUtc } from '../../../../src/log/time/moments';
-import { keyList, plainKey, userList, verboseKey } from '../../../fixtures/listings';
+import { opcodes } from '../../../fixtures/sample/codes';
+import { cliAnswer, keyList, plainKey, userList, verboseKey } from '../../../fixtures/listings';
 import { aDay, daily, guess, judgeListed, makeKeys, play, times, visit } from './scenarios';
 
 const isListed = ({ rule }: { rule: { method?: string | undefined } }): boolean =>
@@ -171,7 +172,7 @@ describe('a list of keys, held against the log', () => {
     );
     assert.match(
       doubted(listed(keyList(own(late)), lastDay)),
-      /^low key-gone: More keys are missing than listed.*$/,
+      /^low key-gone: The list has so few of the keys.*$/,
     );
   });
 
@@ -187,11 +188,53 @@ describe('a list of keys, held against the log', () => {
   });
 
   it('takes a list without owners for that of the user who created its keys', () => {
-    const plain = keyList([kept, late].map((handle) => plainKey(handle, 'a')));
+    const plain = keyList([kept, late].map((handle) => plainKey(handle, `k${handle}`)));
     assert.match(
       told(judgeListed(cluster, { plain })).join(),
       new RegExp(`never deleted key ${second},`),
     );
+  });
+});
+
+describe('a list that may have been filtered or split', () => {
+  const keys: number[] = [];
+  const pairs: number[] = [];
+  const cluster = play((own) => {
+    keys.push(...makeKeys(own, 4));
+    visit(own, 'payments_app', (client) =>
+      times(4, () => pairs.push(client.makeTokenKey(opcodes.generateKeyPair))),
+    );
+    own.pass(2 * aDay);
+    visit(own, 'signing_app');
+  });
+  const day = formatUtc(Number(cluster.now)).slice(0, 10);
+  const secret = keys.map((handle) => verboseKey(handle, `k${handle}`, 'payments_app'));
+  const halves = pairs.map((handle, at) =>
+    verboseKey(handle, `k${handle}`, 'payments_app', {
+      'key-type': 'ec',
+      class: at % 2 === 0 ? 'private-key' : 'public-key',
+    }),
+  );
+  const judged = (...texts: readonly string[]) =>
+    judgeListed(cluster, Object.fromEntries(texts.map((text, at) => [`k${at}-${day}`, text])));
+  const allButOne = [...secret.slice(1), ...halves];
+  const lists: Readonly<Record<string, readonly string[]>> = {
+    'by class': [keyList(secret)],
+    'by type': [keyList(halves)],
+    'by label': [keyList([...keys.slice(1), ...pairs].map((handle) => plainKey(handle, 'a')))],
+    'into files': [keyList([secret[1]!, ...halves]), keyList(secret.slice(2))],
+    'by a script': [cliAnswer({ matched_keys: allButOne, total_key_count: 7, file_part: 1 })],
+  };
+  for (const [how, texts] of Object.entries(lists)) {
+    it(`${how} proves no key gone`, () => {
+      const verdict = judged(...texts);
+      assert.deepEqual(told(verdict), []);
+      assert.match(reason(verdict, 'key-gone'), /unfiltered list/);
+    });
+  }
+
+  it('is told from one that lacks a key like those that it has', () => {
+    assert.match(told(judged(keyList(allButOne))).join(), /^medium: The log never deleted/);
   });
 });
 

@@ -4,7 +4,14 @@ import { readListing } from '../../../../src/log/listings/readListing';
 import { listingText } from '../../../../src/sources/files/listingFile';
 import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { hostileTexts } from '../../../fixtures/hostileTexts';
-import { cliAnswer, keyList, plainKey, userList, verboseKey } from '../../../fixtures/listings';
+import {
+  cliAnswer,
+  keyList,
+  plainKey,
+  userList,
+  userTable,
+  verboseKey,
+} from '../../../fixtures/listings';
 
 const [one, two] = [verboseKey(262152, 'clé', 'bob'), verboseKey(262153, 'a "b", {c}', 'bob')];
 const both = [
@@ -91,6 +98,60 @@ describe('a listing', () => {
       assert.match(readListing(text)?.problems.join() ?? '', sentence);
     });
   }
+
+  it('is read from two columns without our header, and says how', () => {
+    for (const [text, column] of [
+      ['north,"0x0000000000040007"\nsouth,"0x0000000000040009"\n', 2],
+      ['262151;north\r\n262153;south\r\n', 1],
+      ['0x40007  north\n0x40009  south', 1],
+      ['| Name | Ref |\n|---|---|\n| north | 262151 |\n| south | 262153 |\n', 2],
+    ] as const) {
+      assert.deepEqual(
+        labelsIn(text),
+        [
+          [262151, 'north'],
+          [262153, 'south'],
+        ],
+        text,
+      );
+      assert.match(
+        readListing(text)?.problems.join() ?? '',
+        RegExp(`^column ${column} is read as key`),
+      );
+    }
+  });
+
+  it('is not seen in other tables with numbers', () => {
+    for (const text of [
+      'bob,12\neve,7\n',
+      'user,count\nbob,262151\n',
+      '262151,262153\n',
+      '1773285127140,started\n',
+      '262151,CKR_PIN_INCORRECT\n',
+    ])
+      assert.equal(readListing(text), undefined, text);
+  });
+
+  it('is read from the last listUsers, with the differences between HSMs', () => {
+    const usersIn = (text: string) =>
+      readListing(text)?.users.map(({ name, role, inconsistent }) => [name, role, ...inconsistent]);
+    const first = userTable(0, ['PCO admin', 'CU bob', 'CU eve']);
+    assert.deepEqual(
+      usersIn(userTable(0, ['CU old']) + first + userTable(1, ['CO admin', 'CO bob'])),
+      [
+        ['admin', 'admin'],
+        ['bob', undefined, 'role'],
+        ['eve', 'crypto-user', 'cluster-coverage'],
+      ],
+    );
+    assert.deepEqual(usersIn(first.replaceAll(' ', '\u00a0')), usersIn(first));
+    const cut = first + userTable(1, ['PCO admin'], 3);
+    assert.deepEqual(usersIn(cut), usersIn(first));
+    assert.match(readListing(cut)?.problems.join() ?? '', /cut off/);
+    const ofKeyTool =
+      'Number Of Users found 1\nIndex User ID User Type User Name MofnPubKey\n 1  3  CU  bob  NO  0  NO';
+    assert.deepEqual(usersIn(ofKeyTool), [['bob', 'crypto-user']]);
+  });
 
   it('is not seen in an audit log, or in our own tables', () => {
     const [log = ''] = scriptedTexts(['1 a 1.1 LOGIN "key-reference":']).values();

@@ -1,0 +1,41 @@
+import * as l10n from '@vscode/l10n';
+import { columns } from '../../cluster/report/columns';
+import { forReading, listedColumns } from '../../cluster/names/namedTables';
+import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
+import type { NamedListing } from '../../log/listings/listing';
+import { roleOfCliName } from '../../log/reference/userTypes';
+import type { Io } from '../io';
+import { tableText } from '../record/moments';
+import type { ClientReport } from './clientReport';
+
+/** For people: the users and keys of listings that have no audit log, then the failures of clients. */
+export function loneListingsText(
+  listings: readonly NamedListing[],
+  client: ClientReport,
+  io: Pick<Io, 'hasColours' | 'width'>,
+  isLocal: boolean,
+): string {
+  const users = listings.flatMap(({ file, users }) =>
+    users.map(({ name, role = '', hasMfa, isLocked }): RecordRow => {
+      return { name, role: roleOfCliName(role) ?? role, mfa: hasMfa, locked: isLocked, file };
+    }),
+  );
+  const keys = listings.flatMap(({ file, keys }) =>
+    keys.map(({ handle, facts }): RecordRow => {
+      return { ...facts, handle: String(handle), extractable: facts.isExtractable, file };
+    }),
+  );
+  const table = (
+    name: 'users' | 'keys',
+    title: string,
+    rows: readonly RecordRow[],
+  ): RecordTable => {
+    const own = name === 'users' ? columns('name', 'role') : columns('handle');
+    return { name, title, rows, columns: { ...own, ...listedColumns()[name], ...columns('file') } };
+  };
+  const tables = [table('users', l10n.t('Users'), users), table('keys', l10n.t('Keys'), keys)]
+    .filter(({ rows }) => rows.length > 0)
+    .map((one) => tableText(forReading(one), io, isLocal));
+  const isSilent = client.isSilentBut(listings.map(({ file }) => file));
+  return [...tables, ...(isSilent ? [] : [client.text(io, isLocal)])].join('\n');
+}

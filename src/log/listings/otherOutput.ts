@@ -1,0 +1,50 @@
+/** Output that people pass as a listing, but that ties no label to a handle. */
+import * as l10n from '@vscode/l10n';
+import { hasEvents } from '../client/indexing/clientIndex';
+import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
+import { type Listing, noListing } from './listing';
+
+/** Each command with a mark of its output. */
+const commands: readonly (readonly [string, RegExp])[] = [
+  ['cluster hsm-info', /"hsms":\s*\[\s*\{[^{}]{0,1024}"(?:serial-number|fips-state)"/],
+  ['getHSMInfo', /\bHSM Info\b[^]{0,2048}\bFIPS state/i],
+  ['findKey', /Total number of keys present/],
+  ['findAllKeys', /Keys on server \d/],
+  ['pkcs11-tool --list-objects', /^(?:Private|Public|Secret) Key Object;/m],
+  ['keytool -list', /^Your keystore contains \d/m],
+];
+const successfulAnswer =
+  /^\s*\{\s*"error_code":\s*0,\s*"data":(?![^]*"(?:error_code|inconsistent)")/;
+/** A header with just one of the two titles. */
+const keyHeader =
+  /^(?:[\w "-]{0,32}[,;\t]){0,9}"?(?:key[-_ ]?)?(?:handle|reference|label)"?(?:[,;\t]|\r?\n)/i;
+/** A key reference, or a cell with a number of the size of a handle. */
+const keyRow =
+  /\b0x0{6}[\da-f]{10}\b|^"?\d{3,4}[,. ]?\d{3}"?[,;\t]|[,;\t]"?\d{3,4}[,. ]?\d{3}(?:\.0+)?"?(?:[,;\t]|\r?$)/im;
+
+/** @returns a listing without entries whose problem says what the text is; undefined for any other text */
+export function otherOutput(text: string): Listing | undefined {
+  const problem = problemOf(text);
+  if (problem === undefined || hasEvents(text)) return undefined;
+  return { ...noListing, problems: [problem], isOtherOutput: true };
+}
+
+function problemOf(text: string): string | undefined {
+  const [command] = commands.find(([, mark]) => mark.test(text)) ?? [];
+  if (command !== undefined)
+    return l10n.t(
+      'the output of “{0}” in it is not used, because it lists neither users nor key handles with labels. Save the output of “key list --verbose” or “user list” of the CloudHSM CLI.',
+      command,
+    );
+  if (successfulAnswer.test(text))
+    return l10n.t(
+      'this answer of the CloudHSM CLI is not used, because it lists no keys or users. Save the output of “key list --verbose” or “user list”.',
+    );
+  // Our own tables have handles too.
+  const head = text.startsWith('table,') ? '' : text.slice(0, 512);
+  return (keyHeader.test(head) || keyRow.test(head)) && !looksLikeClientLog(text)
+    ? l10n.t(
+        'it has no audit events. If it is a table of keys, save it as CSV with the columns “handle” and “label”.',
+      )
+    : undefined;
+}
