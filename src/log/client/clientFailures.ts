@@ -170,8 +170,9 @@ export class ClientFailures {
     const isNear = told !== undefined && seen.at - told.seen.at <= maxRepeatLines;
     const isTold = isNear && sameness(seen.line) === told.key && isSameMoment(told.seen, seen);
     if (isTold && mayRepeat) return;
-    if (seen.line.isEcho === true || (isTold && isException && !told.isTraced)) {
-      if (told !== undefined) told.isTraced = true;
+    const isEcho = seen.line.isEcho === true && told?.seen.at === seen.at;
+    if (isEcho || (isTold && isException && !told.isTraced)) {
+      told.isTraced = true;
       if (seen.line.function !== undefined) this.nameCall(seen.line.function, seen);
       return;
     }

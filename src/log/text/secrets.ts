@@ -8,9 +8,11 @@ const continuation = '[\\\\`^]';
 const inQuotes = String.raw`"(?:[^"\\]|\\.)*"?|'[^']*'?`;
 /** Inside a JSON string, a quoted string or a CSV cell. */
 const inEscapedQuotes = String.raw`\\+"(?:(?!\\").)*(?:\\")?|\\'(?:(?!\\').)*(?:\\')?|""[^\s"][^"]*""`;
+/** The end of a word, as in `user:"…"` or `$'…'`. A quote before a space or punctuation closes something else. */
+const quotedEnd = String.raw`(?:"\w[^"]{0,64}"|'\w[^']{0,64}')(?!\S)`;
 
-/** A value that is not yet masked: quoted, or up to whitespace. In `user:"…"`, only its end is quoted. */
-const value = String.raw`(?!\*{4,}(?!\S)|${continuation}\s*$)(?:${inEscapedQuotes}|(?:${inQuotes}|“[^”]*”?|‘[^’]*’?|\x60[^\x60]+\x60)(?:${inQuotes}|[^\s,;)}\]])*|\S(?:(?<=\w:)(?:${inEscapedQuotes}|${inQuotes})|(?!\\ )\S)*)`;
+/** A value that is not yet masked: quoted, or up to whitespace outside quotes. */
+const value = String.raw`(?!\*{4,}(?!\S)|${continuation}\s*$)(?:${inEscapedQuotes}|(?:${inQuotes}|“[^”]*”?|‘[^’]*’?|\x60[^\x60]+\x60)(?:${inQuotes}|[^\s,;)}\]])*|\S(?:(?<=\w:)(?:${inEscapedQuotes}|${inQuotes})|${quotedEnd}|(?!\\ )\S)*)`;
 
 /** Every rule needs one of these in any case, or an `@` after a colon in the same word. */
 export const secretClues = [
@@ -58,7 +60,7 @@ const variable = String.raw`\w{0,64}_(?:pass(?:w(?:or)?d|phrase)?|pwd?|pin|secre
 const valueMember = String.raw`\b(?:Parameter|Default)?value(?:${quote})?\s*[:=]\s*`;
 
 /** What begins a block of lines in YAML: `|`, `>-`, `|2 # comment`. */
-const blockMark = String.raw`[|>][+\d-]{0,2}(?: +#.*)?`;
+const blockMark = String.raw`[|>][+\d-]{0,2}(?: +#.{0,120})?`;
 
 /** `/m`, `-gx`, `/s HOST`, `/t REG_SZ` */
 const switches = String.raw`(?:\s+(?:\/[supt]\s+\S+|\/[a-z]|--?[a-z]{1,9})(?=\s)){0,5}`;
@@ -85,7 +87,9 @@ const secrets = [
   // Authorization: Basic …
   secretAfter(String.raw`authorization[\s"'\\:=,>[]{1,12}(?:Basic|Bearer)\s+`),
   // p11-kit: pPin = (10) "…"; pkcs11-spy with its dump on the same line
-  new RegExp(String.raw`(${tracedPin}(?: = (?=\(\d)| (?:\S+ \/ \d+|\[size[^\]]*\]) +))\S.*`),
+  new RegExp(
+    String.raw`(${tracedPin}(?:(?<=\]) = | = (?=\(\d)| (?=\S+:\S)| (?:\S+ \/ \d+|\[size[^\]]*\]) +))\S.*`,
+  ),
   // C_Login(0x1, CKU_USER, user:…, 10)
   secretAfter(String.raw`\bC_Login ?\([^()"',]{1,64},[^()"',]{1,64}, ?(?=[\w.-]{1,64}:\S)`, 'g'),
   // const password: string = "…", var pin string = "…"
@@ -151,7 +155,9 @@ const secrets = [
   // A setting without `=`
   secretAfter(String.raw`${afterPrefix}\s{0,64}${wholeName}\s+${noWord}(?!CKR_)`),
   // Enter PIN for hsm1: …
-  secretAfter(String.raw`\benter\s[^:]{0,40}?(?:pin|password|phrase)\s[^:]{1,80}: ?(?=\S+\s*$)`),
+  secretAfter(
+    String.raw`\benter\s[^:]{0,40}?(?:pin|password|phrase)\s[^:]{1,80}: ?(?=["']|\S+\s*$)`,
+  ),
   // echo … | cloudhsm-cli login, echo … > pin.txt
   secretAfter(
     String.raw`\becho\s+(?:-[ne]{1,2}\s+)?(?![\s$-])(?=[^|>]{1,256}[|>].{0,200}?(?:login|${name}))`,
@@ -278,8 +284,8 @@ export function announcer(line: string, above: string | undefined): string | und
 
 /** The `announcer` after a line that does not end what the line above has announced. */
 function stillAnnounced(line: string, above: string): string | undefined {
-  const announced = announcement(above);
-  if (announced === 'indented' && isIndented(line, above)) return above;
+  const announced = announcementFor(line, above);
+  if (announced === 'indented' && isIndented(line, above.indexOf(inBlock))) return above;
   if (valueBlock.test(line)) return line.replace('value:', 'password:');
   if (announced === 'entry') return betweenNameAndValue.test(line) ? above : undefined;
   if (announced === 'dump') return below.dump.test(line) ? above : undefined;
@@ -288,11 +294,18 @@ function stillAnnounced(line: string, above: string): string | undefined {
 }
 
 const valueBlock = new RegExp(String.raw`\bvalue: *${blockMark}\s*$`);
-const blockName = new RegExp(String.raw`(?<!\S)\S+: *${blockMark}\s*$`);
+const blockName = new RegExp(String.raw`(?<!\S)\S+: *(?:${blockMark})?\s*$`);
+
+/** In YAML, text that is indented below a bare name is a block too, unless it is a map or a list. */
+function announcementFor(line: string, above: string): Announcement | undefined {
+  const announced = announcement(above);
+  const column = announced === 'label' ? withoutCodes(above).search(blockName) : -1;
+  const isText = column >= 0 && /^\s+(?![\s{[]|- |\S+:(?!\S))/.test(line.slice(column));
+  return isText && isIndented(line, column) ? 'block' : announced;
+}
 
 /** Whether a line begins to the right of a block's name, whatever a log puts before both. */
-function isIndented(line: string, above: string): boolean {
-  const column = above.indexOf(inBlock);
+function isIndented(line: string, column: number): boolean {
   return line.slice(Math.max(0, column - 1), column + 1).trim() === '';
 }
 
@@ -313,12 +326,12 @@ const below: Readonly<Record<Exclude<Announcement, 'indented'>, RegExp>> = {
 };
 
 function maskedBelow(above: string, line: string): string {
-  const announced = announcement(above);
+  const announced = announcementFor(line, above);
   if (announced === undefined) return line;
   if (announced === 'indented') {
     const column = above.indexOf(inBlock);
     const rest = line.slice(column);
-    return isIndented(line, above) ? line.slice(0, column) + rest.replace(/\S.*/, hidden) : line;
+    return isIndented(line, column) ? line.slice(0, column) + rest.replace(/\S.*/, hidden) : line;
   }
   const isWhole = announced === 'entry' || announced === 'dump';
   const prefix = isWhole ? 0 : sharedPrefix(withoutCodes(above), line);

@@ -111,6 +111,7 @@ export function describeClientLine(line: ClientLine, cause?: ClientLine): Descri
   return { ...description, facts: [shown, ...facts, ...(isOwn ? [] : codeFacts(line))] };
 }
 
+/** Like `describeClientLine`, with the explanation already chosen. */
 export function describeExplained(
   line: ClientLine,
   explanation: Explanation | undefined,

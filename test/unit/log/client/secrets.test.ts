@@ -48,6 +48,7 @@ describe('a password or PIN', () => {
       'Enter password:\nConfirm password:\n{',
       'Enter password:\nError: login failed',
       `tool --password\n${clientRecord()}`,
+      'secret:\n  name: hsm\n  key: user',
       'tool --verbose \\\n  file',
       'loginHSM CO admin -hpswd\nEnter password:',
       '- name: HSM_USER\n  value: bob',
