@@ -121,7 +121,8 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     short: 'against the policy',
     code: 179n,
     meaning: 'The policy of the HSM, such as its FIPS mode, forbids the command.',
-    usualCause: 'The algorithm, the key size or an attribute is not allowed in this mode.',
+    usualCause:
+      'The algorithm, the key size or an attribute is not allowed in the cluster’s mode, such as FIPS.',
     whatToDo: 'Use an algorithm and a key size that the mode of the cluster allows.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-genECCKeyPair'),

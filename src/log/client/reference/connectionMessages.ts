@@ -41,9 +41,9 @@ export const connectionMessages: readonly ClientMessage[] = [
     tells: 'failure',
     meaning: 'A connection to an HSM that had worked has gone stale.',
     usualCause:
-      'The process was paused, as an idle Lambda function is between invocations. If it was running, the network dropped the connection or the HSM was replaced.',
+      'The connection went stale in a paused process, such as an idle Lambda function. If the process was running, the network dropped the connection or the HSM was replaced.',
     whatToDo: inferred(
-      'If it follows a pause, update the client SDK, and let the application log in again and retry. Otherwise check the HSM with “aws cloudhsmv2 describe-clusters”.',
+      'If it happens after pauses, update the client SDK, and let the application log in again and retry. Otherwise check the HSM with “aws cloudhsmv2 describe-clusters”.',
     ),
     explains: 'connection',
     ...idleLambda,
@@ -54,7 +54,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     tells: 'failure',
     meaning: 'The connection to an HSM has ended.',
     usualCause:
-      'The process was paused, as an idle Lambda function is, the network dropped the connection, or the HSM was replaced.',
+      'The connection went stale in a paused process, such as an idle Lambda function. Otherwise the network dropped it, or the HSM was replaced.',
     whatToDo: inferred(
       'This is harmless if the client connects again. If not, check the HSM with “aws cloudhsmv2 describe-clusters”, and the route to it.',
     ),
@@ -78,7 +78,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     tells: 'failure',
     meaning: 'The JCE provider has lost its connection to the HSMs and did not make a new one.',
     usualCause:
-      'The connection went stale while the process was paused, as an idle Lambda function is. If it was running, the network dropped the connection.',
+      'The connection went stale in a paused process, such as an idle Lambda function. If the process was running, the network dropped the connection.',
     whatToDo: 'Update the client SDK, and let the application log in again and retry.',
     guessesAt: 'connection',
     ...idleLambda,

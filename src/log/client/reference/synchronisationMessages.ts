@@ -30,7 +30,7 @@ export const synchronisationMessages: readonly ClientMessage[] = [
     also: ['"locked": inconsistent'],
     tells: 'failure',
     meaning: 'The user is locked on some HSMs of the cluster only.',
-    usualCause: 'Each HSM counts wrong passwords for itself.',
+    usualCause: 'Each HSM counts wrong passwords for itself, so only some have locked the user.',
     whatToDo:
       'Ask an admin to set a new password with “user change-password”, after turning off the user’s MFA if it is on.',
     ...inconsistent,
@@ -102,7 +102,8 @@ export const synchronisationMessages: readonly ClientMessage[] = [
     tells: 'failure',
     isShared: true,
     meaning: 'This attribute of the key differs between the HSMs of the cluster.',
-    usualCause: 'A change reached only some of the HSMs, as can happen during a backup.',
+    usualCause:
+      'A change to an attribute of the key reached only some of the HSMs, as can happen during a backup.',
     whatToDo: 'Set the attribute again with “key set-attribute”.',
     ...keyReplication,
   },
@@ -119,7 +120,7 @@ export const synchronisationMessages: readonly ClientMessage[] = [
     tells: 'failure',
     meaning: 'Some HSMs of the destination cluster did not accept the user.',
     usualCause:
-      'The user exists there with other attributes, or the copy goes from hsm2m.medium to hsm1.medium, which is not supported.',
+      'The destination cluster has the user with other attributes, or the copy goes from hsm2m.medium to hsm1.medium, which is not supported.',
     whatToDo:
       'Delete the unwanted version with “user delete” and replicate again. On hsm1.medium, create the user instead.',
     ...userReplication,
@@ -135,7 +136,8 @@ export const synchronisationMessages: readonly ClientMessage[] = [
     name: 'Key replicate failed on … connections',
     tells: 'failure',
     meaning: 'Some HSMs of the destination cluster did not accept the key.',
-    usualCause: 'A key with the same reference exists there with other attributes or users.',
+    usualCause:
+      'The destination cluster has a key with the same reference, but other attributes or users.',
     whatToDo:
       'Delete the unwanted version with “key delete”, then replicate from the cluster that has the right one.',
     ...keyReplication,
