@@ -177,6 +177,7 @@ function paragraph(row: RecordRow, isLocal: boolean): string {
     Number(row.count) > 1 ? l10n.t('{0} times', formatInteger(Number(row.count))) : '',
     times.join(' – '),
   ];
-  const lines = [text('what'), where.filter(Boolean).join(', '), ...[row.advice].flat()];
+  const advice = [row.advice].flat().map((one) => cellText(one, 'plain'));
+  const lines = [text('what'), where.filter(Boolean).join(', '), ...advice];
   return `  ${lines.filter(Boolean).join('\n    ')}\n`;
 }

@@ -169,7 +169,8 @@ function codeName({ set, code, name }: ClientCode): string {
   const hex = formatHex(code);
   const number = set === 'hsm' && code !== undefined ? `${code} (${hex})` : hex;
   const words = [number, name && printable(name)].filter((word) => word !== undefined).join(': ');
-  return set === 'pkcs11' ? l10n.t('PKCS #11 code {0}', words) : l10n.t('HSM code {0}', words);
+  if (set === 'pkcs11') return l10n.t('PKCS #11 code {0}', words);
+  return code === undefined ? l10n.t('HSM error: {0}', words) : l10n.t('HSM code {0}', words);
 }
 
 /** Each code of a line, and what it means. */

@@ -124,7 +124,7 @@ const rows = [
     ...attributeErrors,
   }),
   advice('ATTRIBUTE_VALUE_INVALID', creating, {
-    note: 'Labels need not be unique.',
+    note: 'A repeated label is not the cause: labels need not be unique.',
     provenance:
       'The attribute tables allow only the default for these attributes, and the key attribute reference allows repeated labels.',
     usualCause:

@@ -60,7 +60,7 @@ export const pkcs11Codes: readonly Pkcs11Code[] = table<Pkcs11Code>([
   row(0x67n, 'KEY_INDIGESTIBLE', 'The value of this key cannot be hashed.'),
   row(0x68n, 'KEY_FUNCTION_NOT_PERMITTED', 'The attributes of the key do not allow this use.'),
   row(0x69n, 'KEY_NOT_WRAPPABLE', 'The key cannot be wrapped with this wrapping key.'),
-  row(0x6an, 'KEY_UNEXTRACTABLE', 'The key may not leave the HSM: CKA_EXTRACTABLE is false.'),
+  row(0x6an, 'KEY_UNEXTRACTABLE', 'The key may not leave the HSM.'),
   row(0x70n, 'MECHANISM_INVALID', 'The mechanism is unknown or cannot be used with this call.'),
   row(0x71n, 'MECHANISM_PARAM_INVALID', 'The parameters are invalid for this mechanism.'),
   row(0x82n, 'OBJECT_HANDLE_INVALID', 'There is no object with this handle.'),
