@@ -86,14 +86,15 @@ function joined(repeats: readonly Match[], first: Match): Match {
     rows: ([...owners.keys()] as FactRow[]).sort(byTime),
     joins: 'none',
     tell(rows) {
-      const latest = owners.get(rows.at(-1)) ?? first;
-      const { headline, sentence } = latest.tell(rows.filter((row) => owners.get(row) === latest));
+      // The finding has the time of its first row.
+      const told = owners.get(rows[0]) ?? first;
+      const { headline, sentence } = told.tell(rows.filter((row) => owners.get(row) === told));
       const occasions = new Set(rows.map((row) => owners.get(row))).size;
       if (occasions === 1) return { headline, sentence };
       const count = formatInteger(occasions);
       return {
         headline,
-        sentence: l10n.t('{0} It is the latest of {1} repeats.', sentence, count),
+        sentence: l10n.t('{0} It is the first of {1} repeats.', sentence, count),
       };
     },
   };

@@ -33,6 +33,8 @@ const words: Pick<Detector<More>, 'tell' | 'why'> = {
       keys: l10n.t('{0} keys', count),
       users: l10n.t('{0} users', count),
       occasions: l10n.t('{0} occasions', count),
+      logins: l10n.t('{0} logins', count),
+      commands: l10n.t('{0} commands', count),
     };
     const who = formatSubject(activity);
     const before =

@@ -1,13 +1,14 @@
 /** Is there nothing, where the same stretch of other days always had work? */
 import * as l10n from '@vscode/l10n';
 import { inBatches } from '../../../log/batches';
-import type { Steps } from '../../../log/slices';
+import { atOnce, type Steps } from '../../../log/slices';
 import { formatUtc } from '../../../log/time/moments';
 import type { Activity } from '../activity';
 import { formatActivity, formatSubject } from '../activityWords';
 import type { AuditContext } from '../auditContext';
 import type { Detector, Facts, Measure, Search } from '../detector';
 import { absence } from '../detectors/missing';
+import { refusalSeries } from '../detectors/refusals';
 import { formatLength, formatTimes } from '../names';
 import { settled } from '../recordFacts';
 import { formatRate } from '../routine';
@@ -56,7 +57,8 @@ export const stopped: Detector<Silence> = {
       if (activity.verb === 'login') yield* absencesOf(activity, context);
     }
   },
-  tell({ activity, stretch: { from, to }, isOpen, isAbsence }) {
+  tell({ activity, stretch, isOpen, isAbsence }, _rows, context) {
+    const { from, to } = stretch;
     const [who, length] = [formatSubject(activity, true), formatLength(to - from)];
     const since = formatUtc(from).slice(0, 16);
     if (isAbsence === true) {
@@ -70,9 +72,18 @@ export const stopped: Detector<Silence> = {
       ? l10n.t('{0} has stopped {1}', who, what)
       : l10n.t('{0} stopped {1} for {2}', who, what, length);
     const sentence = isOpen
-      ? l10n.t('{0}. There has been none for {1}, since {2} UTC.', headline, length, since)
+      ? l10n.t('{0}. The last time was {1} ago, at {2} UTC.', headline, length, since)
       : l10n.t('{0}. The last time before that was at {1} UTC.', headline, since);
-    return { headline, sentence };
+    const refused = refusalsIn(stretch, activity, context);
+    if (refused === 0) return { headline, sentence };
+    return {
+      headline,
+      sentence: l10n.t(
+        '{0} Its login was refused {1} in that time.',
+        sentence,
+        formatTimes(refused),
+      ),
+    };
   },
   why({ activity, measure: { usual = 0, days = 0 }, compared, isAbsence }) {
     if (isAbsence === true)
@@ -86,12 +97,18 @@ export const stopped: Detector<Silence> = {
     if (compared === undefined)
       return l10n.t('Until then it did so {0}.', formatRate(activity.tally));
     return l10n.t(
-      'In the same {0} of other days, it usually did so {1}.',
+      'In a comparable period of {0}, it usually did so {1}.',
       formatLength(compared),
       formatTimes(usual),
     );
   },
 };
+
+/** How often an account was refused while it was silent. A slow job is refused too rarely for a finding. */
+function refusalsIn({ from, to }: Stretch, { user }: Activity, context: AuditContext): number {
+  const series = atOnce(context.shared(refusalSeries)).get(user ?? '') ?? [];
+  return series.flatMap(({ rows }) => rows.filter(({ time }) => time > from && time <= to)).length;
+}
 
 function silenceOf(
   activity: Activity,

@@ -294,7 +294,7 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
       daily(cluster, 10, () => visit(cluster, 'signing_app'));
       cluster.pass(2 * aDay);
     },
-    /^high: signing_app has stopped logging in\. There has been none for 3 days, since 2026-/,
+    /^high: signing_app has stopped logging in\. The last time was 3 days ago, at 2026-/,
   ],
 };
 

@@ -33,11 +33,11 @@ function hourly(cluster: SimulatedCluster, hours: number, user = 'signing_app'):
   });
 }
 
-/** Each user logs in so many times at uneven intervals, 45 times in a long day. */
-function workday(cluster: SimulatedCluster, users: readonly string[], count = 45): void {
+/** Each user logs in so many times at uneven intervals, 70 times in a working day. */
+function workday(cluster: SimulatedCluster, users: readonly string[], count = 70): void {
   times(count, () => {
     for (const user of users) visit(cluster, user);
-    cluster.pass(cluster.random.integer(100, 1800));
+    cluster.pass(cluster.random.integer(100, 800));
   });
 }
 
@@ -66,6 +66,17 @@ describe('work that stops', () => {
     assert.deepEqual(
       [level, headline, basis.question, basis.measure?.measured, basis.measure?.usual],
       ['medium', 'signing_app stopped logging in for 12 hours', 'stopped', 0, 11],
+    );
+  });
+
+  it('names the refusals of a job that runs too rarely for them to be a finding', () => {
+    const { findings } = judge((cluster) => {
+      daily(cluster, 10, () => visit(cluster, 'signing_app'));
+      daily(cluster, 3, () => cluster.tryPassword('signing_app', cluster.hsms[0]!));
+    });
+    assert.match(
+      findings[0]?.sentence ?? '',
+      /^signing_app has stopped logging in\..* Its login was refused 3 times in that time\.$/,
     );
   });
 
@@ -138,7 +149,7 @@ describe('work that stops', () => {
       ['medium routine-stopped'],
     );
     assert.deepEqual(
-      week((cluster) => workday(cluster, both, 6)),
+      week((cluster) => workday(cluster, both, 20)),
       ['medium routine-stopped', 'medium routine-stopped'],
     );
   });
