@@ -235,9 +235,13 @@ export function byLevel(one: { readonly level: Level }, other: { readonly level:
   return rankOf(other.level) - rankOf(one.level);
 }
 
-/** Among equals, what still goes on leads an incident, then what happened to keys. An hour says least. */
-function weightOf({ isOngoing, keys, basis }: Finding): number {
-  return 2 * Number(isOngoing) + Number(keys.length > 0) - Number(basis.question === 'off-hours');
+/**
+ * Among equals, what still goes on leads an incident, then what happened to keys. An hour says
+ * least, and so does a surge, which mostly follows from the rest.
+ */
+function weightOf({ isOngoing, keys, basis, rule }: Finding): number {
+  const saysLittle = basis.question === 'off-hours' || isRule(rule, 'surge');
+  return 2 * Number(isOngoing) + Number(keys.length > 0) - Number(saysLittle);
 }
 
 /**
