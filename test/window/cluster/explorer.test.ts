@@ -124,7 +124,7 @@ describe('the explorer of a cluster', () => {
     await keyboard.press('ArrowDown');
     await keyboard.press('ArrowRight');
     await stolen.getByRole('button', { name: 'Show events' }).press('Enter');
-    await explorer.covered(/10 of \d+ events/);
+    await explorer.covered(/14 of \d+ events/);
     await explorer.row('Exported').waitFor();
     await keyboard.press('Escape');
     await page.getByRole('tab', { name: 'Findings, 10 incidents', selected: true }).waitFor();
