@@ -49,7 +49,7 @@ describe('logs that are shared with assistants', () => {
     });
     const [ofFile, ofCluster, ...others] = await Promise.all(overviews);
     assert.deepEqual([ofFile?.covers?.events, ofCluster?.covers?.events, others], [1, 900, []]);
-    assert.match(JSON.stringify(ofCluster?.untrusted.incidents?.[0]), /"critical"/);
+    assert.match(JSON.stringify(ofCluster?.untrusted.incidents), /"critical"/);
   });
 
   it('are known to VS Code only while they are shared', async function () {

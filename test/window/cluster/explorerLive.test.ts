@@ -70,10 +70,11 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await explorer.page.locator('.coverage').getByRole('button', { name: 'Fetch again' }).click();
     await explorer.covered('40 events');
     await explorer.covered('None missing');
-    await explorer.page
-      .locator('.banners', { hasText: 'mallory deleted the log stream' })
-      .waitFor();
+    await explorer.page.locator('.banners', { hasText: 'app was refused 40 times' }).waitFor();
+    await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
+    await explorer.findings.getByText('mallory deleted the log stream').first().waitFor();
     await picture(window(), 'explorer-deleted-stream');
+    await explorer.page.getByRole('tab', { name: 'Events' }).click();
   });
 
   const sessions = (count: number): Promise<void> =>
