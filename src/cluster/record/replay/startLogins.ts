@@ -5,7 +5,7 @@ import { partitionPoint } from '../../../log/ordering/binarySearch';
 import { logOf, placeOf, rowOf, type RecordLog } from '../recordLog';
 import { NumberList } from '../tables/columns';
 import { EventReader } from './eventReader';
-import type { RowRuns } from './rowRuns';
+import { RowRuns } from './rowRuns';
 
 const rowsPerStep = 32_768;
 /** How many events after a login its end is looked for. */
@@ -16,6 +16,9 @@ export class StartLogins {
   /** Unix µs, by the HSM's own clock. */
   readonly times = new NumberList();
   private readonly places = new NumberList();
+  /** All events in the order written, which need not be that of the file, and each login's run. */
+  private readonly rows = new RowRuns();
+  private readonly runs = new NumberList();
   private readonly fields = new EventReader();
   private logs: readonly RecordLog[] = [];
   private latest = -Infinity;
@@ -44,6 +47,7 @@ export class StartLogins {
   private readRows(log: number, from: number, to: number): void {
     const { fields } = this;
     const table = this.logs[log]?.table;
+    this.rows.add(log, from, to);
     for (let row = from; table !== undefined && row < to; row++) {
       fields.moveTo(table, row);
       const { command, ended } = fields.facts;
@@ -51,6 +55,7 @@ export class StartLogins {
       if (!(fields.time >= this.latest)) continue;
       this.times.add((this.latest = fields.time));
       this.places.add(placeOf(log, row));
+      this.runs.add(this.rows.logs.length - 1);
     }
   }
 
@@ -67,12 +72,15 @@ export class StartLogins {
   /** Whether its end is recorded on this HSM, which shows that the login was sent here first. */
   endsHere(login: number): boolean {
     const fields = this.eventOf(login);
-    const { table, row, startKey, session = 0 } = fields;
-    const connection = connectionOf(session);
-    for (let next = row + 1; next < Math.min(table.length, row + maxLookAhead); next++) {
-      fields.moveTo(table, next);
-      if (fields.startKey !== startKey || connectionOf(fields.session ?? 0) !== connection)
-        continue;
+    const { logs, firsts, ends } = this.rows;
+    const connection = connectionOf(fields.session ?? 0);
+    let [run, { row }] = [this.runs.at(login), fields];
+    for (let read = 1; read < maxLookAhead; read++) {
+      if (++row >= ends.at(run)) row = firsts.at(++run);
+      const table = run < logs.length ? this.logs[logs.at(run)]?.table : undefined;
+      if (table === undefined) break;
+      fields.moveTo(table, row);
+      if (connectionOf(fields.session ?? 0) !== connection) continue;
       const { command } = fields.facts;
       if (command === 'login' || command === 'connect') return false;
       if (command === 'logout' || command === 'finalize' || command === 'close-session')
