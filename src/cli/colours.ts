@@ -22,7 +22,7 @@ export function withColours(io: Io, { values: { color } }: CommandArgs): Io {
 /** Styles one line if colours are on. The caller must escape text from logs first. */
 export function styled(
   { hasColours }: Pick<Io, 'hasColours'>,
-  style: 'red' | 'magenta' | 'bold',
+  style: 'red' | 'magenta' | 'bold' | 'dim',
   text: string,
 ): string {
   // Newer Node.js versions would check standard output and override --color.

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { findingTotals, formatLevel, type Step } from '../../cluster/findings/finding';
+import { formatReview, frameOf } from '../../cluster/findings/incidentFrame';
 import { writtenReview, type Incident } from '../../cluster/findings/incidents';
-import { ruleText } from '../../cluster/findings/match';
 import type { Routine } from '../../cluster/findings/routine';
 import { rankOf } from '../../cluster/findings/rule';
 import { distinct, groupedBy } from '../../cluster/findings/series';
@@ -80,27 +80,22 @@ function titleOf({ level, isOngoing, headline, findings }: Incident, { io }: Sty
   return `${shown}: ${styled(io, 'bold', headline)} [${rules}]`;
 }
 
-function storyOf(incident: Incident, { clock }: Style): readonly string[] {
-  const { id, steps, moreFindings, why, innocent, advice, extent, lapsedReview, findings } =
-    incident;
-  const hasGaps = findings.slice(0, maxIncidents).some(({ gaps }) => gaps.length > 0);
+function storyOf(incident: Incident, { clock, io }: Style): readonly string[] {
+  const { id, steps, extent } = incident;
+  const { remarks, explanations } = frameOf(incident);
   const size =
     extent.findings === 1 ? l10n.t('1 finding') : l10n.t('{0} findings', extent.findings);
-  const lapse =
-    lapsedReview && l10n.t('It has grown since this review: {0}', ruleText(lapsedReview.reason));
-  const explained = [
-    [
-      l10n.t('Why it stands out:'),
-      hasGaps ? `${why} ${l10n.t('Missing events could change it.')}` : why,
-    ],
-    [l10n.t('Could be innocent:'), innocent],
-    [l10n.t('What to do:'), advice],
-    [l10n.t('Incident:'), `${id}, ${size}. ${lapse ?? ''}`],
-  ];
   return [
-    ...steps.map((step) => `  ${clock(step.time)}  ${sentenceOf(step)}`),
-    ...more(moreFindings),
-    ...aligned(explained.filter(([, text]) => text !== '')),
+    ...steps.flatMap((step) => {
+      const time = clock(step.time);
+      const why = step.why ? [`  ${' '.repeat(time.length)}  ${styled(io, 'dim', step.why)}`] : [];
+      return [`  ${time}  ${sentenceOf(step)}`, ...why];
+    }),
+    ...remarks.map((remark) => `  ${remark}`),
+    ...aligned([
+      ...explanations.map(({ label, text }) => [`${label}:`, text]),
+      [l10n.t('Incident:'), `${id}, ${size}.`],
+    ]),
   ];
 }
 
@@ -119,8 +114,7 @@ function reviewHint(incident: Incident): string {
 function reviewLines({ incidents }: Verdict, style: Style): readonly string[] {
   const reviewed = incidents.filter(({ review }) => review !== undefined);
   const lines = reviewed.slice(0, maxReviews).map(({ time, headline, review }) => {
-    const reason = ruleText(review?.reason ?? '');
-    const said = review?.by === undefined ? reason : `${reason} (${ruleText(review.by)})`;
+    const said = review === undefined ? '' : formatReview(review);
     return `  ${style.clock(time)}  ${l10n.t('{0}. Reason: {1}', headline, said)}`;
   });
   return section(

@@ -11,6 +11,8 @@ export interface Step {
   /** Unix µs. */
   readonly time: number;
   readonly sentence: string;
+  /** In an incident: why this step stands out, and what led up to it. */
+  readonly why?: string | undefined;
   /** The evidence, in time order. */
   readonly events: readonly Place[];
   /** The event that it is about. What was observed outside the events may have none. */

@@ -38,6 +38,8 @@ export interface Incident {
   readonly hsms: readonly string[];
   /** The evidence of its steps. */
   readonly events: readonly Place[];
+  /** The finding that the headline is mainly about. */
+  readonly lead: Finding | undefined;
   /** Highest level first, then in time order. */
   readonly findings: readonly Finding[];
   /** The review that has closed it, if any. */
@@ -144,6 +146,10 @@ export class FindingsIncident implements Incident {
     return this.facts.extent;
   }
 
+  get lead(): Finding | undefined {
+    return this.leading[0];
+  }
+
   /** The main finding, with how it began or, if it came first, what followed. */
   get headline(): string {
     const [main, ...others] = this.leading;
@@ -175,8 +181,11 @@ export class FindingsIncident implements Incident {
 
   get steps(): readonly Step[] {
     const steps = new Map<Place | Step, Step>();
-    for (const step of this.told.flatMap((finding) => finding.steps)) {
-      if (!steps.has(step.event ?? step)) steps.set(step.event ?? step, step);
+    for (const finding of this.told) {
+      for (const [at, step] of finding.steps.entries()) {
+        const why = at === 0 && isSerious(finding.level) ? finding.why : undefined;
+        if (!steps.has(step.event ?? step)) steps.set(step.event ?? step, { ...step, why });
+      }
     }
     const cited = new Set([...steps.values()].flatMap(({ events }) => events));
     for (const login of this.facts.logins) {
