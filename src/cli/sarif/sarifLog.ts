@@ -45,6 +45,7 @@ export interface SarifRun {
   readonly files: readonly FileResult[];
   /** About the run as a whole. */
   readonly notices?: readonly { readonly level: SarifLevel; readonly text: string }[];
+  readonly properties?: object;
 }
 
 /** Code scanning's limit on a rule's descriptions. */
@@ -65,7 +66,7 @@ export function fingerprinter(): (identity: string) => string {
  * https://docs.github.com/en/code-security/code-scanning/integrating-with-code-scanning/sarif-support-for-code-scanning
  */
 export async function* sarifParts(
-  { rules, results, files, notices = [] }: SarifRun,
+  { rules, results, files, notices = [], properties }: SarifRun,
   disk: Pick<Disk, 'read' | 'identify'>,
 ): AsyncIterable<string> {
   const indexes = new Map(rules.map(({ id }, index) => [id, index]));
@@ -85,6 +86,7 @@ export async function* sarifParts(
             ],
           },
         ],
+        properties,
         results: [],
       },
     ],
@@ -118,13 +120,14 @@ export async function* sarifParts(
   yield `${results.length === 0 ? '' : '\n      '}${frame.slice(inList)}\n`;
 }
 
+/** SARIF 2.1.0, 3.11.5: `{0}` is a placeholder, so a literal brace is doubled. */
 function message(text: string): { readonly text: string } {
-  return { text: withoutLinks(text) };
+  return { text: withoutLinks(text).replace(/[{}]/g, '$&$&') };
 }
 
 /** A team's rule may lack a text, and code scanning accepts no empty one. */
 function descriptor({ id, title, description, help, link, level }: SarifRule): object {
-  const short = (text: string): object => ({ text: withoutLinks(text).slice(0, maxDescription) });
+  const short = (text: string): object => ({ text: message(text).text.slice(0, maxDescription) });
   return {
     id,
     shortDescription: short(title || id),
