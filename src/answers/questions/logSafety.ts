@@ -51,7 +51,14 @@ function* weakSettings({ logGroup: subject, settings }: GroupSafety): Iterable<O
   if (retentionDays < minRetentionDays) {
     const headline = l10n.t('The log group keeps events for only {0}', formatDays(retentionDays));
     const level = retentionDays < minVerifiableDays ? 'medium' : undefined;
-    yield { rule: 'short-retention', subject, level, headline, sentence: `${headline}.` };
+    yield {
+      rule: 'short-retention',
+      subject,
+      level,
+      headline,
+      sentence: `${headline}.`,
+      amounts: { retentionDays },
+    };
   }
   if (!hasDeletionProtection) {
     const headline = l10n.t('The log group has no deletion protection');

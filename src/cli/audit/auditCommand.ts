@@ -1,4 +1,6 @@
 import * as l10n from '@vscode/l10n';
+import { clustersOf } from '../../answers/namedLog';
+import { noteText } from '../../answers/note';
 import type { Level } from '../../cluster/findings/rule';
 import { gate } from '../../cluster/findings/verdict';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
@@ -17,7 +19,8 @@ import { checkpointExitCode, checkpointOption, readCheckpointOption } from './ch
 import { findingsText } from './findingReports';
 import { findingsSarif } from './findingsSarif';
 import { readRulesFile, rulesOption } from './rulesOption';
-import { newsOf, readBaseline } from './sarifBaseline';
+import { baselineRefusal, newsOf } from './alerts';
+import { readBaseline } from './sarifBaseline';
 import { safetyOf, verdictOf } from '../../answers/questions/audit';
 import { reportOf } from '../../answers/questions/report';
 
@@ -96,6 +99,12 @@ export const audit: Command = {
     });
     if (cluster === undefined) return exitCodes.failed;
     const { set, record } = cluster;
+    const clusters = clustersOf(set.logs);
+    const refusal = baseline && baselineRefusal(baseline, clusters);
+    if (refusal !== undefined) {
+      tell(io, noteText({ file: earlier, sentence: refusal }));
+      return exitCodes.failed;
+    }
     const period = periodOf(words);
     if (!(record.first < period.to && record.last >= period.from)) {
       if (complaints.events > 0) tell(io, l10n.t('there are no events in this period.'));
@@ -109,7 +118,7 @@ export const audit: Command = {
       const safety = await safetyOf(set);
       const steps = verdictOf(set, given.rules, { ...period, where, checkpoint, safety });
       const verdict = watched(steps, l10n.t('Applying the rules'), io);
-      const news = newsOf(verdict, baseline);
+      const news = newsOf(verdict, baseline, clusters);
       const least = stringValue(words, 'fail-on') as Level | undefined;
       const result = least === undefined ? 'pass' : gate(news, least);
       if (result !== 'pass')

@@ -4,7 +4,9 @@ import type { EventOrigin } from '../../log/export/exportedEvent';
 import type { FileResult } from '../../answers/input/inputNotes';
 import type { Disk } from '../../answers/input/disk';
 import { sarifParts } from '../sarif/sarifLog';
-import { alertsOf, type Baseline } from './sarifBaseline';
+import { distinct } from '../../cluster/findings/series';
+import { alertsOf, auditedOf, baselineNotes } from './alerts';
+import type { Baseline } from './sarifBaseline';
 import { sarifFindings } from './sarifFindings';
 import type { LogSet } from '../../answers/logSet';
 import { clustersOf, placeIn, streamOfRow } from '../../answers/namedLog';
@@ -18,8 +20,11 @@ export function findingsSarif(
   files: readonly FileResult[],
   disk: Disk,
 ): AsyncIterable<string> {
-  const { results, ...run } = sarifFindings(verdict, alertsOf(verdict, baseline));
-  const [cluster] = clustersOf(logs);
+  const clusters = clustersOf(logs);
+  const [cluster] = clusters;
+  const alerts = alertsOf(verdict, baseline, clusters);
+  const notes = distinct([...verdict.notes, ...baselineNotes(verdict, baseline, alerts, clusters)]);
+  const { results, ...run } = sarifFindings({ ...verdict, notes }, alerts);
   const { input } = logs[0] ?? {};
   /** The place of a finding without an event. */
   const whole = input?.isFile === true ? { source: { file: input.name } } : { cluster };
@@ -36,5 +41,8 @@ export function findingsSarif(
       event === undefined ? undefined : logs[logOf(event)]?.log.table.sequence(rowOf(event)),
     related: related.map(originOf),
   }));
-  return sarifParts({ ...run, results: located, files }, disk);
+  return sarifParts(
+    { ...run, results: located, files, properties: auditedOf(verdict, clusters) },
+    disk,
+  );
 }

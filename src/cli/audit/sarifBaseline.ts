@@ -1,84 +1,47 @@
+/** Reads the SARIF of an earlier audit. */
 import * as l10n from '@vscode/l10n';
 import { readWhole, textOf } from '../../answers/input/wholeFile';
 import { noteText } from '../../answers/note';
-import { isOpen, type Finding } from '../../cluster/findings/finding';
-import {
-  isCovered,
-  noveltyOf,
-  type Novelty,
-  type Reported,
-  withoutReported,
-} from '../../cluster/findings/reported';
-import { levels } from '../../cluster/findings/rule';
-import { distinct, groupedBy } from '../../cluster/findings/series';
-import type { Verdict } from '../../cluster/findings/verdict';
+import type { Reported } from '../../cluster/findings/reported';
+import { coverNames, levels, type Covers } from '../../cluster/findings/rule';
+import { distinct } from '../../cluster/findings/series';
 import { readErrorMessage } from '../../sources/files/readErrors';
 import { type Io, tell } from '../io';
-import { fingerprinter, toolName } from '../sarif/sarifLog';
+import { toolName } from '../sarif/sarifLog';
 
-/** What an earlier audit reported, by fingerprint. */
-export type Baseline = ReadonlyMap<string, Reported>;
-
-/** An open finding, with what recognises it in a later run. */
-export interface Alert {
-  readonly finding: Finding;
-  readonly fingerprint: string;
-  readonly reported: Reported;
-  /** Undefined without a baseline. */
-  readonly novelty: Novelty | undefined;
+/** Which logs an audit read. It is stored in the properties of a SARIF run. */
+export interface Audited {
+  readonly clusters: readonly string[];
+  readonly hsms: readonly string[];
+  /** The end of its period, Unix µs, inclusive. */
+  readonly endUsecs: number;
 }
 
-/** The open findings of a verdict, in rank order. */
-export function alertsOf(
-  { findings, incidents }: Verdict,
-  baseline: Baseline | undefined,
-): readonly Alert[] {
-  const byId = new Map(incidents.map((incident) => [incident.id, incident]));
-  const fingerprintOf = fingerprinter();
-  const ofFirstVersion = [...(baseline?.values() ?? [])].filter((one) => one.isOfFirstVersion);
-  const byIncident = groupedBy(ofFirstVersion, ({ incident }) => incident);
-  const known = new Map(
-    (byIncident.size === 0 ? [] : incidents).map((incident) => [
-      incident.id,
-      distinct([incident.id, ...incident.names()]).flatMap((id) => byIncident.get(id) ?? []),
-    ]),
-  );
-  return findings.filter(isOpen).map((finding) => {
-    const { identity, otherIdentities, level, last, isState, incident } = finding;
-    const fingerprint = fingerprintOf(identity);
-    const through = isState ? undefined : byId.get(incident ?? '')?.extent.through;
-    const reported = { level, last, through, incident };
-    if (baseline === undefined) return { finding, fingerprint, reported, novelty: undefined };
-    // Another rule may have told the same commands.
-    const before = [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))]
-      .map((one) => baseline.get(one))
-      .find((one) => one !== undefined);
-    const isKnown = before === undefined && isCovered(finding, known.get(incident ?? '') ?? []);
-    const novelty = isKnown ? 'unchanged' : noveltyOf(finding, reported, before);
-    return { finding, fingerprint, reported, novelty };
-  });
+/** What an earlier audit reported. For the first version, its results stand in for `Audited`. */
+export interface Baseline extends Audited {
+  readonly isOfFirstVersion: boolean;
+  /** By fingerprint. */
+  readonly results: ReadonlyMap<string, Reported>;
 }
 
-/** What a verdict has that a baseline has not. */
-export function newsOf(verdict: Verdict, baseline: Baseline | undefined): Verdict {
-  if (baseline === undefined) return verdict;
-  const known = alertsOf(verdict, baseline).filter(({ novelty }) => novelty === 'unchanged');
-  return withoutReported(verdict, new Set(known.map(({ finding }) => finding)));
+interface WrittenLocation {
+  readonly physicalLocation?: { readonly artifactLocation?: { readonly uri?: unknown } };
+  readonly logicalLocations?: readonly { readonly fullyQualifiedName?: unknown }[];
 }
 
-/** The properties of a SARIF result from which `readBaseline` restores `reported`. */
-export function reportedProperties({ finding, reported }: Alert): object {
-  const { level, incident, last, through } = reported;
-  return { level, incident, ongoing: finding.isOngoing, lastUsecs: last, throughUsecs: through };
+interface WrittenResult {
+  readonly partialFingerprints?: { readonly primaryLocationLineHash: string };
+  readonly properties: Readonly<Record<string, unknown>>;
+  readonly locations?: readonly WrittenLocation[];
 }
 
 interface WrittenRun {
   readonly tool: { readonly driver: { readonly name: unknown } };
-  readonly results: readonly {
-    readonly partialFingerprints: { readonly primaryLocationLineHash: string };
-    readonly properties: Readonly<Record<string, unknown>>;
-  }[];
+  readonly properties?: Partial<Record<keyof Audited, unknown>>;
+  readonly results: readonly WrittenResult[];
 }
+
+class NoFingerprints extends Error {}
 
 /**
  * Reads the output of `audit --format sarif`.
@@ -93,7 +56,11 @@ export async function readBaseline(file: string, io: Io): Promise<Baseline | nul
     const sentence =
       text === undefined
         ? readErrorMessage(error, file)
-        : l10n.t('it is not a baseline. Use the output of an earlier “audit --format sarif”.');
+        : error instanceof NoFingerprints
+          ? l10n.t(
+              'it is from an older version, which wrote no fingerprints. Write a new baseline with “audit --format sarif”.',
+            )
+          : l10n.t('it is not a baseline. Use the output of an earlier “audit --format sarif”.');
     tell(io, noteText({ file, sentence }));
     return null;
   }
@@ -101,18 +68,58 @@ export async function readBaseline(file: string, io: Io): Promise<Baseline | nul
 
 /** @throws Error if the text is not the SARIF of an audit */
 export function baselineOf(text: string): Baseline {
-  const [{ tool, results }] = (JSON.parse(text) as { runs: [WrittenRun] }).runs;
+  const [{ tool, results, properties }] = (JSON.parse(text) as { runs: [WrittenRun] }).runs;
   if (tool.driver.name !== toolName) throw new TypeError('Another tool');
-  return new Map(
-    results.map(({ partialFingerprints, properties }) => {
-      const { lastUsecs, throughUsecs, ongoing } = properties;
-      const level = levels.find((one) => one === properties.level);
-      if (level === undefined) throw new TypeError('No level');
-      const through = typeof throughUsecs === 'number' ? throughUsecs : undefined;
-      const incident = typeof properties.incident === 'string' ? properties.incident : undefined;
-      const isOfFirstVersion = ongoing === undefined;
-      const reported = { level, last: Number(lastUsecs), through, incident, isOfFirstVersion };
-      return [partialFingerprints.primaryLocationLineHash, reported];
-    }),
+  const reported = new Map(results.map(reportedOf));
+  const isOfFirstVersion = typeof properties?.endUsecs !== 'number';
+  const audited = isOfFirstVersion
+    ? auditedBy(results, reported)
+    : {
+        clusters: stringsIn(properties.clusters),
+        hsms: stringsIn(properties.hsms),
+        endUsecs: Number(properties.endUsecs),
+      };
+  return { ...audited, isOfFirstVersion, results: reported };
+}
+
+function reportedOf({ partialFingerprints, properties }: WrittenResult): [string, Reported] {
+  if (partialFingerprints === undefined) throw new NoFingerprints();
+  const { lastUsecs, throughUsecs, ongoing } = properties;
+  const level = levels.find((one) => one === properties.level);
+  if (level === undefined) throw new TypeError('No level');
+  return [
+    partialFingerprints.primaryLocationLineHash,
+    {
+      level,
+      last: Number(lastUsecs),
+      through: typeof throughUsecs === 'number' ? throughUsecs : undefined,
+      incident: typeof properties.incident === 'string' ? properties.incident : undefined,
+      covers: coversIn(properties.covers),
+      isOfFirstVersion: ongoing === undefined,
+    },
+  ];
+}
+
+function coversIn(value: unknown): Covers | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  const counts = coverNames.map((name) => [name, (value as Covers)[name]] as const);
+  return Object.fromEntries(counts.filter(([, count]) => typeof count === 'number'));
+}
+
+function stringsIn(value: unknown): readonly string[] {
+  return Array.isArray(value) ? value.filter((one) => typeof one === 'string') : [];
+}
+
+/** What the results show of the logs that were read. */
+function auditedBy(results: readonly WrittenResult[], reported: Baseline['results']): Audited {
+  const locations = results.flatMap((result) => result.locations ?? []);
+  const uris = stringsIn(locations.map((one) => one.physicalLocation?.artifactLocation?.uri));
+  const streams = stringsIn(
+    locations.flatMap((one) => one.logicalLocations ?? []).map((one) => one.fullyQualifiedName),
   );
+  return {
+    clusters: distinct(uris.map((uri) => /\bcluster-[a-z0-9]{11,16}\b/.exec(uri)?.[0])),
+    hsms: distinct(streams.map((name) => name.replace(/\/record \d+$/, ''))),
+    endUsecs: [...reported.values()].reduce((most, { last }) => Math.max(most, last), -Infinity),
+  };
 }

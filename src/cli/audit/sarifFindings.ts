@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import type { Finding } from '../../cluster/findings/finding';
-import { ruleText } from '../../cluster/findings/match';
+import { guidanceOf, ruleText } from '../../cluster/findings/match';
 import type { Level, Rule } from '../../cluster/findings/rule';
 import { groupedBy } from '../../cluster/findings/series';
 import type { Verdict } from '../../cluster/findings/verdict';
 import type { Place } from '../../cluster/record/recordLog';
 import { formatInteger } from '../../log/text/quantities';
 import type { SarifLevel, SarifResult, SarifRule, SarifRun } from '../sarif/sarifLog';
-import { type Alert, reportedProperties } from './sarifBaseline';
+import { type Alert, reportedProperties } from './alerts';
 
 /** A SARIF result whose events are not yet located in their files. */
 export interface SarifFinding extends Omit<SarifResult, 'origin' | 'sequence' | 'related'> {
@@ -71,14 +71,13 @@ export function sarifFindings(verdict: Verdict, alerts: readonly Alert[]): Sarif
 }
 
 function sarifRule(rule: Rule): SarifRule {
-  const { id, title, description, advice = '', falsepositives, references, level } = rule;
-  const causes = falsepositives.map((cause) => ruleText(cause).replace(/\.?$/, '.'));
-  const innocent = causes.length === 0 ? [] : [l10n.t('Could be innocent:'), ...causes];
+  const { id, title, description, references, level } = rule;
+  const { advice, innocent } = guidanceOf(rule);
   return {
     id,
     title: ruleText(title),
     description: ruleText(description),
-    help: [ruleText(advice), ...innocent].join(' ').trim(),
+    help: `${advice} ${innocent && l10n.t('Could be innocent: {0}', innocent)}`.trim(),
     link: references.find((one) => one.startsWith('https://')),
     level: sarifLevels[level],
   };

@@ -39,7 +39,15 @@ const maxInHeadline = 2;
 
 /** `escrow exported 12 keys` */
 export function actionHeadline(rows: readonly ActionRow[]): string {
-  return clauseOf(rows, true);
+  const clause = clauseOf(rows, true);
+  return isOnUnnamedKeys(rows) ? `${clause} ${formatTimes(rows.length)}` : clause;
+}
+
+/** Whether there are several commands on keys, and none of their events names the key. */
+function isOnUnnamedKeys(rows: readonly ActionRow[]): boolean {
+  const verb = verbOf(rows[0]?.opcode ?? '');
+  const isOnKeys = verb !== undefined && verb !== 'changeQuorum' && rows[0]?.user === undefined;
+  return isOnKeys && rows.length > 1 && rows.every(({ handles }) => handles.length === 0);
 }
 
 /** `escrow exported 12 keys (7, 8, 9, 10, 11 and 7 more) in 4 minutes, wrapped with key 6.` */
@@ -51,12 +59,25 @@ export function actionSentence(rows: readonly ActionRow[]): string {
     clause =
       objects === rows.length
         ? l10n.t('{0} in {1}', clause, length)
-        : l10n.t('{0}, {1} in {2}', clause, formatTimes(rows.length), length);
+        : objects === 1
+          ? l10n.t('{0} {1} in {2}', clause, formatTimes(rows.length), length)
+          : l10n.t('{0} with {1} commands in {2}', clause, formatInteger(rows.length), length);
   }
+  return withWrapping(clause, rows);
+}
+
+/** Ends a sentence about commands with the wrapping keys that the log shows. */
+export function withWrapping(clause: string, rows: readonly ActionRow[]): string {
   const wrapping = rows.flatMap(({ labelledWrappingKey }) => labelledWrappingKey ?? []);
-  return wrapping.length === 0
-    ? `${clause}.`
-    : l10n.t('{0}, wrapped with {1}.', clause, formatKeys(wrapping));
+  if (wrapping.length === 0) return `${clause}.`;
+  if (wrapping.length === rows.length)
+    return l10n.t('{0}, wrapped with {1}.', clause, formatKeys(wrapping));
+  return l10n.t(
+    '{0}. The log shows the wrapping key of {1} of these: {2}.',
+    clause,
+    formatInteger(wrapping.length),
+    formatKeys(wrapping),
+  );
 }
 
 /** `a`, `a and b`, `12 users (a, b, …)` */
@@ -79,12 +100,11 @@ function clauseOf(rows: readonly ActionRow[], isShort: boolean): string {
   if (first === undefined) return '';
   const { opcode } = first;
   const by = formatSenders(rows);
-  const keys = formatKeys(
-    rows.flatMap(({ labelledKeys }) => labelledKeys),
-    isShort,
-  );
+  const named = rows.flatMap(({ labelledKeys }) => labelledKeys);
+  const keys = isOnUnnamedKeys(rows) ? l10n.t('keys') : formatKeys(named, isShort);
   const whom = formatUsers(distinct(rows.map(({ user }) => user)), isShort);
-  const hsm = formatName(first.hsm);
+  const hsms = distinct(rows.map((row) => row.hsm));
+  const hsm = hsms.length === 1 ? formatName(first.hsm) : l10n.t('{0} HSMs', hsms.length);
   switch (verbOf(opcode) ?? opcode) {
     case 'create':
       return l10n.t('{0} created {1}', by, keys);
@@ -107,18 +127,24 @@ function clauseOf(rows: readonly ActionRow[], isShort: boolean): string {
     case 'deleteUser':
       return l10n.t('{0} deleted {1}', by, whom);
     case 'resetPassword':
-      if (first.isOwnAccount === true) return l10n.t('{0} changed its own password', by);
-      return first.by === undefined
-        ? l10n.t('{0} changed the password of {1}', by, whom)
-        : l10n.t('{0} reset the password of {1}', by, whom);
+      if (first.isOwnAccount === true)
+        return rows.every((row) => row.by === first.by)
+          ? l10n.t('{0} changed its own password', by)
+          : l10n.t('{0} changed their own passwords', by);
+      if (first.by === undefined) return l10n.t('{0} changed the password of {1}', by, whom);
+      return rows.every(({ user }) => user === first.user)
+        ? l10n.t('{0} reset the password of {1}', by, whom)
+        : l10n.t('{0} reset the passwords of {1}', by, whom);
     case 'changeQuorum':
       return l10n.t('{0} changed the quorum', by);
     case 'CN_EXTRACT_MASKED_OBJECT_USER':
       return l10n.t('{0} copied {1} out of {2}', by, keys, hsm);
     case 'CN_ZEROIZE':
-      return l10n.t('{0} was erased', hsm);
+      return hsms.length === 1 ? l10n.t('{0} was erased', hsm) : l10n.t('{0} were erased', hsm);
     case 'CN_INIT_TOKEN':
-      return l10n.t('{0} was initialised', hsm);
+      return hsms.length === 1
+        ? l10n.t('{0} was initialised', hsm)
+        : l10n.t('{0} were initialised', hsm);
     default:
       return l10n.t('{0} ran {1} on {2}', by, formatName(opcode), hsm);
   }

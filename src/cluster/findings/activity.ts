@@ -6,6 +6,7 @@ import { IntegerList, none } from '../record/tables/columns';
 import type { Login } from '../record/tables/loginColumns';
 import type { Verb } from './actionWords';
 import type { RecordFacts } from './recordFacts';
+import { isMost } from './series';
 import { ActionRow } from './tables/actionTable';
 import { loginRow, type LoginRow } from './tables/loginTable';
 import { Tally } from './tally';
@@ -27,6 +28,8 @@ export interface Act {
   readonly object: ObjectClass;
   /** Tells apart the acts that share a verb: the opcode of `run`, and the failure of `fail`. */
   readonly detail?: string | undefined;
+  /** Whether its keys only count as persistent, because the log does not show their kind. */
+  readonly isKindUnknown?: boolean;
 }
 
 /** Accounts that a job creates over and over. */
@@ -39,6 +42,9 @@ export interface Family {
 
 /** An account by its name, or a family. Undefined for the service and for unknown senders. */
 export type Subject = string | Family | undefined;
+
+/** How many acts are asked about the kind of their keys. */
+const maxSample = 64;
 
 /** Some acts of an activity, [from, to). */
 export interface Range {
@@ -117,6 +123,18 @@ export class Activity implements Act {
   /** The same for all activities with the same act. */
   get kind(): string {
     return `${this.verb} ${this.object} ${this.detail ?? ''}`;
+  }
+
+  get isKindUnknown(): boolean {
+    const { object, tally } = this;
+    if (object !== 'persistent keys') return false;
+    const length = Math.min(tally.count, maxSample);
+    const sample = Array.from({ length }, (_, at) =>
+      this.rowAt(Math.floor((at * tally.count) / length)),
+    );
+    // A key that is older than the log has outlasted its connection.
+    const unknown = sample.filter(({ key, keyKind }) => key?.made && keyKind === undefined);
+    return isMost(unknown.length, length);
   }
 
   /** Unix µs. */

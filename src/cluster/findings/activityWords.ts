@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { capitalised } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
-import { actionHeadline, actionSentence, formatSenders } from './actionWords';
+import { actionHeadline, actionSentence, formatSenders, withWrapping } from './actionWords';
 import type { Act, Activity } from './activity';
 import { formatKeys } from './keyWords';
 import type { Telling } from './match';
@@ -22,10 +22,11 @@ type Tense = 'present' | 'past' | 'gerund';
 
 /** `exports session keys`, `exported session keys`, `exporting session keys` */
 export function formatActivity(
-  { verb, object, detail = '' }: Act,
+  { verb, object, detail = '', isKindUnknown }: Act,
   tense: Tense = 'present',
 ): string {
-  const keys = object === 'session keys' ? l10n.t('session keys') : l10n.t('persistent keys');
+  const lasting = isKindUnknown ? l10n.t('keys that may be persistent') : l10n.t('persistent keys');
+  const keys = object === 'session keys' ? l10n.t('session keys') : lasting;
   const users = object === 'admins' ? l10n.t('admins') : l10n.t('users');
   const of = (what: string, present: string, past: string, gerund: string): string =>
     l10n.t({ present, past, gerund }[tense], what);
@@ -88,9 +89,7 @@ export function tellActs(activity: Activity, rows: readonly ActionRow[]): Tellin
   const did = `${who} ${formatCounted(activity, rows)}`;
   const headline =
     rows.length === 1 ? did : l10n.t('{0} in {1}', did, formatLength(lengthOf(rows)));
-  const wrapping = verb === 'export' ? rows.flatMap((row) => row.labelledWrappingKey ?? []) : [];
-  if (wrapping.length === 0) return tellClause(headline);
-  return { headline, sentence: l10n.t('{0}, wrapped with {1}.', headline, formatKeys(wrapping)) };
+  return { headline, sentence: withWrapping(headline, rows) };
 }
 
 /** `imported 200 session keys`, `logged in 150 times` */

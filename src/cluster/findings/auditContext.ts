@@ -1,6 +1,7 @@
 import type { Steps } from '../../log/slices';
 import { rowOf } from '../record/recordLog';
 import type { Activity, Family, Subject } from './activity';
+import type { Facts } from './detector';
 import { familiesOf } from './families';
 import { readOtherActivities, type History } from './history';
 import type { RecordFacts } from './recordFacts';
@@ -8,6 +9,8 @@ import { bundledThresholds, type Rule, type RuleId, type RuleSet, type Threshold
 import { day, dayOf, daysOf, groupedBy, runsOf, type Timed } from './series';
 import { bySubject, mended } from './subjects';
 import { amount } from './values';
+
+type Departure = Pick<Facts, 'activity' | 'rows'>;
 
 /** What the detectors work on: the activities, the rules that are on, and their thresholds. */
 export class AuditContext {
@@ -22,6 +25,7 @@ export class AuditContext {
   /** The end of the cluster's set-up, Unix µs; -Infinity if the log does not show it. */
   private readonly setUpEnd: number;
   private readonly known = new Map<unknown, unknown>();
+  private departures: ReadonlyMap<Subject, readonly Departure[]> = new Map();
 
   private constructor(
     readonly facts: RecordFacts,
@@ -96,6 +100,32 @@ export class AuditContext {
     const { occasionPause, habitOccasions } = this.thresholds;
     const isFamily = typeof activity.subject === 'object';
     return isFamily && [...activity.runs(occasionPause)].length > habitOccasions;
+  }
+
+  /** Marks the acts of incidents, once all are found. */
+  setApart(departures: readonly Departure[]): void {
+    this.departures = groupedBy(departures, ({ activity }) => activity?.subject);
+  }
+
+  /** An activity without its acts in incidents. For words only: no detector knows those yet. */
+  usualOf(activity: Activity): Activity {
+    let usual = this.known.get(activity) as Activity | undefined;
+    if (usual !== undefined) return usual;
+    const { subject, kind, tally } = activity;
+    const own = this.departures.get(subject)?.filter((one) => one.activity?.kind === kind) ?? [];
+    const apart = new Set(own.flatMap(({ rows }) => rows.map(({ event }) => event)));
+    usual =
+      apart.size === 0 ? activity : activity.filtered((at) => !apart.has(tally.places.at(at)));
+    this.known.set(activity, usual);
+    return usual;
+  }
+
+  /** The times of an activity's usual acts before a time, without the set-up if enough is left. */
+  usualTimes(activity: Activity, until = Infinity): Float64Array {
+    const { times, tally } = this.usualOf(activity);
+    const end = tally.indexAt(until);
+    const later = times.subarray(tally.indexAt(this.setUpEnd), end);
+    return daysOf(later, 2) >= 2 ? later : times.subarray(0, end);
   }
 
   /** On how many days a subject had been at work before a time, going by its most regular activity. */

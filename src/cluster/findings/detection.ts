@@ -2,16 +2,16 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../log/slices';
 import type { Place } from '../record/recordLog';
 import type { AuditContext } from './auditContext';
-import type { Detector, Facts } from './detector';
+import type { Detector, Facts, Guidance } from './detector';
 import { exposureOf } from './exposure';
-import { byLevel } from './incidents';
+import { byLevel } from './finding';
 import { gradeOf } from './levels';
-import { ruleText, type Match } from './match';
+import { guidanceOf, ruleText, type Match } from './match';
 import { unmetNeed } from './notTested';
 import { detectors } from './registry';
 import { isRule } from './rule';
 import { addTo, endOf, groupedBy, startOf, visitInSteps } from './series';
-import { ruleOf, weightOf } from './stakes';
+import { deedOf, ruleOf, weightOf } from './stakes';
 import { actionsIn } from './tables/actionTable';
 
 /** What a detector found, with its place in the registry. */
@@ -52,8 +52,16 @@ function matchOf(detector: Detector, found: Facts, context: AuditContext): Match
     const exposure = isExport ? exposureOf(actionsIn(rows), context.facts) : undefined;
     return exposure === undefined ? reason : `${reason ?? ruleText(rule.description)} ${exposure}`;
   };
+  const guidance = (): Guidance | undefined => {
+    // Many acts call for the same as one of them.
+    const fitting = activity?.verb === 'create' ? 'surge' : own;
+    const other = isRule(rule, 'burst', 'spree') ? fitting && context.rule(fitting) : undefined;
+    return detector.guidance?.(found, context) ?? (other && guidanceOf(other));
+  };
   return {
     alsoExcusedBy: own,
+    deed: activity && found.question !== 'stopped' ? deedOf(activity) : undefined,
+    guidance,
     ...found,
     rule,
     ...gradeOf(((stake && context.rule(stake)) ?? rule).level, [...lowered, isSetUp && 'set-up']),

@@ -33,6 +33,8 @@ export interface Facts<Row extends FactRow = FactRow> {
   readonly rule: RuleId;
   /** In time order, at least one. Exceptions and the audited period apply row by row. */
   readonly rows: readonly Row[];
+  /** Further rows that its words count. */
+  readonly evidence?: readonly FactRow[] | undefined;
   /** Whose acts the rows are. An act that several findings share is told by the highest. */
   readonly activity?: Activity | undefined;
   readonly question?: Question | undefined;
@@ -51,6 +53,10 @@ export interface Facts<Row extends FactRow = FactRow> {
   readonly size?: number | undefined;
   /** The rows of its later occasions, if it is the start of a routine. */
   readonly repeats?: (() => readonly Row[]) | undefined;
+  /** For the start of a routine: how often it has happened. */
+  readonly occasions?: (() => number) | undefined;
+  /** Findings with the same value here can be told as one. By default the kind of their act. */
+  readonly deed?: string | undefined;
   /** A rule on the same table whose exceptions cover this too. */
   readonly alsoExcusedBy?: RuleId | undefined;
   /** Findings of different subjects with the same value here are one incident if they coincide. */
@@ -61,6 +67,12 @@ export interface Facts<Row extends FactRow = FactRow> {
    * - `none`: it sums up too long a time to join others.
    */
   readonly joins?: 'hsm' | 'start' | 'none' | undefined;
+}
+
+/** Sentences for the user, translated. */
+export interface Guidance {
+  readonly advice?: string | undefined;
+  readonly innocent?: string | undefined;
 }
 
 /** What a detector cannot do without. A threshold names the length that the log must have. */
@@ -87,4 +99,6 @@ export interface Detector<Found extends Facts = Facts> {
   tell(found: Found, rows: Found['rows'], context: AuditContext): Telling;
   /** Why it stands out; by default the rule's description. */
   why?(found: Found, context: AuditContext): string | undefined;
+  /** Replaces the rule's advice or innocent explanation where those do not fit. */
+  guidance?(found: Found, context: AuditContext): Guidance | undefined;
 }

@@ -124,6 +124,13 @@ export class EventScan {
     return this.inOrder(this.refused);
   }
 
+  /** The refused logins and failed commands that are copies of another HSM's. */
+  failedCopies(): readonly Place[] {
+    const isCopy = (place: Place): boolean =>
+      this.record.copyOf(logOf(place), rowOf(place)) !== undefined;
+    return [this.refused, this.failed].flatMap(({ places }) => [...places.values().filter(isCopy)]);
+  }
+
   /** All failures other than refused logins. */
   failures(): Steps<TimedEvents> {
     return this.inOrder(this.failed);

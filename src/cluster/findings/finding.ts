@@ -4,7 +4,17 @@ import type { Place } from '../record/recordLog';
 import type { Gap } from '../record/tables/hsms';
 import type { Measure, Question } from './detector';
 import type { Lowering } from './levels';
-import { type Exception, type Level, type Review, type Rule, type Where, levels } from './rule';
+import {
+  levels,
+  rankOf,
+  type Exception,
+  type Level,
+  type Review,
+  type Rule,
+  type Where,
+} from './rule';
+import type { ActionRow } from './tables/actionTable';
+import type { FactRow, LoginEvent } from './tables/factTable';
 
 /** One line in the story of an incident. */
 export interface Step {
@@ -49,6 +59,15 @@ export interface Finding extends Step {
   readonly keyPhrase?: string | undefined;
   /** Why it stands out, in numbers where there are any. */
   readonly why: string;
+  /** What to do, and what else could explain it; empty if its rule does not say. */
+  readonly advice: string;
+  readonly innocent: string;
+  /** Findings with the same value here can be told as one. */
+  readonly deed: string | undefined;
+  /** For a habit that it tells once: how often that has happened. Otherwise 1. */
+  readonly occasions: number;
+  /** Whether it is about an HSM as a whole. */
+  readonly isAboutHsm: boolean;
   /** The time of its first event, Unix µs. For a state without a known start, the end of the period. */
   readonly time: number;
   readonly last: number;
@@ -62,6 +81,13 @@ export interface Finding extends Step {
   readonly events: readonly Place[];
   /** The evidence, and every command in between. */
   readonly allEvents: readonly Place[];
+  /** Its successful commands. */
+  readonly acts: readonly ActionRow[];
+  /** Its rows, with those before the audited period. */
+  readonly allRows: readonly FactRow[];
+  /** For a habit that it tells once: the later rows that no other incident or exception has. */
+  readonly laterRows: readonly FactRow[];
+  readonly logins: readonly LoginEvent[];
   readonly users: readonly string[];
   /** Key handles in decimal, wrapping keys included. */
   readonly keys: readonly string[];
@@ -78,6 +104,18 @@ export interface Finding extends Step {
   readonly review: Review | undefined;
   /** What it adds to the story of an incident. */
   readonly steps: readonly Step[];
+  /** Itself with the rows of other findings of the same deed. */
+  including(others: readonly Finding[]): Finding;
+}
+
+/** Whether findings of a level make an incident. Lower ones alone are only changes. */
+export function isSerious(level: Level): boolean {
+  return rankOf(level) >= rankOf('medium');
+}
+
+/** Highest first. */
+export function byLevel(one: { readonly level: Level }, other: { readonly level: Level }): number {
+  return rankOf(other.level) - rankOf(one.level);
 }
 
 /** Whether a finding still calls for attention. */

@@ -7,11 +7,11 @@ import { detected } from './detection';
 import type { Search } from './detector';
 import { conditionMatches } from './detectors/conditions';
 import { excuser } from './exceptions';
-import { isOpen } from './finding';
+import { isSerious, isOpen } from './finding';
+import { formerIncidentNotes } from './formerIncidents';
 import { groupFindings } from './grouping';
 import { withHabitsFolded } from './habits';
 import { readHistory } from './history';
-import { isSerious } from './incidents';
 import { gradeOf } from './levels';
 import { observedInListings } from './listed/listedFindings';
 import { MatchFinding, type Match } from './match';
@@ -21,8 +21,19 @@ import { RecordFacts } from './recordFacts';
 import { routineOf } from './routine';
 import { usesCondition, type Rule, type RuleSet } from './rule';
 import { resolveWhere } from './ruleValues';
-import { addTo, day, dayOf, distinct, endOf, groupedBy, startOf, visitInSteps } from './series';
-import { ruleOf } from './stakes';
+import { restOfLogins } from './sameLogin';
+import {
+  addTo,
+  byTime,
+  day,
+  dayOf,
+  distinct,
+  endOf,
+  groupedBy,
+  startOf,
+  visitInSteps,
+} from './series';
+import { deedOf, ruleOf } from './stakes';
 import { actionsIn } from './tables/actionTable';
 import type { FactRow } from './tables/factTable';
 import { ranked, type NotTested, type Verdict, type VerdictScope } from './verdict';
@@ -64,9 +75,12 @@ export function* verdictInSteps(
       yield* collect(conditionMatches(rule, context), byCondition);
   }
   notTested.push(...observedNotTested(observed, rules.rules));
+  const asFound = withHabitsFolded(yield* detected(context), context);
+  const byDetector = [...asFound, ...restOfLogins(asFound, context)];
+  context.setApart(byDetector.filter(isDeparture));
   const found = withoutOverlap(
     withHabitsFolded(byCondition, context),
-    withRepeats(withHabitsFolded(yield* detected(context), context), from),
+    withRepeats(byDetector, from),
   );
   const notes = [
     ...observed.flatMap((one) => one.notes ?? []),
@@ -81,11 +95,26 @@ export function* verdictInSteps(
   yield* visitInSteps(found, add, 256);
   yield* visitInSteps(yield* routineChanges(found, context), add, 256);
   yield* visitInSteps(observedMatches(observed, rules.rules, facts, to, all), add, 256);
+  const repeats = groupedBy(all, ({ match, exception }) =>
+    exception ? undefined : match.repeatOf,
+  );
+  for (const finding of all.filter(({ level }) => isSerious(level))) {
+    const { match } = finding;
+    finding.findLater = () =>
+      match.repeats?.().filter((row) => excuse(match, row) === undefined) ??
+      repeats
+        .get(match)
+        ?.flatMap(({ rows }) => rows)
+        .sort(byTime) ??
+      [];
+  }
   const incidents = yield* groupFindings(all, rules.reviews ?? [], context);
   const findings = inPeriod(all, from);
   facts.scan.release();
   yield;
   const order = ranked(findings, incidents);
+  const reviewed = (rules.reviews ?? []).map(({ incident }) => incident);
+  notes.push(...formerIncidentNotes({ ...order, context, from, isPart }, reviewed));
   return {
     from,
     to,
@@ -99,7 +128,16 @@ export function* verdictInSteps(
     differingCopies,
     facts,
     history,
+    context,
   };
+}
+
+/** Whether its acts are a part of an incident, and so say nothing about what is usual. */
+function isDeparture({ level, question, occasions, lowered }: Match): boolean {
+  const beginsRoutine = question === 'new' && occasions !== undefined;
+  return (
+    (isSerious(level) || lowered.includes('same-login')) && question !== 'stopped' && !beginsRoutine
+  );
 }
 
 /** Adds the later occasions of each serious routine that began before the period. */
@@ -117,6 +155,7 @@ function withRepeats(matches: readonly Match[], from: number): readonly Match[] 
         repeatOf: match,
         isContext: true,
         joins: 'none',
+        deed: undefined,
       },
     ];
   });
@@ -150,7 +189,9 @@ function* routineChanges(found: readonly Match[], context: AuditContext): Steps<
       const grade = gradeOf(rule.level);
       if (
         rows.length > 0 &&
-        changes.push({ rule, ...grade, rows, tell, isContext: true }) % 64 === 0
+        changes.push({ rule, ...grade, rows, tell, isContext: true, deed: deedOf(activity) }) %
+          64 ===
+          0
       )
         yield;
     }

@@ -1,11 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../log/slices';
 import type { AuditContext } from './auditContext';
-import type { Step } from './finding';
-import { isSerious, type IncidentFacts } from './incidents';
+import { coversOf, lastOf } from './coverage';
+import { isSerious, type Step } from './finding';
+import type { Extent, IncidentFacts } from './incidents';
 import type { MatchFinding } from './match';
 import { formatName } from './names';
-import { idOf, latestOf, namesOf, reviewOf } from './reviews';
+import { idOf, latestOf, namesOf, standingOf } from './reviews';
 import type { Review } from './rule';
 import { addTo, byTime, day, groupedBy, visitInSteps } from './series';
 
@@ -49,26 +50,24 @@ export function* groupFindings(
     const reviewed = [own, ...former].filter((name) => reviewsOf.has(name));
     const [id = own, ...formerIds] = reviewed;
     const given = reviewed.map((name) => reviewsOf.get(name) ?? []);
-    const review = reviewOf(members, given, context);
-    const through = members.reduce(
-      (most, one) => Math.max(most, latestOf(one, context)),
-      -Infinity,
-    );
-    for (const finding of members) Object.assign(finding, { incident: id, review });
-    const lapsedReview = review === undefined ? given[0]?.at(-1) : undefined;
-    const extent = { findings: members.length, through };
+    const standing = standingOf(members, given, context);
+    for (const finding of members)
+      Object.assign(finding, { incident: id, review: standing.review });
+    let extent: Extent | undefined;
     groups.push({
-      id,
-      names,
-      formerIds,
-      review,
-      lapsedReview,
-      extent,
+      ...{ id, names, formerIds, context, ...standing },
+      extent: () => (extent ??= extentOf(members, context)),
       logins: loginSteps(members),
     });
   };
   yield* visitInSteps(all, group, 64);
   return groups;
+}
+
+function extentOf(members: readonly MatchFinding[], context: AuditContext): Extent {
+  const latest = members.reduce((most, one) => Math.max(most, latestOf(one, context)), -Infinity);
+  const through = Math.max(latest, lastOf(members));
+  return { findings: members.length, through, latest, covers: coversOf(members, context) };
 }
 
 /**

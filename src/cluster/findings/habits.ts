@@ -64,6 +64,7 @@ function folded(matches: readonly Match[], context: AuditContext): readonly Matc
       : l10n.t('This has happened {0}.', formatTimes(starts.length));
   const told: Match = {
     ...first,
+    occasions: () => starts.length,
     why: () => `${first.why?.() ?? ruleText(first.rule.description)} ${habit}`,
   };
   const grade = gradeOf(first.level, ['repeat']);
@@ -72,6 +73,7 @@ function folded(matches: readonly Match[], context: AuditContext): readonly Matc
     lowered: [...first.lowered, ...grade.lowered],
     why: () => habit,
     repeatOf: told,
+    deed: undefined,
   };
   const rest = repeats.length <= maxRepeats ? repeats : [joined(repeats, first)];
   return [told, ...kept, ...rest.map((one) => ({ ...one, ...lowered }))];

@@ -15,7 +15,7 @@ export interface Frame {
 const maxAsked = 20;
 
 export function frameOf(incident: Incident): Frame {
-  const { moreFindings, findings, review, lapsedReview, advice, innocent } = incident;
+  const { moreFindings, findings, review, lapsedReview, news, advice, innocent } = incident;
   const hasGaps = findings.slice(0, maxAsked).some(({ gaps }) => gaps.length > 0);
   const remarks = [
     moreFindings === 1 && l10n.t('It has 1 more finding.'),
@@ -23,6 +23,7 @@ export function frameOf(incident: Incident): Frame {
     hasGaps && l10n.t('Missing events could change it.'),
   ];
   const explanations = [
+    { label: l10n.t('New since review'), text: lapsedReview ? formatNews(news) : '' },
     review === undefined
       ? { label: l10n.t('What to do'), text: advice }
       : { label: l10n.t('Reviewed'), text: formatReview(review) },
@@ -33,6 +34,11 @@ export function frameOf(incident: Incident): Frame {
     remarks: remarks.filter((remark) => remark !== false),
     explanations: explanations.filter(({ text }) => text !== ''),
   };
+}
+
+/** `keys 7 and 8; user mallory.` */
+export function formatNews(news: readonly string[]): string {
+  return `${news.join('; ') || l10n.t('further findings')}.`;
 }
 
 /** `Ticket 4711 (Security)` */

@@ -1,10 +1,11 @@
 import { formatUtc } from '../../log/time/moments';
 import type { Place } from '../record/recordLog';
-import type { Finding, Step } from './finding';
-import { joinHeadlines } from './headlines';
-import { ruleText } from './match';
-import { isRule, rankOf, type Level, type Review } from './rule';
+import { adviceOn } from './advice';
+import type { AuditContext } from './auditContext';
+import { byLevel, isSerious, type Finding, type Step } from './finding';
+import { isRule, type Covers, type Level, type Review } from './rule';
 import { byTime, distinct } from './series';
+import { deedsOf, headlineOf, stepsOf, type Deed, type Told } from './story';
 
 /** Findings that belong together. Its sentences contain names from the log, made printable. */
 export interface Incident {
@@ -24,7 +25,7 @@ export interface Incident {
   readonly steps: readonly Step[];
   /** How many findings `steps` leaves out. */
   readonly moreFindings: number;
-  /** Why it stands out. */
+  /** Why its main finding stands out. */
   readonly why: string;
   /** What else could explain it; empty if its rule does not say. */
   readonly innocent: string;
@@ -44,17 +45,29 @@ export interface Incident {
   readonly findings: readonly Finding[];
   /** The review that has closed it, if any. */
   readonly review: Review | undefined;
-  /** A review that no longer holds, because the incident has gained a finding. */
+  /** A review that no longer holds, because the incident has grown. */
   readonly lapsedReview: Review | undefined;
-  /** The values with which a review closes it as it stands. `through` is in Unix µs, inclusive. */
-  readonly extent: { readonly findings: number; readonly through: number };
+  /** What is new since that review, in phrases. */
+  readonly news: readonly string[];
+  /** The values with which a review closes it as it stands. */
+  readonly extent: Extent;
+}
+
+export interface Extent {
+  readonly findings: number;
+  /** Its last event, and the start of its latest occasion. Unix µs, inclusive. */
+  readonly through: number;
+  readonly latest: number;
+  readonly covers: Covers;
 }
 
 /** What an incident keeps when only some of its findings are shown. */
 export type IncidentFacts = Pick<
   Incident,
-  'id' | 'names' | 'formerIds' | 'review' | 'lapsedReview' | 'extent'
+  'id' | 'names' | 'formerIds' | 'review' | 'lapsedReview' | 'news'
 > & {
+  extent(): Extent;
+  readonly context: AuditContext;
   /** The logins in which its findings happened. */
   readonly logins: readonly Step[];
 };
@@ -65,12 +78,8 @@ export function writtenReview(
   reason: string,
 ): object {
   const through = `${formatUtc(extent.through).replace(' ', 'T')}Z`;
-  return { incident: id, findings: extent.findings, through, reason };
+  return { incident: id, findings: extent.findings, through, covers: extent.covers, reason };
 }
-
-const maxTold = 12;
-/** How many different rules an explanation draws on. */
-const maxReasons = 2;
 
 /** Tells the story of some findings. */
 export class FindingsIncident implements Incident {
@@ -81,9 +90,9 @@ export class FindingsIncident implements Incident {
   readonly isOngoing: boolean;
   /** 1 if something serious is failing now, and 2 if the log has changed, because all else rests on it. */
   readonly urgency: number;
-  /** The highest finding of each rule, highest first. */
-  readonly leading: readonly Finding[];
-  private known: readonly number[] | undefined;
+  private knownWeights: readonly number[] | undefined;
+  private knownDeeds: readonly Deed[] | undefined;
+  private knownSteps: Told | undefined;
 
   constructor(
     readonly facts: IncidentFacts,
@@ -98,13 +107,6 @@ export class FindingsIncident implements Incident {
     this.urgency = serious.some(({ rule }) => isRule(rule, 'log-changed'))
       ? 2
       : Number(serious.some(({ isOngoing }) => isOngoing));
-    const rules = new Set<string>();
-    this.leading = this.findings
-      .filter(({ rule }) => rules.size < rules.add(rule.id).size)
-      .sort(
-        (one, other) =>
-          byLevel(one, other) || weightOf(other) - weightOf(one) || byTime(other, one),
-      );
   }
 
   get id(): string {
@@ -121,15 +123,18 @@ export class FindingsIncident implements Incident {
 
   /** What ranks it among incidents of its level, the most telling first. */
   get weights(): readonly number[] {
-    const serious = this.leading.filter(({ level }) => isSerious(level));
-    return (this.known ??= [
+    if (this.knownWeights !== undefined) return this.knownWeights;
+    const rules = new Set<string>();
+    const leading = this.findings.filter(({ rule }) => rules.size < rules.add(rule.id).size);
+    const serious = leading.filter(({ level }) => isSerious(level));
+    return (this.knownWeights = [
       serious.length,
       Number(
         serious.some(({ rule }) =>
           isRule(rule, 'key-exported', 'key-deleted', 'admin-changed', 'quorum-changed'),
         ),
       ),
-      this.leading.length,
+      leading.length,
       serious.reduce((most, { basis }) => Math.max(most, basis.measure?.days ?? 0), 0),
     ]);
   }
@@ -142,83 +147,52 @@ export class FindingsIncident implements Incident {
     return this.facts.lapsedReview;
   }
 
-  get extent(): Incident['extent'] {
-    return this.facts.extent;
+  get news(): readonly string[] {
+    return this.facts.news;
+  }
+
+  get extent(): Extent {
+    return this.facts.extent();
+  }
+
+  private get deeds(): readonly Deed[] {
+    return (this.knownDeeds ??= deedsOf(this.findings));
   }
 
   get lead(): Finding | undefined {
-    return this.leading[0];
+    return this.deeds[0]?.whole;
   }
 
-  /** The main finding, with how it began or, if it came first, what followed. */
   get headline(): string {
-    const [main, ...others] = this.leading;
-    if (main === undefined) return '';
-    // A weak circumstance is a step, and no part of the headline.
-    const apart = others.filter(
-      ({ event, time, isCircumstantial, level }) =>
-        event !== main.event && time !== main.time && (!isCircumstantial || isSerious(level)),
-    );
-    const before = apart.filter(({ time }) => time < main.time).sort(byTime);
-    // A user's change of its own password is seldom how a story begins.
-    const isOwnChange = ({ rule, users }: Finding): boolean =>
-      isRule(rule, 'user-changed') && users.length === 1;
-    const causes = before.filter((one) => !isOwnChange(one));
-    const users = new Set(main.users);
-    const cause = causes.find((one) => one.users.some((user) => users.has(user))) ?? causes[0];
-    const other = cause ?? before[0] ?? apart[0];
-    if (other === undefined) return main.headline;
-    return other.time < main.time ? joinHeadlines(other, main) : joinHeadlines(main, other);
+    return headlineOf(this.deeds);
   }
 
-  private get told(): readonly Finding[] {
-    return distinct([...this.leading, ...this.findings.slice(0, maxTold)]).slice(0, maxTold);
-  }
-
-  get moreFindings(): number {
-    return Math.max(0, this.findings.length - maxTold);
+  private get told(): Told {
+    return (this.knownSteps ??= stepsOf(this.deeds, this.facts.logins, this.facts.context));
   }
 
   get steps(): readonly Step[] {
-    const steps = new Map<Place | Step, Step>();
-    for (const finding of this.told) {
-      for (const [at, step] of finding.steps.entries()) {
-        const why = at === 0 && isSerious(finding.level) ? finding.why : undefined;
-        if (!steps.has(step.event ?? step)) steps.set(step.event ?? step, { ...step, why });
-      }
-    }
-    const cited = new Set([...steps.values()].flatMap(({ events }) => events));
-    for (const login of this.facts.logins) {
-      const { event, time } = login;
-      if (event !== undefined && time > this.time && cited.has(event) && !steps.has(event))
-        steps.set(event, login);
-    }
-    return [...steps.values()].sort(byTime);
+    return this.told.steps;
+  }
+
+  get moreFindings(): number {
+    return this.told.moreFindings;
   }
 
   get events(): readonly Place[] {
     return distinct(this.steps.flatMap(({ events }) => events));
   }
 
-  private get reasons(): readonly Finding[] {
-    return this.leading
-      .filter(({ level }) => isSerious(level) || level === this.level)
-      .slice(0, maxReasons);
-  }
-
   get why(): string {
-    return distinct(this.reasons.flatMap(({ why }) => why.split(/(?<=\.) (?=It normally )/)))
-      .join(' ')
-      .trim();
+    return this.deeds[0]?.parts[0]?.why ?? '';
   }
 
   get innocent(): string {
-    const causes = this.leading[0]?.rule.falsepositives ?? [];
-    return causes.map((cause) => ruleText(cause).replace(/\.?$/, '.')).join(' ');
+    return this.lead?.innocent ?? '';
   }
 
   get advice(): string {
-    return ruleText(this.leading[0]?.rule.advice ?? '');
+    return adviceOn(this.deeds, this.facts.context.facts);
   }
 
   get users(): readonly string[] {
@@ -232,25 +206,6 @@ export class FindingsIncident implements Incident {
   get hsms(): readonly string[] {
     return distinct(this.findings.flatMap(({ hsms }) => hsms));
   }
-}
-
-/** Whether findings of a level make an incident. Lower ones alone are only changes. */
-export function isSerious(level: Level): boolean {
-  return rankOf(level) >= rankOf('medium');
-}
-
-/** Highest first. */
-export function byLevel(one: { readonly level: Level }, other: { readonly level: Level }): number {
-  return rankOf(other.level) - rankOf(one.level);
-}
-
-/**
- * Among equals, what still goes on leads an incident, then what happened to keys. An hour says
- * least, and so does a surge, which mostly follows from the rest.
- */
-function weightOf({ isOngoing, keys, basis, rule }: Finding): number {
-  const saysLittle = basis.question === 'off-hours' || isRule(rule, 'surge');
-  return 2 * Number(isOngoing) + Number(keys.length > 0) - Number(saysLittle);
 }
 
 /**

@@ -8,6 +8,8 @@ const lowerings = {
   'from-the-start': 'low',
   /** An earlier finding tells of the same. */
   repeat: 'low',
+  /** It is routine by itself, and was done in the login of another finding. */
+  'same-login': 'low',
   /** A routine moved on to a new key, as it does from time to time. */
   rotation: 'low',
   /** A full run of a routine took in keys that were created since the last one. */

@@ -2,11 +2,12 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { placeOf, type Place } from '../record/recordLog';
 import type { Gap } from '../record/tables/hsms';
-import type { Facts } from './detector';
+import type { Facts, Guidance } from './detector';
 import type { Basis, Finding, Step } from './finding';
 import type { Grade } from './levels';
 import { atLeast, type Exception, type Level, type Review, type Rule, type Where } from './rule';
-import { distinct, endOf, startOf } from './series';
+import { byTime, distinct, endOf, startOf } from './series';
+import { actionsIn, type ActionRow } from './tables/actionTable';
 import type { FactRow, LoginEvent } from './tables/factTable';
 import { factTables } from './tables/factTables';
 import { literal } from './values';
@@ -27,6 +28,7 @@ export interface Match extends Omit<Facts, 'rule' | 'lowered'>, Grade {
   tell(rows: readonly FactRow[]): Telling;
   /** Why it stands out; by default the rule's description. */
   readonly why?: (() => string | undefined) | undefined;
+  readonly guidance?: (() => Guidance | undefined) | undefined;
   /** The other rules that found its first act. */
   readonly agreeing?: readonly string[] | undefined;
   /** See `Detector.isCircumstantial`. */
@@ -47,6 +49,12 @@ export function ruleText(text: string): string {
   return printable(l10n.t(text), maxRuleText);
 }
 
+/** What a rule says to do, and what else could explain its findings. */
+export function guidanceOf({ advice = '', falsepositives }: Rule): Record<keyof Guidance, string> {
+  const causes = falsepositives.map((cause) => ruleText(cause).replace(/\.?$/, '.'));
+  return { advice: ruleText(advice), innocent: causes.join(' ') };
+}
+
 /** The most values that a proposed exception lists for one column. */
 const maxSubjects = 20;
 
@@ -61,6 +69,10 @@ interface Involvement {
 export class MatchFinding implements Finding {
   incident: string | undefined;
   review: Review | undefined;
+  /** Gives `laterRows`. */
+  findLater: (() => readonly FactRow[]) | undefined;
+  private later: readonly FactRow[] | undefined;
+  private knownActs: readonly ActionRow[] | undefined;
   private told: Telling | undefined;
   private known: Involvement | undefined;
 
@@ -85,9 +97,54 @@ export class MatchFinding implements Finding {
     const rows = this.rows.filter(({ time, last = time }) => last >= from);
     if (rows.length === 0) return undefined;
     const { level, lowered, why } = first.match;
-    const match = { ...this.match, level, lowered, why, rows };
+    const match = { ...this.match, level, lowered, why, rows, occasions: undefined };
     const part = new MatchFinding(match, rows, undefined, first);
     return Object.assign(part, { incident: first.incident });
+  }
+
+  including(others: readonly Finding[]): Finding {
+    if (others.length === 0) return this;
+    const all = [this, ...others].filter((one) => one instanceof MatchFinding);
+    const byEvent = new Map(all.flatMap(({ rows }) => rows.map((row) => [row.event ?? row, row])));
+    const rows = [...byEvent.values()].sort(byTime);
+    const isOngoing = all.some((one) => one.isOngoing);
+    return new MatchFinding({ ...this.match, rows, isOngoing }, rows, undefined);
+  }
+
+  get deed(): string | undefined {
+    return this.match.deed;
+  }
+
+  get occasions(): number {
+    return this.rows[0] === this.match.rows[0] ? (this.match.occasions?.() ?? 1) : 1;
+  }
+
+  get isAboutHsm(): boolean {
+    return this.match.joins === 'hsm';
+  }
+
+  get acts(): readonly ActionRow[] {
+    const { activity, question } = this.match;
+    // Commands that some HSMs lack are told by other findings too.
+    const isOther =
+      activity?.verb === 'fail' || activity?.verb === 'login' || question === 'differing';
+    return (this.knownActs ??= isOther ? [] : actionsIn(this.rows));
+  }
+
+  get allRows(): readonly FactRow[] {
+    return (this.whole ?? this).rows;
+  }
+
+  get laterRows(): readonly FactRow[] {
+    return this.whole?.laterRows ?? (this.later ??= this.findLater?.() ?? []);
+  }
+
+  get advice(): string {
+    return this.match.guidance?.()?.advice ?? guidanceOf(this.rule).advice;
+  }
+
+  get innocent(): string {
+    return this.match.guidance?.()?.innocent ?? guidanceOf(this.rule).innocent;
   }
 
   get rule(): Rule {
@@ -187,7 +244,8 @@ export class MatchFinding implements Finding {
   }
 
   get allEvents(): readonly Place[] {
-    return distinct([...this.events, ...this.rows.map(({ event }) => event)]);
+    const { match, events, rows } = this;
+    return distinct([...events, ...[...(match.evidence ?? []), ...rows].map(({ event }) => event)]);
   }
 
   get event(): Place | undefined {

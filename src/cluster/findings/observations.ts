@@ -35,10 +35,16 @@ export interface Observation {
   readonly hsm?: string | undefined;
   /** Events that bear on it, in time order. */
   readonly events?: readonly Place[] | undefined;
+  /** For how things stand: a time before which they did not, Unix µs. An older review has not seen it. */
+  readonly since?: number | undefined;
+  readonly amounts?: FactRow['amounts'];
 }
 
 /** One of the keys or users that a group is about. */
-export interface Member extends Pick<Observation, 'time' | 'user' | 'key' | 'events'> {
+export interface Member extends Pick<
+  Observation,
+  'time' | 'user' | 'key' | 'events' | 'since' | 'amounts'
+> {
   /** Tells it from the others, in the same words on every run. */
   readonly subject: string;
 }
@@ -97,6 +103,8 @@ export function observedMatches(
     sure: FactRow['sure'],
   ): FactRow<Column> => ({
     time: one.time ?? end,
+    since: one.since,
+    amounts: one.amounts,
     involved: { users: [one.user], keys: [one.key], hsms: one.hsm === undefined ? [] : [one.hsm] },
     value: (column) => one[column],
     events: one.events ?? [],

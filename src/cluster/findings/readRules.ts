@@ -13,6 +13,7 @@ import {
   type Thresholds,
   bundledRules,
   bundledThresholds,
+  coverNames,
 } from './rule';
 import { RuleReader } from './ruleReader';
 import { factTables } from './tables/factTables';
@@ -90,7 +91,7 @@ function thresholdsOf(reader: RuleReader, node: Node | undefined): Partial<Thres
 function reviewOf(reader: RuleReader, node: Node): Review {
   const members = reader.members(
     node,
-    ['incident', 'findings', 'through', 'reason', 'by'],
+    ['incident', 'findings', 'through', 'covers', 'reason', 'by'],
     ['incident', 'reason'],
   );
   const [findings, through, by] = ['findings', 'through', 'by'].map((name) => members.get(name));
@@ -104,6 +105,8 @@ function reviewOf(reader: RuleReader, node: Node): Review {
     reader.fail(node, sentence);
   }
   const time = through && dayOf(reader, through);
+  const covers = members.get('covers');
+  const counts = covers && [...reader.members(covers, coverNames)];
   return {
     incident: reader.string(members.get('incident')),
     reason,
@@ -111,6 +114,9 @@ function reviewOf(reader: RuleReader, node: Node): Review {
     findings: findings && reader.count(findings),
     // A time includes its whole second, because that is how times are printed.
     through: time && Math.max(time.to, time.from + 1e6),
+    ...(counts && {
+      covers: Object.fromEntries(counts.map(([name, count]) => [name, reader.count(count)])),
+    }),
   };
 }
 

@@ -12,7 +12,7 @@ import type { UserLife } from '../record/tables/users';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import { EventScan } from './eventScan';
 import type { MentionedKey } from './keyWords';
-import { eachInSteps, groupedBy } from './series';
+import { distinct, eachInSteps, groupedBy } from './series';
 import { WrongPasswords } from './wrongPasswords';
 
 const officerType = 'CN_CRYPTO_OFFICER';
@@ -55,6 +55,7 @@ export class RecordFacts {
   sessionKeys = 0;
   /** When a quorum was first set; Infinity if none was. */
   readonly firstQuorum: number;
+  private failedCopies: ReadonlyMap<Place, readonly Place[]> | undefined;
   private wholeFrom: number | undefined;
   private officers: readonly UserLife[] | undefined;
   private lastLogins: ReadonlyMap<string, Login> | undefined;
@@ -145,6 +146,13 @@ export class RecordFacts {
   /** The original of a copy, or else the event itself. */
   originalOf(event: Place): Place {
     return this.record.copyOf(logOf(event), rowOf(event)) ?? event;
+  }
+
+  /** The HSMs that recorded a refused login or a failed command. */
+  refusersOf(event: Place): readonly string[] {
+    this.failedCopies ??= groupedBy(this.scan.failedCopies(), (copy) => this.originalOf(copy));
+    const all = [event, ...(this.failedCopies.get(event) ?? [])];
+    return distinct(all.map((one) => this.hsmOf(one)));
   }
 
   /** The HSMs that are in the cluster at a time. */

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import type { Finding } from './finding';
-import { rankOf, type Level } from './rule';
+import { rankOf, type Covers, type Level } from './rule';
 import type { Verdict } from './verdict';
 
 /** How far a finding had come when it was reported. */
@@ -13,6 +13,8 @@ export interface Reported {
   readonly through: number | undefined;
   /** The id of its incident, if any. */
   readonly incident: string | undefined;
+  /** How much there was of it; undefined in the first version. */
+  readonly covers: Covers | undefined;
   /** Whether it is from a version that asked no general questions and graded differently. */
   readonly isOfFirstVersion?: boolean;
 }
@@ -20,11 +22,10 @@ export interface Reported {
 export type Novelty = 'new' | 'updated' | 'unchanged';
 
 /**
- * Compares a finding with an earlier report of it. One that merely goes on is unchanged. As after a
- * review, it takes a further occasion, or else a higher level, to call for attention again.
+ * Compares a finding that touches nothing further with an earlier report of it. As after a review,
+ * it takes a further occasion, or else a higher level, to call for attention again.
  */
-export function noveltyOf(finding: Finding, now: Reported, before: Reported | undefined): Novelty {
-  if (before === undefined) return 'new';
+export function noveltyOf(finding: Finding, now: Reported, before: Reported): Novelty {
   const hasGrown = now.last > before.last;
   const hasRecurred = hasGrown && (now.through ?? 0) > (before.through ?? Infinity);
   const isRegraded = before.isOfFirstVersion === true && finding.rule.isLevelSet !== true;

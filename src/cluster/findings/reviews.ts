@@ -1,7 +1,9 @@
 /** What an incident is called, and whether a review covers it. */
 import { formatUtc } from '../../log/time/moments';
 import type { AuditContext } from './auditContext';
-import { isSerious } from './incidents';
+import { newsSince } from './coverage';
+import { isSerious } from './finding';
+import type { Incident } from './incidents';
 import type { MatchFinding } from './match';
 import { isRule, type Review } from './rule';
 import { distinct, hashOf, startOf } from './series';
@@ -44,6 +46,12 @@ function nameAt(time: number, kind: string | boolean): string {
   return `${stamp}-${hashOf(`${time} ${kind}`).slice(0, 4)}`;
 }
 
+/** The second that an id names, Unix µs; NaN for that of an observation. */
+export function timeOfId(id: string): number {
+  const stamp = /^(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-.*$/;
+  return stamp.test(id) ? Date.parse(id.replace(stamp, '$1-$2-$3T$4:$5:$6Z')) * 1000 : NaN;
+}
+
 /** Bounds the acts on either side of a surge's start that may have named it. */
 const maxNeighbours = 256;
 
@@ -77,43 +85,90 @@ function ownNames(finding: MatchFinding, context: AuditContext): readonly string
   return [nameOf(finding, context), ...times.map((time) => nameAt(time, false))];
 }
 
-/**
- * The review that closes an incident as it stands. A circumstance of what was reviewed, such as the
- * hour of the same login or the silence before it, does not count as a further finding.
- * @param given the reviews of each of its ids. Incidents that have grown together need them all.
- */
-export function reviewOf(
+/** How an incident stands to its reviews. */
+export type Standing = Pick<Incident, 'review' | 'lapsedReview' | 'news'>;
+
+/** @param given the reviews of each of its ids. Incidents that have grown together need them all. */
+export function standingOf(
   members: readonly MatchFinding[],
   given: readonly (readonly Review[])[],
   context: AuditContext,
-): Review | undefined {
+): Standing {
   const [own = [], ...others] = given;
   const joined = others.flatMap((reviews) => reviews.slice(-1));
+  let news: readonly string[] | undefined;
+  const review = own.findLast((one) => {
+    const found = newsFor([one, ...joined], members, context);
+    news ??= found;
+    return found === undefined;
+  });
+  return review === undefined
+    ? { review, lapsedReview: own.at(-1), news: news ?? [] }
+    : { review, lapsedReview: undefined, news: [] };
+}
+
+/** The most further findings that are named. */
+const maxNews = 3;
+
+/** What an incident has gained since its reviews, in phrases; undefined if they still close it. */
+function newsFor(
+  reviews: readonly Review[],
+  members: readonly MatchFinding[],
+  context: AuditContext,
+): readonly string[] | undefined {
+  const through = Math.max(...reviews.map((one) => one.through ?? Infinity));
+  const unseen = unseenFindings(reviews, through, members, context);
+  const covers = reviews.length === 1 ? reviews[0]?.covers : undefined;
+  const isStart =
+    reviews.some((one) => one.covers === undefined) &&
+    members.some((one) => beginsAt(one, through, context));
+  const news =
+    through === Infinity ? [] : newsSince({ through, covers, isStart }, members, context);
+  if (unseen === undefined) return news.length === 0 ? undefined : news;
+  if (news.length > 0) return news;
+  return distinct(unseen.slice(0, maxNews).map(({ headline }) => headline));
+}
+
+/** Whether the last second of a review is the start of an occasion, so that it says nothing of its end. */
+function beginsAt(finding: MatchFinding, through: number, context: AuditContext): boolean {
+  const { match, rows, time } = finding;
+  // The edge of a surge is a matter of judgement.
+  if (match.question === 'more' && Math.abs(time - through) < context.thresholds.burstWindow)
+    return true;
+  const starts = [time, ...context.occasionsOf(rows).map(startOf)];
+  return starts.some((start) => start < through && start >= through - 1e6);
+}
+
+/**
+ * The findings that began after some reviews; undefined if those cover all, also by their number. A
+ * circumstance of what was reviewed, such as the hour of the same login or the silence before it,
+ * does not count as a further finding.
+ */
+function unseenFindings(
+  reviews: readonly Review[],
+  through: number,
+  members: readonly MatchFinding[],
+  context: AuditContext,
+): readonly MatchFinding[] | undefined {
   // What is observed without a time moves with the end of the log.
   const isDated = members[0]?.match.identity?.isDated !== false;
-  return own.findLast((review) => {
-    const all = [review, ...joined];
-    const count = all.reduce((sum, { findings = Infinity }) => sum + findings, 0);
-    const through = Math.max(...all.map((one) => one.through ?? Infinity));
-    const isNamed = (one: MatchFinding): boolean =>
-      ownNames(one, context).some((name) => all.some(({ incident }) => incident === name));
-    // A surge that the review names was seen, even if its start is now drawn a little later.
-    const isSeen = (one: MatchFinding): boolean =>
-      latestOf(one, context) < through ||
-      (one.match.question === 'more' && latestOf(one, context) === one.time && isNamed(one));
-    const holds = (some: readonly MatchFinding[]): boolean =>
-      some.length <= count && (!isDated || some.every(isSeen));
-    if (holds(members)) return true;
-    const core = members.filter((one) => !one.isCircumstantial);
-    const seen = core.length > 0 ? core : members.filter(isNamed).slice(0, 1);
-    const end = members
-      .filter((one) => seen.includes(one) || (review.through !== undefined && one.time < through))
-      .reduce((most, { last }) => Math.max(most, last), -Infinity);
-    const until = Math.min(end, through + context.thresholds.occasionPause);
-    return holds(
-      members.filter(
-        (one) => seen.includes(one) || !one.isCircumstantial || latestOf(one, context) > until,
-      ),
-    );
-  });
+  const count = reviews.reduce((sum, { findings = Infinity }) => sum + findings, 0);
+  const isNamed = (one: MatchFinding): boolean =>
+    ownNames(one, context).some((name) => reviews.some(({ incident }) => incident === name));
+  // A surge that the review names was seen, even if its start is now drawn a little later.
+  const isSeen = (one: MatchFinding): boolean =>
+    !isDated ||
+    latestOf(one, context) < through ||
+    (one.match.question === 'more' && latestOf(one, context) === one.time && isNamed(one));
+  const holds = (some: readonly MatchFinding[]): boolean =>
+    some.length <= count && some.every(isSeen);
+  if (holds(members)) return undefined;
+  const core = members.filter((one) => !one.isCircumstantial);
+  const seen = new Set(core.length > 0 ? core : members.filter(isNamed).slice(0, 1));
+  const end = members
+    .filter((one) => seen.has(one) || (reviews[0]?.through !== undefined && one.time < through))
+    .reduce((most, { last }) => Math.max(most, last), -Infinity);
+  const until = Math.min(end, through + context.thresholds.occasionPause);
+  const counted = members.filter((one) => seen.has(one) || latestOf(one, context) > until);
+  return holds(counted) ? undefined : counted.filter((one) => !isSeen(one));
 }

@@ -1,9 +1,7 @@
-import * as l10n from '@vscode/l10n';
-import { formatInteger } from '../../log/text/quantities';
 import type { Act } from './activity';
 import { formatActivity, formatSubject } from './activityWords';
 import type { AuditContext } from './auditContext';
-import { dayOf } from './series';
+import { formatRate } from './rates';
 
 /** Regular work that is not counted as a finding. It is listed so that someone can sign it off. */
 export interface Routine {
@@ -19,7 +17,7 @@ export interface Routine {
   readonly what: string;
   /** `about 195 a day` */
   readonly howOften: string;
-  /** The number of commands since the start of the log. */
+  /** The number of commands since the start of the log, other than those in incidents. */
   readonly count: number;
   /** The times of the first and last of them, Unix µs. */
   readonly first: number;
@@ -44,33 +42,18 @@ const objectOrder: readonly Routine['object'][] = [
 export function routineOf(context: AuditContext): readonly Routine[] {
   return context.routines
     .toSorted((one, other) => objectOrder.indexOf(one.object) - objectOrder.indexOf(other.object))
-    .map((activity) => {
-      const { user, verb, object, tally } = activity;
+    .flatMap((activity) => {
+      const { user, verb, object, tally } = context.usualOf(activity);
+      if (tally.count === 0) return [];
       const { count, first, last, perDay } = tally;
       const words = {
         who: formatSubject(activity, true),
         what: formatActivity(activity),
-        howOften: formatRate({ count, first, last, perDay }),
+        howOften: formatRate(context.usualTimes(activity)),
       };
       const events = tally.places.values();
       const isOf = (name: string | undefined): boolean =>
         context.subjectOf(name) === activity.subject;
       return { user, isOf, verb, object, ...words, count, first, last, perDay, events };
     });
-}
-
-/** `about 195 a day`, `about 20 every 30 days` */
-export function formatRate({
-  count,
-  first,
-  last,
-  perDay,
-}: Pick<Routine, 'count' | 'first' | 'last' | 'perDay'>): string {
-  const each = Math.round(count / perDay.length);
-  const interval = Math.round((dayOf(last) - dayOf(first)) / Math.max(1, perDay.length - 1));
-  if (interval <= 1)
-    return each === 1 ? l10n.t('about once a day') : l10n.t('about {0} a day', formatInteger(each));
-  return each === 1
-    ? l10n.t('about once every {0} days', interval)
-    : l10n.t('about {0} every {1} days', formatInteger(each), interval);
 }

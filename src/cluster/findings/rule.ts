@@ -85,7 +85,19 @@ export interface Exception {
   readonly since?: number | undefined;
 }
 
-/** Closes one incident, for as long as it gains no finding. At least one limit is given. */
+export const coverNames = [
+  'keys',
+  'users',
+  'hsms',
+  'refusals',
+  'missing',
+  'retentionDays',
+] as const;
+
+/** How much there was of an incident when it was reviewed. What is left out is 0. */
+export type Covers = Readonly<Partial<Record<(typeof coverNames)[number], number>>>;
+
+/** Closes one incident, for as long as it does not grow. At least one limit is given. */
 export interface Review {
   /** The id of the incident. */
   readonly incident: string;
@@ -96,6 +108,7 @@ export interface Review {
   readonly findings?: number | undefined;
   /** The end of the time that was reviewed, Unix µs, exclusive. */
   readonly through?: number | undefined;
+  readonly covers?: Covers | undefined;
 }
 
 /** Every number and duration that the detectors use, with its default as a rules file writes it. */

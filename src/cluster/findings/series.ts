@@ -126,6 +126,11 @@ export function median(values: ArrayLike<number>): number {
   return Float64Array.from(values).sort()[(values.length - 1) >> 1] ?? 0;
 }
 
+/** Whether a part is more than half of the whole. */
+export function isMost(part: number, whole: number): boolean {
+  return 2 * part > whole;
+}
+
 /** FNV-1a, as eight hex digits. */
 export function hashOf(text: string): string {
   let hash = 0x811c9dc5;

@@ -1,5 +1,5 @@
 /** What is at stake in an act: which rule it falls under, and so at which level. */
-import type { Act } from './activity';
+import type { Act, Activity } from './activity';
 import type { AuditContext } from './auditContext';
 import type { RuleId } from './rule';
 import type { ActionRow } from './tables/actionTable';
@@ -42,6 +42,14 @@ const harmful: ReadonlySet<Act['verb']> = new Set([
 /** Whether an act takes a persistent key or a user away, or gives it to someone else. */
 export function isHarmful(act: Act): boolean {
   return harmful.has(act.verb) && act.object !== 'session keys';
+}
+
+/** The same for work on keys or users that is told as one. Keys that are lost are counted whoever took them. */
+export function deedOf(activity: Activity): string | undefined {
+  const { object, kind, subject } = activity;
+  if (object === 'cluster') return undefined;
+  if (object === 'persistent keys' && isHarmful(activity)) return kind;
+  return JSON.stringify([kind, subject]);
 }
 
 /** One change often shows in several activities of a subject. The first of these tells it best. */

@@ -1,14 +1,8 @@
 import type { Place } from '../record/recordLog';
+import type { AuditContext } from './auditContext';
 import type { History } from './history';
-import { isOpen, type Finding } from './finding';
-import {
-  byLevel,
-  byRank,
-  FindingsIncident,
-  isSerious,
-  type Incident,
-  type IncidentFacts,
-} from './incidents';
+import { byLevel, isSerious, isOpen, type Finding } from './finding';
+import { byRank, FindingsIncident, type Incident, type IncidentFacts } from './incidents';
 import type { Observed } from './observations';
 import type { RecordFacts } from './recordFacts';
 import type { Routine } from './routine';
@@ -66,9 +60,10 @@ export interface Verdict {
   readonly notes: readonly string[];
   /** Whether findings that were reported before are left out. */
   readonly isNews?: boolean;
-  /** What it was derived from. Only the reports read these. */
+  /** What it was derived from. Only the reports and baselines read these. */
   readonly facts: RecordFacts;
   readonly history: History;
+  readonly context: AuditContext;
 }
 
 /** Ranks findings, and the incidents that they belong to. */

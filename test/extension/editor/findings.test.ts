@@ -53,7 +53,7 @@ describe('the audit of open logs', () => {
     const { message, range, relatedInformation } = findingOf(first, attack)!;
     assert.match(
       message,
-      /^Incident \d+ \(high\): admin logged in .* after 5 refusals .* Part of “.*”\. ID: \d{8}-\d{6}-\w+\.$/,
+      /^Incident \d+ \(high\): admin was refused 5 times .* and logged in .* Part of “.*”\. ID: \d{8}-\d{6}-\w+\.$/,
     );
     const event = activeEditor().document.getText(range.with({ end: range.end.translate(9) }));
     assert.match(event, /CN_LOGIN[^]*SUCCESS[^]*admin/);

@@ -118,7 +118,7 @@ describe('the report of an audit', () => {
     );
     const attack = findings.filter(({ rule }) => rule === 'login-after-failures');
     assert.equal(attack.length, 1);
-    assert.match(attack[0]?.sentence ?? '', /^admin logged in .* after 5 refusals/);
+    assert.match(attack[0]?.sentence ?? '', /^admin was refused 5 times .* and logged in/);
     assert.equal(logins.find(({ user }) => user === 'admin')?.refused, 5);
     assert.deepEqual(
       logins.filter(({ logins: count }) => count === 0).map(({ user }) => user),
@@ -220,7 +220,7 @@ describe('the findings of an audit', () => {
     const text = await audit([]);
     assert.match(text, /^From 2026-03-02 07:59:59 to 2026-/);
     assert.match(text, /\nhigh: .* \[.*login-after-failures.*\]\n {2}2026-/);
-    assert.match(text, /\n {2}Why it stands out: .*\n {2}Could be innocent: .*\n {2}What to do: /);
+    assert.match(text, /\.\n {23}These are 5 of [^]*\n {2}What to do: .*\n {2}Could be innocent: /);
     assert.match(text, /\nNot tested \(\d+\)\n[^]* {2}dormant-user: It needs 90 days/);
     assert.match(text, /\nFindings: \d+ high, \d+ low\.\n/);
   });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../fixtures/cluster/simulatedCluster';
 import { alertFaults, type Sarif, type SarifResult } from '../../fixtures/sarif';
-import { aDay, guess, play, times, visit } from '../cluster/findings/scenarios';
+import { aDay, daily, exportKeys, guess, play, times, visit } from '../cluster/findings/scenarios';
 import { type Content, type Outcome, runCommand } from './fakeIo';
 
 type Files = Record<string, Content>;
@@ -65,6 +65,11 @@ describe('an audit as SARIF', () => {
     }
   });
 
+  it('doubles the braces in a name, which would be a placeholder', async () => {
+    const { results } = await sarif(filesOf(play((cluster) => guess(cluster, 'tenant-{0}', 6))));
+    assert.match(results[0]?.message.text ?? '', /^"tenant-\{\{0\}\}" was refused/);
+  });
+
   it('keeps a fingerprint as the log grows, in another period and from a pipe', async () => {
     const cluster = play((one) => guess(one, 'signing_app', 6));
     const refusals = async (logs: Files, ...words: readonly string[]) =>
@@ -88,6 +93,68 @@ describe('an audit as SARIF', () => {
 });
 
 describe('an audit with a baseline', () => {
+  const renamed = (files: Files, from: RegExp, to: string): Files =>
+    Object.fromEntries(Object.entries(files).map(([name, text]) => [name.replace(from, to), text]));
+  const oneExport = (cluster: SimulatedCluster): void => exportKeys(cluster, [7], 77);
+
+  it('fails for a further key that leaves within the hour, and names it', async () => {
+    const cluster = play(oneExport);
+    const last = (await audit(filesOf(cluster), '--format', 'sarif')).output;
+    const next = (key: number): Promise<Outcome> => {
+      cluster.pass(25 * 60);
+      exportKeys(cluster, [key], 77);
+      return audit({ ...filesOf(cluster), last }, '--baseline', 'last', '--fail-on', 'high');
+    };
+    assert.equal((await next(7)).code, 0);
+    const { code, output } = await next(8);
+    assert.equal(code, 1);
+    assert.match(output, /^New since the baseline, in 2026\S+: key 8\.$/m);
+  });
+
+  it('says that a reported incident has become routine', async () => {
+    const cluster = play(oneExport);
+    const last = (await audit(filesOf(cluster), '--format', 'sarif')).output;
+    daily(cluster, 10, () => oneExport(cluster));
+    const { output } = await audit({ ...filesOf(cluster), last }, '--baseline', 'last');
+    assert.match(
+      output,
+      /^Reported earlier, and now part of the routine that payments_app exports/m,
+    );
+  });
+
+  it('refuses the baseline of another cluster', async () => {
+    const of = (id: string): Files =>
+      renamed(filesOf(play(oneExport)), /\//, `/cluster-${id.repeat(11)}/`);
+    const last = (await audit(of('a'), '--format', 'sarif')).output;
+    assert.equal((await audit({ ...of('a'), last }, '--baseline', 'last')).code, 0);
+    const { code, complaints } = await audit({ ...of('b'), last }, '--baseline', 'last');
+    assert.equal(code, 2);
+    assert.match(complaints, /last: it is the baseline of another cluster, cluster-a+, and/);
+  });
+
+  it('hides nothing behind an old baseline that cannot be tied to the logs', async () => {
+    const where = { role: 'crypto user' };
+    const rule = { id: 'has-user', level: 'critical', title: 'A user', table: 'users', where };
+    const files = { ...filesOf(play(() => undefined)), rules: JSON.stringify({ rules: [rule] }) };
+    const run = await sarif(files, '--rules', 'rules');
+    const results = run.results.filter(({ ruleId }) => ruleId === rule.id);
+    const last = JSON.stringify({ runs: [{ ...run, results, properties: undefined }] });
+    const words = ['--rules', 'rules', '--baseline', 'last', '--fail-on', 'critical'];
+    const against = (text: string): Promise<Outcome> => audit({ ...files, last: text }, ...words);
+    assert.equal((await against(last)).code, 0);
+    const { code, output } = await against(last.replaceAll('"hsm-', '"hsm-z'));
+    assert.equal(code, 1);
+    assert.match(output, /Nothing shows that the baseline is of the same cluster/);
+  });
+
+  it('says that a baseline without fingerprints is too old', async () => {
+    const last = (await audit(filesOf(play(oneExport)), '--format', 'sarif')).output;
+    const old = last.replaceAll('partialFingerprints', 'none');
+    const { code, complaints } = await audit({ last: old }, '--baseline', 'last');
+    assert.equal(code, 2);
+    assert.match(complaints, /last: it is from an older version/);
+  });
+
   /** Returns a function that audits against its last answer, and says whether that failed. */
   function nights(cluster: SimulatedCluster): () => Promise<number> {
     let baseline: string | undefined;
@@ -100,16 +167,21 @@ describe('an audit with a baseline', () => {
     };
   }
 
-  it('does not fail again while an incident goes on, but when it comes back', async () => {
+  it('does not fail again while refusals go on, but when they double or come back', async () => {
     const cluster = play(() => undefined);
     const night = nights(cluster);
     const codes = [await night()];
-    for (const pause of [0, 60, aDay]) {
+    for (const [pause, count] of [
+      [0, 6],
+      [60, 5],
+      [60, 11],
+      [aDay, 6],
+    ] as const) {
       cluster.pass(pause);
-      guess(cluster, 'signing_app', 6);
+      guess(cluster, 'signing_app', count);
       codes.push(await night());
     }
-    assert.deepEqual([...codes.slice(1), await night()], [1, 0, 1, 0]);
+    assert.deepEqual([...codes.slice(1), await night()], [1, 0, 1, 1, 0]);
   });
 
   it('fails for a further occasion that joins a reported finding', async () => {

@@ -65,7 +65,7 @@ export const shortLivedUsers: Detector<ShortLife> = {
   },
   why: ({ name, creation, deletion }) =>
     l10n.t(
-      '{0} existed for {1}. A temporary account can hide who did something.',
+      '{0} was deleted {1} later. A temporary account can hide who did something.',
       formatName(name),
       formatLength(deletion.time - creation.time),
     ),

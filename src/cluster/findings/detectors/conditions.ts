@@ -41,7 +41,9 @@ export function* conditionMatches(rule: Rule, context: AuditContext): Search<Mat
       const isSetUp = isPartOfSetUp && context.isSetUp(endOf(occasion));
       const grade = gradeOf(rule.level, [isSetUp && 'set-up']);
       const habit = isSetUp ? undefined : subject;
-      yield { rule, ...grade, rows: occasion, began: occasion[0]?.since, habit, why, tell };
+      const [first] = occasion;
+      const deed = first instanceof ActionRow ? `${rule.id} ${kindOf(first)}` : undefined;
+      yield { rule, ...grade, rows: occasion, began: first?.since, habit, deed, why, tell };
     }
   }
 }
@@ -60,9 +62,11 @@ function* matchingRows({ table, where }: Rule, { facts }: AuditContext): Steps<r
 /** Rows with the same subject can be one occasion. */
 function subjectOf(row: FactRow): string {
   if (!(row instanceof ActionRow)) return row.involved.users?.[0] ?? '';
-  const { by, opcode } = row;
-  const verb = verbOf(opcode);
-  return JSON.stringify([by, verb ?? `${opcode} ${row.hsm}`, row.keyKind === 'session']);
+  return JSON.stringify([row.by, kindOf(row), verbOf(row.opcode) ?? row.hsm]);
+}
+
+function kindOf({ opcode, keyKind }: ActionRow): string {
+  return `${verbOf(opcode) ?? opcode} ${keyKind === 'session'}`;
 }
 
 function tellRows(rule: Rule, rows: readonly FactRow[]): Telling {

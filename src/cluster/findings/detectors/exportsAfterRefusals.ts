@@ -5,6 +5,7 @@ import type { Activity } from '../activity';
 import { tellActions } from '../activityWords';
 import type { AuditContext } from '../auditContext';
 import type { Detector, Facts, Search } from '../detector';
+import { formatLength } from '../names';
 import { day, eachInSteps, startOf } from '../series';
 import { ruleOf } from '../stakes';
 import type { ActionRow } from '../tables/actionTable';
@@ -21,8 +22,12 @@ export const exportsAfterRefusals: Detector<Facts<ActionRow>> = {
         yield* suspectExports(activity, series, context);
   },
   tell: (_, rows) => tellActions(rows),
-  why: ({ measure }) =>
-    l10n.t('The login came after {0} refused logins.', formatInteger(measure?.measured ?? 0)),
+  why: ({ measure }, { thresholds }) =>
+    l10n.t(
+      'Its login came within {0} of {1} refused logins.',
+      formatLength(thresholds.occasionPause),
+      formatInteger(measure?.measured ?? 0),
+    ),
 };
 
 function* suspectExports(

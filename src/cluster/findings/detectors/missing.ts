@@ -5,7 +5,7 @@ import type { Place } from '../../record/recordLog';
 import { missingEvents, type Gap } from '../../record/tables/hsms';
 import type { Detector, Facts } from '../detector';
 import type { Telling } from '../match';
-import { formatLength, formatName } from '../names';
+import { formatLength, formatNames } from '../names';
 import { byTime, distinct, groupedBy, lengthOf } from '../series';
 import type { FactRow } from '../tables/factTable';
 
@@ -57,34 +57,43 @@ export const gapsInLogs: Detector<Facts<GapRow>> = {
         return {
           ...absence({ time, last: gap.to, hsm }, [gap.after, gap.before]),
           sure: 'recorded',
+          amounts: { missing: Number(missingEvents([gap])) },
           gap,
         };
       });
       for (const rows of context.occasionsOf(all.sort(byTime))) {
         const size = Number(missingEvents(rows.map(({ gap }) => gap)));
         const measure = { unit: 'commands', measured: size } as const;
-        yield { rule: 'events-missing', rows, measure, size, habit: hsm, joins: 'hsm' };
+        yield {
+          rule: 'events-missing',
+          rows,
+          measure,
+          size,
+          habit: hsm,
+          joins: 'hsm',
+          deed: 'gaps',
+        };
       }
     }
   },
   tell: (_, rows) =>
     tellGaps(
-      rows[0]?.gap.hsm ?? '',
       rows.map(({ gap }) => gap),
       lengthOf(rows),
     ),
 };
 
-function tellGaps(hsm: string, gaps: readonly Gap[], length: number): Telling {
+function tellGaps(gaps: readonly Gap[], length: number): Telling {
   const count = missingEvents(gaps);
+  const hsms = distinct(gaps.map(({ hsm }) => hsm));
+  const logs =
+    hsms.length === 1
+      ? l10n.t('the log of {0}', formatNames(hsms))
+      : l10n.t('the logs of {0} HSMs', hsms.length);
   const headline =
     count === 1n
-      ? l10n.t('1 event is missing from the log of {0}', formatName(hsm))
-      : l10n.t(
-          '{0} events are missing from the log of {1}',
-          formatInteger(Number(count)),
-          formatName(hsm),
-        );
+      ? l10n.t('1 event is missing from {0}', logs)
+      : l10n.t('{0} events are missing from {1}', formatInteger(Number(count)), logs);
   const numbers = distinct([gaps[0]?.first, gaps[0]?.last].map(formatHex)).join('–');
   const where =
     gaps.length === 1

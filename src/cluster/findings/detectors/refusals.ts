@@ -28,6 +28,10 @@ export class Refusal implements FactRow {
     return this.facts.record.tableOf(this.event).responseCode(rowOf(this.event)) === wrongPassword;
   }
 
+  get amounts(): FactRow['amounts'] {
+    return { refusals: 1 };
+  }
+
   get events(): readonly Place[] {
     return [this.event];
   }

@@ -9,10 +9,10 @@ import type { Detector, Facts } from '../detector';
 import { formatLength, formatName, formatSender, formatTimes } from '../names';
 import { isStillGoing } from '../questions/failing';
 import { surgesOf } from '../questions/surges';
-import { byTime, groupedBy, lengthOf, runsOf, startOf, timesOf } from '../series';
+import { byTime, distinct, groupedBy, lengthOf, runsOf, startOf, timesOf } from '../series';
 import type { LoginRow } from '../tables/loginTable';
 import { refusalSeries, type Refusal, type Series } from './refusals';
-import { tellLogin, tellRefusals, tellSpray } from './refusalWords';
+import { formatAbsence, refusalGuidance, tellLogin, tellRefusals, tellSpray } from './refusalWords';
 
 interface Refusals extends Facts<Refusal | LoginRow> {
   readonly refusals: readonly Refusal[];
@@ -58,11 +58,12 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
     const { found, total } = yield* context.shared(causesOf);
     for (const one of found) yield { ...one, total };
   },
-  tell({ rule, refusals, login }, some) {
-    if (rule === 'login-after-failures' && login !== undefined) return tellLogin(login, refusals);
+  tell({ rule, refusals, login }, some, { facts }) {
+    if (rule === 'login-after-failures' && login !== undefined)
+      return tellLogin(login, refusals, facts);
     const rows = some as readonly Refusal[];
     if (rule !== 'old-password')
-      return rule === 'password-spray' ? tellSpray(rows) : tellRefusals(rows);
+      return rule === 'password-spray' ? tellSpray(rows, facts) : tellRefusals(rows, facts);
     const [user, times] = [formatName(rows[0]?.user ?? ''), formatTimes(rows.length)];
     const outcome =
       login === undefined
@@ -74,7 +75,7 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
     return {
       headline: l10n.t('{0} was refused {1} after a password change', user, times),
       briefHeadline: l10n.t('{0} was refused {1}', user, times),
-      sentence: `${tellRefusals(rows).sentence} ${outcome}`,
+      sentence: `${tellRefusals(rows, facts).sentence} ${outcome}`,
     };
   },
   why({ rule, refusals, change, wasReset, total }, context) {
@@ -96,10 +97,13 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
         formatLength(startOf(refusals) - change.time),
       );
     const reset = wasReset === true && l10n.t('The password was changed before that login.');
-    return (rule === 'old-password' ? [changed, share] : [share, changed, reset])
+    const absent = formatAbsence(refusals, context.facts);
+    return (rule === 'old-password' ? [absent, changed, share] : [absent, share, changed, reset])
       .filter(Boolean)
       .join(' ');
   },
+  guidance: ({ rule, refusals }, { facts }) =>
+    rule === 'login-after-failures' ? undefined : refusalGuidance(refusals, facts),
 };
 
 function claim(series: readonly Series[], told: Set<Series>): readonly Refusal[] {
@@ -231,6 +235,7 @@ function guesses(series: Series, told: Set<Series>, context: AuditContext): read
       ...{
         rule: 'login-after-failures',
         rows: [login],
+        evidence: refusals,
         began: startOf(refusals),
         login,
         change,
@@ -247,6 +252,7 @@ function guesses(series: Series, told: Set<Series>, context: AuditContext): read
     found.push({
       ...failing,
       rule: 'refused-logins',
+      deed: `refusals ${user}`,
       change,
       isOngoing,
       habit: user,
@@ -344,16 +350,20 @@ export const slowRefusals: Detector<Facts<Refusal>> = {
       }
     }
   },
-  tell: ({ rule }, rows) => (rule === 'password-spray' ? tellSpray(rows) : tellRefusals(rows)),
-  why({ rule, measure: { measured = 0, usual = 0 } = {} }, { thresholds }) {
+  tell: ({ rule }, rows, { facts }) =>
+    rule === 'password-spray' ? tellSpray(rows, facts) : tellRefusals(rows, facts),
+  why({ rule, rows, measure: { measured = 0, usual = 0 } = {} }, { facts, thresholds }) {
     const length = formatLength(thresholds.spreeWindow);
-    return rule === 'password-spray'
-      ? l10n.t('That is {0} names within {1}. The usual peak is {2}.', measured, length, usual)
-      : l10n.t(
-          'That is {0} refusals within {1}. The usual peak for this user is {2}.',
-          measured,
-          length,
-          usual,
-        );
+    const amount =
+      rule === 'password-spray'
+        ? l10n.t('That is {0} names within {1}. The usual peak is {2}.', measured, length, usual)
+        : l10n.t(
+            'That is {0} refusals within {1}. Its usual peak is {2}.',
+            measured,
+            length,
+            usual,
+          );
+    return distinct([formatAbsence(rows, facts), amount]).join(' ');
   },
+  guidance: ({ rows }, { facts }) => refusalGuidance(rows, facts),
 };

@@ -3,8 +3,7 @@ import { userKey } from '../../../log/event/who';
 import type { ListedUser } from '../../../log/listings/listing';
 import type { ComparedListing } from '../../names/comparedListings';
 import { formatUsers } from '../actionWords';
-import type { Finding } from '../finding';
-import { isSerious } from '../incidents';
+import { isSerious, type Finding } from '../finding';
 import { formatNames } from '../names';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import type { RecordFacts } from '../recordFacts';
@@ -75,7 +74,9 @@ function locks(
       (one) => one.users.includes(user) && one.last > login && one.time <= listing.time.at,
     );
   };
-  const locked = users.filter((one) => one.isLocked === true && !hasLoggedInSince(facts, one));
+  const locked = users
+    .filter((one) => one.isLocked === true && !hasLoggedInSince(facts, one))
+    .map((one) => ({ ...one, since: lastUnlocked(facts, one) }));
   const tell = (own: readonly UserMember[]) =>
     telling(own, (who) =>
       own.length === 1 ? l10n.t('{0} is locked', who) : l10n.t('{0} are locked', who),
@@ -90,6 +91,13 @@ function locks(
       why: l10n.t('The refused logins that led to this are an incident of their own.'),
     },
   ];
+}
+
+/** When a user last logged in, or was given a new password, which ends a lockout. Unix µs. */
+function lastUnlocked(facts: RecordFacts, { user, listing, events = [] }: UserMember): number {
+  const { passwords = [] } = facts.userAt(user, listing.time.at) ?? {};
+  const reset = passwords.findLast(({ time }) => time < listing.time.from)?.time ?? -Infinity;
+  return Math.max(reset, ...events.map((event) => facts.timeOf(event)));
 }
 
 function telling(members: readonly UserMember[], clause: (who: string) => string) {

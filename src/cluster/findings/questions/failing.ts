@@ -1,13 +1,15 @@
 /** Does a command keep failing? Refused logins have causes of their own: see `refusedLogins.ts`. */
 import * as l10n from '@vscode/l10n';
-import { responseByCode } from '../../../log/reference/responses';
+import { responseByCode, responseByText, type HsmResponse } from '../../../log/reference/responses';
 import { printable } from '../../../log/text/printable';
+import { formatInteger } from '../../../log/text/quantities';
 import { rowOf } from '../../record/recordLog';
 import { formatSenders } from '../actionWords';
 import type { Activity } from '../activity';
 import { formatSubject } from '../activityWords';
 import type { AuditContext } from '../auditContext';
-import type { Detector, Facts } from '../detector';
+import type { Detector, Facts, Guidance } from '../detector';
+import { formatRefusers } from '../detectors/refusalWords';
 import { isAttempt } from '../history';
 import { formatKeys } from '../keyWords';
 import type { Telling } from '../match';
@@ -44,6 +46,7 @@ export const failing: Detector<Facts<ActionRow> & { readonly activity: Activity 
         const cause = isFew || isTried ? undefined : activity.detail;
         yield {
           cause,
+          deed: activity.kind,
           rule: 'failed-commands',
           activity,
           question: 'failing',
@@ -58,6 +61,7 @@ export const failing: Detector<Facts<ActionRow> & { readonly activity: Activity 
     }
   },
   tell: (_, rows, { facts }) => tellFailures(rows, facts),
+  guidance: ({ rows }, { facts }) => failureGuidance(rows, facts),
   why({ activity }, context) {
     const [length, days] = [formatLength(context.length), daysOf(activity.times)];
     return days === 1
@@ -88,22 +92,51 @@ function responseOf(
   return (row && record.tableOf(row.event).facts(rowOf(row.event))) ?? {};
 }
 
-export function tellFailures(rows: readonly ActionRow[], facts: RecordFacts): Telling {
+function knownResponse(rows: readonly ActionRow[], facts: RecordFacts): HsmResponse | undefined {
   const { responseCode: code, responseText = '' } = responseOf(rows[0], facts);
-  const meaning = code === undefined ? undefined : responseByCode(BigInt(code))?.meaning;
+  return (
+    (code === undefined ? undefined : responseByCode(BigInt(code))) ?? responseByText(responseText)
+  );
+}
+
+export function tellFailures(rows: readonly ActionRow[], facts: RecordFacts): Telling {
+  const { responseText = '' } = responseOf(rows[0], facts);
+  const response = knownResponse(rows, facts);
   const reason =
-    meaning === undefined
+    response === undefined
       ? l10n.t('The response was {0}.', printable(responseText, 100) || '?')
-      : l10n.t(meaning);
-  const command = formatNames(distinct(rows.map(({ opcode }) => opcode)));
+      : l10n.t(response.meaning);
+  const opcodes = distinct(rows.map(({ opcode }) => opcode));
+  const command = formatNames(opcodes);
   const times = formatTimes(rows.length);
-  const headline =
+  const failed =
     rows[0]?.by === undefined
       ? l10n.t('{0} failed {1}', command, times)
       : l10n.t('{0} from {1} failed {2}', command, formatSenders(rows), times);
   const keys = rows.flatMap((row) => row.labelledKeys);
-  const timed =
-    rows.length === 1 ? headline : l10n.t('{0} in {1}', headline, formatLength(lengthOf(rows)));
-  const whole = keys.length === 0 ? timed : l10n.t('{0}, on {1}', timed, formatKeys(keys));
-  return { headline, sentence: `${whole}. ${reason}` };
+  const whole = distinct([
+    rows.length === 1 ? failed : l10n.t('{0} in {1}', failed, formatLength(lengthOf(rows))),
+    keys.length === 0 ? undefined : l10n.t('for {0}', formatKeys(keys)),
+    formatRefusers(rows, facts),
+  ]);
+  const brief =
+    opcodes.length === 1 || rows[0]?.by === undefined
+      ? failed
+      : l10n.t('{0} commands from {1} failed', formatInteger(rows.length), formatSenders(rows));
+  const headline = response?.short ? `${brief} (${l10n.t(response.short)})` : brief;
+  return { headline, sentence: `${whole.join(', ')}. ${reason}` };
+}
+
+/** A response has its own causes. Where someone was turned down, the question is who that was. */
+export function failureGuidance(rows: readonly ActionRow[], facts: RecordFacts): Guidance {
+  const { usualCause, whatToDo } = knownResponse(rows, facts) ?? {};
+  const [cause, remedy] = [usualCause, whatToDo].map((text) => text && l10n.t(text));
+  if (!isAttempt(rows[0]?.opcode ?? '', responseOf(rows[0], facts).responseCode))
+    return { advice: remedy, innocent: cause };
+  return {
+    advice: l10n.t(
+      'Ask the owner of the account whether they sent these commands. If not, change its password and review what the login did.',
+    ),
+    innocent: cause ?? l10n.t('A mistake, or a faulty script.'),
+  };
 }

@@ -8,8 +8,8 @@ import type { AuditContext } from '../auditContext';
 import type { Detector, Facts, Measure, Search } from '../detector';
 import { formatLength } from '../names';
 import type { RuleId } from '../rule';
-import { day, startOf } from '../series';
-import { isHarmful, isOnOwnNewKeys } from '../stakes';
+import { day, lengthOf, startOf } from '../series';
+import { deedOf, isHarmful, isOnOwnNewKeys } from '../stakes';
 import type { ActionRow } from '../tables/actionTable';
 import { formatRarity } from './rarity';
 import { surgesOf, type Surge, type SurgeLimits } from './surges';
@@ -37,16 +37,26 @@ const words: Pick<Detector<More>, 'tell' | 'why'> = {
       commands: l10n.t('{0} commands', count),
     };
     const who = formatSubject(activity);
+    // The event of a share may name no key.
+    const counted = unit === 'keys' && rows[0]?.handles.length === 0 ? 'commands' : unit;
+    const amount = amounts[counted] ?? count;
     const before =
       peak > 0
-        ? l10n.t('The usual peak of {0} is {1}.', who, formatInteger(peak))
+        ? l10n.t('Its usual peak is {0}.', formatInteger(peak))
         : rule === 'burst'
           ? formatRarity(activity, rows.length, context)
           : l10n.t('This is new for {0}.', who);
     return [
-      l10n.t('That is {0} within {1}.', amounts[unit] ?? count, formatLength(window)),
+      lengthOf(rows) > window
+        ? l10n.t('It peaked at {0} within {1}.', amount, formatLength(window))
+        : l10n.t('That is {0} within {1}.', amount, formatLength(window)),
       before,
-      laterDays > 0 && l10n.t('It reached half that number or more on {0} later days.', laterDays),
+      laterDays > 0 &&
+        l10n.t(
+          'It reached {0} or more on {1} later days.',
+          formatInteger(Math.ceil(size / 2)),
+          laterDays,
+        ),
     ]
       .filter(Boolean)
       .join(' ');
@@ -229,6 +239,10 @@ function* beyondPast(
         : rule === 'flood' || context.pastOf(subject, time, pastDays) >= pastDays;
     if (!hasPast) continue;
     const unit = verb === 'login' ? 'logins' : 'commands';
-    yield { ...moreOf(rule, activity, surge, unit, limits.window, context), habit: activity };
+    yield {
+      ...moreOf(rule, activity, surge, unit, limits.window, context),
+      habit: activity,
+      deed: deedOf(activity) ?? JSON.stringify([activity.kind, subject]),
+    };
   }
 }

@@ -1,6 +1,6 @@
 /** Is it new for its subject, or too rare to be routine? */
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../log/slices';
+import { atOnce, type Steps } from '../../../log/slices';
 import { formatInteger } from '../../../log/text/quantities';
 import { commandOf } from '../../record/commands';
 import { formatSenders, verbOf } from '../actionWords';
@@ -10,20 +10,18 @@ import type { AuditContext } from '../auditContext';
 import type { Detector, Facts } from '../detector';
 import { formatTimes } from '../names';
 import { settled } from '../recordFacts';
-import { formatRate } from '../routine';
-import { day, daysOf, eachInSteps, groupedBy, startOf } from '../series';
+import { formatRate } from '../rates';
+import { day, daysOf, eachInSteps, endOf, groupedBy, isMost, median, startOf } from '../series';
 import { isOnOwnNewKeys, keyRules, ruleOf } from '../stakes';
 import type { ActionRow } from '../tables/actionTable';
 import { isAlwaysTold } from '../detectors/changesOfControl';
-import { tellFailures } from './failing';
+import { failureGuidance, tellFailures } from './failing';
 import { formatRarity } from './rarity';
 
 interface NewAct extends Facts<ActionRow> {
   readonly activity: Activity;
-  /** For the start of a routine: how many occasions have followed. */
-  readonly since?: number;
-  /** For a routine of exports: how many different keys it has reached, if it keeps reaching for more. */
-  readonly drained?: number | undefined;
+  /** For a routine of exports: whether it keeps reaching for further keys. */
+  readonly isDraining?: boolean;
 }
 
 const rules = [...Object.values(keyRules), 'user-changed'] as const;
@@ -57,65 +55,71 @@ export const firstOccasions: Detector<NewAct> = {
       const { activity } = work;
       const { verb, tally } = activity;
       const isRoutine = context.isHabit(activity);
-      const [first, ...later] = activity.runs(occasionPause, undefined, isRoutine ? day : Infinity);
+      const [first] = activity.runs(occasionPause, undefined, isRoutine ? day : Infinity);
       if (first === undefined) continue;
       const found = { ...work, ...measured(activity, first, context) };
       if (!isRoutine) {
         yield found;
         continue;
       }
-      const keys = verb === 'export' ? yield* olderKeysOf(activity, context) : 0;
-      const drained = 2 * keys > tally.count ? keys : undefined;
+      const isDraining = verb === 'export' && (yield* drains(activity, context));
       const isEarly = context.isEarly(tally.first);
-      const isOld = isEarly && drained === undefined;
-      const repeats =
-        isOld || verb === 'create'
-          ? undefined
-          : () => activity.rows({ from: first.to, to: tally.count });
+      const isOld = isEarly && !isDraining;
+      const later = (): readonly ActionRow[] => {
+        const usual = context.usualOf(activity);
+        const from = usual.tally.indexAt(endOf(found.rows) + 1);
+        return usual.rows({ from, to: usual.tally.count });
+      };
       yield {
         ...found,
-        since: later.length,
-        drained,
-        repeats,
+        isDraining,
+        occasions: () => [...context.usualOf(activity).runs(occasionPause, undefined, day)].length,
+        repeats: isOld || verb === 'create' ? undefined : later,
         lowered: [isEarly && (isOld ? 'from-the-start' : 'early')],
       };
     }
   },
-  tell({ since, rows: own }, rows) {
+  tell({ occasions, rows: own }, rows) {
     const told = tellActions(rows);
-    if (since === undefined || startOf(rows) > (own.at(-1)?.time ?? 0)) return told;
-    return {
-      ...told,
-      sentence: `${told.sentence} ${l10n.t('It has happened {0} since.', formatTimes(since))}`,
-    };
+    const since = (occasions?.() ?? 0) - 1;
+    if (since < 1 || startOf(rows) > endOf(own)) return told;
+    const routine = l10n.t(
+      'It has become routine, and has happened {0} since.',
+      formatTimes(since),
+    );
+    return { ...told, sentence: `${told.sentence} ${routine}` };
   },
-  why({ activity, since, drained, rows }, context) {
-    if (since === undefined) return formatRarity(activity, rows.length, context);
+  why({ activity, occasions, isDraining, rows }, context) {
+    if (occasions === undefined) return formatRarity(activity, rows.length, context);
     const why = l10n.t(
       'A routine begins here: {0} {1}, {2}.',
       formatSubject(activity),
       formatActivity(activity),
-      formatRate(activity.tally),
+      formatRate(context.usualTimes(activity)),
     );
-    if (drained === undefined) return why;
-    return `${why} ${l10n.t('So far it has exported {0} different keys.', formatInteger(drained))}`;
+    if (isDraining !== true) return why;
+    const { size } = new Set(atOnce(context.usualOf(activity).keys()));
+    return `${why} ${l10n.t('So far it has exported {0} different keys.', formatInteger(size))}`;
   },
 };
 
-/** How many different keys an activity has reached, other than those that it had just made. */
-function* olderKeysOf(activity: Activity, context: AuditContext): Steps<number> {
+/** Whether most acts of an activity, its bursts aside, reach a further key that it has not just made. */
+function* drains(activity: Activity, context: AuditContext): Steps<boolean> {
+  const { occasionPause, burstKeys, burstFactor } = context.thresholds;
   const keys = yield* activity.keys();
-  const [seen, older] = [new Set<number>(), new Set<number>()];
-  yield* eachInSteps(
-    keys.length,
-    (at) => {
-      const key = keys[at] ?? 0;
-      if (seen.size < seen.add(key).size && !isOnOwnNewKeys([activity.rowAt(at)], context))
-        older.add(key);
-    },
-    512,
-  );
-  return older.size;
+  const runs = [...activity.runs(occasionPause)];
+  const limit = Math.max(burstKeys, burstFactor * median(runs.map(({ from, to }) => to - from)));
+  const seen = new Set<number>();
+  let [older, count] = [0, 0];
+  for (const { from, to } of runs.filter((run, at) => at === 0 || run.to - run.from < limit)) {
+    const visit = (at: number): void => {
+      const isNew = seen.size < seen.add(keys[from + at] ?? 0).size;
+      if (isNew && !isOnOwnNewKeys([activity.rowAt(from + at)], context)) older++;
+    };
+    yield* eachInSteps(to - from, visit, 512);
+    count += to - from;
+  }
+  return isMost(older, count);
 }
 
 /** The further occasions of such work, as long as it is not routine. */
@@ -195,6 +199,8 @@ export const newCommands: Detector<NewAct> = {
   },
   tell: ({ activity }, rows, { facts }) =>
     activity.verb === 'fail' ? tellFailures(rows, facts) : tellActs(activity, rows),
+  guidance: ({ activity, rows }, { facts }) =>
+    activity.verb === 'fail' ? failureGuidance(rows, facts) : undefined,
   why({ activity, measure }) {
     const [days, who] = [measure?.days ?? 0, formatSubject(activity)];
     return activity.verb === 'copy'

@@ -9,7 +9,7 @@ import type { AuditContext } from '../auditContext';
 import type { Detector, Facts, Search } from '../detector';
 import { formatKeys } from '../keyWords';
 import { formatLength } from '../names';
-import { dayOf, eachInSteps, startOf, timesOf, visitInSteps } from '../series';
+import { dayOf, eachInSteps, isMost, startOf, timesOf, visitInSteps } from '../series';
 import { keyRules, ruleOf } from '../stakes';
 import type { ActionRow } from '../tables/actionTable';
 import { noveltiesOf, type Novelty } from './novelties';
@@ -18,6 +18,8 @@ interface Odd extends Facts<ActionRow> {
   readonly activity: Activity;
   readonly trait: 'wrapping key' | 'key' | 'age';
   readonly novelty?: Novelty;
+  /** The wrapping key of each export of the activity. */
+  readonly values?: Int32Array;
 }
 
 export const outOfPattern: Detector<Odd> = {
@@ -41,7 +43,7 @@ export const outOfPattern: Detector<Odd> = {
     }
   },
   tell: ({ activity }, rows) => tellActs(activity, rows),
-  why({ activity, trait, novelty, measure, lowered }) {
+  why({ activity, trait, novelty, measure, lowered, values, rows }) {
     const usual = novelty?.usual().map((index) => activity.rowAt(index)) ?? [];
     const earlier = formatInteger(novelty?.earlier ?? 0);
     if (trait === 'age')
@@ -60,16 +62,21 @@ export const outOfPattern: Detector<Odd> = {
       );
     if (novelty?.pause !== undefined)
       return l10n.t('This wrapping key had not been used for {0}.', formatLength(novelty.pause));
-    if (typeof activity.subject === 'object')
-      return l10n.t('The earlier exports, {0} in all, were wrapped in another way.', earlier);
+    const before = values?.subarray(0, novelty?.earlier) ?? [];
+    const named = before.filter((value) => value !== none && value !== unnamed).length;
+    if (named === 0)
+      return l10n.t('The log names no wrapping key for the earlier exports, {0} in all.', earlier);
+    const share =
+      named === before.length
+        ? l10n.t('All {0} earlier exports', earlier)
+        : l10n.t('The {0} earlier exports whose wrapping key the log shows', formatInteger(named));
     const keys = usual.flatMap(({ labelledWrappingKey }) => labelledWrappingKey ?? []);
-    return keys.length === 0
-      ? l10n.t('The log names no wrapping key for the earlier exports, {0} in all.', earlier)
-      : l10n.t(
-          'The earlier exports, {0} in all, were wrapped with {1}. This one was not.',
-          earlier,
-          formatKeys(keys),
-        );
+    const past =
+      typeof activity.subject === 'object'
+        ? l10n.t('{0} were wrapped in another way.', share)
+        : l10n.t('{0} were wrapped with {1}.', share, formatKeys(keys));
+    if (rows[0]?.wrappingKey !== undefined) return past;
+    return `${l10n.t('The log does not show its wrapping key, so another mechanism or key may have been used.')} ${past}`;
   },
 };
 
@@ -133,7 +140,11 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
         ? key === unnamed ||
           (key < generated && isOwnNew(key, activity.times[first] ?? 0, thresholds.routineSpan))
         : novelty.isAdopted && adopted++ > 0;
-    yield { ...oddOf(activity, 'wrapping key', novelty), lowered: [isRotation && 'rotation'] };
+    yield {
+      ...oddOf(activity, 'wrapping key', novelty),
+      values,
+      lowered: [isRotation && 'rotation'],
+    };
   }
 }
 
@@ -169,7 +180,7 @@ function* additions(
     [...activity.runs(thresholds.occasionPause)],
     ({ from, to }) => {
       const keys = new Set(all.subarray(from, to));
-      if (2 * [...keys].filter((key) => usual.has(key)).length < usual.size) return;
+      if (isMost([...usual].filter((key) => !keys.has(key)).length, usual.size)) return;
       const start = activity.times[from] ?? 0;
       for (let at = from; at < to; at++) {
         const key = all[at] ?? none;

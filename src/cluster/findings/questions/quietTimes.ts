@@ -121,6 +121,15 @@ export function mayBeHoliday(
   );
 }
 
+/**
+ * Whether a pause in a schedule's first week comes again a week later, as a weekend does.
+ * @param slack how early or late a run may be, in µs
+ */
+export function isFirstRest({ tally }: Activity, { from, to }: Stretch, slack: number): boolean {
+  const isComparable = from - week < tally.first && to - from < week && to + week <= tally.last;
+  return isComparable && tally.between(from + week + slack, to + week - slack) === 0;
+}
+
 /** Whether a short pause is like many others, as the breaks of a shift are. */
 export function isBreak(
   { times }: Activity,

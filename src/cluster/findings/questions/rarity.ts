@@ -3,8 +3,9 @@ import type { Activity } from '../activity';
 import { formatActivity, formatSubject } from '../activityWords';
 import type { AuditContext } from '../auditContext';
 import { formatLength } from '../names';
-import { formatRate } from '../routine';
+import { formatRate } from '../rates';
 import { daysOf } from '../series';
+import { weightOf } from '../stakes';
 
 /** Says in numbers how rare an occasion of so many acts is, and what its subject does otherwise. */
 export function formatRarity(
@@ -32,11 +33,10 @@ export function formatRarity(
         : l10n.t('In {0} of log, {1} on only {2} days.', length, did, days);
   const own = context
     .activitiesOf(activity.subject)
-    .filter(
-      (one) => one.subject !== undefined && one.object.endsWith('keys') && context.isHabit(one),
-    )
-    .sort((one, other) => other.tally.count - one.tally.count);
+    .filter((one) => one.subject !== undefined && one.object.endsWith('keys'))
+    .filter((one) => context.isHabit(context.usualOf(one)))
+    .sort((one, other) => weightOf(one) - weightOf(other));
   const usual = own.find(({ verb }) => verb === activity.verb) ?? own[0];
   if (usual === undefined || activity.object !== 'persistent keys') return rarity;
-  return `${rarity} ${l10n.t('It normally {0}, {1}.', formatActivity(usual), formatRate(usual.tally))}`;
+  return `${rarity} ${l10n.t('It normally {0}, {1}.', formatActivity(usual), formatRate(context.usualTimes(usual)))}`;
 }

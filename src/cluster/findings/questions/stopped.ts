@@ -2,7 +2,6 @@
 import * as l10n from '@vscode/l10n';
 import { inBatches } from '../../../log/batches';
 import { atOnce, type Steps } from '../../../log/slices';
-import { formatUtc } from '../../../log/time/moments';
 import type { Activity } from '../activity';
 import { formatActivity, formatSubject } from '../activityWords';
 import type { AuditContext } from '../auditContext';
@@ -11,12 +10,13 @@ import { absence } from '../detectors/missing';
 import { refusalSeries } from '../detectors/refusals';
 import { formatLength, formatTimes } from '../names';
 import { settled } from '../recordFacts';
-import { formatRate } from '../routine';
+import { formatRate } from '../rates';
 import { day, daysOf, distinct } from '../series';
 import {
   deletionOf,
   isBreak,
   isExplained,
+  isFirstRest,
   isHandover,
   mayBeHoliday,
   unseenTimes,
@@ -57,10 +57,9 @@ export const stopped: Detector<Silence> = {
       if (activity.verb === 'login') yield* absencesOf(activity, context);
     }
   },
-  tell({ activity, stretch, isOpen, isAbsence }, _rows, context) {
+  tell({ activity, stretch, isOpen, isAbsence, began = stretch.from }, _rows, context) {
     const { from, to } = stretch;
     const [who, length] = [formatSubject(activity, true), formatLength(to - from)];
-    const since = formatUtc(from).slice(0, 16);
     if (isAbsence === true) {
       const headline = isOpen
         ? l10n.t('{0} has not been logged in for {1}', who, length)
@@ -71,9 +70,14 @@ export const stopped: Detector<Silence> = {
     const headline = isOpen
       ? l10n.t('{0} has stopped {1}', who, what)
       : l10n.t('{0} stopped {1} for {2}', who, what, length);
+    const due = formatLength(began - from);
+    const when =
+      began === from
+        ? l10n.t('This was the last time')
+        : l10n.t('It was due at about this time, {0} after the last', due);
     const sentence = isOpen
-      ? l10n.t('{0}. The last time was {1} ago, at {2} UTC.', headline, length, since)
-      : l10n.t('{0}. The last time before that was at {1} UTC.', headline, since);
+      ? l10n.t('{0}. {1}, and the pause has lasted {2}.', headline, when, length)
+      : `${headline}. ${when}.`;
     const refused = refusalsIn(stretch, activity, context);
     if (refused === 0) return { headline, sentence };
     return {
@@ -85,7 +89,7 @@ export const stopped: Detector<Silence> = {
       ),
     };
   },
-  why({ activity, measure: { usual = 0, days = 0 }, compared, isAbsence }) {
+  why({ activity, measure: { usual = 0, days = 0 }, compared, isAbsence, stretch }, context) {
     if (isAbsence === true)
       return usual === 0
         ? l10n.t('In the {0} days before, it was always logged in.', days)
@@ -95,7 +99,10 @@ export const stopped: Detector<Silence> = {
             formatLength(usual),
           );
     if (compared === undefined)
-      return l10n.t('Until then it did so {0}.', formatRate(activity.tally));
+      return l10n.t(
+        'Its rate until then was {0}.',
+        formatRate(context.usualTimes(activity, stretch.from + 1)),
+      );
     return l10n.t(
       'In a comparable period of {0}, it usually did so {1}.',
       formatLength(compared),
@@ -175,7 +182,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
     // The work before and after it may be early or late.
     const margin = Math.min(Math.min(length, day) / stopCount, missed / (2 * stopRuns + 1));
     const compared = Math.min(length, Math.max(ongoingLimit, missed === Infinity ? 0 : missed));
-    const isMissed = length >= missed;
+    const isMissed = length >= missed && !isFirstRest(activity, pause, missed / (2 * stopRuns + 1));
     // An account that is deleted is missed only if it was busy until then.
     const isDeleted = deletionOf(activity, pause.from, context) <= pause.to;
     if (isDeleted && activity.tally.between(pause.from - day, pause.from) < overdueCount) continue;

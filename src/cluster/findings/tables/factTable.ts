@@ -1,7 +1,7 @@
 import type { Gap } from '../../record/tables/hsms';
 import type { Place } from '../../record/recordLog';
 import type { RecordFacts } from '../recordFacts';
-import type { Where } from '../rule';
+import type { Covers, Where } from '../rule';
 import type { ColumnKind, Value } from '../values';
 
 /** A login, by the event that recorded it first. */
@@ -29,6 +29,8 @@ export interface FactRow<Column extends string = string> {
   readonly last?: number | undefined;
   /** For a row about state: when it came about, if the log shows that. */
   readonly since?: number | undefined;
+  /** What it adds to the numbers that a review records. */
+  readonly amounts?: Pick<Covers, 'refusals' | 'missing' | 'retentionDays'> | undefined;
   /** Undefined for a row about state. */
   readonly event?: Place | undefined;
   readonly involved: Involved;

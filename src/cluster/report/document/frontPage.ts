@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
-import { isSerious } from '../../findings/incidents';
+import { isSerious } from '../../findings/finding';
 import { formatLength } from '../../findings/names';
 import type { Routine } from '../../findings/routine';
 import { rankOf } from '../../findings/rule';

@@ -31,12 +31,15 @@ function incidentTable({ verdict, citations }: TableFacts): ReportTable {
       ...forms('innocent', 'advice', 'users', 'keys', 'hsms', 'findings', 'through', 'evidence'),
     },
     added: 'all',
+    inJson: forms('reasons', 'covers', 'news'),
     rows: verdict.incidents.map((incident) => {
       const { id, level, headline, time, last, why, innocent, advice, users, keys, hsms } =
         incident;
       const row = {
         ...{ id, level, headline, time, last, why, innocent, advice, users, keys, hsms },
         ...incident.extent,
+        reasons: incident.steps.map((step) => step.why ?? ''),
+        news: incident.news,
         ongoing: incident.isOngoing,
         review: incident.review?.reason ?? null,
         steps: incident.steps.map(({ sentence }) => sentence),

@@ -171,11 +171,11 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
       guess(cluster, 'signing_app', 5);
       visit(cluster, 'signing_app');
     },
-    /^high: signing_app logged in to hsm-aaaaaaaaaaa after 5 refusals in \d+ seconds\.$/,
+    /^high: signing_app was refused 5 times in \d+ seconds, and logged in \d+ seconds later\.$/,
   ],
   'refused-logins': [
     (cluster) => guess(cluster, 'signing_app', 5),
-    /^high: signing_app was refused 5 times in \d+ seconds for a wrong password\.$/,
+    /^high: signing_app was refused 5 times in \d+ seconds for a wrong password, on hsm-a+\.$/,
   ],
   'old-password': [
     (cluster) => {
@@ -225,7 +225,7 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
       times(3, (index) => command(cluster, opcodes.wrapKey, 7 + index, 198));
       cluster.pass(aDay);
     },
-    /^medium: CN_WRAP_KEY failed 3 times .* on 3 keys \(7, 8, 9\)\. The user may not do this/,
+    /^medium: CN_WRAP_KEY failed 3 times .* for 3 keys \(7, 8, 9\), on hsm-a+\. The user may not do this/,
   ],
   'few-officers': [
     (cluster) =>
@@ -294,7 +294,7 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
       daily(cluster, 10, () => visit(cluster, 'signing_app'));
       cluster.pass(2 * aDay);
     },
-    /^high: signing_app has stopped logging in\. The last time was 3 days ago, at 2026-/,
+    /^high: signing_app has stopped logging in\. It was due at about this time, 24 hours after the last, and the pause has lasted 3 days\.$/,
   ],
 };
 

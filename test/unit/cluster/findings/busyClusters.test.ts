@@ -2,8 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { alertsOf, baselineOf } from '../../../../src/cli/audit/sarifBaseline';
+import { alertsOf } from '../../../../src/cli/audit/alerts';
+import { baselineOf } from '../../../../src/cli/audit/sarifBaseline';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
+import type { Incident } from '../../../../src/cluster/findings/incidents';
 import { readRules } from '../../../../src/cluster/findings/readRules';
 import { defaultRules } from '../../../../src/cluster/findings/rule';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
@@ -29,6 +31,11 @@ function audit(recipe: ClusterRecipe) {
 /** What version 0.1.0 wrote about a cluster: a review of each incident, or its SARIF. */
 function released(file: string): Buffer {
   return readFileSync(path.join(projectRoot, 'test/fixtures/released/verdicts', file));
+}
+
+/** Whether it is a habit that has exported other keys since its first occasion was reviewed. */
+function exportsFurtherKeys({ lead, news }: Incident): boolean {
+  return lead?.rule.id === 'key-exported' && lead.occasions > 1 && /^\d+ keys/.test(news.join());
 }
 
 const sets = [
@@ -64,12 +71,13 @@ for (const [what, recipes, planted, least] of sets) {
         for (const { incident, findings = 0 } of rules.reviews ?? []) {
           const now = incidents.find(({ id, formerIds }) => [id, ...formerIds].includes(incident));
           // An incident may also have become a mere change.
-          assert.ok(now === undefined || now.review !== undefined, `${name} ${incident}`);
+          const isClosed = now === undefined || now.review !== undefined;
+          assert.ok(isClosed || exportsFurtherKeys(now), `${name} ${incident}`);
           if ((now?.findings.length ?? 0) > findings) grown++;
         }
         const renamed = incidents.filter(
-          ({ review, findings }) =>
-            review === undefined &&
+          ({ review, lapsedReview, findings }) =>
+            (review ?? lapsedReview) === undefined &&
             findings.some((one) => one.level !== 'low' && !one.isCircumstantial),
         );
         assert.deepEqual(

@@ -87,14 +87,14 @@ describe('routine', () => {
       escrow(cluster);
     });
     assert.deepEqual(alarms(late), ['high key-exported']);
-    assert.match(late.findings[0]?.sentence ?? '', /It has happened 8 times since\.$/);
+    assert.match(late.findings[0]?.sentence ?? '', /has happened 8 times since\.$/);
   });
 
   it('counts the occasions since it began, not their commands', () => {
     const { findings } = judge((cluster) =>
       daily(cluster, 9, () => exportKeys(cluster, [7, 8, 9], 77)),
     );
-    assert.ok(findings.some(({ sentence }) => sentence.endsWith('It has happened 8 times since.')));
+    assert.ok(findings.some(({ sentence }) => sentence.endsWith('has happened 8 times since.')));
   });
 
   it('is medium from the start if it keeps exporting different keys', () => {
@@ -151,7 +151,7 @@ describe('a departure from routine', () => {
       'another wrapping key',
       (cluster) => exportKeys(cluster, [escrow(cluster).key], 78),
       'high key-exported',
-      /^The earlier exports, 9 in all, were wrapped with key \d+\. This one was not\.$/,
+      /^All 9 earlier exports were wrapped with key \d+\.$/,
     ],
     [
       'another key than the usual one',
@@ -170,7 +170,7 @@ describe('a departure from routine', () => {
         exportKeys(cluster, [key], wrapping);
       },
       'high key-exported',
-      /^The login came after 3 refused logins\.$/,
+      /^Its login came within 1 hour of 3 refused logins\.$/,
     ],
     [
       'an old key among young ones',
@@ -195,7 +195,7 @@ describe('a departure from routine', () => {
         purge(33);
       },
       'high burst',
-      /^That is 33 keys within 1 hour\. The usual peak of payments_app is 11\.$/,
+      /^That is 33 keys within 1 hour\. Its usual peak is 11\.$/,
     ],
     [
       'an hour at which the user never logs in',

@@ -108,7 +108,7 @@ describe('the Users and Keys views of the sample', () => {
 
   it('say what a user usually does, and when a key was last exported', () => {
     const [payments] = shownInventory(model, 'users', 'user:pay*').cells;
-    assert.equal(textOf(payments!.usual!.words), 'Exports session keys, about 2 a day');
+    assert.equal(textOf(payments!.usual!.words), 'Exports session keys, about 2 on working days');
     assert.equal(textOf(payments!.lastLogin!.below!), '68 refused since');
     const exported = shownInventory(model, 'keys', 'release').rows.map((row) => row.exported);
     assert.deepEqual(exported, ['16 Apr 23:44', 'Never']);

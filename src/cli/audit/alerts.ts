@@ -1,0 +1,145 @@
+/** Compares a verdict with a baseline. */
+import * as l10n from '@vscode/l10n';
+import { coversOf, newsSince } from '../../cluster/findings/coverage';
+import { isOpen, type Finding } from '../../cluster/findings/finding';
+import { formerIncidentNotes } from '../../cluster/findings/formerIncidents';
+import { formatNews } from '../../cluster/findings/incidentFrame';
+import { formatNames } from '../../cluster/findings/names';
+import {
+  isCovered,
+  noveltyOf,
+  withoutReported,
+  type Novelty,
+  type Reported,
+} from '../../cluster/findings/reported';
+import { distinct, groupedBy } from '../../cluster/findings/series';
+import type { Verdict } from '../../cluster/findings/verdict';
+import { fingerprinter } from '../sarif/sarifLog';
+import type { Audited, Baseline } from './sarifBaseline';
+
+/** An open finding, with what recognises it in a later run. */
+export interface Alert {
+  readonly finding: Finding;
+  readonly fingerprint: string;
+  readonly reported: Reported;
+  /** Undefined without a baseline. */
+  readonly novelty: Novelty | undefined;
+  /** What it has gained since the baseline, in phrases. */
+  readonly news: readonly string[];
+}
+
+export function auditedOf({ facts }: Verdict, clusters: readonly string[]): Audited {
+  return { clusters, hsms: facts.record.hsms.map(({ name }) => name), endUsecs: facts.end };
+}
+
+/** Says why a baseline cannot be used, if it records another cluster. */
+export function baselineRefusal(
+  { isOfFirstVersion, clusters: others }: Baseline,
+  clusters: readonly string[],
+): string | undefined {
+  const isUnknown = isOfFirstVersion || others.length === 0 || clusters.length === 0;
+  if (isUnknown || clusters.some((id) => others.includes(id))) return undefined;
+  return l10n.t(
+    'it is the baseline of another cluster, {0}, and the logs are those of {1}. Use a baseline of the same cluster.',
+    formatNames(others),
+    formatNames(clusters),
+  );
+}
+
+/**
+ * Whether a baseline is evidently about these logs: by the cluster, an HSM, or the microsecond of an
+ * event. A finding without a time, such as a locked user, has the same fingerprint in every cluster.
+ */
+function isTied(baseline: Baseline, verdict: Verdict, clusters: readonly string[]): boolean {
+  const { hsms } = auditedOf(verdict, clusters);
+  return (
+    clusters.some((id) => baseline.clusters.includes(id)) ||
+    hsms.some((name) => baseline.hsms.includes(name)) ||
+    verdict.findings.some(
+      ({ isState, identity }) => !isState && baseline.results.has(fingerprinter()(identity)),
+    )
+  );
+}
+
+/** The open findings of a verdict, in rank order. */
+export function alertsOf(
+  verdict: Verdict,
+  baseline: Baseline | undefined,
+  clusters: readonly string[] = [],
+): readonly Alert[] {
+  const { findings, incidents, context } = verdict;
+  const results = baseline && isTied(baseline, verdict, clusters) ? baseline.results : undefined;
+  const byId = new Map(incidents.map((incident) => [incident.id, incident]));
+  const fingerprintOf = fingerprinter();
+  const ofFirstVersion = [...(results?.values() ?? [])].filter((one) => one.isOfFirstVersion);
+  const byIncident = groupedBy(ofFirstVersion, ({ incident }) => incident);
+  const known = new Map(
+    (byIncident.size === 0 ? [] : incidents).map((incident) => [
+      incident.id,
+      distinct([incident.id, ...incident.names()]).flatMap((id) => byIncident.get(id) ?? []),
+    ]),
+  );
+  return findings.filter(isOpen).map((finding): Alert => {
+    const { identity, otherIdentities, level, last, isState, incident } = finding;
+    const fingerprint = fingerprintOf(identity);
+    const through = isState ? undefined : byId.get(incident ?? '')?.extent.latest;
+    const reported = { level, last, through, incident, covers: coversOf([finding], context) };
+    const alert = { finding, fingerprint, reported, news: [] };
+    if (baseline === undefined) return { ...alert, novelty: undefined };
+    // Another rule may have told the same commands.
+    const before = [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))]
+      .map((one) => results?.get(one))
+      .find((one) => one !== undefined);
+    if (before === undefined) {
+      const isKnown = isCovered(finding, known.get(incident ?? '') ?? []);
+      return { ...alert, novelty: isKnown ? 'unchanged' : 'new' };
+    }
+    const seen = { through: baseline.endUsecs + 1, covers: before.covers };
+    const news = newsSince(seen, [finding], context);
+    const novelty = news.length > 0 ? 'updated' : noveltyOf(finding, reported, before);
+    return { ...alert, novelty, news };
+  });
+}
+
+/** The most findings whose news are spelled out. */
+const maxNews = 5;
+
+/** What a comparison with a baseline has to say, beside the findings. */
+export function baselineNotes(
+  verdict: Verdict,
+  baseline: Baseline | undefined,
+  alerts: readonly Alert[],
+  clusters: readonly string[],
+): readonly string[] {
+  if (baseline === undefined || baseline.results.size === 0) return [];
+  if (!isTied(baseline, verdict, clusters))
+    return [l10n.t('Nothing shows that the baseline is of the same cluster, so it hides nothing.')];
+  const ids = [...baseline.results.values()].flatMap(({ incident }) => incident ?? []);
+  const grown = alerts.filter(({ news }) => news.length > 0).slice(0, maxNews);
+  return [
+    ...grown.map(({ finding: { incident, headline }, news }) =>
+      l10n.t('New since the baseline, in {0}: {1}', incident ?? `“${headline}”`, formatNews(news)),
+    ),
+    ...formerIncidentNotes(verdict, ids),
+  ];
+}
+
+/** What a verdict has that a baseline has not. */
+export function newsOf(
+  verdict: Verdict,
+  baseline: Baseline | undefined,
+  clusters: readonly string[],
+): Verdict {
+  if (baseline === undefined) return verdict;
+  const alerts = alertsOf(verdict, baseline, clusters);
+  const notes = distinct([...verdict.notes, ...baselineNotes(verdict, baseline, alerts, clusters)]);
+  const known = alerts.filter(({ novelty }) => novelty === 'unchanged');
+  return withoutReported({ ...verdict, notes }, new Set(known.map(({ finding }) => finding)));
+}
+
+/** The properties of a SARIF result from which `baselineOf` restores `reported`. */
+export function reportedProperties({ finding, reported }: Alert): object {
+  const { level, incident, last, through, covers } = reported;
+  const { isOngoing: ongoing } = finding;
+  return { level, incident, ongoing, lastUsecs: last, throughUsecs: through, covers };
+}

@@ -1,0 +1,268 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { verdictInSteps } from '../../../../src/cluster/findings/findings';
+import { frameOf } from '../../../../src/cluster/findings/incidentFrame';
+import { writtenReview } from '../../../../src/cluster/findings/incidents';
+import { defaultRules } from '../../../../src/cluster/findings/rule';
+import type { Verdict, VerdictScope } from '../../../../src/cluster/findings/verdict';
+import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
+import { atOnce } from '../../../../src/log/slices';
+import { AuditLog } from '../../../../src/log/table/auditLog';
+import { formatUtc } from '../../../../src/log/time/moments';
+import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { userList } from '../../../fixtures/listings';
+import { schemaFaults } from '../../../fixtures/reportSchema';
+import { userTypes } from '../../../fixtures/sample/codes';
+import { projectRoot } from '../../../host/projectPaths';
+import {
+  aDay,
+  daily,
+  exportKeys,
+  guess,
+  judge,
+  judgeListed,
+  play,
+  times,
+  verdictOn,
+  visit,
+  type Scenario,
+} from './scenarios';
+
+type Version = 'today' | '0.1.0';
+
+/** Reviews every incident as a version would write it. */
+function reviewsOf({ incidents }: Verdict, version: Version): object {
+  const reviews = incidents.map((incident) => {
+    const through = `${formatUtc(incident.extent.latest).replace(' ', 'T')}Z`;
+    const review = writtenReview(incident, 'Planned');
+    return version === 'today' ? review : { ...review, through, covers: undefined };
+  });
+  assert.deepEqual(schemaFaults('rules', JSON.stringify({ reviews })), []);
+  return { reviews };
+}
+
+/** For each open incident, what is new since its review. */
+function news({ incidents }: Verdict): readonly string[] {
+  return incidents.flatMap(({ review, lapsedReview, news: own, headline }) =>
+    review === undefined ? (lapsedReview === undefined ? headline : own.join('; ')) : [],
+  );
+}
+
+function afterReview(version: Version, seen: Scenario, then: Scenario): Verdict {
+  return judge(inTurn(seen, then), reviewsOf(judge(seen), version));
+}
+
+const inTurn =
+  (...parts: readonly Scenario[]): Scenario =>
+  (cluster) => {
+    for (const part of parts) part(cluster);
+  };
+
+const days =
+  (count: number): Scenario =>
+  (cluster) =>
+    cluster.pass(count * aDay);
+
+const createAdmin = (cluster: SimulatedCluster, name: string): void =>
+  visit(cluster, 'security_officer', (client) => client.createUser(name, userTypes.cryptoOfficer));
+
+function run(cluster: SimulatedCluster, name: string): void {
+  visit(cluster, 'security_officer', (client) => client.createUser(name));
+  visit(cluster, name, (client) => {
+    const [key = 0, wrapping = 0] = times(2, () => client.makeTokenKey());
+    client.exportKey(key, wrapping);
+  });
+  visit(cluster, 'security_officer', (client) => client.deleteUser(name));
+}
+
+for (const version of ['today', '0.1.0'] as const) {
+  describe(`a review as it is written ${version === 'today' ? 'today' : 'by version 0.1.0'}`, () => {
+    const after = (seen: Scenario, then: Scenario) => news(afterReview(version, seen, then));
+    const oneExport = inTurn(days(20), (cluster) => exportKeys(cluster, [7], 77));
+    const slowly = (cluster: SimulatedCluster, count: number, work: (at: number) => unknown) =>
+      times(count, (at) => {
+        cluster.pass(55 * 60);
+        work(at);
+      });
+
+    it('covers all commands that were seen', () => {
+      const many: Scenario = (cluster) =>
+        exportKeys(
+          cluster,
+          times(30, (at) => 100 + at),
+          77,
+        );
+      assert.deepEqual(
+        after(many, (cluster) => cluster.pass(aDay)),
+        [],
+      );
+    });
+
+    it('does not cover further keys that leave within the hour', () => {
+      const more: Scenario = (cluster) =>
+        slowly(cluster, 2, (at) => exportKeys(cluster, [8 + at], 77));
+      assert.deepEqual(after(oneExport, more), ['keys 8 and 9']);
+    });
+
+    it('does not cover another wrapping key', () => {
+      const more: Scenario = (cluster) => slowly(cluster, 1, () => exportKeys(cluster, [7], 78));
+      assert.deepEqual(after(oneExport, more), ['wrapping with key 78']);
+    });
+
+    it('does not cover a further admin', () => {
+      const bob: Scenario = (cluster) => createAdmin(cluster, 'bob');
+      const mallory: Scenario = (cluster) =>
+        slowly(cluster, 1, () => createAdmin(cluster, 'mallory'));
+      assert.deepEqual(after(bob, mallory), ['user mallory']);
+    });
+
+    it('covers a habit of the same export, but not one of ever further keys', () => {
+      const habit =
+        (keyOn: (day: number) => number): Scenario =>
+        (cluster) => {
+          cluster.pass(aDay);
+          daily(cluster, 10, (day) => exportKeys(cluster, [keyOn(day)], 77));
+        };
+      assert.deepEqual(
+        after(
+          oneExport,
+          habit(() => 7),
+        ),
+        [],
+      );
+      assert.match(
+        after(
+          oneExport,
+          habit((day) => 100 + day),
+        ).join(),
+        /^10 keys \(100, 101, /,
+      );
+    });
+
+    it('covers further accounts of a family that do the same to their own new keys', () => {
+      const job =
+        (from: number): Scenario =>
+        (cluster) =>
+          daily(cluster, 10, (day) => run(cluster, `ci_${from + day}`));
+      const seen = inTurn(days(20), job(100));
+      assert.deepEqual(after(seen, job(200)), []);
+      const theft: Scenario = (cluster) => {
+        visit(cluster, 'security_officer', (client) => client.createUser('ci_200'));
+        visit(cluster, 'ci_200', (client) => client.exportKey(7, client.makeTokenKey()));
+        visit(cluster, 'security_officer', (client) => client.deleteUser('ci_200'));
+      };
+      assert.match(after(seen, theft).join(), /key 7/);
+    });
+
+    it('covers more refusals until there are twice as many', () => {
+      const seen: Scenario = (cluster) => guess(cluster, 'signing_app', 10);
+      const more =
+        (count: number): Scenario =>
+        (cluster) =>
+          slowly(cluster, 1, () => guess(cluster, 'signing_app', count));
+      assert.deepEqual([after(seen, more(9)), after(seen, more(10))], [[], ['10 more refusals']]);
+    });
+
+    it('does not cover a gap that has grown', () => {
+      const { events } = play((cluster) => daily(cluster, 9, () => visit(cluster, 'payments_app')));
+      const without = (count: number) =>
+        events.map((all, hsm) => (hsm === 0 ? all.toSpliced(all.length - 20, count) : all));
+      const rules = reviewsOf(verdictOn(without(1)), version);
+      assert.deepEqual(news(verdictOn(without(1), rules)), []);
+      assert.match(news(verdictOn(without(16), rules)).join(), /^1[56] more missing events$/);
+    });
+
+    it('does not cover a user who is locked again', () => {
+      const files = { users: userList({ username: 'payments_app', locked: 'true' }) };
+      const login = inTurn((cluster) => visit(cluster, 'payments_app'), days(1));
+      const rules = reviewsOf(judgeListed(play(login), files), version);
+      const later = (then: Scenario) =>
+        news(judgeListed(play(inTurn(login, days(1), then)), files, rules));
+      assert.deepEqual(
+        [later(() => undefined), later(login)],
+        [[], ['another lockout of payments_app']],
+      );
+    });
+  });
+}
+
+describe('a review', () => {
+  const oneExport: Scenario = (cluster) => exportKeys(cluster, [7], 77);
+
+  it('does not cover the very next command, and the incident says what is new', () => {
+    const { incidents } = afterReview('today', oneExport, (cluster) =>
+      exportKeys(cluster, [8], 77),
+    );
+    const { explanations } = frameOf(incidents[0] ?? assert.fail());
+    assert.deepEqual(explanations[0], { label: 'New since review', text: 'key 8.' });
+  });
+
+  it('without a time covers what its number of findings does', () => {
+    const [{ id } = assert.fail()] = judge(oneExport).incidents;
+    const reviews = [{ incident: id, findings: 1, reason: 'Planned' }];
+    const verdict = judge(
+      inTurn(oneExport, (cluster) => exportKeys(cluster, [8], 77)),
+      {
+        reviews,
+      },
+    );
+    assert.deepEqual(news(verdict), []);
+  });
+
+  it('does not cover a shorter retention', () => {
+    const keeping = (retentionDays: number): VerdictScope => {
+      const seen = {
+        rule: 'short-retention',
+        subject: 'group',
+        headline: 'Short',
+        sentence: 'Short.',
+      };
+      const observations = [{ ...seen, level: 'medium', amounts: { retentionDays } } as const];
+      return { observed: [{ rules: [seen.rule], observations }] };
+    };
+    const quiet = (): undefined => undefined;
+    const rules = reviewsOf(judge(quiet, {}, keeping(14)), 'today');
+    assert.deepEqual(
+      [21, 14, 3].map((days) => news(judge(quiet, rules, keeping(days)))),
+      [[], [], ['a retention of 3 days instead of 14']],
+    );
+  });
+
+  it('is told when its incident has become routine', () => {
+    const verdict = afterReview('today', oneExport, (cluster) =>
+      daily(cluster, 10, () => oneExport(cluster)),
+    );
+    assert.deepEqual(verdict.incidents, []);
+    assert.match(
+      verdict.notes.join(),
+      /^Reported earlier, and now part of the routine that payments_app exports persistent keys: 2026\S+\.$/,
+    );
+  });
+
+  it('names the same incident if the files begin with their newest event', () => {
+    const folder = path.join(projectRoot, 'sample/cluster-sampledemo2');
+    const logs = readdirSync(folder)
+      .filter((file) => file.startsWith('hsm-'))
+      .map((file) => {
+        const text = gunzipSync(readFileSync(path.join(folder, file))).toString();
+        return { name: file.replace(/\..*/, ''), events: text.trim().split(/\n+(?=Time)/) };
+      });
+    const ids = (order: (events: readonly string[]) => readonly string[]): readonly string[] => {
+      const record = new ClusterRecord(
+        logs.map(({ name, events }) => ({
+          name,
+          table: AuditLog.of(`${order(events).join('\n\n')}\n`).table,
+        })),
+      );
+      return atOnce(verdictInSteps(record, defaultRules.rules)).incidents.map(({ id }) => id);
+    };
+    const oldestFirst = ids((events) => events);
+    assert.equal(oldestFirst.length, 10);
+    assert.deepEqual(
+      ids((events) => events.toReversed()),
+      oldestFirst,
+    );
+  });
+});

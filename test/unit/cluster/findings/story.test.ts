@@ -1,0 +1,255 @@
+import assert from 'node:assert/strict';
+import type { Incident } from '../../../../src/cluster/findings/incidents';
+import { formatRate } from '../../../../src/cluster/findings/rates';
+import { day } from '../../../../src/cluster/findings/series';
+import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { opcodes, userTypes } from '../../../fixtures/sample/codes';
+import {
+  aDay,
+  anHour,
+  command,
+  daily,
+  exportKeys,
+  guess,
+  judge,
+  makeKeys,
+  onDays,
+  times,
+  visit,
+  type Scenario,
+} from './scenarios';
+
+function first(happens: Scenario): Incident {
+  return judge(happens).incidents[0] ?? assert.fail('There is no incident');
+}
+
+const reasons = ({ steps }: Incident): string => steps.map(({ why = '' }) => why).join(' ');
+
+/** Makes keys, and lets them grow old. */
+function oldKeys(cluster: SimulatedCluster, count: number): readonly number[] {
+  const keys = makeKeys(cluster, count);
+  cluster.pass(2 * aDay);
+  return keys;
+}
+
+describe('the headline of an incident', () => {
+  it('counts the keys that left through several HSMs as one deed', () => {
+    const { headline, steps, advice } = first((cluster) => {
+      const keys = oldKeys(cluster, 6);
+      for (const [at, hsm] of cluster.members.entries()) {
+        const client = cluster.connect(hsm).logIn('payments_app');
+        for (const key of keys.slice(3 * at, 3 * at + 3)) client.takeCopy(key);
+        client.leave();
+      }
+    });
+    assert.equal(headline, 'payments_app copied 6 keys out of 2 HSMs');
+    assert.equal(steps.filter(({ sentence }) => sentence.includes('copied 3 keys')).length, 2);
+    assert.match(advice, /replace the 6 keys\.$/);
+  });
+
+  it('counts every export of the login, also those with the usual wrapping key', () => {
+    const { headline, keys, steps } = first((cluster) => {
+      const [usual = 0, other = 0, ...own] = makeKeys(cluster, 6);
+      daily(cluster, 12, () => exportKeys(cluster, own, usual));
+      visit(cluster, 'payments_app', (client) => {
+        for (const [at, key] of own.entries()) client.exportKey(key, at === 2 ? other : usual);
+      });
+    });
+    assert.equal(headline, 'payments_app exported 4 keys');
+    assert.deepEqual([keys.length, steps.length], [6, 1]);
+  });
+
+  it('says how often a habit has happened', () => {
+    const { headline } = first((cluster) => {
+      cluster.pass(20 * aDay);
+      daily(cluster, 9, (at) => exportKeys(cluster, [100 + at], 77));
+    });
+    assert.equal(headline, 'payments_app exported key 100, the first of 9 such occasions');
+  });
+});
+
+describe('the steps of an incident', () => {
+  it('each have their own reason', () => {
+    const { steps } = first((cluster) => {
+      guess(cluster, 'payments_app', 6);
+      exportKeys(cluster, [7], 77);
+    });
+    assert.deepEqual(
+      steps.map(({ sentence, why = '' }) => [
+        /refused|logged in|exported/.exec(sentence)?.[0],
+        /refused logins|routine/.exec(why)?.[0],
+      ]),
+      [
+        ['refused', 'refused logins'],
+        ['logged in', undefined],
+        ['exported', 'refused logins'],
+      ],
+    );
+  });
+
+  it('say which HSMs refused a login', () => {
+    const refusedBy = (count: number): string | undefined =>
+      first((cluster) => {
+        for (const hsm of cluster.members.slice(0, count))
+          times(6, () => cluster.tryPassword('signing_app', hsm));
+      }).steps[0]?.sentence;
+    assert.match(refusedBy(1) ?? '', /for a wrong password, on hsm-a+\.$/);
+    assert.match(refusedBy(3) ?? '', /for a wrong password, on all 3 HSMs\.$/);
+  });
+
+  it('say that a refused account had been deleted, and advise no new password', () => {
+    const incident = first((cluster) => {
+      visit(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
+      cluster.pass(8 * aDay);
+      guess(cluster, 'signing_app', 8);
+    });
+    assert.match(reasons(incident), /^security_officer had deleted this user 8 days earlier\./);
+    assert.doesNotMatch(incident.advice, /password/);
+  });
+
+  it('say that the account had been silent, or was created again', () => {
+    const after = (happens: Scenario): string =>
+      reasons(
+        judge((cluster) => {
+          visit(cluster, 'signing_app');
+          happens(cluster);
+          visit(cluster, 'signing_app', (client) => client.exportKey(7, 77));
+        }).incidents.find(({ keys }) => keys.includes('7')) ?? assert.fail(),
+      );
+    assert.match(
+      after((cluster) => cluster.pass(16 * aDay)),
+      /Before this login, signing_app had been silent for 16 days\./,
+    );
+    const again = after((cluster) => {
+      visit(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
+      cluster.pass(3 * aDay);
+      visit(cluster, 'security_officer', (client) => client.createUser('signing_app'));
+      cluster.pass(5 * anHour);
+    });
+    assert.match(again, /created again 5 hours before its login, 3 days after it was deleted\./);
+  });
+
+  it('say that the wrapping key had just been imported', () => {
+    const incident = first((cluster) => {
+      const [key = 0] = oldKeys(cluster, 1);
+      visit(cluster, 'payments_app', (client) => {
+        const wrapping = client.makeTokenKey(opcodes.unwrapKey);
+        client.exportKey(key, wrapping);
+        client.deleteKey(wrapping);
+      });
+    });
+    assert.match(reasons(incident), /The wrapping key had been imported \d+ seconds? earlier/);
+    assert.doesNotMatch(incident.advice, /restore/);
+  });
+
+  it('do not take a wrapping key that the log lacks for another one', () => {
+    const incident = first((cluster) => {
+      const [key = 0, wrapping = 0] = makeKeys(cluster, 2);
+      daily(cluster, 12, () => exportKeys(cluster, [key], wrapping));
+      const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
+      client.exportKey(key, wrapping);
+      const lost = cluster.hsms[0]!.events.pop()!;
+      cluster.hsms[0]!.events.push({
+        ...lost,
+        text: lost.text.replace(/CN_NIST_AES_WRAP \(\w+\)/, 'CN_GET_TOKEN (0x88)'),
+      });
+      client.leave();
+    });
+    assert.match(reasons(incident), /^The log does not show its wrapping key/);
+  });
+
+  it('name the want of a quorum, which no busy HSM explains', () => {
+    const { headline, innocent } = first((cluster) => {
+      const hsm = cluster.hsms[0]!;
+      times(4, () => {
+        hsm.write({
+          usecs: cluster.now,
+          opcode: opcodes.deleteUser,
+          sessionHandle: hsm.handle(900, 3),
+          details: { kind: 'user', user: { name: 'signing_app', type: userTypes.cryptoUser } },
+          response: { code: 190, verdict: 'error', text: 'RET_MXN_AUTH_FAILED' },
+        });
+        cluster.pass(5);
+      });
+    });
+    assert.match(headline, /failed 4 times \(quorum not reached\)$/);
+    assert.match(innocent, /token/);
+  });
+});
+
+describe('the advice on an incident', () => {
+  it('is to replace keys that left, and to restore deleted ones', () => {
+    const on = (verb: 'export' | 'delete'): string =>
+      first((cluster) => {
+        const keys = oldKeys(cluster, 12);
+        visit(cluster, 'payments_app', (client) => {
+          for (const key of keys)
+            if (verb === 'export') client.exportKey(key, 77);
+            else client.deleteKey(key);
+        });
+      }).advice;
+    assert.match(on('export'), /password of payments_app and replace the 12 keys\.$/);
+    assert.match(on('delete'), /restore the 12 keys from a backup made before 2026-.* UTC\.$/);
+  });
+
+  it('is that of the rule where the sender of a failure is to be found', () => {
+    const { advice } = first((cluster) =>
+      times(3, (at) => command(cluster, opcodes.wrapKey, at + 7, 199)),
+    );
+    assert.match(advice, /^Ask the owner of the account whether they sent these commands\./);
+  });
+});
+
+describe('the routine of a verdict', () => {
+  it('leaves out the commands of incidents', () => {
+    const { routine, incidents } = judge((cluster) => {
+      const [wrapping = 0, ...keys] = makeKeys(cluster, 41);
+      daily(cluster, 36, (at) => {
+        if (at % 7 === 0) exportKeys(cluster, keys.slice(0, 1), wrapping);
+        if (at === 30) exportKeys(cluster, keys, wrapping);
+      });
+    });
+    const { count, howOften } = routine.find(({ verb }) => verb === 'export') ?? assert.fail();
+    assert.deepEqual([count, howOften], [6, 'about once a week']);
+    assert.deepEqual(
+      incidents.map(({ headline }) => headline),
+      ['payments_app exported 40 keys'],
+    );
+  });
+
+  it('does not call keys persistent whose kind the log does not show', () => {
+    const { routine } = judge((cluster) =>
+      daily(cluster, 9, () => visit(cluster, 'payments_app', (client) => client.makeSessionKey())),
+    );
+    assert.equal(routine[0]?.what, 'creates keys that may be persistent');
+  });
+
+  it('takes no weekend at the start of a log for a job that has stopped', () => {
+    const { incidents } = judge((cluster) =>
+      onDays(cluster, 19, (at, isWeekend) => {
+        if (at < 2 || isWeekend) return;
+        // A late visit on Friday and an early one on Monday make the second weekend look busy.
+        if (at === 14) cluster.pass(-anHour);
+        visit(cluster, 'payments_app');
+        if (at !== 11) return;
+        cluster.pass(7 * anHour);
+        visit(cluster, 'payments_app');
+      }),
+    );
+    assert.deepEqual(incidents, []);
+  });
+
+  const monday = Date.UTC(2026, 0, 5, 12) * 1000;
+  for (const [expected, countOn] of [
+    ['about 195 a day', () => 195],
+    ['about 9 on working days', (at) => (at % 7 < 5 ? 9 : 0)],
+    ['about 7 a week', (at) => (at % 2 === 0 ? 2 : 0)],
+    ['about 6 a month', (at) => Number(at % 5 === 0)],
+    ['about 20 a month', (at) => (at % 30 === 0 ? 20 : 0)],
+    ['about once a quarter', (at) => Number(at % 90 === 0)],
+  ] as const satisfies readonly (readonly [string, (day: number) => number])[])
+    it(`reads as people speak: ${expected}`, () => {
+      const all = times(181, (at) => times(countOn(at), (act) => monday + at * day + act)).flat();
+      assert.equal(formatRate(Float64Array.from(all)), expected);
+    });
+});
