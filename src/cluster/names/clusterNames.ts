@@ -9,9 +9,10 @@ import {
 } from '../../log/listings/keyLabel';
 import type { KeyFacts, ListedUser, NamedListing } from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
-import { addTo } from '../findings/series';
+import { addTo, groupedBy } from '../findings/series';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
+import type { UserLife } from '../record/tables/users';
 import { type ComparedListing, compareListings } from './comparedListings';
 import { KeyStore } from './keyStore';
 import { type ComparedKey, creatorOf, firstSeen } from './listedLives';
@@ -48,12 +49,14 @@ export class ClusterNames {
   /** Oldest listing first. */
   private readonly mentions = new Map<ExactNumber, Mention[]>();
   private readonly listedUsers = new Map<string, NamedUser[]>();
+  private readonly lives: ReadonlyMap<string, readonly UserLife[]>;
   private knownNotes: readonly ListingNote[] | undefined;
 
   constructor(
     private readonly record: ClusterRecord,
     listings: readonly NamedListing[],
   ) {
+    this.lives = groupedBy(listings.length === 0 ? [] : record.users, ({ name }) => userKey(name));
     const trails = listings.filter(({ keyStoreCalls }) => keyStoreCalls !== undefined);
     const printed = compareListings(
       record,
@@ -176,14 +179,17 @@ export class ClusterNames {
   user(name: string, time: number): NamedUser | undefined {
     const listed = this.listedUsers.get(userKey(name));
     if (listed === undefined) return undefined;
-    const made = this.record.users.flatMap((user) =>
-      isSameUser(user.name, name) ? (user.made?.time ?? []) : [],
-    );
+    const made = this.livesOf(name).flatMap((user) => user.made?.time ?? []);
     // A creation between the listing and the time means another user of that name.
     const own = listed.filter(
       ({ listing }) => !made.some((at) => at <= time !== at <= listing.time.at),
     );
     return nearestLast(own, time).at(-1);
+  }
+
+  /** The users of the record that have had a name, in any case. Empty without listings. */
+  livesOf(name: string): readonly UserLife[] {
+    return this.lives.get(userKey(name)) ?? [];
   }
 
   /** Every listed user who has their name at a time, whether they exist then or not. */

@@ -1,4 +1,4 @@
-import { isSameUser, userKey } from '../../log/event/who';
+import { userKey } from '../../log/event/who';
 import type { ListingTime } from '../../log/listings/listing';
 import { lastNotAbove } from '../../log/ordering/binarySearch';
 import { roleOfCliName } from '../../log/reference/userTypes';
@@ -10,6 +10,7 @@ import {
   stateAt,
   type UserState,
 } from '../record/clusterState';
+import type { NumberList } from '../record/tables/columns';
 import type { NamedKey, NamedUser } from './clusterNames';
 import type { ComparedListing } from './comparedListings';
 
@@ -64,9 +65,14 @@ export function namedStateAt(record: ClusterRecord, at: number): NamedState {
   const otherKeys = [...listedKeys].filter(
     ([handle, key]) => !handles.has(handle) && isThere(record, key, at),
   );
-  const otherUsers = names
-    .usersAt(at)
-    .filter((user) => !users.has(userKey(user.name)) && isUnseen(record, user, at));
+  const listedUsers = names.usersAt(at);
+  const otherUsers = listedUsers.filter(
+    (user) => !users.has(userKey(user.name)) && isUnseen(record, user, at),
+  );
+  const locked = listedUsers.flatMap(({ name, isLocked }) =>
+    isLocked ? record.userName(name) : [],
+  );
+  const logins = locked.length === 0 ? undefined : record.logins.timesOf(locked);
   return {
     ...state,
     keys: [
@@ -80,7 +86,7 @@ export function namedStateAt(record: ClusterRecord, at: number): NamedState {
       return Object.assign({}, user, {
         role,
         mfa: listed?.hasMfa ?? null,
-        locked: lockAt(record, listed, at),
+        locked: lockAt(listed, logins?.get(record.userName(user.name)), at),
       });
     }),
     listings,
@@ -88,11 +94,14 @@ export function namedStateAt(record: ClusterRecord, at: number): NamedState {
 }
 
 /** A listed lock says nothing about a time from which a login separates it. */
-function lockAt(record: ClusterRecord, user: NamedUser | undefined, at: number): boolean | null {
+function lockAt(
+  user: NamedUser | undefined,
+  logins: NumberList | undefined,
+  at: number,
+): boolean | null {
   if (user?.isLocked !== true) return user?.isLocked ?? null;
   const { time } = user.listing;
   const [from, to] = at > time.at ? [time.at, at] : [at, time.at];
-  const [logins] = record.logins.timesOf([record.userName(user.name)]).values();
   if (logins === undefined) return true;
   const last = lastNotAbove(logins.length, (index) => logins.at(index), to);
   return last >= 0 && logins.at(last) > from ? null : true;
@@ -107,9 +116,9 @@ function isThere(record: ClusterRecord, key: NamedKey, at: number): boolean {
 
 /** Whether no event names a listed user, at least until the listing. */
 function isUnseen(record: ClusterRecord, { name, listing }: NamedUser, at: number): boolean {
-  const isKnown = record.users.some(
-    (user) => isSameUser(user.name, name) && (user.made?.time ?? -Infinity) <= listing.time.at,
-  );
+  const isKnown = record.names
+    .livesOf(name)
+    .some(({ made }) => (made?.time ?? -Infinity) <= listing.time.at);
   return !isKnown && mayBeOlder(record, listing, at);
 }
 

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { ClusterNames } from '../../../../src/cluster/names/clusterNames';
 import { ofCluster } from '../../../../src/cluster/names/keyStore';
-import { scriptedRecord, scriptStart } from '../../../fixtures/cluster/scriptedLog';
+import { namedStateAt } from '../../../../src/cluster/names/namedState';
+import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
+import { scriptedLogs, scriptedRecord, scriptStart } from '../../../fixtures/cluster/scriptedLog';
 import {
   cliAnswer,
   keyList,
@@ -158,5 +160,22 @@ describe('the names of a cluster', () => {
   it('find a user in any case', () => {
     const names = namesOf({ a: userList({ username: 'bob', locked: 'true' }) });
     assert.equal(names.user('BOB', at(1))?.isLocked, true);
+  });
+
+  it('go through the users and logins of the log no more often for a longer list', () => {
+    const passes = (length: number): number => {
+      const names = Array.from({ length }, (_, number) => `u${number}`);
+      const logs = scriptedLogs(...names.map((name, one) => `${one} a ${one}.1 LOGIN ${name}`));
+      const users = userList(...names.map((username) => ({ username, locked: 'true' })));
+      const own = new ClusterRecord(logs, undefined, namedListings({ users }));
+      let count = 0;
+      for (const member of ['users', 'logins'] as const) {
+        const value = own[member];
+        Object.defineProperty(own, member, { get: () => (count++, value) });
+      }
+      assert.equal(namedStateAt(own, own.last).users.filter((user) => user.locked).length, length);
+      return count;
+    };
+    assert.equal(passes(40), passes(2));
   });
 });
