@@ -128,7 +128,7 @@ export class ExplorerModel {
   }
 
   private foldOptions(order: Overview['order']): FoldOptions {
-    return { order, alone: this.actions.wrongPasswords.locked };
+    return { order, alone: this.actions.lockouts.locked };
   }
 
   private tableOf(
@@ -136,7 +136,7 @@ export class ExplorerModel {
     order: Overview['order'],
     open: ReadonlySet<number>,
   ): ExplorerTable {
-    const { locked } = this.actions.wrongPasswords;
+    const { locked } = this.actions.lockouts;
     return new ExplorerTable(this.explored, selection, order, open, locked);
   }
 

@@ -1,7 +1,8 @@
-import { type NamedState, namedStateAt } from '../../cluster/names/namedState';
-import { namedStateTables } from '../../cluster/names/namedTables';
+import { RecordFacts } from '../../cluster/findings/recordFacts';
+import { type Inventory, inventoryOf } from '../../cluster/names/inventory';
+import { namedStateAt } from '../../cluster/names/namedState';
+import { inventoryTables } from '../../cluster/names/namedTables';
 import type { RecordTable } from '../../cluster/report/recordTable';
-import { stateTables } from '../../cluster/report/stateTables';
 import type { Search } from '../../log/search/search';
 import type { Steps } from '../../log/slices';
 import type { LogSet } from '../logSet';
@@ -16,8 +17,8 @@ export interface StateOptions {
 
 export interface StateAnswer {
   /** Without listings, what they would add is null. */
-  readonly state: NamedState;
-  /** The version of `schemas/state-N.schema.json` that the tables follow: 2 with listings. */
+  readonly state: Inventory;
+  /** The version of `schemas/state-N.schema.json` for JSON and CSV: 2 with listings. See `inSchema`. */
   readonly version: 1 | 2;
   readonly tables: readonly RecordTable[];
 }
@@ -28,9 +29,11 @@ export interface StateAnswer {
  */
 export function* stateOf(set: LogSet, { at, where }: StateOptions = {}): Steps<StateAnswer> {
   const record = yield* set.record();
-  const state = namedStateAt(record, at ?? record.last);
+  const time = at ?? record.last;
+  const facts = yield* RecordFacts.read(record, -Infinity, time + 1, set.isPart);
+  const state = yield* inventoryOf(facts, namedStateAt(record, time));
   const version = state.listings.length === 0 ? 1 : 2;
-  const all = version === 1 ? stateTables(state) : namedStateTables(state);
+  const all = inventoryTables(state);
   const tables = where === undefined ? all : new FoundInRecord(set, record, where).in(all);
   return { state, version, tables };
 }

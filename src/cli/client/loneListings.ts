@@ -1,6 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { columns } from '../../cluster/report/columns';
-import { forReading, listedColumns } from '../../cluster/names/namedTables';
+import {
+  type InventoryColumn,
+  keyColumns,
+  userColumns,
+} from '../../cluster/names/inventoryColumns';
+import { forReading } from '../../cluster/names/namedTables';
 import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
 import type { NamedListing } from '../../log/listings/listing';
 import { roleOfCliName } from '../../log/reference/userTypes';
@@ -30,8 +35,10 @@ export function loneListingsText(
     title: string,
     rows: readonly RecordRow[],
   ): RecordTable => {
-    const own = name === 'users' ? columns('name', 'role') : columns('handle');
-    return { name, title, rows, columns: { ...own, ...listedColumns()[name], ...columns('file') } };
+    const listed = Object.entries<InventoryColumn<never>>(
+      name === 'users' ? userColumns() : keyColumns(),
+    ).filter(([key, { version }]) => version === 2 || ['name', 'role', 'handle'].includes(key));
+    return { name, title, rows, columns: { ...Object.fromEntries(listed), ...columns('file') } };
   };
   const tables = [table('users', l10n.t('Users'), users), table('keys', l10n.t('Keys'), keys)]
     .filter(({ rows }) => rows.length > 0)

@@ -8,6 +8,8 @@ import { opcodes } from '../../log/reference/opcodes';
 import { searchFields } from '../../log/search/searchFields';
 import { stateOf } from '../../answers/questions/state';
 import { historyOf, keySubject } from '../../answers/questions/life';
+import { stateAt } from '../../cluster/record/clusterState';
+import { stateTables } from '../../cluster/report/stateTables';
 import { stateHead } from '../../cluster/report/stateText';
 import { atOnce } from '../../log/slices';
 import { lazyList } from '../../log/lazyList';
@@ -88,7 +90,8 @@ export const tools: Readonly<Record<string, Tool>> = {
         const { incidents, notes, notTested } = await verdict();
         const open = incidents.filter(({ review }) => review === undefined);
         const headlines = lazyList(open, ({ id, level, headline }) => ({ id, level, headline }));
-        const { hsms } = listsOf(atOnce(stateOf(set)).tables);
+        const record = atOnce(set.record());
+        const { hsms } = listsOf(stateTables(stateAt(record, record.last)));
         const untested = l10n.t('Rules that were not tested: {0}. See findings.', notTested.length);
         return {
           lists: { ...(hsms && { hsms }), ...failures, incidents: headlines },
@@ -184,8 +187,9 @@ export const tools: Readonly<Record<string, Tool>> = {
       only: only(['users', 'keys', 'logins', 'hsms', 'quorum', 'gaps', 'listings']),
     },
     lists: {
-      users: 'With a listing also MFA and lock. Null means unknown.',
-      keys: 'With a listing also label, owner and type. Null means unknown.',
+      users:
+        'With a listing also MFA and lock. lockedOut is when wrong passwords probably locked the user. Null means unknown.',
+      keys: 'With a listing also label, owner and type. lastExport is the last one in the log; inferredOwner is the creator. Null means unknown.',
       logins: 'Logins that are open.',
       hsms: 'The HSMs.',
       quorum: 'Changes of the quorum.',

@@ -1,6 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { stateOf } from '../../answers/questions/state';
-import { forReading, withKeyLabels, withLabelledHandles } from '../../cluster/names/namedTables';
+import {
+  inSchema,
+  withInferences,
+  withKeyLabels,
+  withLabelledHandles,
+} from '../../cluster/names/namedTables';
 import { atOnce } from '../../log/slices';
 import { csvKeys, type RecordTable, tablesCsv, tablesJson } from '../../cluster/report/recordTable';
 import { changeTables, stateTables } from '../../cluster/report/stateTables';
@@ -97,7 +102,7 @@ export const state: Command = {
       const isClientOnly = log === undefined && !client.isEmpty;
       await print(
         { v: version, at: formatMoment(at) },
-        [...tables, ...ofClients],
+        [...tables.map((table) => inSchema(table, version)), ...ofClients],
         () =>
           loneListings.length > 0
             ? [loneListingsText(loneListings, client, io, isLocal)]
@@ -106,7 +111,7 @@ export const state: Command = {
                 ...(isClientOnly && words.values.at === undefined
                   ? []
                   : [stateHead(found, log, time)]),
-                ...(isClientOnly ? [] : texts(version === 1 ? tables : tables.map(forReading))),
+                ...(isClientOnly ? [] : texts(tables.map(withInferences))),
                 ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
               ],
         csvKeys([...stateTables(found), ...ofClients]),

@@ -54,10 +54,10 @@ export function* verdictInSteps(
   const byCondition: Match[] = [];
   for (const written of rules.rules) {
     const { rule, mistakes } = resolveRule(written, facts);
-    const reason = undecided(rule, context);
+    const reason = yield* undecided(rule, context);
     if (mistakes.length > 0)
       notTested.push({ rule: written, cause: 'rule', reason: mistakes.join(' ') });
-    else if (reason !== undefined) notTested.push({ rule: written, cause: 'log', reason });
+    else if (reason !== undefined) notTested.push({ rule: written, ...reason });
     // A team's rule may still match on what the log does show.
     const canMatch = mistakes.length === 0 && (reason === undefined || rule.method === undefined);
     if (canMatch && usesCondition(rule))

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../log/slices';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtc } from '../../log/time/moments';
 import type { AuditContext } from './auditContext';
@@ -8,12 +9,23 @@ import { detectors } from './registry';
 import { usesCondition, type Rule } from './rule';
 import { distinct } from './series';
 import { ruleOf } from './stakes';
+import { undecidedKeys } from './tables/undecidedKeys';
 import { amount, isList } from './values';
+import type { NotTested } from './verdict';
 
 /** Says where the log cannot decide a rule, so that "nothing found" is never claimed for it. */
 
 /** Why the log cannot decide a rule, wholly or in part; undefined if it can. */
-export function undecided(rule: Rule, context: AuditContext): string | undefined {
+export function* undecided(
+  rule: Rule,
+  context: AuditContext,
+): Steps<Pick<NotTested, 'cause' | 'reason'> | undefined> {
+  if (rule.table === 'currentKeys') return yield* undecidedKeys(rule, context.facts);
+  const reason = lackOfLog(rule, context);
+  return reason === undefined ? undefined : { cause: 'log', reason };
+}
+
+function lackOfLog(rule: Rule, context: AuditContext): string | undefined {
   const reasons = usesCondition(rule)
     ? Object.keys(rule.where).map((column) => undecidedColumn(rule, column, context))
     : detectors
@@ -56,6 +68,9 @@ export function unmetNeed(
 export const partReason = (): string =>
   l10n.t('It needs the whole log, and only a part is loaded.');
 export const mixedReason = (): string => l10n.t('The logs do not say which HSM wrote each event.');
+/** A copy does not prove that the cluster has another HSM: it may be from or for another cluster. */
+export const oneHsmReason = (): string =>
+  l10n.t('The logs show only one HSM at that time, but keys were copied, so there may be others.');
 const aloneReason = (): string => l10n.t('It needs the logs of at least two HSMs.');
 
 function lengthReason(needed: number, length: number): string | undefined {
@@ -104,9 +119,7 @@ function undecidedColumn(
       return (
         mixed ??
         part ??
-        (record.hsms.length < 2 && facts.lacksOtherHsms(end)
-          ? l10n.t('The logs of the other HSMs are missing.')
-          : undefined)
+        (record.hsms.length < 2 && facts.lacksOtherHsms(end) ? oneHsmReason() : undefined)
       );
     case 'approvals':
       return mixed;

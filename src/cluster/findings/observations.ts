@@ -74,11 +74,17 @@ export interface Observed {
   readonly notes?: readonly string[];
 }
 
-const columns = { subject: 'subject', user: 'user', key: 'key', hsm: 'hsm' } as const;
+const columns = {
+  subject: ['text', 'What the finding is about.'],
+  user: ['user', 'The user that it concerns.'],
+  key: ['key', 'The key that it concerns.'],
+  hsm: ['hsm', 'The HSM that it concerns.'],
+} as const;
 type Column = keyof typeof columns;
 
 /** Gives exceptions their columns. The record has no such rows, so no rule can query it. */
 export const observationTable: FactTable<Column> = {
+  row: 'something that was seen outside the events. Only exceptions can use these columns',
   columns,
   subject: ['subject', 'user', 'key'],
   rows: () => [],

@@ -197,7 +197,7 @@ function whereOf(reader: RuleReader, node: Node, table: string): Rule['where'] {
   const columns = factTables[table]?.columns ?? {};
   const where: Record<string, Condition> = {};
   for (const [name, value] of reader.members(node, Object.keys(columns))) {
-    where[name] = conditionOf(reader, value, columns[name] ?? 'user');
+    where[name] = conditionOf(reader, value, columns[name]?.[0] ?? 'user');
   }
   return where;
 }
@@ -205,10 +205,14 @@ function whereOf(reader: RuleReader, node: Node, table: string): Rule['where'] {
 const comparisons: Partial<Record<ColumnKind, readonly string[]>> = {
   number: ['not', 'atLeast', 'lessThan'],
   length: ['atLeast', 'lessThan'],
+  age: ['atLeast', 'lessThan'],
   times: ['atLeast', 'lessThan', 'within'],
 };
 
 function conditionOf(reader: RuleReader, node: Node, kind: ColumnKind): Condition {
+  // No key is ever exactly so old, so the rule would pass in silence.
+  if (kind === 'age' && node.type !== 'object')
+    reader.fail(node, l10n.t('expected a comparison such as {0}', '{ "atLeast": "90d" }'));
   if (node.type === 'array') {
     if (node.children?.length === 0) reader.fail(node, l10n.t('expected at least one value'));
     return reader.items(node).map((item) => valueOf(reader, item, kind) as string | number);
@@ -230,6 +234,7 @@ function valueOf(reader: RuleReader, node: Node, kind: ColumnKind): string | num
       if (typeof value === 'boolean') return value;
       return reader.fail(node, l10n.t('expected true or false'));
     case 'length':
+    case 'age':
       if (typeof value === 'string' && !Number.isNaN(amount(value))) return value;
       return reader.fail(node, l10n.t('expected a duration such as "10m" or "90d"'));
     case 'number':

@@ -1,6 +1,9 @@
+import { type Inventory, inventoryOf } from '../names/inventory';
+import { namedStateAt } from '../names/namedState';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { inBatches } from '../../log/batches';
 import { lastNotAbove, partitionPoint } from '../../log/ordering/binarySearch';
+import type { Steps } from '../../log/slices';
 import { keysOf } from '../record/commands';
 import { IntegerList, RowViews } from '../record/tables/columns';
 import type { Gap, Hsm } from '../record/tables/hsms';
@@ -56,6 +59,7 @@ export class RecordFacts {
   /** When a quorum was first set; Infinity if none was. */
   readonly firstQuorum: number;
   private wholeFrom: number | undefined;
+  private atEnd: Inventory | undefined;
   private officers: readonly UserLife[] | undefined;
   private lastLogins: ReadonlyMap<string, Login> | undefined;
 
@@ -121,6 +125,11 @@ export class RecordFacts {
       const made = handle === undefined ? undefined : record.keys.withHandleAt(handle, time)?.made;
       this.areOthersUnseen = made !== undefined && time - made.time < settled;
     });
+  }
+
+  /** The users and keys at the end of the audited period. */
+  *inventory(): Steps<Inventory> {
+    return (this.atEnd ??= yield* inventoryOf(this, namedStateAt(this.record, this.end)));
   }
 
   isInTime(time: number): boolean {

@@ -25,7 +25,7 @@ export function resolveWhere(written: Where, table: string, facts: RecordFacts):
   const mistakes: string[] = [];
   const where: Record<string, Condition> = {};
   for (const [column, condition] of Object.entries(written)) {
-    const kind = factTables[table]?.columns[column];
+    const kind = factTables[table]?.columns[column]?.[0];
     const resolve = (typed: Typed): readonly Typed[] => {
       const values = spellings(String(typed), kind, facts);
       const mistake = values && mistakeIn(String(typed), values, kind, facts);

@@ -3,17 +3,23 @@ import { parseDuration } from '../../log/time/duration';
 import type { Condition, Where } from './rule';
 
 /**
- * A column's type. `length` is a duration in µs, and `times` counts earlier events. The kinds from
- * `user` on are text that a rule may write in several ways: see `ruleValues.ts`.
+ * A column's type. `length` is a duration in µs, `age` is one within `Bounds`, and `times` counts
+ * earlier events. A rule may write a `TextKind` in several ways: see `ruleValues.ts`.
  */
-export type ColumnKind = 'number' | 'flag' | 'length' | 'times' | 'subject' | TextKind;
+export type ColumnKind = 'number' | 'flag' | 'length' | 'age' | 'times' | 'text' | TextKind;
 export type TextKind = 'user' | 'opcode' | 'key' | 'hsm' | 'role' | 'keyKind' | 'origin';
 
 /** Counts some events before a row: those within a duration in µs, or else all. */
 export type EarlierEvents = (within?: number) => number;
 
+/** A duration that the log shows only to lie between two limits, in µs. */
+export interface Bounds {
+  readonly least: number;
+  readonly most: number;
+}
+
 /** Undefined if the log does not say. */
-export type Value = string | number | boolean | EarlierEvents | undefined;
+export type Value = string | number | boolean | Bounds | EarlierEvents | undefined;
 
 export function isList(condition: Condition): condition is readonly (string | number)[] {
   return Array.isArray(condition);
@@ -33,11 +39,21 @@ export function testOf(condition: Condition): Test {
   );
   return (value) => {
     if (value === undefined || isExcluded?.(value) === true) return false;
-    const number = typeof value === 'function' ? value(within) : Number(value);
+    const number = typeof value === 'function' ? value(within) : value;
+    const least = typeof number === 'object' ? number.least : Number(number);
+    const most = typeof number === 'object' ? number.most : least;
     return (
-      (atLeast === undefined || number >= atLeast) && (lessThan === undefined || number < lessThan)
+      (atLeast === undefined || least >= atLeast) && (lessThan === undefined || most < lessThan)
     );
   };
+}
+
+/** Like `testOf`, but whatever could meet the condition matches. */
+export function mayTest(condition: Condition): Test {
+  const test = testOf(condition);
+  return (value) =>
+    value === undefined ||
+    test(typeof value === 'object' ? { least: value.most, most: value.least } : value);
 }
 
 /** Compiles the conditions of a rule or an exception. */

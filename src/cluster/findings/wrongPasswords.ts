@@ -22,6 +22,13 @@ export interface Failures {
   readonly events: readonly Place[];
 }
 
+interface Run {
+  readonly user: string;
+  readonly attempts: readonly TimedEvent[];
+  /** Infinity if the log has none. */
+  readonly nextLogin: number;
+}
+
 export const noFailures: Failures = { count: () => 0, first: undefined, events: [] };
 
 /** Indexes wrong-password attempts by user, each counted once across all HSMs. */
@@ -62,6 +69,16 @@ export class WrongPasswords {
       first: timeAt(from),
       events: attempts.slice(Math.max(from, to - maxEvents), to).map(({ place }) => place),
     };
+  }
+
+  /** Each user's attempts between their last login and a time, inclusive. Times are Unix µs. */
+  sinceLastLogin(at: number): readonly Run[] {
+    return Array.from(this.attempts, ([user, all]) => {
+      const since = this.loginBefore(user, at + 1);
+      const logins = this.logins.get(user)?.values();
+      const attempts = all.filter(({ time }) => time > since && time <= at);
+      return { user, attempts, nextLogin: logins?.find((time) => time > at) ?? Infinity };
+    });
   }
 
   private loginBefore(user: string, login: number): number {

@@ -25,6 +25,7 @@ export interface NamedKeyState extends KeyState {
   readonly sharedWith: readonly string[] | null;
   readonly type: string | null;
   readonly extractable: boolean | null;
+  readonly neverExtractable: boolean | null;
 }
 
 export interface NamedUserState extends UserState {
@@ -152,6 +153,7 @@ function namedKey(key: KeyState, listed: NamedKey | undefined): NamedKeyState {
     sharedWith: listed?.sharedWith ?? null,
     type: listed?.type ?? null,
     extractable: listed?.isExtractable ?? null,
+    neverExtractable: listed?.isNeverExtractable ?? null,
   };
 }
 

@@ -5,35 +5,37 @@ import {
   labelledHandle,
   shownLabel,
 } from '../../log/listings/keyLabel';
-import { columns, type Columns } from '../report/columns';
-import type { RecordRow, RecordTable } from '../report/recordTable';
-import { stateTables } from '../report/stateTables';
-import type { NamedState } from './namedState';
 import { exactOf } from '../../log/text/exactNumber';
+import { columns } from '../report/columns';
+import type { RecordRow, RecordTable } from '../report/recordTable';
+import { inVersion, stateTables } from '../report/stateTables';
+import type { Inventory } from './inventory';
+import { type InventoryColumn, keyColumns, userColumns } from './inventoryColumns';
 
-/** The columns that listings add, by table. */
-export function listedColumns(): Readonly<Record<string, Columns>> {
-  return {
-    users: { mfa: { title: l10n.t('MFA') }, locked: { title: l10n.t('Locked') } },
-    keys: {
-      label: { title: l10n.t('Label') },
-      owner: { title: l10n.t('Owner') },
-      sharedWith: { title: l10n.t('Shared with') },
-      type: { title: l10n.t('Type') },
-      extractable: { title: l10n.t('Extractable') },
-      labelInferred: { title: l10n.t('Label inferred') },
-    },
-  };
+function columnsOf(table: string): Readonly<Record<string, InventoryColumn<never>>> | undefined {
+  return table === 'users' ? userColumns() : table === 'keys' ? keyColumns() : undefined;
 }
 
-/** The tables of a state with listings. They define `schemas/state-2.schema.json`. */
-export function namedStateTables(state: NamedState): readonly RecordTable[] {
-  const added = listedColumns();
+/** A table of a state as a version of `schemas/state-N` defines it. */
+export function inSchema(table: RecordTable, version: number): RecordTable {
+  const all = columnsOf(table.name);
+  return all === undefined ? table : { ...table, columns: inVersion(all, version) };
+}
+
+/**
+ * The tables of a state, with all that is known of users and keys. Without listings they lack the
+ * columns that only a listing fills.
+ */
+export function inventoryTables(state: Inventory): readonly RecordTable[] {
+  const hasListings = state.listings.length > 0;
+  const tables = stateTables(state).map((table) => {
+    const all = Object.entries(columnsOf(table.name) ?? {});
+    const own = all.filter(([, { version }]) => hasListings || version !== 2);
+    return { ...table, columns: { ...table.columns, ...Object.fromEntries(own) } };
+  });
+  if (!hasListings) return tables;
   return [
-    ...stateTables(state).map((table) => ({
-      ...table,
-      columns: { ...table.columns, ...added[table.name] },
-    })),
+    ...tables,
     {
       name: 'listings',
       title: l10n.t('Listings'),
@@ -95,22 +97,45 @@ const firstColumns: Readonly<Record<string, readonly string[]>> = {
   listings: [],
 };
 
-/** One of the `namedStateTables` as people read it. */
+/** One of the `inventoryTables` as people read it. What is inferred fills the gaps, and says so. */
+export function withInferences(table: RecordTable): RecordTable {
+  const all = Object.entries(columnsOf(table.name) ?? {}).filter(([, one]) => !one.isDetail);
+  const filled = new Set<string>();
+  const rows = table.rows.map((row): RecordRow => {
+    const shown = Object.assign({}, row) as Record<string, RecordRow[string]>;
+    for (const [key, column] of all) {
+      const { value } = column.infer?.(row as never) ?? {};
+      if (value === undefined) continue;
+      shown[key] = l10n.t('{0} (inferred)', yesOrNo(value) ?? String(value));
+      filled.add(key);
+    }
+    return shown;
+  });
+  const { columns: ordered, ...read } = forReading({ ...table, rows });
+  const added = all.filter(([key]) => filled.has(key));
+  return { ...read, columns: { ...ordered, ...Object.fromEntries(added) } };
+}
+
+/** Orders the columns of users, keys or listings for people, and words their flags and labels. */
 export function forReading(table: RecordTable): RecordTable {
   const first = firstColumns[table.name];
   if (first === undefined) return table;
   const keys = [...new Set([...first, ...Object.keys(table.columns)])];
-  const { labelInferred: _inLabel, ...kept } = table.columns;
-  const ordered = Object.entries(kept).sort(
-    ([one], [other]) => keys.indexOf(one) - keys.indexOf(other),
-  );
-  const [yes, no] = [l10n.t('yes'), l10n.t('no')];
+  const all = columnsOf(table.name);
+  const ordered = Object.entries(table.columns)
+    .filter(([key]) => all?.[key]?.isDetail !== true)
+    .sort(([one], [other]) => keys.indexOf(one) - keys.indexOf(other));
   const rows = table.rows.map((row): RecordRow => {
     const shown = { ...row };
-    for (const key of keys) if (typeof row[key] === 'boolean') shown[key] = row[key] ? yes : no;
+    for (const key of keys) shown[key] = yesOrNo(row[key]) ?? row[key];
     if (typeof row.label === 'string')
       shown.label = shownLabel(row.labelInferred === true ? inferredLabel(row.label) : row.label);
     return shown;
   });
   return { ...table, columns: Object.fromEntries(ordered), rows };
+}
+
+function yesOrNo(value: unknown): string | undefined {
+  if (typeof value !== 'boolean') return undefined;
+  return value ? l10n.t('yes') : l10n.t('no');
 }

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { type InventoryColumn, keyColumns, userColumns } from '../names/inventoryColumns';
 import type { ClusterState, GapState } from '../record/clusterState';
 import type { StateChanges } from '../record/stateChanges';
 import { columns, type Columns } from './columns';
@@ -9,8 +10,8 @@ import type { RecordRow, RecordTable } from './recordTable';
 export function stateTables(state: ClusterState): readonly RecordTable[] {
   const set = { title: l10n.t('Set'), form: 'time' } as const;
   return [
-    tableOf(state, 'users', l10n.t('Users'), userColumns()),
-    tableOf(state, 'keys', l10n.t('Keys'), keyColumns()),
+    tableOf(state, 'users', l10n.t('Users'), inVersion(userColumns(), 1)),
+    tableOf(state, 'keys', l10n.t('Keys'), inVersion(keyColumns(), 1)),
     tableOf(state, 'logins', l10n.t('Open logins'), columns('user', 'role', 'since', 'hsm')),
     tableOf(state, 'hsms', l10n.t('HSMs'), hsmColumns()),
     tableOf(state, 'quorum', l10n.t('Quorum settings'), { set, ...columns('by', 'approvedBy') }),
@@ -54,12 +55,14 @@ export function changeColumns(of: 'users' | 'keys' | 'quorum'): Columns {
   return columns('time', 'by', 'approvedBy', 'sure');
 }
 
-export function userColumns(): Columns {
-  return columns('name', 'role', 'made', 'madeBy', 'approvedBy', 'lastLogin', 'on', 'sure');
-}
-
-export function keyColumns(): Columns {
-  return columns('handle', 'kind', 'origin', 'made', 'madeBy', 'on', 'sure');
+/** The columns of users or keys that a version of `schemas/state-N` has. */
+export function inVersion(
+  all: Readonly<Record<string, InventoryColumn<never>>>,
+  wanted: number,
+): Columns {
+  return Object.fromEntries(
+    Object.entries(all).filter(([, { version = Infinity }]) => version <= wanted),
+  );
 }
 
 export function hsmColumns(): Columns {

@@ -1,13 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { formatNames } from '../findings/names';
-import type { NamedState } from '../names/namedState';
-import { forReading, namedStateTables } from '../names/namedTables';
+import type { Inventory } from '../names/inventory';
+import { inventoryTables, withInferences } from '../names/namedTables';
 import type { ClusterState } from '../record/clusterState';
 import { formatUtc } from '../../log/time/moments';
 import type { LogTimes } from '../../log/time/timeInput';
 import { alignedTable } from './alignedTable';
 import type { RecordTable } from './recordTable';
-import { stateTables } from './stateTables';
 
 export function logSpanMessage({ first, last }: LogTimes, time: (usecs: number) => string): string {
   return l10n.t('The log goes from {0} to {1}.', time(first), time(last));
@@ -57,10 +56,12 @@ export function stateHead(
  * Renders a cluster state for the editor.
  * @param other the state to diff against
  */
-export function stateDocument(state: NamedState, log: LogTimes, other?: NamedState): string {
-  const others = other && shownTables(other);
-  const tables = shownTables(state).map((table, index) =>
-    alignedTable(other === undefined ? table : withoutLastSeen(table), {
+export function stateDocument(state: Inventory, log: LogTimes, other?: Inventory): string {
+  const shown = (one: Inventory): readonly RecordTable[] =>
+    inventoryTables(one).map(withInferences);
+  const others = other && shown(other);
+  const tables = shown(state).map((table, index) =>
+    alignedTable(others === undefined ? table : forDiff(table, others[index]), {
       time: formatUtc,
       alignWith: others?.[index]?.rows,
     }),
@@ -68,13 +69,15 @@ export function stateDocument(state: NamedState, log: LogTimes, other?: NamedSta
   return [stateHead(state, log, (usecs) => `${formatUtc(usecs)} UTC`), ...tables].join('\n');
 }
 
-function shownTables(state: NamedState): readonly RecordTable[] {
-  return state.listings.length === 0 ? stateTables(state) : namedStateTables(state).map(forReading);
-}
-
-/** The last login and the last event would mark every active user and HSM as changed. */
-function withoutLastSeen(table: RecordTable): RecordTable {
+/**
+ * Both sides get the same columns. The last login and the last event would mark every active user and
+ * HSM as changed.
+ */
+function forDiff(table: RecordTable, other: RecordTable | undefined): RecordTable {
   const lastSeen = table.name === 'hsms' ? 'last' : 'lastLogin';
-  const columns = Object.entries(table.columns).filter(([key]) => key !== lastSeen);
+  const [more, fewer] = [table.columns, other?.columns ?? {}].sort(
+    (one, next) => Object.keys(next).length - Object.keys(one).length,
+  );
+  const columns = Object.entries({ ...more, ...fewer }).filter(([key]) => key !== lastSeen);
   return { ...table, columns: Object.fromEntries(columns) };
 }

@@ -48,6 +48,7 @@ export function listedKey(
   set('isPublic', keyClass === undefined ? undefined : keyClass === 'public-key');
   set('isToken', truthOf(attributes.token));
   set('isExtractable', truthOf(attributes.extractable));
+  set('isNeverExtractable', truthOf(attributes['never-extractable']));
   set('needsTrustedWrap', truthOf(attributes['wrap-with-trusted']));
   if ('key-info' in key)
     facts.inconsistent = [...inconsistentIn(sharing), ...inconsistentIn(attributes)];

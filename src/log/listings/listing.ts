@@ -17,6 +17,7 @@ export interface KeyFacts {
   readonly isPublic?: boolean;
   readonly isToken?: boolean;
   readonly isExtractable?: boolean;
+  readonly isNeverExtractable?: boolean;
   /** The attribute `wrap-with-trusted`. */
   readonly needsTrustedWrap?: boolean;
   /** The attributes that differ between HSMs, by the CLI's names; `cluster-coverage` if an HSM lacks the key. */

@@ -2,9 +2,10 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import * as path from 'node:path';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
+import { scriptedTexts } from '../../fixtures/cluster/scriptedLog';
 import { schemaFaults } from '../../fixtures/reportSchema';
 import { projectRoot } from '../../host/projectPaths';
-import { command, makeKeys, play } from '../cluster/findings/scenarios';
+import { command, makeKeys, play, visit } from '../cluster/findings/scenarios';
 import { runCommand, runOnDisk } from './fakeIo';
 
 type Logs = Readonly<Record<string, string>>;
@@ -152,8 +153,25 @@ describe('the body of a report', () => {
     });
     const text = await report('md', logsOf(hsms));
     assert.match(text, /### Keys created and deleted\n\n.*\n.*\n.* created 50 keys .*\n\n/);
-    const [, from, to] = /\n\| (\d+)–(\d+) \| Generated \|/.exec(text) ?? [];
+    const [, from, to] = /\n\| (\d+)–(\d+) \| \S+ \| Generated \|/.exec(text) ?? [];
     assert.equal(Number(to) - Number(from) + 1, 50);
+  });
+
+  it('counts the same new keys on the first page and under the keys', async () => {
+    const { hsms } = play((cluster) => {
+      makeKeys(cluster, 3);
+      visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeSessionKey()));
+    });
+    const text = await report('md', logsOf(hsms));
+    assert.match(firstPage(text), / 3 keys were created, .*, not counting session keys\./);
+    assert.match(text, /Created in this period: 3 persistent keys and 1 session key\./);
+  });
+
+  it('does not call keys persistent, or deny session keys, if the log does not show their kind', async () => {
+    const lines = ['0 a 1.1 LOGIN bob', '1 a 1.1 GENERATE_KEY 7', '2 a 1.1 GENERATE_KEY 8'];
+    const text = await report('md', Object.fromEntries(scriptedTexts(lines)));
+    assert.match(firstPage(text), /2 keys \(not known to be persistent\).* 2 keys were created/);
+    assert.match(text, /Created in this period: 2 keys \(not known to be persistent\)\./);
   });
 
   it('has the checksum of a pipe', async () => {

@@ -1,4 +1,5 @@
 import { connectionOf } from '../../../log/event/sessionHandle';
+import { Lockouts } from '../../../cluster/findings/lockouts';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import type { Command } from '../../../cluster/record/commands';
 import {
@@ -11,7 +12,6 @@ import {
 import { hsmOf } from '../../../cluster/record/replay/startEvents';
 import type { EventColumns } from './eventColumns';
 import { inBatches } from '../../../log/batches';
-import { WrongPasswords } from './wrongPasswords';
 
 /** About a millisecond of work. */
 const eventsPerStep = 1024;
@@ -36,7 +36,7 @@ const beginnings: Readonly<Partial<Record<Command, Command>>> = {
 export class EventActions {
   /** The number of events annotated so far. */
   private length = 0;
-  readonly wrongPasswords = new WrongPasswords();
+  readonly lockouts = new Lockouts();
   /** Backups and restores in progress, with the place of their first event. */
   private readonly begun = new Map<string, number>();
   /** By key: the place of the event that created it, plus 1. Cleared when the key is copied out. */
@@ -66,7 +66,7 @@ export class EventActions {
   }
 
   private explainUpTo(record: ClusterRecord, afterGaps: ReadonlySet<number>, end: number): void {
-    const { events, wrongPasswords } = this;
+    const { events, lockouts } = this;
     for (; this.length < end; this.length++) {
       const place = this.length;
       const { columns, kinds } = events;
@@ -77,10 +77,10 @@ export class EventActions {
       const row = columns.rows[place] ?? 0;
       const hsm = hsmOf(log, row);
       columns.kinds[place] = kinds.explained(number, record.by(kind.log, row), hsm);
-      if (afterGaps.size > 0 && afterGaps.has(placeOf(kind.log, row))) wrongPasswords.afterGap(hsm);
+      if (afterGaps.size > 0 && afterGaps.has(placeOf(kind.log, row))) lockouts.afterGap(hsm);
       const { command } = kind;
       if (command === 'other') continue;
-      wrongPasswords.next(place, command, kind);
+      lockouts.next(place, command, kind);
       if (command === 'login' && this.connections.size > 0)
         this.joinConnections(place, (columns.times[place] ?? 0) - loginWindow);
       this.follow(record, place, command, kind.log, log, row, hsm);

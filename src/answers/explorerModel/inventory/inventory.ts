@@ -2,17 +2,21 @@
 import * as l10n from '@vscode/l10n';
 import type { History } from '../../../cluster/findings/history';
 import { type Finding, formatLevel } from '../../../cluster/findings/finding';
-import { formatName, formatNames } from '../../../cluster/findings/names';
 import type { RecordFacts } from '../../../cluster/findings/recordFacts';
 import type { Verdict } from '../../../cluster/findings/verdict';
-import type { NamedKeyState, NamedState, NamedUserState } from '../../../cluster/names/namedState';
+import type { Inventory as State } from '../../../cluster/names/inventory';
+import {
+  type InventoryColumns,
+  type Reading,
+  readingOf,
+} from '../../../cluster/names/inventoryColumns';
 import type { Clock } from '../clock';
 import type { Part, Words } from '../shown';
 import type { Cell, IncidentLevel, ShownColumn, ShownGroup } from './shownInventory';
 
 /** A cluster at one time. */
 export interface InventoryFacts {
-  readonly state: NamedState;
+  readonly state: State;
   readonly facts: RecordFacts;
   readonly history: History;
   /** Undefined until the rules have been checked. */
@@ -75,16 +79,14 @@ export function quiet(text: string): Part {
   return { text, look: 'quiet' };
 }
 
-export function unknown(): Cell {
-  return { words: [quiet(l10n.t('Unknown'))] };
-}
-
-export function yesOrNo(value: boolean | null, yes = l10n.t('Yes'), no = l10n.t('No')): Cell {
-  return value === null ? unknown() : { words: [value ? { text: yes } : quiet(no)] };
-}
-
-export function namePart(name: string, isInferred = false): Part {
-  return { text: formatName(name), ...(isInferred && { look: 'inferred' }) };
+function cellOf({ value, text, look, why }: Reading, time: (usecs: number) => Cell): Cell {
+  if (text === undefined)
+    return value === null ? { words: [quiet(l10n.t('Unknown'))] } : time(Number(value));
+  return {
+    words: [{ text, ...(look !== undefined && look !== 'warning' && { look }) }],
+    ...(look === 'warning' && { tone: look }),
+    ...(why !== undefined && { title: why }),
+  };
 }
 
 export function searchable(...texts: readonly (string | null | undefined)[]): string {
@@ -121,54 +123,44 @@ export function involvementSince(
   return all?.find(({ finding }) => finding.last >= (made ?? -Infinity));
 }
 
-/** The day of creation, or why it is not known. */
-export function createdCell(made: number | null, { facts, clock }: InventoryFacts): Cell {
-  if (made !== null) return { words: [{ text: clock.shortDate(made) }], title: clock.full(made) };
-  const title = facts.isWhole
+export interface Layout<Own> extends Omit<ShownColumn, 'id' | 'title'> {
+  /** By default the key of the column. Tabs store it with their sorting. */
+  readonly id?: string;
+  /** Whether the column is left out if no row has anything to say. */
+  readonly isOptional?: boolean;
+  /** Whether a row without a value gets a dash, not “Unknown”. */
+  readonly hasDash?: boolean;
+  /** What this view adds to a cell. */
+  more?(item: Own, reading: Reading): Partial<Cell> | false;
+}
+
+/** Returns a function that lays out one of the columns of users or keys, or leaves it out. */
+export function columnMaker<Row, Own extends { readonly state: Row }>(
+  all: InventoryColumns<Row>,
+  items: readonly Own[],
+  { clock, facts }: InventoryFacts,
+): (key: keyof Row & string, layout: Layout<Own>) => Column<Own> | false {
+  const whyNotMade = facts.isWhole
     ? l10n.t('The log never created it.')
     : l10n.t('It is older than the loaded events, or its creation is in a gap.');
-  return { words: [quiet(l10n.t('Not in log'))], title };
-}
-
-export interface Held {
-  readonly state: NamedKeyState | NamedUserState;
-  /** What a listing says about its cluster coverage. */
-  readonly coverage: 'full' | 'partial' | undefined;
-}
-
-/** On how many HSMs an item is. The log shows absence only for what it saw created. */
-export function hsmColumn<Own extends Held>(title: string, known: InventoryFacts): Column<Own> {
-  const members = known.facts.membersAt(known.state.at).map(({ name }) => name);
-  const { isMixed } = known.facts.record;
-  const cell = ({ state: { on, made }, coverage }: Held): Cell => {
-    const missing = members.filter((name) => !on.includes(name));
-    const total = on.length + missing.length;
-    const text = total === 1 ? l10n.t('1 HSM') : l10n.t('{0} of {1} HSMs', on.length, total);
-    const isTold = !isMixed && made !== null && missing.length > 0;
-    if (isTold) {
-      const sentences = [
-        l10n.t('The log does not show it on {0}.', formatNames(missing)),
-        coverage === 'full' ? l10n.t('The listing has it on all HSMs.') : [],
-      ];
-      return { words: [{ text }], tone: 'warning', title: sentences.flat().join(' ') };
-    }
-    if (coverage === 'partial') {
-      const why = l10n.t('The listing gives its cluster coverage as inconsistent.');
-      return { words: [{ text: l10n.t('Not on all') }], tone: 'warning', title: why };
-    }
-    if (!isMixed && on.length > 0 && missing.length === 0)
-      return { words: [quiet(text)], title: formatNames(on) };
-    if (coverage === 'full')
-      return { words: [quiet(l10n.t('All HSMs'))], title: l10n.t('According to the listing.') };
-    if (isMixed || on.length === 0) return unknown();
-    const seen = l10n.t('Seen on {0}. It may be on the others too.', formatNames(on));
-    return { words: [quiet(l10n.t('At least {0}', on.length))], title: seen };
-  };
-  return {
-    id: 'on',
-    title,
-    width: 96,
-    order: (item) => (cell(item).tone === undefined ? item.state.on.length : -1),
-    cell,
+  return (key, layout) => {
+    const read = ({ state }: Own): Reading => readingOf(all, key, state);
+    if (layout.isOptional === true && items.every((item) => read(item).text === undefined))
+      return false;
+    const time = (usecs: number): Cell => ({
+      words: [{ text: key === 'made' ? clock.shortDate(usecs) : clock.shortMoment(usecs) }],
+      title: clock.full(usecs),
+    });
+    const cell = (item: Own): Cell => {
+      const reading = read(item);
+      const isEmpty = reading.value === null;
+      return {
+        ...(isEmpty && layout.hasDash === true ? none : cellOf(reading, time)),
+        ...(isEmpty && key === 'made' && { title: whyNotMade }),
+        ...layout.more?.(item, reading),
+      };
+    };
+    const title = all[key]?.title ?? key;
+    return { id: key, ...layout, title, order: (item) => read(item).value, cell };
   };
 }

@@ -1,22 +1,22 @@
 import * as l10n from '@vscode/l10n';
-import { type History, readHistory } from '../../../cluster/findings/history';
+import { readHistory } from '../../../cluster/findings/history';
 import { RecordFacts } from '../../../cluster/findings/recordFacts';
-import type { NamedState } from '../../../cluster/names/namedState';
+import { inventoryOf, isLasting } from '../../../cluster/names/inventory';
+import { type NamedState, namedStateAt } from '../../../cluster/names/namedState';
 import type { NamedListing } from '../../../log/listings/listing';
 import { type Search, withoutTime } from '../../../log/search/search';
 import { searchOfTime } from '../../../log/search/searchText';
 import type { Steps } from '../../../log/slices';
 import type { LogSet } from '../../logSet';
-import { stateOf } from '../../questions/state';
 import { remark, warning } from '../../reading/readableLogs';
 import type { Explored } from '../explored';
 import type { ExplorerModel } from '../explorerModel';
 import { searchAction } from '../overview/emptyState';
 import type { Note } from '../shown';
-import { type Group, type Inventory, type Item, quiet } from './inventory';
+import { type Group, type Inventory, type InventoryFacts, type Item, quiet } from './inventory';
 import { limitNotes, ListingAction, type ListingNotes, listingNotes } from './inventoryNotes';
 import { asksForEvents, eventTest, nameTest, type SubjectTest } from './inventorySearch';
-import { isListedKey, keyInventory } from './keyInventory';
+import { keyInventory } from './keyInventory';
 import type {
   InventoryKind,
   InventoryLine,
@@ -61,7 +61,7 @@ interface Built extends ListingNotes {
  */
 export class InventoryModel {
   private readonly state = new Cached<NamedState>();
-  private readonly activity = new Cached<{ facts: RecordFacts; history: History }>();
+  private readonly activity = new Cached<Pick<InventoryFacts, 'facts' | 'history' | 'state'>>();
   private readonly built = new Cached<Built>();
   private readonly ofEvents = new Cached<SubjectTest>();
   private sorted:
@@ -116,14 +116,15 @@ export class InventoryModel {
     if (set === undefined) return undefined;
     const { users, keys } = yield* this.stateIn(set);
     return this.source.facts.clock.count(
-      this.kind === 'users' ? users.length : keys.filter(isListedKey).length,
+      this.kind === 'users' ? users.length : keys.filter(isLasting).length,
     );
   }
 
   private stateIn(set: LogSet): Steps<NamedState> {
     const { to } = this.source.selection.search.time;
     return this.state.of([set, to], function* () {
-      return (yield* stateOf(set, { at: to === Infinity ? undefined : to - 1 })).state;
+      const record = yield* set.record();
+      return namedStateAt(record, to === Infinity ? record.last : to - 1);
     });
   }
 
@@ -136,10 +137,10 @@ export class InventoryModel {
     const isPart = set.isPart || (explored.state.unread ?? []).length > 0;
     const activity = yield* this.activity.of([state, isPart], function* () {
       const facts = yield* RecordFacts.read(yield* set.record(), -Infinity, state.at + 1, isPart);
-      return { facts, history: yield* readHistory(facts) };
+      return { facts, history: yield* readHistory(facts), state: yield* inventoryOf(facts, state) };
     });
     yield* this.built.of(inputs, function* () {
-      const known = { ...activity, state, verdict: explored.verdict, clock: explored.clock };
+      const known = { ...activity, verdict: explored.verdict, clock: explored.clock };
       const inventory = yield* (kind === 'users' ? userInventory : keyInventory)(known);
       const listings = listingNotes(kind, known, added);
       const hasListing = state.listings.some((listing) => listing[kind] > 0);

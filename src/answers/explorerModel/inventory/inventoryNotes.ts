@@ -1,6 +1,7 @@
 /** What the Users and Keys views say above their tables. */
 import { basename, isAbsolute } from 'node:path';
 import * as l10n from '@vscode/l10n';
+import { oneHsmReason } from '../../../cluster/findings/notTested';
 import type { ComparedListing } from '../../../cluster/names/comparedListings';
 import { listCommand } from '../../../cluster/names/listingNotes';
 import { userKey } from '../../../log/event/who';
@@ -145,7 +146,7 @@ export function limitNotes(
     ];
   const notes: Note[] = [];
   if (facts.lacksOtherHsms(at)) {
-    const text = l10n.t('This is the log of one HSM, and the cluster has others.');
+    const text = oneHsmReason();
     notes.push(
       warning(text, state.canFetch ? undefined : { id: 'addLogs', label: l10n.t('Add logs…') }),
     );

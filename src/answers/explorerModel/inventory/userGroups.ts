@@ -2,9 +2,9 @@
 import * as l10n from '@vscode/l10n';
 import { formatName } from '../../../cluster/findings/names';
 import { eachInSteps } from '../../../cluster/findings/series';
+import { roleName } from '../../../cluster/names/inventoryColumns';
 import { roleOf } from '../../../cluster/record/clusterState';
 import { rowOf } from '../../../cluster/record/recordLog';
-import { roleName } from '../../../cluster/report/document/inventory';
 import { userKey } from '../../../log/event/who';
 import { termOf } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/slices';

@@ -2,35 +2,29 @@
 import * as l10n from '@vscode/l10n';
 import { formatName, formatTimes } from '../../../cluster/findings/names';
 import { groupedBy, visitInSteps } from '../../../cluster/findings/series';
-import type { NamedUserState } from '../../../cluster/names/namedState';
-import { roleName } from '../../../cluster/report/document/inventory';
+import { type InventoryUser, isLasting } from '../../../cluster/names/inventory';
+import { roleName, userColumns } from '../../../cluster/names/inventoryColumns';
 import { userKey } from '../../../log/event/who';
 import { termOf } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/slices';
-import { capitalised, printable } from '../../../log/text/printable';
+import { capitalised } from '../../../log/text/printable';
 import {
   type Column,
-  createdCell,
-  type Held,
-  hsmColumn,
+  columnMaker,
   type Inventory,
   type InventoryFacts,
   involvements,
   involvementSince,
   type Item,
-  namePart,
   none,
   quiet,
   searchable,
-  unknown,
-  yesOrNo,
 } from './inventory';
-import { isListedKey } from './keyInventory';
 import type { Cell } from './shownInventory';
 import { refusalsByName, userGroups } from './userGroups';
 
-export interface UserItem extends Item, Held {
-  readonly state: NamedUserState;
+export interface UserItem extends Item {
+  readonly state: InventoryUser;
   /** How many keys it owns. */
   readonly owned: number;
   /** Its refused logins since its last login. */
@@ -41,38 +35,36 @@ export interface UserItem extends Item, Held {
 const applianceUser = 'appliance user';
 
 export function* userInventory(known: InventoryFacts): Steps<Inventory<UserItem>> {
-  const { state, facts } = known;
+  const { state } = known;
   const refusals = yield* refusalsByName(known);
   const involved = involvements(known, 'users');
-  const keys = state.keys.filter(isListedKey);
-  const owned = groupedBy(keys, ({ owner, madeBy }) => userKey(owner ?? madeBy ?? ''));
+  const keys = state.keys.filter(isLasting);
+  const owned = groupedBy(keys, (key) => userKey(key.owner ?? key.inferredOwner ?? ''));
   const usual = usualWork(known);
   const items: UserItem[] = [];
   yield* visitInSteps(state.users, (user) => {
     const { name, made, lastLogin } = user;
-    const listed = facts.record.names.user(name, state.at);
     const own = owned.get(userKey(name)) ?? [];
     const since = lastLogin ?? made ?? -Infinity;
     items.push({
       term: termOf('user', name),
-      text: searchable(name, user.role, roleName(user.role)),
+      text: searchable(name, user.role, user.role && roleName(user.role)),
       users: [name],
       keys: own,
       hsms: user.on,
       involvement: involvementSince(involved.get(name), made),
       state: user,
-      coverage: listed && (listed.inconsistent.includes('cluster-coverage') ? 'partial' : 'full'),
       owned: own.length,
       refused: refusals.get(userKey(name))?.times.filter((time) => time > since).length ?? 0,
       usual: usual(user),
     });
   });
   items.sort((one, other) => (other.state.lastLogin ?? 0) - (one.state.lastLogin ?? 0));
-  return { items, columns: userColumns(items, known), groups: userGroups(known, refusals) };
+  return { items, columns: shownColumns(items, known), groups: userGroups(known, refusals) };
 }
 
 /** A user's routine, or else how often they logged in. */
-function usualWork({ verdict, history, state }: InventoryFacts): (user: NamedUserState) => string {
+function usualWork({ verdict, history, state }: InventoryFacts): (user: InventoryUser) => string {
   const begun = verdict?.routine.filter(({ first }) => first <= state.at) ?? [];
   const routines = groupedBy(begun, ({ user }) => user);
   return ({ name, role }) => {
@@ -87,93 +79,62 @@ function usualWork({ verdict, history, state }: InventoryFacts): (user: NamedUse
   };
 }
 
-function userColumns(
+function shownColumns(
   items: readonly UserItem[],
   known: InventoryFacts,
 ): readonly Column<UserItem>[] {
   const { clock } = known;
-  const all: readonly (Column<UserItem> | false)[] = [
-    {
-      id: 'name',
-      title: l10n.t('Name'),
+  const column = columnMaker<InventoryUser, UserItem>(userColumns(), items, known);
+  const usual: Column<UserItem> = {
+    id: 'usual',
+    title: l10n.t('What it usually does'),
+    width: 150,
+    grow: 8,
+    drop: 1,
+    order: (item) => item.usual,
+    cell: (item) => usualCell(item, known),
+  };
+  return [
+    column('name', {
       width: 116,
       grow: 1,
-      order: ({ state }) => state.name,
-      cell: ({ state, owned }) => {
+      more: ({ owned }, { text = '' }) => {
         const keys = owned === 1 ? l10n.t('1 key') : l10n.t('{0} keys', clock.count(owned));
-        return {
-          words: [{ ...namePart(state.name), look: 'strong' }],
-          ...(owned > 0 && { below: [quiet(keys)] }),
-        };
+        return { words: [{ text, look: 'strong' }], ...(owned > 0 && { below: [quiet(keys)] }) };
       },
-    },
-    {
-      id: 'role',
-      title: l10n.t('Role'),
-      width: 94,
-      grow: 0.5,
-      order: ({ state: { role } }) => role && roleName(role),
-      cell: ({ state: { role } }) =>
-        role === null ? unknown() : { words: [{ text: printable(roleName(role), 64) }] },
-    },
-    {
-      id: 'made',
-      title: l10n.t('Created'),
-      width: 78,
-      grow: 0.7,
-      drop: 2,
-      startsDown: true,
-      order: ({ state }) => state.made,
-      cell: ({ state: { made, madeBy, sure } }) => ({
-        ...createdCell(made, known),
-        ...(madeBy !== null && {
-          below: [quiet(`${l10n.t('by')} `), namePart(madeBy, sure === 'inferred')],
-        }),
-      }),
-    },
-    {
-      id: 'lastLogin',
-      title: l10n.t('Last login'),
+    }),
+    column('role', { width: 94, grow: 0.5 }),
+    column('made', { width: 78, grow: 0.7, drop: 2, startsDown: true, more: creatorBelow }),
+    column('lastLogin', {
       width: 98,
       grow: 0.5,
       startsDown: true,
-      order: ({ state }) => state.lastLogin,
-      cell: ({ state: { lastLogin }, refused }) => ({
-        ...(lastLogin === null
-          ? none
-          : { words: [{ text: clock.shortMoment(lastLogin) }], title: clock.full(lastLogin) }),
-        ...(refused > 0 && { below: [quiet(refusedText(clock.count(refused), lastLogin))] }),
-      }),
-    },
-    {
-      id: 'usual',
-      title: l10n.t('What it usually does'),
-      width: 150,
-      grow: 8,
-      drop: 1,
-      order: ({ usual }) => usual,
-      cell: (item) => usualCell(item, known),
-    },
-    items.some(({ state }) => state.mfa !== null) && {
-      id: 'mfa',
-      title: l10n.t('MFA'),
-      width: 38,
-      order: ({ state }) => (state.role === applianceUser ? null : state.mfa),
-      cell: ({ state: { mfa, role } }) =>
-        mfa === null || role === applianceUser ? none : yesOrNo(mfa, l10n.t('On'), l10n.t('Off')),
-    },
-    items.some(({ state }) => state.locked !== null) && {
-      id: 'locked',
-      title: l10n.t('Locked'),
+      hasDash: true,
+      more: ({ refused, state }) =>
+        refused > 0 && { below: [quiet(refusedText(clock.count(refused), state.lastLogin))] },
+    }),
+    usual,
+    column('mfa', { width: 38, isOptional: true, hasDash: true, more: mfaCell }),
+    column('locked', {
       width: 54,
       startsDown: true,
-      order: ({ state }) => state.locked,
-      cell: ({ state: { locked } }) =>
-        locked === null ? none : { ...yesOrNo(locked), ...(locked && { tone: 'warning' }) },
-    },
-    hsmColumn(l10n.t('Exists on'), known),
-  ];
-  return all.filter((column) => column !== false);
+      isOptional: true,
+      hasDash: true,
+      more: (_, { value }) => value === true && { tone: 'warning' },
+    }),
+    column('on', { width: 96 }),
+  ].filter((one) => one !== false);
+}
+
+function creatorBelow({ state: { madeBy, sure } }: UserItem): Partial<Cell> | false {
+  if (madeBy === null) return false;
+  const look = sure === 'inferred' && ({ look: 'inferred' } as const);
+  return { below: [quiet(`${l10n.t('by')} `), { text: formatName(madeBy), ...look }] };
+}
+
+function mfaCell({ state: { mfa, role } }: UserItem): Cell {
+  if (mfa === null || role === applianceUser) return none;
+  return { words: [mfa ? { text: l10n.t('On') } : quiet(l10n.t('Off'))] };
 }
 
 function refusedText(count: string, lastLogin: number | null): string {

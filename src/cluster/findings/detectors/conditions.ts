@@ -23,8 +23,11 @@ export function* conditionMatches(rule: Rule, context: AuditContext): Search<Mat
   if (rule.method === undefined) {
     const { raise, level } = rule;
     const isRaised = rowTest(raise?.where ?? {});
-    for (const row of rows)
-      yield { rule, ...gradeOf(raise && isRaised(row) ? raise.level : level), rows: [row], tell };
+    for (const row of rows) {
+      const identity = row.subject && { subject: row.subject.id, isDated: false };
+      const grade = gradeOf(raise && isRaised(row) ? raise.level : level);
+      yield { rule, ...grade, rows: [row], tell, identity };
+    }
     return;
   }
   const subjects = new Map<string, FactRow[]>();
@@ -68,7 +71,10 @@ function subjectOf(row: FactRow): string {
 function tellRows(rule: Rule, rows: readonly FactRow[]): Telling {
   const [first] = rows;
   const title = ruleText(rule.title);
-  if (rule.method === undefined) return { headline: title, sentence: first?.sentence ?? '' };
+  if (rule.method === undefined) {
+    const headline = first?.subject ? l10n.t('{0}: {1}', title, first.subject.name) : title;
+    return { headline, sentence: first?.sentence ?? '' };
+  }
   if (first instanceof ActionRow) {
     const told = tellActions(actionsIn(rows));
     if (!isRule(rule, 'user-without-quorum')) return told;

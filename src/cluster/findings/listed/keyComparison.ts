@@ -16,7 +16,7 @@ import { documentedName } from '../../record/commands';
 import { rowOf } from '../../record/recordLog';
 import type { KeyLife } from '../../record/tables/keys';
 import { initialisation } from '../auditContext';
-import { mixedReason, partReason } from '../notTested';
+import { mixedReason, oneHsmReason, partReason } from '../notTested';
 import type { RecordFacts } from '../recordFacts';
 import { addTo, day, dayOf } from '../series';
 import { mayBeFiltered } from './filteredLists';
@@ -185,7 +185,7 @@ function blindSpot(
 ): string | undefined {
   if (facts.isPart) return partReason();
   if (facts.record.isMixed) return mixedReason();
-  if (facts.lacksOtherHsms(time.at)) return l10n.t('The logs of the other HSMs are missing.');
+  if (facts.lacksOtherHsms(time.at)) return oneHsmReason();
   return facts.gapsBetween(from, time.at).length > 0
     ? l10n.t('Events are missing from the log, and could explain a difference from the listing.')
     : undefined;

@@ -15,26 +15,29 @@ import { noFailures, type Failures } from '../wrongPasswords';
 import type { FactRow, FactTable, Involved, LoginEvent } from './factTable';
 
 const columns = {
-  opcode: 'opcode',
-  by: 'user',
-  hsm: 'hsm',
-  hsmAge: 'length',
-  user: 'user',
-  ownAccount: 'flag',
-  approvals: 'number',
-  quorumAge: 'length',
-  key: 'key',
-  keyKind: 'keyKind',
-  keyAge: 'length',
-  wrappingKey: 'key',
-  takenIn: 'flag',
-  failuresBeforeLogin: 'times',
+  opcode: ['opcode', 'The command, by name or number: `CN_DELETE_USER`, `delete_user`, `"0x1a"`.'],
+  by: ['user', 'Who sent the command.'],
+  hsm: ['hsm', 'The HSM that executed it, by its log stream.'],
+  hsmAge: ['length', 'How long the log of the HSM had gone on.'],
+  user: ['user', 'Whom the command names.'],
+  ownAccount: ['flag', 'Whether the command is about the user who sent it.'],
+  approvals: ['number', '1 if the command had an approved quorum token, and 0 if it had none.'],
+  quorumAge: ['length', 'How long before a quorum was first set.'],
+  key: ['key', 'The key handle: `262152` or `"0x40008"`.'],
+  keyKind: ['keyKind', '`token` or `session`.'],
+  keyAge: ['length', 'How old the key was.'],
+  wrappingKey: ['key', 'The handle of the key that wrapped an exported key.'],
+  takenIn: ['flag', 'Whether another HSM received the masked copy of a key.'],
+  failuresBeforeLogin: [
+    'times',
+    'Refused passwords before the login in which the command was sent.',
+  ],
 } as const;
 
 type Columns = keyof typeof columns;
 
-/** Each row is a successful command of a client, once for all HSMs. */
 export const actionTable: FactTable<Columns> = {
+  row: 'a successful command of a client, once for all HSMs',
   columns,
   subject: ['by', 'user', 'key'],
   *rows(facts, { opcode = '*' }) {

@@ -5,12 +5,15 @@ import type { RecordFacts } from '../recordFacts';
 import type { Value } from '../values';
 import type { FactRow, FactTable } from './factTable';
 
-const columns = { officers: 'number', hsms: 'number' } as const;
+const columns = {
+  officers: ['number', 'How many crypto officers there are.'],
+  hsms: ['number', 'How many HSMs there are.'],
+} as const;
 
 type Columns = keyof typeof columns;
 
-/** Each row is the cluster at the end of the audited period. */
 export const clusterTable: FactTable<Columns> = {
+  row: 'the cluster at the end of the period',
   columns,
   subject: [],
   *rows(facts) {

@@ -32,6 +32,8 @@ export interface FactRow<Column extends string = string> {
   /** Undefined for a row about state. */
   readonly event?: Place | undefined;
   readonly involved: Involved;
+  /** For a row that is an incident by itself: what tells it from others on every run, and its name. */
+  readonly subject?: { readonly id: string; readonly name: string };
   value(column: Column): Value;
   /** The evidence, in time order. A finding is shown at `event`, or else at the last of these. */
   readonly events: readonly Place[];
@@ -45,7 +47,9 @@ export interface FactRow<Column extends string = string> {
 
 /** A table that rules can query. Its columns hold facts derived from several events. */
 export interface FactTable<Column extends string = string> {
-  readonly columns: Readonly<Record<Column, ColumnKind>>;
+  /** What one row is. It goes into the rules' schema, as do the columns' descriptions. */
+  readonly row: string;
+  readonly columns: Readonly<Record<Column, readonly [kind: ColumnKind, description: string]>>;
   /** The columns that identify a row's subject, used to write an exception for a finding. */
   readonly subject: readonly Column[];
   /**

@@ -1,6 +1,7 @@
 import { observationTable } from '../observations';
 import { actionTable } from './actionTable';
 import { clusterTable } from './clusterTable';
+import { currentKeyTable } from './currentKeyTable';
 import type { FactTable } from './factTable';
 import { keyTable } from './keyTable';
 import { loginTable } from './loginTable';
@@ -13,5 +14,6 @@ export const factTables: Readonly<Record<string, FactTable>> = {
   users: userTable,
   keys: keyTable,
   cluster: clusterTable,
+  currentKeys: currentKeyTable,
   observations: observationTable,
 };

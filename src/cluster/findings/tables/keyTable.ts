@@ -11,17 +11,17 @@ import { testOf, type Value } from '../values';
 import type { FactRow, FactTable, Involved } from './factTable';
 
 const columns = {
-  key: 'key',
-  kind: 'keyKind',
-  origin: 'origin',
-  by: 'user',
-  missingOn: 'number',
+  key: ['key', 'The key handle: `262152` or `"0x40008"`.'],
+  kind: ['keyKind', '`token` or `session`.'],
+  origin: ['origin', '`generated`, `imported` or `derived`.'],
+  by: ['user', 'Who made the key.'],
+  missingOn: ['number', 'On how many HSMs the key was not seen.'],
 } as const;
 
 type Columns = keyof typeof columns;
 
-/** Each row is a key whose creation is in the log. */
 export const keyTable: FactTable<Columns> = {
+  row: 'a key that was created in the period',
   columns,
   subject: ['key'],
   *rows(facts, where) {

@@ -10,17 +10,17 @@ import type { Failures } from '../wrongPasswords';
 import type { FactRow, FactTable, Involved } from './factTable';
 
 const columns = {
-  user: 'user',
-  role: 'role',
-  hsm: 'hsm',
-  failuresBefore: 'times',
-  otherOfficers: 'number',
+  user: ['user', 'Who logged in.'],
+  role: ['role', '`crypto officer` (or `admin`), or `crypto user`.'],
+  hsm: ['hsm', 'The HSM that executed it, by its log stream.'],
+  failuresBefore: ['times', 'Refused passwords of the same user since the login before.'],
+  otherOfficers: ['number', 'How many other crypto officers there were.'],
 } as const;
 
 type Columns = keyof typeof columns;
 
-/** Each row is a successful login, once for all HSMs. */
 export const loginTable: FactTable<Columns> = {
+  row: 'a successful login, once for all HSMs',
   columns,
   subject: ['user'],
   *rows(facts, { user = '*' }) {

@@ -18,16 +18,16 @@ import type { Value } from '../values';
 import type { FactRow, FactTable, Involved } from './factTable';
 
 const columns = {
-  user: 'user',
-  role: 'role',
-  missingOn: 'number',
-  silence: 'length',
+  user: ['user', 'The name of the user.'],
+  role: ['role', '`crypto officer` (or `admin`), or `crypto user`.'],
+  missingOn: ['number', 'How many HSMs surely lack the user.'],
+  silence: ['length', 'How long the user has not been logged in.'],
 } as const;
 
 type Columns = keyof typeof columns;
 
-/** Each row is a user who exists at the end of the audited period. */
 export const userTable: FactTable<Columns> = {
+  row: 'a user who exists at the end of the period',
   columns,
   subject: ['user'],
   *rows(facts) {

@@ -4,7 +4,7 @@ import { printable } from '../../../log/text/printable';
 import type { Step } from '../../findings/finding';
 import type { RecordFacts } from '../../findings/recordFacts';
 import { distinct } from '../../findings/series';
-import type { NamedState } from '../../names/namedState';
+import type { Inventory } from '../../names/inventory';
 import type { Place } from '../../record/recordLog';
 import type { Access } from '../periodFacts';
 import type { ReportRequest } from '../report';
@@ -17,7 +17,7 @@ export interface DocumentFacts extends ReportRequest {
   /** The first moment of the period, Unix µs. `facts.end` is the last. */
   readonly begin: number;
   /** At the end of the period, or of the last HSM if none is left. Without session keys. */
-  readonly state: NamedState;
+  readonly state: Inventory;
   readonly access: readonly Access[];
   readonly calendar: Calendar;
   readonly evidence: Evidence;

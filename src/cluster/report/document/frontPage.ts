@@ -12,6 +12,7 @@ import { completenessSection, eventsInPeriod, hsmLines } from './completeness';
 import { type FrontPage, inlinesOf, type Section, type Text } from './document';
 import { type DocumentFacts, isDated } from './documentFacts';
 import { incidentLines, openIncidents } from './incidents';
+import { keyCount } from './inventory';
 import { daysWithoutLog, isOneOfSeveral, isPartlyRead, logSentence } from './logSentence';
 import { rulesTurnedOff, testedRules } from './rules';
 import { counted, listed, muted, note } from './wording';
@@ -136,9 +137,7 @@ function inventorySentence(known: DocumentFacts): Text {
     return end === 'made' ? l10n.t('{0} were created', what) : l10n.t('{0} were deleted', what);
   };
   const [made, ended] = [changed('made'), changed('ended')];
-  const keys = counted(state.keys.length, l10n.t('1 persistent key'), (all) =>
-    l10n.t('{0} persistent keys', all),
-  );
+  const keys = keyCount(state.keys.map(({ kind }) => kind));
   // What is older than the log or was created in a gap, and has done nothing since, is in no event.
   const isAll =
     facts.isWhole &&
@@ -158,15 +157,21 @@ function inventorySentence(known: DocumentFacts): Text {
       lead,
       l10n.t('changes cannot be counted, because the HSMs cannot be told apart.'),
     );
-  if (made === '' && ended === '')
-    return statement(lead, l10n.t('none was created or deleted in this period.'));
+  const changes =
+    made === '' && ended === ''
+      ? l10n.t('none was created or deleted in this period')
+      : l10n.t(
+          'in this period, {0}, and {1}',
+          made === '' ? ended : made,
+          made === ''
+            ? l10n.t('none was created')
+            : ended === ''
+              ? l10n.t('none was deleted')
+              : ended,
+        );
   return statement(
     lead,
-    l10n.t(
-      'in this period, {0}, and {1}.',
-      made === '' ? ended : made,
-      made === '' ? l10n.t('none was created') : ended === '' ? l10n.t('none was deleted') : ended,
-    ),
+    facts.sessionKeys === 0 ? `${changes}.` : l10n.t('{0}, not counting session keys.', changes),
   );
 }
 

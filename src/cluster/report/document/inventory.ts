@@ -1,31 +1,28 @@
 /** The users and keys at the end of the period. */
 import * as l10n from '@vscode/l10n';
-import { capitalised } from '../../../log/text/printable';
-import { inferredLabel, shownLabel } from '../../../log/listings/keyLabel';
 import { formatInteger } from '../../../log/text/quantities';
-import { formatName, formatNames } from '../../findings/names';
+import { formatNames } from '../../findings/names';
 import { dayOf } from '../../findings/series';
-import type { NamedKeyState, NamedUserState } from '../../names/namedState';
+import type { InventoryKey, InventoryUser } from '../../names/inventory';
+import {
+  keyColumns,
+  type KeyColumn,
+  type Reading,
+  readingOf,
+  type UserColumn,
+  userColumns,
+} from '../../names/inventoryColumns';
 import { userRole } from '../periodFacts';
 import type { Block, Column, Inline, Section, Text } from './document';
 import type { DocumentFacts } from './documentFacts';
 import { openIncidents } from './incidents';
-import { column, heading, muted, note, tableOf } from './wording';
+import { column, counted, heading, listed, muted, note, tableOf } from './wording';
 
 /** In rows. Further ones are in an appendix. */
 const maxUsers = 60;
 const maxKeys = 40;
 /** In one row. */
 const maxRuns = 12;
-
-/** As findings and CloudHSM CLI name it. */
-export function roleName(role: string | null): string {
-  const names: Partial<Record<string, string>> = {
-    'crypto officer': l10n.t('admin'),
-    'precrypto officer': l10n.t('unactivated admin'),
-  };
-  return role === null ? '–' : capitalised(names[role] ?? role);
-}
 
 export function usersSection(known: DocumentFacts): Section {
   const { state, access, facts } = known;
@@ -73,26 +70,33 @@ function knownTable<Item>(
   return tableOf(columns, items, (item) => filled.map(([, cellOf]) => cellOf(item) ?? '–'));
 }
 
-function yesOrNo(value: boolean | null): string | undefined {
-  return value === null ? undefined : value ? l10n.t('Yes') : l10n.t('No');
+/** Undefined if it is unknown. */
+function textOf({ value, text, look }: Reading, { calendar }: DocumentFacts): Inline | undefined {
+  if (text === undefined) return value === null ? undefined : calendar.day(Number(value));
+  if (look === 'inferred') return { kind: 'inferred', text };
+  return value === null ? muted(text) : text;
 }
 
-function userTable(known: DocumentFacts, users: readonly NamedUserState[]): readonly Block[] {
-  const { facts, calendar } = known;
+function userTable(known: DocumentFacts, users: readonly InventoryUser[]): readonly Block[] {
+  const { facts } = known;
   const access = new Map(known.access.map((one) => [one.user, one]));
-  return knownTable(users, [
-    [column(l10n.t('Name')), ({ name }) => formatName(name)],
-    [
-      column(l10n.t('Role'), 'short'),
-      ({ name, role }) => roleName(userRole(facts, name, facts.end) ?? role),
-    ],
-    [column(l10n.t('MFA'), 'short'), ({ mfa }) => yesOrNo(mfa)],
-    [column(l10n.t('Locked'), 'short'), ({ locked }) => yesOrNo(locked)],
-    [column(l10n.t('Created')), (user) => creation(user, known)],
-    [
-      column(l10n.t('Last login'), 'short'),
-      ({ lastLogin }) => (lastLogin === null ? '–' : calendar.day(lastLogin)),
-    ],
+  const all = userColumns();
+  const cell = (key: UserColumn, user: InventoryUser) => textOf(readingOf(all, key, user), known);
+  const field = (key: UserColumn, form?: Column['form']): Field<InventoryUser> => [
+    column(all[key].title, form),
+    (user) => cell(key, user),
+  ];
+  const rows = users.map((user) => ({
+    ...user,
+    role: userRole(facts, user.name, facts.end) ?? user.role,
+  }));
+  return knownTable(rows, [
+    field('name'),
+    field('role', 'short'),
+    field('mfa', 'short'),
+    field('locked', 'short'),
+    [column(all.made.title), (user) => creation(cell('made', user), cell('madeBy', user))],
+    field('lastLogin', 'short'),
     [
       column(l10n.t('Logins'), 'number'),
       ({ name }) => formatInteger(access.get(name)?.logins ?? 0),
@@ -113,10 +117,7 @@ export function keysSection(known: DocumentFacts): Section {
     : l10n.t(
         'The log has no labels. To see them, add the output of “key list --verbose” to the logs.',
       );
-  const sessionKeys = l10n.t(
-    'Session keys end with their connection, and are not listed. Created in this period: {0}.',
-    formatInteger(known.facts.sessionKeys),
-  );
+  const unlisted = l10n.t('Session keys end with their connection, and are not listed.');
   return {
     id: 'keys',
     title: l10n.t('Keys'),
@@ -129,13 +130,37 @@ export function keysSection(known: DocumentFacts): Section {
           .flatMap(({ runs }) => runs)
           .reduce((sum, { first, last }) => sum + Number(last - first) + 1, 0),
       ),
-      note(`${labels} ${sessionKeys}`),
+      note([labels, ...keysCreated(known), unlisted].join(' ')),
     ],
   };
 }
 
+/** `3 persistent keys`, or `3 keys (1 known to be persistent)` if the others may be session keys. */
+export function keyCount(kinds: readonly (string | null | undefined)[]): string {
+  const { length } = kinds.filter((kind) => kind === 'token');
+  if (length === kinds.length)
+    return counted(length, l10n.t('1 persistent key'), (all) => l10n.t('{0} persistent keys', all));
+  const keys = counted(kinds.length, l10n.t('1 key'), (all) => l10n.t('{0} keys', all));
+  return length === 0
+    ? l10n.t('{0} (not known to be persistent)', keys)
+    : l10n.t('{0} ({1} known to be persistent)', keys, formatInteger(length));
+}
+
+/** Repeats the number of page 1, and adds the session keys that it leaves out. */
+function keysCreated({ facts }: DocumentFacts): readonly string[] {
+  const { lastingKeys, sessionKeys, record } = facts;
+  const made = lastingKeys.filter((key) => facts.isInTime(key.made?.time ?? NaN));
+  const counts = [
+    made.length > 0 && keyCount(made.map((key) => record.names.kindOf(key))),
+    sessionKeys > 0 &&
+      counted(sessionKeys, l10n.t('1 session key'), (all) => l10n.t('{0} session keys', all)),
+  ].filter((count) => count !== false);
+  if (counts.length === 0 || record.isMixed) return [];
+  return [l10n.t('Created in this period: {0}.', listed(counts))];
+}
+
 /** A key, with others that differ from it only in their handles. */
-interface KeyRow extends NamedKeyState {
+interface KeyRow extends InventoryKey {
   /** Of consecutive handles. */
   readonly runs: { readonly first: bigint; last: bigint }[];
 }
@@ -146,7 +171,7 @@ function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
   const ranks = new Map(
     open.flatMap(({ keys }, rank) => keys.map((key) => [key, rank] as const)).reverse(),
   );
-  const rankOf = ({ handle }: NamedKeyState): number => ranks.get(handle) ?? open.length;
+  const rankOf = ({ handle }: InventoryKey): number => ranks.get(handle) ?? open.length;
   const byLabel = (one: string, other: string): number => (one < other ? -1 : Number(one > other));
   const keys = state.keys.toSorted(
     (one, other) =>
@@ -157,7 +182,8 @@ function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
   const rows: KeyRow[] = [];
   let before = '';
   for (const key of keys) {
-    const facts = JSON.stringify({ ...key, handle: 0, event: 0, made: dayOf(key.made ?? 0) });
+    const days = { made: dayOf(key.made ?? 0), lastExport: dayOf(key.lastExport ?? 0) };
+    const facts = JSON.stringify({ ...key, handle: 0, event: 0, exportEvent: 0, ...days });
     const handle = BigInt(key.handle);
     const { runs = [] } = facts === before && key.label === null ? (rows.at(-1) ?? {}) : {};
     const run = runs.at(-1);
@@ -170,67 +196,42 @@ function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
 }
 
 function keyTable(known: DocumentFacts, keys: readonly KeyRow[]): readonly Block[] {
-  const members = known.facts.membersAt(known.state.at).length;
-  const origins = {
-    generated: l10n.t('Generated'),
-    imported: l10n.t('Imported'),
-    derived: l10n.t('Derived'),
+  const all = keyColumns();
+  const cell = (key: KeyColumn, row: InventoryKey) => textOf(readingOf(all, key, row), known);
+  const field = (key: KeyColumn, form?: Column['form']): Field<KeyRow> => [
+    column(all[key].title, form),
+    (row) => cell(key, row),
+  ];
+  const owners = (row: KeyRow): Text | undefined => {
+    const [owner, { sharedWith }] = [cell('owner', row), row];
+    if (owner === undefined || sharedWith === null || sharedWith.length === 0) return owner;
+    return [owner, ' ', muted(l10n.t('shared with {0}', formatNames(sharedWith)))];
   };
-  const hasListing = keys.some(({ type }) => type !== null);
+  const maker = (row: KeyRow): Inline | undefined =>
+    row.owner === null || row.madeBy === row.owner ? undefined : cell('madeBy', row);
   return knownTable(keys, [
-    [column(l10n.t('Key')), keyName],
-    [column(l10n.t('Type')), ({ type }) => type ?? undefined],
-    [column(l10n.t('Owner')), ownersOf],
-    [column(l10n.t('Extractable'), 'short'), ({ extractable }) => yesOrNo(extractable)],
+    [column(l10n.t('Key')), (row) => keyName(row, cell('label', row))],
+    field('type'),
+    [column(all.owner.title), owners],
+    field('extractable', 'short'),
     // With a listing, the page has no room for it.
-    [
-      column(l10n.t('Origin'), 'short'),
-      ({ origin }) => (origin === null || hasListing ? undefined : origins[origin]),
-    ],
-    [
-      column(l10n.t('Created')),
-      (key) => creation(key.madeBy === key.owner ? { ...key, madeBy: null } : key, known),
-    ],
-    [
-      column(l10n.t('HSMs'), 'number'),
-      ({ on }) =>
-        on.length === 0 || known.facts.record.isMixed
-          ? undefined
-          : l10n.t('{0} of {1}', on.length, members),
-    ],
+    ...(keys.some(({ type }) => type !== null) ? [] : [field('origin', 'short')]),
+    [column(all.made.title), (row) => creation(cell('made', row), maker(row))],
+    field('lastExport', 'short'),
+    field('on', 'short'),
   ]);
 }
 
 /** The handle is always there, because a label is an inference. */
-function keyName({ handle, runs, label, labelInferred, kind }: KeyRow): Text {
+function keyName({ handle, runs, kind }: KeyRow, label: Inline | undefined): Text {
   const handles = runs.map(({ first, last }) => (first === last ? first : `${first}–${last}`));
   const name: Inline[] =
-    label === null
-      ? [handles.join(', ')]
-      : [
-          `${shownLabel(labelInferred ? inferredLabel(label) : label)} `,
-          { kind: 'handle', text: handle },
-        ];
+    label === undefined ? [handles.join(', ')] : [label, ' ', { kind: 'handle', text: handle }];
   return kind === null ? [...name, ' ', muted(l10n.t('(not known to be persistent)'))] : name;
 }
 
-function ownersOf({ owner, sharedWith }: NamedKeyState): Text | undefined {
-  if (owner === null) return undefined;
-  if (sharedWith === null || sharedWith.length === 0) return formatName(owner);
-  return [`${formatName(owner)} `, muted(l10n.t('shared with {0}', formatNames(sharedWith)))];
-}
-
-function creation(
-  { made, madeBy, sure }: NamedUserState | NamedKeyState,
-  { calendar }: DocumentFacts,
-): Text {
-  if (made === null) return muted(l10n.t('Not in the log'));
-  if (madeBy === null) return calendar.day(made);
-  const by = formatName(madeBy);
-  return [
-    `${l10n.t('{0} by', calendar.day(made))} `,
-    sure === 'inferred' ? { kind: 'inferred', text: by } : by,
-  ];
+function creation(day: Inline | undefined, by: Inline | undefined): Text | undefined {
+  return typeof day === 'string' && by !== undefined ? [`${l10n.t('{0} by', day)} `, by] : day;
 }
 
 function inAppendix(count: number): readonly Block[] {

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
+import { inventoryOf, isLasting } from '../../names/inventory';
 import { namedStateAt } from '../../names/namedState';
 import type { RecordFacts } from '../../findings/recordFacts';
 import { accessOf, beginOf } from '../periodFacts';
@@ -20,11 +21,11 @@ export function* reportDocument(request: ReportRequest): Steps<ReportDocument> {
   const { verdict, subject, version } = request;
   const { facts } = verdict;
   const begin = beginOf(facts);
-  const all = namedStateAt(facts.record, lastMomentWithHsm(facts));
+  const [atEnd, at] = [yield* facts.inventory(), lastMomentWithHsm(facts)];
+  const all = at === atEnd.at ? atEnd : yield* inventoryOf(facts, namedStateAt(facts.record, at));
   // Where HSMs cannot be told apart, each one's copy of a user looks like another user.
   const users = [...new Map(all.users.map((user) => [user.name, user])).values()];
-  const { hsms } = all.at === facts.end ? all : namedStateAt(facts.record, facts.end);
-  const state = { ...all, hsms, users, keys: all.keys.filter(({ kind }) => kind !== 'session') };
+  const state = { ...all, hsms: atEnd.hsms, users, keys: all.keys.filter(isLasting) };
   const access = yield* accessOf(verdict);
   const [calendar, evidence] = [new Calendar(begin, facts.end), new Evidence()];
   const known = { ...request, facts, begin, state, access, calendar, evidence };

@@ -25,7 +25,7 @@ export function jsonWriter(report: ReportTables): ReportWriter {
         yield `,\n${jsonString(name)}:[`;
         let before = '\n';
         for (const table of tables.filter((one) => one.name === name)) {
-          const members = { ...table.columns, ...table.inJson };
+          const members = { ...table.columns, ...table.appended, ...table.inJson };
           for (const row of table.rows) {
             yield before + rowJson(members, row);
             before = ',\n';
@@ -48,12 +48,13 @@ export function jsonWriter(report: ReportTables): ReportWriter {
 export function csvWriter(report: ReportTables): ReportWriter {
   const { tables } = report;
   const evidence = evidenceTable();
-  const keys = csvKeys([...tables.map(releasedPart), evidence, ...tables]);
+  const whole = tables.map((one) => ({ ...one, columns: { ...one.columns, ...one.appended } }));
+  const keys = csvKeys([...tables.map(releasedPart), evidence, ...tables, ...whole]);
   return {
     evidence: report.evidence,
     *head() {
       yield csvHead(keys);
-      for (const table of tables) for (const row of table.rows) yield csvRow(keys, table, row);
+      for (const table of whole) for (const row of table.rows) yield csvRow(keys, table, row);
     },
     event: (event) => csvRow(keys, evidence, { ...event }),
     tail: () => '',

@@ -3,8 +3,8 @@ import type { Steps } from '../../../log/slices';
 import { verbOf, type Verb } from '../../findings/actionWords';
 import { eachInSteps } from '../../findings/series';
 import { ActionRow } from '../../findings/tables/actionTable';
+import { isLasting } from '../../names/inventory';
 import type { RecordRow } from '../recordTable';
-import { keyColumns } from '../stateTables';
 import { changeTable, endTables, forms, type ReportTable, type TableFacts } from './tableFacts';
 
 const moves: Partial<Record<Verb, () => string>> = {
@@ -15,11 +15,9 @@ const moves: Partial<Record<Verb, () => string>> = {
 
 /** The keys and all that was done to them. */
 export function* keyTables(known: TableFacts): Steps<readonly ReportTable[]> {
-  const isLasting = ({ kind }: { readonly kind: string | null }): boolean => kind !== 'session';
   const { keys } = known.changes;
-  const listed = ['label', 'owner', 'sharedWith', 'type', 'extractable'];
   return [
-    ...endTables(known, 'keys', keyColumns(), listed, (state) => state.keys.filter(isLasting)),
+    ...endTables(known, 'keys', (state) => state.keys.filter(isLasting)),
     changeTable(known, 'keys', 'keyChanges', keys.filter(isLasting)),
     changeTable(
       known,

@@ -1,4 +1,5 @@
 import type { Steps } from '../../../log/slices';
+import { inventoryOf } from '../../names/inventory';
 import { namedStateAt } from '../../names/namedState';
 import { changesBetween } from '../../record/stateChanges';
 import { controls } from '../controls';
@@ -6,7 +7,6 @@ import { limits } from '../limits';
 import type { RecordRow } from '../recordTable';
 import { accessOf, beginOf, userRole } from '../periodFacts';
 import type { ReportRequest } from '../report';
-import { userColumns } from '../stateTables';
 import { findingTables } from './findingTables';
 import { keyTables } from './keyTables';
 import { backupTable, checkpointTables, listingTable, logTables } from './logTables';
@@ -34,11 +34,9 @@ export function* reportTables(request: ReportRequest): Steps<ReportTables> {
   const { subject, version, verdict } = request;
   const { facts } = verdict;
   const { record, end } = facts;
-  const [before, after] = [
-    namedStateAt(record, Math.max(facts.from - 1, record.first)),
-    namedStateAt(record, end),
-  ];
-  yield;
+  const start = namedStateAt(record, Math.max(facts.from - 1, record.first));
+  const before = yield* inventoryOf(facts, start);
+  const after = yield* facts.inventory();
   const changes = changesBetween(record, before.at, end);
   yield;
   const known = { ...request, facts, before, after, changes, citations: new Citations() };
@@ -66,7 +64,7 @@ function* userTables(known: TableFacts): Steps<readonly ReportTable[]> {
   const { facts, changes, verdict } = known;
   const access = yield* accessOf(verdict);
   return [
-    ...endTables(known, 'users', userColumns(), ['mfa', 'locked'], ({ users, at }) =>
+    ...endTables(known, 'users', ({ users, at }) =>
       users.map((user) => ({ ...user, role: userRole(facts, user.name, at) ?? user.role })),
     ),
     changeTable(known, 'users', 'userChanges', changes.users),

@@ -1,11 +1,12 @@
 import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
 import type { RecordFacts } from '../../findings/recordFacts';
-import type { NamedState } from '../../names/namedState';
+import type { Inventory } from '../../names/inventory';
+import { keyColumns, userColumns } from '../../names/inventoryColumns';
 import type { Place } from '../../record/recordLog';
 import type { StateChanges } from '../../record/stateChanges';
 import type { Forms, RecordRow } from '../recordTable';
 import type { ReportRequest } from '../report';
-import { changeColumns } from '../stateTables';
+import { changeColumns, inVersion } from '../stateTables';
 
 /** A table for JSON and CSV. Its `evidence` column has the numbers of the events that each row cites. */
 export interface ReportTable {
@@ -14,6 +15,8 @@ export interface ReportTable {
   readonly rows: readonly RecordRow[];
   /** Columns that came after the first release. CSV puts them last, so that the others keep their places. */
   readonly added?: readonly string[] | 'all';
+  /** Columns that came later still, which CSV puts after all others. */
+  readonly appended?: Forms;
   /** Further columns, which CSV leaves out. */
   readonly inJson?: Forms;
 }
@@ -22,8 +25,8 @@ export interface ReportTable {
 export interface TableFacts extends ReportRequest {
   readonly facts: RecordFacts;
   /** The states at the two ends of the period, and what changed between them. */
-  readonly before: NamedState;
-  readonly after: NamedState;
+  readonly before: Inventory;
+  readonly after: Inventory;
   readonly changes: StateChanges;
   readonly citations: Citations;
 }
@@ -57,21 +60,20 @@ export class Citations {
   }
 }
 
-/**
- * Tables of the users or keys at both ends of the period, each with the evidence for its creation.
- * @param listed the columns that only a listing fills
- */
+/** Tables of the users or keys at both ends of the period, each with the evidence for its creation. */
 export function endTables(
   { facts, before, after, citations }: TableFacts,
   name: 'users' | 'keys',
-  columns: Forms,
-  listed: readonly string[],
-  rowsOf: (state: NamedState) => readonly { readonly event: Place | undefined }[],
+  rowsOf: (state: Inventory) => readonly { readonly event: Place | undefined }[],
 ): readonly ReportTable[] {
-  const table = (state: NamedState, end: string): ReportTable => ({
+  const all = name === 'users' ? userColumns() : keyColumns();
+  const [first, second] = [inVersion(all, 1), inVersion(all, 2)];
+  const listed = Object.keys(second).filter((key) => !(key in first) && key !== 'labelInferred');
+  const table = (state: Inventory, end: string): ReportTable => ({
     name: name + end,
-    columns: { ...columns, ...forms('evidence', ...listed) },
+    columns: { ...first, ...forms('evidence', ...listed) },
     added: listed,
+    appended: inVersion(all, Infinity),
     rows: rowsOf(state).map((row) =>
       citations.cite(row, row.event === undefined ? [] : facts.evidenceOf(row.event)),
     ),

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
-import { type NamedState, namedStateAt } from '../../../cluster/names/namedState';
+import { stateOf } from '../../../answers/questions/state';
+import type { Inventory } from '../../../cluster/names/inventory';
 import { stateDocument } from '../../../cluster/report/stateText';
 import { formatUtc } from '../../../log/time/moments';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
@@ -88,17 +89,17 @@ async function showAsText(
   moments: Moments,
 ): Promise<void> {
   const warnings = warningsOf(set);
-  const write = (state: NamedState, other?: NamedState): Promise<vscode.Uri> =>
+  const write = (state: Inventory, other?: Inventory): Promise<vscode.Uri> =>
     scratchText(
       `${vscode.l10n.t('Cluster at {0}', formatUtc(state.at).replaceAll(':', '.'))}.txt`,
       warnings + stateDocument(state, record, other),
       (error) => context.log.error(error),
     );
-  const after = namedStateAt(record, moments.to);
+  const after = atOnce(stateOf(set, { at: moments.to })).state;
   if (moments.from === undefined) {
     await vscode.window.showTextDocument(await write(after), { preview: false });
   } else {
-    const before = namedStateAt(record, moments.from);
+    const before = atOnce(stateOf(set, { at: moments.from })).state;
     const sides = await Promise.all([write(before, after), write(after, before)]);
     const title = `${formatUtc(before.at)} ↔ ${formatUtc(after.at)}`;
     await vscode.commands.executeCommand('vscode.diff', ...sides, title, { preview: false });

@@ -146,6 +146,16 @@ describe('the server for assistants', () => {
     assert.match(await assistant.error('findings', { incident: 'x' }), /No incident has this id/);
   });
 
+  it('tells when a key was last exported, and when a user was probably locked', async () => {
+    const { keys = [], users = [] } = await (await start(['--sample'])).lists('state');
+    assert.deepEqual(
+      [...keys.map((key) => key.lastExport), ...users.map((user) => user.lockedOut)]
+        .filter((time) => typeof time === 'string')
+        .map((time) => time.slice(0, 16)),
+      ['2026-04-16T23:44', '2026-04-17T18:32'],
+    );
+  });
+
   it('says that it does not know the state after the end of the log', async () => {
     const { untrusted } = await (await start(['--sample'])).page('state', { at: '2030-01-01' });
     assert.match(untrusted.notes.join(), /The log ends earlier/);

@@ -102,6 +102,13 @@ describe('a list of keys, held against the log', () => {
     assert.deepEqual([review(6, 5), review(5, 6, 7)], ['Known', undefined]);
   });
 
+  it('does not claim that there are other HSMs, only that keys were copied', () => {
+    const lone = { events: cluster.events.slice(0, 1) };
+    const verdict = judgeListed(lone, { [`keys-${day}`]: keyList(own(kept, second)) });
+    for (const id of ['key-not-logged', 'masked-copy-out'])
+      assert.match(reason(verdict, id), /only one HSM .* keys were copied, so there may be others/);
+  });
+
   it('makes no finding if no key matches', () => {
     const verdict = judgeListed(cluster, { [`keys-${day}`]: keyList(own(5, 6)) });
     assert.deepEqual(told(verdict), []);

@@ -4,6 +4,7 @@ import { InventoryModel } from '../../../../../src/answers/explorerModel/invento
 import { textOf } from '../../../../../src/answers/explorerModel/shown';
 import { readLogs } from '../../../../../src/answers/reading/fileReading';
 import { ReadAction } from '../../../../../src/answers/reading/readableLogs';
+import { readRules } from '../../../../../src/cluster/findings/readRules';
 import { atOnce } from '../../../../../src/log/slices';
 import { sampleLogFolder } from '../../../../../src/sources/sample/sampleFiles';
 import { recordLogs, smallCluster } from '../../../../fixtures/cluster/clusterStory';
@@ -241,6 +242,28 @@ describe('the Users and Keys views', () => {
     assert.deepEqual([textOf(first!.on!.words), first!.on!.tone], ['1 of 2 HSMs', 'warning']);
     assert.equal(first!.on!.title, 'The log does not show it on hsm-bbbbbbbbbbb.');
     assert.deepEqual([textOf(second!.on!.words), second!.on!.tone], ['2 of 2 HSMs', undefined]);
+  });
+
+  it('show a lockout that only the wrong passwords suggest', () => {
+    const wrong = [1, 2, 3, 4, 5].map((one) => `${one * 10} a 2.1 LOGIN bob !163`);
+    const model = listedExplorer(scriptedLogs('0 a 1.1 LOGIN bob', ...wrong));
+    const { words, tone } = shownInventory(model, 'users').cells[0]!.locked!;
+    assert.deepEqual([words, tone], [[{ text: 'Yes', look: 'inferred' }], 'warning']);
+  });
+
+  it('mark the key that a rule finds once its list is added', () => {
+    const rule = { id: 'own', level: 'high', title: 'Root', table: 'currentKeys' };
+    const rules = readRules(JSON.stringify({ rules: [{ ...rule, where: { label: 'tls-*' } }] }));
+    const marked = (listings = {}) => {
+      const model = listedExplorer(logs, listings);
+      atOnce(model.checkRules(rules));
+      const { lines } = shownInventory(model, 'keys');
+      return lines
+        .flatMap((line) => (line.kind === 'row' ? (line.incident?.label ?? []) : []))
+        .filter((label) => label.includes('Root'));
+    };
+    assert.deepEqual(marked(), []);
+    assert.deepEqual(marked({ keys }), [`In an incident (high): Root: key tls-root ${whole}`]);
   });
 
   it('offer the rest of a cluster that is loaded in part, and claim no “Never”', () => {

@@ -1,0 +1,133 @@
+/** The users and keys at a time, with what their exports, refused logins and HSMs say about them. */
+import type { Steps } from '../../log/slices';
+import { exactOf, type ExactNumber } from '../../log/text/exactNumber';
+import { verbOf } from '../findings/actionWords';
+import { lockoutsAt } from '../findings/lockouts';
+import type { RecordFacts } from '../findings/recordFacts';
+import { eachInSteps, visitInSteps } from '../findings/series';
+import type { Place, TimedEvent } from '../record/recordLog';
+import type { NamedKey } from './clusterNames';
+import { firstSeen } from './listedLives';
+import type { NamedKeyState, NamedState, NamedUserState } from './namedState';
+
+/* Unknown values are null, and times are Unix µs. Nothing here reads the record later. */
+
+export interface Spread {
+  /** The cluster's HSMs that are not known to have it; null if HSMs cannot be told apart. */
+  readonly notOn: readonly string[] | null;
+  /** What a listing says about its cluster coverage. */
+  readonly coverage: 'full' | 'partial' | null;
+}
+
+export interface InventoryKey extends NamedKeyState, Spread {
+  /** What ties it to a listed key: see `NamedKey.match`. */
+  readonly match: NamedKey['match'] | null;
+  /** Its creator, unless a listing gives the owner. */
+  readonly inferredOwner: string | null;
+  readonly lastExport: number | null;
+  readonly exportEvent: Place | undefined;
+  /** Whether the log has every event since its creation. */
+  readonly isFullyLogged: boolean;
+}
+
+export interface InventoryUser extends NamedUserState, Spread {
+  /** When wrong passwords probably locked the user, unless something shows that it is not locked. */
+  readonly lockedOut: number | null;
+}
+
+export interface Inventory extends NamedState {
+  readonly keys: readonly InventoryKey[];
+  readonly users: readonly InventoryUser[];
+  /** No event is missing after this time; -Infinity if the log begins with the cluster and has no gap. */
+  readonly completeSince: number;
+}
+
+/** Whether a key outlasts its connection. One of unknown kind may. */
+export function isLasting({ kind }: { readonly kind: string | null }): boolean {
+  return kind !== 'session';
+}
+
+/** @param facts read at least up to the time of the state */
+export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inventory> {
+  const { names, isMixed } = facts.record;
+  const { at } = state;
+  const members = facts.membersAt(at).map(({ name }) => name);
+  const notOn = ({ on }: NamedKeyState | NamedUserState): Spread['notOn'] =>
+    isMixed ? null : members.filter((name) => !on.includes(name));
+  const completeSince = completeBefore(facts, at);
+  const exports = yield* lastExports(facts, state);
+  const keys: InventoryKey[] = [];
+  yield* visitInSteps(state.keys, (key) => {
+    const handle = exactOf(BigInt(key.handle));
+    const listed = names.key(handle, at);
+    const last = exports.get(handle);
+    const own = last && last.time >= beginOf(facts, key, listed, at) ? last : undefined;
+    // A spread with further members is several times slower.
+    keys.push(
+      Object.assign({}, key, {
+        notOn: notOn(key),
+        coverage: coverageOf(listed),
+        match: listed?.match ?? null,
+        inferredOwner: key.owner === null ? key.madeBy : null,
+        lastExport: own?.time ?? null,
+        exportEvent: own?.place,
+        isFullyLogged: key.made !== null && key.made >= completeSince,
+      }),
+    );
+  });
+  const lockouts = lockoutsAt(facts, at);
+  const users = state.users.map((user): InventoryUser => {
+    const listed = names.user(user.name, at);
+    const lockout = lockouts.get(user.name) ?? null;
+    const isRefuted = listed?.isLocked === false && listed.listing.time.at >= (lockout ?? 0);
+    const isPartial = listed?.inconsistent.includes('cluster-coverage');
+    return Object.assign({}, user, {
+      notOn: notOn(user),
+      coverage: isPartial === undefined ? null : isPartial ? 'partial' : 'full',
+      lockedOut: isRefuted ? null : lockout,
+    } as const);
+  });
+  return { ...state, keys, users, completeSince };
+}
+
+/** The start of the stretch of log without missing events that ends at a time; Infinity if there is none. */
+function completeBefore(facts: RecordFacts, time: number): number {
+  const { isMixed, isFromStart } = facts.record;
+  if (facts.isPart || isMixed || facts.lacksOtherHsms(time)) return Infinity;
+  return facts.gapsBetween(-Infinity, time).at(-1)?.to ?? (isFromStart ? -Infinity : facts.first);
+}
+
+/** Only a verbose list gives the coverage, and the owner with it. */
+function coverageOf(key: NamedKey | undefined): Spread['coverage'] {
+  if (key?.source !== 'list') return null;
+  if (key.inconsistent?.includes('cluster-coverage') === true) return 'partial';
+  return key.owner === undefined ? null : 'full';
+}
+
+function* lastExports(
+  facts: RecordFacts,
+  { keys, at }: NamedState,
+): Steps<ReadonlyMap<ExactNumber, TimedEvent>> {
+  const handles = new Set(keys.map(({ handle }) => exactOf(BigInt(handle))));
+  const { places, times } = yield* facts.scan.commands((opcode) => verbOf(opcode) === 'export');
+  const found = new Map<ExactNumber, TimedEvent>();
+  yield* eachInSteps(places.length, (index) => {
+    const [place = 0, time = NaN] = [places[index], times[index]];
+    const [handle = -1] = facts.keysOf(place);
+    if (time <= at && handles.has(handle)) found.set(handle, { place, time });
+  });
+  return found;
+}
+
+/** What names its handle before this time is about an earlier key. */
+function beginOf(
+  { record }: RecordFacts,
+  { made, handle, event }: NamedKeyState,
+  listed: NamedKey | undefined,
+  at: number,
+): number {
+  if (made !== null) return made;
+  if (listed?.inLog === 'unseen' && event === undefined) return listed.from;
+  const life = record.keys.withHandleAt(exactOf(BigInt(handle)), at);
+  return life === undefined ? -Infinity : firstSeen(life);
+}

@@ -1,0 +1,200 @@
+/** The columns of users and keys. `state`, the explorer, the report, assistants and rules choose from these. */
+import * as l10n from '@vscode/l10n';
+import { inferredLabel, shownLabel } from '../../log/listings/keyLabel';
+import { capitalised, printable } from '../../log/text/printable';
+import { formatName, formatNames } from '../findings/names';
+import type { InventoryKey, InventoryUser } from './inventory';
+
+/** A cell as people read it. */
+export interface Reading {
+  /** What sorts it and what rules test; null if there is none. */
+  readonly value: string | number | boolean | null;
+  /** Printable. Missing for what is unknown, and for a time, which each view writes in its own way. */
+  readonly text?: string;
+  readonly look?: 'inferred' | 'quiet' | 'warning';
+  /** Explains the cell. */
+  readonly why?: string;
+}
+
+export interface InventoryColumn<Row> {
+  readonly title: string;
+  readonly form?: 'time';
+  /** The first `schemas/state-N` that has it. JSON and CSV of `state` lack the others. */
+  readonly version?: 1 | 2;
+  /** Tables for people leave it out, mostly because another column tells it. */
+  readonly isDetail?: boolean;
+  /** What the log suggests, where that is more than the row's own value says. */
+  infer?(row: Row): Reading | undefined;
+  /** Words for a value that does not speak for itself. */
+  word?(row: Row): Reading | undefined;
+}
+
+/** Each key is a member of the row. Their order is that of JSON and CSV. */
+export type InventoryColumns<Row> = { readonly [Key in keyof Row]?: InventoryColumn<Row> };
+
+type Held = InventoryKey | InventoryUser;
+
+export type UserColumn = keyof ReturnType<typeof userColumns>;
+export type KeyColumn = keyof ReturnType<typeof keyColumns>;
+
+export function userColumns() {
+  return {
+    name: { title: l10n.t('Name'), version: 1, word: ({ name }) => named(name) },
+    role: {
+      title: l10n.t('Role'),
+      version: 1,
+      word: ({ role }) => (role === null ? undefined : plain(roleName(role))),
+    },
+    ...creationColumns(),
+    approvedBy: { title: l10n.t('Approved by'), version: 1 },
+    lastLogin: { title: l10n.t('Last login'), version: 1, form: 'time' },
+    on: { title: l10n.t('Exists on'), version: 1, word: spread },
+    sure: { title: l10n.t('Confidence'), version: 1 },
+    mfa: { title: l10n.t('MFA'), version: 2 },
+    locked: { title: l10n.t('Locked'), version: 2, infer: lockByPasswords },
+    lockedOut: { title: l10n.t('Locked out'), form: 'time', isDetail: true },
+  } as const satisfies InventoryColumns<InventoryUser>;
+}
+
+export function keyColumns() {
+  return {
+    handle: { title: l10n.t('Handle'), version: 1 },
+    kind: { title: l10n.t('Kind'), version: 1 },
+    origin: { title: l10n.t('Origin'), version: 1, word: origin },
+    ...creationColumns(),
+    on: { title: l10n.t('Stored on'), version: 1, word: spread },
+    sure: { title: l10n.t('Confidence'), version: 1 },
+    label: { title: l10n.t('Label'), version: 2, word: label },
+    owner: {
+      title: l10n.t('Owner'),
+      version: 2,
+      infer: ownerByCreation,
+      word: ({ owner }) => named(owner),
+    },
+    sharedWith: { title: l10n.t('Shared with'), version: 2 },
+    type: { title: l10n.t('Type'), version: 2 },
+    extractable: { title: l10n.t('Extractable'), version: 2, infer: extractableByExport },
+    labelInferred: { title: l10n.t('Label inferred'), version: 2, isDetail: true },
+    neverExtractable: {
+      title: l10n.t('Never extractable'),
+      isDetail: true,
+      infer: onceExtractable,
+    },
+    lastExport: { title: l10n.t('Last export'), form: 'time', word: noExport },
+    inferredOwner: { title: l10n.t('Inferred owner'), isDetail: true },
+  } as const satisfies InventoryColumns<InventoryKey>;
+}
+
+function creationColumns() {
+  return {
+    made: {
+      title: l10n.t('Created'),
+      version: 1,
+      form: 'time',
+      word: ({ made }: Held) => (made === null ? quiet(null, l10n.t('Not in log')) : undefined),
+    },
+    madeBy: {
+      title: l10n.t('By'),
+      version: 1,
+      word: ({ madeBy, sure }: Held) => named(madeBy, sure === 'inferred'),
+    },
+  } as const satisfies InventoryColumns<Held>;
+}
+
+/** The cell of a row in one of its columns. */
+export function readingOf<Row>(columns: InventoryColumns<Row>, key: keyof Row, row: Row): Reading {
+  const column = columns[key];
+  const told = column?.infer?.(row) ?? column?.word?.(row);
+  if (told !== undefined) return told;
+  const value: unknown = row[key];
+  if (typeof value === 'string') return plain(value);
+  if (typeof value === 'number') return { value };
+  if (typeof value === 'boolean')
+    return value ? { value, text: l10n.t('Yes') } : quiet(value, l10n.t('No'));
+  if (!Array.isArray(value)) return { value: null };
+  const names = value as readonly string[];
+  return names[0] === undefined ? quiet(null, '–') : { value: names[0], text: formatNames(names) };
+}
+
+/** As findings and CloudHSM CLI name it. */
+export function roleName(role: string): string {
+  const names: Partial<Record<string, string>> = {
+    'crypto officer': l10n.t('admin'),
+    'precrypto officer': l10n.t('unactivated admin'),
+  };
+  return capitalised(Object.hasOwn(names, role) ? (names[role] ?? role) : role);
+}
+
+function plain(value: string): Reading {
+  return { value, text: printable(value, 64) };
+}
+
+function quiet(value: Reading['value'], text: string, why?: string): Reading {
+  return { value, text, look: 'quiet', ...(why !== undefined && { why }) };
+}
+
+function named(name: string | null, isInferred = false): Reading | undefined {
+  if (name === null) return undefined;
+  return { value: name, text: formatName(name), ...(isInferred && { look: 'inferred' }) };
+}
+
+function label({ label: value, labelInferred }: InventoryKey): Reading | undefined {
+  if (value === null) return undefined;
+  return { value, text: shownLabel(labelInferred ? inferredLabel(value) : value) };
+}
+
+function origin({ origin: value }: InventoryKey): Reading | undefined {
+  if (value === null) return undefined;
+  if (value === 'generated') return quiet(value, l10n.t('Generated'));
+  return quiet(value, value === 'imported' ? l10n.t('Imported') : l10n.t('Derived'));
+}
+
+function ownerByCreation({ inferredOwner }: InventoryKey): Reading | undefined {
+  const owner = named(inferredOwner, true);
+  return owner && { ...owner, why: l10n.t('The user who creates a key owns it.') };
+}
+
+function extractableByExport({ extractable, lastExport }: InventoryKey): Reading | undefined {
+  if (extractable !== null || lastExport === null) return undefined;
+  return { value: true, text: l10n.t('Yes'), look: 'inferred', why: l10n.t('It was exported.') };
+}
+
+function onceExtractable(key: InventoryKey): Reading | undefined {
+  if (key.neverExtractable !== null || (key.extractable !== true && key.lastExport === null))
+    return undefined;
+  return { value: false, text: l10n.t('No'), look: 'inferred' };
+}
+
+function noExport({ lastExport, isFullyLogged }: InventoryKey): Reading | undefined {
+  if (lastExport !== null) return undefined;
+  return quiet(null, isFullyLogged ? l10n.t('Never') : l10n.t('Not in log'));
+}
+
+function lockByPasswords({ locked, lockedOut }: InventoryUser): Reading | undefined {
+  if (locked === true || lockedOut === null) return undefined;
+  const why = l10n.t('Five wrong passwords in a row on one HSM usually lock a user.');
+  return { value: true, text: l10n.t('Yes'), look: 'inferred', why };
+}
+
+/** On how many HSMs it is. The log shows absence only for what it saw created. */
+function spread({ on, notOn, made, coverage }: Held): Reading | undefined {
+  const total = on.length + (notOn?.length ?? 0);
+  const text = total === 1 ? l10n.t('1 HSM') : l10n.t('{0} of {1} HSMs', on.length, total);
+  if (made !== null && notOn !== null && notOn.length > 0) {
+    const sentences = [
+      l10n.t('The log does not show it on {0}.', formatNames(notOn)),
+      coverage === 'full' ? l10n.t('The listing has it on all HSMs.') : [],
+    ];
+    return { value: -1, text, look: 'warning', why: sentences.flat().join(' ') };
+  }
+  if (coverage === 'partial') {
+    const why = l10n.t('The listing gives its cluster coverage as inconsistent.');
+    return { value: -1, text: l10n.t('Not on all'), look: 'warning', why };
+  }
+  if (on.length > 0 && notOn?.length === 0) return quiet(on.length, text, formatNames(on));
+  if (coverage === 'full')
+    return quiet(on.length, l10n.t('All HSMs'), l10n.t('According to the listing.'));
+  if (notOn === null || on.length === 0) return { value: null };
+  const seen = l10n.t('Seen on {0}. It may be on the others too.', formatNames(on));
+  return quiet(on.length, l10n.t('At least {0}', on.length), seen);
+}
