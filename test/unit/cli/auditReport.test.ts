@@ -174,6 +174,13 @@ describe('the body of a report', () => {
     assert.match(text, /Created in this period: 2 keys \(not known to be persistent\)\./);
   });
 
+  it('says that a key was never exported only if every file was read', async () => {
+    const logs = logsOf(play((cluster) => makeKeys(cluster, 1)).hsms);
+    assert.match(await report('md', logs), /\| Never \|/);
+    const words = ['audit', '--format', 'md', ...Object.keys(logs), 'gone.log'];
+    assert.match((await runCommand(words, logs)).output, /\| Not in log \| 3 of 3 HSMs/);
+  });
+
   it('has the checksum of a pipe', async () => {
     const { files = [] } = JSON.parse(await report('json', { '-': story[first]! })) as Tables;
     assert.equal(files[0]?.sha256, createHash('sha256').update(story[first]!).digest('hex'));

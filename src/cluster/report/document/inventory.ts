@@ -16,6 +16,7 @@ import { userRole } from '../periodFacts';
 import type { Block, Column, Inline, Section, Text } from './document';
 import type { DocumentFacts } from './documentFacts';
 import { openIncidents } from './incidents';
+import { isPartlyRead } from './logSentence';
 import { column, counted, heading, listed, muted, note, tableOf } from './wording';
 
 /** In rows. Further ones are in an appendix. */
@@ -183,7 +184,8 @@ function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
   let before = '';
   for (const key of keys) {
     const days = { made: dayOf(key.made ?? 0), lastExport: dayOf(key.lastExport ?? 0) };
-    const facts = JSON.stringify({ ...key, handle: 0, event: 0, exportEvent: 0, ...days });
+    const unshown = { handle: 0, event: 0, exportEvent: 0, on: key.on.length, notOn: 0 };
+    const facts = JSON.stringify({ ...key, ...days, ...unshown });
     const handle = BigInt(key.handle);
     const { runs = [] } = facts === before && key.label === null ? (rows.at(-1) ?? {}) : {};
     const run = runs.at(-1);
@@ -209,7 +211,9 @@ function keyTable(known: DocumentFacts, keys: readonly KeyRow[]): readonly Block
   };
   const maker = (row: KeyRow): Inline | undefined =>
     row.owner === null || row.madeBy === row.owner ? undefined : cell('madeBy', row);
-  return knownTable(keys, [
+  // What was not read may include an export.
+  const rows = isPartlyRead(known) ? keys.map((key) => ({ ...key, isFullyLogged: false })) : keys;
+  return knownTable(rows, [
     [column(l10n.t('Key')), (row) => keyName(row, cell('label', row))],
     field('type'),
     [column(all.owner.title), owners],

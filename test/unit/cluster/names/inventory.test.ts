@@ -3,6 +3,7 @@ import { RecordFacts } from '../../../../src/cluster/findings/recordFacts';
 import { inventoryOf } from '../../../../src/cluster/names/inventory';
 import { namedStateAt } from '../../../../src/cluster/names/namedState';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
+import { stateDocument } from '../../../../src/cluster/report/stateText';
 import { atOnce } from '../../../../src/log/slices';
 import { scriptedLogs, scriptStart } from '../../../fixtures/cluster/scriptedLog';
 import { namedListings, userList } from '../../../fixtures/listings';
@@ -66,6 +67,14 @@ describe('a lockout', () => {
 
   it('is not inferred across a gap, which may hide a login', () => {
     assert.equal(lockout(five.toSpliced(2, 0, '25 a 3.1 -')), null);
+  });
+
+  it('adds its column to both sides of a comparison, so that other users do not differ', () => {
+    const [before, after] = [inventory([...start, ...five], 5), inventory([...start, ...five])];
+    const lines = (one: typeof before, other: typeof before) =>
+      stateDocument(one, { first: 0, last: 0 }, other).match(/^ {2}(?:Name +Role|admin) .*/gm);
+    assert.match(lines(before, after)?.[0] ?? '', /Locked$/);
+    assert.deepEqual(lines(before, after), lines(after, before));
   });
 
   it('gives way to a later list, and not to an earlier one', () => {

@@ -17,6 +17,7 @@ import {
   userList,
   verboseKey,
 } from '../../../../fixtures/listings';
+import { shownFindings } from '../../../../fixtures/shownFindings';
 import { listedExplorer, shownInventory } from '../../../../fixtures/shownInventory';
 import { runOnDisk } from '../../../cli/fakeIo';
 
@@ -257,6 +258,11 @@ describe('the Users and Keys views', () => {
     const marked = (listings = {}) => {
       const model = listedExplorer(logs, listings);
       atOnce(model.checkRules(rules));
+      const told = JSON.stringify(shownFindings(model));
+      assert.match(
+        told,
+        'keys' in listings ? /Key tls-root .* is \d+ \w+ old/ : /cannot be decided/,
+      );
       const { lines } = shownInventory(model, 'keys');
       return lines
         .flatMap((line) => (line.kind === 'row' ? (line.incident?.label ?? []) : []))
