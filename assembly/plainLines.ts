@@ -46,7 +46,7 @@ function hasClue(line: usize, end: usize): bool {
   return hasOddByte(line, end);
 }
 
-/** Whether a line may have a no-break or typographic space, or has an `@` after a colon in the same word. */
+/** Whether a line may have a no-break or typographic space, or has the `@` of `user:…@library`. */
 function hasOddByte(line: usize, end: usize): bool {
   for (let block = line; block < end; block += 16) {
     const bytes = v128.load(block);
@@ -59,11 +59,17 @@ function hasOddByte(line: usize, end: usize): bool {
   return false;
 }
 
+/** Whether the colon is in the same word, or inside the first word of a quoted text. */
 function followsColon(line: usize, sign: usize): bool {
+  let isSameWord = true;
+  let hasColon = false;
   for (let at = sign; at > line; at--) {
     const byte = load<u8>(at - 1);
-    if (byte == 0x3a) return true;
-    if (byte == 0x20 || byte == 0x22 || byte == 0x40) break;
+    if (byte == 0x3a && isSameWord) return true;
+    if (byte == 0x3a && load<u8>(at) != 0x20) hasColon = true;
+    if (byte == 0x20) isSameWord = hasColon = false;
+    if ((byte == 0x22 || byte == 0x27) && hasColon) return true;
+    if (byte == 0x22 || byte == 0x40) break;
   }
   return false;
 }

@@ -1,8 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditLog } from '../../log/table/auditLog';
-import { firstOtherLine, otherTextStart } from '../../log/table/otherText';
+import { firstOtherLine, otherTextStart, shownOtherText } from '../../log/table/otherText';
 import { printable } from '../../log/text/printable';
-import { withoutSecrets } from '../../log/text/secrets';
 
 /** The prefix of a note: a line in a decoded view that is not an event. */
 const mark = '! ';
@@ -26,8 +25,6 @@ export function noteBefore(log: AuditLog, row: number): string | undefined {
   const first = otherTextStart(content, start, end);
   if (first === end) return undefined;
   const line = firstOtherLine(log, row, first, end).line + 1;
-  const text = content.slice(first, end).trimEnd();
-  return noteLine(
-    l10n.t('line {0} is not an audit event: {1}', line, printable(withoutSecrets(text), 80)),
-  );
+  const text = shownOtherText(log, row, first, end);
+  return noteLine(l10n.t('line {0} is not an audit event: {1}', line, printable(text, 80)));
 }

@@ -1,7 +1,7 @@
 import type { LogBytes } from '../scan/logBytes';
 import { withSpaces } from '../text/blanks';
 import type { AuditLog } from './auditLog';
-import { firstOtherLine, otherPlaces } from './otherText';
+import { firstOtherLine, otherPlaces, shownOtherText } from './otherText';
 import { tallyOf } from './pieceTally';
 import type { LogText } from '../text/logText';
 
@@ -109,14 +109,15 @@ function nonEventsOf(log: AuditLog, size: number, firstLine: number | undefined)
   for (const place of otherPlaces(log)) {
     if (place === undefined) continue;
     const { row, start, end } = place;
-    const text = log.content.slice(start, Math.min(end, start + strayLength)).trim();
-    if (withSpaces(text).trim() === '') continue; // a byte order mark or Unicode spaces
+    const shownEnd = Math.min(end, start + strayLength);
+    // A byte order mark or Unicode spaces.
+    if (withSpaces(log.content.slice(start, shownEnd)).trim() === '') continue;
     if (++places > maxStrayTexts) continue;
     const line =
       firstLine === undefined
         ? undefined
         : firstLine + firstOtherLine(log, row, start, end).line + 1;
-    texts.push({ before: row, line, text });
+    texts.push({ before: row, line, text: shownOtherText(log, row, start, shownEnd) });
   }
   return { bytes, places, texts, skipped: 0 };
 }

@@ -3,6 +3,7 @@ import { isBlank } from '../text/blanks';
 import { lineEnd } from '../text/fieldLine';
 import { LinePlaces } from '../text/linePlaces';
 import type { LogText } from '../text/logText';
+import { announcer, withoutSecrets } from '../text/secrets';
 import type { AuditLog } from './auditLog';
 
 /** A summary of the text that belongs to no event. */
@@ -56,6 +57,25 @@ export function* otherPlaces({
   }
   const last = placeBefore(table.length);
   if (last !== undefined) yield last;
+}
+
+/** How far above other text a line is looked for that announces a password. */
+const maxAboveLength = 2048;
+
+/**
+ * The text in [start, end), which follows event `row - 1`, trimmed and without passwords. A blank line
+ * ends an event, but not a YAML block that began directly below it.
+ */
+export function shownOtherText(log: AuditLog, row: number, start: number, end: number): string {
+  const from = row === 0 ? start : Math.max(log.table.start(row - 1), start - maxAboveLength);
+  const lines = log.content.slice(from, start).split('\n');
+  const indent = lines.pop() ?? '';
+  const above = lines.reduce<string | undefined>(
+    (soFar, line) => announcer(line, soFar),
+    undefined,
+  );
+  const text = log.content.slice(start, end);
+  return withoutSecrets(above === undefined ? text : indent + text, above).trim();
 }
 
 /** The first line of [start, end), a range that follows event `row - 1`. */

@@ -14,7 +14,11 @@ const quotedEnd = String.raw`(?:"\w[^"]{0,64}"|'\w[^']{0,64}')(?!\S)`;
 /** A value that is not yet masked: quoted, or up to whitespace outside quotes. */
 const value = String.raw`(?!\*{4,}(?!\S)|${continuation}\s*$)(?:${inEscapedQuotes}|(?:${inQuotes}|“[^”]*”?|‘[^’]*’?|\x60[^\x60]+\x60)(?:${inQuotes}|[^\s,;)}\]])*|\S(?:(?<=\w:)(?:${inEscapedQuotes}|${inQuotes})|${quotedEnd}|(?!\\ )\S)*)`;
 
-/** Every rule needs one of these in any case, or an `@` after a colon in the same word. */
+/** The user and password of `"user:… …@library"`. */
+const quotedUser = String.raw`["'][A-Za-z][\w.-]{0,63}:`;
+const spacedPassword = String.raw`(?![\s/])[^"@]{1,256}`;
+
+/** Every rule needs one of these in any case, or the `@` of `user:…@library`. */
 export const secretClues = [
   ...['pass', 'pswd', 'pwd', 'pin', 'secret', 'cred', '_pw', '-pw', 'identified'],
   ...['toCharArray', 'SecureString', 'value:', 'migrate using', 'sqlplus', ' -k ', '-lp '],
@@ -33,7 +37,7 @@ export const secretClues = [
   ],
 ];
 const clue = new RegExp(
-  String.raw`${secretClues.join('|')}|(?:^|")-p|"value":|[-/]p[\s"\\]|@(?<=:[^\s@]{1,256}@)`,
+  String.raw`${secretClues.join('|')}|(?:^|")-p|"value":|[-/]p[\s"\\]|@(?<=(?::[^\s@]{1,256}|${quotedUser}${spacedPassword})@)`,
   'i',
 );
 
@@ -78,6 +82,13 @@ const tracedPin = String.raw`\bp(?:Old|New)?Pin(?:\[\w{1,16}\]|\b)`;
 /** Prose has words of letters alone. */
 const noWord = String.raw`(?=[a-z]{0,64}[\d_&@#$%!*])`;
 
+/** A name at the start of a line, as in a configuration file. */
+const setting = String.raw`${afterPrefix}\s{0,64}(?:- |export )?${wholeName}`;
+/** The first word of a value without quotes. */
+const firstWord = String.raw`(?!CKR_|\*{4})[^\s"'“‘\x60\\;]+`;
+/** A word that may continue it: no option, path, operator, other setting, code or known program. */
+const laterWord = String.raw` +(?![-/|&<>\\^\x60]|\.\/|[^\s;]*=|CKR_|Cfm\d|cloudhsm|(?:java|node|python3?|openssl|keytool|sudo)\b|pkcs11)`;
+
 const secrets = [
   // "HSM_PASSWORD=… …", 'pass:… …', -u "user:… …": the quote opens before the name
   new RegExp(
@@ -99,9 +110,13 @@ const secrets = [
   // set "HSM_PASSWORD=… …": cmd takes everything up to the quote
   new RegExp(String.raw`(\bset\s+\\?"${variable}=)[^"]+`, 'gi'),
   // password: … …, pin = … …: so does a configuration file, up to the end of the line
+  new RegExp(String.raw`(${setting}(?::| +=) +)(?!CKR_|["'|>]|\*{4}|${continuation}\s*$)\S.*`, 'i'),
+  // password=… …: so does a properties file, but a command may follow a variable
+  new RegExp(String.raw`(${setting}=)${firstWord}(?:${laterWord}[^\s;]+)+`, 'i'),
+  // Pwd=… …;, password=… … user=bob: within a line, only a few words that are no sentence
   new RegExp(
-    String.raw`(${afterPrefix}\s{0,64}(?:- )?${wholeName}(?::| +=) +)(?!CKR_|["'|>]|\*{4}|${continuation}\s*$)\S.*`,
-    'i',
+    String.raw`(${name}=)${firstWord}(?<![,)\]}])(?:${laterWord}[^\s;:"]+){1,3}(?=\s*$|[;"]| [\w.-]+=)`,
+    'gi',
   ),
   // <password>…</password>
   new RegExp(String.raw`(<[\w:.-]{0,64}?${name}(?:\s[^<>]{0,200})?>)[^<]+(?=<\/|$)`, 'gi'),
@@ -180,6 +195,7 @@ const secrets = [
   secretAfter(String.raw`\s(?:-u|--user)[ =]["']?[\w.-]{1,64}:(?=\S)`, 'g'),
   // user:…@library, https://user:…@host; not an image's digest or a time
   /((?:^|[\s"'=(,]|:\/\/)[A-Za-z][\w.-]{0,63}:)(?!\/\/|\*{4}@)[^\s"]{1,256}(?=@(?!sha256:)[\w/])/g,
+  new RegExp(String.raw`(${quotedUser})${spacedPassword}(?=@[\w/][^\s"']*["'])`, 'g'),
   // These extend a mask over spaces. They come last, because they can swallow another clue.
   // HSM_PASSWORD=…\ …
   /()\*{4}(?:\\ (?:(?!\\ )\S)*)+/g,
@@ -229,7 +245,7 @@ function masked(line: string): string {
 }
 
 /** How a line announces a secret on the next one. */
-type Announcement = 'argument' | 'entry' | 'block' | 'indented' | 'dump' | 'label';
+type Announcement = 'argument' | 'entry' | 'block' | 'indented' | 'folded' | 'dump' | 'label';
 
 /** Longer than any option or name with the command before it. */
 const tailLength = 256;
@@ -249,6 +265,13 @@ const openCall = new RegExp(`${loginCall}$`, 'i');
 const openDump = new RegExp(String.raw`${tracedPin} (?:\S+ \/ \d+|\[size[^\]]*\])$`);
 /** Stands for the lines of a YAML block so far, in the column of its name. */
 const inBlock = '(password block)';
+/** Likewise for a value without quotes, which may go on in indented lines that are no `name: value`. */
+const inValue = '(password value)';
+/** A setting with a value that is not closed by a quote, up to its name and to its value. */
+const openValue = new RegExp(
+  String.raw`(${afterPrefix}\s{0,64}(?:- )?)(?:${wholeName}|value)(?::| ?=) +(?:[^\s"'|>{[]|(["'])(?!.*\2))`,
+  'i',
+);
 
 function announcement(line: string): Announcement | undefined {
   if (line === '') return undefined;
@@ -261,6 +284,7 @@ function announcement(line: string): Announcement | undefined {
   if (openEntry.test(tail)) return 'entry';
   if (openBlock.test(tail) || openCall.test(tail)) return 'block';
   if (tail.endsWith(inBlock)) return 'indented';
+  if (tail.endsWith(inValue)) return 'folded';
   if (openDump.test(tail)) return 'dump';
   return openLabel.test(tail) && !/<\/[^<]*$/.test(tail) ? 'label' : undefined;
 }
@@ -276,16 +300,25 @@ export function announcesSecret(line: string): boolean {
  */
 export function announcer(line: string, above: string | undefined): string | undefined {
   const goingOn = above === undefined ? undefined : stillAnnounced(line, above);
-  if (goingOn !== undefined || !announcesSecret(line)) return goingOn;
+  if (goingOn !== undefined || !announcesSecret(line)) return goingOn ?? openedValue(line, above);
   const shown = withoutSecrets(line, above);
   // A mask may have taken the backslash.
   return announcesSecret(shown) ? shown : `${shown} --password`;
 }
 
+/** The `announcer` after `password: …`, or after the `value: …` of such an entry. */
+function openedValue(line: string, above: string | undefined): string | undefined {
+  const found = clue.test(line) ? openValue.exec(withoutCodes(line)) : null;
+  if (found === null || withoutSecrets(line, above) === line) return undefined;
+  const [, before = '', openQuote] = found;
+  return ' '.repeat(found.index + before.length) + (openQuote === undefined ? inValue : inBlock);
+}
+
 /** The `announcer` after a line that does not end what the line above has announced. */
 function stillAnnounced(line: string, above: string): string | undefined {
   const announced = announcementFor(line, above);
-  if (announced === 'indented' && isIndented(line, above.indexOf(inBlock))) return above;
+  const isOpen = announced === 'indented' || announced === 'folded';
+  if (isOpen && goesOn(line, above, announced)) return above;
   if (valueBlock.test(line)) return line.replace('value:', 'password:');
   if (announced === 'entry') return betweenNameAndValue.test(line) ? above : undefined;
   if (announced === 'dump') return below.dump.test(line) ? above : undefined;
@@ -309,9 +342,16 @@ function isIndented(line: string, column: number): boolean {
   return line.slice(Math.max(0, column - 1), column + 1).trim() === '';
 }
 
+/** Whether a line belongs to the block or value that `above` stands for. */
+function goesOn(line: string, above: string, announced: 'indented' | 'folded'): boolean {
+  const column = above.lastIndexOf('(');
+  const isOther = announced === 'folded' && /^\t|:(?!\S)/.test(line.slice(column));
+  return !isOther && isIndented(line, column);
+}
+
 /** A shell's or SQL*Plus's second prompt, or the dash of a YAML list. */
 const lineStart = String.raw`^\s*(?:(?:>{1,2}|More\?|\d{1,2}|-)\s+)?`;
-const below: Readonly<Record<Exclude<Announcement, 'indented'>, RegExp>> = {
+const below: Readonly<Record<Exclude<Announcement, 'indented' | 'folded'>, RegExp>> = {
   // Not an error or a record that follows a command without its argument.
   argument: secretAfter(String.raw`${lineStart}(?!--[a-z]|\{|\d{4}-\d\d-\d\dT)`, ''),
   entry: new RegExp(
@@ -328,10 +368,10 @@ const below: Readonly<Record<Exclude<Announcement, 'indented'>, RegExp>> = {
 function maskedBelow(above: string, line: string): string {
   const announced = announcementFor(line, above);
   if (announced === undefined) return line;
-  if (announced === 'indented') {
-    const column = above.indexOf(inBlock);
-    const rest = line.slice(column);
-    return isIndented(line, column) ? line.slice(0, column) + rest.replace(/\S.*/, hidden) : line;
+  if (announced === 'indented' || announced === 'folded') {
+    if (!goesOn(line, above, announced)) return line;
+    const column = above.lastIndexOf('(');
+    return line.slice(0, column) + line.slice(column).replace(/\S.*/, hidden);
   }
   const isWhole = announced === 'entry' || announced === 'dump';
   const prefix = isWhole ? 0 : sharedPrefix(withoutCodes(above), line);

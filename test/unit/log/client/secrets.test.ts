@@ -43,6 +43,14 @@ describe('a password or PIN', () => {
     assert.notEqual(piece.pattern(1), undefined);
   });
 
+  it('is hidden in quotes before an @ among many lines that need no decoding', () => {
+    for (const line of [`{"target":"bob:a ${secret}@lib"}`, `to 'bob:a ${secret}@lib'`]) {
+      const piece = new ClientReader('').read(Buffer.from(`${'started\n'.repeat(4000)}${line}\n`));
+      assert.equal(piece.pattern(4000), undefined);
+      assert.doesNotMatch(piece.text(4000), /Tr0ub/);
+    }
+  });
+
   it('leaves the answer after a prompt, and the record after a command without its argument', () => {
     for (const text of [
       'Enter password:\nConfirm password:\n{',
@@ -63,6 +71,11 @@ describe('a password or PIN', () => {
         '[in] pNewPin[ulNewLen] [size : 0x6 (6)]\n    31323334 3536\nReturned:  0 CKR_OK',
         '[in] pNewPin[ulNewLen] [size : 0x6 (6)]\n    ****\nReturned:  0 CKR_OK',
       ],
+      ['hsm:\n  pin: a\n    b\n  user: bob', 'hsm:\n  pin: ****\n    ****\n  user: bob'],
+      ['Password: a\n  Login returned: 0xa3', 'Password: ****\n  Login returned: 0xa3'],
+      ['password: a\n\tat App.main', 'password: ****\n\tat App.main'],
+      ['user=bob password=a b host=hsm1', 'user=bob password=**** host=hsm1'],
+      ['CLOUDHSM_PIN=bob:a cloudhsm-cli key list', 'CLOUDHSM_PIN=**** cloudhsm-cli key list'],
       ['-e "HSM_PIN=a b" -e "HSM_USER=bob"', '-e "HSM_PIN=**** -e "HSM_USER=bob"'],
     ] as const)
       assert.equal(withoutSecrets(text), shown);

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { noteBefore } from '../../../../src/answers/decoded/decodedNote';
 import { eventWithoutSecrets } from '../../../../src/log/event/decodeEvent';
 import { markdownText } from '../../../../src/log/export/markdown';
 import { atOnce } from '../../../../src/log/slices';
@@ -52,6 +53,15 @@ describe('a transcript directly after an audit event', () => {
       'a.log': auditLog(pasted(0), auditText({ sequence: 1 })),
     });
     assert.match(output, /loginHSM CO admin \*{4}/);
+  });
+
+  it('hides the rest of a YAML block after a blank line, which ends the event', async () => {
+    const text = `${loginOf('bob')}\npassword: |\n  Sekret01\n\n  Sekret02\n  Sekret03\nuser: bob\n`;
+    assert.match(noteBefore(AuditLog.of(text), 1) ?? '', /: \*{4}\\n {2}\*{4}\\nuser: bob$/);
+    for (const command of ['decode', 'check', 'state', 'audit']) {
+      const { output, complaints } = await runCommand([command, 'a.log'], { 'a.log': text });
+      assert.doesNotMatch(output + complaints, /Sekret/, command);
+    }
   });
 
   it('is masked in the details of the explorer', () => {
