@@ -10,7 +10,7 @@ import { ClientFiles } from './clientFiles';
 import type { InputNotes } from './inputNotes';
 import { DamagedFile, ListingPipe } from './inputErrors';
 import { pipedListing } from './pipedListing';
-import type { Listing } from '../../log/listings/listing';
+import { isPlainList, type Listing } from '../../log/listings/listing';
 import type { OpenedLog } from '../../sources/files/openLog';
 import type { Disk, RawInput, FileIdentity } from './disk';
 import { assertMemory } from './memory';
@@ -58,6 +58,8 @@ export interface LogFile {
 interface OtherInputs {
   /** For a caller that reads client logs by itself. */
   readonly showsClients?: boolean;
+  /** For a caller that has a message of its own for a list without logs. */
+  readonly showsLists?: boolean;
   /** Whether there are logs besides the operands, such as a log group. */
   readonly hasOthers?: boolean;
   /** For a caller that prints a pipe's lines as they arrive. */
@@ -79,7 +81,12 @@ export async function namedLogs(
   otherwise: string | undefined,
   notes: Pick<InputNotes, 'again' | 'foundIn' | 'leftOut' | 'listed' | 'listedAlone'>,
   hasClients = false,
-  { showsClients = hasClients, hasOthers = false, isStreamed = false }: OtherInputs = {},
+  {
+    showsClients = hasClients,
+    showsLists = false,
+    hasOthers = false,
+    isStreamed = false,
+  }: OtherInputs = {},
 ): Promise<readonly LogFile[]> {
   const logs: LogFile[] = [];
   const clients = hasClients ? new ClientFiles(disk) : undefined;
@@ -91,7 +98,8 @@ export async function namedLogs(
    * @returns whether the file is to be read as a log too
    */
   function take(file: string, listing: Listing, isAlone: boolean): boolean {
-    const isLog = isAlone && showsClients && listing.looksLikeClientLog;
+    const isList = showsLists && isPlainList(listing);
+    const isLog = isAlone && showsClients && listing.looksLikeClientLog && !isList;
     if (isLog) notes.listedAlone(file, listing);
     else notes.listed(file, listing);
     return isLog || listing.isOtherOutput === true || (showsClients && listing.isClientLog);

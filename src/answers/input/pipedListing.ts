@@ -32,7 +32,7 @@ export async function pipedListing(
     yield* { [Symbol.asyncIterator]: () => source };
   }
   const listing =
-    size > maxListingBytes ? tooLarge() : readListing(listingText(Buffer.concat(chunks)));
+    size > maxListingBytes ? tooLarge(head) : readListing(listingText(Buffer.concat(chunks)));
   if (listing === undefined) throw new DamagedFile([mixedMessage()]);
   return { listing, again: { ...opened, text } };
 }

@@ -19,7 +19,8 @@ import { DamagedFile } from '../input/inputErrors';
 import { InputNotes } from '../input/inputNotes';
 import { type LogFile, namedLogs } from '../input/logFile';
 import { readLog } from '../input/readLog';
-import type { NamedListing } from '../../log/listings/listing';
+import { isPlainList, type NamedListing } from '../../log/listings/listing';
+import { readListing } from '../../log/listings/readListing';
 import { withListings } from '../namedLog';
 import type { Note } from '../note';
 import { type ReadLog, remark, warning, isClientText } from './readableLogs';
@@ -71,6 +72,7 @@ export class FileReading {
     );
     const files = await namedLogs(paths, disk, undefined, notes, false, {
       showsClients: true,
+      showsLists: true,
       hasOthers: this.isBesideCluster || documents.length > 0,
     });
     this.isAlone = documents.length + files.length === 1 && notes.listings.length === 0;
@@ -95,11 +97,13 @@ export class FileReading {
     this.attachNotes();
   }
 
-  /** Warnings first. The explorer counts duplicates itself, and says itself that a log is empty. */
+  /** Warnings first. The explorer counts duplicates itself, and says itself that a log is empty or missing. */
   get shownNotes(): readonly ShownNote[] {
     const { all } = this.notes;
     const others = all.filter(({ code }) => code !== 'skipped' && code !== 'repeated');
-    const faults = others.filter(({ code }) => code !== 'eventless' || !this.isAlone);
+    const isTold = (file: string | undefined): boolean =>
+      this.isAlone || this.notes.loneListings.some((listing) => listing.file === file);
+    const faults = others.filter(({ code, file }) => code !== 'eventless' || !isTold(file));
     return [
       ...faults.filter(({ code }) => code === 'unread').map((note) => warning(this.textOf(note))),
       ...faults.filter(({ code }) => code !== 'unread').map((note) => warning(this.textOf(note))),
@@ -110,6 +114,11 @@ export class FileReading {
   private async addDocument(document: ReadLog): Promise<void> {
     const { log, origin, fileName = '', missing, placeOf } = document;
     if (isClientText(log)) {
+      const listing = readListing(log.text);
+      if (listing !== undefined && isPlainList(listing)) {
+        this.notes.listed(fileName, listing);
+        return;
+      }
       const client = await inSlices(clientLogOf(log.text), hostSlicing, this.signal);
       this.clients.push({ log: client, name: fileName, origin });
       return;

@@ -4,9 +4,16 @@ import { forReading, listedColumns } from '../../cluster/names/namedTables';
 import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
 import type { NamedListing } from '../../log/listings/listing';
 import { roleOfCliName } from '../../log/reference/userTypes';
-import type { Io } from '../io';
+import type { InputProblems } from '../inputProblems';
+import { type Io, tell } from '../io';
 import { tableText } from '../record/moments';
 import type { ClientReport } from './clientReport';
+
+/** The formats for programs have no place for listings without an audit log. */
+export function noteLoneListings({ loneListings }: InputProblems, io: Io): void {
+  if (loneListings.length > 0)
+    tell(io, l10n.t('without an audit log, only --format text shows the listed users and keys.'));
+}
 
 /** For people: the users and keys of listings that have no audit log, then the failures of clients. */
 export function loneListingsText(

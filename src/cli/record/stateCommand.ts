@@ -8,7 +8,7 @@ import { stateHead } from '../../cluster/report/stateText';
 import { parseMoment } from '../../log/time/timeInput';
 import { stringValue, type Command, exitCodes } from '../command';
 import { ClientsAt } from '../client/clientsAt';
-import { loneListingsText } from '../client/loneListings';
+import { loneListingsText, noteLoneListings } from '../client/loneListings';
 import { InputProblems } from '../inputProblems';
 import { validateFiles } from '../inputOptions';
 import { validateLocal } from '../localClock';
@@ -86,7 +86,10 @@ export const state: Command = {
       firstInCsv?: readonly string[],
     ): Promise<void> => {
       if (format === 'csv') return io.write(tablesCsv(tables, firstInCsv));
-      return io.write(format === 'json' ? tablesJson(times, tables) : text().join('\n'));
+      if (format === 'json') return io.write(tablesJson(times, tables));
+      // Empty tables would describe a cluster of which nothing was read. A note says why.
+      const isEmpty = complaints.events === 0 && complaints.loneListings.length === 0;
+      return io.write(isEmpty ? '' : text().join('\n'));
     };
     if (other === undefined) {
       const client = await clients.end(log ?? clients.times, complaints, search);
@@ -130,6 +133,7 @@ export const state: Command = {
     }
     complaints.reportIrregularities();
     complaints.end(false);
+    if (format !== 'text') noteLoneListings(complaints, io);
     return complaints.exitCode;
   },
 };

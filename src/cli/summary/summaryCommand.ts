@@ -17,7 +17,7 @@ import { whereOption } from '../where/whereOption';
 import { summaryOf } from '../../answers/questions/summary';
 import { summaryJson, summaryText } from './summaryText';
 import { ClientReport } from '../client/clientReport';
-import { loneListingsText } from '../client/loneListings';
+import { loneListingsText, noteLoneListings } from '../client/loneListings';
 import { listedAtOption, namesAhead } from '../listings';
 
 export const summary: Command = {
@@ -72,6 +72,7 @@ export const summary: Command = {
     where?.end();
     complaints.reportIrregularities();
     complaints.end(true);
+    if (isJson) noteLoneListings(complaints, io);
     const code = complaints.exitCode;
     if (words.values['exit-code'] !== true) return code;
     return matchExitCode(where?.hasFound ?? complaints.events > 0, code < exitCodes.failed);

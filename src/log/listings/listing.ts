@@ -109,6 +109,11 @@ export const noListing = {
   looksLikeClientLog: false,
 } as const;
 
+/** Whether it is a list of keys or users and nothing else. One key in a transcript does not make it a list. */
+export function isPlainList({ pages, users, isClientLog }: Listing): boolean {
+  return pages.length + users.length > 0 && !isClientLog;
+}
+
 /** Whether it can give a key a label. */
 export function namesKeys({ keys, keyStoreCalls = [] }: Listing): boolean {
   return keys.length + keyStoreCalls.length > 0;

@@ -5,6 +5,7 @@ import { constants, gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
 import { hasEvents } from '../../log/client/indexing/clientIndex';
 import { headLength } from '../../log/containers/containers';
+import { labelHeader } from '../../log/listings/labelTable';
 import { type Listing, noListing } from '../../log/listings/listing';
 import { otherOutput } from '../../log/listings/otherOutput';
 import { mayBeListing, readListing } from '../../log/listings/readListing';
@@ -22,13 +23,14 @@ const packedHeadLength = 512;
 /** Reads a regular file if it is a listing, or short `otherOutput`. */
 export function readListingFile(path: string): Listing | undefined {
   let file: number | undefined;
+  let text = '';
   try {
     file = openSync(path, 'r');
     const { size } = fstatSync(file);
     const buffer = Buffer.allocUnsafe(Math.min(size, headLength));
     const head = buffer.subarray(0, readSync(file, buffer, 0, buffer.length, 0));
     const isPacked = isGzip(head);
-    const text = listingText(isPacked ? unpacked(head.subarray(0, packedHeadLength)) : head);
+    text = listingText(isPacked ? unpacked(head.subarray(0, packedHeadLength)) : head);
     if (!mayBeListing(text)) {
       if (!isPacked && size <= head.length) return otherOutput(text);
       if (isPacked || size > maxSearchedBytes || hasEvents(text)) return undefined;
@@ -38,10 +40,11 @@ export function readListingFile(path: string): Listing | undefined {
     }
     // A log that only mentions such output is not read whole.
     if (hasEvents(text) && readListing(text) === undefined) return undefined;
-    if (size > maxListingBytes) return tooLarge();
+    if (size > maxListingBytes) return tooLarge(text);
     return listingIn(readFileSync(file));
-  } catch {
-    return undefined; // reading it as a log reports the error
+  } catch (error) {
+    const isTooLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
+    return isTooLarge ? tooLarge(text) : undefined; // reading it as a log reports any other error
   } finally {
     if (file !== undefined) closeSync(file);
   }
@@ -61,12 +64,17 @@ function unpacked(bytes: Buffer): Buffer {
   });
 }
 
-export function tooLarge(): Listing {
+/** What begins with a list, not with a log or a prompt. */
+const listAlone = /^[\s[]*\{[^{]{0,64}\{?\s*"(?:matched_keys|users|key-reference)"/;
+
+/** @param head the beginning of its text */
+export function tooLarge(head: string): Listing {
   const problem = l10n.t(
-    'it is larger than {0}, so its keys and users are not read. Save each list as a file of its own.',
+    'its text is larger than {0}, the limit for a list, so its keys and users are not read. Save each list as a file of its own.',
     formatBytes(maxListingBytes),
   );
-  return { ...noListing, problems: [problem], isClientLog: true, looksLikeClientLog: true };
+  const isClientLog = !listAlone.test(head) && labelHeader(head) === undefined;
+  return { ...noListing, problems: [problem], isClientLog, looksLikeClientLog: isClientLog };
 }
 
 /** Decodes UTF-8, UTF-16, UTF-16 that PowerShell appended to UTF-8, and the Windows-1252 of spreadsheets. */

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { explorerScheme } from '../documents/schemes';
 import type { Note, Overview } from '../../answers/explorerModel/shown';
+import type { Listing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
 import type { ExplorerDocument } from './explorerEditors';
 import { warning, remark } from '../../answers/reading/readableLogs';
@@ -23,10 +24,9 @@ export function readingOverview(
   const hasEvents = soFar.logs.some(({ log }) => log.length > 0);
   const hasClients = (soFar.clients ?? []).length > 0;
   const coverage = { ...overview.coverage, notes: [...overview.coverage.notes, ...notes] };
-  if (hasClients && !hasEvents && !isReading && !source.canFetch) {
-    const add = { id: 'addLogs', label: l10n.t('Add the audit log…') };
+  const add = { id: 'addLogs', label: l10n.t('Add the audit log…') };
+  if (hasClients && !hasEvents && !isReading && !source.canFetch)
     coverage.notes.push(remark(l10n.t('Not linked to a cluster'), add));
-  }
   if (isReading || hasEvents || hasClients) {
     return { ...overview, coverage: { ...coverage, notes: coverage.notes.concat(failure ?? []) } };
   }
@@ -36,5 +36,26 @@ export function readingOverview(
     ...(source.canFetch ? [{ id: 'noLogs', label: l10n.t('Why Are There No Logs?') }] : []),
     ...(uri.scheme === explorerScheme ? [] : [{ id: 'plainText', label: l10n.t('Open as Text') }]),
   ];
+  const text = source.canFetch ? undefined : loneListText(soFar.listings ?? []);
+  if (text !== undefined)
+    return { ...overview, coverage, empty: { words: [{ text }], actions: [add, ...actions] } };
   return { ...overview, coverage, empty: overview.empty && { ...overview.empty, actions } };
+}
+
+/** What lists without an audit log are, and what they need; undefined if there are none. */
+function loneListText(listings: readonly Listing[]): string | undefined {
+  const hasUsers = listings.some(({ users }) => users.length > 0);
+  if (listings.some(({ keys, pages }) => keys.length + pages.length > 0))
+    return hasUsers
+      ? l10n.t(
+          'These are lists of keys and users, not logs. Add their cluster’s audit log to see them in Keys and Users.',
+        )
+      : l10n.t(
+          'This is a list of keys, not a log. Add its cluster’s audit log to see them in Keys.',
+        );
+  return hasUsers
+    ? l10n.t(
+        'This is a list of users, not a log. Add its cluster’s audit log to see them in Users.',
+      )
+    : undefined;
 }

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { LogSet } from '../../../src/answers/logSet';
 import { FileReading } from '../../../src/answers/reading/fileReading';
 import { atOnce } from '../../../src/log/slices';
+import { maxListingBytes } from '../../../src/sources/files/listingFile';
 import { scriptedTexts } from '../../fixtures/cluster/scriptedLog';
 import { cliAnswer, keyList, userList, verboseKey } from '../../fixtures/listings';
 import { schemaFaults } from '../../fixtures/reportSchema';
@@ -126,6 +128,36 @@ describe('a listing among the inputs', () => {
       assert.doesNotMatch(run.output, /Failures/);
       assert.match(run.complaints, /It is a listing/);
     }
+  });
+
+  it('is said to be missing from JSON and CSV if it is alone', async () => {
+    for (const command of ['summary --format json', 'state --format json', 'state --format csv']) {
+      const run = await runOnDisk([...command.split(' '), path.join(folder, 'keys.json')]);
+      assert.match(run.complaints, /only --format text shows the listed/, command);
+      assert.doesNotMatch((await runOnDisk([...command.split(' '), folder])).complaints, /only --/);
+    }
+  });
+
+  it('is no client log to the explorer if it is alone', async () => {
+    const reading = new FileReading(new AbortController().signal);
+    await reading.read([path.join(folder, 'keys.json')]);
+    assert.deepEqual([reading.clients, reading.listings.length, reading.shownNotes], [[], 1, []]);
+  });
+
+  it('is refused with its limit if it unpacks to more @slow', async () => {
+    const file = path.join(scratch.path, 'large.json.gz');
+    writeFileSync(file, gzipSync(keys.padEnd(maxListingBytes + 1), { level: 1 }));
+    for (const command of ['state', 'audit']) {
+      const { complaints } = await runOnDisk([command, log, file]);
+      assert.match(complaints, /^.*larger than 128 MB, the limit for a list.*\n$/);
+    }
+  });
+
+  it('gives no empty tables if it is other output and alone', async () => {
+    const file = write('alone/hsms.json', cliAnswer({ hsms: [{ 'serial-number': '1' }] }));
+    const { output, complaints, code } = await runOnDisk(['state', file]);
+    assert.deepEqual([output, code], ['', 1]);
+    assert.match(complaints, /“cluster hsm-info”/);
   });
 
   it('is told from other output, which is named', async () => {
