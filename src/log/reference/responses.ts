@@ -38,6 +38,13 @@ const yoltScripts = {
   confidence: 'observed',
 } as const;
 
+const alibabaGuide = {
+  seenIn: ['client'],
+  provenance: 'No report of these words from AWS CloudHSM was found.',
+  source: 'alibaba-client',
+  confidence: 'vendor',
+} as const;
+
 export const responses: readonly HsmResponse[] = table<HsmResponse>([
   {
     name: 'SUCCESS',
@@ -254,18 +261,14 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     meaning: 'The command needs a login.',
     usualCause: 'Nobody has logged in yet, or the login failed.',
     whatToDo: 'Log in with loginHSM, then repeat the command.',
-    seenIn: ['client'],
-    source: 'alibaba-client',
-    confidence: 'vendor',
+    ...alibabaGuide,
   },
   {
     name: 'The current logged in user is not authorized to do this operation',
     short: 'not allowed for this user',
     meaning: 'The user who is logged in may not run the command.',
     ...wrongUser,
-    seenIn: ['client'],
-    source: 'alibaba-client',
-    confidence: 'vendor',
+    ...alibabaGuide,
   },
   {
     name: 'This type of user has already logged in',

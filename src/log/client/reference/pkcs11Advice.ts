@@ -30,6 +30,10 @@ const knownIssues = documented('ki-pkcs11-sdk');
 const mechanisms = documented('pkcs11-mechanisms');
 const migration = documented('pkcs11-migrate-to-sdk-5');
 const throttling = documented('troubleshoot-hsm-throttling');
+/** The standard's usage guide, on what a child process and a logout do to sessions. */
+const usageGuide = {
+  link: 'https://github.com/oasis-tcs/pkcs11/blob/HEAD/working/doc/ug/General_Overview.md',
+};
 const creating = 'CreateObject GenerateKey GenerateKeyPair UnwrapKey DeriveKey';
 const withTemplate = `${creating} CopyObject SetAttributeValue`;
 const readLog =
@@ -133,6 +137,15 @@ const rows = [
     isUsual: true,
     guessesAt: 'call',
     ...attributes,
+  }),
+  advice('ATTRIBUTE_VALUE_INVALID', 'SetAttributeValue', {
+    usualCause:
+      'The attribute cannot change to this value: CKA_TOKEN and CKA_WRAP_WITH_TRUSTED can only be turned on, a public key cannot have CKA_DERIVE, and only an admin can set CKA_TRUSTED.',
+    whatToDo:
+      'Set one attribute at a time to find which is refused. If it cannot be changed, create a new key with that value.',
+    provenance: 'AWS documents these rules, but not the code that breaking them returns.',
+    guessesAt: 'call',
+    ...documented('modify-attr'),
   }),
   advice('DATA_LEN_RANGE ENCRYPTED_DATA_LEN_RANGE', 'Encrypt Decrypt EncryptFinal DecryptFinal', {
     usualCause:
@@ -257,7 +270,10 @@ const rows = [
       'The application closed the session or inherited it through a fork, or the connection to the HSMs was lost.',
     whatToDo:
       'Open a new session, log in and find the keys again. After a fork, call C_Initialize in the child first.',
+    provenance:
+      'The standard requires C_Initialize and a login in a child process, but leaves open which code it gets without them. A lost connection as the cause is inferred.',
     guessesAt: 'connection',
+    ...usageGuide,
   }),
   advice('SESSION_COUNT', '', {
     usualCause: 'The application has reached the limit of 1,024 sessions.',
@@ -282,15 +298,17 @@ const rows = [
   }),
   advice('USER_NOT_LOGGED_IN', '', {
     usualCause:
-      'The application has not logged in, or its login ended: with C_Logout in any session, or when the last session closed.',
+      'The process has not logged in; a child process does not inherit a login. Or its login ended: with C_Logout in any session, or when the last session closed.',
     whatToDo: 'Call C_Login with the PIN user:password of a crypto user, and keep a session open.',
     guessesAt: 'connection',
+    ...usageGuide,
   }),
   advice('CRYPTOKI_NOT_INITIALIZED', '', {
     usualCause:
       'C_Initialize failed before, for example as no HSM was active when the SDK was configured. Otherwise the process has forked, or has called C_Finalize.',
     whatToDo:
       'Read the first error of the process, and configure the SDK again. If there is none, call C_Initialize again.',
+    provenance: 'That a child process needs its own C_Initialize is from the PKCS #11 standard.',
     guessesAt: 'connection',
     ...reported('bentonstark/py-hsm#13'),
   }),
