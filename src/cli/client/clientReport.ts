@@ -23,6 +23,7 @@ import type { ClientBatch } from '../../answers/input/clientBatch';
 class ClientLog {
   readonly failures = new ClientFailures();
   readonly mentions = new ClientMentions();
+  lastLine = 0;
 }
 
 /** The distinct failures in client logs, and their links to the audit log. */
@@ -51,10 +52,15 @@ export class ClientReport {
   add(file: string, batch: ClientBatch): void {
     const log = this.files.get(file) ?? new ClientLog();
     this.files.set(file, log);
-    const { piece, wanted, length } = batch;
+    const { piece, wanted } = batch;
     log.failures.addPiece(piece, wanted);
     if (this.isLinked) log.mentions.addPiece(piece, wanted);
-    this.lines += length;
+    // A line of JSON may hold several rows.
+    for (let row = 0; row < batch.length; row++) {
+      const line = piece.lineNumber(batch.rowInPiece(row));
+      if (line !== log.lastLine) this.lines++;
+      log.lastLine = line;
+    }
   }
 
   addAuditLog(file: LogFile): void {

@@ -2,6 +2,9 @@ import type { EventWriter } from '../../log/print/eventWriter';
 import { ClientMemory } from '../../log/client/indexing/clientMemory';
 import { maxPatternLength, type LinePattern } from '../../log/client/indexing/linePattern';
 import { lineTemplate, maxPrintedLength } from '../../log/client/indexing/lineTemplate';
+import type { ClientPiece } from '../../log/client/indexing/clientPiece';
+import { withRemedy } from '../../log/client/lines/clientLine';
+import { NearbyRemedies } from '../../log/client/nearbyRemedies';
 import type { Format } from '../decode/format';
 import type { ClientBatch } from '../../answers/input/clientBatch';
 
@@ -26,8 +29,8 @@ interface Loaded {
   readonly shift: number;
 }
 
-/** For rows without a time, and for those with one. */
-type Templates = WeakMap<LinePattern, { uses: number; address: number }[]>;
+/** By `remedy`: for rows without a time, and for those with one. */
+type Templates = WeakMap<LinePattern, Map<string | undefined, { uses: number; address: number }[]>>;
 
 /**
  * Prints client lines. Lines that match a pattern use a template learned from the formatter; the
@@ -38,6 +41,8 @@ export class ClientWriter {
   /** By file, whose name is part of each template. */
   private templates = new WeakMap<ClientBatch['file'], Templates>();
   private readonly loaded = new Map<ClientBatch, Loaded>();
+  private readonly nearby = new WeakMap<ClientBatch['file'], NearbyRemedies>();
+  private readonly remedies = new WeakMap<ClientPiece, ReadonlyMap<number, string>>();
   /** Bytes used in the source buffer. */
   private sourceEnd = 0;
   /** The start of the minute in the memory's clock, in Unix ms. */
@@ -48,7 +53,7 @@ export class ClientWriter {
   private at = 0;
 
   constructor(
-    private readonly format: Pick<Format, 'client' | 'isLocal'>,
+    private readonly format: Pick<Format, 'client' | 'isLocal' | 'showsRemedies'>,
     private readonly writer: Pick<EventWriter, 'add' | 'addBytes' | 'isFull'>,
   ) {}
 
@@ -81,6 +86,7 @@ export class ClientWriter {
     } = batch.piece;
     const { kinds, starts, lines, times } = columns;
     const { templates, to: end, shift } = this.load(batch, from, to);
+    const remedies = this.remediesOf(batch);
     for (let next = from; next < to; next++) {
       const row = batch.rowInPiece(next);
       const start = starts[row] ?? 0;
@@ -94,9 +100,14 @@ export class ClientWriter {
       const pattern = patterns[kind];
       if (templates[slot] === unknown && pattern !== undefined)
         templates[slot] = this.templateOf(pattern, hasTime, batch);
-      const template = isShown ? (templates[slot] ?? none) : none;
-      if (template < 0) {
-        this.add(this.format.client(batch.client(next)));
+      const remedy = remedies?.get(row);
+      const template =
+        remedy === undefined || pattern === undefined
+          ? (templates[slot] ?? none)
+          : this.templateOf(pattern, hasTime, batch, remedy);
+      if (template < 0 || !isShown) {
+        const { line, source } = batch.client(next);
+        this.add(this.format.client({ line: withRemedy(line, remedy), source }));
         continue;
       }
       this.at = print(
@@ -109,6 +120,18 @@ export class ClientWriter {
       );
     }
     return to;
+  }
+
+  /** By row; undefined if no line of the batch has its cause in an earlier one. */
+  private remediesOf({ file, piece }: ClientBatch): ReadonlyMap<number, string> | undefined {
+    if (this.format.showsRemedies !== true) return undefined;
+    let remedies = this.remedies.get(piece);
+    if (remedies === undefined) {
+      const nearby = this.nearby.get(file) ?? new NearbyRemedies();
+      this.nearby.set(file, nearby);
+      this.remedies.set(piece, (remedies = nearby.next(piece)));
+    }
+    return remedies.size === 0 ? undefined : remedies;
   }
 
   /** Loads the bytes of row `from`, and as many of the following as are worthwhile. */
@@ -133,21 +156,40 @@ export class ClientWriter {
     return loaded;
   }
 
-  private templateOf(pattern: LinePattern, hasTime: boolean, batch: ClientBatch): number {
+  private templateOf(
+    pattern: LinePattern,
+    hasTime: boolean,
+    batch: ClientBatch,
+    remedy?: string,
+  ): number {
     let templates = this.templates.get(batch.file);
     if (templates === undefined) this.templates.set(batch.file, (templates = new WeakMap()));
-    let both = templates.get(pattern);
-    if (both === undefined) templates.set(pattern, (both = []));
+    let byRemedy = templates.get(pattern);
+    if (byRemedy === undefined) {
+      byRemedy = new Map();
+      templates.set(pattern, byRemedy);
+    }
+    let both = byRemedy.get(remedy);
+    if (both === undefined) byRemedy.set(remedy, (both = []));
     const template = (both[Number(hasTime)] ??= { uses: 0, address: unknown });
-    if (++template.uses === usesToLearn) template.address = this.learn(pattern, hasTime, batch);
+    if (++template.uses === usesToLearn)
+      template.address = this.learn(pattern, hasTime, batch, remedy);
     return template.address;
   }
 
-  private learn(pattern: LinePattern, hasTime: boolean, batch: ClientBatch): number {
+  private learn(
+    pattern: LinePattern,
+    hasTime: boolean,
+    batch: ClientBatch,
+    remedy?: string,
+  ): number {
     const zoneMs = hasTime ? this.ahead * 60_000 : undefined;
     const parts = lineTemplate(pattern, zoneMs, (line, lineNumber, offset) =>
       this.format.client(
-        { line, source: batch.source(lineNumber, offset, pattern.bytes.length) },
+        {
+          line: withRemedy(line, remedy),
+          source: batch.source(lineNumber, offset, pattern.bytes.length),
+        },
         this.ahead,
       ),
     );

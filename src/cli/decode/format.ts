@@ -19,6 +19,8 @@ export interface Format extends EventFormat {
   client(line: PlacedClientLine, ahead?: number): string;
   /** Whether the header was for client lines alone: time, level and message. */
   readonly isClientOnly?: boolean;
+  /** Whether it prints what to do about a client line. */
+  readonly showsRemedies?: true;
   /** Whether it prints local time. */
   readonly isLocal?: boolean;
   /** Whether it prints who sent each command. */
@@ -41,6 +43,7 @@ const otherLines = ['other-text', 'other-label'] as const;
 export const ndjsonFormat: Format = {
   shows: otherLines,
   needsWho: false,
+  showsRemedies: true,
   printName: jsonString,
   head: () => '',
   cells: (event, text, origin) => [{ text: `${ndjsonLine(event, text, origin)}\n`, width: 0 }],
@@ -51,6 +54,7 @@ export const ndjsonFormat: Format = {
 export const csvFormat: Format = {
   shows: otherLines,
   needsWho: false,
+  showsRemedies: true,
   printName: csvCell,
   head: () => csvHeader(),
   cells: (event, text, origin) => [{ text: csvLine(event, text, origin), width: 0 }],

@@ -11,6 +11,7 @@ import type { ClientFact } from './reference/clientMessage';
 import { messageStart } from './reference/messages';
 import {
   codeFacts,
+  codeName,
   describeExplained,
   type Explanation,
   explanationBelow,
@@ -55,17 +56,27 @@ const leadLength = 60;
 function failureWords(line: ClientLine): string {
   const { kind, message, codes } = line;
   if (isBareAnswer(line)) return l10n.t('The CloudHSM CLI answered with an error');
-  if (kind === 'record') return printable(message.trim(), maxTitleLength);
+  if (kind === 'record') return wholeWords(message.trim(), 0);
   const text = (answerText(message) ?? afterTime(message)).trim();
+  // A tool may print a result as a number alone.
+  if (text === '' && codes[0] !== undefined) return codeName(codes[0]);
   const short =
     text.length > maxTitleLength ? text.replace(/\b(?:[a-z]\w{0,32}\.){2,9}(?=[A-Z])/g, '') : text;
   const known = Math.max(messageStart(short), short.search(/\bCKR_/));
   const excess = short.length - maxTitleLength;
   const from = excess > 0 ? Math.min(known - leadLength, excess + 1) : 0;
-  const words = printable(from > 0 ? `…${short.slice(from)}` : short, maxTitleLength);
+  const words = wholeWords(short, from);
   // OpenSSL and Python print a code without its name.
   const name = codes.find(({ set }) => set === 'pkcs11')?.name;
   return name === undefined || words.includes(name) ? words : `${words} (${printable(name, 64)})`;
+}
+
+/** The part of a text from about `from` that fits a title. Only a very long word is cut. */
+function wholeWords(text: string, from: number): string {
+  const skipped = from > 0 ? text.slice(from - 1, from + leadLength).indexOf(' ') : 0;
+  const rest = from > 0 ? `…${text.slice(from + Math.max(0, skipped))}` : text;
+  const end = rest.length > maxTitleLength ? rest.lastIndexOf(' ', maxTitleLength) : -1;
+  return printable(rest, end < maxTitleLength - leadLength ? maxTitleLength : end);
 }
 
 /** What explains a failure: its first line, or else the call's return code if that says more. */
@@ -103,7 +114,7 @@ export function describeClientFailure(failure: ClientFailure, iso?: IsoTime): De
   const isCode = line.codes.length > 0 && explanation?.kind !== 'message';
   return {
     title: count === undefined ? name : l10n.t('{0} ({1})', name, count),
-    sentences: isCode ? [title, ...sentences] : sentences,
+    sentences: isCode && !name.endsWith(title) ? [title, ...sentences] : sentences,
     facts: [
       ...facts,
       ...(result === undefined || result.line === line ? [] : codeFacts(result.line)),

@@ -1,11 +1,12 @@
 /** Finds the line that says why another one failed. */
+import type { ClientRows } from './clientLog';
 import { isReturn, roleOf } from './lineRoles';
 import type { ClientLine } from './lines/clientLine';
 import { decodeClientLines } from './lines/decodeClientLine';
-import { explanationOf, isFailed, isFailedRecord } from './lines/describeClientLine';
+import { explanationOf, isFailed, isFailedRecord, remedyBelow } from './lines/describeClientLine';
 
 /** How many lines above a failure its cause can be. A lost connection takes many. */
-const reach = { connection: 20, call: 3 };
+export const reach = { connection: 20, call: 3 };
 const maxDelayMs = 5000;
 
 /** A failure above a line. */
@@ -40,8 +41,7 @@ export function givesCause({ cause, result, lines, ms }: Earlier, line: ClientLi
  * @param above the preceding lines, nearest first
  */
 export function causeOf(line: ClientLine, above: Iterable<string>): ClientLine | undefined {
-  const isGuess = explanationOf(line)?.fact.guessesAt !== undefined;
-  if (!isGuess) return causeInThread(line, above);
+  if (!isGuess(line)) return causeInThread(line, above);
   const texts = [...above];
   const own = causeInThread(line, texts);
   if (own !== undefined) return own;
@@ -55,6 +55,25 @@ export function causeOf(line: ClientLine, above: Iterable<string>): ClientLine |
     }
   }
   return undefined;
+}
+
+/** The remedy that the cause above a line puts in place of a guess, if there is one. */
+export function remedyFromAbove(
+  line: ClientLine,
+  log: ClientRows,
+  row: number,
+): string | undefined {
+  const cause = isGuess(line) ? causeOf(line, textsAbove(log, row, reach.connection)) : undefined;
+  return cause && remedyBelow(line, cause);
+}
+
+/** The texts of up to `count` rows above a row, nearest first. */
+export function* textsAbove(log: ClientRows, row: number, count: number): Generator<string> {
+  for (let at = row - 1; at >= Math.max(0, row - count); at--) yield log.text(at);
+}
+
+export function isGuess(line: ClientLine): boolean {
+  return explanationOf(line)?.fact.guessesAt !== undefined;
 }
 
 function causeInThread(line: ClientLine, above: Iterable<string>): ClientLine | undefined {

@@ -40,6 +40,34 @@ describe('logs of the client', () => {
     assert.equal(`${printed[1]}\n`, alone.output);
   });
 
+  it('take a remedy from the line that gives the cause, in place of a guess @slow', async () => {
+    const module = 'cloudhsm_pkcs11::key::C_GenerateKeyPair';
+    const message = 'C_GenerateKeyPair failed, returning 0x00000013';
+    const call = [
+      clientRecord({ module, thread: 2, message: 'Ed25519 key generation not available' }),
+      clientRecord({ module, thread: 3, message }),
+      clientRecord({ module, thread: 2, message }),
+    ];
+    // Enough lines for templates to be learned, and for several pieces.
+    const log = { 'client.log': `${call.join('\n')}\n`.repeat(5000) };
+    for (const format of ['ndjson', 'csv']) {
+      const { output } = await runCommand(['decode', '--format', format, 'client.log'], log);
+      const remedies = output
+        .trimEnd()
+        .split('\n')
+        .slice(-15_000)
+        .map((line) => /CKA_PRIVATE|earlier error: The cluster does not generate/.exec(line)?.[0]);
+      const expected = [undefined, 'CKA_PRIVATE', 'earlier error: The cluster does not generate'];
+      assert.deepEqual(remedies, Array.from({ length: 5000 }, () => expected).flat());
+    }
+  });
+
+  it('count a line of JSON once, however many texts it has', async () => {
+    const stack = 'Pkcs11Error: CKR_PIN_INCORRECT\n    at login (index.js:12:9)';
+    const log = JSON.stringify({ message: 'login failed', error: { stack } });
+    assert.match((await runCommand(['summary', '-'], { '-': log })).output, /in 1 line /);
+  });
+
   it('keep their order around a burst of events and around a very long line', async () => {
     const messages = ['first', 'second', 'third', 'long '.repeat(4000), 'last'];
     const client = messages.map((message, at) =>

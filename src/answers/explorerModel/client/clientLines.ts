@@ -12,7 +12,7 @@ import { type Details, type EventLine, type Part, type Words, textOf } from '../
 import type { Explored } from '../explored';
 import { citedWords } from '../table/sentences';
 import { searchAround } from '../surroundings';
-import { causeOf } from '../../../log/client/failureCauses';
+import { causeOf, textsAbove } from '../../../log/client/failureCauses';
 import { clientOutcome } from '../../../log/client/lineRoles';
 import type { ExploredClients } from './clientSelection';
 
@@ -84,7 +84,7 @@ function messageWords(line: ClientLine, message: string): Words {
 export function clientDetails({ clients, clock }: Explored, place: number): Details {
   const { log, row, name } = clients.rows.at(place);
   const line = log.line(row);
-  const cause = causeOf(line, textsAbove(log, row));
+  const cause = causeOf(line, textsAbove(log, row, maxAbove));
   const { title, sentences = [], facts = [], citations } = describeClientLine(line, cause) ?? {};
   const [meaning, ...notes] = sentences;
   const { level, process, thread, module } = line;
@@ -112,10 +112,6 @@ export function clientDetails({ clients, clock }: Explored, place: number): Deta
       .split('\n')
       .map((text) => [{ text, look: 'plain' }]),
   };
-}
-
-function* textsAbove(log: ClientLog, row: number): Generator<string> {
-  for (let at = row - 1; at >= Math.max(0, row - maxAbove); at--) yield log.text(at);
 }
 
 function linkWords({ links }: ExploredClients, log: ClientLog, line: ClientLine): readonly Words[] {

@@ -43,7 +43,7 @@ export function messageMembers(line: ClientLine, key: string | undefined): strin
     member('hsm', line.hsm) +
     member('key', key) +
     member('meaning', fact && l10n.t(fact.meaning)) +
-    member('remedy', fact && remedyOf(fact));
+    member('remedy', line.remedy ?? (fact && remedyOf(fact)));
   return members.slice(1);
 }
 

@@ -57,12 +57,18 @@ export interface ClientLine {
    * above, or a known message that was masked as a password.
    */
   readonly hint?: string | undefined;
+  /** For JSON and CSV: replaces the remedy of its explanation, because an earlier line gives the cause. */
+  readonly remedy?: string | undefined;
   /** Whether it repeats a failure of its own JSON record, as a stack repeats the message. */
   readonly isEcho?: boolean;
   /** Whether it represents all lines of a pattern or kind. */
   readonly isSample?: boolean;
   /** The number of lines it spans: the daemon may print its message on the next line. */
   readonly lines: number;
+}
+
+export function withRemedy(line: ClientLine, remedy: string | undefined): ClientLine {
+  return remedy === undefined ? line : { ...line, remedy };
 }
 
 /** The context brackets and a space; nothing if all are empty. */

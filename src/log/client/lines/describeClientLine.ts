@@ -52,7 +52,7 @@ export function explanationBelow(line: ClientLine, cause: ClientLine): Explanati
     isKnown || line.thread === undefined
       ? l10n.t('An error just before this one probably gives the cause. Deal with that first.')
       : l10n.t(
-          'Correct what the SDK’s message names. If it names nothing, “cloudhsm-logs explain {0}” lists the usual causes.',
+          'The SDK logged an error before it returned this code: correct what that error names. If it names nothing, “cloudhsm-logs explain {0}” lists the usual causes.',
           own.fact.name,
         );
   if (own.kind === 'code')
@@ -76,6 +76,20 @@ export function remedyOf({ meaning, usualCause, whatToDo }: ClientFact): string 
   const cause =
     usualCause === undefined ? l10n.t(meaning) : l10n.t('Usual cause: {0}', l10n.t(usualCause));
   return `${cause} ${l10n.t(whatToDo)}`;
+}
+
+/** The remedy for a line whose advice only guesses, from the error that caused it. */
+export function remedyBelow(line: ClientLine, cause: ClientLine): string | undefined {
+  const { meaning, whatToDo } = explanationOf(cause)?.fact ?? {};
+  if (meaning === undefined || whatToDo === undefined) {
+    const fact = explanationBelow(line, cause)?.fact;
+    return fact && remedyOf(fact);
+  }
+  return l10n.t(
+    'Probable cause, from an earlier error: {0} {1}',
+    l10n.t(meaning),
+    l10n.t(whatToDo),
+  );
 }
 
 /** Whether a line reports an attempt to connect to an HSM. */
@@ -165,7 +179,7 @@ function describeClientCode(code: ClientCode, fact = factOf(code)): Description 
 }
 
 /** `PKCS #11 code 0x6: CKR_FUNCTION_FAILED`, `HSM code 187 (0xbb): This operation is already in progress`. */
-function codeName({ set, code, name }: ClientCode): string {
+export function codeName({ set, code, name }: ClientCode): string {
   const hex = formatHex(code);
   const number = set === 'hsm' && code !== undefined ? `${code} (${hex})` : hex;
   const words = [number, name && printable(name)].filter((word) => word !== undefined).join(': ');

@@ -8,6 +8,8 @@ import type { SenderLookup } from '../../../cluster/record/senderLookup';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { ClientRows } from '../../../log/client/clientLog';
 import { clientCsv } from '../../../log/client/lines/clientCsv';
+import { remedyFromAbove } from '../../../log/client/failureCauses';
+import { withRemedy } from '../../../log/client/lines/clientLine';
 import { clientJson } from '../../../log/client/lines/clientJson';
 import { searchAddress } from '../asText/legacyAddresses';
 import { streamAddress } from '../streams/streamAddress';
@@ -91,7 +93,9 @@ function exportedText(
 /** Passwords are masked in every format. */
 function clientText({ client, row, file }: ExportedClientRow, format: ExportFormat): string {
   if (format === 'raw') return `${client.text(row)}\n`;
-  const [line, source] = [client.line(row), { file, line: client.lineNumber(row) }];
+  const own = client.line(row);
+  const line = withRemedy(own, remedyFromAbove(own, client, row));
+  const source = { file, line: client.lineNumber(row) };
   return format === 'csv' ? clientCsv(line, source, true) : `${clientJson(line, source)}\n`;
 }
 

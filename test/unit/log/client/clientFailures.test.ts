@@ -82,6 +82,15 @@ describe('the failures of a client log', () => {
     }
   });
 
+  it('have a title that says what a bare number means, and that ends with a whole word', () => {
+    const titleOf = (line: string) => describeClientFailure(failuresIn([line])[0]!).title;
+    assert.match(titleOf('Cfm2LoginHSM returned 206'), /^Cfm2LoginHSM: .*206.*user doesn't exist$/);
+    for (let length = 1; length < 10; length++) {
+      const words = `${'x'.repeat(length)} ${'certificate '.repeat(20)}`;
+      assert.match(titleOf(`CloudHsmServiceException: ${words}`), / certificate…$/);
+    }
+  });
+
   it('count a JSON record once, however many of its members have the error', () => {
     const error = { message: 'CKR_PIN_INCORRECT', stack: 'Error: CKR_PIN_INCORRECT\n  at login' };
     const record = { level: 50, err: error, msg: 'login: CKR_PIN_INCORRECT' };

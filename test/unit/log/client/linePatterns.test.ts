@@ -9,6 +9,8 @@ import { TableFormat } from '../../../../src/cli/decode/tableFormat';
 import { clientOutcome } from '../../../../src/log/client/lineRoles';
 import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
 import type { ClientLine } from '../../../../src/log/client/lines/clientLine';
+import { remedyFromAbove } from '../../../../src/log/client/failureCauses';
+import { withRemedy } from '../../../../src/log/client/lines/clientLine';
 import { ClientReader } from '../../../../src/log/client/indexing/clientReader';
 import { matchingClientRows } from '../../../../src/log/client/clientSearch';
 import { decodeClientLines } from '../../../../src/log/client/lines/decodeClientLine';
@@ -253,7 +255,7 @@ describe('client lines that are recognised by a pattern', () => {
     'a narrow table in colour': new TableFormat({ width: 70, hasColours: true }),
     'a table in local time': new TableFormat({}, { isLocal: true }),
   })) {
-    it(`are printed in ${name} as each is alone @slow`, async () => {
+    it(`are printed in ${name} as they are without patterns @slow`, async () => {
       const piece = new ClientReader(text, 9_999_700_000).read(Buffer.from(text));
       assert.notEqual(piece.pattern(piece.length - 5), undefined);
       const batch = new ClientBatch(piece, { path: 'größe 1.log', hasPlaces: true }, NaN);
@@ -268,7 +270,12 @@ describe('client lines that are recognised by a pattern', () => {
       await output.flush();
       const printed = written.split(/(?<=\n)/);
       assert.equal(printed.length, batch.length);
-      printed.forEach((line, row) => assert.equal(line, format.client(batch.client(row))));
+      const log = atOnce(clientLogOf(text));
+      printed.forEach((shown, row) => {
+        const { line, source } = batch.client(row);
+        const alone = withRemedy(line, remedyFromAbove(line, log, row));
+        assert.equal(shown, format.client({ line: alone, source }));
+      });
     });
   }
 });

@@ -1,0 +1,67 @@
+import { givesCause, isGuess, reach } from './failureCauses';
+import type { ClientPiece } from './indexing/clientPiece';
+import { addRowsOfKinds } from './indexing/pieceColumns';
+import { isReturn, roleOf } from './lineRoles';
+import { perSample, type ClientLine } from './lines/clientLine';
+import { remedyBelow } from './lines/describeClientLine';
+
+interface Failed {
+  readonly cause: ClientLine;
+  result: ClientLine | undefined;
+  /** Of its last line, in the current piece; negative in an earlier one. */
+  row: number;
+  readonly time: number;
+}
+
+/** By cause, then by line: wording a remedy takes longer than printing a line. */
+const remedies = perSample((cause) => perSample((line) => remedyBelow(line, cause)));
+
+/** `remedyFromAbove` for a log that is streamed, without decoding its lines. */
+export class NearbyRemedies {
+  /** The latest failures, oldest first. */
+  private readonly recent: Failed[] = [];
+  /** Of the last rows before the current piece. */
+  private threadsBefore: readonly number[] = [];
+
+  /** The remedies of a log's next piece, by row. Most rows have none. */
+  next(piece: ClientPiece): ReadonlyMap<number, string> {
+    const { recent } = this;
+    const { kinds, threads, times } = piece.columns;
+    const guesses = piece.samples.map(isGuess);
+    const isFailure = Uint8Array.from(piece.samples, (line) =>
+      Number(roleOf(line)?.is === 'failure'),
+    );
+    const rows: number[] = [];
+    const from = guesses.includes(true) ? 0 : Math.max(0, piece.length - reach.connection);
+    addRowsOfKinds(rows, kinds, isFailure, from);
+    const found = new Map<number, string>();
+    for (const row of rows) {
+      const [line, time] = [piece.sample(row), times[row] ?? NaN];
+      while (row - (recent[0]?.row ?? row) > reach.connection) recent.shift();
+      const own = isReturn(line) ? this.errorInThread(threads, row) : undefined;
+      if (guesses[kinds[row] ?? 0] === true) {
+        const gives = ({ cause, result, row: above, time: then }: Failed): boolean =>
+          givesCause({ cause, result, lines: row - above, ms: time - then }, line);
+        const cause = (own ?? recent.findLast(gives))?.cause;
+        const remedy = cause && remedies(cause)(line);
+        if (remedy !== undefined) found.set(row, remedy);
+      }
+      if (own === undefined) recent.push({ cause: line, result: undefined, row, time });
+      else [own.result, own.row] = [line, row];
+    }
+    for (const failed of recent) failed.row -= piece.length;
+    const last = threads.subarray(-reach.connection);
+    this.threadsBefore = [...this.threadsBefore, ...last].slice(-reach.connection);
+    return found;
+  }
+
+  /** The previous line of a row's thread, if it is an error without a return code. */
+  private errorInThread(threads: Float64Array, row: number): Failed | undefined {
+    for (let above = row - 1; above >= row - reach.connection; above--) {
+      if ((above < 0 ? this.threadsBefore.at(above) : threads[above]) !== threads[row]) continue;
+      const failed = this.recent.findLast((one) => one.row === above);
+      return failed && failed.result === undefined && !isReturn(failed.cause) ? failed : undefined;
+    }
+    return undefined;
+  }
+}
