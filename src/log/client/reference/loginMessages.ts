@@ -117,10 +117,21 @@ export const refusalMessages: readonly ClientMessage[] = [
     ...documented('cloudhsm_cli-login'),
   },
   {
-    ...refusal(['not authorized', 'not have permission', 'ccess is denied', 'not the owner'], {
-      meaning: 'The user who is logged in may not do this.',
-      ...wrongUser,
-    }),
+    ...refusal(
+      [
+        'not authorized',
+        'not have permission',
+        'nsufficient permission',
+        'nvalid permission',
+        'ccess is denied',
+        'not the owner',
+        'nly the owner',
+      ],
+      {
+        meaning: 'The user who is logged in may not do this.',
+        ...wrongUser,
+      },
+    ),
     ...documented('cloudhsm_cli-key-share'),
   },
 ];

@@ -34,6 +34,7 @@ const throttling = documented('troubleshoot-hsm-throttling');
 const usageGuide = {
   link: 'https://github.com/oasis-tcs/pkcs11/blob/HEAD/working/doc/ug/General_Overview.md',
 };
+const rulesOnly = 'AWS documents these rules, but not the code that breaking them returns.';
 const creating = 'CreateObject GenerateKey GenerateKeyPair UnwrapKey DeriveKey';
 const withTemplate = `${creating} CopyObject SetAttributeValue`;
 const readLog =
@@ -143,7 +144,7 @@ const rows = [
       'The attribute cannot change to this value: CKA_TOKEN and CKA_WRAP_WITH_TRUSTED can only be turned on, a public key cannot have CKA_DERIVE, and only an admin can set CKA_TRUSTED.',
     whatToDo:
       'Set one attribute at a time to find which is refused. If it cannot be changed, create a new key with that value.',
-    provenance: 'AWS documents these rules, but not the code that breaking them returns.',
+    provenance: rulesOnly,
     guessesAt: 'call',
     ...documented('modify-attr'),
   }),
@@ -153,6 +154,53 @@ const rows = [
     whatToDo: 'Use a mechanism with padding, such as CKM_AES_CBC_PAD, or encrypt smaller pieces.',
     ...knownIssues,
   }),
+  advice('DATA_LEN_RANGE DATA_INVALID', 'Sign Verify', {
+    usualCause:
+      'A mechanism that does not hash, such as CKM_RSA_PKCS or CKM_RSA_PKCS_PSS, was given the message instead of its hash.',
+    whatToDo: 'Hash the message first, or use a mechanism that does, such as CKM_SHA256_RSA_PKCS.',
+    guessesAt: 'call',
+  }),
+  advice('ENCRYPTED_DATA_INVALID AEAD_DECRYPT_FAILED', '', {
+    usualCause:
+      'The key, the padding, the IV or the additional data differs from that of the encryption. With AES-GCM, the HSM generates the IV.',
+    whatToDo: 'Decrypt with the same key and parameters, and with the IV that the HSM returned.',
+    provenance: rulesOnly,
+    guessesAt: 'call',
+    ...mechanisms,
+  }),
+  advice('WRAPPED_KEY_INVALID WRAPPED_KEY_LEN_RANGE', '', {
+    usualCause:
+      'The key was wrapped with another padding, wrapping key or IV. CloudHSM has three paddings for AES key wrap: none (RFC 3394), zero (RFC 5649) and PKCS #5.',
+    whatToDo:
+      'Unwrap with the same padding, key and IV. CKM_AES_KEY_WRAP of Client SDK 3 is CKM_CLOUDHSM_AES_KEY_WRAP_PKCS5_PAD.',
+    provenance: rulesOnly,
+    guessesAt: 'call',
+    ...documented('manage-aes-key-wrapping'),
+  }),
+  advice('SIGNATURE_INVALID SIGNATURE_LEN_RANGE', '', {
+    whatToDo:
+      'Verify with the data, key and mechanism that made the signature. Pass an ECDSA signature as r and s joined, not in DER.',
+  }),
+  advice('ACTION_PROHIBITED', 'DestroyObject SetAttributeValue', {
+    usualCause: 'The key has CKA_DESTROYABLE or CKA_MODIFIABLE set to false.',
+    whatToDo: 'Check “destroyable” and “modifiable” in “key list --verbose”.',
+    isUsual: true,
+  }),
+  advice('BUFFER_TOO_SMALL', '', {
+    whatToDo:
+      'Call the function with a NULL buffer to get the length, then with a buffer of that length.',
+  }),
+  advice('OPERATION_NOT_INITIALIZED', '', {
+    usualCause:
+      'The call that starts the operation, such as C_SignInit, failed or is missing. Otherwise another thread uses the same session.',
+    whatToDo: 'Check the result of that call, and give each thread its own session.',
+    guessesAt: 'call',
+  }),
+  advice('USER_TYPE_INVALID', '', {
+    whatToDo: 'Log in as CKU_USER, with the PIN user:password of a crypto user.',
+    provenance: rulesOnly,
+    ...documented('pkcs11-pin'),
+  }),
   advice('DEVICE_ERROR', 'GetAttributeValue', {
     note: 'Client SDK 5.18.0 and later return CKR_FUNCTION_FAILED instead.',
     usualCause:
@@ -161,9 +209,12 @@ const rows = [
     guessesAt: 'connection',
     ...knownIssues,
   }),
-  advice('GENERAL_ERROR DEVICE_ERROR DEVICE_REMOVED', '', { whatToDo: readLog }),
+  advice('GENERAL_ERROR TOKEN_NOT_PRESENT DEVICE_ERROR DEVICE_REMOVED', '', { whatToDo: readLog }),
   advice('DEVICE_MEMORY', '', {
     note: 'It can occur intermittently, right after a start.',
+    whatToDo: inferred(
+      'If it persists, compare the metrics HsmKeysTokenOccupied and HsmKeysSessionOccupied with the HSM’s limit, and delete unused keys.',
+    ),
     provenance:
       'One public report saw it intermittently, right after a start, without a known remedy.',
     ...reported('miekg/pkcs11#112'),
@@ -232,7 +283,7 @@ const rows = [
       'With AES-GCM, the application supplies an IV, although the HSM generates it. With RSA-OAEP, the hash and that of MGF1 differ.',
     whatToDo:
       'To encrypt or wrap with AES-GCM, pass 12 zero bytes as the IV and read it back afterwards. With RSA-OAEP, use the same hash for both.',
-    provenance: 'AWS documents these rules, but not the code that breaking them returns.',
+    provenance: rulesOnly,
     guessesAt: 'call',
     ...mechanisms,
   }),

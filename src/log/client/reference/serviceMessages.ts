@@ -42,6 +42,16 @@ export const serviceMessages: readonly ClientMessage[] = [
   },
   {
     ...apiError(
+      'InvalidRequest',
+      'DeleteCluster',
+      'CloudHSM refused to delete the cluster, most often because it still has HSMs.',
+      'Delete each HSM with “aws cloudhsmv2 delete-hsm”, wait until they are gone, and retry.',
+    ),
+    name: 'CloudHsmInvalidRequestException…DeleteCluster',
+    also: ['DeleteCluster…CloudHsmInvalidRequestException'],
+  },
+  {
+    ...apiError(
       'AccessDenied',
       'CreateHsm',
       'The caller’s IAM policies do not allow this request to CloudHSM.',
@@ -59,7 +69,7 @@ export const serviceMessages: readonly ClientMessage[] = [
     'InvalidRequest',
     'CreateHsm',
     'CloudHSM refused the request as invalid; the rest of the message says why.',
-    'Check the parameters, and the cluster’s state with “aws cloudhsmv2 describe-clusters”. For example, a cluster can be deleted only after all its HSMs.',
+    'Check the parameters, and the cluster’s state with “aws cloudhsmv2 describe-clusters”.',
   ),
   apiError(
     'ResourceLimitExceeded',
