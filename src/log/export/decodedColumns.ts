@@ -21,7 +21,7 @@ export type EventColumn = (typeof eventColumns)[number];
 /** `copies` needs several logs, so only merged views have it. */
 export type DecodedColumn = EventColumn | 'copies';
 
-/** When, outcome, what and who come first, so they fit a typical window with the sidebar open. */
+/** Of the command line's table, and of a copied line. */
 export const defaultColumns: readonly EventColumn[] = [
   'time',
   'outcome',
@@ -30,6 +30,19 @@ export const defaultColumns: readonly EventColumn[] = [
   'subject',
   'response',
   'meaning',
+  'hsm',
+  'sequence',
+];
+
+/** Of decoded views. The meaning comes early, so it fits a window of 1,280 px with the sidebar open. */
+export const viewColumns: readonly EventColumn[] = [
+  'time',
+  'outcome',
+  'meaning',
+  'by',
+  'subject',
+  'opcode',
+  'response',
   'hsm',
   'sequence',
 ];
@@ -83,20 +96,23 @@ export function columnTitle(column: DecodedColumn): string {
 }
 
 /**
- * The valid columns in a setting, deduplicated and in order, or the defaults if there are none.
+ * The valid columns in a setting, deduplicated and in order, or those of a view if there are none.
  * @param setting the unvalidated value
  */
 export function chosenColumns(setting: unknown): readonly EventColumn[] {
   const named = Array.isArray(setting) ? setting : [];
   const known = eventColumns.filter((column) => named.includes(column));
   known.sort((one, other) => named.indexOf(one) - named.indexOf(other));
-  return known.length > 0 ? known : defaultColumns;
+  return known.length > 0 ? known : viewColumns;
 }
 
-/** The chosen columns that the explorer adds to its own: none until someone changes the setting. */
+/**
+ * The chosen columns that the explorer adds to its own: none until someone changes the setting.
+ * Stored settings may hold `defaultColumns`, which is no change either.
+ */
 export function addedColumns(columns: readonly EventColumn[]): readonly EventColumn[] {
   const own: readonly EventColumn[] = ['time', 'outcome', 'subject', 'by', 'meaning', 'hsm'];
-  return columns.join() === defaultColumns.join()
+  return [viewColumns, defaultColumns].some((usual) => usual.join() === columns.join())
     ? []
     : columns.filter((column) => !own.includes(column));
 }

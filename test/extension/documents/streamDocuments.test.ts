@@ -166,11 +166,11 @@ describe('a stream of the sample, opened by its address', () => {
     const [
       time = '',
       outcome = '',
-      opcode = '',
+      meaning = '',
       ,
       subject = '',
+      opcode = '',
       response = '',
-      meaning = '',
       ,
       sequence = '',
     ] = text.split(/ {2,}/);

@@ -40,12 +40,13 @@ const inputs: Readonly<Record<string, BadInput>> = {
   'half an event': { content: auditText().slice(0, 150), decoded: /2026-03-12T03:12:07\.140812Z/ },
   'the end of an event': {
     content: auditText().slice(150),
-    decoded: /! line 1 is not an audit event: .*\n.* user "payments_app" \(crypto user\) +SUCCESS/,
+    decoded:
+      /! line 1 is not an audit event: .*\n.* user "payments_app" \(crypto user\) +CN_LOGIN +SUCCESS/,
   },
   'an event cut in a label': { content: `${auditText()}\nUser Na`, decoded: /CN_LOGIN .*SUCCESS/ },
   'a line of a megabyte in an event': {
     content: loginOf('x'.repeat(megabyte)),
-    decoded: /CN_LOGIN .*user "x{256}…"/,
+    decoded: /user "x{256}…".* CN_LOGIN /,
   },
   'a line of a megabyte that is no event': {
     content: `${'lorem '.repeat(megabyte / 6)}\n\n${auditText()}\n`,

@@ -60,7 +60,7 @@ describe('the events that AWS documents', () => {
     const lines = activeEditor().document.getText().trimEnd().split('\n').slice(1);
     assert.equal(lines.length, count);
     for (const line of lines) {
-      assert.match(line, /^20\d\d-.*Z +(ok|FAILED \d+) +CN_\w+ +.* +- +0x[\da-f]+$/);
+      assert.match(line, /^20\d\d-.*Z +(ok|FAILED \d+) +[A-Z].* +CN_\w+ +.* +- +0x[\da-f]+$/);
       assert.doesNotMatch(line, /Unknown/);
     }
   });

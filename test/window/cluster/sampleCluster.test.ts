@@ -71,9 +71,10 @@ describe('the sample cluster in the window', () => {
   it('explains a cell of the decoded view', async () => {
     await window().goToLine(40); // the newest events are all alike
     const lines = (await window().lineTexts()).filter((line) => line.includes(hsm));
-    // The sequence number is off screen at normal widths.
-    const [opcode = ''] = /CN_[A-Z_]+/.exec(lines[Math.floor(lines.length / 2)] ?? '') ?? [];
-    const hover = await window().hover(opcode);
+    // The opcode is off screen at normal widths.
+    const line = lines[Math.floor(lines.length / 2)] ?? '';
+    const [, , meaning = '', , , opcode = ''] = line.split(/\s{2,}/);
+    const hover = await window().hover(meaning);
     assert.match(hover, new RegExp(`\\b${opcode}\\b`));
     await picture(window(), 'decoded-hover');
     await window().page.keyboard.press('Escape');

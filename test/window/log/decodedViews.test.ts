@@ -3,7 +3,7 @@ import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { themeSetting, type Theme } from '../../host/themeSetting';
 import { listedItems } from '../../fixtures/listedItems';
 import { ExplorerPage } from '../explorerPage';
-import { plainText } from '../pageText';
+import { boxOfText, plainText } from '../pageText';
 import { picture } from '../pictures';
 import { editorAction, menuItem } from '../treeActions';
 import { useWindow } from '../useWindow';
@@ -42,17 +42,16 @@ describe('decoded views in a window of usual width', () => {
     return { files: logs, size: usual };
   });
 
-  it('show time, outcome, opcode and user beside the sidebar', async () => {
+  it('show time, outcome and meaning beside the sidebar, without scrolling', async () => {
     await window().openFile(files[0]!);
     await window().runCommand('CloudHSM: Open as Text');
     await window().editorShown('.hsmdecoded');
     const header = await window().line('Outcome');
     const editor = await window().page.locator('.editor-group-container.active').boundingBox();
     assert.ok(editor);
-    for (const title of ['Time (UTC)', 'Outcome', 'Opcode', 'User or key']) {
-      const place = header.getByText(title).first();
-      await place.waitFor();
-    }
+    assert.match(plainText(await header.innerText()), /^Time \(UTC\) +Outcome +Meaning +By /);
+    const next = await boxOfText(header, 'By');
+    assert.ok(next && next.x < editor.x + editor.width, `the meaning ends at ${next?.x} px`);
     await picture(window(), 'decoded-usual');
   });
 

@@ -1,9 +1,13 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { unwrappedText } from '../../../../src/answers/input/unwrappedText';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import {
+  addedColumns,
   chosenColumns,
+  maxColumnWidths,
+  viewColumns,
   defaultColumns,
   mergedColumns,
 } from '../../../../src/log/export/decodedColumns';
@@ -219,7 +223,19 @@ describe('the columns of a decoded view', () => {
 
   it('are the default ones where the setting names none', () => {
     for (const setting of [undefined, [], ['made up'], 'time', { time: 1 }])
-      assert.deepEqual(chosenColumns(setting), defaultColumns);
+      assert.deepEqual(chosenColumns(setting), viewColumns);
+  });
+
+  it('have the meaning within the first 80 characters, as the setting declares', () => {
+    const upToMeaning = viewColumns.slice(0, viewColumns.indexOf('meaning') + 1);
+    assert.ok(upToMeaning.reduce((sum, column) => sum + maxColumnWidths[column] + 2, 0) <= 80);
+    const manifest = readFileSync('package.json', 'utf8').replace(/\s/g, '');
+    assert.ok(manifest.includes(`"default":${JSON.stringify(viewColumns)}`));
+  });
+
+  it('add none to the explorer if they are the default, or the table’s in a stored setting', () => {
+    assert.deepEqual([addedColumns(viewColumns), addedColumns(defaultColumns)], [[], []]);
+    assert.deepEqual(addedColumns(['time', 'opcode']), ['opcode']);
   });
 
   it('of a merged view have the HSM in front, and the copies behind who did it, or behind the opcode', () => {
