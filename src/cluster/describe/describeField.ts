@@ -1,31 +1,29 @@
 import * as l10n from '@vscode/l10n';
-import type {
-  AuditField,
-  NamedField,
-  NumberField,
-  ResponseField,
-  TimeField,
-  CertificateField,
+import {
+  fieldOf,
+  type AuditEvent,
+  type AuditField,
+  type NamedField,
+  type NumberField,
+  type ResponseField,
+  type TimeField,
+  type CertificateField,
 } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { Locale } from '../../log/time/moments';
 import { printable, quoted } from '../../log/text/printable';
-import { fieldFacts } from '../../log/reference/fields';
-import { allCitations, factSentences, type Description } from '../../log/reference/description';
+import { fieldFacts, fieldSentences } from '../../log/reference/fields';
+import { factSentences, type Description, type ValueWords } from '../../log/reference/description';
 import { describeKey, describeSession } from './describeHandle';
-import {
-  describeCommandType,
-  describeLogType,
-  describeOpcode,
-  describeUserType,
-} from './describeName';
-import { describeResponse } from './describeResponse';
+import { describeCommandType, describeLogType } from './describeName';
+import { describeCommand, describeOutcome } from './describeCommand';
 import { describeSequence } from './describeSequence';
 import { describeTime } from './describeTime';
+import { describeUserName, describeUserType } from './describeUser';
 import { describeCertificateField } from './describeCertificateField';
 
 /**
- * Explains a field of an event and its value.
+ * Explains what the value of a field means in its event, and what to do about a failure.
  * @param row the event's row, used to find related events
  */
 export function describeField(
@@ -34,22 +32,27 @@ export function describeField(
   row: number,
   locale: Locale,
 ): Description {
-  if (!('form' in field)) return describeCertificateField(field, log, locale);
-  const value = describeValue(field, log, row, locale);
-  const is = factSentences(fieldFacts[field.id]);
+  if (!('form' in field)) return describeCertificateField(field, log, row, locale);
+  const event = log.event(row);
+  if (event.kind !== 'audit') throw new RangeError(`row ${row} has no field ${field.id}`);
+  const fact = fieldFacts[field.id];
+  const isUnused = field.id !== 'unknown' && fieldOf(event, field.id)?.value !== field.value;
+  const value: ValueWords = isUnused
+    ? { sentences: [] }
+    : (describeValue(field, event, log, row, locale) ?? fieldSentences(fact, shownValue(field)));
+  const isOwn = value.link !== undefined || value.citations !== undefined;
+  const { link, citations } = isOwn ? value : factSentences(fact);
   return {
     title: title(field),
-    sentences: [...repetition(field, log, row), ...value.sentences, ...is.sentences],
-    facts: value.facts,
-    link: value.link ?? is.link,
-    citations: allCitations(value, is),
+    sentences: [...repetition(field, event), ...value.sentences],
+    facts: value.facts ?? [],
+    link,
+    citations,
   };
 }
 
 /** Warns about a duplicate label. Everything else uses the first occurrence. */
-function repetition(field: AuditField, log: AuditLog, row: number): readonly string[] {
-  const event = log.event(row);
-  if (event.kind !== 'audit') return [];
+function repetition(field: AuditField, event: AuditEvent): readonly string[] {
   const alike = event.fields.filter(({ id, label }) => id === field.id && label === field.label);
   const [first, second] = alike;
   if (first === undefined || second === undefined) return [];
@@ -72,12 +75,25 @@ function title(field: AuditField): string {
   return `${l10n.t(fieldFacts[field.id].title)} ${printable(field.value, 96)}`.trimEnd();
 }
 
+/** A value inside a sentence. Only numbers go without quotes. */
+function shownValue(field: AuditField): string {
+  if (field.id === 'unknown') return quoted(field.label, 64);
+  const number = field.form === 'number' ? field.number?.toString() : undefined;
+  const text = field.id === 'propagationDelay' ? field.value.replace(/^usec:/, '') : field.value;
+  const isNumber = field.id !== 'targetUserName' && /^[\d,]{1,96}$/.test(text);
+  return number ?? (isNumber ? text : quoted(text, 96));
+}
+
+/** @returns undefined if the field's own sentence says all that is known */
 function describeValue(
   field: AuditField,
+  event: AuditEvent,
   log: AuditLog,
   row: number,
   locale: Locale,
-): Partial<Description> & Pick<Description, 'sentences' | 'facts'> {
+): ValueWords | undefined {
+  if (field.form === 'number' && field.number === undefined)
+    return { sentences: [l10n.t('{0} is not a valid number.', quoted(field.value, 96))] };
   switch (field.id) {
     case 'time':
     case 'localTime':
@@ -86,29 +102,29 @@ function describeValue(
     case 'sequence':
       return describeSequence(field as NumberField, log, row);
     case 'sessionHandle':
-      return describeSession(log, row);
+      return describeSession(field as NumberField, log, row);
     case 'privateKey':
     case 'publicKey':
     case 'key':
-      return describeKey(field as NumberField, log, row);
+      return describeKey(field as NumberField, event, log, row);
     case 'opcode':
-      return describeOpcode(field as NamedField);
+      return describeCommand(field as NamedField, event);
+    case 'response':
+      return describeOutcome(field as ResponseField, event);
     case 'commandType':
       return describeCommandType(field as NamedField);
     case 'logType':
       return describeLogType(field as NamedField);
+    case 'userName':
+      return describeUserName(field.value, event);
     case 'userType':
     case 'targetUserType':
-      return describeUserType(field as NamedField);
-    case 'response':
-      return describeResponse(field as ResponseField);
+      return describeUserType(field as NamedField, event);
     case 'rebootCounter':
     case 'numberOfUsers':
-      return decimal(field as NumberField);
     case 'versionNo':
     case 'userId':
     case 'propagationDelay':
-    case 'userName':
     case 'mechanism':
     case 'targetUserName':
     case 'targetUserId':
@@ -116,14 +132,6 @@ function describeValue(
     case 'operation':
     case 'userIds':
     case 'unknown':
-      return { sentences: [], facts: [] };
+      return undefined;
   }
-}
-
-function decimal({ number, value }: NumberField): Pick<Description, 'sentences' | 'facts'> {
-  const plain = number?.toString();
-  return {
-    sentences: [],
-    facts: plain === undefined || plain === value ? [] : [[l10n.t('Decimal'), plain]],
-  };
 }

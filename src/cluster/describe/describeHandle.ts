@@ -1,50 +1,44 @@
 import * as l10n from '@vscode/l10n';
 import { ownRecord } from '../subjects/ownRecord';
-import { fieldOf, type NumberField } from '../../log/event/auditEvent';
+import { outcomeOf } from '../../log/event/outcome';
+import { fieldFacts } from '../../log/reference/fields';
+import { fieldOf, type AuditEvent, type NumberField } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { printable, quoted } from '../../log/text/printable';
 import { opcodeByName } from '../../log/reference/opcodes';
 import { HsmStarts } from '../subjects/hsmStarts';
 import { loginOfSession } from '../subjects/relations';
-import { type Description, formatEventPlace } from '../../log/reference/description';
+import { type ValueWords, formatEventPlace } from '../../log/reference/description';
 import { nearestRows } from '../subjects/subjectRows';
 import { formatHex } from '../../log/text/exactNumber';
 
-type Words = Omit<Description, 'title' | 'link'>;
-
 /** Explains a session handle, with its inferred login if the log has one. */
-export function describeSession(log: AuditLog, row: number): Words {
+export function describeSession(
+  { number = 0n }: Pick<NumberField, 'number'>,
+  log: AuditLog,
+  row: number,
+): ValueWords {
+  const handle = formatHex(number);
   const login = loginOfSession(log, row);
-  if (login === undefined && ownRecord(log).sessionOf(0, row) === undefined) {
-    return { sentences: [unknownSessionMessage()], facts: [] };
-  }
   if (login === undefined) {
-    return {
-      sentences: [l10n.t('This document shows no login that this session belongs to.')],
-      facts: [],
-    };
+    const why =
+      ownRecord(log).sessionOf(0, row) === undefined
+        ? unknownSessionMessage()
+        : l10n.t('This log has no login for it.');
+    return { sentences: [`${l10n.t(fieldFacts.sessionHandle.meaning, handle)} ${why}`] };
   }
-  if (login === row) {
-    return { sentences: [l10n.t('This event is the login of the session.')], facts: [] };
-  }
-  const event = log.event(login);
-  const user = event.kind === 'audit' ? fieldOf(event, 'userName')?.value : undefined;
+  const user = quoted(log.table.user(login) ?? '');
+  if (login === row)
+    return { sentences: [l10n.t('User {0} logged in on session {1}.', user, handle)] };
   return {
     sentences: [
       l10n.t(
-        'Inferred: the connection of this session, and the nearest login on it before this event. Handles are reused.',
+        'Session {0} probably belongs to user {1}, who was the last to log in on its client connection.',
+        handle,
+        user,
       ),
     ],
-    facts: [
-      [
-        l10n.t('Login (inferred)'),
-        l10n.t(
-          'user {0}, {1}',
-          user === undefined ? '-' : quoted(user),
-          formatEventPlace(log, login),
-        ),
-      ],
-    ],
+    facts: [[l10n.t('Login (inferred)'), formatEventPlace(log, login)]],
   };
 }
 
@@ -58,39 +52,62 @@ export function unknownSessionMessage(): string {
 /** Further events on the key are only counted. */
 const maxListed = 8;
 
-/** Explains a key handle and lists the other events on that key. */
-export function describeKey(field: NumberField, log: AuditLog, row: number): Words {
-  const { number } = field;
-  if (number === undefined) return { sentences: [], facts: [] };
-  if (number === 0n) {
-    return { sentences: [l10n.t('0 means that this field does not apply.')], facts: [] };
-  }
-  const facts: [string, string][] = [[l10n.t('Hex'), formatHex(number)]];
+/** Says which key of its event a handle is, and lists the other events on that key. */
+export function describeKey(
+  field: NumberField,
+  event: AuditEvent,
+  log: AuditLog,
+  row: number,
+): ValueWords {
+  const { number = 0n } = field;
+  if (number === 0n)
+    return { sentences: [l10n.t('This event does not use the field: 0 means no key.')] };
   const others = log.lookups.onKey(number).filter((other) => other !== row);
-  if (others.length === 0) {
-    return { sentences: [l10n.t('No other event in this document is on this key.')], facts };
-  }
-  for (const other of nearestRows(Array.from(others), row, maxListed))
-    facts.push([formatOpcode(log, other), formatEventPlace(log, other)]);
+  return {
+    sentences: [`${keyRole(field, event)} ${otherEvents(others.length, log, row)}`],
+    facts: [
+      ...nearestRows(Array.from(others), row, maxListed).map(
+        (other) => [formatOpcode(log, other), formatEventPlace(log, other)] as const,
+      ),
+      [l10n.t('Hex'), formatHex(number)],
+    ],
+  };
+}
+
+/** The keys that an event names, in the order of its lines. */
+export function keysOf(event: AuditEvent): readonly NumberField[] {
+  return (['privateKey', 'publicKey', 'key'] as const)
+    .flatMap((id) => fieldOf(event, id) ?? [])
+    .filter(({ number = 0n }) => number !== 0n);
+}
+
+function keyRole({ id, number }: NumberField, event: AuditEvent): string {
+  const handle = String(number);
+  const outcome = outcomeOf(event);
+  if (outcome === 'failure') return l10n.t('The command failed for key {0}.', handle);
+  const opcode = opcodeByName(fieldOf(event, 'opcode')?.name ?? '');
+  const main = keysOf(event)[0]?.number === number ? opcode?.key : undefined;
+  const role = id === 'publicKey' ? (opcode?.publicKey ?? main) : main;
+  return role !== undefined && outcome === 'success'
+    ? l10n.t('Key {0} is {1}.', handle, l10n.t(role))
+    : l10n.t(fieldFacts[id].meaning, handle);
+}
+
+function otherEvents(count: number, log: AuditLog, row: number): string {
+  if (count === 0) return l10n.t('No other event in this log names it.');
   const starts = log.lookups.once(
     'hsmStarts',
     () => new HsmStarts(log.table, log.lookups.starts()),
   );
-  const sentence = !starts.isOfOneHsm(row)
-    ? l10n.t(
-        'Other events in this document with this handle: {0}. They may not all be on the same key, because the log does not say which HSM wrote which.',
-        others.length,
-      )
-    : others.length === 1
-      ? l10n.t('1 other event in this document is on this key.')
-      : others.length > maxListed
-        ? l10n.t(
-            '{0} other events in this document are on this key; the nearest {1}:',
-            others.length,
-            maxListed,
-          )
-        : l10n.t('{0} other events in this document are on this key:', others.length);
-  return { sentences: [sentence], facts };
+  if (!starts.isOfOneHsm(row))
+    return l10n.t(
+      'Other events with this handle: {0}. They may not all be on the same key, because the log does not say which HSM wrote which.',
+      count,
+    );
+  if (count === 1) return l10n.t('1 other event names it:');
+  return count > maxListed
+    ? l10n.t('{0} other events name it. These are the nearest {1}:', count, maxListed)
+    : l10n.t('{0} other events name it:', count);
 }
 
 function formatOpcode(log: AuditLog, row: number): string {

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { quoted } from '../../log/text/printable';
 import type { TimeField } from '../../log/event/auditEvent';
 import {
   formatDuration,
@@ -7,41 +8,51 @@ import {
   relativeTime,
   type Locale,
 } from '../../log/time/moments';
-import type { Description } from '../../log/reference/description';
+import type { ValueWords } from '../../log/reference/description';
+import { fieldFacts, fieldSentences, type FieldFact } from '../../log/reference/fields';
 
 /** Gives UTC, local and relative time, and warns if the text and `usecs` disagree. */
-export function describeTime(
-  field: TimeField,
-  locale: Locale,
-): Omit<Description, 'title' | 'link'> {
-  const { usecs, textUsecs } = field;
-  const moment = usecs ?? textUsecs;
-  if (moment === undefined) return { sentences: [l10n.t('This is not a valid time.')], facts: [] };
-  const sentences: string[] = [];
-  if (usecs !== undefined && textUsecs !== undefined && usecs !== textUsecs) {
-    sentences.push(
-      l10n.t(
-        'Warning: the text and usecs disagree by {0}: the text says {1}. usecs is taken as the time.',
-        formatDuration(usecs - textUsecs),
-        isoMicroseconds(textUsecs) ?? field.text,
-      ),
-    );
-  } else if (usecs !== undefined && textUsecs === undefined) {
-    sentences.push(l10n.t('The text is not a valid date; usecs is taken as the time.'));
-  }
-  return { sentences, facts: momentFacts(moment, locale) };
+export function describeTime(field: TimeField, locale: Locale): ValueWords {
+  const own = describeMoment(
+    fieldFacts[field.id],
+    field.usecs ?? field.textUsecs,
+    field.value,
+    locale,
+  );
+  return { ...own, sentences: [...warnings(field), ...own.sentences] };
 }
 
-/** @param usecs Unix µs */
-export function momentFacts(usecs: bigint, locale: Locale): Description['facts'] {
-  const iso = isoMicroseconds(usecs);
-  const local = localTime(usecs, locale);
-  if (iso === undefined || local === undefined) {
-    return [[l10n.t('Unix µs'), usecs.toString()]];
-  }
+function warnings({ usecs, textUsecs, text }: TimeField): readonly string[] {
+  if (usecs === undefined || usecs === textUsecs) return [];
+  if (textUsecs === undefined) return [l10n.t('The date is not valid, so usecs is used.')];
   return [
-    [l10n.t('UTC'), iso],
-    [l10n.t('Local'), local],
-    [l10n.t('Relative'), relativeTime(usecs, locale)],
+    l10n.t(
+      'Warning: the text and usecs disagree by {0}. The text says {1}, but usecs is used.',
+      formatDuration(usecs - textUsecs),
+      isoMicroseconds(textUsecs) ?? text,
+    ),
   ];
+}
+
+/**
+ * @param usecs Unix µs
+ * @param printed the value, for a time that is not valid
+ */
+export function describeMoment(
+  fact: FieldFact,
+  usecs: bigint | undefined,
+  printed: string,
+  locale: Locale,
+): ValueWords {
+  const [iso, local] =
+    usecs === undefined ? [] : [isoMicroseconds(usecs), localTime(usecs, locale)];
+  if (usecs === undefined || iso === undefined || local === undefined)
+    return { sentences: [l10n.t('{0} is not a valid time.', quoted(printed, 96))] };
+  return {
+    ...fieldSentences(fact, relativeTime(usecs, locale)),
+    facts: [
+      [l10n.t('UTC'), iso],
+      [l10n.t('Local'), local],
+    ],
+  };
 }

@@ -54,6 +54,19 @@ export function describeWho(log: AuditLog, row: number): Description | undefined
   };
 }
 
+/** Adds the sender to what is said about an event's opcode, unless the event names the sender. */
+export function withSender(description: Description, log: AuditLog, row: number): Description {
+  const who = describeWho(log, row);
+  if (who === undefined) return description;
+  const isPrinted = printedActor(log.table, row) !== undefined;
+  const sender = isPrinted ? [] : [[who.title, who.sentences.join(' ')] as const];
+  return {
+    ...description,
+    facts: [...description.facts, ...sender, ...who.facts],
+    ...(who.event && { event: who.event }),
+  };
+}
+
 /**
  * Like `describeWho`, for an event in merged logs.
  * @param isPrinted whether the event itself prints the name
@@ -66,7 +79,7 @@ export function describeActor(
 ): Description {
   if (actor.name === undefined) {
     const sentences = [whyUnknown(actor.why)];
-    const title = actor.why === 'service' ? l10n.t('By the service') : l10n.t('By: not known');
+    const title = actor.why === 'service' ? l10n.t('By the service') : l10n.t('Sender not known');
     return { title, sentences, facts: [], link: undefined };
   }
   const name = printable(actor.name, 96);
@@ -76,13 +89,11 @@ export function describeActor(
     sentences: [
       isInferred
         ? actor.login === undefined
-          ? l10n.t('Inferred from other events: the login itself is not in this log.')
-          : l10n.t(
-              'Inferred: this user logged in on the same client connection, and is the last one who did.',
-            )
+          ? l10n.t('Other events point to this user, but the login is not in this log.')
+          : l10n.t('This is the last user who logged in on the same client connection.')
         : isPrinted
           ? l10n.t('The event itself names this user.')
-          : l10n.t('The event has the user id, and other events give the name for that id.'),
+          : l10n.t('The event has the user’s ID, and other events give the name.'),
     ],
     facts: [],
     link: undefined,
@@ -96,7 +107,7 @@ function whyUnknown(why: WhyUnknown): string {
       return l10n.t('The AWS CloudHSM service sends this command, not a user.');
     case 'no-login':
       return l10n.t(
-        'This log shows no login that the command belongs to. The service sends commands without one.',
+        'This log has no login for the command. AWS sends its own commands without one.',
       );
     case 'gap':
       return l10n.t(

@@ -7,8 +7,8 @@ import type {
 } from '../../log/event/auditEvent';
 import { responseOutcome } from '../../log/event/outcome';
 import { classifyUnknownOpcode, opcodeByName } from '../../log/reference/opcodes';
-import { responseByCode, responseByText } from '../../log/reference/responses';
-import { userTypeByCode, userTypeByName } from '../../log/reference/userTypes';
+import { responseOf } from './describeResponse';
+import { userTypeOf } from './describeUser';
 
 /** A hint after a field's value: what an opcode does, why a command failed, which role a user type is. */
 export function shortMeaning(field: AuditField | CertificateField): string | undefined {
@@ -31,22 +31,22 @@ function opcodeHint({ name }: NamedField): string {
   if (known !== undefined) return l10n.t(known.short);
   const guess = classifyUnknownOpcode(name);
   if (guess === undefined) return l10n.t('unknown opcode');
-  return l10n.t('unknown opcode; by its name: {0}', guess.category);
+  return l10n.t('unknown opcode, probably about: {0}', guess.category);
 }
 
 /** Success needs no hint. */
-function failureHint({ code, text, verdict }: ResponseField): string | undefined {
-  if (responseOutcome(code, verdict) !== 'failure') return undefined;
-  const known = (code === undefined ? undefined : responseByCode(code)) ?? responseByText(text);
-  const words = known === undefined ? l10n.t('failed; unknown code') : l10n.t(known.meaning);
+function failureHint(field: ResponseField): string | undefined {
+  if (responseOutcome(field.code, field.verdict) !== 'failure') return undefined;
+  const known = responseOf(field);
+  const words = known === undefined ? l10n.t('Failed with an unknown code') : l10n.t(known.meaning);
   return words.replace(/\.$/, '');
 }
 
-function roleHint({ name, code }: NamedField): string | undefined {
-  const type = userTypeByName(name) ?? (code === undefined ? undefined : userTypeByCode(code));
+function roleHint(field: NamedField): string | undefined {
+  const type = userTypeOf(field);
   if (type === undefined) return undefined;
   const { cliRole, role } = type;
-  return cliRole === undefined || cliRole === role.replaceAll(' ', '-')
-    ? l10n.t(role)
-    : l10n.t('{0} ({1} in CloudHSM CLI)', role, cliRole);
+  return cliRole?.endsWith('admin') === true
+    ? l10n.t('{0} ({1})', l10n.t(role), cliRole)
+    : l10n.t(role);
 }

@@ -11,7 +11,7 @@ export const commandTypes: readonly CommandType[] = table<CommandType>([
   {
     name: 'CN_MGMT_CMD',
     code: 0x0n,
-    meaning: 'A management command: logins, users, keys, quorum, backups, initialisation.',
+    meaning: 'This is a management command, such as a login or a change to a user or key.',
     link: interpretingPage,
     source: 'aws-interpreting',
     confidence: 'documented',
@@ -19,7 +19,7 @@ export const commandTypes: readonly CommandType[] = table<CommandType>([
   {
     name: 'CN_CERT_AUTH_CMD',
     code: 0x9n,
-    meaning: 'Probably a command of the certificate-based authentication of the HSM.',
+    meaning: 'This command is probably part of the HSM’s authentication with certificates.',
     provenance: 'AWS lists name and number without more.',
     link: interpretingPage,
     source: 'aws-interpreting',
@@ -28,7 +28,7 @@ export const commandTypes: readonly CommandType[] = table<CommandType>([
   {
     name: 'SPECIAL',
     code: 0xffffn,
-    meaning: 'No command at all: the event only carries the marker that ends a log.',
+    meaning: 'This event is not a command: it only marks the end of the log.',
     provenance: "The number is from Azure's sample queries; AWS's SIEM sample shows the name too.",
     source: 'azure-tables',
     confidence: 'vendor',

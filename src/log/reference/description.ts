@@ -23,6 +23,9 @@ export interface Description {
   readonly event?: LinkedEvent;
 }
 
+/** What is said about a value: first what it means in its event. */
+export type ValueWords = Pick<Description, 'sentences'> & Partial<Omit<Description, 'title'>>;
+
 /** What stands behind a Source link. Trusted: all of it is from the reference tables. */
 export interface Citation {
   readonly title: string;
@@ -40,10 +43,16 @@ export interface LinkedEvent {
   readonly line: number;
 }
 
-/** The text and links of a reference row. How the fact is known stays out of the sentences. */
-export function factSentences(fact: Fact): Pick<Description, 'sentences' | 'link' | 'citations'> {
+/**
+ * The text and links of a reference row. How the fact is known stays out of the sentences.
+ * @param instead takes the place of its meaning
+ */
+export function factSentences(
+  fact: Fact,
+  instead?: string,
+): Pick<Description, 'sentences' | 'link' | 'citations'> {
   const { meaning, note, link, source, confidence, provenance } = fact;
-  const sentences = [meaning, ...(note === undefined ? [] : [note])].map((text) => l10n.t(text));
+  const sentences = [instead ?? l10n.t(meaning), ...(note === undefined ? [] : [l10n.t(note)])];
   if (confidence === 'documented' && provenance === undefined && link !== undefined) {
     return { sentences, link };
   }

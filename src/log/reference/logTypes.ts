@@ -9,12 +9,12 @@ export interface LogType extends Fact {
 
 const dashboardOnly = "Known only from a dashboard of AWS's SIEM sample.";
 
-/** The log type says which lines follow the common ones. */
+/** The log type says which details an event has. */
 export const logTypes: readonly LogType[] = table<LogType>([
   {
     name: 'MINIMAL_LOG_ENTRY',
     code: 0n,
-    meaning: 'The event has no lines after the common ones.',
+    meaning: 'This event has no details about a user or key.',
     link: interpretingPage,
     source: 'aws-interpreting',
     confidence: 'documented',
@@ -22,7 +22,7 @@ export const logTypes: readonly LogType[] = table<LogType>([
   {
     name: 'MGMT_KEY_DETAILS_LOG',
     code: 1n,
-    meaning: 'Lines with key handles follow.',
+    meaning: 'The next lines give the handles of the keys involved.',
     link: interpretingPage,
     source: 'aws-interpreting',
     confidence: 'documented',
@@ -30,7 +30,7 @@ export const logTypes: readonly LogType[] = table<LogType>([
   {
     name: 'MGMT_USER_DETAILS_LOG',
     code: 2n,
-    meaning: 'Lines with a user name and a user type follow.',
+    meaning: 'The next lines give the name and type of a user.',
     link: interpretingPage,
     source: 'aws-interpreting',
     confidence: 'documented',
@@ -38,7 +38,7 @@ export const logTypes: readonly LogType[] = table<LogType>([
   {
     name: 'UNKNOWN_LOG_TYPE',
     code: 5n,
-    meaning: 'The log has no name for this type, which occurs when a key is shared.',
+    meaning: 'This type has no name in the log, and appears when a key is shared.',
     provenance:
       "No lines follow in AWS's sample. AWS's loader of these logs also knows lines on the sharing, such as Operation.",
     link: interpretingPage,
@@ -48,13 +48,13 @@ export const logTypes: readonly LogType[] = table<LogType>([
   {
     name: 'TIME_INFO_LOG',
     code: 16n,
-    meaning: 'Lines with the local time, the host time and the delay between them follow.',
+    meaning: 'The next lines give the local time, the host time and the delay between them.',
     source: 'aws-siem-sample',
     confidence: 'documented',
   },
   {
     name: 'GENERIC_LOG',
-    meaning: 'A general event.',
+    meaning: 'This is a general event.',
     provenance: 'AWS names the type without its number or an example.',
     link: interpretingPage,
     source: 'aws-interpreting',
@@ -62,28 +62,28 @@ export const logTypes: readonly LogType[] = table<LogType>([
   },
   {
     name: 'PARTITION_BACKUP_RESTORE_LOG',
-    meaning: 'Probably an event of a backup or a restoration.',
+    meaning: 'This event is probably part of a backup or a restore.',
     provenance: 'Observed with CN_RESTORE_BEGIN on an hsm2m.medium cluster.',
     source: 'third-party-assessment',
     confidence: 'observed',
   },
   {
     name: 'USER_AUTH_LOG',
-    meaning: 'Probably a user authentication event.',
+    meaning: 'This event is probably about authenticating a user.',
     provenance: dashboardOnly,
     source: 'aws-siem-sample',
     confidence: 'inferred',
   },
   {
     name: 'KEY_DETAILS_LOG',
-    meaning: 'Lines about a key probably follow.',
+    meaning: 'The next lines probably describe a key.',
     provenance: dashboardOnly,
     source: 'aws-siem-sample',
     confidence: 'inferred',
   },
   {
     name: 'USER_MANAGE_LOG',
-    meaning: 'Probably an event of user management.',
+    meaning: 'This event is probably about managing a user.',
     provenance: dashboardOnly,
     source: 'aws-siem-sample',
     confidence: 'inferred',

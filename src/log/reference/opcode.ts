@@ -42,10 +42,14 @@ export interface Opcode extends Fact {
   readonly short: string;
   /** Past-tense text for success. `{0}` is the event's user or key. */
   readonly done: string;
+  /** What a success means, in whole sentences, where `done` says too little. `{0}` is as in `done`. */
+  readonly happened?: string;
   /** Text for failure, if `short` would read badly. */
   readonly failed?: string;
   readonly users?: NamedUser;
-  /** What the key handle lines hold, one sentence. */
-  readonly keys?: string;
+  /** Which key the event names after a success: `the new private key`. */
+  readonly key?: string;
+  /** Likewise for `Public Key Handle`, if the event names two keys. */
+  readonly publicKey?: string;
   readonly causedBy?: ToolCommands;
 }

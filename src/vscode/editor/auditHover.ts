@@ -2,14 +2,14 @@ import * as vscode from 'vscode';
 import type { Span } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { describeField } from '../../cluster/describe/describeField';
-import { describeWho } from '../../cluster/describe/describeWho';
+import { withSender } from '../../cluster/describe/describeWho';
 import type { Locale } from '../../log/time/moments';
 import type { AuditDocuments } from './reading/auditDocuments';
 import { descriptionMarkdown } from './descriptionMarkdown';
 import type { LabelSource } from './reading/labelSource';
 import { describeLabel } from '../../cluster/describe/describeLabel';
 
-/** Explains the field under the mouse, its value, and who sent the command. */
+/** Explains the value under the mouse. An opcode’s hover also says who sent the command. */
 export class AuditHover implements vscode.HoverProvider {
   constructor(
     private readonly documents: AuditDocuments,
@@ -38,17 +38,13 @@ export class AuditHover implements vscode.HoverProvider {
       covers(labelSpan, valueSpan, offset),
     );
     if (field === undefined) return undefined;
-    const who = event.kind === 'audit' ? describeWho(log, row) : undefined;
     const label = describeLabel(
       field,
       log.table.time(row),
       this.labels?.namesOf(document.uri, log),
     );
-    const descriptions = [
-      ...label,
-      describeField(field, log, row, this.locale),
-      ...(who ? [who] : []),
-    ];
+    const own = describeField(field, log, row, this.locale);
+    const descriptions = [...label, field.id === 'opcode' ? withSender(own, log, row) : own];
     return new vscode.Hover(
       descriptions.map((one) => descriptionMarkdown(one, document.uri)),
       rangeOf(field.labelSpan, field.valueSpan),

@@ -73,39 +73,36 @@ const inClassic: Readonly<Partial<Record<FieldId, Expectation>>> = {
     /^Time /,
     /UTC: 2026-03-12T03:12:07\.140812Z/,
     /Local: .*2026/,
-    /Relative: /,
+    /recorded this event/,
   ],
-  sequence: ['Sequence No : 0x5', /^Sequence number 0x5/, /Ordinal: event 6/, /grows by one/],
-  rebootCounter: ['Reboot counter : 0x107', /^Reboot counter 0x107/, /Decimal: 263/, /rebooted/],
+  sequence: ['Sequence No : 0x5', /^Sequence number 0x5/, /event 6 since/],
+  rebootCounter: ['Reboot counter : 0x107', /^Reboot counter 0x107/, /reboot count of 263/],
   commandType: ['Command Type(hex) : CN_MGMT_CMD (0x0)', /^Command type/, /management command/],
   opcode: [
     'Opcode : CN_LOGIN (0xd)',
     /^Opcode CN_LOGIN/,
-    /Logs a user in/,
-    /Category: login/,
-    /User lines: The user who did it/,
-    /Caused by: .*loginHSM/,
+    /User "payments_app" logged in/,
+    /In key_mgmt_util: loginHSM/,
     /\[Documentation\]\(https:\/\/docs\.aws\.amazon\.com\//,
   ],
-  sessionHandle: ['Session Handle : 0x7014006', /^Session handle/, /login of the session/],
+  sessionHandle: ['Session Handle : 0x7014006', /^Session handle/, /logged in on session/],
   response: [
     'Response : 163:HSM Error: RET_USER_LOGIN_FAILURE',
     /^Response 163/,
-    /Code: 163 \(0xa3\)/,
-    /Text: RET_USER_LOGIN_FAILURE/,
+    /Code in client tools: 0xa3/,
     /Usual cause: .*password/,
     /What to do: /,
     /\[Source\]\(https:\/\/docs\.aws\.amazon\.com\/\S+ ".*Azure/,
   ],
-  logType: ['Log type : MGMT_KEY_DETAILS_LOG (1)', /^Log type/, /Lines with key handles follow/],
+  logType: ['Log type : MGMT_KEY_DETAILS_LOG (1)', /^Log type/, /handles of the keys/],
   privateKey: ['Priv/Secret Key Handle : 262152', /^Private or secret key handle/, /Hex: 0x40008/],
-  publicKey: ['Public Key Handle : 0', /^Public key handle 0/, /this field does not apply/],
+  publicKey: ['Public Key Handle : 0', /^Public key handle 0/, /0 means no key/],
   key: ['Key Handle : 262153', /^Key handle 262153/, /Hex: 0x40009/],
-  userName: ['User Name : payments_app', /^User name payments_app/, /login/],
+  userName: ['User Name : payments_app', /^User name payments_app/, /sent this command/],
   userType: [
     'User Type : CN_CRYPTO_OFFICER (2)',
     /^User type/,
-    /Role: crypto officer \(CO\)/,
+    /role crypto officer \(CO\)/,
     /In CloudHSM CLI: admin/,
   ],
   localTime: ['local time : 03/12/26', /^Local time/, /UTC: 2026-03-12T03:12:07\.140812Z/],
@@ -115,23 +112,27 @@ const inClassic: Readonly<Partial<Record<FieldId, Expectation>>> = {
 
 /** The fields that only newer firmware prints, and some that it prints in another place. */
 const inNewer: Readonly<Partial<Record<FieldId, Expectation>>> = {
-  versionNo: ['Version No : 2', /^Log format version 2/, /version of the log format/],
-  opcode: ['Opcode : CN_SHARE_OBJECT (0x12)', /^Opcode CN_SHARE_OBJECT/, /Category: key/],
-  userId: ['User id : 5', /^User id 5/, /the user who acts/],
+  versionNo: ['Version No : 2', /^Log format version 2/, /version 2 of the log format/],
+  opcode: ['Opcode : CN_SHARE_OBJECT (0x12)', /^Opcode CN_SHARE_OBJECT/, /key share/],
+  userId: ['User id : 5', /^User ID 5/, /probably sent/],
   userName: ['User Name : payments_app', /^User name/],
-  mechanism: ['Mechanism : 7', /^Mechanism 7/, /mechanism of the command/],
-  targetUserName: ['Target User Name : retired_app', /^Target user name retired_app/, /was done/],
+  mechanism: ['Mechanism : 7', /^Mechanism 7/, /mechanism number 7/],
+  targetUserName: [
+    'Target User Name : retired_app',
+    /^Target user name retired_app/,
+    /probably the target/,
+  ],
   targetUserType: [
     'Target User Type : CN_CRYPTO_PRE_OFFICER (6)',
     /^Target user type/,
-    /Role: precrypto officer \(PRECO\)/,
+    /role precrypto officer \(PRECO\)/,
     /In CloudHSM CLI: unactivated-admin/,
   ],
-  targetUserId: ['Target User id : 9', /^Target user id 9/, /number of the user/],
+  targetUserId: ['Target User id : 9', /^Target user ID 9/, /probably the target/],
   mfaEnabled: ['Mfa enabled : No', /^MFA enabled No/, /multi-factor/],
   operation: ['Operation : SHARE (1)', /^Operation SHARE/, /shared or unshared/],
-  numberOfUsers: ['Number of Users : 2', /^Number of users 2/, /number of users with whom/],
-  userIds: ['UserIDs : 3,4', /^User ids 3,4/, /shared or unshared/],
+  numberOfUsers: ['Number of Users : 2', /^Number of users 2/, /this many users: 2/],
+  userIds: ['UserIDs : 3,4', /^User IDs 3,4/, /shared or unshared/],
   publicKey: ['Public Key Handle : 2490397', /^Public key handle/, /Hex: 0x26001d/],
   privateKey: ['Priv/Secret Key Handle : 2490398', /^Private or secret/, /No other event/],
 };
@@ -158,7 +159,7 @@ const certificate = {
     ],
     opCode: ['"op_code": "SetAttributeValues"', /^Operation/, /attribute/],
     response: ['"response": "OK"', /^Response/, /succe/i],
-    attributes: ['"attributes": ["Label", "Id"]', /^Changed attributes/, /were changed/],
+    attributes: ['"attributes": ["Label", "Id"]', /^Changed attributes/, /these attributes/],
     timestamp: ['"timestamp": 1727301010325', /^Time/, /UTC: 2024-09-25T21:50:10\.325000Z/],
     unknown: ['"x_new": 1', /^Unknown field "x_new"/, /kept as printed/],
   } satisfies Record<CertificateEvent['fields'][number]['id'], Expectation>,
@@ -231,26 +232,23 @@ describe('the hover in an audit log', () => {
   it('tells of a gap before a sequence number and names the one before', async () => {
     const document = await opened('hover/gap.hsmaudit', classic);
     const { words } = await hoverOn(document, 'Sequence No : 0x5');
-    assert.match(words, /Gap: 3 events missing here between 0x1 and this one/);
     const line = document.positionAt(classic.indexOf('Sequence No : 0x1')).line;
-    assert.match(words, new RegExp(`Previous here: 0x1 on line ${line}\\b`));
-    assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x6')).words, /Gap/);
+    assert.match(words, new RegExp(`3 events are missing between 0x1 \\(line ${line}\\)`));
+    assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x6')).words, /missing/);
   });
 
   it('names the login of a session and marks it as inferred', async () => {
     const document = await opened('hover/session.hsmaudit', classic);
     const { words } = await hoverOn(document, 'Session Handle : 0x7014007');
-    assert.match(words, /Inferred/);
-    assert.match(
-      words,
-      /Login \(inferred\): user "payments_app", 2026-03-12T03:12:07\.140812Z, line 1/,
-    );
+    assert.match(words, /probably belongs to user "payments_app"/);
+    assert.match(words, /Login \(inferred\): 2026-03-12T03:12:07\.140812Z, line 1/);
   });
 
-  it('says of each event who sent the command', async () => {
+  it('says who sent the command on the opcode alone, before the links', async () => {
     const document = await opened('hover/who.hsmaudit', classic);
     const { words } = await hoverOn(document, 'Opcode : CN_DESTROY_OBJECT');
-    assert.match(words, /By payments\\?_app \\?\(inferred\\?\)/);
+    assert.match(words, /By payments_app \(inferred\)[^]*\[Documentation\][^\n]*$/);
+    assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x6')).words, /payments_app/);
   });
 
   it('lists the other events on a key', async () => {
@@ -288,7 +286,7 @@ describe('the hover in an audit log', () => {
     const text = auditText({ response: { code: 4711, verdict: 'error', text: 'NEW' } });
     const { words } = await hoverOn(await opened('hover/response.hsmaudit', text), 'HSM Error');
     assert.match(words, /The command failed/);
-    assert.match(words, /Code: 4711 \(0x1267\)/);
+    assert.match(words, /Code in client tools: 0x1267/);
   });
 
   it('reads lines that end as on Windows', async () => {
@@ -312,7 +310,7 @@ describe('the hover in an audit log', () => {
     const edit = new vscode.WorkspaceEdit();
     edit.insert(document.uri, new vscode.Position(0, 0), `${auditText({ sequence: 0x41 })}\n\n`);
     assert.equal(await vscode.workspace.applyEdit(edit), true);
-    assert.match((await hoverOn(document, 'Sequence No : 0x41')).words, /Ordinal: event 66/);
+    assert.match((await hoverOn(document, 'Sequence No : 0x41')).words, /event 66 since/);
     await vscode.commands.executeCommand('workbench.action.files.revert');
   });
 });

@@ -61,8 +61,7 @@ describe('an audit log in the editor', () => {
     await window().openFile('device.log');
     const hover = await window().hover('CN_LOGIN');
     assert.match(hover, /Opcode CN_LOGIN \(0xd\)/);
-    assert.match(hover, /Logs a user in to the HSM\./);
-    assert.match(hover, /Category: login/);
+    assert.match(hover, /User "\w+" logged in to this HSM\./);
     const link = window().page.locator('.monaco-hover a', { hasText: 'Documentation' });
     assert.match(
       (await link.getAttribute('data-href')) ?? '',
@@ -118,8 +117,8 @@ describe('an audit log in the editor', () => {
         await contents.locator('img, code, .codicon, h1, table, .katex, del').count(),
         0,
       );
-      // What the field is, and who sent the command.
-      assert.equal(await contents.locator('strong').count(), 2);
+      // The title.
+      assert.equal(await contents.locator('strong').count(), 1);
       const links = contents.locator('a[data-href], a[href]');
       assert.deepEqual(await links.allTextContents(), ['Documentation']);
       if (index === 0) await picture(window(), 'hover-hostile');

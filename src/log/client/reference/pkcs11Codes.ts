@@ -91,7 +91,7 @@ export const pkcs11Codes: readonly Pkcs11Code[] = table<Pkcs11Code>([
     'SESSION_READ_WRITE_SO_EXISTS',
     'No read-only session opens while the security officer is logged in.',
   ),
-  row(0xc0n, 'SIGNATURE_INVALID', 'The signature does not fit the data and the key.'),
+  row(0xc0n, 'SIGNATURE_INVALID', 'The signature does not match the data and the key.'),
   row(0xc1n, 'SIGNATURE_LEN_RANGE', 'The signature has an invalid length.'),
   row(0xd0n, 'TEMPLATE_INCOMPLETE', 'The template lacks an attribute that is required.'),
   row(0xd1n, 'TEMPLATE_INCONSISTENT', 'Attributes in the template conflict with each other.'),

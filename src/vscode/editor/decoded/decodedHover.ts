@@ -72,7 +72,7 @@ function copies(text: string): readonly Description[] {
       title: vscode.l10n.t('Same action: {0}', text),
       sentences: [
         vscode.l10n.t(
-          'Inferred, not logged: a client logs in to every HSM of a cluster, and a new key is extracted from one HSM and inserted into the others under the same handle. Matching events close in time are treated as one action.',
+          'Inferred, not logged: matching events that are close in time count as one action. A client logs in to every HSM, and copies each new key to the other HSMs.',
         ),
       ],
       facts: [],

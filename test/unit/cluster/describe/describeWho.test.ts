@@ -48,7 +48,7 @@ describe('who did it, in words', () => {
   it('says why nobody can be named', () => {
     assert.match(
       describing(written(), 'CN_CREATE_APPLIANCE_USER').sentences.join(' '),
-      /shows no login that the command belongs to/,
+      /has no login for the command/,
     );
     const both = [...(first ?? []).slice(0, 60), ...(second ?? []).slice(0, 60)];
     const mixed = written(
@@ -62,7 +62,7 @@ describe('who did it, in words', () => {
         .sort((one, other) => Number(one.usecs - other.usecs)),
     );
     const { title, sentences } = describing(mixed, 'CN_EXTRACT_MASKED_OBJECT_USER');
-    assert.equal(title, 'By: not known');
+    assert.equal(title, 'Sender not known');
     assert.match(sentences.join(' '), /cannot be determined: the log mixes several HSMs/);
   });
 });

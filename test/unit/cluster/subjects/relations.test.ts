@@ -229,7 +229,10 @@ describe('a session in a log that does not name its HSMs', () => {
       const row = written.indexOf(used);
       assert.equal(loginOfSession(events, row), undefined);
       assert.equal(sessionOf(events, row), undefined);
-      assert.match(describeSession(events, row).sentences.join(' '), /cannot be determined/);
+      assert.match(
+        describeSession({ number: 1n }, events, row).sentences.join(' '),
+        /cannot be determined/,
+      );
     });
   }
 
