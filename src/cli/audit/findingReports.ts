@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { formatAssumptions } from '../../cluster/findings/assumptions/assumptions';
 import { findingTotals, formatLevel, type Step } from '../../cluster/findings/finding';
 import { formatReview, frameOf } from '../../cluster/findings/incidentFrame';
 import { writtenReview, type Incident } from '../../cluster/findings/incidents';
@@ -55,6 +56,7 @@ export function findingsText(
     notTestedLines(verdict, style),
     [
       [...totals, ...(isWhole ? [] : [missingTotal(verdict.facts)])].join(' '),
+      formatAssumptions(verdict.assumptions),
       ...open.slice(0, 1).map(reviewHint),
       l10n.t('The whole report, with its evidence: --format html'),
     ],

@@ -2,16 +2,19 @@ import * as l10n from '@vscode/l10n';
 import type { CheckOptions } from '../../cluster/check/findings';
 import { formatInteger } from '../../log/text/quantities';
 import { systemClock } from '../../sources/clock';
-import { stringValue, type Command, exitCodes } from '../command';
+import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
 import type { FileResult } from '../../answers/input/inputNotes';
 import { InputProblems } from '../inputProblems';
 import { fileStreamOption, validateFiles, sampleOption } from '../inputOptions';
 import { namedLogs } from '../../answers/input/logFile';
 import { writeAll, type Io } from '../io';
-import { formatEventProgress, Progress, readingProgress, watching } from '../progress';
+import { formatEventProgress, Progress, readingProgress, watched, watching } from '../progress';
 import { whereInLogs, whereOption } from '../where/whereOption';
 import { reportJson, reportSarif, reportText } from './reports';
 import { checkOf, type Checked } from '../../answers/questions/check';
+import { shapesOf } from '../../answers/questions/shapes';
+import { readCluster } from '../record/readCluster';
+import { version } from '../version';
 import { listedAtOption, namesAhead } from '../listings';
 
 export const check: Command = {
@@ -29,6 +32,9 @@ export const check: Command = {
     filtered: {
       about: () => l10n.t('the files are the result of a filter or a query: gaps are expected'),
     },
+    shapes: {
+      about: () => l10n.t('describe how the events are written, without names, for a bug report'),
+    },
     where: whereOption,
     stream: fileStreamOption,
     'listed-at': listedAtOption,
@@ -45,8 +51,14 @@ export const check: Command = {
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   isGate: () => true,
-  validate: validateFiles,
+  validate(words) {
+    const other = ['format', 'where'].find((name) => words.values[name] !== undefined);
+    return words.values.shapes === true && other !== undefined
+      ? l10n.t('--shapes describes whole logs as text, so it does not go with --{0}.', other)
+      : validateFiles(words);
+  },
   async run(words, io) {
+    if (words.values.shapes === true) return printShapes(words, io);
     const options: CheckOptions = {
       partial: words.values.partial === true,
       filtered: words.values.filtered === true,
@@ -78,6 +90,15 @@ export const check: Command = {
     return complaints.exitCode;
   },
 };
+
+async function printShapes(words: CommandArgs, io: Io): Promise<number> {
+  const complaints = new InputProblems(io);
+  const cluster = await readCluster(words, io, complaints);
+  if (cluster === undefined) return exitCodes.failed;
+  await io.write(watched(shapesOf(cluster.set, version), l10n.t('Describing the events'), io));
+  complaints.end(false);
+  return complaints.exitCode;
+}
 
 type Parts = Iterable<string> | AsyncIterable<string>;
 

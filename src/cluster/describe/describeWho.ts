@@ -113,6 +113,10 @@ function whyUnknown(why: WhyUnknown): string {
       return l10n.t(
         'Events are missing since the last login on this connection: another user may have logged in.',
       );
+    case 'layout':
+      return l10n.t(
+        'In this log, session handles do not tie commands to logins, so no user is inferred.',
+      );
     case 'several-hsms':
       return l10n.t(
         'The user cannot be determined: the log mixes several HSMs or is incomplete, and does not say which HSM wrote which event. Open the log of each HSM separately.',

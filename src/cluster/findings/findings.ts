@@ -2,6 +2,8 @@ import type { Steps } from '../../log/slices';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { Place } from '../record/recordLog';
 import { tellActions } from './activityWords';
+import { assumptionsOf } from './assumptions/assumptions';
+import { withFailuresFolded } from './assumptions/folding';
 import { AuditContext } from './auditContext';
 import { detected } from './detection';
 import type { Search } from './detector';
@@ -58,7 +60,9 @@ export function* verdictInSteps(
   const history = yield* readHistory(facts);
   const observed = [...asked, ...observedInListings(facts)];
   const applies = ({ id, method }: Rule): boolean =>
-    method !== 'observation' || observed.some((one) => one.rules.includes(id));
+    method !== 'observation' ||
+    id === 'assumption-fails' ||
+    observed.some((one) => one.rules.includes(id));
   const rules = { ...given, rules: given.rules.filter(applies) };
   const context = yield* AuditContext.of(facts, history, rules, readAt);
   const notTested: NotTested[] = [];
@@ -87,14 +91,18 @@ export function* verdictInSteps(
     ...notesOn(context, differingCopies),
   ];
   const excuse = excuser(rules, facts, notes);
-  const all: MatchFinding[] = [];
-  const add = (match: Match): void => {
-    for (const [exception, rows] of groupedBy(match.rows, (row) => excuse(match, row)))
-      all.push(new MatchFinding(match, rows, exception));
-  };
+  const findingsOf = (match: Match): readonly MatchFinding[] =>
+    Array.from(
+      groupedBy(match.rows, (row) => excuse(match, row)),
+      ([exception, rows]) => new MatchFinding(match, rows, exception),
+    );
+  const each: MatchFinding[] = [];
+  const add = (match: Match): void => void each.push(...findingsOf(match));
   yield* visitInSteps(found, add, 256);
   yield* visitInSteps(yield* routineChanges(found, context), add, 256);
-  yield* visitInSteps(observedMatches(observed, rules.rules, facts, to, all), add, 256);
+  yield* visitInSteps(observedMatches(observed, rules.rules, facts, to, each), add, 256);
+  const assumptions = yield* assumptionsOf(context);
+  const all = withFailuresFolded(each, assumptions, context, findingsOf);
   const repeats = groupedBy(all, ({ match, exception }) =>
     exception ? undefined : match.repeatOf,
   );
@@ -124,6 +132,7 @@ export function* verdictInSteps(
     ...order,
     routine: routineOf(context),
     notTested,
+    assumptions,
     notes,
     differingCopies,
     facts,

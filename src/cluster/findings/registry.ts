@@ -6,6 +6,7 @@ import { fewHsms, hsmTurns } from './detectors/hsmChanges';
 import { gapsInLogs } from './detectors/missing';
 import { refusedLogins, slowRefusals } from './detectors/refusedLogins';
 import { silentHsms, stillSilentHsms } from './detectors/silentHsms';
+import { insertedKeys, unknownCommands } from './detectors/strangeCommands';
 import { returningAccounts } from './questions/back';
 import { differing } from './questions/differing';
 import { failing } from './questions/failing';
@@ -34,6 +35,8 @@ export const detectors: readonly Detector[] = [
   longLogins,
   failing,
   floods,
+  unknownCommands,
+  insertedKeys,
   newCommands,
   oddCommands,
   sessionKeys,

@@ -1,4 +1,5 @@
 import type { Place } from '../record/recordLog';
+import type { Assumption } from './assumptions/assumptions';
 import type { AuditContext } from './auditContext';
 import type { History } from './history';
 import { byLevel, isSerious, isOpen, type Finding } from './finding';
@@ -56,6 +57,7 @@ export interface Verdict {
   /** Work on persistent keys and users first. */
   readonly routine: readonly Routine[];
   readonly notTested: readonly NotTested[];
+  readonly assumptions: readonly Assumption[];
   /** What limits the verdict as a whole, in sentences. */
   readonly notes: readonly string[];
   /** Whether findings that were reported before are left out. */

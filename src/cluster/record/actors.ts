@@ -7,9 +7,9 @@ import type { Place } from './recordLog';
 
 /**
  * Why the sender is unknown: the service sent the command, there is no login, a gap follows the
- * login, or the log mixes several HSMs.
+ * login, the log mixes several HSMs, or its session handles are not laid out as assumed.
  */
-export type WhyUnknown = 'service' | 'no-login' | 'gap' | 'several-hsms';
+export type WhyUnknown = 'service' | 'no-login' | 'gap' | 'several-hsms' | 'layout';
 
 /** Who sent a command. */
 export type Actor =

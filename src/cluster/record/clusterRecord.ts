@@ -13,6 +13,7 @@ import { Replay, type ReplayScope } from './replay/replay';
 import { EventReader } from './replay/eventReader';
 import { StartReader } from './replay/startReader';
 import type { RecordTables } from './tables/recordTables';
+import type { SessionLayout } from './tables/sessionLayout';
 import type { UserLife } from './tables/users';
 import { connectionOf } from '../../log/event/sessionHandle';
 import { atOnce } from '../../log/slices';
@@ -121,13 +122,20 @@ export class ClusterRecord {
    * @param needsLogin false is faster, for callers that do not read `login`
    */
   by(log: number, row: number, needsLogin = true): Actor {
-    const { userIds, witnesses } = this.tables;
+    const { userIds, witnesses, layout } = this.tables;
     const { fields, start } = this.eventAt(log, row);
     const own = actorOf(fields, start, userIds, needsLogin);
+    if (layout.isOther && !fields.facts.isOfService)
+      return own.sure === 'recorded' ? { ...own, login: undefined } : withheld;
     if (own.name !== undefined || witnesses.size === 0) return own;
     const witness = witnesses.get(placeOf(log, row));
     const name = witness === undefined ? undefined : this.nameOnHsm(witness);
     return name === undefined ? own : { name, sure: 'inferred', login: undefined };
+  }
+
+  /** How well the session handles fit what inferred senders rest on. */
+  get layout(): SessionLayout {
+    return this.tables.layout;
   }
 
   /** The one spelling that the record uses for a user name, given in any case. */
@@ -253,6 +261,8 @@ export class ClusterRecord {
     return [];
   }
 }
+
+const withheld: Actor = { name: undefined, sure: 'unknown', why: 'layout' };
 
 function* replayOf(
   logs: readonly RecordLog[],

@@ -81,6 +81,7 @@ export function* areOfOneHsmInSteps(
   if (!(yield* allFit(table, rows, numbering))) return false;
   const { isWhole, isOnePartition } = numbering;
   if (isWhole && rows.length >= minConsecutive) return true;
+  if (numbering.takesTurns) return true;
   return (isWhole || isOnePartition) && (yield* allFit(table, rows, new Turns(isWhole)));
 }
 
@@ -93,7 +94,9 @@ export function* areAsNamed(
   rows: Uint32Array,
 ): Generator<undefined, boolean, undefined> {
   const numbering = new Numbering();
-  return (yield* allFit(table, rows, numbering)) && numbering.isOnePartition;
+  return (
+    (yield* allFit(table, rows, numbering)) && (numbering.isOnePartition || numbering.takesTurns)
+  );
 }
 
 /** Tests each event against those before it. */
@@ -128,20 +131,34 @@ function* allFit(
 class Numbering implements RowTest {
   /** Whether no number is left out between the first and the last. */
   isWhole = true;
-  /** Whether all session handles are of one partition. */
-  isOnePartition = true;
   private next = Infinity;
   private partition = 0;
+  /** How often the partition changes, and how often it does so from one number to the next. */
+  private changes = 0;
+  private turns = 0;
   /** Of the last event that has a time. */
   private number: ExactNumber | undefined;
   private latest = -Infinity;
 
+  /** Whether all session handles are of one partition. */
+  get isOnePartition(): boolean {
+    return this.changes === 0;
+  }
+
+  /** Whether partitions share one run of numbers, so that the first byte means something else. */
+  get takesTurns(): boolean {
+    return this.turns >= minConsecutive;
+  }
+
   fits({ table, row, sequence, session = 0, time }: EventReader): boolean {
     if (sequence > this.next) this.isWhole = false;
+    const partition = partitionOf(session) || this.partition;
+    if (this.partition !== 0 && partition !== this.partition) {
+      this.changes++;
+      if (sequence === this.next) this.turns++;
+    }
     this.next = sequence + 1;
-    const partition = partitionOf(session);
-    if (this.partition === 0) this.partition = partition;
-    else if (partition !== 0 && partition !== this.partition) this.isOnePartition = false;
+    this.partition = partition;
     if (Number.isNaN(time)) return true;
     const { number, latest } = this;
     this.number = sequence <= Number.MAX_SAFE_INTEGER ? sequence : table.exactSequence(row);

@@ -4,7 +4,14 @@ import { valueOf, visitLines, type FieldLine } from '../text/fieldLine';
 import { LinePlaces, type TextPlace } from '../text/linePlaces';
 import { announcer, withoutSecrets } from '../text/secrets';
 import type { Segment } from '../text/segments';
-import { parseDecimal, parseHex, parseNamed, parseResponse, parseTime } from '../text/values';
+import {
+  parseDecimal,
+  parseHandle,
+  parseHex,
+  parseNamed,
+  parseResponse,
+  parseTime,
+} from '../text/values';
 
 /**
  * Decodes an event into fields with exact positions. Never throws: anything unrecognised is kept as
@@ -84,7 +91,12 @@ function decodeField(text: string, line: FieldLine, value: string, places: LineP
   switch (line.label?.form) {
     case 'hex':
     case 'decimal': {
-      const number = line.label.form === 'hex' ? parseHex(value) : parseDecimal(value);
+      const number =
+        line.label.form === 'hex'
+          ? parseHex(value)
+          : id === 'numberOfUsers'
+            ? parseDecimal(value)
+            : parseHandle(value);
       return { id, label, labelSpan, value, valueSpan, form: 'number', number };
     }
     case 'named': {

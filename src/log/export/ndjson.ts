@@ -108,9 +108,9 @@ class AuditMembers implements Members {
       user,
       targetUser,
       keys: unlessEmpty({
-        private: this.printed('privateKey'),
-        public: this.printed('publicKey'),
-        key: this.printed('key'),
+        private: this.handle('privateKey'),
+        public: this.handle('publicKey'),
+        key: this.handle('key'),
       }),
     };
   }
@@ -126,6 +126,12 @@ class AuditMembers implements Members {
   private printed(id: FieldId): string | undefined {
     const field = this.field(id);
     return field?.form === 'number' && field.number !== undefined ? field.value : undefined;
+  }
+
+  /** A key handle in decimal, however it is printed. */
+  private handle(id: FieldId): string | undefined {
+    const printed = this.printed(id);
+    return printed?.startsWith('0x') === true ? BigInt(printed).toString() : printed;
   }
 
   private named(id: FieldId, codeOf: (code: bigint | undefined) => unknown): Named | undefined {

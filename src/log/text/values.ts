@@ -18,6 +18,11 @@ export function parseDecimal(value: string): bigint | undefined {
   return number <= maximum ? number : undefined;
 }
 
+/** A key handle. The known logs print it in decimal, and Client SDK 5 does so in hexadecimal. */
+export function parseHandle(value: string): bigint | undefined {
+  return parseDecimal(value) ?? parseHex(value);
+}
+
 /** Offsets are counted from the start of the value. */
 export interface NamedValue {
   readonly nameEnd: number;

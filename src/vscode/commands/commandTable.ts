@@ -24,6 +24,7 @@ import {
 import { chooseQueryRange, estimateQuery, queryInsights, runQuery } from './queries';
 import { addException } from './record/addException';
 import { addListing } from './record/addListing';
+import { copyShapes } from './record/copyShapes';
 import { compareTwoTimes, showClusterAt } from './record/showClusterAt';
 import { verify } from './record/verify';
 import { checkLogs } from './cluster/checkLogs';
@@ -99,6 +100,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   chooseQueryRange,
   compareTwoTimes,
   copyArn,
+  copyShapes,
   openInConsole,
   copyEventAsJson,
   copyEventAsLine,

@@ -182,6 +182,11 @@ describe('the audit of open logs', () => {
     assert.match(activeEditor().document.getText(), /^At 2026-03-02 08:05:00 UTC\n[^]*Users \(2\)/);
 
     await vscode.window.showTextDocument(first);
+    await executeCommand('cloudhsm.copyShapes');
+    assert.match(
+      await vscode.env.clipboard.readText(),
+      /^known-opcodes: holds[^]* User Name: <text>$/m,
+    );
     answer('showInputBox', () => '08:05 to 09:00');
     await executeCommand('cloudhsm.compareTwoTimes');
     const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;

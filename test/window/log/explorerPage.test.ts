@@ -475,6 +475,7 @@ describe("the explorer's page in a browser of its own", () => {
       })),
       notTested: list((reason) => ({ titles: [reason], reason, isWarning: true })),
       lookedFor: list((text) => text),
+      assumptions: '',
     };
     const notes = list((_, words) => ({ words, isWarning: true })).items;
     const message: ToFindings = { words: findingsWords(), findings: { notes, verdict } };

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { formatAssumptions } from '../../../cluster/findings/assumptions/assumptions';
 import type { Finding } from '../../../cluster/findings/finding';
 import { ruleText } from '../../../cluster/findings/match';
 import { latestChanges, silentRules } from '../../../cluster/findings/summaries';
@@ -90,6 +91,7 @@ export class FindingsModel {
           more: undefined,
         },
         lookedFor: { total: count.rules(lookedFor.length), items: lookedFor, more: undefined },
+        assumptions: formatAssumptions(verdict.assumptions),
       },
     };
   }

@@ -92,6 +92,8 @@ export interface ShownVerdict {
   readonly notTested: Listed<ShownUntested>;
   /** The titles of the rules that found nothing. */
   readonly lookedFor: Listed<string>;
+  /** One sentence on how the log bears out what the audit assumes. */
+  readonly assumptions: string;
 }
 
 export interface ShownFindings {

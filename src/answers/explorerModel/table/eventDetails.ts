@@ -158,6 +158,9 @@ function actorWords(
       service: undefined,
       'no-login': undefined, // usually the HSM's own command
       gap: l10n.t('The user is unknown: a login may be among the missing events.'),
+      layout: l10n.t(
+        'The user is unknown: in this log, session handles do not tie commands to logins.',
+      ),
       'several-hsms': l10n.t(
         'The user is unknown: the log mixes events from several HSMs without naming them.',
       ),

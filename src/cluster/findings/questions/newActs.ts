@@ -2,19 +2,18 @@
 import * as l10n from '@vscode/l10n';
 import { atOnce, type Steps } from '../../../log/slices';
 import { formatInteger } from '../../../log/text/quantities';
-import { commandOf } from '../../record/commands';
 import { formatSenders, verbOf } from '../actionWords';
 import type { Activity, Range } from '../activity';
 import { formatActivity, formatSubject, tellActions, tellActs, tellClause } from '../activityWords';
 import type { AuditContext } from '../auditContext';
 import type { Detector, Facts } from '../detector';
 import { formatTimes } from '../names';
-import { settled } from '../recordFacts';
 import { formatRate } from '../rates';
 import { day, daysOf, eachInSteps, endOf, groupedBy, isMost, median, startOf } from '../series';
 import { isOnOwnNewKeys, keyRules, ruleOf } from '../stakes';
 import type { ActionRow } from '../tables/actionTable';
 import { isAlwaysTold } from '../detectors/changesOfControl';
+import { isStrange } from '../detectors/strangeCommands';
 import { failureGuidance, tellFailures } from './failing';
 import { formatRarity } from './rarity';
 
@@ -179,11 +178,9 @@ export const newCommands: Detector<NewAct> = {
       const isAsked =
         verb === 'fail'
           ? first.to < failedCommands && isRefusedControl(activity.rowAt(0))
-          : verb === 'run' ||
+          : (verb === 'run' && !isStrange(activity)) ||
             (object === 'session keys' && (verb === 'export' || verb === 'import'));
       if (!isAsked || (context.isEarly(tally.first) && context.isRoutine(times))) continue;
-      if (commandOf({ opcode: activity.detail }) === 'insert-key' && mayBeCopies(activity, context))
-        continue;
       const alsoExcusedBy = verb === 'fail' ? 'failed-commands' : 'session-keys';
       // People try things on their own keys.
       const isFew = verb === 'fail' && first.to === 1 && activity.rowAt(0).handles.length > 0;
@@ -217,15 +214,6 @@ export const newCommands: Detector<NewAct> = {
         );
   },
 };
-
-/** Whether keys that were inserted without an extraction may come from an HSM whose log lacks it. */
-function mayBeCopies(activity: Activity, { facts, activities }: AuditContext): boolean {
-  const { first } = activity.tally;
-  return (
-    !facts.isComplete(first - settled, first) ||
-    activities.some((one) => one !== activity && one.kind === activity.kind)
-  );
-}
 
 /** The keys of a subject that has long made only session keys, once they begin to reach the other HSMs. */
 function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {

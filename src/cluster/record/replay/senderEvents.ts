@@ -41,6 +41,12 @@ export class SenderEvents {
     if (!changesLogin && !facts.isExecutedOnce && !this.followsSessions) return;
     const connection = this.tables.connectionOf(event);
     if (connection === undefined) return;
+    this.tables.layout.read(
+      command,
+      changesLogin ? event.fields.user : undefined,
+      connection,
+      event.time,
+    );
     if (changesLogin) this.onConnection(event, connection);
     else if (facts.isExecutedOnce) connection.worked = connection.last;
     if (this.followsSessions) this.onSession(event, connection);

@@ -15,6 +15,8 @@ export class Connection {
   free = -1;
   /** Who last logged in on it, until it logs out here or is reused. */
   user: string | undefined;
+  /** The sequence number of its last login or logout. */
+  changed = -1;
   /** The latest HSM login that has run a command which no other HSM records. */
   worked = none;
   /** The latest HSM login that was ended because it may be the copy of a twin that logged out. */

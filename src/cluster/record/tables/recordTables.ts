@@ -10,6 +10,7 @@ import type { HsmLoginColumns } from './loginColumns';
 import { Logins } from './logins';
 import type { Change } from './presence';
 import type { Place } from '../recordLog';
+import { SessionLayout } from './sessionLayout';
 import { UserNames } from './userNames';
 import { Users } from './users';
 
@@ -28,6 +29,7 @@ export class RecordTables {
    */
   readonly witnesses = new Map<Place, Place>();
   readonly userIds = new UserIds();
+  readonly layout = new SessionLayout();
   readonly gaps: Gap[] = [];
   /** The commands that set how many approvals are needed. */
   readonly quorums: Change[] = [];

@@ -4,6 +4,7 @@ import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import { differs } from '../../checkpoints/checkpointTest';
 import { rangeRuns } from '../../checkpoints/ranges';
+import { formatAssumptions } from '../../findings/assumptions/assumptions';
 import { day, distinct } from '../../findings/series';
 import { type Hsm, missingEvents } from '../../record/tables/hsms';
 import { hsmsOf } from '../periodFacts';
@@ -24,7 +25,7 @@ export function eventsInPeriod({ facts, eventCounts }: DocumentFacts): number {
 }
 
 export function completenessSection(known: DocumentFacts): Section {
-  const { facts, checkpoint } = known;
+  const { facts, checkpoint, verdict } = known;
   const hsms = hsmsOf(facts);
   const events = eventCount(eventsInPeriod(known));
   const from = counted(hsms.length, l10n.t('{0} from 1 HSM', events), (all) =>
@@ -46,6 +47,8 @@ export function completenessSection(known: DocumentFacts): Section {
     l10n.t(
       'The log records logins and the management of users and keys. It does not record signing, encryption or client addresses.',
     ),
+    formatAssumptions(verdict.assumptions),
+    l10n.t('What is inferred has not been tried on a live cluster.'),
   ];
   return {
     title: l10n.t('Completeness'),

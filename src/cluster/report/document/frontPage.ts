@@ -1,11 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
+import { isUnknownOpcode } from '../../findings/assumptions/measures';
 import { isSerious } from '../../findings/finding';
-import { formatLength } from '../../findings/names';
+import { formatLength, formatNames } from '../../findings/names';
 import type { Routine } from '../../findings/routine';
 import { rankOf } from '../../findings/rule';
-import { day } from '../../findings/series';
+import { day, distinct } from '../../findings/series';
 import type { Life } from '../../record/tables/presence';
 import { routineInPeriod } from './activity';
 import { completenessSection, eventsInPeriod, hsmLines } from './completeness';
@@ -40,6 +41,7 @@ export function frontPage(known: DocumentFacts): FrontPage {
     logSentence(known),
     inventorySentence(known),
     routineSentence(known),
+    ...unknownCommands(known),
   ];
   return {
     scope: [
@@ -198,6 +200,19 @@ function routineSentence({ verdict }: DocumentFacts): Text {
       : l10n.t('The rest is mostly routine, with {0}:', changes),
     `${listed(told)}.`,
   );
+}
+
+function unknownCommands({ verdict }: DocumentFacts): readonly Text[] {
+  const all = verdict.context.activities
+    .filter(({ verb, detail = '' }) => verb === 'run' && isUnknownOpcode(detail))
+    .map(({ detail, tally }) => ({ detail, count: tally.between(verdict.from, verdict.to) }))
+    .filter(({ count }) => count > 0);
+  if (all.length === 0) return [];
+  const count = all.reduce((sum, one) => sum + one.count, 0);
+  const lead = counted(count, l10n.t('1 command is not in AWS’s reference:'), (many) =>
+    l10n.t('{0} commands are not in AWS’s reference:', many),
+  );
+  return [statement(lead, `${formatNames(distinct(all.map(({ detail }) => detail)))}.`)];
 }
 
 /** A user's exports say more than its other work on keys, and that more than its logins. */

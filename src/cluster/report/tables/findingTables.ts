@@ -17,6 +17,7 @@ export function findingTables(known: TableFacts): readonly ReportTable[] {
     ...(others.length === 0 ? [] : [findingTable(known, others)]),
     routineTable(known),
     notTestedTable(known),
+    assumptionTable(known),
     ...(rules.exceptions.length === 0
       ? []
       : [exceptionTable(known, excepted), findingTable(known, excepted)]),
@@ -150,6 +151,23 @@ function notTestedTable({ verdict }: TableFacts): ReportTable {
       title: l10n.t(rule.title),
       cause,
       reason,
+    })),
+  };
+}
+
+function assumptionTable({ verdict }: TableFacts): ReportTable {
+  return {
+    name: 'assumptions',
+    columns: forms('id', 'claim', 'result', 'occasions', 'held', 'missedDays', 'unit'),
+    added: 'all',
+    rows: verdict.assumptions.map(({ id, claim, result, occasions, held, missedDays, unit }) => ({
+      id,
+      claim,
+      result,
+      occasions,
+      held,
+      missedDays,
+      unit,
     })),
   };
 }

@@ -34,6 +34,7 @@ export function quietSections(drawing: Drawing, verdict: ShownVerdict): readonly
     ]),
     ...section('notTested', () => [untestedList(notTested)]),
     ...lookedFor(drawing, verdict),
+    element('p', { class: 'help assumptions' }, verdict.assumptions),
   ];
 }
 

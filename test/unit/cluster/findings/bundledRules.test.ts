@@ -100,6 +100,14 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
     },
     /^medium: signing_app exported a session key, wrapped with key 77\.$/,
   ],
+  'unknown-command': [
+    (cluster) => command(cluster, { ...opcodes.deleteUser, name: 'CN_SET_SOME_POLICY' }, 0),
+    /^medium: Someone ran CN_SET_SOME_POLICY once\.$/,
+  ],
+  'key-inserted': [
+    (cluster) => command(cluster, opcodes.insertMaskedObject, 9227),
+    /^medium: Someone inserted key 9227 from outside these HSMs\.$/,
+  ],
   'masked-copy-out': [
     (cluster) => {
       const [key = 0] = makeKeys(cluster, 1);

@@ -59,6 +59,17 @@ for (const [what, recipes, planted, least] of sets) {
       assert.equal(result.wrongNames, 0);
     });
 
+    it('finds no assumption to fail', () => {
+      const all = audits.flatMap(({ verdict }) => verdict.assumptions);
+      assert.deepEqual(
+        all.filter(({ result }) => result === 'fails'),
+        [],
+      );
+      assert.ok(
+        new Set(all.filter(({ result }) => result === 'holds').map(({ id }) => id)).size >= 9,
+      );
+    });
+
     it('gives the stored verdicts', () => {
       for (const { name, verdict } of audits) assertStoredVerdict(name, verdict);
     });

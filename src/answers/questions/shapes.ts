@@ -1,0 +1,95 @@
+/** Describes how a log is written, without anything that it says: for a bug report. */
+import * as l10n from '@vscode/l10n';
+import { formatCounts } from '../../cluster/findings/assumptions/assumptions';
+import { defaultRules } from '../../cluster/findings/rule';
+import { distinct, eachInSteps } from '../../cluster/findings/series';
+import type { AuditField, LogEvent } from '../../log/event/auditEvent';
+import { commandTypeByName } from '../../log/reference/commandTypes';
+import { logTypeByName } from '../../log/reference/logTypes';
+import { opcodeByName } from '../../log/reference/opcodes';
+import { responseByCode, responseByText } from '../../log/reference/responses';
+import { userTypeByName } from '../../log/reference/userTypes';
+import type { Steps } from '../../log/slices';
+import type { ShapeFacts } from '../../log/scan/shape';
+import { formatInteger } from '../../log/text/quantities';
+import type { LogSet } from '../logSet';
+import { verdictOf } from './audit';
+
+/** The most shapes that are listed. A damaged log has many. */
+const maxShapes = 200;
+
+const lookups = [opcodeByName, commandTypeByName, logTypeByName, userTypeByName];
+
+/** Has no name, handle, id or time from the logs. @param version of the product */
+export function* shapesOf(set: LogSet, version: string): Steps<string> {
+  const { assumptions } = yield* verdictOf(set, defaultRules.rules);
+  const names = new Set<string | undefined>();
+  const examples: { readonly event: LogEvent; count: number }[] = [];
+  for (const { log } of set.logs) {
+    const byFacts = new Map<ShapeFacts | undefined, (typeof examples)[number]>();
+    yield* eachInSteps(log.length, (row) => {
+      const facts = log.table.facts(row);
+      names.add(log.table.user(row)).add(log.table.targetUser(row));
+      const known = byFacts.get(facts);
+      if (known !== undefined) return void known.count++;
+      const example = { event: log.eventAlone(row), count: 1 };
+      byFacts.set(facts, example);
+      examples.push(example);
+    });
+  }
+  const users = distinct(names).map((name) => name.toLowerCase());
+  const counts = new Map<string, number>();
+  for (const { event, count } of examples) {
+    const shape = linesOf(event, users).join('\n  ');
+    counts.set(shape, (counts.get(shape) ?? 0) + count);
+  }
+  const shapes = [...counts].sort(([, one], [, other]) => other - one);
+  const more = shapes.length - maxShapes;
+  const blocks = [
+    `cloudhsm-logs ${version}`,
+    assumptions.map((one) => `${one.id}: ${one.result}, ${formatCounts(one)}`).join('\n'),
+    ...shapes
+      .slice(0, maxShapes)
+      .map(([shape, count]) => `${l10n.t('Events: {0}', formatInteger(count))}\n  ${shape}`),
+    ...(more > 0 ? [l10n.t('Further shapes: {0}', formatInteger(more))] : []),
+  ];
+  return `${blocks.join('\n\n')}\n`;
+}
+
+function linesOf(event: LogEvent, users: readonly string[]): readonly string[] {
+  /** Words of the firmware are shown, unless they could be or contain someone's name. */
+  const safe = (text: string, form: RegExp): string =>
+    form.test(text) && !users.some((user) => user !== '' && text.toLowerCase().includes(user))
+      ? text
+      : '<text>';
+  const label = ({ id, label: text }: Pick<AuditField, 'label'> & { id: string }): string =>
+    id === 'unknown' ? safe(text, /^[A-Za-z][A-Za-z /()_]{0,40}$/) : text;
+  if (event.kind === 'certificate')
+    return event.fields.map((field) => `${label(field)}: <${kindOf(field.value)}>`);
+  const valueOf = (field: AuditField): string => {
+    if (field.form === 'time') return field.usecs === undefined ? '<time>' : '<time, usecs>';
+    if (field.form === 'named') {
+      const name = lookups.some((byName) => byName(field.name))
+        ? field.name
+        : safe(field.name, /^[A-Z][A-Z0-9]*_\w+$/);
+      const code = /\((?:0x[\da-f]{1,4}|\d{1,4})\)$/i.exec(field.value)?.[0];
+      return distinct([name, name === '<text>' ? undefined : code]).join(' ');
+    }
+    if (field.form !== 'response') return `<${kindOf(field.value)}>`;
+    const { code, text } = field;
+    const known = (code === undefined ? undefined : responseByCode(code)) ?? responseByText(text);
+    const number = code !== undefined && code < 1000n ? String(code) : '<number>';
+    return `${number} ${known?.name ?? safe(text, /^RET_[A-Z_]+$/)}`;
+  };
+  return [
+    ...event.fields.map((field) => `${label(field)}: ${valueOf(field)}`),
+    ...event.unparsed.slice(0, 1).map(() => '<text without a label>'),
+  ];
+}
+
+function kindOf(value: string): string {
+  if (value === '') return 'empty';
+  if (/^\d+$/.test(value)) return 'decimal';
+  if (/^0x[\da-f]+$/i.test(value)) return 'hexadecimal';
+  return /^(?=.*\d)[\da-f]+$/i.test(value) ? 'hexadecimal without 0x' : 'text';
+}

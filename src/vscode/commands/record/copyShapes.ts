@@ -1,0 +1,18 @@
+import * as vscode from 'vscode';
+import { shapesOf } from '../../../answers/questions/shapes';
+import { hostSlicing, inSlices } from '../../../log/slices';
+import type { CommandFactory } from '../context';
+import { withCancellableProgress } from '../progress';
+import { shownRecord } from './shownRecord';
+
+/** Copies what `check --shapes` prints. */
+export const copyShapes: CommandFactory = (context) => async () => {
+  const { set } = await shownRecord(context);
+  const text = await withCancellableProgress(vscode.l10n.t('Reading the logs'), (signal) =>
+    inSlices(shapesOf(set, context.version), hostSlicing, signal),
+  );
+  await vscode.env.clipboard.writeText(text);
+  void vscode.window.showInformationMessage(
+    vscode.l10n.t('Copied the shapes of the events. They have no name, handle, id or time.'),
+  );
+};
