@@ -81,7 +81,7 @@ function printedFacts(
   record: ClusterRecord,
   place: number,
 ): Pick<EvidenceEvent, 'time' | 'hsm' | 'rebootCounter' | 'sequence'> {
-  const log = record.logs[logOf(place)];
+  const log = record.printedLogs[logOf(place)];
   const row = rowOf(place);
   const time = log?.table.time(row) ?? NaN;
   return {

@@ -3,6 +3,7 @@ import { borrowedAccounts, deletedUserLogins, shortLivedUsers } from './detector
 import { changesOfControl } from './detectors/changesOfControl';
 import { exportsAfterRefusals } from './detectors/exportsAfterRefusals';
 import { fewHsms, hsmTurns } from './detectors/hsmChanges';
+import { jumpingClocks } from './detectors/jumpingClocks';
 import { gapsInLogs } from './detectors/missing';
 import { refusedLogins, slowRefusals } from './detectors/refusedLogins';
 import { silentHsms, stillSilentHsms } from './detectors/silentHsms';
@@ -48,5 +49,6 @@ export const detectors: readonly Detector[] = [
   silentHsms,
   stillSilentHsms,
   hsmTurns,
+  jumpingClocks,
   fewHsms,
 ];

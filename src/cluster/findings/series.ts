@@ -121,11 +121,6 @@ export function longestPause(times: ArrayLike<number>): number {
   return longest;
 }
 
-/** The middle value, or the lower of the two; 0 if there is none. */
-export function median(values: ArrayLike<number>): number {
-  return Float64Array.from(values).sort()[(values.length - 1) >> 1] ?? 0;
-}
-
 /** Whether a part is more than half of the whole. */
 export function isMost(part: number, whole: number): boolean {
   return 2 * part > whole;

@@ -67,10 +67,15 @@ export class ClusterRecord {
 
   /** The same record with one more listing. */
   withListing(listing: NamedListing): ClusterRecord {
-    return new ClusterRecord(this.logs, this.replay, [...this.listings, listing]);
+    return new ClusterRecord(this.printedLogs, this.replay, [...this.listings, listing]);
   }
 
   /** The logs, with generated names for unnamed HSMs that can be distinguished. */
+  get printedLogs(): readonly RecordLog[] {
+    return this.replay.printedLogs;
+  }
+
+  /** The same, with the times that the record goes by: see `ClockJump`. */
   get logs(): readonly RecordLog[] {
     return this.replay.logs;
   }

@@ -30,12 +30,12 @@ function rowOf(turn: Turn, { name: hsm }: Hsm, last = turn.time): TurnRow {
 }
 
 export const hsmTurns: Detector<Turns> = {
-  rules: ['hsm-restarted', 'clock-jumped', 'hsm-restored'],
+  rules: ['hsm-restarted', 'hsm-restored'],
   needs: ['separate HSMs'],
   isCircumstantial: true,
   *find(context) {
     const { facts, thresholds } = context;
-    const { occasionPause, clockJump } = thresholds;
+    const { occasionPause } = thresholds;
     const isBrief = ({ first, ended = Infinity }: Hsm): boolean =>
       ended < facts.to && ended - first < thresholds.shortLife;
     const brief = facts.record.hsms.filter(isBrief).map(({ first }) => first);
@@ -61,16 +61,6 @@ export const hsmTurns: Detector<Turns> = {
           rows,
           lowered: [!isCut && rows.every(isJoining) && 'new-hsm'],
         };
-      for (const rows of occasions('setback', (turn) => setbackOf(turn) >= clockJump)) {
-        const measured = rows.reduce((most, { turn }) => Math.max(most, setbackOf(turn)), 0);
-        yield {
-          ...about,
-          rule: 'clock-jumped',
-          rows,
-          size: measured,
-          measure: { unit: 'µs', measured, limit: clockJump },
-        };
-      }
       for (const rows of occasions('restore', ({ time }) => !context.isSetUp(time))) {
         if (!rows.every(isJoining)) yield { ...about, rule: 'hsm-restored', rows };
         else {
@@ -98,17 +88,10 @@ export const hsmTurns: Detector<Turns> = {
       );
     if (isJoining === true)
       return tellClause(l10n.t('{0} joined the cluster, restored from a backup', name));
-    const most = formatLength(
-      rows.reduce((length, { turn }) => Math.max(length, setbackOf(turn)), 0),
-    );
     const clause =
       rule === 'hsm-restarted'
         ? l10n.t('{0} restarted', name)
-        : rule === 'hsm-restored'
-          ? l10n.t('{0} was restored from a backup', name)
-          : rows.length === 1
-            ? l10n.t('The clock of {0} went back by {1}', name, most)
-            : l10n.t('The clock of {0} went back by up to {1},', name, most);
+        : l10n.t('{0} was restored from a backup', name);
     if (rows.length === 1) return tellClause(clause);
     return tellClause(
       l10n.t('{0} {1} in {2}', clause, formatTimes(rows.length), formatLength(lengthOf(rows))),
@@ -121,11 +104,6 @@ export const hsmTurns: Detector<Turns> = {
       : undefined;
   },
 };
-
-/** In µs. */
-function setbackOf({ before, time }: Turn): number {
-  return (before?.time ?? time) - time;
-}
 
 interface Shortage extends Facts<TurnRow> {
   readonly hsm: string;

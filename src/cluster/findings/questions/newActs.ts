@@ -1,4 +1,5 @@
 /** Is it new for its subject, or too rare to be routine? */
+import { median } from '../../../log/ordering/median';
 import * as l10n from '@vscode/l10n';
 import { atOnce, type Steps } from '../../../log/slices';
 import { formatInteger } from '../../../log/text/quantities';
@@ -11,7 +12,7 @@ import type { Detector, Facts } from '../detector';
 import { formatTimes } from '../names';
 import { settled } from '../recordFacts';
 import { formatRate } from '../rates';
-import { day, daysOf, eachInSteps, endOf, groupedBy, isMost, median, startOf } from '../series';
+import { day, daysOf, eachInSteps, endOf, groupedBy, isMost, startOf } from '../series';
 import { isOnOwnNewKeys, keyRules, ruleOf } from '../stakes';
 import type { ActionRow } from '../tables/actionTable';
 import { isAlwaysTold } from '../detectors/changesOfControl';

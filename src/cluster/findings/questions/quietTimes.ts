@@ -1,9 +1,10 @@
 /** The harmless reasons for a silence. */
+import { median } from '../../../log/ordering/median';
 import type { Steps } from '../../../log/slices';
 import type { Activity, Subject } from '../activity';
 import type { AuditContext } from '../auditContext';
 import { silencesOf } from '../detectors/silentHsms';
-import { day, dayOf, endOf, median, startOf, week } from '../series';
+import { day, dayOf, endOf, startOf, week } from '../series';
 import { overdueAfter, usualWork, type Stretch } from './usualWork';
 
 /** When the account that had the name at a time was deleted, Unix µs; Infinity if it was not. */

@@ -1,7 +1,8 @@
+import { median } from '../../../log/ordering/median';
 import { firstAtLeast } from '../../../log/ordering/binarySearch';
 import type { Activity } from '../activity';
 import type { Thresholds } from '../rule';
-import { day, groupedBy, median, week } from '../series';
+import { day, groupedBy, week } from '../series';
 
 /** A stretch of time, in Unix µs. */
 export interface Stretch {

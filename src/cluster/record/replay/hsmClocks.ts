@@ -1,24 +1,23 @@
+import { median } from '../../../log/ordering/median';
 import type { RecordLog } from '../recordLog';
+import { minMatches, tolerance } from './offsetChanges';
 import { startId, type StartEvents } from './startEvents';
 import { StartLogins } from './startLogins';
 
 /* Times are in µs. */
 
 /** The largest difference between two clocks that is looked for. */
-const maxOffset = 300_000_000;
+export const maxOffset = 300_000_000;
 /** The largest that is believed when fewer than `minMatches` logins show it. */
 const maxWeakOffset = 5_000_000;
-const minMatches = 3;
 /** Another HSM usually records a login after `usualDelay`, and hardly ever after `longDelay`. */
 const usualDelay = 40_000;
 const longDelay = 500_000;
-/** The differences between logins and their copies mostly lie within a span of this width. */
-const spread = 200_000;
 
 /** These bound the work for one HSM, however long its log is. */
 const maxSamples = 96;
 const maxNeighbours = 48;
-const maxPeers = 32;
+export const maxPeers = 32;
 
 /** A login, and a login of the same user on another HSM that may be the same one. */
 interface Pair {
@@ -31,7 +30,7 @@ interface Pair {
 /** Estimates how far each HSM's clock is ahead, from the logins that several HSMs record. */
 export class HsmClocks {
   /** By `startId`. */
-  private readonly logins = new Map<string, StartLogins>();
+  readonly logins = new Map<string, StartLogins>();
   private readonly offsets = new Map<string, number>();
   /** The number of logins that the last estimate rests on. */
   private estimatedFrom = 0;
@@ -53,7 +52,7 @@ export class HsmClocks {
     for (const { hsm, rebootCounter, rows, isOneHsm } of starts) {
       if (!isOneHsm) continue;
       const id = startId(hsm, rebootCounter);
-      const logins = this.logins.get(id) ?? new StartLogins(hsm);
+      const logins = this.logins.get(id) ?? new StartLogins(hsm, rebootCounter);
       this.logins.set(id, logins);
       yield* logins.read(rows, logs);
     }
@@ -115,9 +114,11 @@ function offsetBetween(own: StartLogins, other: StartLogins): number | undefined
   }));
   const isWeak = Math.abs(centre) > maxWeakOffset || ends.some((end) => end.isHere && end.isThere);
   if (matches < minMatches && isWeak) return undefined;
-  const least = median(ends.filter(({ isHere, isThere }) => isHere && !isThere));
-  const most = median(ends.filter(({ isHere, isThere }) => isThere && !isHere));
-  return offsetWithin(least, most, centre);
+  const typical = (isOwn: boolean): number | undefined => {
+    const some = ends.filter(({ isHere, isThere }) => isHere === isOwn && isThere !== isOwn);
+    return some.length === 0 ? undefined : median(some.map(({ difference }) => difference));
+  };
+  return offsetWithin(typical(true), typical(false), centre);
 }
 
 /**
@@ -158,15 +159,11 @@ function commonDifference(pairs: readonly Pair[]): number | undefined {
   const sorted = Float64Array.from(pairs, ({ difference }) => difference).sort();
   let end = 0;
   const spans = Array.from(sorted, (difference, from) => {
-    while ((sorted[end] ?? Infinity) <= difference + spread) end++;
+    while ((sorted[end] ?? Infinity) <= difference + tolerance.usual) end++;
     return { count: end - from, middle: sorted[(from + end - 1) >> 1] ?? 0 };
   });
   const most = spans.reduce((high, { count }) => Math.max(high, count), 0);
   return spans
     .filter(({ count }) => count >= 0.8 * most)
     .sort((one, other) => Math.abs(one.middle) - Math.abs(other.middle))[0]?.middle;
-}
-
-function median(pairs: readonly Pick<Pair, 'difference'>[]): number | undefined {
-  return Float64Array.from(pairs, ({ difference }) => difference).sort()[pairs.length >> 1];
 }

@@ -11,19 +11,21 @@ const rowsPerStep = 32_768;
 /** How many events after a login its end is looked for. */
 const maxLookAhead = 256;
 
-/** The successful logins of one start of an HSM, in time order. A login is its index. */
+/** The successful logins of one start of an HSM, in the order of its log. A login is its index. */
 export class StartLogins {
   /** Unix µs, by the HSM's own clock. */
   readonly times = new NumberList();
-  private readonly places = new NumberList();
+  readonly places = new NumberList();
   /** All events in the order written, which need not be that of the file, and each login's run. */
   private readonly rows = new RowRuns();
   private readonly runs = new NumberList();
   private readonly fields = new EventReader();
   private logs: readonly RecordLog[] = [];
-  private latest = -Infinity;
 
-  constructor(readonly hsm: string) {}
+  constructor(
+    readonly hsm: string,
+    readonly rebootCounter: bigint | undefined,
+  ) {}
 
   get length(): number {
     return this.times.length;
@@ -52,8 +54,8 @@ export class StartLogins {
       fields.moveTo(table, row);
       const { command, ended } = fields.facts;
       if (command !== 'login' || ended !== OutcomeCode.success) continue;
-      if (!(fields.time >= this.latest)) continue;
-      this.times.add((this.latest = fields.time));
+      if (Number.isNaN(fields.time)) continue;
+      this.times.add(fields.time);
       this.places.add(placeOf(log, row));
       this.runs.add(this.rows.logs.length - 1);
     }
