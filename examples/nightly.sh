@@ -123,7 +123,7 @@ write_checkpoint() {
     fail 2 "No checkpoint of $group was written."
     return
   fi
-  [ "$code" -eq 0 ] || fail 1 "The checkpoint of $group was written, but the log has faults."
+  [ "$code" -eq 0 ] || fail 1 "The checkpoint of $group was written, but the log or its retention has faults."
   keep "$output" checkpoint.json
   echo "The new checkpoint: $output"
 }

@@ -24,6 +24,7 @@ export interface NamedLog {
   readonly isPart?: boolean;
   /** For a log that was fetched from AWS up to the present: when, Unix ms. */
   readonly readAt?: number | undefined;
+  readonly expired?: ClusterLog['expired'];
   /** The file, pipe or log group that it was read from. */
   readonly input?: LogInput;
   /** For a log extracted from JSON or CSV: an event's offset there, in UTF-16 code units. */
@@ -94,7 +95,12 @@ export function placeIn({ log: { table }, placeOf, isOnDisk }: NamedLog, row: nu
 /** Adapts a log as input for a record. */
 export function clusterLog(log: NamedLog, number: number): ClusterLog {
   const [cluster = log.cluster] = log.clusters ?? [];
-  return { table: log.log.table, name: logName(log) ?? `#${number}`, cluster };
+  return {
+    table: log.log.table,
+    name: logName(log) ?? `#${number}`,
+    cluster,
+    ...(log.expired && { expired: log.expired }),
+  };
 }
 
 /** Users and key handles are only meaningful within one cluster. */

@@ -18,12 +18,14 @@ export interface Cluster {
   readonly arn: string | undefined;
   /** Omitted if unlimited or unknown. */
   readonly retentionDays?: number;
+  /** The account-level policy that overrides the log group's own retention. Untrusted. */
+  readonly retentionPolicy?: string;
   /** Compressed size, if known. */
   readonly storedBytes?: number;
 }
 
 /** How a log group keeps its events. */
-export interface GroupSettings {
+export interface GroupSettings extends Pick<Cluster, 'retentionPolicy'> {
   /** Undefined if events never expire. */
   readonly retentionDays: number | undefined;
   readonly hasDeletionProtection: boolean;

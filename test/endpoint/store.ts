@@ -21,6 +21,7 @@ export interface LogGroup {
   storedBytes: number;
   /** Undefined means never expire. */
   retentionInDays: number | undefined;
+  retentionPolicyName?: string;
   deletionProtectionEnabled?: boolean;
   /** The owner, if it is a linked account that the endpoint monitors. */
   accountId: string | undefined;

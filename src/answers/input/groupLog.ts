@@ -1,10 +1,11 @@
 import * as l10n from '@vscode/l10n';
+import type { Retention } from '../../cluster/checkpoints/retention';
 import { FetchedRange } from '../../sources/fetch/fetchedRange';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import { type Cluster, type LogSource, streamsSince } from '../../sources/logSource';
 import { allTime } from '../../sources/timeRange';
-import type { ExpiringLog, Retention } from '../questions/filedLogs';
+import type { ExpiringLog } from '../questions/filedLogs';
 import { fetchedBatch } from './fetchedBatch';
 import { DamagedFile } from './inputErrors';
 
@@ -31,16 +32,16 @@ export function uncachedGroup(
   };
 }
 
-/** Undefined if events never expire, or if that is unknown, which it tells. */
+/** Undefined if it is unknown. A failed call is told. */
 export async function groupRetention(
   source: LogSource,
   cluster: Cluster,
   tell: (sentence: string) => void,
 ): Promise<Retention | undefined> {
   try {
-    const days = (await source.settings?.(cluster))?.retentionDays;
-    if (days === undefined) return undefined;
-    return { days, before: Date.now() + (source.clockAhead ?? 0) - days * 86_400_000 };
+    const settings = await source.settings?.(cluster);
+    const at = Date.now() + (source.clockAhead ?? 0);
+    return settings && { days: settings.retentionDays ?? Infinity, at };
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
     tell(

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { damageNotes } from '../../log/containers/notes/readingNotes';
+import type { Lapse } from '../../sources/fetch/cachedStreams';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { ReopenedBytes } from '../../sources/files/fileBytes';
 import { namesInPath } from '../../sources/files/pathNames';
@@ -49,6 +50,8 @@ export interface LogFile {
   readonly assertUnchanged?: () => Promise<void>;
   /** For a log group: when its reading begins, Unix ms. */
   readonly readAt?: number;
+  /** For a log group that was read through a cache: what expired before it was fetched. */
+  readonly lapses?: () => readonly Lapse[];
   /** For a log group that was read: asks AWS how well it keeps its events. */
   readonly safety?: ((hasKeyStore: boolean) => Promise<GroupSafety | undefined>) | undefined;
   /** For a log group that was read: asks AWS for the HSMs of its cluster; undefined if there is no such cluster. */

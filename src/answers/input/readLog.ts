@@ -60,7 +60,7 @@ export async function readLog(
 function namedLog(
   parts: FileParts,
   { context }: EventBatch,
-  { name: fileName, readAt }: LogFile,
+  { name: fileName, readAt, lapses }: LogFile,
   input: LogInput,
 ): NamedLog {
   const { log, clusters, placeOf } = parts;
@@ -74,6 +74,10 @@ function namedLog(
     clusters,
     input,
     readAt,
+    expired: lapses?.().map(({ stream, from, to }) => ({
+      hsm: stream,
+      time: ((from + to) / 2) * 1000,
+    })),
     isOnDisk: true,
     ...(placeOf && { placeOf }),
   };

@@ -38,7 +38,7 @@ export function* verdictOf(
   const compared =
     checkpoint === undefined ? [] : [observedByCheckpoint(checkpoint, createHash('sha256'))];
   const isSome = isPart || set.isPart;
-  const kept = safety === undefined ? [] : [observedSafety(safety, record, isSome)];
+  const kept = safety === undefined ? [] : [observedSafety(safety, record, isSome, period.from)];
   const differingCopies = yield* differingCopiesOf(set);
   const scope = {
     readAt: set.readAt,

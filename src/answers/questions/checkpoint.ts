@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { isRebuilt } from '../../cluster/checkpoints/canonicalForm';
-import type { Checkpoint } from '../../cluster/checkpoints/checkpoint';
+import { firstTime } from '../../cluster/checkpoints/dayEvents';
+import { type Checkpoint, timesOf } from '../../cluster/checkpoints/checkpoint';
 import { record, type Recorded } from '../../cluster/checkpoints/comparison';
 import { FiledEvents } from '../../cluster/checkpoints/filedEvents';
 import { clusterIn } from '../../log/containers/streamNames';
@@ -11,7 +12,7 @@ import type { Batch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogSet } from '../logSet';
 import { clustersOf } from '../namedLog';
-import { assertOneCluster, type ExpiringLog, filedLogs, newHash, retentionOf } from './filedLogs';
+import { assertOneCluster, type ExpiringLog, filedLogs, groupExpiry, newHash } from './filedLogs';
 import { fileLog, firstAuditText, minIdLength } from './filing';
 import type { SavedCheckpoint } from './references';
 import { startOfDay } from './verify';
@@ -30,6 +31,10 @@ export interface NewCheckpoint extends Pick<Recorded, 'ranges' | 'conflicts'> {
   readonly checkpoint: Checkpoint;
   /** The number of events that it does not cover, because they have no time. */
   readonly untimed: number;
+  /** Whether the logs are only the newer files, so that the events before them count as expired. */
+  readonly isSequel: boolean;
+  /** A sentence, if the log group's retention has become too short since the previous checkpoint. */
+  readonly shortened: string | undefined;
 }
 
 /**
@@ -53,24 +58,36 @@ export async function checkpointOf(
     if (logs.boots.length === 0 && before === undefined)
       throw new HumanError(l10n.t('No checkpoint was written, because there are no events.'));
     assertOneCluster(before?.cluster, logs.cluster);
-    const retention = before && (await retentionOf(files));
+    const group = await groupExpiry(files, logs, before);
+    const first = firstTime(logs.boots);
+    const isSequel = group === undefined && before !== undefined && follows(first, before);
     const { boots, ...recorded } = await run(
       record(before?.boots ?? [], logs.boots, {
         newHash,
         since: since === undefined ? undefined : startOfDay(since) * 1000,
-        expiry: retention && retention.before * 1000,
+        expiry: isSequel ? first + 1 : group?.expiry && group.expiry.before * 1000,
       }),
       l10n.t('Hashing the events'),
     );
     const cluster = logs.cluster ?? before?.cluster;
+    const expiry = group?.expiry ?? before?.expiry;
     return {
-      checkpoint: { cluster, made: now, previous: previous?.sha256, boots },
+      checkpoint: { cluster, made: now, previous: previous?.sha256, expiry, boots },
+      isSequel,
+      shortened: group?.shortened,
       untimed: logs.untimed,
       ...recorded,
     };
   } finally {
     spill.close();
   }
+}
+
+/** Whether logs that begin at a time (Unix µs) follow a checkpoint, or repeat only its last day. */
+function follows(first: number, checkpoint: Checkpoint): boolean {
+  const { from, to } = timesOf(checkpoint);
+  const lastDay = startOfDay(to / 1000) * 1000;
+  return first >= (from < lastDay ? lastDay : to);
 }
 
 /**

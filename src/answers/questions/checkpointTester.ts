@@ -50,8 +50,11 @@ export class CheckpointTester {
         logs: this.filing.result(notes),
         files: [...this.files],
       };
-      const { result, events, ranges } = await verificationOfFiled(sides, { against: saved, run });
-      return { ...about, result, events, ranges };
+      const { result, events, ranges, shortened } = await verificationOfFiled(sides, {
+        against: saved,
+        run,
+      });
+      return { ...about, result, events, ranges, shortened };
     } catch (error) {
       if (!(error instanceof HumanError) || error instanceof ChangedFile) throw error;
       const events = eventsByVerdict([]);

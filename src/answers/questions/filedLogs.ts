@@ -1,6 +1,14 @@
 import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
 import type { NewHash } from '../../cluster/checkpoints/canonicalForm';
+import type { Checkpoint } from '../../cluster/checkpoints/checkpoint';
+import { firstTime } from '../../cluster/checkpoints/dayEvents';
+import {
+  type Expiry,
+  expiryOf,
+  type Retention,
+  shortening,
+} from '../../cluster/checkpoints/retention';
 import { printable } from '../../log/text/printable';
 import type { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
@@ -11,16 +19,9 @@ import { type FiledLogs, Filing } from './filing';
 
 export const newHash: NewHash = () => createHash('sha256');
 
-/** A log group's retention period. */
-export interface Retention {
-  readonly days: number;
-  /** Events before this time may have been deleted. Unix ms. */
-  readonly before: number;
-}
-
 /** A file, or a log group, whose events may expire. */
 export interface ExpiringLog extends LogFile {
-  /** Only for a log group that was read. Resolves to undefined if its events never expire. */
+  /** Only for a log group that was read. Resolves to undefined if the period is unknown. */
   readonly retention?: () => Promise<Retention | undefined>;
 }
 
@@ -45,9 +46,26 @@ export async function filedLogs(
   return filing.result(notes);
 }
 
-/** The retention of the log group among the logs, if there is one. */
-export async function retentionOf(files: readonly ExpiringLog[]): Promise<Retention | undefined> {
-  return files.find(({ retention }) => retention !== undefined)?.retention?.();
+export interface GroupExpiry {
+  /** Undefined if nothing is known of the retention. */
+  readonly expiry: Expiry | undefined;
+  /** A sentence, if the retention has become too short since the checkpoint. */
+  readonly shortened: string | undefined;
+}
+
+/** Asks the log group among the logs for its retention; undefined if they are all files. */
+export async function groupExpiry(
+  files: readonly ExpiringLog[],
+  { boots }: FiledLogs,
+  saved: Checkpoint | undefined,
+): Promise<GroupExpiry | undefined> {
+  const group = files.find(({ retention }) => retention !== undefined);
+  if (group === undefined) return undefined;
+  const present = await group.retention?.();
+  return {
+    expiry: expiryOf(saved?.expiry, present, firstTime(boots) / 1000),
+    shortened: saved && shortening(saved, present),
+  };
 }
 
 /** @throws HumanError if both clusters are known, and differ */

@@ -15,6 +15,9 @@ export function withKeyStoreCalls(
     ...trailListing(calls, []),
     file: 'CloudTrail',
     time: undefined,
-    lookUp: { unread: unread === undefined ? undefined : printable(unread, 1000) },
+    lookUp: {
+      unread: unread === undefined ? undefined : printable(unread, 1000),
+      from: safety.historyFrom * 1000,
+    },
   });
 }

@@ -1,36 +1,48 @@
 /** What the settings and the history of a log group mean for an audit. */
 import * as l10n from '@vscode/l10n';
+import { formatRetention, minRetentionDays } from '../../cluster/checkpoints/retention';
 import { formatLength, formatName, formatSender } from '../../cluster/findings/names';
 import type { Observation, Observed } from '../../cluster/findings/observations';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { printable } from '../../log/text/printable';
-import { formatUtc } from '../../log/time/moments';
-import type { TrailEvent } from '../../log/trail/trailEvent';
+import { formatUtc, isoTime } from '../../log/time/moments';
+import { retentionDaysOf, retentionPolicyOf } from '../../log/trail/retentionCall';
+import { parameterOf, type TrailEvent } from '../../log/trail/trailEvent';
+import type { GroupSettings } from '../../sources/logSource';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
-/** PCI DSS 10.5.1 asks for twelve months. */
-const minRetentionDays = 365;
 /** With less, events can expire between two monthly verifications. */
 const minVerifiableDays = 30;
 /** The normal delay of CloudHSM's delivery is not documented. In µs. */
 const maxDelay = 86_400_000_000;
 
-/** @param isPart whether the record may lack the first events of its HSMs */
+/**
+ * @param isPart whether the record may lack the first events of its HSMs
+ * @param from the start of the audited period, Unix µs
+ */
 export function observedSafety(
   safety: GroupSafety,
   record: ClusterRecord,
   isPart: boolean,
+  from = -Infinity,
 ): Observed {
   const { settings, streams, deletions, retentionChanges } = safety;
   const unlisted =
     settings.value === undefined ? l10n.t('The log group is not listed.') : undefined;
   const unloaded = isPart ? l10n.t('It needs the first events of each stream.') : undefined;
+  const tooOld =
+    Math.max(from, record.first) < safety.historyFrom * 1000
+      ? l10n.t(
+          'CloudTrail’s event history has only the last 90 days. Calls before {0} were not read.',
+          isoTime(safety.historyFrom).slice(0, 10),
+        )
+      : undefined;
   const reasons = {
     'short-retention': settings.unread ?? unlisted,
     'no-deletion-protection': settings.unread ?? unlisted,
     'stream-created-late': streams.unread ?? unloaded,
-    'log-deleted': deletions.unread,
-    'retention-changed': retentionChanges.unread,
+    'log-deleted': deletions.unread ?? tooOld,
+    'retention-changed': retentionChanges.unread ?? tooOld,
   };
   return {
     rules: Object.keys(reasons),
@@ -38,7 +50,7 @@ export function observedSafety(
       ...weakSettings(safety),
       ...lateStreams(safety, record),
       ...deletions.value.map(deletion),
-      ...retentionChanges.value.map(retentionChange),
+      ...retentionChanges.value.map((call) => retentionChange(call, settings.value)),
     ],
     notTested: Object.entries(reasons).flatMap(([rule, reason]) =>
       reason === undefined ? [] : { rule, reason: printable(reason, 1000) },
@@ -47,16 +59,30 @@ export function observedSafety(
 }
 
 function* weakSettings({ logGroup: subject, settings }: GroupSafety): Iterable<Observation> {
-  const { retentionDays = Infinity, hasDeletionProtection = true } = settings.value ?? {};
+  const {
+    retentionDays = Infinity,
+    retentionPolicy,
+    hasDeletionProtection = true,
+  } = settings.value ?? {};
   if (retentionDays < minRetentionDays) {
-    const headline = l10n.t('The log group keeps events for only {0}', formatDays(retentionDays));
+    const headline = l10n.t(
+      'The log group keeps events for only {0}',
+      formatRetention(retentionDays),
+    );
     const level = retentionDays < minVerifiableDays ? 'medium' : undefined;
     yield {
       rule: 'short-retention',
       subject,
       level,
       headline,
-      sentence: `${headline}.`,
+      sentence:
+        retentionPolicy === undefined
+          ? `${headline}.`
+          : l10n.t(
+              '{0}, because the account policy {1} overrides its own setting.',
+              headline,
+              formatName(retentionPolicy),
+            ),
       amounts: { retentionDays },
     };
   }
@@ -83,7 +109,7 @@ function* lateStreams({ streams }: GroupSafety, { hsms }: ClusterRecord): Iterab
 }
 
 function deletion(call: TrailEvent): Observation {
-  const stream = parameter(call, 'logStreamName');
+  const stream = parameterOf(call, 'logStreamName');
   const what =
     stream === undefined
       ? l10n.t('the log group')
@@ -99,17 +125,31 @@ function deletion(call: TrailEvent): Observation {
   };
 }
 
-function retentionChange(call: TrailEvent): Observation {
-  const isRemoved = call.name === 'DeleteRetentionPolicy';
-  const days = isRemoved ? Infinity : Number(parameter(call, 'retentionInDays'));
-  const unknown = Number.isNaN(days) ? l10n.t('an unknown value') : undefined;
-  const period = isRemoved ? l10n.t('never expire') : (unknown ?? formatDays(days));
-  const headline =
-    call.rejection === undefined
-      ? l10n.t('{0} set the log group’s retention to {1}', formatSender(call.who), period)
-      : l10n.t('{0} tried to set the log group’s retention to {1}', formatSender(call.who), period);
+function retentionChange(call: TrailEvent, settings: GroupSettings | undefined): Observation {
+  const [who, policy] = [formatSender(call.who), retentionPolicyOf(call)];
+  const present = settings === undefined ? NaN : (settings.retentionDays ?? Infinity);
+  const isDeletion = call.name === 'DeleteAccountPolicy';
+  // Without the policy, the log group's own period applies, or that of another policy.
+  const days = isDeletion ? present : retentionDaysOf(call);
+  const period = Number.isNaN(days) ? l10n.t('an unknown value') : formatRetention(days);
+  const what =
+    policy !== undefined
+      ? l10n.t('the account’s retention policy {0}', formatName(policy))
+      : settings?.retentionPolicy === undefined
+        ? l10n.t('the log group’s retention')
+        : l10n.t('the log group’s own retention, now overridden by an account policy,');
+  const [done, tried] = isDeletion
+    ? [l10n.t('{0} deleted {1}', who, what), l10n.t('{0} tried to delete {1}', who, what)]
+    : [
+        l10n.t('{0} set {1} to {2}', who, what, period),
+        l10n.t('{0} tried to set {1} to {2}', who, what, period),
+      ];
   const level = days >= minRetentionDays ? 'low' : undefined;
-  return { rule: 'retention-changed', ...ofCall(call, headline), level };
+  return {
+    rule: 'retention-changed',
+    ...ofCall(call, call.rejection === undefined ? done : tried),
+    level,
+  };
 }
 
 function ofCall(
@@ -124,12 +164,4 @@ function ofCall(
     sentence: `${headline} (${printable(details)}).`,
     time: Number.isNaN(time) ? undefined : time * 1000,
   };
-}
-
-function parameter({ parameters }: TrailEvent, name: string): string | undefined {
-  return parameters.find(([own]) => own === name)?.[1];
-}
-
-function formatDays(days: number): string {
-  return days === 1 ? l10n.t('1 day') : l10n.t('{0} days', days);
 }

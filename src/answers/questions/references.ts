@@ -1,5 +1,6 @@
 /** Opens what logs are compared with: a checkpoint, or the manifest of an evidence folder. */
 import * as path from 'node:path';
+import { constants, gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
 import type { Checkpoint } from '../../cluster/checkpoints/checkpoint';
 import {
@@ -18,6 +19,8 @@ import { noteText } from '../note';
 import { newHash } from './filedLogs';
 
 const manifestName = 'manifest.json';
+/** In bytes: nearly a million blocks. */
+const maxUnpacked = 1 << 28;
 
 interface Reference {
   /** The file or folder with the reference's own logs, if it has any. */
@@ -73,13 +76,36 @@ export function assertApart(
   throw new HumanError(noteText({ file: own.name, sentence }));
 }
 
+/** @throws HumanError if a log is on both sides, under whatever name */
+export function assertNotItself(
+  reference: SavedCheckpoint | Copy,
+  logs: readonly LogFile[],
+  disk: Pick<Disk, 'identify'>,
+): void {
+  const idOf = ({ name }: LogFile): string =>
+    disk.identify?.(name)?.id ?? name.replace(/^\/aws\/cloudhsm\//, '');
+  const copies = new Set('files' in reference ? reference.files.map(idOf) : []);
+  const own = logs.find((log) => copies.has(idOf(log)));
+  if (own === undefined) return;
+  const sentence = l10n.t(
+    'it would be compared with itself, which proves nothing. Use a checkpoint or a separate copy as the reference.',
+  );
+  throw new HumanError(noteText({ file: own.name, sentence }));
+}
+
+/** The text of a checkpoint or of its beginning, which may be compressed. */
+function unpacked(bytes: Uint8Array): string {
+  const isPacked = bytes[0] === 0x1f && bytes[1] === 0x8b;
+  const options = { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxUnpacked };
+  return textOf(isPacked ? gunzipSync(bytes, options) : bytes);
+}
+
 /** Whether a reference is to be read as a checkpoint. A pipe is, since it cannot be read twice. */
 async function isCheckpoint(file: string, disk: Pick<Disk, 'read' | 'identify'>): Promise<boolean> {
   if (file === '-' || disk.identify?.(file)?.isPipe === true) return true;
-  return readWhole(file, disk, () => false).then(
-    (head) => beginsCheckpoint(textOf(head.subarray(0, headBytes))),
-    () => false, // reading it as a log reports the error
-  );
+  return readWhole(file, disk, () => false)
+    .then((head) => beginsCheckpoint(unpacked(head.subarray(0, headBytes)).slice(0, headBytes)))
+    .catch(() => false); // reading it as a log reports the error
 }
 
 /** @throws HumanError if the file cannot be read or is not a valid checkpoint */
@@ -88,12 +114,16 @@ export async function readCheckpoint(
   disk: Pick<Disk, 'read'>,
 ): Promise<SavedCheckpoint> {
   try {
-    const bytes = await readWhole(file, disk, beginsCheckpoint);
+    const bytes = await readWhole(
+      file,
+      disk,
+      (head) => head.startsWith('\x1f') || beginsCheckpoint(head),
+    );
     const hash = newHash();
     hash.update(bytes);
     const folder = path.dirname(file);
     const place = (await manifestIn(folder, disk)) === undefined ? undefined : folder;
-    return { checkpoint: parseCheckpoint(textOf(bytes)), sha256: hash.digest('hex'), place };
+    return { checkpoint: parseCheckpoint(unpacked(bytes)), sha256: hash.digest('hex'), place };
   } catch (cause) {
     const sentence =
       cause instanceof InvalidCheckpoint ? cause.message : readErrorMessage(cause, file);

@@ -2,6 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { type Note, shownName } from '../note';
 import type { Verification } from './verify';
 import { formatDay } from '../../cluster/checkpoints/checkpoint';
+import { lackedSentence } from '../../cluster/checkpoints/checkpointTest';
+import { formatRetention } from '../../cluster/checkpoints/retention';
 import {
   type Difference,
   type Range,
@@ -19,7 +21,7 @@ import { isoMicroseconds, isoTime } from '../../log/time/moments';
 
 /** schemas/verify-1.schema.json */
 export function* verificationJson(
-  { result, cluster, saved, since, retention, events, ranges }: Verification,
+  { result, cluster, saved, since, expiry, events, ranges }: Verification,
   name: string,
   notes: readonly Note[],
 ): Iterable<string> {
@@ -34,7 +36,10 @@ export function* verificationJson(
       sha256: saved?.sha256,
     },
     since: since === undefined ? undefined : isoTime(since),
-    retention: retention && { days: retention.days, before: isoTime(retention.before) },
+    retention:
+      expiry !== undefined && Number.isFinite(expiry.days)
+        ? { days: expiry.days, before: isoTime(expiry.before) }
+        : undefined,
     events,
     notes,
   });
@@ -121,7 +126,7 @@ function differenceLines({ sequence, time, reference, found }: Difference): read
 }
 
 function conclusion(verification: Verification, name: string): readonly string[] {
-  const { events, saved, since, retention } = verification;
+  const { events, saved, since, expiry, shortened, ranges } = verification;
   const counts = verdicts
     .filter((verdict) => events[verdict] > 0)
     .map((verdict) => `${formatInteger(events[verdict])} ${verdictWord(verdict)}`);
@@ -132,15 +137,35 @@ function conclusion(verification: Verification, name: string): readonly string[]
       l10n.t('A hash shows that a range has changed, not which of its events. A copy shows that.'),
     since !== undefined &&
       l10n.t('Days before {0} were not compared.', isoTime(since).slice(0, 10)),
-    retention !== undefined &&
+    expiry !== undefined &&
       events.expired > 0 &&
+      (expiry.days === Infinity ||
+      expiry.before === saved?.checkpoint.expiry?.before ||
+      expiry.days > (saved?.checkpoint.expiry?.days ?? Infinity)
+        ? l10n.t('Events have expired under an earlier retention period, and are not verified.')
+        : l10n.t(
+            'The log group has a retention period of {0}. Expired events are not verified.',
+            formatRetention(expiry.days),
+          )),
+    shortened,
+    expiry !== undefined &&
+      saved?.checkpoint.expiry === undefined &&
+      lacksOnlyOldest(ranges) &&
       l10n.t(
-        'The log group has a retention period of {0}. Expired events are not verified.',
-        retention.days === 1 ? l10n.t('1 day') : l10n.t('{0} days', retention.days),
+        'Only the oldest events are missing. If the retention period used to be shorter, they have expired: make a new checkpoint.',
       ),
+    lackedSentence(ranges),
     resultSentence(verification, name),
   ];
-  return sentences.filter((sentence) => sentence !== false);
+  return sentences.filter((sentence) => typeof sentence === 'string');
+}
+
+function lacksOnlyOldest(ranges: readonly Range[]): boolean {
+  const daysOf = (wanted: string): number[] =>
+    ranges
+      .flatMap(({ verdict, day }) => (verdict === wanted ? day : []))
+      .sort((one, other) => one - other);
+  return (daysOf('missing').at(-1) ?? Infinity) <= (daysOf('same')[0] ?? -Infinity);
 }
 
 /** @param name of the reference */

@@ -1,19 +1,25 @@
 import * as l10n from '@vscode/l10n';
-import { type Checkpoint, usecsPerDay } from '../../cluster/checkpoints/checkpoint';
+import {
+  type BootName,
+  type Checkpoint,
+  timesOf,
+  usecsPerDay,
+} from '../../cluster/checkpoints/checkpoint';
 import { compare } from '../../cluster/checkpoints/comparison';
 import type { Range, Verdict } from '../../cluster/checkpoints/ranges';
 import { atOnce, type Run } from '../../log/slices';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
+import { settleMs } from '../../sources/spool/streamSpool';
 import type { Batch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
 import {
   assertOneCluster,
   type ExpiringLog,
   filedLogs,
+  groupExpiry,
+  type GroupExpiry,
   newHash,
-  type Retention,
-  retentionOf,
 } from './filedLogs';
 import type { FiledLogs } from './filing';
 import type { Copy, SavedCheckpoint } from './references';
@@ -26,7 +32,7 @@ export interface VerifyRequest {
   readonly run?: Run;
 }
 
-export interface Verification {
+export interface Verification extends GroupExpiry {
   /**
    * - `unchanged`: all that the reference holds is there, unless it has expired or is before `since`
    * - `changed`: events are changed or missing
@@ -38,7 +44,6 @@ export interface Verification {
   readonly saved: SavedCheckpoint | undefined;
   /** The start of the first day that was compared, if one was asked for. Unix ms. */
   readonly since: number | undefined;
-  readonly retention: Retention | undefined;
   readonly events: Readonly<Record<Verdict, number>>;
   readonly ranges: readonly Range[];
 }
@@ -91,13 +96,15 @@ export async function verificationOfFiled(
   if (logs.boots.length === 0 && (logs.hasUnread || !isGroup))
     throw new HumanError(l10n.t('Nothing was compared, because no events were read.'));
   assertOneCluster(reference.cluster, logs.cluster);
-  const retention = await retentionOf(files);
+  const saved = 'checkpoint' in against ? against : undefined;
+  const { expiry, shortened } = (await groupExpiry(files, logs, saved?.checkpoint)) ?? {};
   const since = asked === undefined ? undefined : startOfDay(asked);
   const ranges = await run(
     compare(reference.boots, logs.boots, {
       newHash,
       since: since === undefined ? undefined : since * 1000,
-      expiry: retention && retention.before * 1000,
+      expiry: expiry && expiry.before * 1000,
+      coveredUntil: saved && coveredUntil(saved.checkpoint),
       hasUnread: logs.hasUnread,
     }),
     l10n.t('Comparing the events'),
@@ -112,9 +119,19 @@ export async function verificationOfFiled(
   if (events.changed + events.missing > 0) result = 'changed';
   // Damage may look like a change.
   if (logs.hasUnread || copy?.hasUnread === true) result = 'incomplete';
-  const saved = 'checkpoint' in against ? against : undefined;
   const cluster = logs.cluster ?? reference.cluster;
-  return { result, cluster, saved, since, retention, events, ranges };
+  return { result, cluster, saved, since, expiry, shortened, events, ranges };
+}
+
+/**
+ * Until when a checkpoint should have an HSM's events, in Unix µs. It may be of an older export, so
+ * only an HSM that it lacks altogether is held against the time when it was made.
+ */
+function coveredUntil(checkpoint: Checkpoint): (boot: BootName) => number {
+  const delivered = (checkpoint.made - settleMs) * 1000;
+  const { to } = timesOf(checkpoint);
+  const hsms = new Set(checkpoint.boots.map(({ hsm }) => hsm));
+  return ({ hsm }) => (hsms.has(hsm) ? Math.min(to, delivered) : delivered);
 }
 
 export function eventsByVerdict(ranges: readonly Range[]): Verification['events'] {

@@ -13,7 +13,7 @@ import { validateFiles } from '../inputOptions';
 import { validateLocal, localOption } from '../localClock';
 import { watched, watching } from '../progress';
 import { readCluster, clusterOperands, clusterOptions } from '../record/readCluster';
-import { whereOption, whereInLogs } from '../where/whereOption';
+import { tellIfNothingMatches, whereOption, whereInLogs } from '../where/whereOption';
 import { version } from '../version';
 import { checkpointExitCode, checkpointOption, readCheckpointOption } from './checkpointOption';
 import { findingsText } from './findingReports';
@@ -114,6 +114,7 @@ export const audit: Command = {
     }
     try {
       const where = whereInLogs(words, record, record.names, io);
+      tellIfNothingMatches(set, where, io);
       const checkpoint = await verifying.tester?.result(complaints, watching(io));
       const safety = await safetyOf(set);
       const steps = verdictOf(set, given.rules, { ...period, where, checkpoint, safety });

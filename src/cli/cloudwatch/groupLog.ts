@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
-import { CachedStreams } from '../../sources/fetch/cachedStreams';
+import { CachedStreams, type Lapse } from '../../sources/fetch/cachedStreams';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import { type LogSource, streamsSince } from '../../sources/logSource';
@@ -48,10 +48,12 @@ export function groupLog(
   since = allTime.from,
 ): ExpiringLog {
   let source: LogSource | undefined;
+  let lapses: readonly Lapse[] = [];
   return {
     name,
     isOnce: true,
     readAt: io.now?.() ?? systemClock.now(),
+    lapses: () => lapses,
     async hsms() {
       const health = await source?.health?.();
       return (await health?.facts(clusterOf(name)))?.hsms;
@@ -69,6 +71,7 @@ export function groupLog(
         if (mistake !== undefined) throw new HumanError(`${mistake}.`);
         source = await sourceOf(own, io, signal);
         const fetched = await wholeGroup(source, own, io, signal, since);
+        if (fetched instanceof CachedStreams) ({ lapses } = fetched);
         const clients = hasClients ? new FetchedClients() : undefined;
         for await (const events of fetched.events()) {
           for (const run of clients?.split(events) ?? [events])
@@ -95,7 +98,7 @@ async function wholeGroup(
   io: Io,
   signal: AbortSignal,
   since: number,
-): Promise<Pick<FetchedRange, 'events' | 'unread'>> {
+): Promise<FetchedRange | CachedStreams> {
   const cluster = clusterOf(words.words[0] ?? '');
   const folder = stringValue(words, 'cache');
   if (folder === undefined) {
@@ -120,11 +123,13 @@ async function wholeGroup(
     source,
     folder,
     key: [region, endpoint, ...redirected.map(({ url }) => url)],
+    cluster,
     streams: streams ?? listed,
+    listed,
     clock: systemClock,
     random: () => Math.random(),
     signal,
     onTrouble: retryReporter(io),
-    onDamage: () => tell(io, l10n.t('Part of the cache is damaged, so it is fetched again.')),
+    tell: (sentence) => tell(io, sentence),
   });
 }

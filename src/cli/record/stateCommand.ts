@@ -18,7 +18,7 @@ import { InputProblems } from '../inputProblems';
 import { validateFiles } from '../inputOptions';
 import { validateLocal } from '../localClock';
 import { FoundInRecord } from '../../answers/questions/foundInRecord';
-import { whereOption, whereInLogs } from '../where/whereOption';
+import { tellIfNothingMatches, whereOption, whereInLogs } from '../where/whereOption';
 import { validateMoments, momentOption, formatMoment, tableText } from './moments';
 import { readCluster, recordOptions, clusterOperands } from './readCluster';
 import { changesBetween } from '../../cluster/record/stateChanges';
@@ -97,6 +97,7 @@ export const state: Command = {
       const client = await clients.end(log ?? clients.times, complaints, search);
       if (log !== undefined) await client.link(record, complaints);
       const { state: found, version, tables } = atOnce(stateOf(set, { at, where: search }));
+      if (log !== undefined && client.isEmpty) tellIfNothingMatches(set, search, io);
       const ofClients = client.isEmpty ? [] : client.tables;
       const { loneListings } = complaints;
       const isClientOnly = log === undefined && !client.isEmpty;
@@ -118,6 +119,7 @@ export const state: Command = {
       );
     } else {
       const [from, to] = [Math.min(at, other), Math.max(at, other)];
+      tellIfNothingMatches(set, search, io);
       const plain = changeTables(changesBetween(record, from, to));
       const { listings, labelAt } = record.names;
       const all = listings.length === 0 ? plain : withKeyLabels(plain, labelAt);

@@ -34,7 +34,7 @@ export const checkpoint: Command = {
   exits: () => [
     l10n.t('the checkpoint was written'),
     l10n.t(
-      'it was written, but events have changed since --previous, contradict each other or have no time, or a file has no audit events',
+      'it was written, but events have changed or gone since --previous, the retention has become shorter, events contradict each other or have no time, or a file has no audit events',
     ),
     l10n.t('it was not written: input could not be read completely, or the arguments are invalid'),
   ],
@@ -66,18 +66,21 @@ export const checkpoint: Command = {
   },
 };
 
-/** @returns whether something is wrong. Absent events are not, since one may pass only new logs. */
-function reportFaults({ ranges, conflicts, untimed }: NewCheckpoint, io: Io): boolean {
-  const { changed, missing, 'not-compared': open } = eventsByVerdict(ranges);
+/** @returns whether something is wrong */
+function reportFaults(made: NewCheckpoint, io: Io): boolean {
+  const { ranges, conflicts, untimed, isSequel, shortened } = made;
+  const { changed, missing, expired, 'not-compared': open } = eventsByVerdict(ranges);
+  const absent = missing + open + (isSequel ? expired : 0);
   const sentences = [
-    changed > 0 &&
+    shortened,
+    changed + missing > 0 &&
       l10n.t(
         'The log has changed since the previous checkpoint, whose hashes are kept. Run “cloudhsm-logs verify” to see where.',
       ),
-    missing + open > 0 &&
+    absent > 0 &&
       l10n.t(
         'Events of the previous checkpoint that are missing here or could not be compared: {0}. Their hashes are kept.',
-        formatInteger(missing + open),
+        formatInteger(absent),
       ),
     conflicts > 0 &&
       l10n.t(
@@ -85,6 +88,6 @@ function reportFaults({ ranges, conflicts, untimed }: NewCheckpoint, io: Io): bo
         formatInteger(conflicts),
       ),
   ];
-  tell(io, ...sentences.filter((sentence) => sentence !== false));
-  return changed + conflicts + untimed > 0;
+  tell(io, ...sentences.filter((sentence) => typeof sentence === 'string'));
+  return changed + missing + conflicts + untimed > 0 || shortened !== undefined;
 }

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { assertApart, referenceOf } from '../../answers/questions/references';
+import { assertApart, assertNotItself, referenceOf } from '../../answers/questions/references';
 import { verificationOf } from '../../answers/questions/verify';
 import { type Command, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
@@ -62,6 +62,7 @@ export const verify: Command = {
       const copies = 'files' in against ? against.files : [];
       const logs = await comparedLogs(words.words, words, io, complaints, since);
       assertApart(against, words.words, logs);
+      assertNotItself(against, logs, io);
       const verification = await verificationOf(logs, complaints, {
         against,
         since,

@@ -7,6 +7,9 @@ import type { LogTimes } from '../../log/time/timeInput';
 import { type CommandArgs, type Option, stringValue, UnknownLabel } from '../command';
 import { tell, type Io } from '../io';
 import { withLabels } from '../../answers/labelSearch';
+import type { LogSet } from '../../answers/logSet';
+import { whyNoEvents } from '../../answers/questions/events';
+import { atOnce } from '../../log/slices';
 import type { ClusterNames } from '../../cluster/names/clusterNames';
 
 /**
@@ -60,6 +63,16 @@ export function whereInLogs(
   const text = stringValue(words, 'where');
   if (text === undefined) return undefined;
   return checkedSearch(parseSearch(text, clockOfLogs(times)), names, io);
+}
+
+/** An empty answer must not pass for a clean one. */
+export function tellIfNothingMatches(
+  set: LogSet,
+  search: Search | undefined,
+  io: Pick<Io, 'complain'>,
+): void {
+  const why = search && atOnce(whyNoEvents(set, search));
+  if (why !== undefined) tell(io, why);
 }
 
 export const whereOption: Option = {

@@ -1,5 +1,6 @@
 /** What a checkpoint holds. `checkpointFile.ts` reads and writes it. */
 import { partitionPoint } from '../../log/ordering/binarySearch';
+import type { Expiry } from './retention';
 
 export const usecsPerDay = 86_400_000_000;
 
@@ -49,7 +50,18 @@ export interface Checkpoint {
   readonly made: number;
   /** The SHA-256 of the previous checkpoint's file. */
   readonly previous: string | undefined;
+  /** Undefined unless the retention of a log group was read. */
+  readonly expiry?: Expiry | undefined;
   readonly boots: readonly Boot[];
+}
+
+/** The times of its earliest and its latest event, in Unix µs. */
+export function timesOf({ boots }: Checkpoint): Pick<Extent, 'from' | 'to'> {
+  const blocks = boots.flatMap((boot) => boot.blocks);
+  return {
+    from: blocks.reduce((least, { from }) => Math.min(least, from), Infinity),
+    to: blocks.reduce((most, { to }) => Math.max(most, to), -Infinity),
+  };
 }
 
 export function bootKey({ kind, hsm, rebootCounter = '' }: BootName): string {

@@ -14,6 +14,7 @@ import {
   type Run,
   usecsPerDay,
 } from './checkpoint';
+import type { Expiry } from './retention';
 
 const format = 'cloudhsm-checkpoint/1';
 
@@ -25,12 +26,18 @@ export function beginsCheckpoint(head: string): boolean {
   return /"format"\s*:\s*"cloudhsm-checkpoint\/|^\s*\{\s*"boots"\s*:/.test(head);
 }
 
-export function checkpointText({ cluster, made, previous, boots }: Checkpoint): string {
+export function checkpointText({ cluster, made, previous, expiry, boots }: Checkpoint): string {
   const json = {
     format,
     cluster: cluster ?? null,
     made: new Date(made).toISOString(),
     previous: previous ?? null,
+    ...(expiry && {
+      retention: {
+        days: Number.isFinite(expiry.days) ? expiry.days : null,
+        before: Number.isFinite(expiry.before) ? new Date(expiry.before).toISOString() : null,
+      },
+    }),
     boots: boots.map(({ kind, hsm, rebootCounter, blocks }) => ({
       kind,
       hsm: hsm ?? null,
@@ -79,16 +86,24 @@ export function parseCheckpoint(text: string): Checkpoint {
       l10n.t('this version cannot read the format {0}. Update it.', quoted(given, 40)),
     );
   }
-  const made = Date.parse(root.text('made', /^\d{4}-\d\d-\d\dT[\d:.]+Z$/));
-  if (Number.isNaN(made)) throw root.invalid('made');
+  const made = root.date('made');
   const boots = root.list('boots').map(bootOf);
   if (new Set(boots.map(bootKey)).size < boots.length) throw root.invalid('boots');
   return {
     cluster: root.textOrNull('cluster', /./),
     made,
     previous: root.textOrNull('previous', hash),
+    ...(root.value('retention') !== undefined && { expiry: expiryIn(root.object('retention')) }),
     boots,
   };
+}
+
+function expiryIn(retention: Members): Expiry {
+  const days = retention.value('days');
+  if (days !== null && !(typeof days === 'number' && Number.isInteger(days) && days > 0))
+    throw retention.invalid('days');
+  const before = retention.value('before') === null ? -Infinity : retention.date('before');
+  return { days: days ?? Infinity, before };
 }
 
 function notCheckpoint(): string {
@@ -162,6 +177,17 @@ class Members {
     const number = Number(this.text(name, hex));
     if (!Number.isSafeInteger(number)) throw this.invalid(name);
     return number;
+  }
+
+  /** Unix ms. */
+  date(name: string): number {
+    const time = Date.parse(this.text(name, /^\d{4}-\d\d-\d\dT[\d:.]+Z$/));
+    if (Number.isNaN(time)) throw this.invalid(name);
+    return time;
+  }
+
+  object(name: string): Members {
+    return new Members(this.value(name), `${this.path}${name}.`);
   }
 
   /** Unix µs. */

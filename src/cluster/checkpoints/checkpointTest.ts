@@ -4,7 +4,7 @@ import { formatHex } from '../../log/text/exactNumber';
 import { formatInteger } from '../../log/text/quantities';
 import { isoTime } from '../../log/time/moments';
 import { formatName } from '../findings/names';
-import type { Observed } from '../findings/observations';
+import type { Observation, Observed } from '../findings/observations';
 import type { NewHash } from './canonicalForm';
 import { bootKey, formatDay } from './checkpoint';
 import { type Range, type RangeRun, rangeRuns, reasonWords, type Verdict } from './ranges';
@@ -21,6 +21,8 @@ export interface CheckpointTest {
   readonly result: 'unchanged' | 'changed' | 'incomplete';
   readonly events: Readonly<Record<Verdict, number>>;
   readonly ranges: readonly Range[];
+  /** A sentence, if the log group’s retention has become too short since. */
+  readonly shortened?: string | undefined;
   /** Why nothing at all was compared, in printable sentences. */
   readonly refusal?: string | undefined;
 }
@@ -43,12 +45,63 @@ export function observedByCheckpoint(test: CheckpointTest, hash: ReturnType<NewH
   const reason = uncomparedReason(test);
   return {
     rules: [rule],
-    observations: rangeRuns(differing).map((run) => {
-      return { rule, subject, headline, sentence: differenceIn(run), hsm: run.first.boot.hsm };
-    }),
+    observations: [
+      ...rangeRuns(differing).map((run) => {
+        return { rule, subject, headline, sentence: differenceIn(run), hsm: run.first.boot.hsm };
+      }),
+      ...shortenedRetention(test),
+    ],
     notTested: reason === undefined ? [] : [{ rule, reason, cause: 'input' }],
     notes: checkpointNotes(test),
   };
+}
+
+function shortenedRetention({ shortened: sentence, sha256 }: CheckpointTest): Observation[] {
+  const headline = l10n.t('The log group’s retention was shortened');
+  return sentence === undefined
+    ? []
+    : [{ rule: 'retention-changed', subject: sha256, headline, sentence }];
+}
+
+/** The events that a checkpoint lacks although they are older. Without certificate events. */
+export function lackedEvents(ranges: readonly Range[]):
+  | {
+      readonly events: number;
+      readonly hsms: readonly string[];
+      /** The first and the last, in UTC days since 1970. */
+      readonly days: readonly [number, number];
+    }
+  | undefined {
+  const lacked = ranges
+    .filter(({ earlier, boot }) => earlier !== undefined && boot.kind !== 'certificates')
+    .sort((one, other) => one.day - other.day);
+  const [first, last] = [lacked[0], lacked.at(-1)];
+  if (first === undefined || last === undefined) return undefined;
+  return {
+    events: lacked.reduce((sum, { earlier = 0 }) => sum + earlier, 0),
+    hsms: [...new Set(lacked.flatMap(({ boot }) => boot.hsm ?? []))],
+    days: [first.day, last.day],
+  };
+}
+
+/** Says which earlier events a checkpoint lacks, if any. */
+export function lackedSentence(ranges: readonly Range[]): string | undefined {
+  const lacked = lackedEvents(ranges);
+  if (lacked === undefined) return undefined;
+  const [first, last] = lacked.days;
+  return l10n.t(
+    'Earlier events that the checkpoint lacks are not verified: {0} ({1}).',
+    formatInteger(lacked.events),
+    [
+      ...lacked.hsms.slice(0, 3).map(formatName),
+      ...(lacked.hsms.length > 3 ? ['…'] : []),
+      span(formatDay(first), formatDay(last)),
+    ].join(', '),
+  );
+}
+
+function span(from = '', to = ''): string {
+  return from === to ? from : l10n.t('{0} to {1}', from, to);
 }
 
 function checkpointName({ made }: CheckpointTest): string {
@@ -71,7 +124,7 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
   }[test.result];
   if (test.events.expired > 0)
     notes.push(l10n.t('Expired events are not verified: {0}.', formatInteger(test.events.expired)));
-  return notes;
+  return notes.concat(lackedSentence(test.ranges) ?? []);
 }
 
 export function differs({ verdict }: Range): boolean {
@@ -105,8 +158,6 @@ function differenceIn({ first, last, events }: RangeRun): string {
   const unnamed =
     kind === 'certificates' ? l10n.t('the certificate log') : l10n.t('an unnamed HSM');
   const log = hsm === undefined ? unnamed : formatName(hsm);
-  const span = (from = '', to = ''): string =>
-    from === to ? from : l10n.t('{0} to {1}', from, to);
   const days = span(formatDay(first.day), formatDay(last.day));
   const numbers = span(formatHex(first.sequences?.[0]), formatHex(last.sequences?.[1]));
   const where = numbers === '' ? days : l10n.t('{0}, sequence {1}', days, numbers);

@@ -3,7 +3,15 @@ import { againstBlocks } from './againstBlocks';
 import { againstCopy } from './againstCopy';
 import { type BootPair, bootPairs, type ReferenceBoot } from './bootPairs';
 import { BlockHasher, type NewHash } from './canonicalForm';
-import { type Block, type Boot, isInRuns, joinedRuns, type Run, usecsPerDay } from './checkpoint';
+import {
+  type Block,
+  type Boot,
+  type BootName,
+  isInRuns,
+  joinedRuns,
+  type Run,
+  usecsPerDay,
+} from './checkpoint';
 import { DayEvents, type Rows } from './dayEvents';
 import type { FiledBoot } from './filedEvents';
 import {
@@ -22,6 +30,8 @@ export interface ComparisonOptions {
   readonly since?: number | undefined;
   /** Events before this time may have expired. Unix µs. */
   readonly expiry?: number | undefined;
+  /** Until when the reference should have the events of a boot. Unix µs. */
+  readonly coveredUntil?: ((boot: BootName) => number) | undefined;
   /** Whether some of the logs could not be read. */
   readonly hasUnread?: boolean;
 }
@@ -94,7 +104,7 @@ function blocksOf(reference: ReferenceBoot | undefined): readonly Block[] {
 function* comparedDays(
   { name, reference, found, isUnsure }: BootPair,
   hasher: BlockHasher,
-  { since = -Infinity, expiry = -Infinity, hasUnread = false }: ComparisonOptions,
+  { since = -Infinity, expiry = -Infinity, hasUnread = false, coveredUntil }: ComparisonOptions,
 ): Iterable<ComparedDay & { readonly events: DayEvents; readonly known: readonly Block[] }> {
   const reason = hasUnread ? 'unread' : isUnsure ? 'unnamed' : undefined;
   const context: DayContext = {
@@ -133,6 +143,7 @@ function* comparedDays(
       compared.rest,
       numbers ?? [],
       copies.length > 0,
+      coveredUntil?.(name) ?? -Infinity,
     );
     const all = [...compared.ranges, ...ranges];
     all.sort((one, other) => (one.sequences?.[0] ?? 0) - (other.sequences?.[0] ?? 0));
@@ -166,6 +177,7 @@ function beyondReference(
   rows: Rows,
   numbers: readonly Run[],
   showsEvents: boolean,
+  coveredUntil: number,
 ): ComparedDay {
   const [, last = -1] = numbers.at(-1) ?? [];
   const isKnown = (row: number): boolean =>
@@ -179,7 +191,10 @@ function beyondReference(
   return {
     ranges: [
       ...consecutive(events, moved).map((run) => range(run, 'changed')),
-      ...consecutive(events, rest).map((run) => range(run, 'added')),
+      ...consecutive(events, rest).map((run) => {
+        const earlier = run.filter((row) => events.time(row) < coveredUntil).length;
+        return { ...range(run, 'added'), ...(earlier > 0 && { earlier }) };
+      }),
     ],
     rest,
   };

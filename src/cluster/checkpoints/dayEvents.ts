@@ -157,3 +157,12 @@ export class DayEvents {
     return this.places[2 * row + 1] ?? 0;
   }
 }
+
+/** The time of the earliest event in Unix µs; Infinity if there is none. */
+export function firstTime(boots: readonly FiledBoot[]): number {
+  return boots.reduce((least, boot) => {
+    const day = [...boot.days.keys()].reduce((one, other) => Math.min(one, other), Infinity);
+    const events = new DayEvents(boot.kind, day, [boot]);
+    return Math.min(least, events.extent(events.rows).from);
+  }, Infinity);
+}

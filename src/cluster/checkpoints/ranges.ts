@@ -36,6 +36,8 @@ export interface DayRange {
   /** The lowest and the highest sequence number. */
   readonly sequences: Run | undefined;
   readonly events: number;
+  /** Of added events: how many are so old that the checkpoint should have them. */
+  readonly earlier?: number;
   /** Against a copy: the first `maxDifferences` events of a range that differs. */
   readonly differences?: readonly Difference[];
 }

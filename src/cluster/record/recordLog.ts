@@ -7,6 +7,8 @@ export interface RecordLog {
   readonly name: string;
   /** An event's HSM, if the table lacks it. The replay sets it where it can tell: see `UnnamedHsms`. */
   readonly streamOf?: ((row: number) => string | undefined) | undefined;
+  /** A time (Unix µs) within each gap whose events are known to have expired. */
+  readonly expired?: readonly { readonly hsm: string; readonly time: number }[] | undefined;
 }
 
 /** An event as one number: its log in the high 21 bits, its row in the low 32. */

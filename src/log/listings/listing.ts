@@ -97,8 +97,8 @@ export interface NamedListing extends Listing {
   readonly time: ListingTime | undefined;
   /** The cluster that it is of, if that is known not to be the log's. */
   readonly otherCluster?: string | undefined;
-  /** For an answer of CloudTrail itself, which is no input: why it is incomplete, if it is. */
-  readonly lookUp?: { readonly unread: string | undefined } | undefined;
+  /** For an answer of CloudTrail itself, which is no input: its start in Unix µs, and why it is incomplete. */
+  readonly lookUp?: { readonly unread: string | undefined; readonly from: number } | undefined;
 }
 
 /** What is left of a file that lists nothing and is no client log. */

@@ -60,6 +60,10 @@ export function isCloudHsmEvent({ source }: TrailEvent): boolean {
   return source === trailEventSource;
 }
 
+export function parameterOf({ parameters }: TrailEvent, name: string): string | undefined {
+  return parameters.find(([own]) => own === name)?.[1];
+}
+
 /** Whether an event may affect a cluster. One that names no cluster may affect any. */
 export function mayConcern({ targets }: TrailEvent, cluster: string): boolean {
   const clusters = targets.filter((target) => target.startsWith('cluster-'));

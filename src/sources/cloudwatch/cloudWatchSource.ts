@@ -113,6 +113,7 @@ export class CloudWatchSource implements LogSource {
     if (group === undefined) return undefined;
     return {
       retentionDays: group.retentionInDays,
+      ...(group.retentionPolicyName && { retentionPolicy: group.retentionPolicyName }),
       hasDeletionProtection: group.deletionProtectionEnabled === true,
       mayBeLinked: this.connection.linkedAccounts === true,
     };

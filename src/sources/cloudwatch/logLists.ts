@@ -56,7 +56,7 @@ export class LogLists {
       signal,
       ({ logGroups = [] }) =>
         logGroups.flatMap((group): Cluster[] => {
-          const { logGroupName, retentionInDays, storedBytes } = group;
+          const { logGroupName, retentionInDays, retentionPolicyName, storedBytes } = group;
           if (logGroupName === undefined) return [];
           this.learnClass(group);
           const arn = this.arnIn(group);
@@ -66,6 +66,7 @@ export class LogLists {
               name: clusterName(logGroupName, prefix),
               arn,
               ...(retentionInDays !== undefined && { retentionDays: retentionInDays }),
+              ...(retentionPolicyName && { retentionPolicy: retentionPolicyName }),
               ...(storedBytes !== undefined && { storedBytes }),
             },
           ];

@@ -1,7 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { isoTime } from '../../log/time/moments';
 import { keyStoreCallNames } from '../../log/trail/keyStoreCall';
-import type { TrailEvent } from '../../log/trail/trailEvent';
+import { affecting, retentionCallNames, retentionPolicyOf } from '../../log/trail/retentionCall';
+import { parameterOf, type TrailEvent } from '../../log/trail/trailEvent';
 import { trailRecords } from '../../log/trail/trailRecords';
 import { HumanError } from '../humanError';
 import {
@@ -11,7 +12,7 @@ import {
   type LogStream,
   streamsSince,
 } from '../logSource';
-import { clusterId, type HealthSource } from './healthSource';
+import { clusterId, type HealthSource, trailDays } from './healthSource';
 
 /** An answer, or as much of it as there is. */
 interface Asked<Value> {
@@ -25,6 +26,8 @@ export interface GroupSafety {
   readonly logGroup: string;
   readonly settings: Asked<GroupSettings | undefined>;
   readonly streams: Asked<readonly LogStream[]>;
+  /** Where CloudTrail's event history begins, Unix ms. */
+  readonly historyFrom: number;
   /** Calls on this log group in CloudTrail's event history. */
   readonly deletions: Asked<readonly TrailEvent[]>;
   readonly retentionChanges: Asked<readonly TrailEvent[]>;
@@ -64,9 +67,15 @@ export async function readGroupSafety(
     logGroup,
     settings,
     streams,
+    historyFrom: Date.now() + (source.clockAhead ?? 0) - trailDays * 86_400_000,
     // The caller's own account may have a log group of the same name.
     deletions: linked ? { value: [], ...linked } : deletions,
-    retentionChanges: linked ? { value: [], ...linked } : retentionChanges,
+    retentionChanges: linked
+      ? { value: [], ...linked }
+      : {
+          ...retentionChanges,
+          value: affecting(retentionChanges.value, logGroup, settings.value?.retentionPolicy),
+        },
     keyStore: keyStore && linked ? { value: [], ...linked } : keyStore,
   };
 }
@@ -89,10 +98,10 @@ async function callsOn(
   health: Pick<HealthSource, 'trail'>,
   signal: AbortSignal | undefined,
 ): Promise<Pick<GroupSafety, 'deletions' | 'retentionChanges' | 'keyStore'>> {
-  const isOwn = ({ source, parameters, keyStore }: TrailEvent): boolean =>
-    keyStore?.cluster === clusterId({ logGroup }) ||
-    (source === 'logs.amazonaws.com' &&
-      parameters.some(([name, value]) => name === 'logGroupName' && value === logGroup));
+  const isOwn = (call: TrailEvent): boolean =>
+    call.keyStore?.cluster === clusterId({ logGroup }) ||
+    (call.source === 'logs.amazonaws.com' &&
+      (parameterOf(call, 'logGroupName') === logGroup || retentionPolicyOf(call) !== undefined));
   /** @returns why it stopped early */
   const collect = async (name: string, into: TrailEvent[]): Promise<string | undefined> => {
     let [pages, oldest] = [0, Date.now()];
@@ -124,7 +133,7 @@ async function callsOn(
   };
   return {
     deletions: await lookUp('DeleteLogStream', 'DeleteLogGroup'),
-    retentionChanges: await lookUp('PutRetentionPolicy', 'DeleteRetentionPolicy'),
+    retentionChanges: await lookUp(...retentionCallNames),
     // By their source, the cryptographic calls would fill every page.
     keyStore: hasKeyStore ? await lookUp(...keyStoreCallNames) : undefined,
   };

@@ -1,16 +1,20 @@
-import { mkdir } from 'node:fs/promises';
+import { mkdir, readdir } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
+import { isoTime } from '../../log/time/moments';
+import { accountOf } from '../cloudwatch/arn';
+import { sequenceOf } from '../eventOrder';
 import { HumanError } from '../humanError';
-import type { LogStream } from '../logSource';
-import { diskSpool } from '../spool/spool';
+import type { Cluster, LogStream, StoredEvent } from '../logSource';
+import { diskSpool, folderName } from '../spool/spool';
 import type { StreamSpool } from '../spool/streamSpool';
 import { allTime, type TimeRange } from '../timeRange';
 import { mergedEvents, type StreamEvent } from './eventMerge';
 import type { FetchTarget } from './lanePlan';
 import { lateParts } from './lateParts';
 import { type FetchOptions, RangeFetch, type Unread } from './rangeFetch';
+import { readLabel, writeLabel } from './streamLabel';
 
 /** The spool removes leftover files, so it gets a folder that holds nothing of the user's. */
 const ownFolder = 'cloudhsm-logs-cache';
@@ -22,19 +26,30 @@ export interface CacheOptions extends Pick<
   readonly folder: string;
   /** Identifies the service that is asked. A stream's ARN identifies its account and region. */
   readonly key: readonly string[];
+  readonly cluster: Cluster;
+  /** The streams to read, and all that the log group has. */
   readonly streams: readonly LogStream[];
-  /** Called once if part of the cache was damaged and is fetched again. */
-  readonly onDamage: () => void;
+  readonly listed: readonly LogStream[];
+  /** Receives what is wrong, but does not end the reading. */
+  readonly tell: (sentence: string) => void;
 }
 
 interface CachedStream extends FetchTarget {
   readonly stream: LogStream;
+  /** The last event that was cached before this run, if it has expired. */
+  expired?: StoredEvent;
+}
+
+/** A time in which a stream's events expired before the cache could fetch them. Unix ms. */
+export interface Lapse extends TimeRange {
+  readonly stream: string;
 }
 
 /** Reads whole streams through a spool that stays on disk, and fetches only what it lacks. */
 export class CachedStreams {
   /** What could not be read. Valid once `events` has finished. */
   unread: readonly Unread[] = [];
+  readonly lapses: Lapse[] = [];
 
   constructor(private readonly options: CacheOptions) {}
 
@@ -62,7 +77,7 @@ export class CachedStreams {
   }
 
   private async *read(folder: string): AsyncGenerator<readonly StreamEvent[], void, undefined> {
-    const { streams, key, onDamage } = this.options;
+    const { streams, tell } = this.options;
     // Logs name users, and a client's may hold a password.
     await mkdir(folder, { recursive: true, mode: 0o700 });
     const disk = diskSpool(folder, () => Infinity);
@@ -84,31 +99,95 @@ export class CachedStreams {
     const grown = new Map<CachedStream, number>();
     let damaged = 0;
     for (const stream of streams) {
-      const { cluster, name, arn = '', creationTime = 0, lastIngestionTime = 0 } = stream;
-      const spool = await disk.open([...key, cluster.logGroup, name, arn, String(creationTime)]);
+      const { lastIngestionTime = 0 } = stream;
+      const spool = await disk.open(this.keyOf(stream));
       damaged += await spool.removeDamaged();
-      const topUps = await lateParts(stream, spool);
-      const one = { stream, spool, topUps };
+      const { topUps, last } = await lateParts(stream, spool);
+      const onExpired = (event: StoredEvent): void => {
+        if (event.timestamp === last) one.expired = event;
+      };
+      const one: CachedStream = { stream, spool, topUps, ...(topUps && { onExpired }) };
       cached.push(one);
       if (topUps !== undefined && lastIngestionTime > spool.readAt(endOf(allTime))) {
         grown.set(one, await count(spool, topUps));
       }
     }
-    if (damaged > 0) onDamage();
+    if (damaged > 0) tell(l10n.t('Part of the cache is damaged, so it is fetched again.'));
     await fetch(cached);
 
     // A stream got events that are in none of the likely places.
     const unexplained: FetchTarget[] = [];
-    for (const [{ stream, spool, topUps = [] }, before] of grown) {
-      if ((await count(spool, topUps)) > before) continue;
-      unexplained.push({ stream, spool, topUps: [{ ...allTime, eventBefore: 0 }] });
+    for (const [one, before] of grown) {
+      if ((await count(one.spool, one.topUps ?? [])) > before) continue;
+      unexplained.push({ ...one, topUps: [{ ...allTime, eventBefore: 0 }] });
     }
     if (unexplained.length > 0 && this.unread.length === 0) await fetch(unexplained);
 
+    for (const one of cached) await this.label(one);
+    await this.tellOfDeleted(folder);
     yield* mergedEvents(cached, allTime);
     // Cleanup can fail on a full disk or beside another run, but the result is already out.
     for (const { spool } of cached) await disk.sweep(spool).catch(() => undefined);
   }
+
+  private keyOf({ cluster, name, arn = '', creationTime = 0 }: LogStream): readonly string[] {
+    return [...this.options.key, cluster.logGroup, name, arn, String(creationTime)];
+  }
+
+  private get group(): string {
+    return JSON.stringify([...this.options.key, this.options.cluster.logGroup]);
+  }
+
+  private async label({ stream, spool, expired }: CachedStream): Promise<void> {
+    const { name, arn = '' } = stream;
+    const saved = await readLabel(spool.folder);
+    const lapse =
+      expired && this.unread.length === 0 ? await lapseAfter(expired, spool) : undefined;
+    const lapses = [...(saved?.lapses ?? []), ...(lapse ? [lapse] : [])];
+    if (lapse !== undefined || (saved === undefined && stream.creationTime !== undefined))
+      await writeLabel(spool.folder, { group: this.group, name, arn, lapses });
+    for (const { from, to } of lapses) {
+      this.lapses.push({ stream: name, from, to });
+      this.options.tell(
+        l10n.t(
+          'The events of {0} between {1} and {2} expired before they were cached. Fill the cache more often than events expire.',
+          printable(name, 64),
+          isoTime(from),
+          isoTime(to),
+        ),
+      );
+    }
+  }
+
+  /** A stream that was created again has a new folder, so its old one is found too. */
+  private async tellOfDeleted(folder: string): Promise<void> {
+    const { listed, tell } = this.options;
+    const current = new Set(listed.map((stream) => folderName(this.keyOf(stream))));
+    const accounts = new Set(listed.map(({ arn = '' }) => accountOf(arn)));
+    for (const name of await readdir(folder)) {
+      const label = current.has(name) ? undefined : await readLabel(path.join(folder, name));
+      if (label?.group !== this.group) continue;
+      if (accounts.size > 0 && !accounts.has(accountOf(label.arn))) continue;
+      tell(
+        l10n.t(
+          'The log stream {0} was deleted after it was cached, and its old events are left out. They are still in {1}: keep that folder as evidence elsewhere, or delete it.',
+          printable(label.name, 64),
+          printable(path.join(folder, name), 1024),
+        ),
+      );
+    }
+  }
+}
+
+/** The time from an event to the next, if sequence numbers are missing between them. */
+async function lapseAfter(event: StoredEvent, spool: StreamSpool): Promise<TimeRange | undefined> {
+  const [from, sequence] = [event.timestamp, sequenceOf(event)];
+  for await (const [next] of spool.events({ ...allTime, from: from + 1 })) {
+    if (next === undefined) continue;
+    const isNext = sequence === undefined || sequenceOf(next) === sequence + 1n;
+    return isNext ? undefined : { from, to: next.timestamp };
+  }
+  return undefined;
 }
 
 /** The last millisecond of a range. */

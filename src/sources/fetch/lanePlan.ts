@@ -1,6 +1,6 @@
 import type { Clock } from '../clock';
 import type { HumanError } from '../humanError';
-import type { EventPage, StreamName } from '../logSource';
+import type { EventPage, StoredEvent, StreamName } from '../logSource';
 import type { SegmentWriter } from '../spool/segmentWriter';
 import type { StreamSpool } from '../spool/streamSpool';
 import type { TimeRange } from '../timeRange';
@@ -26,6 +26,8 @@ export interface FetchTarget {
   readonly spool: StreamSpool;
   /** What to read, instead of what the spool wants. */
   readonly topUps?: readonly TopUp[] | undefined;
+  /** If given, cached events that the service no longer has are kept, and passed to it. */
+  readonly onExpired?: (event: StoredEvent) => void;
 }
 
 /** A stream being fetched. */

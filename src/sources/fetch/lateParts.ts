@@ -1,6 +1,6 @@
 import { sequenceOf } from '../eventOrder';
 import type { LogStream } from '../logSource';
-import type { StreamSpool } from '../spool/streamSpool';
+import { settleMs, type StreamSpool } from '../spool/streamSpool';
 import { allTime, endOfTime, type TimeRange } from '../timeRange';
 import type { TopUp } from './gap';
 
@@ -14,16 +14,22 @@ interface Part extends TopUp {
   readonly position: number;
 }
 
+export interface LateParts {
+  /** Undefined if nothing is cached. */
+  readonly topUps: readonly TopUp[] | undefined;
+  /** The time of the last cached event, or 0. */
+  readonly last: number;
+}
+
 /**
- * The parts of a cached stream that may have events which the cache lacks. An HSM numbers its
- * events, so one that arrives late belongs after the last cached event, or where numbers are
- * missing. For events without numbers there is only what the spool wants: the last hour.
- * @returns undefined if no event is cached
+ * The parts of a cached stream that may have events which the cache lacks. If the service has
+ * received anything since, that is all the time for which it accepts events. It is slow to say so,
+ * so the last hour, the end and the places where sequence numbers are missing are read in any case.
  */
 export async function lateParts(
   { lastIngestionTime = Infinity }: Pick<LogStream, 'lastIngestionTime'>,
   spool: StreamSpool,
-): Promise<readonly TopUp[] | undefined> {
+): Promise<LateParts> {
   const parts: Part[] = [];
   const wanted = [...spool.wanted(allTime)];
   let position = 0;
@@ -60,7 +66,12 @@ export async function lateParts(
       position++;
     }
   }
-  if (position === 0) return undefined;
+  if (spool.readAt(allTime) === 0) return { topUps: undefined, last };
   add({ from: last, to: endOfTime });
-  return parts;
+  const newest = Math.min(last, spool.readAt({ from: last, to: endOfTime }));
+  const open = { from: Math.max(0, newest - maxLateMs - settleMs), to: endOfTime };
+  if (lastIngestionTime < spool.readAt(open)) return { topUps: parts, last };
+  const from = Math.min(open.from, parts.find(({ to }) => to >= open.from)?.from ?? Infinity);
+  const older = parts.filter(({ to }) => to < open.from);
+  return { topUps: [...older, { from, to: endOfTime, eventBefore: 0 }], last };
 }

@@ -8,7 +8,7 @@ import type { Spool } from '../spool/spool';
 import { isDiskFull } from '../spool/spoolFiles';
 import type { StreamSpool } from '../spool/streamSpool';
 import { type TimeRange, uncovered } from '../timeRange';
-import { isClosed } from './gap';
+import { type CoveredRange, isClosed } from './gap';
 import { type FetchTarget, type Lane, LanePlan, laneRange } from './lanePlan';
 import { type OnTrouble, Retries } from './retries';
 
@@ -221,16 +221,21 @@ export class RangeFetch {
     if (isClosed(lane.gap)) return;
     const taken = this.plan.take(lane, page);
     this.fill();
+    if (lane.reading.onExpired === undefined) await this.write(lane, taken);
+    else for await (const part of withExpired(lane, taken)) await this.write(lane, part);
+    this.events += taken.events.length;
+    this.characters += taken.events.reduce((sum, { message }) => sum + message.length, 0);
+    this.changes.notify();
+  }
+
+  private async write(lane: Lane, { events, range }: CoveredRange): Promise<void> {
     await this.writing(() => {
       // The response has updated the clock skew.
       const { clockAhead = 0 } = this.options.source;
       lane.writer ??= lane.reading.spool.writer(lane.askedAt + clockAhead);
-      return lane.writer.add(inOrder(taken.events), taken.range);
+      return lane.writer.add(inOrder(events), range);
     });
     if ((lane.writer?.bytes ?? 0) >= segmentBytes) await this.writing(() => this.commit(lane));
-    this.events += taken.events.length;
-    this.characters += taken.events.reduce((sum, { message }) => sum + message.length, 0);
-    this.changes.notify();
   }
 
   private async commit(lane: Lane): Promise<void> {
@@ -259,6 +264,30 @@ export class RangeFetch {
       }
       if (this.fatal !== undefined) this.abort.abort();
     }
+  }
+}
+
+/**
+ * Adds the cached events that a page lacks, which can only have expired. The parts come in the
+ * lane's direction.
+ */
+async function* withExpired(
+  { reading: { spool, onExpired }, side }: Lane,
+  page: CoveredRange,
+): AsyncGenerator<CoveredRange> {
+  const times = new Set(page.events.map(({ timestamp }) => timestamp));
+  const parts = spool.cut(page.range);
+  for (const range of side === 'low' ? parts : parts.toReversed()) {
+    const events = page.events.filter(
+      ({ timestamp }) => timestamp >= range.from && timestamp < range.to,
+    );
+    for await (const cached of spool.events(range)) {
+      for (const event of cached.filter(({ timestamp }) => !times.has(timestamp))) {
+        events.push(event);
+        onExpired?.(event);
+      }
+    }
+    yield { events, range };
   }
 }
 

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { printable } from '../../log/text/printable';
 import { isInService, type ClusterFacts } from '../clusterHealth/healthSource';
 import type { HumanError } from '../humanError';
 import type { Cluster, LogStream, StreamName } from '../logSource';
@@ -29,10 +30,24 @@ export function retentionStep(
   if (days === undefined) {
     return { title, outcome: 'passed', finding: l10n.t('Events never expire.') };
   }
+  const finding = l10n.t('Events expire after {0} days: older ones are gone.', days);
+  const policy = group.value?.retentionPolicy;
+  if (policy !== undefined) {
+    return {
+      title,
+      outcome: 'passed',
+      finding,
+      remedy: l10n.t(
+        'The account policy {0} overrides the log group’s own retention. To keep events longer, change it or add a longer one:',
+        printable(policy, 64),
+      ),
+      command: aws('logs', 'describe-account-policies', '--policy-type', 'RETENTION_POLICY'),
+    };
+  }
   return {
     title,
     outcome: 'passed',
-    finding: l10n.t('Events expire after {0} days: older ones are gone.', days),
+    finding,
     remedy: l10n.t('Audit logs often must be kept for years. To keep new events indefinitely:'),
     command: aws('logs', 'delete-retention-policy', '--log-group-name', logGroup),
   };

@@ -66,7 +66,7 @@ export class Spool {
    */
   async open(key: readonly string[], range: TimeRange = allTime): Promise<StreamSpool> {
     const { folder, files, clock, newId } = this.options;
-    const name = createHash('sha256').update(JSON.stringify(key)).digest('hex').slice(0, 32);
+    const name = folderName(key);
     let entry = this.streams.get(name);
     if (entry === undefined) {
       entry = {
@@ -206,6 +206,11 @@ export class Spool {
     }
     return written;
   }
+}
+
+/** The name of a stream's folder in the spool. */
+export function folderName(key: readonly string[]): string {
+  return createHash('sha256').update(JSON.stringify(key)).digest('hex').slice(0, 32);
 }
 
 /**

@@ -143,6 +143,17 @@ export class StreamSpool {
     }
   }
 
+  /** Cuts a range where its segments meet, so that the events of each part fit in memory. */
+  cut({ from, to }: TimeRange): readonly TimeRange[] {
+    const starts = [
+      from,
+      ...this.pieces({ from, to })
+        .slice(1)
+        .map((piece) => piece.from),
+    ];
+    return starts.map((start, at) => ({ from: start, to: starts[at + 1] ?? to }));
+  }
+
   /** Removes the segments that fail their checksum or have none. Returns their number. */
   async removeDamaged(): Promise<number> {
     let damaged = 0;

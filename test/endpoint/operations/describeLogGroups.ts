@@ -75,6 +75,7 @@ function fully(account: Account, group: StoredGroup): LogGroup {
     metricFilterCount: 0,
     storedBytes: group.storedBytes,
     retentionInDays: group.retentionInDays,
+    retentionPolicyName: group.retentionPolicyName,
     deletionProtectionEnabled: group.deletionProtectionEnabled,
   };
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import type { SimulatedHsm } from '../../fixtures/cluster/simulatedHsm';
 import { schemaFaults } from '../../fixtures/reportSchema';
+import { clockText } from '../../fixtures/sample/eventText';
 import { alertFaults, type Sarif } from '../../fixtures/sarif';
 import { aDay, play, times, visit } from '../cluster/findings/scenarios';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
@@ -79,7 +80,64 @@ describe('the safety of an audited log group', () => {
     const group = endpoint.store.group(logGroup);
     Object.assign(group, { retentionInDays: 365, deletionProtectionEnabled: true });
     call('DeleteLogGroup', { logGroupName: `${logGroup}-old` });
-    assert.deepEqual(await judged(), { code: 0, findings: [], notTested: [] });
+    const { code, findings } = await judged();
+    assert.deepEqual([code, findings], [0, []]);
+  });
+
+  it('is tested for deletions only in the 90 days that CloudTrail shows @slow', async () => {
+    const { notTested } = await judged();
+    assert.deepEqual(
+      notTested.map((line) => line.replace(/: .*only the last 90 days\. Calls before 20.*/, '')),
+      ['log-deleted', 'retention-changed'],
+    );
+    const usecs = BigInt(Date.now()) * 1000n;
+    const last = first!.events.at(-1)!;
+    const text = last.text.replace(/Time: .*/, `Time: ${clockText(usecs)}, usecs:${usecs}`);
+    seed({ name: 'hsm-zzzzzzzzzzz', events: [{ ...last, usecs, text }] });
+    assert.deepEqual((await judged('--since', '80d')).notTested, []);
+  });
+
+  it('is put in doubt by the account’s retention policies that may apply to it @slow', async () => {
+    Object.assign(endpoint.store.group(logGroup), {
+      retentionInDays: 30,
+      retentionPolicyName: 'all',
+      deletionProtectionEnabled: true,
+    });
+    const policy = (
+      policyName: string,
+      days?: number | string,
+      more?: object,
+      enforcementMode = 'RETROACTIVE',
+    ): void =>
+      call(days === undefined ? 'DeleteAccountPolicy' : 'PutAccountPolicy', {
+        logGroupName: undefined,
+        policyName,
+        policyType: 'RETENTION_POLICY',
+        policyDocument: days && JSON.stringify({ retentionInDays: days, enforcementMode }),
+        ...more,
+      });
+    // Newest first.
+    policy('all', 30);
+    policy('all', 60, { dryRun: true });
+    policy('masks', 30, { policyType: 'DATA_PROTECTION_POLICY' });
+    policy('later', 30, {}, 'NEW_ONLY');
+    policy('lambda');
+    policy('lambda', 30, { selectionCriteria: 'LogGroupNamePrefix IN ["/aws/lambda"]' });
+    policy('hsm');
+    policy('hsm', 'NEVER_EXPIRE', { selectionCriteria: 'LogGroupNamePrefix = "/aws/cloudhsm"' });
+    call('DeleteRetentionPolicy', {});
+    const { code, findings } = await judged();
+    assert.deepEqual(
+      findings.map((line) => line.replace(/ \(.*/, '')),
+      [
+        'low: The log group keeps events for only 30 days, because the account policy all overrides its own setting.',
+        'low: mallory set the account’s retention policy hsm to never expire',
+        'low: mallory set the log group’s own retention, now overridden by an account policy, to never expire',
+        'medium: mallory deleted the account’s retention policy hsm',
+        'medium: mallory set the account’s retention policy all to 30 days',
+      ],
+    );
+    assert.equal(code, 1);
   });
 
   it('fails an audit if it keeps events for less than a month, whatever CloudTrail shows', async () => {
@@ -155,7 +213,7 @@ describe('the safety of an audited log group', () => {
     const { findings, notTested } = await judged();
     assert.match(findings[0]!, /^high: mallory deleted the log stream hsm-gone/);
     assert.match(
-      notTested.join('\n'),
+      notTested[0] ?? '',
       /^log-deleted: .*too many DeleteLogStream calls.* before 20[^\n]*$/,
     );
   });

@@ -50,7 +50,11 @@ export const gapsInLogs: Detector<Facts<GapRow>> = {
   needs: ['whole log', 'separate HSMs'],
   *find(context) {
     const { record, to: end } = context.facts;
-    const gaps = record.gaps.filter(({ isBeginning, to }) => !isBeginning && to < end);
+    const expired = record.logs.flatMap((log) => log.expired ?? []);
+    const hasExpired = (gap: Gap): boolean =>
+      gap.isBeginning ||
+      expired.some(({ hsm, time }) => hsm === gap.hsm && gap.from <= time && time <= gap.to);
+    const gaps = record.gaps.filter((gap) => !hasExpired(gap) && gap.to < end);
     for (const [hsm, own] of groupedBy(gaps, (gap) => gap.hsm)) {
       const all = own.map((gap): GapRow => {
         const time = Number.isFinite(gap.from) ? Math.min(gap.from, gap.to) : gap.to;

@@ -6,11 +6,9 @@ import type { Telling } from '../match';
 import { formatSome } from '../names';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import type { RecordFacts } from '../recordFacts';
-import { day, dayOf, groupedBy } from '../series';
+import { dayOf, groupedBy } from '../series';
 
 const rule = 'kms-material-left';
-/** Source: AWS CloudTrail API Reference, LookupEvents. */
-const historyLength = 90 * day;
 
 /** The KMS keys that were deleted without their material: one finding for each day. */
 export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeyStore): Observed {
@@ -37,7 +35,7 @@ export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeySto
       ? l10n.t('The CloudTrail events are of several clusters, and the logs do not name theirs.')
       : [],
     listing.lookUp?.unread ?? [],
-    listing.lookUp !== undefined && record.last - Math.max(from, record.first) > historyLength
+    listing.lookUp !== undefined && Math.max(from, record.first) < listing.lookUp.from
       ? l10n.t(
           'CloudTrail’s event history has only the last 90 days. For older events, add the files of a trail.',
         )

@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
-import type { CheckpointTest } from '../../checkpoints/checkpointTest';
+import { type CheckpointTest, lackedEvents } from '../../checkpoints/checkpointTest';
 import type { Range } from '../../checkpoints/ranges';
 import { day, dayOf } from '../../findings/series';
 import { missingEvents } from '../../record/tables/hsms';
@@ -24,7 +24,11 @@ export function logSentence(known: DocumentFacts): Text {
       : l10n.t('no sequence number is missing'),
   ];
   const hasChanged = checkpoint?.result === 'changed';
-  const isSound = fault === undefined && (checkpoint?.result ?? 'unchanged') === 'unchanged';
+  const lacked = lackedByCheckpoint(known);
+  const isSound =
+    fault === undefined &&
+    (checkpoint?.result ?? 'unchanged') === 'unchanged' &&
+    lacked === undefined;
   const compared =
     checkpoint !== undefined
       ? comparison(checkpoint, known)
@@ -36,7 +40,32 @@ export function logSentence(known: DocumentFacts): Text {
       ? l10n.t('{0}, although {1}.', compared, numbers)
       : l10n.t('{0}, and {1}.', numbers, compared);
   const lead = hasChanged ? l10n.t('The log failed verification:') : own;
-  return [{ kind: isSound ? 'strong' : 'alarm', text: lead }, ` ${rest}`];
+  return [
+    { kind: isSound ? 'strong' : 'alarm', text: lead },
+    ` ${rest}${lacked === undefined ? '' : ` ${lacked}`}`,
+  ];
+}
+
+function lackedByCheckpoint({ checkpoint, calendar }: DocumentFacts): string | undefined {
+  const lacked = lackedEvents(checkpoint?.ranges ?? []);
+  if (lacked === undefined) return undefined;
+  const {
+    events,
+    hsms,
+    days: [first, last],
+  } = lacked;
+  const count = counted(events, l10n.t('1 earlier event'), (all) =>
+    l10n.t('{0} earlier events', all),
+  );
+  const whose =
+    hsms.length > 2
+      ? l10n.t('{0} HSMs', hsms.length)
+      : listed(hsms.map((hsm) => printable(hsmName(hsm), 24)));
+  return l10n.t(
+    'The checkpoint lacks {0} ({1}).',
+    hsms.length === 0 ? count : l10n.t('{0} of {1}', count, whose),
+    calendar.days(first * day, last * day),
+  );
 }
 
 /** Whether some of the input was not loaded, read or understood. */
@@ -129,6 +158,8 @@ function gaplessLead({ facts, begin, checkpoint }: DocumentFacts): string {
   const [first, last] = [dayOf(begin), dayOf(facts.end)];
   if (!unchanged(checkpoint).some((range) => range.day >= first && range.day <= last))
     return l10n.t('The log has no gaps, but this period was not verified:');
+  if (lackedEvents(checkpoint.ranges) !== undefined)
+    return l10n.t('The log has no gaps, but was verified only in part:');
   return facts.gapsBetween(facts.from, facts.end).length > 0
     ? l10n.t('The log has no gaps, and is verified up to its checkpoint:')
     : l10n.t('The log is complete, and verified up to its checkpoint:');

@@ -4,7 +4,7 @@ import { uncachedGroup } from '../../../answers/input/groupLog';
 import { InputNotes } from '../../../answers/input/inputNotes';
 import { namedLogs } from '../../../answers/input/logFile';
 import { noteText } from '../../../answers/note';
-import { assertApart, referenceOf } from '../../../answers/questions/references';
+import { assertApart, assertNotItself, referenceOf } from '../../../answers/questions/references';
 import { resultSentence, verificationText } from '../../../answers/questions/verificationReports';
 import { type Verification, verificationOf } from '../../../answers/questions/verify';
 import { hostSlicing, inSlices } from '../../../log/slices';
@@ -100,6 +100,7 @@ async function compared(
     ...(await namedLogs(paths, disk, undefined, notes)),
   ];
   assertApart(against, paths, logs);
+  assertNotItself(against, logs, disk);
   try {
     return await verificationOf(logs, notes, {
       against,

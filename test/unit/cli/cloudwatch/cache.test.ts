@@ -120,7 +120,7 @@ describe('--cache @slow', () => {
     await cached();
     endpoint.store.deleteStream(group, busiest.name);
     arrive(busiest.events.slice(-50));
-    assert.deepEqual(await cached(), await plain());
+    assert.equal((await cached()).output, (await plain()).output);
   });
 
   it('keeps log groups of the same name in two accounts apart', async () => {

@@ -170,6 +170,15 @@ describe('checkpoint', () => {
       }
     });
 
+    it('fails if events are gone from the start, the middle or the end, or with their HSM', async () => {
+      const alone = events.filter(({ stream }) => stream === hsmA);
+      for (const now of [without(0), without(5), without(0x18, 0x2c), alone]) {
+        const { code, complaints } = await next(events, now);
+        assert.equal(code, 1);
+        assert.match(complaints, /has changed since the previous checkpoint/);
+      }
+    });
+
     it('gives a late event a block of its own', async () => {
       const { previous, output } = await next(without(5), events);
       const [first, late] = bootsIn(output)[0]!.blocks;

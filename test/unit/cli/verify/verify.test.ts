@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { subscriptionRecord } from '../../../fixtures/containers/recordForms';
 import { temporaryFolder } from '../../../host/temporaryFolder';
-import { runOnDisk } from '../fakeIo';
+import { runCommand, runOnDisk } from '../fakeIo';
 import {
   checkpointOf,
   edited,
@@ -203,6 +203,56 @@ describe('verify', () => {
       ]);
       assert.deepEqual([both.code, both.complaints], [0, '']);
       assert.match((await runOnDisk(['verify', log, ...against])).output, /4 same, 2 missing/);
+    });
+
+    it('refuses to compare logs with themselves, under whatever name', async () => {
+      const folder = await temporaryFolder('cloudhsm-verify');
+      try {
+        const [logs = '', link = ''] = ['logs', 'link'].map((name) => path.join(folder.path, name));
+        const file = path.join(logs, `${hsmA}.log`);
+        cpSync(log, file);
+        symlinkSync(logs, link, 'junction');
+        for (const [one, other] of [
+          [logs, logs],
+          [logs, link],
+          [file, logs],
+          [file, file],
+        ] as const) {
+          const { code, complaints } = await runOnDisk(['verify', one, '--against', other]);
+          assert.equal(code, 2);
+          assert.match(complaints, /compared with itself/);
+        }
+      } finally {
+        await folder.remove();
+      }
+    });
+
+    it('reads a compressed checkpoint', async () => {
+      const logs = rawFiles(events);
+      assert.deepEqual(await verdicts(logs, gzipSync(await checkpointOf(logs))), [0]);
+    });
+
+    it('says which earlier events a checkpoint lacks, here and on the first page of the report', async () => {
+      const files = {
+        ...rawFiles(events),
+        hsm: await checkpointOf(rawFiles(events.filter(({ stream }) => stream === hsmA))),
+        event: await checkpointOf(rawFiles(without(5))),
+        end: await checkpointOf(rawFiles(events.slice(0, -10))),
+      };
+      const report = async (saved: string): Promise<string> =>
+        (await runCommand(['audit', 'logs', '--checkpoint', saved, '--format', 'md'], files))
+          .output;
+      assert.match(
+        await report('hsm'),
+        /verified only in part:.* lacks \d+ earlier events of hsm-b6jx/,
+      );
+      assert.match(
+        await report('event'),
+        /only in part:.* lacks 1 earlier event of hsm-a4tz\w+ \(2 March/,
+      );
+      assert.match(await report('end'), /complete, and verified up to its checkpoint/);
+      const { output } = await runCommand(['verify', 'logs', '--against', 'event'], files);
+      assert.match(output, /checkpoint lacks are not verified: 1 \(hsm-a4tzqk7wnme, 2026-03-02\)/);
     });
 
     it('does not let evidence in the folder of the logs make up for their cut end', async () => {

@@ -1,0 +1,67 @@
+/** What the retention of a log group, now and at its checkpoint, says about absent events. */
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../log/text/quantities';
+import type { Checkpoint } from './checkpoint';
+
+const msPerDay = 86_400_000;
+/** Expired events linger this long. Source: CloudWatch Logs API Reference, PutRetentionPolicy. */
+const maxLinger = 3 * msPerDay;
+/** PCI DSS 10.5.1 asks for twelve months. */
+export const minRetentionDays = 365;
+
+export interface Retention {
+  /** Infinity if events never expire. */
+  readonly days: number;
+  /** When it was read, Unix ms. */
+  readonly at: number;
+}
+
+/** What a checkpoint remembers, since CloudWatch tells only the present period. */
+export interface Expiry extends Pick<Retention, 'days'> {
+  /** Earlier events may have expired, under this period or an earlier one. Unix ms, or -Infinity. */
+  readonly before: number;
+}
+
+/**
+ * @param present undefined if it is unknown
+ * @param oldest the time of the oldest event that was read, Unix ms
+ */
+export function expiryOf(
+  saved: Expiry | undefined,
+  present: Retention | undefined,
+  oldest: number,
+): Expiry | undefined {
+  if (present === undefined) return saved;
+  const { days, at } = present;
+  // The earlier period held until some time since. It cannot have taken events and left older ones.
+  const sinceSaved = Math.min(at - (saved?.days ?? days) * msPerDay, oldest + maxLinger);
+  return { days, before: Math.max(at - days * msPerDay, sinceSaved, saved?.before ?? -Infinity) };
+}
+
+/** Says that the period has become shorter, unless it is still a year and no event is lost by it. */
+export function shortening(
+  { expiry: saved, boots }: Checkpoint,
+  present: Retention | undefined,
+): string | undefined {
+  if (saved === undefined || present === undefined || present.days >= saved.days) return undefined;
+  const before = (days: number): number => (present.at - days * msPerDay) * 1000;
+  const kept = Math.max(before(saved.days), saved.before * 1000);
+  const lost = boots
+    .flatMap(({ blocks }) => blocks)
+    .filter(({ from, to }) => to >= kept && from < before(present.days))
+    .reduce((sum, { events }) => sum + events, 0);
+  if (lost === 0 && present.days >= minRetentionDays) return undefined;
+  const change = l10n.t(
+    'Since the checkpoint, the log group’s retention was shortened from {0} to {1}.',
+    formatRetention(saved.days),
+    formatRetention(present.days),
+  );
+  return lost === 0
+    ? change
+    : l10n.t('{0} Events that expire early: {1}.', change, formatInteger(lost));
+}
+
+export function formatRetention(days: number): string {
+  if (days === Infinity) return l10n.t('never expire');
+  return days === 1 ? l10n.t('1 day') : l10n.t('{0} days', days);
+}

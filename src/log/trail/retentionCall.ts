@@ -1,0 +1,66 @@
+/** Calls that change how long log groups keep their events. Source: CloudWatch Logs API Reference. */
+import { parameterOf, type TrailEvent } from './trailEvent';
+
+export const retentionCallNames = [
+  'PutRetentionPolicy',
+  'DeleteRetentionPolicy',
+  'PutAccountPolicy',
+  'DeleteAccountPolicy',
+] as const;
+
+/** The name of the account-level retention policy that a call sets or deletes. */
+export function retentionPolicyOf(call: TrailEvent): string | undefined {
+  const isRetention = parameterOf(call, 'policyType') === 'RETENTION_POLICY';
+  if (!isRetention || parameterOf(call, 'dryRun') === 'true') return undefined;
+  return parameterOf(call, 'policyName') ?? '';
+}
+
+/** The period that a call sets: Infinity if events never expire, NaN if the call does not say. */
+export function retentionDaysOf(call: TrailEvent): number {
+  if (call.name === 'DeleteRetentionPolicy') return Infinity;
+  const days = parameterOf(call, 'retentionInDays') ?? policyMember(call, 'retentionInDays');
+  return days === 'NEVER_EXPIRE' ? Infinity : Number(days);
+}
+
+/**
+ * Leaves out the calls on account policies that cannot have applied to a log group.
+ * @param applied the policy that applies to it now
+ */
+export function affecting(
+  calls: readonly TrailEvent[],
+  logGroup: string,
+  applied: string | undefined,
+): readonly TrailEvent[] {
+  return calls.filter((call) => {
+    const policy = retentionPolicyOf(call);
+    if (policy === undefined || policy === applied) return true;
+    // A deletion has no criteria, and a new version may release the log groups of the last one.
+    const versions = calls.filter(
+      (one) =>
+        one.name === 'PutAccountPolicy' &&
+        retentionPolicyOf(one) === policy &&
+        (one === call || (one.time <= call.time && one.rejection === undefined)),
+    );
+    return versions.length === 0 || versions.some((one) => selects(one, logGroup));
+  });
+}
+
+/** Criteria that are not understood may select any log group. */
+function selects(call: TrailEvent, logGroup: string): boolean {
+  if (policyMember(call, 'enforcementMode') === 'NEW_ONLY') return false;
+  const criteria = parameterOf(call, 'selectionCriteria') ?? '';
+  const [, list] = /^\s*LogGroupNamePrefix\s*(?:=|IN\b)?([^]*)/.exec(criteria) ?? [];
+  const prefixes = list?.match(/[\w./#-]+/g) ?? [''];
+  return /\bNOT\b/i.test(criteria) || prefixes.some((prefix) => logGroup.startsWith(prefix));
+}
+
+/** CloudTrail may have the document as text or as an object. */
+function policyMember(call: TrailEvent, name: string): string | undefined {
+  const text = parameterOf(call, 'policyDocument');
+  if (text === undefined) return parameterOf(call, `policyDocument.${name}`);
+  try {
+    return String((JSON.parse(text) as Record<string, unknown>)[name]);
+  } catch {
+    return undefined;
+  }
+}
