@@ -59,7 +59,12 @@ export class Assistants {
     const program = vscode.Uri.joinPath(this.host.extensionUri, 'dist/cli.js').fsPath;
     const rules = await this.rulesOption();
     const proxy = new ConfigValue('proxy', '', 'http').value;
-    const env = { ELECTRON_RUN_AS_NODE: '1', ...(proxy !== '' && { HTTPS_PROXY: proxy }) };
+    const noProxy = new ConfigValue<readonly string[]>('noProxy', [], 'http').value;
+    const env = {
+      ELECTRON_RUN_AS_NODE: '1',
+      ...(proxy !== '' && { HTTPS_PROXY: proxy }),
+      ...(proxy !== '' && noProxy.length > 0 && { NO_PROXY: noProxy.join(',') }),
+    };
     return shared.flatMap((logs) => {
       const operands = this.operandsOf(logs);
       if (operands === undefined) return [];
@@ -76,7 +81,7 @@ export class Assistants {
     const options = (['region', 'profile', 'endpoint'] as const).flatMap((name) =>
       connection[name] === undefined ? [] : `--${name}=${connection[name]}`,
     );
-    return [...options, logs.logGroup];
+    return [...options, ...(connection.linkedAccounts ? ['--linked-accounts'] : []), logs.logGroup];
   }
 
   private async rulesOption(): Promise<readonly string[]> {

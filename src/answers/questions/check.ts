@@ -28,6 +28,8 @@ export interface Checked {
   readonly findings: readonly PlacedFinding[];
   /** Without duplicates. */
   readonly events: number;
+  /** With a search: 0 if it matches no event. */
+  readonly matches?: number;
 }
 
 /** Tests the integrity of logs. All files of a log stream are checked together. */
@@ -60,7 +62,8 @@ export async function checkOf(
     });
   }
   const search = where?.(times);
-  const isReported = search && reportedRows(search);
+  let matches = 0;
+  const isReported = search && reportedRows(search, (count) => (matches += count));
   const series = new LogSeries();
   const { events } = notes;
   let checked = 0;
@@ -78,7 +81,7 @@ export async function checkOf(
   const findings = withArchiveAsOne(found, check);
   spill.close();
   notes.repeated(distinct.repeats);
-  return { findings, events: events - distinct.repeats };
+  return { findings, events: events - distinct.repeats, ...(search && { matches }) };
 }
 
 /** More files that begin late than a cluster can have HSMs are parts of its logs. */
@@ -134,7 +137,12 @@ function addToStreams(
 }
 
 /** Selects a stream's rows by a search. */
-function reportedRows(search: Search): ReportedRows {
-  return (log, name) =>
-    new Set(atOnce(new LogSet([{ log, name }]).found({ search, duplicates: 'keep' }))[0]);
+function reportedRows(search: Search, onMatches: (count: number) => void): ReportedRows {
+  return (log, name) => {
+    const rows = new Set(
+      atOnce(new LogSet([{ log, name }]).found({ search, duplicates: 'keep' }))[0],
+    );
+    onMatches(rows.size);
+    return rows;
+  };
 }

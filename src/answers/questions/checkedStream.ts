@@ -88,7 +88,7 @@ export class CheckedStream {
       log.length < fewEvents
         ? checkLog(log, own)
         : this.run(checkSteps(log, own), l10n.t('Checking the events'));
-    const rows = found.length === 0 ? undefined : reported?.(log, this.name);
+    const rows = reported?.(log, this.name);
     const told = rows === undefined ? found : found.filter(({ row }) => rows.has(row));
     const findings = told.map((finding) => ({
       finding,

@@ -7,7 +7,7 @@ import type { FileResult } from '../../answers/input/inputNotes';
 import { InputProblems } from '../inputProblems';
 import { fileStreamOption, validateFiles, sampleOption } from '../inputOptions';
 import { namedLogs } from '../../answers/input/logFile';
-import { writeAll, type Io } from '../io';
+import { tell, writeAll, type Io } from '../io';
 import { formatEventProgress, Progress, readingProgress, watching } from '../progress';
 import { whereInLogs, whereOption } from '../where/whereOption';
 import { reportJson, reportSarif, reportText } from './reports';
@@ -56,7 +56,7 @@ export const check: Command = {
     const given = await namedLogs(words.words, io, stream, complaints);
     const { files: logs, names } = await namesAhead(given, words, io, complaints);
     const checking = new Progress(io, systemClock, formatEventProgress);
-    const { findings, events } = await checkOf(logs, complaints, {
+    const { findings, events, matches } = await checkOf(logs, complaints, {
       ...options,
       stream,
       ...(words.values.where !== undefined && {
@@ -66,6 +66,7 @@ export const check: Command = {
       onChecked: (done, all) => checking.reached(done, done / all),
       run: watching(io),
     });
+    if (matches === 0 && events > 0) tell(io, l10n.t('No event matches.'));
     const files = complaints.fileResults;
     const parts = report(stringValue(words, 'format'), { findings, events }, files, io);
     await writeAll(io, withProgress(parts, findings.length, io));

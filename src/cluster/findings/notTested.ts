@@ -10,6 +10,7 @@ import { usesCondition, type Rule } from './rule';
 import { distinct } from './series';
 import { ruleOf } from './stakes';
 import { undecidedKeys } from './tables/undecidedKeys';
+import { unseenHsmNotes } from './unseenHsms';
 import { amount, isList } from './values';
 import type { NotTested } from './verdict';
 
@@ -143,7 +144,7 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
   const expired = distinct(
     facts.record.gaps.map(({ isBeginning, hsm }) => (isBeginning ? hsm : undefined)),
   );
-  const notes: string[] = [];
+  const notes = [...unseenHsmNotes(facts)];
   if (facts.isPart)
     notes.push(
       l10n.t(

@@ -4,6 +4,7 @@ import type { ExactNumber } from '../../log/text/exactNumber';
 import { groupedBy } from '../findings/series';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
+import { areForeignUsers } from './foreignUsers';
 import { type ComparedKey, compareKey, creatorOf, livingKeys } from './listedLives';
 
 /** The pages of one run of `key list`, which may be in several files. */
@@ -35,6 +36,8 @@ export interface ComparedListing extends Omit<NamedListing, 'time' | 'keys'> {
   readonly contradicted: number;
   /** False if nothing ties its keys to the log. They then give no label and no finding. */
   readonly isApplied: boolean;
+  /** Whether its users were dropped, because they are not those of the log. */
+  readonly hasForeignUsers?: boolean;
 }
 
 interface PageRun extends Omit<KeyPage, 'keys'> {
@@ -81,8 +84,12 @@ export function compareListings(
     const contradicted = keys.filter(({ inLog }) => inLog === 'other').length;
     // Clusters give out the same handles, so some numbers agree by chance.
     const isForeign = listing.otherCluster !== undefined || contradicted > found.size;
+    const isApplied = !isForeign && (found.size > 0 || namesDeleted);
+    const hasForeignUsers =
+      !isApplied && listing.isCut !== true && areForeignUsers(record, listing.users, time);
     return {
       ...listing,
+      ...(hasForeignUsers && { hasForeignUsers, users: [] }),
       time,
       keys,
       lists: lists.get(listing) ?? [],
@@ -90,7 +97,7 @@ export function compareListings(
       matched: found.size,
       unlisted,
       contradicted,
-      isApplied: !isForeign && (found.size > 0 || namesDeleted),
+      isApplied,
     };
   });
   const applied = new Set(compared.flatMap((one) => (one.isApplied ? one.lists : [])));

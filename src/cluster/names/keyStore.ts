@@ -90,8 +90,8 @@ export class KeyStore {
 /** Drops what is known to be of other clusters. @param cluster its id, if it is known */
 export function ofCluster(listing: NamedListing, cluster: string | undefined): NamedListing {
   const { keyStoreCalls, clusters = [] } = listing;
-  if (cluster !== undefined && clusters.length > 0 && !clusters.includes(cluster))
-    return { ...listing, users: [], otherCluster: clusters[0] };
+  const otherCluster = cluster && clusters.find((one) => one !== cluster);
+  if (otherCluster) return { ...listing, users: [], otherCluster };
   if (keyStoreCalls === undefined || cluster === undefined) return listing;
   return { ...listing, keyStoreCalls: keyStoreCalls.filter((call) => call.cluster === cluster) };
 }

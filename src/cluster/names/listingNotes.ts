@@ -4,6 +4,7 @@ import { formatUtc } from '../../log/time/moments';
 import { formatNames, formatSome } from '../findings/names';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { ComparedListing, KeyList } from './comparedListings';
+import { foreignUsersMessage } from './foreignUsers';
 import { isKmsUser } from './keyStorePairs';
 import { creatorOf } from './listedLives';
 
@@ -43,6 +44,7 @@ export function listingNotes(
       ...(isApplied && listing.contradicted > 0
         ? notes('contradicted', contradictedMessage(listing))
         : []),
+      ...(listing.hasForeignUsers === true ? notes('unmatched', foreignUsersMessage()) : []),
       ...notes('partial', ...lists.flatMap(partialMessages)),
       ...notes('partial', ...otherOwnersMessages(record, listing, listings)),
       ...(time.source === 'assumed' ? notes('assumed', assumedMessage(time.at)) : []),
@@ -74,7 +76,7 @@ function contradictedMessage({ keys }: ComparedListing): string {
 function unmatchedMessage({ living, keys, contradicted, otherCluster }: ComparedListing): string {
   if (otherCluster !== undefined)
     return l10n.t(
-      'this listing is not used: its prompts name another cluster, {0}. If that is a clone of this one, remove the prompts.',
+      'this listing is not used: its commands or prompts name another cluster, {0}. Keep only the answers that are for this one.',
       otherCluster,
     );
   if (contradicted > 0)

@@ -185,7 +185,11 @@ function listingState(listing: ComparedListing, partial: boolean): ListingState 
     users: new Set(listing.users.map(({ name }) => name)).size,
     matched,
     living,
-    applied: listing.isApplied || (listing.keys.length === 0 && listing.otherCluster === undefined),
+    applied:
+      listing.isApplied ||
+      (listing.keys.length === 0 &&
+        listing.otherCluster === undefined &&
+        listing.hasForeignUsers !== true),
     partial,
   };
 }

@@ -75,6 +75,7 @@ class CliOutput {
   /** The last command line, until it is answered. */
   private command: string | undefined;
   private user: string | undefined;
+  private cluster: string | undefined;
 
   /** @param part at most one answer, and the text up to the next */
   read(part: string): void {
@@ -123,8 +124,10 @@ class CliOutput {
     const rest = text.replace(commandLine, (line) => {
       this.command = line;
       this.user = /([^\s@]{1,64})@cluster-\w+ ?>/.exec(line)?.[1] ?? this.user;
-      const cluster = /@(cluster-[a-z\d]{11,16}) ?>/.exec(line)?.[1];
-      if (cluster !== undefined) this.clusters.add(cluster);
+      this.cluster = (
+        /--cluster-id[= ]+["']?(cluster-[a-z\d]{11,16})/.exec(line) ??
+        /@(cluster-[a-z\d]{11,16}) ?>/.exec(line)
+      )?.[1];
       return '';
     });
     this.isClientLog ||= looksLikeClientLog(rest);
@@ -173,6 +176,8 @@ class CliOutput {
 
   private readKeys(values: readonly unknown[], source: KeySource): readonly ListedKey[] {
     const from = this.keys.length;
+    if (this.cluster !== undefined && (source === 'list' || values.length > 0))
+      this.clusters.add(this.cluster);
     for (const value of values) {
       const key = listedKey(membersOf(value) ?? {}, source, this.unknown);
       if (key === undefined) this.unreadable++;
@@ -182,6 +187,7 @@ class CliOutput {
   }
 
   private readUsers(values: readonly unknown[]): void {
+    if (this.cluster !== undefined && values.length > 0) this.clusters.add(this.cluster);
     for (const value of values) {
       const user = listedUser(membersOf(value) ?? {}, this.unknown);
       if (user === undefined) this.unreadable++;
@@ -206,6 +212,7 @@ class CliOutput {
       isClientLog: isClientLog && mayBeLog,
       looksLikeClientLog: mayBeLog,
       problems: [...this.problems()],
+      ...((this.damaged + this.unreadable > 0 || this.failure !== undefined) && { isCut: true }),
     };
   }
 

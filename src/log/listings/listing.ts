@@ -66,12 +66,14 @@ export interface Listing {
   readonly keys: readonly ListedKey[];
   readonly pages: readonly KeyPage[];
   readonly users: readonly ListedUser[];
-  /** The clusters that the prompts of a transcript name. */
+  /** The clusters that a transcript’s commands were sent to, by `--cluster-id` or the prompt. */
   readonly clusters?: readonly string[];
   /** Only for CloudTrail events. They may be of any cluster. */
   readonly keyStoreCalls?: readonly KeyStoreCall[];
   /** What could not be read, as sentences that follow the file's name and a colon. */
   readonly problems: readonly string[];
+  /** Whether some of its keys or users could not be read. */
+  readonly isCut?: true;
   /** Whether it also holds lines or failures of a client. */
   readonly isClientLog: boolean;
   /** Whether it can be read as a client log at all, if only for its prompts. */

@@ -66,7 +66,13 @@ export function tooLarge(): Listing {
     'it is larger than {0}, so its keys and users are not read. Save each list as a file of its own.',
     formatBytes(maxListingBytes),
   );
-  return { ...noListing, problems: [problem], isClientLog: true, looksLikeClientLog: true };
+  return {
+    ...noListing,
+    problems: [problem],
+    isCut: true,
+    isClientLog: true,
+    looksLikeClientLog: true,
+  };
 }
 
 /** Decodes UTF-8, UTF-16, UTF-16 that PowerShell appended to UTF-8, and the Windows-1252 of spreadsheets. */

@@ -137,6 +137,15 @@ describe('the first page of a report on the sample', () => {
     assert.match(await page(sample, halfYear), /not in the log: \*\*18 April – 30 June 2026\*/);
   });
 
+  it('says that the log of an HSM is absent, however many logs remain', async () => {
+    const { [oldest]: _gone, ...others } = sample;
+    assert.match(
+      await page(others),
+      /may be incomplete:\*\* keys were copied, but the HSM at the other end is not in it \(3[^]*there may be more/,
+    );
+    assert.doesNotMatch(await page(sample), /may be incomplete/);
+  });
+
   it('does not speak for the cluster from one HSM of several, or across a gap', async () => {
     const alone = await page({ [oldest]: sample[oldest]! });
     assert.match(alone, /may be incomplete:\*\* it is that of one HSM/);

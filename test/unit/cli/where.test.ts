@@ -99,6 +99,15 @@ describe('--where', () => {
     assert.equal(events, (await lines({ 'a.log': first }, '--where', 'failed')).length);
   });
 
+  for (const command of ['audit', 'state', 'check']) {
+    it(`says in ${command} that nothing matches, and only then`, async () => {
+      const said = async (search: string): Promise<string> =>
+        (await runCommand([command, 'a.log', '--where', search], { 'a.log': first })).complaints;
+      assert.match(await said('user:nobody'), /No event matches/);
+      assert.doesNotMatch(await said('opcode:login'), /No event matches/);
+    });
+  }
+
   it('says what was meant where nothing matches, and whether other times have it', async () => {
     const { user } = JSON.parse(
       (await lines({ 'a.log': first }, '--where', 'opcode:login'))[0] ?? '{}',

@@ -92,11 +92,6 @@ export function gone(
     const kind = record.names.kindOf(life);
     if (kind === 'session' || later.some(({ keys }) => keys.has(handle))) continue;
     const owner = creatorOf(record, life) ?? record.names.keyOf(life)?.owner;
-    // A user's keys are deleted with the user.
-    const isOwnerDeleted = facts
-      .usersNamed(record.userName(owner ?? ''))
-      .some((user) => user.ended !== undefined && user.ended.time > seen && user.ended.time <= at);
-    if (isOwnerDeleted) continue;
     const list = whole.find(({ owners }) => owners.some((name) => isSameUser(name, owner)));
     const reason =
       kind === undefined ? unknownKindReason() : (tooEarly ?? blindSpot(facts, seen, listing));
@@ -112,6 +107,23 @@ export function gone(
     return lives.map((life) => ({ handle: life.handle, life, listing, doubt: doubtOn(life) }));
   });
   return [...reasons, ...differences];
+}
+
+/** The keys on which the HSMs disagree, unless a later list or a deletion has settled that. */
+export function inconsistent(
+  listing: ComparedListing,
+  all: readonly ComparedListing[],
+): readonly Compared[] {
+  const later = all.filter(({ time }) => time.at > listing.time.at).flatMap(({ lists }) => lists);
+  return persistent(listing).flatMap(({ handle, life, facts }) => {
+    if (facts.inconsistent === undefined) return l10n.t('It needs a list made with --verbose.');
+    const isSettled =
+      (life?.ended?.time ?? -Infinity) > listing.time.from ||
+      later.some(({ keys }) => keys.get(handle)?.facts.inconsistent !== undefined);
+    return isSettled || facts.inconsistent.length === 0
+      ? []
+      : { handle, life, listing, doubt: undefined };
+  });
 }
 
 function noOwnersListReason(): string {
@@ -191,7 +203,7 @@ function blindSpot(
     : undefined;
 }
 
-function earlyEnd({ record }: RecordFacts, { time }: ComparedListing): string | undefined {
+export function earlyEnd({ record }: RecordFacts, { time }: ComparedListing): string | undefined {
   if (!endsEarly(record, time)) return undefined;
   return l10n.t(
     'It needs the log up to the listing of {0}, and the log ends on {1}.',

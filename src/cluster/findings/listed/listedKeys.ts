@@ -2,13 +2,21 @@ import * as l10n from '@vscode/l10n';
 import type { ComparedListing } from '../../names/comparedListings';
 import { formatKeys, type MentionedKey } from '../keyWords';
 import type { Telling } from '../match';
+import { formatNames } from '../names';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import type { RecordFacts } from '../recordFacts';
 import { distinct, groupedBy } from '../series';
-import { type Compared, type Difference, gone, notLogged, undeleted } from './keyComparison';
-import { formatListings, unmatchedReason } from './listingWords';
+import {
+  type Compared,
+  type Difference,
+  gone,
+  inconsistent,
+  notLogged,
+  undeleted,
+} from './keyComparison';
+import { cutReasons, formatListings, unmatchedReason } from './listingWords';
 
-const rules = ['key-not-logged', 'deleted-key-listed', 'key-gone'];
+const rules = ['key-not-logged', 'deleted-key-listed', 'key-gone', 'key-inconsistent'];
 
 interface KeyMember extends Member, Difference {
   readonly named: MentionedKey;
@@ -23,6 +31,7 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
   const unusable = [
     ...(given.length === 0 ? [l10n.t('It needs the output of “key list”.')] : []),
     ...(given.length > usable.length ? [unmatchedReason()] : []),
+    ...cutReasons(listings.filter(({ lists, users }) => lists.length > 0 || users.length === 0)),
   ];
   const notTested: { rule: string; reason: string }[] = [];
   const compare = (
@@ -44,6 +53,7 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
     ...compare('key-not-logged', (listing) => notLogged(facts, listing), tellNotLogged),
     ...compare('deleted-key-listed', (listing) => undeleted(facts, listing), tellUndeleted),
     ...compare('key-gone', (listing) => gone(facts, listing, usable), tellGone),
+    ...compare('key-inconsistent', (listing) => inconsistent(listing, usable), tellInconsistent),
   ];
   return { rules, observations: [], groups: () => groups, notTested };
 }
@@ -96,6 +106,22 @@ function tellGone(members: readonly KeyMember[]): Telling {
     headline: l10n.t('The cluster lacks {0}, which the log never deleted', keysOf(members, true)),
     sentence: l10n.t(
       'The log never deleted {0}, missing from {1}.',
+      keysOf(members),
+      formatListings(members),
+    ),
+  };
+}
+
+function tellInconsistent(members: readonly KeyMember[]): Telling {
+  const own = new Set(members.map(({ handle }) => handle));
+  const what = distinct(members.map(({ listing }) => listing))
+    .flatMap(({ keys }) => keys)
+    .flatMap(({ handle, facts }) => (own.has(handle) ? (facts.inconsistent ?? []) : []));
+  return {
+    headline: l10n.t('The HSMs disagree on {0}', keysOf(members, true)),
+    sentence: l10n.t(
+      'The HSMs disagree on {0} for {1}, according to {2}.',
+      formatNames(distinct(what)),
       keysOf(members),
       formatListings(members),
     ),

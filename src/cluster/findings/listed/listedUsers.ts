@@ -5,12 +5,14 @@ import type { ComparedListing } from '../../names/comparedListings';
 import { formatUsers } from '../actionWords';
 import { isSerious, type Finding } from '../finding';
 import { formatNames } from '../names';
+import { mixedReason, partReason } from '../notTested';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import type { RecordFacts } from '../recordFacts';
 import { distinct } from '../series';
-import { formatListings, unmatchedReason } from './listingWords';
+import { earlyEnd } from './keyComparison';
+import { cutReasons, formatListings, unmatchedReason } from './listingWords';
 
-const rules = ['admin-without-mfa', 'user-locked', 'user-inconsistent'];
+const rules = ['admin-without-mfa', 'user-locked', 'user-inconsistent', 'user-not-logged'];
 const refusalRules = new Set(['old-password', 'refused-logins', 'password-spray']);
 
 interface UserMember extends Member, ListedUser {
@@ -23,11 +25,17 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
   const given = listings.filter(({ users }) => users.length > 0);
   const usable = given.filter(({ keys, isApplied }) => isApplied || keys.length === 0);
   if (usable.length === 0) {
-    const reason =
-      given.length > 0 ? unmatchedReason() : l10n.t('It needs the output of “user list”.');
+    const reason = listings.some(
+      (one) => one.hasForeignUsers === true || one.otherCluster !== undefined,
+    )
+      ? l10n.t('A listing seems to be of another cluster, so it is not used.')
+      : given.length > 0
+        ? unmatchedReason()
+        : l10n.t('It needs the output of “user list”.');
     return { rules, observations: [], notTested: rules.map((rule) => ({ rule, reason })) };
   }
   const users = newestUsers(facts, usable);
+  const comparable = usable.filter((listing) => blindSpot(facts, listing) === undefined);
   const groups = (found: readonly Finding[]): readonly ObservationGroup<UserMember>[] => [
     {
       rule: 'admin-without-mfa',
@@ -50,8 +58,70 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
         return telling(own, (who) => l10n.t('The HSMs disagree on {0} for {1}', what, who));
       },
     },
+    ...notLogged(facts, comparable),
   ];
-  return { rules, observations: [], groups };
+  // The pages that a list of keys lacks hold no users.
+  const cut = cutReasons(
+    listings.flatMap((one) =>
+      one.users.length > 0 || one.lists.length === 0 ? { ...one, lists: [] } : [],
+    ),
+  );
+  const notTested = rules.flatMap((rule) => {
+    const blind = rule === 'user-not-logged' ? usable.map((one) => blindSpot(facts, one)) : [];
+    const reasons = distinct([...cut, ...blind]);
+    return reasons.length === 0 ? [] : { rule, reason: reasons.join(' ') };
+  });
+  return { rules, observations: [], groups, notTested };
+}
+
+/** Why the log may lack the creation of a listed user. Every HSM records those. */
+function blindSpot(facts: RecordFacts, listing: ComparedListing): string | undefined {
+  if (facts.isPart) return partReason();
+  if (facts.record.isMixed) return mixedReason();
+  return facts.isWhole
+    ? earlyEnd(facts, listing)
+    : l10n.t('It needs the complete log from the cluster’s first day.');
+}
+
+/** The listed users whom the log never created, and those whom it had deleted. */
+function notLogged(
+  facts: RecordFacts,
+  listings: readonly ComparedListing[],
+): readonly ObservationGroup<UserMember>[] {
+  const [uncreated, deleted] = [new Map<string, UserMember>(), new Map<string, UserMember>()];
+  for (const listing of listings) {
+    // AWS's own user comes with the HSM.
+    for (const listed of listing.users.filter(({ name }) => userKey(name) !== 'app_user')) {
+      const [subject, user] = [userKey(listed.name), facts.record.userName(listed.name)];
+      const lives = facts
+        .usersNamed(user)
+        .filter(({ made, isFirst }) => made !== undefined || isFirst);
+      const { ended } = lives.at(-1) ?? {};
+      const member = { ...listed, listing, subject, user, events: ended ? [ended.event] : [] };
+      if (lives.length === 0) uncreated.set(subject, member);
+      else if (
+        listing.time.source !== 'assumed' &&
+        ended !== undefined &&
+        ended.time < listing.time.from
+      )
+        deleted.set(subject, member);
+    }
+  }
+  const group = { rule: 'user-not-logged', sure: 'inferred' } as const;
+  return [
+    {
+      ...group,
+      members: [...uncreated.values()],
+      tell: (own) =>
+        telling(own, (who) => l10n.t('The cluster has {0}, whom the log never created', who)),
+    },
+    {
+      ...group,
+      members: [...deleted.values()],
+      tell: (own) =>
+        telling(own, (who) => l10n.t('The cluster still has {0}, whom the log deleted', who)),
+    },
+  ];
 }
 
 /** A lock is only a change if an incident already tells of the refused logins that led to it. */

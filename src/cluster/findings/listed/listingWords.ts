@@ -15,3 +15,11 @@ export function formatListings(members: readonly { readonly listing: ComparedLis
 export function unmatchedReason(): string {
   return l10n.t('A listing does not match the living keys in the log, so it is not used.');
 }
+
+/** What was read of such a list still makes findings. */
+export function cutReasons(listings: readonly ComparedListing[]): readonly string[] {
+  const isCut = listings.some(
+    ({ isCut, lists }) => isCut === true || lists.some(({ keys, total = 0 }) => keys.size < total),
+  );
+  return isCut ? [l10n.t('A list is incomplete, or was not read whole.')] : [];
+}

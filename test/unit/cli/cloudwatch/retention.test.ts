@@ -92,9 +92,16 @@ describe('a log group whose events expire @slow', () => {
       return output;
     }
 
+    /** As if it had been made some days ago, under a retention of 30 days. */
+    const aged = (saved: string, ago: number): string =>
+      saved.replace(
+        /"before": ".*"/,
+        `"before": "${new Date(now - (30 + ago) * day).toISOString()}"`,
+      );
+
     for (const raised of [365, undefined]) {
       it(`passes after the retention is raised to ${raised ?? 'no limit'}, but not if more is gone`, async () => {
-        let saved = await first(days(40, 10), 30);
+        let saved = aged(await first(days(40, 10), 30), 10);
         holds(days(30), raised);
         for (const _night of [1, 2]) {
           const { code, output } = await verify(saved);
@@ -111,7 +118,7 @@ describe('a log group whose events expire @slow', () => {
     }
 
     it('does not put down to an earlier period what is gone after older events', async () => {
-      const saved = await first(days(60, 40), 30);
+      const saved = aged(await first(days(60, 40), 30), 40);
       holds([...days(60, 50), ...days(45)], 365);
       assert.equal((await verify(saved)).code, 1);
     });

@@ -277,14 +277,60 @@ describe('the server for assistants', () => {
         return [id, error?.code];
       }),
       [
-        [null, -32_700],
-        [null, -32_700],
+        [undefined, -32_700],
+        [undefined, -32_700],
         [7, -32_600],
         [8, -32_601],
         [9, undefined],
       ],
     );
     assert.equal(code, 0);
+  });
+
+  const exchange = async (...messages: readonly object[]): Promise<unknown[]> => {
+    const input = messages.map((message) => JSON.stringify(message)).join('\n');
+    const { output } = await runCommand(['mcp', 'a.log'], { '-': input });
+    const brief = ({ id, error }: { id?: unknown; error?: Row }) =>
+      [id, error?.code].join(' ').trim();
+    return output
+      .trim()
+      .split('\n')
+      .map((line) => {
+        const answer = JSON.parse(line) as object;
+        return Array.isArray(answer) ? answer.map(brief).sort() : brief(answer);
+      });
+  };
+  const request = (id: number, method: string, params = {}) => ({
+    jsonrpc: '2.0',
+    id,
+    method,
+    params,
+  });
+
+  it('answers a batch as one, but only in the revision that has batches', async () => {
+    const begin = (protocolVersion: string) =>
+      request(1, 'initialize', {
+        protocolVersion,
+        capabilities: {},
+        clientInfo: { name: 'a', version: '1' },
+      });
+    const batch = [request(2, 'ping'), { id: 3 }, request(4, 'tools/list')];
+    assert.deepEqual(await exchange(begin('2025-03-26'), batch), ['1', ['2', '3 -32600', '4']]);
+    assert.deepEqual((await exchange(begin('2025-06-18'), batch)).sort(), ['-32600', '1']);
+  });
+
+  it('refuses an unknown revision also after a valid request', async () => {
+    const list = (id: number, revision: string) =>
+      request(id, 'tools/list', {
+        _meta: {
+          'io.modelcontextprotocol/protocolVersion': revision,
+          'io.modelcontextprotocol/clientCapabilities': {},
+        },
+      });
+    assert.deepEqual((await exchange(list(1, '2026-07-28'), list(2, '2099-01-01'))).sort(), [
+      '1',
+      '2 -32022',
+    ]);
   });
 
   describe('on a log group', () => {

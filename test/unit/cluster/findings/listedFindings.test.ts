@@ -194,6 +194,36 @@ describe('a list of keys, held against the log', () => {
     assert.match(levelOn(1), /^high: The log never created key k5 5,/);
   });
 
+  it('finds a key on which the HSMs disagree, until a later list shows that they agree', () => {
+    const odd = keyList([
+      ...own(kept),
+      verboseKey(second, 'odd', 'payments_app', { sign: 'inconsistent' }),
+    ]);
+    assert.deepEqual(told(listed(odd)), [
+      `medium: The HSMs disagree on sign for key odd ${second}, according to the listing of ${day}.`,
+    ]);
+    const files = { [`old-${day}`]: odd, [`new-${lastDay}`]: keyList(own(kept, second, late)) };
+    assert.deepEqual(told(judgeListed(cluster, files)), []);
+  });
+
+  it('leaves its rules not tested if it is cut off or lacks a page', () => {
+    for (const text of [keyList(own(kept, second)).slice(0, -300), keyList(own(kept), 2)])
+      for (const id of ['key-not-logged', 'deleted-key-listed', 'key-inconsistent'])
+        assert.match(reason(listed(text), id), /not read whole/);
+  });
+
+  it('does not excuse a key that is gone because its owner was deleted', () => {
+    let theirs = 0;
+    const played = play((one) => {
+      visit(one, 'archive_app', (client) => client.makeTokenKey());
+      [theirs = 0] = makeKeys(one, 1);
+      visit(one, 'security_officer', (client) => client.deleteUser('archive_app'));
+      one.pass(60);
+    });
+    const verdict = judgeListed(played, { keys: keyList(own(theirs)) });
+    assert.match(reason(verdict, 'key-gone'), /Some living keys are not listed/);
+  });
+
   it('takes a list without owners for that of the user who created its keys', () => {
     const plain = keyList([kept, late].map((handle) => plainKey(handle, `k${handle}`)));
     assert.match(
@@ -266,10 +296,49 @@ describe('a list of users', () => {
       },
     );
     assert.deepEqual(told(judgeListed(cluster, { users })).sort(), [
+      'high: The cluster has "a b.", whom the log never created, according to the listing.',
       'low: admin and backup_officer are admins without MFA, according to the listing.',
       'medium: The HSMs disagree on locked, cluster-coverage, quorum for "a b.", according to the listing.',
       'medium: payments_app is locked, according to the listing.',
     ]);
+  });
+
+  const named = (...names: readonly string[]): string =>
+    userList(...names.map((username) => ({ username })));
+
+  it('finds a user whom a complete log never created, or had deleted', () => {
+    let day = '';
+    const played = play((own) => {
+      visit(own, 'security_officer', (client) => client.deleteUser('archive_app'));
+      own.pass(2 * aDay);
+      day = formatUtc(Number(own.now)).slice(0, 10);
+    });
+    const files = {
+      [`users-${day}`]: named('admin', 'app_user', 'SIGNING_APP', 'archive_app', 'mallory'),
+    };
+    assert.deepEqual(told(judgeListed(played, files)).sort(), [
+      `high: The cluster has mallory, whom the log never created, according to the listing of ${day}.`,
+      `high: The cluster still has archive_app, whom the log deleted, according to the listing of ${day}.`,
+    ]);
+    const expired = judgeListed({ events: played.events.map((all) => all.slice(8)) }, files);
+    assert.deepEqual(told(expired), []);
+    assert.match(reason(expired, 'user-not-logged'), /from the cluster’s first day/);
+  });
+
+  it('is not used if it has none of the log’s users', () => {
+    const users = userList(
+      { username: 'admin', role: 'admin' },
+      { username: 'carol', locked: 'true' },
+    );
+    const verdict = judgeListed(cluster, { users });
+    assert.deepEqual(told(verdict), []);
+    assert.match(reason(verdict, 'user-locked'), /another cluster/);
+  });
+
+  it('leaves its rules not tested if it is cut off', () => {
+    const users = named('signing_app', 'payments_app').slice(0, -60);
+    for (const id of ['admin-without-mfa', 'user-locked', 'user-inconsistent', 'user-not-logged'])
+      assert.match(reason(judgeListed(cluster, { users }), id), /not read whole/);
   });
 
   it('makes no second incident of a lock that refused logins explain', () => {

@@ -98,6 +98,17 @@ describe('the names of a cluster', () => {
     assert.match(said(other), /prompts name another cluster, cluster-aaaaaaaaaaa/);
   });
 
+  it('go by --cluster-id, which overrides the prompt', () => {
+    const prompt = 'bob@cluster-aaaaaaaaaaa >';
+    const a = `${prompt} help\n${prompt} key list --cluster-id cluster-bbbbbbbbbbb\n${keyList([plainKey(8, 'x')])}${prompt}`;
+    const labelIn = (cluster: string) =>
+      new ClusterNames(
+        record,
+        namedListings({ a }).map((one) => ofCluster(one, cluster)),
+      ).label(8, at(9));
+    assert.deepEqual(['cluster-aaaaaaaaaaa', 'cluster-bbbbbbbbbbb'].map(labelIn), [undefined, 'x']);
+  });
+
   it('do not name a deleted key after a list that is much newer than the log', () => {
     const names = namesOf({ 'a-2026-08-01': keyList([plainKey(8, 'kept'), plainKey(6, 'new')]) });
     assert.deepEqual([names.label(8, at(9)), names.label(6, at(4))], ['kept', undefined]);
