@@ -130,7 +130,13 @@ export function whoWords({ who, isInferred }: EventKind): readonly Part[] {
   return [isInferred ? { ...part, look: 'inferred' } : part];
 }
 
-/** `79×`, `since 03:05:07, every 7 s`. Counts actions, not their copies on other HSMs. */
+/** How far the typical pause may be from the mean, as a share of that, in a regular repetition. */
+const maxUnevenness = 0.25;
+
+/**
+ * `79×`, `since 03:05:07, every 7 s`. Counts actions, not their copies on other HSMs.
+ * @param pause the typical time between two actions, in seconds
+ */
 export function repetition(
   { actions, from, to }: Pick<LineEvents, 'actions' | 'from' | 'to'>,
   pause: number,
@@ -141,8 +147,9 @@ export function repetition(
   const end = clock.time(order === 'newest' ? from : to);
   if (end === '') return { times, words: '' };
   const other = order === 'newest' ? l10n.t('since {0}', end) : l10n.t('until {0}', end);
-  const words =
-    pause >= 1 && actions > 2 ? l10n.t('{0}, every {1}', other, formatPause(pause)) : other;
+  const mean = (to - from) / 1e6 / (actions - 1);
+  const isRegular = actions > 2 && pause >= 1 && Math.abs(pause - mean) <= maxUnevenness * mean;
+  const words = isRegular ? l10n.t('{0}, every {1}', other, formatPause(mean)) : other;
   return { times, words };
 }
 

@@ -54,7 +54,7 @@ describe('what matters in the explorer', () => {
     }
     const said = (isLeft?: (event: KnownEvent) => boolean) =>
       eventLinesOf(exploredCluster(cluster, isLeft)).map(sentenceOf).join('\n');
-    assert.match(said(), /6× .* every 6\d s\n.*locks the user/);
+    assert.match(said(), /6× .* every 77 s\n.*locks the user/);
     const middle = cluster.hsms[0]!.events.filter(({ opcode }) => opcode === 'CN_LOGIN').at(-4);
     assert.doesNotMatch(
       said((event) => event !== middle),

@@ -8,8 +8,12 @@ import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';
 
 /** Logins a minute apart from 09:00. A name that ends in `?` has lost its time. */
 function logins(...names: readonly string[]): ExplorerModel {
-  const texts = names.map((name, sequence) => {
-    const usecs = BigInt(Date.UTC(2026, 2, 2, 9, sequence)) * 1000n;
+  return loginsAt(names.map((name, minute) => [name, 60 * minute]));
+}
+
+function loginsAt(all: readonly (readonly [name: string, second: number])[]): ExplorerModel {
+  const texts = all.map(([name, second], sequence) => {
+    const usecs = BigInt(Date.UTC(2026, 2, 2, 9, 0, second)) * 1000n;
     const text = loginOf(name.replace('?', ''), { sequence, usecs });
     return `${name.endsWith('?') ? text.replace(/^Time.*\n/, '') : text}\n\n`;
   });
@@ -34,5 +38,17 @@ describe('an event without a time in the explorer', () => {
   it('does not lend another event’s time to its fold', () => {
     const model = logins('alice', 'bob?', 'bob', 'bob');
     assert.equal(model.copy([1]), '09:03:00\tbob\tLogged in (3×)\thsm-a');
+  });
+});
+
+describe('a folded row', () => {
+  const rhythmOf = (...seconds: readonly number[]) =>
+    eventLinesOf(loginsAt(seconds.map((second) => ['alice', second]))).map(
+      ({ repeated }) => repeated?.words,
+    );
+
+  it('gives the interval only if that holds for its whole time', () => {
+    assert.deepEqual(rhythmOf(0, 7, 15, 21, 28), ['since 09:00:00, every 7 s']);
+    assert.deepEqual(rhythmOf(0, 2, 4, 6, 240, 242, 244), ['since 09:00:00']);
   });
 });
