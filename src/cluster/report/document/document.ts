@@ -1,4 +1,6 @@
 /** The report for people, independent of HTML and Markdown. All its strings are untrusted text. */
+import type { Frame } from '../../findings/incidentFrame';
+import type { IncidentChart } from '../../findings/incidentChart';
 import type { Level } from '../../findings/rule';
 import type { Place } from '../../record/recordLog';
 
@@ -21,6 +23,8 @@ export type Inline =
       readonly kind: 'strong' | 'alarm' | 'muted' | 'inferred' | 'code' | 'handle' | 'unbroken';
       readonly text: string;
     }
+  /** Why a step stands out. It follows the step's sentence, on a line of its own where that is possible. */
+  | { readonly kind: 'why'; readonly text: string }
   | { readonly kind: 'level'; readonly level: Level; readonly text: string }
   | { readonly kind: 'link'; readonly target: SectionId; readonly text: string }
   /** The numbers of cited events, ascending. */
@@ -46,13 +50,13 @@ export interface Table {
   readonly rows: readonly (readonly Text[])[];
 }
 
-export interface Story {
+export interface Story extends Frame {
   readonly kind: 'story';
   readonly number: number;
   readonly headline: string;
   readonly facts: readonly Text[];
   readonly steps: Table;
-  readonly explanations: readonly (readonly [term: string, text: string])[];
+  readonly chart: (IncidentChart & { readonly ends: readonly string[] }) | undefined;
 }
 
 export const stretchKinds = ['verified', 'events', 'silent', 'gap', 'changed', 'restart'] as const;

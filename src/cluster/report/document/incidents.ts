@@ -1,9 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { formatInteger } from '../../../log/text/quantities';
+import { incidentChart } from '../../findings/incidentChart';
+import { frameOf } from '../../findings/incidentFrame';
 import type { Incident } from '../../findings/incidents';
 import { dayOf } from '../../findings/series';
 import type { Verdict } from '../../findings/verdict';
-import type { Block, Section, Story } from './document';
+import { type Block, inlinesOf, type Section, type Story, type Text } from './document';
 import { type DocumentFacts, hsmsNamed, isDated, sentenceOf } from './documentFacts';
 import { clockOf, column, evidenceColumn, heading, levelOf, muted, note, tableOf } from './wording';
 
@@ -69,7 +70,7 @@ export function daysOf(
 }
 
 function story(incident: Incident, number: number, known: DocumentFacts): Story {
-  const { id, level, headline, time, last, steps, moreFindings, lapsedReview, findings } = incident;
+  const { id, level, headline, time, last, steps, lapsedReview } = incident;
   const { facts, calendar, evidence } = known;
   const isOneDay = [last, ...steps.map((step) => step.time)].every(
     (one) => dayOf(one) === dayOf(time),
@@ -78,7 +79,8 @@ function story(incident: Incident, number: number, known: DocumentFacts): Story 
   const minutes = [...new Set([time, last].map((one) => clockOf(one).slice(0, 5)))].join('–');
   const hasEvents = steps.some((step) => isDated(step, facts) || step.events.length > 0);
   const rows = steps.map((step) => {
-    const sentence = sentenceOf(step, facts);
+    const said = inlinesOf(sentenceOf(step, facts));
+    const sentence: Text = step.why ? [...said, ' ', { kind: 'why', text: step.why }] : said;
     if (!hasEvents) return [sentence];
     const moment = isOneDay ? clockOf(step.time) : calendar.moment(step.time);
     const [hsms, cited] = [hsmsNamed(step.events, facts), evidence.cite(step.events)];
@@ -88,25 +90,6 @@ function story(incident: Incident, number: number, known: DocumentFacts): Story 
   const columns = hasEvents
     ? [column(l10n.t('Time'), 'short'), what, column(l10n.t('HSM'), 'short'), evidenceColumn()]
     : [what];
-  const hasGaps = findings.slice(0, maxListed).some(({ gaps }) => gaps.length > 0);
-  const explanations: Story['explanations'] = [
-    [
-      l10n.t('Not shown'),
-      moreFindings === 0
-        ? ''
-        : l10n.t(
-            'The JSON and CSV forms of this report list {0} more.',
-            formatInteger(moreFindings),
-          ),
-    ],
-    [
-      l10n.t('Why it stands out'),
-      hasGaps ? `${incident.why} ${l10n.t('Missing events could change it.')}` : incident.why,
-    ],
-    [l10n.t('Could be innocent'), incident.innocent],
-    [l10n.t('What to do'), incident.advice],
-    [l10n.t('Earlier review'), lapsedReview?.reason ?? ''],
-  ];
   return {
     kind: 'story',
     number,
@@ -119,6 +102,15 @@ function story(incident: Incident, number: number, known: DocumentFacts): Story 
       id,
     ],
     steps: { kind: 'table', columns, rows },
-    explanations: explanations.filter(([, text]) => text !== ''),
+    chart: chartOf(incident, known),
+    ...frameOf(incident),
   };
+}
+
+function chartOf(incident: Incident, { verdict, calendar }: DocumentFacts): Story['chart'] {
+  const chart = incidentChart(incident, verdict);
+  if (chart === undefined) return undefined;
+  const end = (time: number): string =>
+    chart.isHourly ? calendar.moment(time).slice(0, -':00'.length) : calendar.day(time);
+  return { ...chart, ends: [chart.from, chart.to].map(end) };
 }

@@ -12,7 +12,7 @@ import {
 } from '../document/document';
 import type { EvidenceEvent, ReportWriter } from '../report';
 import { formatEventSource } from './citedEvents';
-import { escapeHtml, html } from './htmlText';
+import { escapeHtml, html, sparkHtml } from './htmlText';
 import { pageMargins, stylesheet } from './stylesheet';
 
 /** Writes a self-contained, printable page without scripts. */
@@ -114,14 +114,24 @@ function gridHtml(
   return `<div class="${kind}"><table>\n${top}<tbody>\n${lines.join('')}</tbody>\n</table></div>\n`;
 }
 
-function storyHtml({ number, headline, facts, steps, explanations }: Story): string {
-  const terms = explanations.map(([term, text]) => `<dt>${html(term)}</dt><dd>${html(text)}</dd>`);
+function storyHtml(story: Story): string {
+  const { number, headline, facts, steps, remarks, explanations, chart } = story;
+  const notes = remarks.map((remark) => `<p class="note">${html(remark)}</p>\n`);
+  const terms = explanations.map(
+    ({ label, text }) => `<dt>${html(label)}</dt><dd>${html(text)}</dd>`,
+  );
   return `<article>
 <h3><span class="rank">${number}</span> ${html(headline)}</h3>
 <p class="facts">${facts.map((fact) => `<span>${html(fact)}</span>`).join(' ')}</p>
-${tableHtml(steps)}<dl>${terms.join('')}</dl>
+${tableHtml(steps)}${notes.join('')}<div class="frame"><dl>${terms.join('')}</dl>${chart === undefined ? '' : chartHtml(chart)}</div>
 </article>
 `;
+}
+
+function chartHtml(chart: NonNullable<Story['chart']>): string {
+  const { title, bars, marked, text, scale, ends } = chart;
+  const axis = ends.toSpliced(1, 0, scale).map((label) => `<span>${html(label)}</span>`);
+  return `<figure><figcaption>${html(title)}</figcaption>${sparkHtml(bars, text, marked)}<div class="scale">${axis.join(' ')}</div></figure>`;
 }
 
 function percent(share: number): string {

@@ -1,4 +1,5 @@
 import { printable } from '../../../log/text/printable';
+import type { IncidentChart } from '../../findings/incidentChart';
 import { type Inline, inlinesOf, type Text } from '../document/document';
 import { formatCitations } from './citedEvents';
 
@@ -40,7 +41,7 @@ function inlineHtml(inline: Inline): string {
     case 'link':
       return `<a href="#${inline.target}">${text}</a>`;
     case 'spark':
-      return sparkHtml(inline.counts, text);
+      return sparkHtml(inline.counts, inline.text);
     default:
       return `<span class="${inline.kind}">${text}</span>`;
   }
@@ -48,10 +49,18 @@ function inlineHtml(inline: Inline): string {
 
 const sparkHeight = 20;
 
-/** Columns, each as high as its share of the highest. Any count above zero is visible. */
-function sparkHtml(counts: readonly number[], label: string): string {
+/** Columns, each as high as its share of the highest. Any count above zero is visible, and so is any mark. */
+export function sparkHtml(
+  counts: readonly number[],
+  label: string,
+  marked: IncidentChart['marked'] = [],
+): string {
   const most = Math.max(1, ...counts);
-  const heights = counts.map((count) => Math.ceil((sparkHeight * count) / most));
-  const outline = heights.map((height) => `V${sparkHeight - height}h1`).join('');
-  return `<svg class="spark" role="img" aria-label="${label}" viewBox="0 0 ${counts.length} ${sparkHeight}" preserveAspectRatio="none"><path d="M0 ${sparkHeight}${outline}V${sparkHeight}z"/></svg>`;
+  const heightOf = (count: number): number => Math.ceil((sparkHeight * count) / most);
+  const outline = counts.map((count) => `V${sparkHeight - heightOf(count)}h1`).join('');
+  const own = marked.map(
+    ({ bar, count }) => `M${bar} ${sparkHeight}v-${Math.max(2, heightOf(count))}h1V${sparkHeight}z`,
+  );
+  const mark = own.length === 0 ? '' : `<path class="marked" d="${own.join('')}"/>`;
+  return `<svg class="spark" role="img" aria-label="${html(label)}" viewBox="0 0 ${counts.length} ${sparkHeight}" preserveAspectRatio="none"><path d="M0 ${sparkHeight}${outline}V${sparkHeight}z"/>${mark}</svg>`;
 }

@@ -63,7 +63,8 @@ class Markdown {
           `### ${block.number}. ${prose(block.headline)}`,
           block.facts.map((fact) => this.text(fact)).join(' · '),
           this.table(block.steps),
-          ...block.explanations.map(([term, text]) => `**${prose(term)}:** ${prose(text)}`),
+          ...block.remarks.map(prose),
+          ...block.explanations.map(({ label, text }) => `**${prose(label)}:** ${prose(text)}`),
         ].join('\n\n');
     }
   }

@@ -78,7 +78,12 @@ article + article { padding-top: 1.3rem; border-top: 1px solid var(--muted); }
 article h3 { position: relative; margin: 0; font-size: 1.14rem; }
 .rank { position: absolute; left: -2rem; }
 .facts { display: flex; flex-wrap: wrap; gap: 0 1.3rem; margin-bottom: .3rem; }
-article dl { display: grid; grid-template-columns: 9.8rem 1fr; gap: .3rem 0; margin-top: .7rem; font-size: .95rem; }
+.why { display: block; color: var(--muted); }
+.frame { display: flex; align-items: start; gap: .7rem 1.5rem; margin-top: .7rem; }
+figure { flex: none; width: 19rem; max-width: 100%; margin: 0; font-size: .76rem; color: var(--muted); }
+figure .spark { display: block; width: 100%; height: 2.8rem; margin-top: .2rem; }
+.marked { fill: var(--bad); }
+article dl { flex: 1; display: grid; grid-template-columns: 9.8rem 1fr; gap: .3rem 0; font-size: .95rem; }
 article dt { font-weight: 600; }
 div.events { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(24rem, 100%), 1fr)); gap: .8rem 1rem; margin-top: .8rem; }
 div.events p { font-size: .8rem; color: var(--muted); }
@@ -88,7 +93,7 @@ pre { margin: .15rem 0 0; padding: .3rem .5rem; background: #f0f3f6; font-size: 
 @media screen { .appendix, #incidents { margin-top: 4.5rem; } }
 @media screen and (max-width: 48rem) {
   main { padding: 1.2rem 1rem; }
-  article dl { display: block; }
+  article dl, .frame { display: block; }
   article dd { margin-bottom: .4rem; }
 }
 @media print {
