@@ -53,7 +53,9 @@ async function showExplorer(
   const event = await cursorId(context, first, (line) => clientLineId(0, line));
   const wanted = state(search, context);
   const mayKeepSearch = addressOf(first).search === '' && wanted.search === undefined;
-  await (await context.explorers()).show(uri, { search, mayKeepSearch, event, ...wanted });
+  const isStream = !(first instanceof vscode.Uri) && first.kind === 'stream';
+  const request = { search, mayKeepSearch, event, ...(isStream && { view: 'events' as const }) };
+  await (await context.explorers()).show(uri, { ...request, ...wanted });
 }
 
 /**
