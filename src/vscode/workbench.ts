@@ -155,6 +155,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const tailLimit = new ConfigValue<number>('tail.maxEvents', 10_000);
   const explored: ExploredSources = {
     hold: async (request) => (await explorers()).hold(request),
+    withIncidents: (search, sources) => openExplorers?.withIncidents(search, sources) ?? search,
     tailLimit: () => Math.max(100, tailLimit.value),
   };
   const logListings = new LogListings(

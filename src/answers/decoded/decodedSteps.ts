@@ -66,7 +66,7 @@ export function* decodedSteps(
         })
       : new Map<number, string>();
   yield;
-  const unknown = wanted?.faults.filter(({ isUnknownLabel }) => isUnknownLabel) ?? [];
+  const unknown = wanted?.faults.filter((one) => one.isUnknownLabel ?? one.isLeftOut) ?? [];
   const unclear = [
     ...unclearNotes(logs),
     ...unknown.map(({ sentence }) => sentence),

@@ -35,7 +35,9 @@ export interface Explored {
   readonly missing: readonly MissingEvents[];
   /** The latest verdict; undefined until the rules have been checked. The logs may have grown since. */
   readonly verdict: Verdict | undefined;
+  /** The incidents that no review has closed, and the others. */
   readonly incidents: readonly OpenIncident[];
+  readonly reviewed: readonly OpenIncident[];
   readonly incidentMarks: IncidentMarks;
   readonly state: ExplorerState;
   readonly clock: Clock;

@@ -29,7 +29,8 @@ import type { SearchClock } from '../../log/search/searchTimes';
 import { suggestions, type KnownValue, type Suggestions } from '../../log/search/suggestions';
 import { foldedWhole, selectionOf, type Selection } from './selection';
 import { IncidentMarks } from './overview/incidentMarks';
-import { openIncidents } from './overview/openIncidents';
+import { locateIncidents } from './overview/openIncidents';
+import { withIncidents } from './incidentSearch';
 import type { Details, Line, Overview } from './shown';
 import { countKinds } from './columns/valueCounts';
 import type { FoldOptions } from './table/eventFolds';
@@ -47,6 +48,7 @@ const nothingFound = {
   missing: [],
   verdict: undefined,
   incidents: [],
+  reviewed: [],
   incidentMarks: new IncidentMarks(),
 } as const;
 
@@ -112,7 +114,7 @@ export class ExplorerModel {
   }
 
   /** The current search, and the events that it finds. */
-  get selection(): Pick<Selection, 'search' | 'found'> {
+  get selection(): Pick<Selection, 'search' | 'found' | 'ofFindings'> {
     return this.table.selection;
   }
 
@@ -172,10 +174,10 @@ export class ExplorerModel {
     return yield* this.refresh(yield* this.locate(verdict));
   }
 
-  private *locate(verdict: Verdict): Steps<Pick<Explored, 'incidents' | 'incidentMarks'>> {
-    const incidents = yield* openIncidents(verdict, this.explored);
-    const incidentMarks = yield* IncidentMarks.of(incidents, this.explored.events.length);
-    return { incidents, incidentMarks };
+  private *locate(verdict: Verdict): Steps<Partial<Explored>> {
+    const located = yield* locateIncidents(verdict, this.explored);
+    const incidentMarks = yield* IncidentMarks.of(located.incidents, this.explored.events.length);
+    return { ...located, incidentMarks };
   }
 
   /** Whether these client logs are already loaded. */
@@ -235,6 +237,9 @@ export class ExplorerModel {
     });
     const located = yield* this.locate(verdict);
     this.explored = { ...this.explored, verdict, ...located };
+    this.cachedSelections = this.cachedSelections.filter(
+      ({ search }) => !search.terms.some(({ wanted }) => wanted.kind === 'incident'),
+    );
     return yield* this.search(this.current.search);
   }
 
@@ -383,10 +388,10 @@ export class ExplorerModel {
     return this.tableWith(Infinity).events(line);
   }
 
-  /** Parses a search, resolving relative times and labels against these logs. */
+  /** Parses a search, resolving relative times, labels and incidents against these logs. */
   parse(text: string): Search {
     const { logs, names } = this.explored;
-    const search = parseSearch(text, this.searchClock);
+    const search = withIncidents(parseSearch(text, this.searchClock), this.explored);
     const awaitsReplay = names === undefined && logs.some(({ listings }) => listings?.length);
     return awaitsReplay ? search : withLabels(search, names);
   }

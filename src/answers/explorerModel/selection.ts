@@ -4,9 +4,9 @@ import { EventFolds, type FoldOptions } from './table/eventFolds';
 import { type TableTop, topFolds } from './table/topFolds';
 import type { Explored } from './explored';
 import { facetFields, facetOf, withValues } from './overview/facets';
-import type { EventMarks } from './columns/eventMarks';
+import { EventMarks } from './columns/eventMarks';
 import { fingerprintOf, foundEvents } from './columns/foundEvents';
-import { isEmptySearch, type Search } from '../../log/search/search';
+import { isEmptySearch, type Search, searchedIncident } from '../../log/search/search';
 import { allTimes } from '../../log/search/searchTimes';
 import type { Facet } from './shown';
 import { type KindCounts, countsOf, countFound } from './columns/valueCounts';
@@ -25,7 +25,11 @@ export interface Selection {
   readonly facets: readonly Facet[];
   readonly clientRows: FoundClientRows;
   readonly clientFolds: ClientFolds;
+  /** What narrows the Findings view. A search for one incident does not, so that the list stays whole. */
+  readonly ofFindings: Pick<Selection, 'search' | 'found' | 'clientRows'>;
 }
+
+const noSearch: Search = { text: '', terms: [], time: allTimes, faults: [] };
 
 /**
  * Runs a search. Searches that match the same events share their folds and counts.
@@ -88,6 +92,14 @@ export function* selectionOf(
     facets: facets.filter((facet) => facet !== undefined),
     clientRows,
     clientFolds: yield* ClientFolds.of(clients.rows, clientRows.found, options.order, clock),
+    ofFindings:
+      searchedIncident(search) === undefined
+        ? { search, found, clientRows }
+        : {
+            search: noSearch,
+            found: new EventMarks(0, events.length),
+            clientRows: yield* findClientRows(clients, noSearch),
+          },
   };
 }
 

@@ -39,14 +39,14 @@ export interface Finding {
     readonly badge: string;
     /** `today at 18:31` */
     readonly when: string;
-    /** `and 2 more`; empty if it is the only one. */
-    readonly more: string;
   };
+  /** `and 2 more`, on the last one if the Findings view has others. */
+  readonly more?: string;
   readonly words: Words;
   readonly level: 'critical' | 'high' | 'medium' | 'low';
   /** The search that shows its events. */
   readonly search: string;
-  /** `Show only these` */
+  /** `Show 81 events` */
   readonly link: string;
 }
 

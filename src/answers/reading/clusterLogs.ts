@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { gapsOfAction } from '../explorerModel/missingEvents';
 import type { NamedListing } from '../../log/listings/listing';
 import { withListings } from '../namedLog';
-import { type Search, withoutTime, asksFor } from '../../log/search/search';
+import { type Search, withoutTime, asksFor, searchedIncident } from '../../log/search/search';
 import { allTimes } from '../../log/search/searchTimes';
 import { mayFindIn } from '../../log/search/termPredicates';
 import type { Note } from '../explorerModel/shown';
@@ -259,6 +259,7 @@ export class ClusterLogs implements ReadableLogs {
   private howSearched(search: Search): Searched {
     // CloudWatch is only asked for audit events.
     if (search.terms.length === 0 || this.logs.indexed.clients?.length) return 'no terms';
+    if (searchedIncident(search) !== undefined) return 'no terms';
     if (this.capped.has(search.text)) return 'capped';
     return this.unsearched(search).length === 0 ? 'all' : 'not yet';
   }

@@ -113,6 +113,7 @@ function kindTest(
     case 'connection':
     case 'seq':
     case 'start':
+    case 'incident':
       return () => false;
   }
 }

@@ -93,6 +93,7 @@ function alternatives(wanted: TermCondition): readonly string[] | undefined {
       );
     // A word is also looked for in descriptions, which the log does not have.
     case 'word':
+    case 'incident':
       return undefined;
   }
 }

@@ -29,6 +29,12 @@ export function parseSearch(text: string, clock: SearchClock): Search {
         isLeftOut: false,
         sentence: l10n.t('The closing quote is missing.'),
       });
+    const id = incidentIn(token);
+    if (id !== undefined) {
+      terms.push({ ...place, isNot, wanted: { kind: 'incident', id } });
+      faults.push({ ...place, isLeftOut: true, sentence: onlyInExplorer() });
+      continue;
+    }
     const field = token.field === undefined ? undefined : searchFieldOf(token.field);
     if (field === 'since' || field === 'until') {
       if (isNot) faults.push({ ...place, isLeftOut: true, sentence: noOtherTimes(field) });
@@ -44,6 +50,15 @@ export function parseSearch(text: string, clock: SearchClock): Search {
     else terms.push({ ...place, isNot, wanted });
   }
   return { text, terms, time: timeOf(times, clock, faults), faults };
+}
+
+/** `20260417-183124-9f2c`, `log-changed-5d41402a` */
+const incidentId = /^[\w.-]+-[\da-f]{4,8}(?:-\d+)?$/;
+
+/** Anything else after `incident:` is a word, which a client's log may well contain. */
+function incidentIn({ field, values }: Token): string | undefined {
+  const id = values.map(({ text }) => text).join(',');
+  return field?.toLowerCase() === 'incident' && incidentId.test(id) ? id : undefined;
 }
 
 /** Parses a token without a known field; undefined for empty quotes. */
@@ -171,7 +186,15 @@ function noOtherTimes(field: 'since' | 'until'): string {
   );
 }
 
+function onlyInExplorer(): string {
+  return l10n.t(
+    'incident: works only while these logs are open in the explorer. Here, search by user and time.',
+  );
+}
+
 function noField(name: string): string {
+  if (name.toLowerCase() === 'incident')
+    return l10n.t('This is not the id of an incident, so it is searched for as a word.');
   const likely = likelyField(name);
   return likely === undefined
     ? l10n.t('There is no field {0}:, so this is searched for as a word.', name)

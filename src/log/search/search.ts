@@ -2,6 +2,7 @@ import type { Outcome } from '../event/outcome';
 import type { SearchField } from './searchFields';
 import type { SearchedTime } from './searchTimes';
 import type { TypedValue } from './searchTokens';
+import type { EventTable } from '../table/eventTable';
 import type { LabelledKey } from '../listings/keyLabel';
 
 interface Place {
@@ -13,7 +14,7 @@ interface Place {
 /** A syntax error. */
 export interface SearchFault extends Place {
   readonly sentence: string;
-  /** Whether the term is ignored. Otherwise it is searched for as typed. */
+  /** Whether the term cannot be applied. Otherwise it is searched for as typed. */
   readonly isLeftOut: boolean;
   /** Whether the term has a label that no key is known to have. */
   readonly isUnknownLabel?: true;
@@ -28,6 +29,18 @@ export interface KeyCondition {
   readonly labelled?: readonly LabelledKey[];
 }
 
+/** Only the explorer has a verdict to look the incident up in. Until it has done so, no event matches. */
+export interface IncidentCondition {
+  readonly kind: 'incident';
+  readonly id: string;
+  readonly events?: {
+    /** Where they are among the explorer's events. */
+    readonly places: readonly number[];
+    /** Recognises them in any reading of the same logs. */
+    readonly has: (table: EventTable, row: number) => boolean;
+  };
+}
+
 /** A term's condition. Any one of several values may match. */
 export type TermCondition =
   /** Occurs in the printed values or their descriptions, ignoring case. May have wildcards. */
@@ -36,6 +49,7 @@ export type TermCondition =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'user' | 'by' | 'hsm' | 'what'; readonly values: readonly TypedValue[] }
   | KeyCondition
+  | IncidentCondition
   | {
       readonly kind: 'session' | 'connection' | 'seq' | 'start';
       readonly numbers: readonly bigint[];
@@ -68,6 +82,13 @@ export function needsLabels({ terms }: Pick<Search, 'terms'>): boolean {
     ({ wanted }) =>
       wanted.kind === 'key' && wanted.labels !== undefined && wanted.labelled === undefined,
   );
+}
+
+/** The id of the incident that a search is for, if any. */
+export function searchedIncident({ terms }: Pick<Search, 'terms'>): string | undefined {
+  return terms.flatMap(({ wanted, isNot }) =>
+    wanted.kind === 'incident' && !isNot ? wanted.id : [],
+  )[0];
 }
 
 /** Whether a search finds every event. */

@@ -91,6 +91,10 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
       const labelled = labelTest(table, wanted.labelled ?? []);
       return (shape) => either([numberTest(table, shape, keys, { keys: true }), labelled(shape)]);
     }
+    case 'incident': {
+      const { events } = wanted;
+      return () => events !== undefined && ((_piece, _at, row) => events.has(table, row));
+    }
     case 'session': {
       const sessions = wanted.numbers.map(exactOf);
       return (shape) => numberTest(table, shape, sessions, { session: true });

@@ -1,7 +1,11 @@
 import * as vscode from 'vscode';
 import type { ShownEvent } from '../../answers/namedLog';
 import { ShownEvents } from '../../answers/decoded/shownEvents';
-import { decodedAddress, type DecodedAddress } from '../documents/asText/decodedAddress';
+import {
+  decodedAddress,
+  type DecodedAddress,
+  type IncidentLookup,
+} from '../documents/asText/decodedAddress';
 import { eventStart } from '../editor/eventRange';
 import { auditLanguage, isAudit } from '../editor/languages';
 import { maxSyncedBytes } from '../editor/largeTabs';
@@ -26,6 +30,7 @@ export interface ChosenEvents {
   readonly selected: readonly ShownEvent[];
   /** Whether the logs are still loading. */
   readonly isReading?: boolean;
+  readonly withIncidents?: IncidentLookup | undefined;
 }
 
 /** The events in the active editor (raw, decoded or explorer) and the cursor's position in them. */
@@ -97,6 +102,7 @@ function inExplorer(tab: ExplorerTab): ActiveLog {
     event: events.at(at),
     selected: [],
     isReading: isReading || isBehind,
+    withIncidents: (search) => tab.withIncidents(search),
     events,
     at,
     show: (entry) => {
@@ -119,6 +125,7 @@ async function inView(
   return {
     address,
     logs: decoded.logsOf(uri),
+    withIncidents: decoded.withIncidents,
     event: view.eventAtOrBefore(editor.selection.active.line),
     selected: [...selectedLines(view, editor)],
     events,

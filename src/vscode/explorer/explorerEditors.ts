@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
 import { parseSearch } from '../../log/search/parseSearch';
+import type { Search } from '../../log/search/search';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { printable } from '../../log/text/printable';
 import type { HoldRequest, HeldLogs } from '../documents/asText/decodedDocuments';
@@ -74,6 +75,14 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       preview: false,
     });
     tab?.request(request);
+  }
+
+  /** Looks up the `incident:` terms of a search in a tab that has these logs, if there is one. */
+  withIncidents(search: Search, sources: readonly vscode.Uri[]): Search {
+    const tab = [...this.tabs.values()].find(({ document }) =>
+      sources.some((source) => source.toString() === explorerUri(document.address).toString()),
+    );
+    return tab?.withIncidents(search) ?? search;
   }
 
   /** Keeps the logs of an address open for a text view. */

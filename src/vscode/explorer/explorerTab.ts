@@ -6,6 +6,7 @@ import type { ShownClients } from '../../answers/explorerModel/client/clientSele
 import { clientLineId, type ClientRow } from '../../answers/explorerModel/client/clientTimeline';
 import type { ExplorerState } from '../../answers/explorerModel/explored';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
+import { withIncidents } from '../../answers/explorerModel/incidentSearch';
 import { withFixedTimes } from '../../log/search/searchText';
 import type { Search } from '../../log/search/search';
 import { timeOfId } from '../../answers/explorerModel/columns/eventIds';
@@ -167,6 +168,7 @@ export class ExplorerTab implements vscode.Disposable {
       host,
       isReady: () => this.isReady,
       ask: (question) => this.work.ask(question),
+      copyLink: (search) => this.actions.copyLink(search, ''),
     });
     this.subscriptions = vscode.Disposable.from(
       this.views,
@@ -211,6 +213,11 @@ export class ExplorerTab implements vscode.Disposable {
     const { search, live } = this;
     const to = Math.min(search.time.to, live.pausedAt + 1);
     return withFixedTimes({ ...search, time: { ...search.time, to } });
+  }
+
+  /** Looks up the `incident:` terms of a search, for a text or an export of the same logs. */
+  withIncidents(search: Search): Search {
+    return withIncidents(search, this.model.facts);
   }
 
   /** The logs that the indexes in `events` refer to. */

@@ -1,6 +1,10 @@
 import * as vscode from 'vscode';
 import { FindingsModel, findingsBadge } from '../../answers/explorerModel/findings/findingsModel';
-import type { ListLengths } from '../../answers/explorerModel/findings/shownFindings';
+import type {
+  ListLengths,
+  ShownFindings,
+} from '../../answers/explorerModel/findings/shownFindings';
+import { incidentTerm } from '../../answers/explorerModel/incidentSearch';
 import { atOnce } from '../../log/slices';
 import type {
   FindingsState,
@@ -24,7 +28,7 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
   }
 
   update(): void {
-    const { model, host, isVisible, setBadge, post, ask, report } = this.context;
+    const { model, host, isVisible, setBadge, ask, report } = this.context;
     setBadge(findingsBadge(model.facts, model.selection));
     if (!isVisible()) return;
     const show = () =>
@@ -34,15 +38,19 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
         refusal: model.facts.verdict === undefined ? model.logSet?.refusal : undefined,
       });
     // A question would wait for the very work that this note is about.
-    if (model.facts.verdict === undefined)
-      post({ words: findingsWords(), findings: atOnce(show()) });
+    if (model.facts.verdict === undefined) this.post(atOnce(show()));
     else if (!this.isAsked) {
       this.isAsked = true;
       ask(() => {
         this.isAsked = false;
         return show();
-      }).then((findings) => post({ words: findingsWords(), findings }), report);
+      }).then((findings) => this.post(findings), report);
     }
+  }
+
+  private post(findings: ShownFindings): void {
+    const { post, document } = this.context;
+    post({ words: findingsWords(), findings, canLink: document.address.kind === 'cluster' });
   }
 
   receive(message: FromFindings): void {
@@ -50,6 +58,10 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
     if (message.type === 'lengths') {
       this.lengths = message.lengths;
       this.update();
+      return;
+    }
+    if (message.type === 'copyLink') {
+      this.context.copyLink(incidentTerm(message.incident));
       return;
     }
     const incident = model.facts.verdict?.incidents.find(({ id }) => id === message.incident);

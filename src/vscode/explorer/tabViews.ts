@@ -17,7 +17,7 @@ const modules: Readonly<Partial<Record<ModuleViewId, (context: ViewContext) => T
   keys: (context) => new InventoryTab('keys', context),
 };
 
-export interface ViewsInput extends Pick<ViewContext, 'document' | 'host' | 'ask'> {
+export interface ViewsInput extends Pick<ViewContext, 'document' | 'host' | 'ask' | 'copyLink'> {
   /** Whether the page is loaded. */
   readonly isReady: () => boolean;
 }
@@ -88,8 +88,8 @@ export class TabViews {
       send({ type: 'showView', view: this.wanted });
       [this.shown, this.wanted] = [this.wanted, undefined];
     }
-    const { logs, record, verdict, incidents, clock, state } = model.facts;
-    const facts = [logs, record, verdict, incidents, clock, JSON.stringify(state)];
+    const { logs, clients, record, verdict, incidents, clock, state } = model.facts;
+    const facts = [logs, clients.rows, record, verdict, incidents, clock, JSON.stringify(state)];
     for (const [id, view] of this.views) {
       const now = [...facts, model.overview.search, this.isVisible(id)];
       if (this.known.get(id)?.every((value, at) => value === now[at]) === true) continue;

@@ -82,6 +82,14 @@ export type ToPage =
 /** Messages that are posted together are drawn in the same frame. */
 export type PostedToPage = ToPage | readonly ToPage[];
 
+/** A link that the user followed, from one search to another. */
+export interface FollowedLink {
+  readonly from: string;
+  readonly to: string;
+  /** The view that it was in. */
+  readonly view: ViewId;
+}
+
 /** The state that survives a reload. */
 export interface PageState {
   readonly search: string;
@@ -94,6 +102,8 @@ export interface PageState {
   readonly isDetailsClosed?: boolean;
   readonly detailsSize?: DetailsSize;
   readonly view?: ViewId;
+  /** The way back, oldest first. */
+  readonly trail?: readonly FollowedLink[];
   /** What each view keeps for itself. */
   readonly views?: Readonly<Partial<Record<ModuleViewId, unknown>>>;
 }

@@ -1,10 +1,12 @@
 import { type Overview, textOf } from '../../answers/explorerModel/shown';
-import { adoptStyle, button, differs, element } from '../rendering';
+import { adoptStyle, button, differs, element, fillPlaceholders } from '../rendering';
 import { Announcer } from './announcer';
 import { CoverageLine } from './coverageLine';
 import { eventsStyles, EventsView } from './events/eventsView';
 import style from './explorer.css';
+import { icon } from './icon';
 import {
+  type FollowedLink,
   type FromPage,
   type ModuleViewId,
   type PageCommand,
@@ -30,11 +32,15 @@ declare function acquireVsCodeApi(): {
   setState(state: PageState): void;
 };
 
+/** How many followed links are remembered. */
+const maxTrail = 20;
+
 /** The explorer's page: one search line above the tabs of its views. */
 class Page {
   private readonly search: SearchLine;
   private readonly times: TimeMenu;
   private readonly live: HTMLButtonElement;
+  private readonly back = button('', () => this.goBack(), { class: 'back', hidden: '' });
   private readonly tabs: Tabs;
   private readonly coverage: CoverageLine;
   private readonly faults = element('div', { class: 'faults' });
@@ -45,9 +51,6 @@ class Page {
   private view: ViewId = 'events';
   private overview: Overview | undefined;
   private state: PageState;
-  /** The stack of followed links, each with the view that it was in. */
-  private readonly trail: { readonly from: string; readonly to: string; readonly view: ViewId }[] =
-    [];
   /** The element that had focus before VS Code took it. */
   private focused: HTMLElement | undefined;
 
@@ -100,7 +103,15 @@ class Page {
     const views = [...this.views.values()];
     const tools = views.flatMap((view) => view.tools ?? []);
     document.body.replaceChildren(
-      element('div', { class: 'ask' }, this.search.root, ...tools, this.times.root, this.live),
+      element(
+        'div',
+        { class: 'ask' },
+        this.back,
+        this.search.root,
+        ...tools,
+        this.times.root,
+        this.live,
+      ),
       element('div', { class: 'tabBar' }, this.tabs.root, this.coverage.root),
       this.failure,
       this.faults,
@@ -178,6 +189,23 @@ class Page {
     this.tabs.show(this.view);
     for (const [id, { tools }] of this.views) tools?.toggleAttribute('hidden', id !== this.view);
     this.times.root.hidden = this.views.get(this.view)?.replacesTime === true;
+    this.showBack();
+  }
+
+  /** The link that led to the events, as long as the search is only narrowed. */
+  private get followed(): FollowedLink | undefined {
+    const link = this.state.trail?.at(-1);
+    const { search } = this.state;
+    const isThere = search === link?.to || search.startsWith(`${link?.to ?? ''} `);
+    return isThere && this.view === 'events' ? link : undefined;
+  }
+
+  private showBack(): void {
+    const { words, back, followed } = this;
+    back.hidden = followed === undefined;
+    const view = followed?.view ?? 'events';
+    const label = view === 'events' ? words.back : fillPlaceholders(words.backTo, words[view]);
+    if (back.textContent !== label) back.replaceChildren(icon('back'), label);
   }
 
   private focusView(): void {
@@ -196,6 +224,7 @@ class Page {
       this.faults.replaceChildren(...faults.map(({ sentence }) => element('p', {}, sentence)));
     for (const view of this.views.values()) view.showOverview?.(overview);
     this.setState({ search, order: overview.order, isLive: live === 'on' || live === 'paused' });
+    this.showBack();
     if (this.view !== 'events') return;
     const counts = [coverage.count, ...coverage.notes.map(({ words }) => textOf(words))].join('. ');
     this.announcer.announce(empty === undefined ? counts : textOf(empty.words), live === 'on');
@@ -238,8 +267,9 @@ class Page {
 
   private follow(search: string, event?: string): void {
     const { view } = this;
+    const earlier = this.state.trail?.slice(1 - maxTrail) ?? [];
     if (search !== this.search.text || view !== 'events')
-      this.trail.push({ from: this.search.text, to: search, view });
+      this.setState({ trail: [...earlier, { from: this.search.text, to: search, view }] });
     this.choose('events');
     this.events.focus();
     this.send(
@@ -249,14 +279,21 @@ class Page {
     );
   }
 
+  private goBack(): void {
+    const { trail = [] } = this.state;
+    const link = trail.at(-1);
+    if (link === undefined) return;
+    this.setState({ trail: trail.slice(0, -1) });
+    this.send({ type: 'search', text: link.from });
+    this.choose(link.view);
+    this.focusView();
+  }
+
   /** Goes back if a link led to this search; otherwise removes its last term. */
   private dropFilter(): void {
     const { text } = this.search;
-    const link = this.trail.at(-1);
-    if (link?.to === text) {
-      this.trail.pop();
-      this.send({ type: 'search', text: link.from });
-      this.choose(link.view);
+    if (this.state.trail?.at(-1)?.to === text) {
+      this.goBack();
       return;
     }
     const words = text.match(/(?:"[^"]*"?|[^\s"])+/g) ?? [];

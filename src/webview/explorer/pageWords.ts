@@ -7,6 +7,8 @@ export function pageWords() {
     search: l10n.t('Search'),
     clearSearch: l10n.t('Clear the Search'),
     saveSearch: l10n.t('Save This Search…'),
+    back: l10n.t('Back'),
+    backTo: l10n.t('Back to {0}', '{0}'),
     suggestions: l10n.t('Suggestions'),
     filters: l10n.t('Filters'),
     filterHelp: l10n.t('Click: only these. Alt+click: all others.'),

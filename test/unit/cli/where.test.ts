@@ -160,5 +160,6 @@ describe('--where', () => {
 
   it('is refused where it is not understood, with the reason', async () => {
     await assert.rejects(where('seq:x'), /mistake/);
+    await assert.rejects(where('incident:20260417-183124-9f2c'), /mistake/);
   });
 });

@@ -45,6 +45,10 @@ describe('a client log in the explorer', () => {
     await explorer.covered('124 client lines');
     assert.match(await explorer.row('starting').innerText(), /HSM_PASSWORD=\*{4}/);
     await picture(window(), 'client-alone');
+    await explorer.page.getByRole('tab', { name: 'Findings, 2 client failures' }).click();
+    const now = explorer.findings.getByRole('region', { name: 'Happening now' });
+    await now.getByText('HSM 10.0.2.31 cannot be reached').waitFor();
+    await explorer.page.getByRole('tab', { name: 'Events' }).click();
   });
 
   it('is exported without its passwords', async () => {

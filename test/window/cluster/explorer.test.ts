@@ -22,7 +22,7 @@ describe('the explorer of a cluster', () => {
     await banners.first().waitFor();
     assert.match(
       (await banners.allTextContents()).join('\n'),
-      /^high: .*payments_app was refused .*today at 18:31, ongoingand \d+ moreShow events$/,
+      /^high: .*payments_app was refused .*today at 18:31, ongoingand \d+ moreShow \d+ events$/,
     );
     assert.equal(await explorer.page.locator('.details').isVisible(), false);
     await explorer.row('wrong password').locator('.flag').click();
@@ -31,7 +31,8 @@ describe('the explorer of a cluster', () => {
     const row = (await explorer.page.locator('.rows .event').nth(13).boundingBox())!;
     assert.ok(row.y + row.height <= edge, '14 events are above the details');
     await picture(window(), 'explorer-cluster');
-    await explorer.page.getByRole('button', { name: 'Show events' }).first().click();
+    await explorer.page.getByRole('button', { name: /^Show \d+ events$/ }).click();
+    await explorer.page.getByRole('button', { name: 'Back', exact: true }).waitFor();
     await explorer.row('wrong password').click();
     await explorer.page.getByRole('heading', { name: /Login failed/ }).waitFor();
     await picture(window(), 'explorer-incident');
@@ -97,9 +98,10 @@ describe('the explorer of a cluster', () => {
     await page
       .getByRole('tab', { name: 'Findings, 10 incidents to review', selected: true })
       .waitFor();
-    const first = findings.locator('.incident').first();
-    await first.getByText('Give the application the new password').waitFor();
-    assert.match(await first.innerText(), /^High\s.*payments_app was refused 68 times\sOngoing/);
+    const first = findings.getByRole('region', { name: 'Happening now' }).locator('.incident');
+    await first.getByText('What to do').waitFor();
+    assert.match(await first.innerText(), /^High\s.*payments_app.*\sSince 18:31/);
+    await first.locator('.steps .why').first().waitFor();
     await findings
       .getByRole('row', { name: /payments_app Exports session keys About 2/ })
       .waitFor();
@@ -119,26 +121,52 @@ describe('the explorer of a cluster', () => {
   it('leads by keyboard from an incident to its events and back, and keeps it expanded', async () => {
     const { findings, page } = explorer;
     const { keyboard } = window().page;
-    const stolen = findings.locator('.incident', { hasText: 'exported key release-signing' });
+    const stolen = findings.locator('.incident', { hasText: /exported .*release-signing/ });
     await findings.locator('.disclosure').first().focus();
     await keyboard.press('ArrowDown');
     await keyboard.press('ArrowRight');
-    await stolen.getByRole('button', { name: 'Show events' }).press('Enter');
-    await explorer.covered(/14 of \d+ events/);
+    await keyboard.press('Tab');
+    const show = stolen.locator('button:focus', { hasText: /^Show \d+ events$/ });
+    const count = /\d+/.exec(await show.innerText())?.[0];
+    await show.press('Enter');
+    await explorer.covered(new RegExp(`^${count} of \\d+ events`));
     await explorer.row('Exported').waitFor();
+    await page.getByRole('tab', { name: 'Findings, 10 incidents' }).waitFor();
+    await picture(window(), 'findings-events');
     await keyboard.press('Escape');
     await page.getByRole('tab', { name: 'Findings, 10 incidents', selected: true }).waitFor();
     await stolen
       .getByRole('listitem')
       .getByRole('button', { name: 'release-signing 262155' })
+      .first()
       .click();
     await page.getByRole('tab', { name: 'Findings, 1 of 10 incidents to review' }).click();
     assert.equal(await explorer.search.inputValue(), 'key:262155');
     await findings.getByText('The search hides open incidents: 3 high, 6 medium.').waitFor();
     await findings.getByRole('button', { name: 'Clear the search' }).click();
     await findings.getByText('payments_app deleted key 262152').waitFor();
-    await stolen.getByText('logged in at an unusual hour').waitFor();
-    await page.getByRole('tab', { name: 'Events' }).click();
+    await stolen.locator('.steps').waitFor();
+  });
+
+  it('copies a link to an incident, whose events have a way back and open as text', async () => {
+    const { findings, page } = explorer;
+    const deleted = findings.locator('.incident', { hasText: 'payments_app deleted key 262152' });
+    await deleted.locator('.disclosure').click();
+    await deleted.getByRole('button', { name: 'Copy link' }).click();
+    await page.locator('.toast', { hasText: 'Copied' }).waitFor();
+    const link = await explorer.copiedLink();
+    await window().runCommand('View: Close All Editors');
+    await explorer.openLink(link);
+    await deleted.getByRole('button', { name: 'Show 2 events' }).click();
+    await explorer.covered(/^2 of \d+ events/);
+    await editorAction(window(), 'Open as Text');
+    await window().line('Only these events are shown: incident:');
+    assert.equal((await window().lineTexts()).filter((line) => /^20\d\d-/.test(line)).length, 2);
+    await window().runCommand('View: Close Editor');
+    await page.getByRole('button', { name: 'Back to Findings' }).click();
+    await deleted.waitFor();
+    await page.getByRole('button', { name: 'Clear the Search' }).click();
+    await explorer.search.press('Enter');
   });
 
   it('answers who owns a key and whether it is on all HSMs, from the menu of the cluster', async () => {
@@ -195,7 +223,8 @@ describe('the explorer of a cluster', () => {
     await explorer.page.locator('input:focus').waitFor();
   });
 
-  it('shows one HSM after a click on its stream', async () => {
+  it('shows one HSM after a click on its stream, whichever view is open', async () => {
+    await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     await (await window().treeRow('hsm-c2pmvg5lsoa')).click();
     await explorer.page.locator('.facets .only', { hasText: 'c2pm' }).waitFor();
     assert.equal(await explorer.search.inputValue(), 'hsm:hsm-c2pmvg5lsoa');

@@ -403,7 +403,8 @@ describe("the explorer's page in a browser of its own", () => {
           faults: [{ from: 0, to: 3, sentence: text }],
           findings: [
             {
-              incident: { badge: text, when: text, more: text },
+              incident: { badge: text, when: text },
+              more: text,
               level: 'high',
               words,
               search: text,
@@ -430,7 +431,8 @@ describe("the explorer's page in a browser of its own", () => {
 
   it('says in the Findings view why no events could be read, with the remedy', async () => {
     await open({ state: { search: '', view: 'findings' } });
-    const findings = { notes: [], verdict: undefined };
+    const failures = { total: '', items: [], more: undefined };
+    const findings = { notes: [], verdict: undefined, failures, chosen: undefined };
     await view.send({
       type: 'view',
       view: 'findings',
@@ -450,14 +452,11 @@ describe("the explorer's page in a browser of its own", () => {
       more: undefined,
     });
     const incidents = list((text, words) => ({
-      ...{ id: text, levelName: 'High', headline: text, reason: undefined, when: '', size: '' },
-      ...({ level: 'high', search: text, remarks: [text] } as const),
-      steps: [
-        {
-          ...{ time: '', day: '', fullTime: '', isInferred: false, isMain: true },
-          ...{ words, hsms: [{ name: text, title: text }] },
-        },
-      ],
+      ...{ id: text, levelName: 'High', headline: text, reason: undefined, when: '' },
+      ...({ level: 'high', isOngoing: false, isOfVerdict: true, remarks: [text] } as const),
+      events: { search: text, label: '' },
+      steps: [{ time: '', day: '', fullTime: '', isInferred: false, words, why: words }],
+      chart: { title: text, scale: '', text, bars: [1], marked: [], ends: ['', ''] as const },
       explanations: [{ label: '', words }],
     }));
     const changes = list((search, words) => ({
@@ -477,7 +476,8 @@ describe("the explorer's page in a browser of its own", () => {
       lookedFor: list((text) => text),
     };
     const notes = list((_, words) => ({ words, isWarning: true })).items;
-    const message: ToFindings = { words: findingsWords(), findings: { notes, verdict } };
+    const findings = { notes, verdict, failures: { ...incidents, items: [] }, chosen: undefined };
+    const message: ToFindings = { words: findingsWords(), findings };
     await view.send({ type: 'view', view: 'findings', message });
     const expanded = page.locator('.incident [aria-expanded="true"]');
     assert.equal(await expanded.count(), hostileTexts.length);

@@ -1,143 +1,129 @@
 import * as l10n from '@vscode/l10n';
-import { timeTerms } from '../../../log/search/searchText';
-import { termOf, withTerm } from '../../../log/search/searchTerms';
-import { printable } from '../../../log/text/printable';
 import { clockSentence } from '../../../cluster/clientLinks/auditLinks';
-import type { ClientFailure } from '../../../log/client/clientFailures';
-import { clientOutcome, isBareAnswer } from '../../../log/client/lineRoles';
-import type { ClientLine } from '../../../log/client/lines/clientLine';
-import { explanationOf, isConnecting } from '../../../log/client/lines/describeClientLine';
+import { failureFact } from '../../../log/client/describeClientFailure';
+import { isConnecting } from '../../../log/client/lines/describeClientLine';
+import { withTerm } from '../../../log/search/searchTerms';
+import { printable } from '../../../log/text/printable';
 import type { Clock } from '../clock';
-import type { Finding, Note } from '../shown';
-import type { Explored } from '../explored';
+import { type Explored, timeEnds } from '../explored';
+import { incidentTerm } from '../incidentSearch';
+import type { Note } from '../shown';
 import type { FoundClientRows, ExploredClients } from './clientSelection';
 import type { ClientTimeline } from './clientTimeline';
+import type { FailureGroup } from './failureGroups';
 
-/** The failures of all logs that have one title. */
-interface Group {
-  readonly title: string;
-  readonly line: ClientLine;
-  readonly failures: ClientFailure[];
-  /** The kinds of row with that title that the search finds. */
-  readonly kinds: number[];
-}
-
-/** The rows that a finding counts. */
-interface Counted {
-  readonly count: number;
-  /** The time of the first, Unix µs. */
+/** What failed in the client rows that a search finds, in words for the banner and the Findings view. */
+export interface ClientFinding {
+  readonly id: string;
+  readonly level: 'high' | 'medium' | 'low';
+  /** Whether it was still failing at the end of the logs. */
+  readonly isOngoing: boolean;
+  /** `HSM 10.0.1.10 cannot be reached` */
+  readonly headline: string;
+  /** The time of the first row, Unix µs; not finite if it has none. */
   readonly since: number;
-  /** Search terms that exclude the group's other rows. */
-  readonly terms: readonly string[];
+  /** `120 attempts to connect since 08:35.` */
+  readonly sentence: string;
+  /** Each may be empty. */
+  readonly meaning: string;
+  readonly cause: string;
+  readonly advice: string;
+  /** The search for its rows, and the label of the link to that. */
+  readonly search: string;
+  readonly link: string;
 }
 
-/** What failed in the client rows that a search finds, the most frequent first. */
+/** A client log that ends this long before the other logs says nothing about now, in µs. */
+const maxAge = 3600e6;
+
+/** What is failing now comes first, then the most frequent. */
 export function clientFindings(
-  { clients: { rows }, clock }: Explored,
+  explored: Explored,
   found: FoundClientRows,
   search: string,
-): readonly Finding[] {
-  // `failures` omits a return code whose cause is in the line above, and a single attempt to connect.
-  const groups = new Map<string | undefined, Group>();
-  for (const failure of rows.logs.flatMap(({ log }) => log.failures)) {
-    const { line } = failure.first;
-    const title = titleOf(line);
-    if (title === undefined) continue;
-    if (!groups.has(title)) groups.set(title, { title, line, failures: [], kinds: [] });
-    groups.get(title)?.failures.push(failure);
-  }
-  for (const [kind, line] of rows.samples.entries())
-    if (found.counts[kind] !== 0) groups.get(titleOf(line))?.kinds.push(kind);
-
-  return [...groups.values()]
+): readonly ClientFinding[] {
+  const { clients, clock } = explored;
+  const [, end = NaN] = timeEnds(explored) ?? [];
+  return clients.rows.failures
     .flatMap((group) => {
-      const counted = countRows(group, rows, found);
-      if (counted.count === 0) return [];
+      const { count, since } = countRows(group, clients.rows, found);
+      if (count === 0) return [];
       // One failure may take several lines.
-      const failures = group.failures.reduce((sum, { count }) => sum + count, 0);
+      const failures = group.failures.reduce((sum, one) => sum + one.count, 0);
       const isOver = group.failures.every(({ connected }) => connected !== undefined);
-      return { group, counted, weight: isOver ? 0 : Math.min(counted.count, failures) };
+      const weight = isOver ? 0 : Math.min(count, failures);
+      const isOngoing = end - (group.repeatedUntil ?? NaN) <= maxAge;
+      return { group, count, since, weight, isOngoing };
     })
-    .sort((one, other) => other.weight - one.weight)
-    .map(({ group, counted, weight }) => {
-      const { title, line } = group;
-      const fact = explanationOf(line)?.fact;
-      const terms = [
-        termOf('what', 'client'),
-        ...(fact?.name.toLowerCase().match(/\w{3,}/g) ?? [termOf('is', 'failed')]),
-        ...(line.hsm === undefined ? [] : [termOf('hsm', line.hsm)]),
-        ...counted.terms,
-      ];
-      return {
-        words: [
-          { text: `${title}: `, look: 'strong' },
-          { text: `${countMessage(counted, clock)} ${meaningOf(group, clock)}`.trim() },
-        ],
-        level: (['low', 'medium'] as const)[weight] ?? 'high',
-        search: terms.reduce((text, term) => withTerm(text, term, 'only'), search),
-        // No search term separates unknown failures from known ones.
-        link: fact === undefined ? l10n.t('Show all client failures') : l10n.t('Show only these'),
-      };
-    });
+    .sort(
+      (one, other) => Number(other.isOngoing) - Number(one.isOngoing) || other.weight - one.weight,
+    )
+    .map(({ group, count, since, weight, isOngoing }) => ({
+      ...{ id: group.id, isOngoing, since },
+      level: (['low', 'medium'] as const)[weight] ?? 'high',
+      headline: headlineOf(group, isOngoing),
+      sentence: countMessage(group, count, since, clock),
+      ...explained(group, clock),
+      search: withTerm(search, incidentTerm(group.id), 'only'),
+      link: count === 1 ? l10n.t('Show 1 line') : l10n.t('Show {0} lines', clock.count(count)),
+    }));
 }
 
 function countRows(
-  { line, failures, kinds }: Group,
+  group: FailureGroup,
   rows: ClientTimeline,
   { found, counts, firsts }: FoundClientRows,
-): Counted {
-  const all = kinds.reduce((sum, kind) => sum + (counts[kind] ?? 0), 0);
-  const timeAt = (place: number): number => rows.times[place] ?? NaN;
-  const first = Math.min(...kinds.map((kind) => firsts[kind] ?? 0));
-  if (all === 0 || !isConnecting(line)) return { count: all, since: timeAt(first), terms: [] };
-
-  // Attempts before and after the retries are normal starts.
-  const from = Math.min(...failures.map((one) => one.first.line.time ?? -Infinity)) * 1000;
-  const to = Math.max(...failures.map((one) => one.last.time ?? Infinity)) * 1000;
-  const isOwn = new Uint8Array(rows.samples.length);
-  for (const kind of kinds) isOwn[kind] = 1;
-  let [count, since, until] = [0, NaN, NaN];
-  for (let place = rows.placeAt(from), end = rows.placeAt(to + 1); place < end; place++) {
-    if (found[place] === 0 || isOwn[rows.kinds[place] ?? 0] === 0) continue;
-    until = timeAt(place);
-    if (count++ === 0) since = until;
+): { readonly count: number; readonly since: number } {
+  const kinds = group.kinds.filter((kind) => counts[kind] !== 0);
+  let count = kinds.reduce((sum, kind) => sum + (counts[kind] ?? 0), 0);
+  let first = Math.min(...kinds.map((kind) => firsts[kind] ?? 0));
+  if (count > 0 && isConnecting(group.line)) {
+    count = 0;
+    rows.visit(group, (place) => {
+      if (found[place] === 1 && count++ === 0) first = place;
+    });
   }
-  return {
-    count,
-    since,
-    terms: count < all && Number.isFinite(since) ? timeTerms(since, until) : [],
-  };
+  return { count, since: rows.times[first] ?? NaN };
 }
 
-function countMessage({ count, since }: Counted, clock: Clock): string {
-  if (!Number.isFinite(since))
-    return count === 1 ? l10n.t('1 client line.') : l10n.t('{0} client lines.', clock.count(count));
+function headlineOf({ title, line }: FailureGroup, isOngoing: boolean): string {
+  if (!isConnecting(line) || line.hsm === undefined) return title;
+  const hsm = printable(line.hsm, 64);
+  return isOngoing
+    ? l10n.t('HSM {0} cannot be reached', hsm)
+    : l10n.t('HSM {0} could not be reached', hsm);
+}
+
+function countMessage({ line }: FailureGroup, count: number, since: number, clock: Clock): string {
+  const [one, many] = isConnecting(line)
+    ? [l10n.t('1 attempt to connect'), l10n.t('{0} attempts to connect', clock.count(count))]
+    : [l10n.t('1 client line'), l10n.t('{0} client lines', clock.count(count))];
+  if (!Number.isFinite(since)) return `${count === 1 ? one : many}.`;
   return count === 1
-    ? l10n.t('1 client line {0}.', clock.at(since))
-    : l10n.t('{0} client lines since {1}.', clock.count(count), clock.moment(since));
+    ? l10n.t('{0} {1}.', one, clock.at(since))
+    : l10n.t('{0} since {1}.', many, clock.moment(since));
 }
 
-function meaningOf({ line, failures }: Group, clock: Clock): string {
+function explained(
+  { line, failures }: FailureGroup,
+  clock: Clock,
+): Pick<ClientFinding, 'meaning' | 'cause' | 'advice'> {
+  const only = (meaning: string) => ({ meaning, cause: '', advice: '' });
   const end = failures.reduce(
     (last, { connected }) => Math.max(last, connected?.line.time ?? NaN),
     0,
   );
-  if (!Number.isNaN(end)) return l10n.t('It connected {0}.', clock.at(end * 1000));
-  const fact = explanationOf(line)?.fact;
-  if (fact === undefined) return '';
-  const isAlike = failures.every(
-    ({ first }) => explanationOf(first.line)?.fact.meaning === fact.meaning,
-  );
-  return isAlike ? l10n.t(fact.meaning) : l10n.t('The cause depends on the call: select a row.');
-}
-
-function titleOf(line: ClientLine): string | undefined {
-  if (isBareAnswer(line)) return l10n.t('Error of the CloudHSM CLI');
-  const unknown = clientOutcome(line) === 'failure' ? l10n.t('Unknown failure') : undefined;
-  const name = explanationOf(line)?.fact.name ?? unknown;
-  if (name === undefined || line.hsm === undefined) return name;
-  const hsm = `HSM ${printable(line.hsm, 64)}`;
-  return name.includes('HSM …') ? name.replace('HSM …', () => hsm) : `${name} (${hsm})`;
+  if (!Number.isNaN(end)) return only(l10n.t('It connected {0}.', clock.at(end * 1000)));
+  const [fact, ...others] = failures.map(failureFact);
+  if (fact === undefined) return only('');
+  if (others.some((one) => one?.meaning !== fact.meaning || one.whatToDo !== fact.whatToDo))
+    return only(l10n.t('The cause depends on the call: select one of its lines.'));
+  return {
+    // That of a single attempt would play down the retries.
+    meaning: isConnecting(line) ? '' : l10n.t(fact.meaning),
+    cause: l10n.t(fact.usualCause ?? ''),
+    advice: l10n.t(fact.whatToDo ?? ''),
+  };
 }
 
 /** Warns of each client whose clock is off, because the order of the table then misleads. */

@@ -8,6 +8,7 @@ import type { ClientLog } from '../../../log/client/clientLog';
 import { matchingClientRows } from '../../../log/client/clientSearch';
 import { addUp } from '../columns/valueCounts';
 import { ClientValueColumn } from './clientValueColumn';
+import { failureGroups, type FailureGroup } from './failureGroups';
 
 export interface NamedClientLog {
   readonly log: ClientLog;
@@ -44,6 +45,7 @@ export class ClientTimeline {
   readonly counts: Uint32Array;
   /** Where each log starts in the numbering of `rows`. */
   readonly starts: readonly number[];
+  readonly failures: readonly FailureGroup[];
   readonly keys = new ClientValueColumn();
   readonly addresses = new ClientValueColumn();
   private lastText: { readonly key: string; readonly found: Uint8Array } | undefined;
@@ -60,6 +62,10 @@ export class ClientTimeline {
     this.isMixed = logs.flatMap(({ log }) => log.samples.map((_, kind) => log.isMixed(kind)));
     this.isFailed = Uint8Array.from(this.samples, (line) =>
       Number(clientOutcome(line) === 'failure'),
+    );
+    this.failures = failureGroups(
+      logs.map(({ log }) => log),
+      this.samples,
     );
   }
 
@@ -108,9 +114,31 @@ export class ClientTimeline {
     hsmAt?: (address: string) => string | undefined,
   ): Generator<undefined, Uint8Array, undefined> {
     const found = new Uint8Array(this.length);
+    const others = terms.filter(({ wanted }) => wanted.kind !== 'incident');
     for (const [index, { log }] of this.logs.entries())
-      found.set(yield* matchingClientRows(log, terms, hsmAt), this.starts[index]);
+      found.set(yield* matchingClientRows(log, others, hsmAt), this.starts[index]);
+    for (const { wanted, isNot } of terms) {
+      if (wanted.kind !== 'incident') continue;
+      const own = new Uint8Array(this.length);
+      const group = this.failureWith(wanted.id);
+      if (group !== undefined) this.visit(group, (place) => (own[this.rows[place] ?? 0] = 1));
+      yield* inBatches(0, this.length, (from, to) => {
+        for (let row = from; row < to; row++) if (own[row] === Number(isNot)) found[row] = 0;
+      });
+    }
     return found;
+  }
+
+  failureWith(id: string): FailureGroup | undefined {
+    return this.failures.find((group) => group.id === id);
+  }
+
+  /** Passes the places of a group's rows, ascending. */
+  visit({ kinds, from, to }: FailureGroup, visitor: (place: number) => void): void {
+    const isOwn = new Uint8Array(this.samples.length);
+    for (const kind of kinds) isOwn[kind] = 1;
+    for (let place = this.placeAt(from), end = this.placeAt(to); place < end; place++)
+      if (isOwn[this.kinds[place] ?? 0] === 1) visitor(place);
   }
 
   /** Matches words and quoted text. That reads the files and each facet repeats it, so the last result is cached. */

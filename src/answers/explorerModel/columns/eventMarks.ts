@@ -26,6 +26,15 @@ export class EventMarks {
     this.words[place >> 5] = (this.words[place >> 5] ?? 0) & ~(1 << (place & 31));
   }
 
+  /** Unmarks all but these events, or with `isNot` only these. */
+  keepPlaces(places: readonly number[], isNot: boolean): void {
+    const { words } = this;
+    const own = new Int32Array(words.length);
+    for (const place of places) own[place >> 5] = (own[place >> 5] ?? 0) | (1 << (place & 31));
+    for (const [word, bits] of own.entries())
+      words[word] = (words[word] ?? 0) & (isNot ? ~bits : bits);
+  }
+
   /** The events before `end` that are not marked. */
   others(end: number): EventMarks {
     const others = new EventMarks(0, end);

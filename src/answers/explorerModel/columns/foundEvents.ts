@@ -22,7 +22,8 @@ export function* foundEvents(
   const found = new EventMarks(events.placeAt(from), events.placeAt(to));
   yield* found.keep(events.columns.kinds, answers);
   for (const { wanted, isNot } of search.terms.filter((term) => !isOfKind(term))) {
-    if (wanted.kind !== 'text')
+    if (wanted.kind === 'incident') found.keepPlaces(wanted.events?.places ?? [], isNot);
+    else if (wanted.kind !== 'text')
       yield* keepMatching(found, events, yield* marksOf(wanted, logs, events), isNot);
   }
   yield* keepTexts(search, logs, events, found);
@@ -60,6 +61,7 @@ function isOfKind({ wanted }: Term): boolean {
     case 'connection':
     case 'seq':
     case 'start':
+    case 'incident':
       return false;
   }
 }

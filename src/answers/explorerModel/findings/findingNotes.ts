@@ -18,9 +18,18 @@ function openRules(): Action {
 }
 
 /** Says why there is no verdict, so that an empty view is never taken for a clean one. */
-export function whyNoVerdict({ events, state }: Explored, refusal?: string): Note | undefined {
+export function whyNoVerdict(
+  { events, clients, state }: Explored,
+  refusal?: string,
+): Note | undefined {
   if (refusal !== undefined) return warning(l10n.t('Nothing was tested. {0}', refusal));
   if (events.length > 0) return undefined;
+  if (clients.rows.length > 0 && !state.isReading)
+    return remark(
+      clients.rows.failures.length > 0
+        ? l10n.t('These are the failures in the client logs. The rules need the audit log.')
+        : l10n.t('The client logs have no failures. The rules need the audit log.'),
+    );
   return remark(
     state.isReading
       ? l10n.t('Reading the logs…')

@@ -3,10 +3,12 @@ import type { Finding } from '../../../cluster/findings/finding';
 import { ruleText } from '../../../cluster/findings/match';
 import { latestChanges, silentRules } from '../../../cluster/findings/summaries';
 import type { Verdict } from '../../../cluster/findings/verdict';
-import { isEmptySearch } from '../../../log/search/search';
+import { isEmptySearch, searchedIncident } from '../../../log/search/search';
 import type { Steps } from '../../../log/slices';
+import { clientFindings } from '../client/clientFindings';
 import type { Clock } from '../clock';
 import type { Explored } from '../explored';
+import { incidentWith } from '../incidentSearch';
 import { touches, type OpenIncident } from '../overview/openIncidents';
 import type { Selection } from '../selection';
 import {
@@ -17,7 +19,7 @@ import {
   waitingNote,
   whyNoVerdict,
 } from './findingNotes';
-import { incidentStory } from './incidentStory';
+import { failureStory, incidentStory } from './incidentStory';
 import { LocatedVerdict } from './locatedVerdict';
 import { changeRow, routineRow, untestedRows } from './quietSections';
 import type { Listed, ListLengths, ShownFindings, ShownVerdict } from './shownFindings';
@@ -39,23 +41,43 @@ export class FindingsModel {
 
   *show(
     explored: Explored,
-    selection: Pick<Selection, 'search' | 'found'>,
+    { search, ofFindings: selection }: Pick<Selection, 'search' | 'ofFindings'>,
     { lengths = {}, rulesFault, refusal }: FindingsRequest = {},
   ): Steps<ShownFindings> {
     const { verdict, clock } = explored;
     const faults = rulesFault === undefined ? [] : [rulesFaultNote(rulesFault)];
     const obstacle = whyNoVerdict(explored, refusal);
-    if (verdict === undefined || obstacle !== undefined)
-      return { notes: [...faults, obstacle ?? waitingNote(explored)], verdict: undefined };
+    const count = counter(clock);
+    const failures = listed(
+      clientFindings(explored, selection.clientRows, selection.search.text),
+      (one) => failureStory(one, clock),
+      lengths.failures,
+      count.failures,
+      clock,
+    );
+    const id = searchedIncident(search);
+    const chosen = incidentWith(id, explored);
+    const common = { failures, chosen: chosen?.incident.id ?? id };
+    if (verdict === undefined || obstacle !== undefined) {
+      const notes = [...faults, obstacle ?? waitingNote(explored)];
+      return { ...common, notes, verdict: undefined };
+    }
     // The incidents are looked up again whenever the verdict changes or events move.
     if (this.located?.explored.incidents !== explored.incidents)
       this.located = new LocatedVerdict(verdict, explored);
     const { located } = this;
     const { open, reviewed, changes, excepted, routine } = yield* located.searched(selection);
-    const story = (one: OpenIncident) => incidentStory(one, located, clock);
+    const stories = (all: readonly OpenIncident[], length = pageLength) =>
+      listed(
+        all,
+        (one) => incidentStory(one, verdict, clock),
+        Math.max(length, all.findIndex((one) => one === chosen) + 1),
+        count.incidents,
+        clock,
+      );
     const lookedFor = silentRules(verdict).map(({ title }) => ruleText(title));
-    const count = counter(clock);
     return {
+      ...common,
       notes: [
         ...faults,
         ...untestedNotes(verdict),
@@ -67,8 +89,8 @@ export class FindingsModel {
           open.length > 0
             ? undefined
             : allClear(verdict, explored, isEmptySearch(selection.search)),
-        incidents: listed(open, story, lengths.incidents, count.incidents, clock),
-        reviewed: listed(reviewed, story, lengths.reviewed, count.incidents, clock),
+        incidents: stories(open, lengths.incidents),
+        reviewed: stories(reviewed, lengths.reviewed),
         changes: changeList(changes, lengths.changes, clock),
         excepted: listed(
           excepted,
@@ -95,19 +117,34 @@ export class FindingsModel {
   }
 }
 
-/** Counts the unreviewed incidents that the search finds; undefined until the rules are checked. */
+/**
+ * Counts the unreviewed incidents and the client failures that the search finds. Undefined without
+ * such failures until the rules are checked.
+ */
 export function findingsBadge(
-  { verdict, incidents, events, clock }: Explored,
-  { search, found }: Pick<Selection, 'search' | 'found'>,
+  explored: Explored,
+  { ofFindings: { search, found, clientRows } }: Pick<Selection, 'ofFindings'>,
 ): { readonly count: string; readonly label: string; readonly isAlert: boolean } | undefined {
-  if (verdict === undefined || events.length === 0) return undefined;
+  const { verdict, incidents, events, clock } = explored;
+  const isJudged = verdict !== undefined && events.length > 0;
+  const failures = clientFindings(explored, clientRows, search.text);
+  if (!isJudged && failures.length === 0) return undefined;
   const { length } = incidents.filter((one) => touches(search, found, one));
-  const [count, all] = [clock.count(length), counter(clock).incidents(incidents.length)];
-  const label =
+  const count = counter(clock);
+  const all = count.incidents(incidents.length);
+  const toReview =
     length === incidents.length
       ? l10n.t('{0} to review', all)
-      : l10n.t('{0} of {1} to review', count, all);
-  return { count, label, isAlert: length > 0 };
+      : l10n.t('{0} of {1} to review', clock.count(length), all);
+  const parts = [
+    isJudged ? toReview : [],
+    failures.length > 0 ? count.failures(failures.length) : [],
+  ];
+  return {
+    count: clock.count(length + failures.length),
+    label: parts.flat().join(', '),
+    isAlert: length > 0 || failures.some(({ level }) => level !== 'low'),
+  };
 }
 
 function counter(clock: Clock) {
@@ -117,6 +154,7 @@ function counter(clock: Clock) {
       count === 1 ? one : many.replace('{0}', clock.count(count));
   return {
     incidents: counted(l10n.t('1 incident'), l10n.t('{0} incidents', '{0}')),
+    failures: counted(l10n.t('1 client failure'), l10n.t('{0} client failures', '{0}')),
     findings: counted(l10n.t('1 finding'), l10n.t('{0} findings', '{0}')),
     changes: counted(l10n.t('1 low finding'), l10n.t('{0} low findings', '{0}')),
     activities: counted(l10n.t('1 activity'), l10n.t('{0} activities', '{0}')),

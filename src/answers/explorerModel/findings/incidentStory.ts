@@ -1,56 +1,70 @@
 import * as l10n from '@vscode/l10n';
-import { shortHsm } from '../../../log/event/hsmId';
 import { formatLevel } from '../../../cluster/findings/finding';
+import { incidentChart } from '../../../cluster/findings/incidentChart';
+import { formatReview, frameOf } from '../../../cluster/findings/incidentFrame';
 import type { Incident } from '../../../cluster/findings/incidents';
-import { ruleText } from '../../../cluster/findings/match';
 import { distinct } from '../../../cluster/findings/series';
-import { capitalised, printable } from '../../../log/text/printable';
+import type { Verdict } from '../../../cluster/findings/verdict';
+import { capitalised } from '../../../log/text/printable';
+import type { ClientFinding } from '../client/clientFindings';
 import type { Clock } from '../clock';
-import type { OpenIncident } from '../overview/openIncidents';
+import { type OpenIncident, showEventsLabel } from '../overview/openIncidents';
 import { linker } from './linkedSentence';
-import type { LocatedVerdict } from './locatedVerdict';
-import type { ShownIncident, ShownStep } from './shownFindings';
-
-/** Of an incident with very many findings, only this many are asked about gaps. */
-const maxAsked = 20;
+import type { ShownChart, ShownIncident, ShownStep } from './shownFindings';
 
 /** Tells an incident in the words of `audit`. */
 export function incidentStory(
-  { incident, places, from, search }: OpenIncident,
-  located: LocatedVerdict,
+  located: OpenIncident,
+  verdict: Verdict,
   clock: Clock,
 ): ShownIncident {
-  const { id, level, headline, why, innocent, advice, review } = incident;
+  const { incident, events, search } = located;
+  const { id, level, headline, review, isOngoing } = incident;
   const linked = linker(incident);
-  const reason = review && ruleText(review.reason);
-  const said = review?.by === undefined ? reason : `${reason} (${ruleText(review.by)})`;
-  // Its evidence may include a login of days before, which Show events leaves out.
-  const { times } = located.explored.events.columns;
-  const events = new Set(places.filter((place) => (times[place] ?? 0) >= from));
-  const explanations = [
-    [l10n.t('Why it stands out'), why],
-    [l10n.t('Could be innocent'), innocent],
-    said === undefined ? [l10n.t('What to do'), advice] : [l10n.t('Reviewed'), said],
-  ] as const;
+  const { remarks, explanations } = frameOf(incident);
   return {
-    id,
-    level,
+    ...{ id, level, headline, isOngoing, remarks, isOfVerdict: true },
     levelName: capitalised(formatLevel(level)),
-    headline,
-    reason: said,
+    reason: review && formatReview(review),
     when: formatWhen(incident, clock),
-    steps: stepsOf(incident, linked, located, clock),
-    remarks: remarksOn(incident, clock),
-    explanations: explanations.flatMap(([label, text]) =>
-      text === '' ? [] : { label, words: linked(text) },
-    ),
-    size: formatSize(incident.extent.findings, events.size, clock),
-    search: places.length === 0 ? undefined : search,
+    steps: stepsOf(incident, linked, clock),
+    chart: chartOf(incident, verdict, clock),
+    explanations: explanations.map(({ label, text }) => ({ label, words: linked(text) })),
+    events: events.length === 0 ? undefined : { search, label: showEventsLabel(located, clock) },
   };
 }
 
-function formatWhen({ time, last, isOngoing }: Incident, clock: Clock): string {
-  if (isOngoing) return l10n.t('Ongoing since {0}', clock.moment(time));
+/** Tells a failure in a client log like an incident. */
+export function failureStory(finding: ClientFinding, clock: Clock): ShownIncident {
+  const { id, level, headline, isOngoing, since, sentence, meaning, search, link } = finding;
+  const explanations = [
+    [l10n.t('What to do'), finding.advice],
+    [l10n.t('Usual cause'), finding.cause],
+  ] as const;
+  return {
+    ...{ id, level, headline, isOngoing, isOfVerdict: false },
+    ...{ reason: undefined, chart: undefined, remarks: [] },
+    levelName: capitalised(formatLevel(level)),
+    when: Number.isFinite(since) ? formatWhen({ time: since, last: since, isOngoing }, clock) : '',
+    steps: [
+      {
+        ...{ time: clock.time(since), day: '', fullTime: clock.full(since), isInferred: false },
+        words: [{ text: sentence }],
+        why: meaning === '' ? [] : [{ text: meaning }],
+      },
+    ],
+    explanations: explanations.flatMap(([label, text]) =>
+      text === '' ? [] : { label, words: [{ text }] },
+    ),
+    events: { search, label: link },
+  };
+}
+
+function formatWhen(
+  { time, last, isOngoing }: Pick<Incident, 'time' | 'last' | 'isOngoing'>,
+  clock: Clock,
+): string {
+  if (isOngoing) return l10n.t('Since {0}', clock.moment(time));
   const span = clock.span(time, last);
   // Among other dates, a time alone does not read as today.
   const isToday = clock.dayStart(time) === clock.dayStart(clock.now() * 1000);
@@ -58,57 +72,27 @@ function formatWhen({ time, last, isOngoing }: Incident, clock: Clock): string {
 }
 
 function stepsOf(
-  { steps, findings, level }: Incident,
+  { steps }: Incident,
   linked: ReturnType<typeof linker>,
-  located: LocatedVerdict,
   clock: Clock,
 ): readonly ShownStep[] {
-  const { columns, kinds } = located.explored.events;
   const days = steps.map(({ time }) => clock.date(time));
   const isOneDay = distinct(days).length === 1;
-  const leading = findings.slice(0, maxAsked).filter((one) => one.level === level);
-  const main = new Set(leading.flatMap((one) => one.steps.map(({ event }) => event)));
-  return steps.map(({ time, sentence, sure, event, events }, index) => {
-    const hsms = located
-      .placesOf(events)
-      .map((place) => kinds.all[columns.kinds[place] ?? -1]?.hsm);
-    return {
-      time: clock.time(time),
-      day: isOneDay || days[index] === days[index - 1] ? '' : (days[index] ?? ''),
-      fullTime: clock.full(time),
-      words: linked(sentence, sure === 'inferred'),
-      isInferred: sure === 'inferred',
-      isMain: main.has(event),
-      hsms: distinct(hsms)
-        .sort()
-        .map((name) => ({
-          name: shortHsm(name),
-          title: l10n.t('Recorded by {0}', printable(name, 64)),
-        })),
-    };
-  });
+  return steps.map(({ time, sentence, why = '', sure }, index) => ({
+    time: clock.time(time),
+    day: isOneDay || days[index] === days[index - 1] ? '' : (days[index] ?? ''),
+    fullTime: clock.full(time),
+    words: linked(sentence, sure === 'inferred'),
+    isInferred: sure === 'inferred',
+    why: linked(why),
+  }));
 }
 
-function remarksOn(
-  { moreFindings, findings, lapsedReview }: Incident,
-  clock: Clock,
-): readonly string[] {
-  const hasGaps = findings.slice(0, maxAsked).some(({ gaps }) => gaps.length > 0);
-  return [
-    moreFindings === 1 && l10n.t('It has 1 more finding.'),
-    moreFindings > 1 && l10n.t('It has {0} more findings.', clock.count(moreFindings)),
-    hasGaps && l10n.t('Missing events could change it.'),
-    lapsedReview !== undefined &&
-      l10n.t('It has grown since this review: {0}', ruleText(lapsedReview.reason)),
-  ].filter((remark) => remark !== false);
-}
-
-function formatSize(findings: number, events: number, clock: Clock): string {
-  return [
-    findings === 1 ? l10n.t('1 finding') : l10n.t('{0} findings', clock.count(findings)),
-    events === 1 && l10n.t('1 event'),
-    events > 1 && l10n.t('{0} events', clock.count(events)),
-  ]
-    .filter((part) => part !== false)
-    .join(' · ');
+function chartOf(incident: Incident, verdict: Verdict, clock: Clock): ShownChart | undefined {
+  const chart = incidentChart(incident, verdict);
+  if (chart === undefined) return undefined;
+  const { from, to, isHourly, ...shown } = chart;
+  const end = (time: number): string =>
+    isHourly ? clock.shortMoment(time) : clock.shortDate(time);
+  return { ...shown, ends: [end(from), end(to)] };
 }

@@ -8,7 +8,7 @@ import { isEmptySearch } from '../../../log/search/search';
 import type { Steps } from '../../../log/slices';
 import { placeOfRow } from '../columns/eventIds';
 import type { Explored } from '../explored';
-import { locateIncidents, touches, type OpenIncident } from '../overview/openIncidents';
+import { touches, type OpenIncident } from '../overview/openIncidents';
 import type { Selection } from '../selection';
 
 /** The parts of a verdict that a search touches, in the verdict's order. */
@@ -28,20 +28,18 @@ const eventsPerStep = 2048;
  * review closes all of it. Looks up the events of each finding once for all searches.
  */
 export class LocatedVerdict {
-  private reviewed: readonly OpenIncident[] | undefined;
   private readonly places = new Map<Finding | Routine, readonly number[]>();
 
   constructor(
-    readonly verdict: Verdict,
-    readonly explored: Pick<Explored, 'logs' | 'events' | 'incidents'>,
+    private readonly verdict: Verdict,
+    readonly explored: Pick<Explored, 'logs' | 'events' | 'incidents' | 'reviewed'>,
   ) {}
 
   *searched({ search, found }: Pick<Selection, 'search' | 'found'>): Steps<SearchedVerdict> {
     const { verdict, explored } = this;
-    const closed = verdict.incidents.filter(({ review }) => review !== undefined);
     const whole = {
       open: explored.incidents,
-      reviewed: (this.reviewed ??= yield* locateIncidents(closed, explored)),
+      reviewed: explored.reviewed,
       changes: verdict.changes,
       excepted: verdict.findings.filter(({ exception }) => exception !== undefined),
       routine: verdict.routine,
@@ -75,7 +73,7 @@ export class LocatedVerdict {
   }
 
   /** The places of a record's events among the explorer's. */
-  placesOf(events: Iterable<Place>): readonly number[] {
+  private placesOf(events: Iterable<Place>): readonly number[] {
     const { logs, events: columns } = this.explored;
     return [...events].flatMap(
       (event) => placeOfRow(logOf(event), rowOf(event), logs, columns) ?? [],

@@ -3,7 +3,7 @@ import type { Level } from '../../../cluster/findings/rule';
 import type { Note, Words } from '../shown';
 
 /** The lists that can be long. */
-export type ListName = 'incidents' | 'reviewed' | 'changes' | 'excepted' | 'routine';
+export type ListName = 'incidents' | 'failures' | 'reviewed' | 'changes' | 'excepted' | 'routine';
 
 /** How many items the user has asked for, where that is more than a list shows at first. */
 export type ListLengths = Readonly<Partial<Record<ListName, number>>>;
@@ -24,11 +24,21 @@ export interface ShownStep {
   readonly fullTime: string;
   readonly words: Words;
   readonly isInferred: boolean;
-  /** Whether it belongs to a finding of the incident's own level. */
-  readonly isMain: boolean;
-  readonly hsms: readonly { readonly name: string; readonly title: string }[];
+  /** Why it stands out; may be empty. */
+  readonly why: Words;
 }
 
+/** An `IncidentChart`, with the ends of its axis in words. */
+export interface ShownChart {
+  readonly title: string;
+  readonly scale: string;
+  readonly bars: readonly number[];
+  readonly marked: readonly { readonly bar: number; readonly count: number }[];
+  readonly text: string;
+  readonly ends: readonly [first: string, last: string];
+}
+
+/** An incident, or a failure in a client log. */
 export interface ShownIncident {
   readonly id: string;
   readonly level: Level;
@@ -39,15 +49,17 @@ export interface ShownIncident {
   readonly reason: string | undefined;
   /** `12 April, 03:12 – 03:20` */
   readonly when: string;
+  readonly isOngoing: boolean;
   readonly steps: readonly ShownStep[];
+  readonly chart: ShownChart | undefined;
   /** What the steps leave out, or what could change them. */
   readonly remarks: readonly string[];
-  /** Why it stands out, what else could explain it, and what to do. */
+  /** What to do, and what else could explain it. */
   readonly explanations: readonly { readonly label: string; readonly words: Words }[];
-  /** `3 findings · 6 events` */
-  readonly size: string;
-  /** The search that shows its events; undefined if it has none. */
-  readonly search: string | undefined;
+  /** The search that shows its events, and `Show 81 events`; undefined if it has none. */
+  readonly events: { readonly search: string; readonly label: string } | undefined;
+  /** Whether a review can close it, and a link can name it. */
+  readonly isOfVerdict: boolean;
 }
 
 /** A finding that belongs to no incident. */
@@ -98,4 +110,8 @@ export interface ShownFindings {
   /** What limits the verdict, or why there is none. */
   readonly notes: readonly Note[];
   readonly verdict: ShownVerdict | undefined;
+  /** What failed in the client logs. It needs no verdict. */
+  readonly failures: Listed<ShownIncident>;
+  /** The id of the incident that the search is for. */
+  readonly chosen: string | undefined;
 }

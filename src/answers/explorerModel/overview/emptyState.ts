@@ -1,13 +1,18 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
-import { needsLabels, type Search, withoutTime } from '../../../log/search/search';
+import {
+  needsLabels,
+  type Search,
+  searchedIncident,
+  withoutTime,
+} from '../../../log/search/search';
 import { correctionOf, type KnownValue, shownCorrection } from '../../../log/search/suggestions';
 import type { Explored } from '../explored';
 import type { Action, Overview } from '../shown';
 
 /** The message for an empty table. Offers a spelling correction or a wider time range. */
 export function emptyState(
-  { events, clients: { rows } }: Explored,
+  { events, clients: { rows }, verdict }: Explored,
   search: Search,
   values: readonly KnownValue[],
 ): Overview['empty'] {
@@ -16,6 +21,8 @@ export function emptyState(
   }
   if (needsLabels(search))
     return { words: [{ text: l10n.t('Matching the key list with the log…') }], actions: [] };
+  if (searchedIncident(search) !== undefined && verdict === undefined && events.length > 0)
+    return { words: [{ text: l10n.t('Checking the rules…') }], actions: [] };
   const correction = correctionOf(search, values);
   if (correction !== undefined) {
     const { typed, search: meant } = correction;

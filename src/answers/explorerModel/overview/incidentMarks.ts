@@ -23,7 +23,7 @@ export class IncidentMarks {
   /** @param events the number of events */
   static *of(incidents: readonly OpenIncident[], events: number): Steps<IncidentMarks> {
     const ranks = new Uint32Array(incidents.length === 0 ? 0 : events);
-    for (const [index, { places }] of incidents.toReversed().entries()) {
+    for (const [index, { events: places }] of incidents.toReversed().entries()) {
       const mark = (from: number, to: number): void => {
         for (const place of places.slice(from, to)) ranks[place] = index + 1;
       };

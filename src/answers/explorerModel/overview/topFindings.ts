@@ -1,20 +1,23 @@
 import * as l10n from '@vscode/l10n';
 import { formatLevel } from '../../../cluster/findings/finding';
-import { clientFindings } from '../client/clientFindings';
+import { searchedIncident } from '../../../log/search/search';
+import { clientFindings, type ClientFinding } from '../client/clientFindings';
 import type { Clock } from '../clock';
 import type { Explored } from '../explored';
 import { spanSeveralClusters } from '../exploredLog';
+import { incidentWith } from '../incidentSearch';
 import type { Selection } from '../selection';
 import type { Finding } from '../shown';
 import { toneOf } from './incidentMarks';
-import { type OpenIncident, touches } from './openIncidents';
+import { type OpenIncident, showEventsLabel, touches } from './openIncidents';
 import { subjectFinding, subjectOf } from './subjectFinding';
 
 const maxFindings = 3;
 
 /**
  * Chooses the banners at the top of the page: the history of the searched key or user, the
- * verdict's first incident that the search touches, then what failed in client logs.
+ * verdict's first incident that the search touches, then what failed in client logs. What is failing
+ * now comes before what is over.
  */
 export function topFindings(
   explored: Explored,
@@ -31,23 +34,41 @@ export function topFindings(
     ? { words: [{ text: note }], level: 'low', search: '', link: '' }
     : life;
   const lives = about === undefined ? [] : [about];
-  const [top, ...rest] = incidents.filter((one) => touches(search, found, one));
+  const id = searchedIncident(search);
+  const touched =
+    id === undefined
+      ? incidents.filter((one) => touches(search, found, one))
+      : [incidentWith(id, explored) ?? []].flat();
   const ofClients = clientFindings(explored, clientRows, search.text);
-  const first = top === undefined ? [] : [incidentFinding(top, rest.length, clock)];
-  return [...lives, ...first, ...ofClients].slice(0, maxFindings);
+  const shown = [
+    ...touched.slice(0, 1).map((one) => [incidentBanner(one, clock), one.incident] as const),
+    ...ofClients.map((one) => [clientBanner(one), one] as const),
+  ]
+    .sort(([, one], [, other]) => Number(other.isOngoing) - Number(one.isOngoing))
+    .slice(0, maxFindings - lives.length)
+    .map(([banner]) => banner);
+  const left = touched.length + ofClients.length - shown.length;
+  const more = left === 0 ? {} : { more: l10n.t('and {0} more', clock.count(left)) };
+  return [...lives, ...shown.map((one) => (one === shown.at(-1) ? { ...one, ...more } : one))];
 }
 
-function incidentFinding({ incident, search }: OpenIncident, more: number, clock: Clock): Finding {
+function incidentBanner(located: OpenIncident, clock: Clock): Finding {
+  const { incident, search } = located;
   const { level, headline, time, isOngoing } = incident;
   return {
     incident: {
       badge: formatLevel(level),
       when: isOngoing ? l10n.t('{0}, ongoing', clock.dated(time)) : clock.dated(time),
-      more: more === 0 ? '' : l10n.t('and {0} more', clock.count(more)),
     },
     words: [{ text: headline, look: 'strong' }],
     level: toneOf(incident),
     search,
-    link: l10n.t('Show events'),
+    link: showEventsLabel(located, clock),
   };
+}
+
+function clientBanner(finding: ClientFinding): Finding {
+  const { headline, sentence, meaning, advice, level, search, link } = finding;
+  const text = `${sentence} ${meaning || advice}`.trim();
+  return { words: [{ text: `${headline}: `, look: 'strong' }, { text }], level, search, link };
 }

@@ -64,13 +64,14 @@ export interface ExportChoice {
  * @returns undefined on Escape
  */
 export async function exportChoice(
-  { address, logs, selected }: ChosenEvents,
+  { address, logs, selected, withIncidents }: ChosenEvents,
   now: number,
   clientLines = 0,
 ): Promise<ExportChoice | undefined> {
   const sources = logs.map(({ source }) => source);
   // Includes events that did not fit in the tab.
-  const order = await inSlices(new LogSet(logs).timeline(wantedEvents(address, now)), hostSlicing);
+  const wanted = wantedEvents(address, now, withIncidents);
+  const order = await inSlices(new LogSet(logs).timeline(wanted), hostSlicing);
   const all = (): ExportChoice => ({
     list: { sources, logs, events: allEvents(order, order.length + clientLines) },
     isSelection: false,

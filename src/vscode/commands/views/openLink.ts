@@ -1,4 +1,7 @@
 import * as vscode from 'vscode';
+import { parseSearch } from '../../../log/search/parseSearch';
+import { searchedIncident } from '../../../log/search/search';
+import { clockOfNow } from '../../../log/search/searchTimes';
 import { printable } from '../../../log/text/printable';
 import { HumanError } from '../../../sources/humanError';
 import { clusterUri } from '../../documents/explorerAddress';
@@ -38,9 +41,10 @@ export const openLink: CommandFactory = (context) => async (uri: vscode.Uri) => 
         )
       )?.name;
   if (connection === undefined) return;
+  const isOfIncident = searchedIncident(parseSearch(search, clockOfNow(0))) !== undefined;
   const request = {
     search,
-    view: 'events',
+    view: isOfIncident && event === '' ? 'findings' : 'events',
     ...(event !== '' && { event, isLinked: true }),
   } as const;
   await (await context.explorers()).show(clusterUri(connection, logGroup), request);

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { TimelineOptions } from '../../../answers/timeline';
+import type { Search } from '../../../log/search/search';
 import { parseSearch } from '../../../log/search/parseSearch';
 import { clockOfNow } from '../../../log/search/searchTimes';
 import { parsedUris } from '../explorerAddress';
@@ -52,9 +53,17 @@ export function decodedAddress(uri: vscode.Uri): DecodedAddress | undefined {
  * The events that an address selects from its logs.
  * @param now Unix ms
  */
-export function wantedEvents({ sources, search }: DecodedAddress, now: number): TimelineOptions {
+export function wantedEvents(
+  { sources, search }: DecodedAddress,
+  now: number,
+  withIncidents?: IncidentLookup,
+): TimelineOptions {
+  const parsed = parseSearch(search, clockOfNow(now * 1000));
   return {
     duplicates: sources.some(({ scheme }) => scheme === explorerScheme) ? 'drop' : 'keep',
-    ...(search !== '' && { search: parseSearch(search, clockOfNow(now * 1000)) }),
+    ...(search !== '' && { search: withIncidents?.(parsed, sources) ?? parsed }),
   };
 }
+
+/** Looks up the `incident:` terms of a search in the explorer of some logs. */
+export type IncidentLookup = (search: Search, sources: readonly vscode.Uri[]) => Search;

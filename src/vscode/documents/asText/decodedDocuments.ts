@@ -5,7 +5,12 @@ import { decodedSteps } from '../../../answers/decoded/decodedSteps';
 import type { DecodedView } from '../../../answers/decoded/decodedView';
 import { distinctNames } from '../files/tabName';
 import { explorerScheme, tailScheme, decodedScheme } from '../schemes';
-import { decodedAddress, type DecodedAddress, wantedEvents } from './decodedAddress';
+import {
+  decodedAddress,
+  type DecodedAddress,
+  type IncidentLookup,
+  wantedEvents,
+} from './decodedAddress';
 import { MergedPlaces } from './mergedPlaces';
 import { waitForLineCount } from '../readingPlaces';
 import type { FileContent, FileContents } from '../files/readonlyFiles';
@@ -49,6 +54,7 @@ export interface HoldRequest {
 /** Supplies the logs that VS Code cannot open as documents. */
 export interface ExploredSources {
   readonly hold: (request: HoldRequest) => Promise<HeldLogs>;
+  readonly withIncidents?: IncidentLookup;
   /** The number of events that a tail shows. */
   readonly tailLimit: () => number;
 }
@@ -130,6 +136,10 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
         }
       }),
     );
+  }
+
+  get withIncidents(): IncidentLookup | undefined {
+    return this.explored.withIncidents;
   }
 
   get(uri: vscode.Uri): DecodedView | undefined {
@@ -260,7 +270,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     const known = this.documents.get(key);
     const newest = uri.scheme === tailScheme ? this.explored.tailLimit() : Infinity;
     const steps = decodedSteps(
-      { ...wantedEvents(address, since), logs, newest, columns, maxCharacters },
+      { ...wantedEvents(address, since, this.withIncidents), logs, newest, columns, maxCharacters },
       known?.view,
     );
     const make = async (): Promise<DecodedDocument> => {

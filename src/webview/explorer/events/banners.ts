@@ -22,7 +22,8 @@ export class Banners {
     this.root.replaceChildren(...findings.map((finding) => this.banner(finding, search)));
   }
 
-  private banner({ incident, words, level, search, link }: Finding, shown: string): HTMLElement {
+  private banner(finding: Finding, shown: string): HTMLElement {
+    const { incident, words, level, more, search, link } = finding;
     const { host } = this;
     const banner = element(
       'p',
@@ -31,12 +32,12 @@ export class Banners {
       element('span', { class: 'sentence', title: textOf(words) }, ...renderWords(words, host)),
     );
     if (incident !== undefined) {
-      const { badge, when, more } = incident;
+      const { badge, when } = incident;
       banner.classList.add('isIncident');
       banner.prepend(element('span', { class: 'said' }, `${badge}: `));
       banner.append(element('span', { class: 'quiet' }, when));
-      if (more !== '') banner.append(button(more, host.showFindings, { class: 'link' }));
     }
+    if (more !== undefined) banner.append(button(more, host.showFindings, { class: 'link' }));
     if (link !== '' && search !== shown)
       banner.append(button(link, () => host.follow(search), { class: 'link follow' }));
     return banner;

@@ -10,11 +10,13 @@ export type FindingsWords = Readonly<ReturnType<typeof findingsWords>>;
 export interface ToFindings {
   readonly words: FindingsWords;
   readonly findings: ShownFindings;
+  /** Whether a link can name these logs. */
+  readonly canLink?: boolean;
 }
 
 export type FromFindings =
   | { readonly type: 'lengths'; readonly lengths: ListLengths }
-  | { readonly type: 'review'; readonly incident: string };
+  | { readonly type: 'review' | 'copyLink'; readonly incident: string };
 
 /** The state that survives a reload. */
 export interface FindingsState {

@@ -1,4 +1,7 @@
-import type { ShownVerdict } from '../../../answers/explorerModel/findings/shownFindings';
+import type {
+  ShownFindings,
+  ShownVerdict,
+} from '../../../answers/explorerModel/findings/shownFindings';
 import { type Note, type Overview, textOf } from '../../../answers/explorerModel/shown';
 import { element } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
@@ -16,13 +19,14 @@ const wideQuery = '(width >= 1400px)';
 /** How many expanded or collapsed incidents are remembered. */
 const maxToggled = 500;
 
-/** The incidents in rank order, then the changes, the routine and what was not tested. */
+/** What is failing now, the earlier incidents in rank order, then the changes, the routine and what was not tested. */
 class FindingsView implements PageView<ToFindings> {
   readonly root = element('div', { class: 'findingsView', tabindex: '-1' });
   private readonly wide = matchMedia(wideQuery);
   private state: FindingsState;
   private shown: ToFindings | undefined;
   private announced = '';
+  private revealed: string | undefined;
   /** Why no events could be read. */
   private failure: Note | undefined;
 
@@ -39,7 +43,24 @@ class FindingsView implements PageView<ToFindings> {
     this.shown = message;
     this.draw();
     if (isFirst) this.root.scrollTop = this.state.scrollTop ?? 0;
+    this.reveal(message.findings);
     this.announce(message);
+  }
+
+  /** Opens the incident that the search is for, once. A link leads here. */
+  private reveal({ chosen, verdict }: ShownFindings): void {
+    if (chosen === this.revealed) return;
+    const partOf = (key: string | undefined) =>
+      [...this.root.querySelectorAll<HTMLElement>('[data-key]')].find(
+        ({ dataset }) => dataset.key === key,
+      );
+    const expand = (key: string | undefined): void =>
+      partOf(key)?.querySelector<HTMLElement>(':scope > * > [aria-expanded="false"]')?.click();
+    if (verdict?.reviewed.items.some(({ id }) => id === chosen) === true) expand('reviewed');
+    expand(chosen);
+    const card = partOf(chosen);
+    card?.scrollIntoView({ block: 'nearest' });
+    this.revealed = card?.dataset.key;
   }
 
   showOverview({ empty }: Overview): void {
@@ -62,7 +83,8 @@ class FindingsView implements PageView<ToFindings> {
     const refocus = this.rememberFocus();
     const first = [
       element('div', { class: 'notices' }, ...notes.map((note) => this.note(note))),
-      ...(verdict === undefined ? [] : this.incidents(drawing, verdict)),
+      ...this.open(drawing, this.shown.findings),
+      ...(verdict === undefined ? [] : this.closed(drawing, verdict)),
     ];
     this.root.replaceChildren(
       element('div', { class: 'urgent' }, ...first),
@@ -71,7 +93,7 @@ class FindingsView implements PageView<ToFindings> {
     refocus();
   }
 
-  private drawing({ words }: ToFindings): Drawing {
+  private drawing({ words, canLink }: ToFindings): Drawing {
     const { host } = this;
     return {
       words,
@@ -91,6 +113,8 @@ class FindingsView implements PageView<ToFindings> {
         this.draw();
       },
       review: (incident) => host.send({ type: 'review', incident }),
+      copyLink:
+        canLink === true ? (incident) => host.send({ type: 'copyLink', incident }) : undefined,
     };
   }
 
@@ -103,28 +127,40 @@ class FindingsView implements PageView<ToFindings> {
     );
   }
 
-  private incidents(drawing: Drawing, verdict: ShownVerdict): readonly HTMLElement[] {
+  private open(drawing: Drawing, findings: ShownFindings): readonly HTMLElement[] {
     const { words } = drawing;
-    const { allClear, incidents, reviewed } = verdict;
-    const cards = incidents.items.map((one, rank) =>
-      incidentCard(drawing, one, rank === 0 || this.wide.matches),
-    );
-    const open =
-      allClear === undefined
-        ? element(
-            'section',
-            { 'aria-label': words.incidents },
-            element('h2', { class: 'said' }, `${words.incidents}: ${incidents.total}`),
-            element('div', { class: 'cards' }, ...cards),
-            ...lengthLinks(drawing, 'incidents', incidents),
-          )
-        : element(
-            'section',
-            { class: 'allClear' },
-            element('h2', {}, allClear.title),
-            element('p', {}, allClear.text),
-          );
-    if (reviewed.items.length === 0) return [open];
+    const { verdict, failures, chosen } = findings;
+    const all = [...(verdict?.incidents.items ?? []), ...failures.items];
+    const now = all.filter(({ isOngoing }) => isOngoing);
+    const earlier = all.filter(({ isOngoing }) => !isOngoing);
+    const section = (title: string, own: typeof all): readonly HTMLElement[] => {
+      const cards = own.map((one, rank) => {
+        const card = incidentCard(drawing, one, rank === 0 || this.wide.matches);
+        card.classList.toggle('isChosen', one.id === chosen);
+        return card;
+      });
+      if (cards.length === 0) return [];
+      const heading = element('h2', { class: now.length === 0 ? 'said' : 'period' }, title);
+      const list = element('div', { class: 'cards' }, ...cards);
+      return [element('section', { 'aria-label': title }, heading, list)];
+    };
+    return [
+      ...section(words.now, now),
+      ...section(now.length === 0 ? words.incidents : words.earlier, earlier),
+      ...(verdict === undefined ? [] : lengthLinks(drawing, 'incidents', verdict.incidents)),
+      ...lengthLinks(drawing, 'failures', failures),
+    ];
+  }
+
+  /** That no incident is open, if so, and those that are reviewed. */
+  private closed(drawing: Drawing, { allClear, reviewed }: ShownVerdict): readonly HTMLElement[] {
+    const { words } = drawing;
+    const none = [allClear ?? []]
+      .flat()
+      .map(({ title, text }) =>
+        element('section', { class: 'allClear' }, element('h2', {}, title), element('p', {}, text)),
+      );
+    if (reviewed.items.length === 0) return none;
     const title = [
       element('span', { class: 'level' }, shape('tick'), words.reviewed),
       element('span', {}, reviewed.total),
@@ -138,7 +174,7 @@ class FindingsView implements PageView<ToFindings> {
       ...lengthLinks(drawing, 'reviewed', reviewed),
     ];
     const options = { class: 'reviewed', isExpanded: false, heading: 'h2' } as const;
-    return [open, disclosure(drawing, 'reviewed', options, title, list)];
+    return [...none, disclosure(drawing, 'reviewed', options, title, list)];
   }
 
   /** Returns a function that focuses the same button after a redraw, or else the nearest heading. */
@@ -181,11 +217,12 @@ class FindingsView implements PageView<ToFindings> {
     event.preventDefault();
   }
 
-  private announce({ words, findings: { notes, verdict } }: ToFindings): void {
+  private announce({ words, findings: { notes, verdict, failures } }: ToFindings): void {
     const count =
       verdict && (verdict.allClear?.title ?? `${words.incidents}: ${verdict.incidents.total}`);
     const sentences = notes.map((note) => textOf(note.words));
-    const text = [...(count === undefined ? [] : [`${count}.`]), ...sentences].join(' ');
+    const counts = [count ?? [], failures.items.length === 0 ? [] : failures.total].flat();
+    const text = [...counts.map((one) => `${one}.`), ...sentences].join(' ');
     if (text !== this.announced) this.host.say(text);
     this.announced = text;
   }

@@ -4,9 +4,12 @@ import * as l10n from '@vscode/l10n';
 export function findingsWords() {
   return {
     incidents: l10n.t('Open incidents'),
+    now: l10n.t('Happening now'),
+    earlier: l10n.t('Earlier'),
     steps: l10n.t('Steps'),
     showEvents: l10n.t('Show events'),
     review: l10n.t('Mark as reviewed…'),
+    copyLink: l10n.t('Copy link'),
     inferred: l10n.t('(inferred)'),
     inferredHelp: l10n.t('Dotted names are inferred'),
     reviewed: l10n.t('Reviewed'),

@@ -1,10 +1,12 @@
 import type {
+  ShownChart,
   ShownIncident,
   ShownStep,
 } from '../../../answers/explorerModel/findings/shownFindings';
 import { button, element } from '../../rendering';
 import { shape } from '../icon';
 import { renderWords } from '../wording';
+import { barChart } from './barChart';
 import { disclosure, sentence, type Drawing } from './drawing';
 
 /** An incident: one line, which expands to its story. */
@@ -14,7 +16,7 @@ export function incidentCard(
   isExpanded: boolean,
 ): HTMLElement {
   const { id, level, levelName, headline, reason, when } = incident;
-  const tone = level === 'critical' || level === 'high' ? level : 'medium';
+  const tone = level === 'informational' ? 'low' : level;
   const title = [
     element('span', { class: 'level' }, shape(tone), levelName),
     element(
@@ -30,50 +32,58 @@ export function incidentCard(
 }
 
 function story(drawing: Drawing, incident: ShownIncident): readonly Node[] {
-  const { steps, remarks, explanations } = incident;
-  const explained = explanations.map(({ label, words }) =>
-    element(
-      'div',
-      {},
-      element('dt', {}, label),
-      element('dd', {}, ...renderWords(words, drawing.links)),
-    ),
-  );
+  const { steps, chart, remarks, explanations } = incident;
+  const explained = explanations.flatMap(({ label, words }) => [
+    element('dt', {}, label),
+    element('dd', {}, ...renderWords(words, drawing.links)),
+  ]);
   const attributes = { class: 'steps', 'aria-label': drawing.words.steps };
+  // The buttons are shown last, but the keyboard reaches them before the many links.
   return [
+    actions(drawing, incident),
     element('ol', attributes, ...steps.map((step) => stepItem(drawing, step))),
+    ...(chart === undefined ? [] : [figure(chart)]),
     ...remarks.map((remark) => element('p', { class: 'remark' }, remark)),
     element('dl', { class: 'explanations' }, ...explained),
-    actions(drawing, incident),
   ];
 }
 
 function stepItem(drawing: Drawing, step: ShownStep): HTMLElement {
-  const { time, day, fullTime, words, isInferred, isMain, hsms } = step;
-  const names = hsms.map(({ name, title }) => element('span', { title }, name));
+  const { time, day, fullTime, words, isInferred, why } = step;
+  const reason = element('span', { class: 'why' }, ' ', ...renderWords(why, drawing.links));
   return element(
     'li',
-    isMain ? { class: 'isMain' } : {},
+    {},
     ...(day === '' ? [] : [element('span', { class: 'stepDay' }, day)]),
     element('time', { title: fullTime }, time),
-    element('span', { class: 'thread' }),
     sentence(drawing, words, isInferred),
-    element('span', { class: 'stepHsms' }, ...names),
+    ...(why.length === 0 ? [] : [reason]),
+  );
+}
+
+function figure({ title, scale, bars, marked, ends, text }: ShownChart): HTMLElement {
+  const axis = [ends[0], scale, ends[1]].map((label) => element('span', {}, label));
+  return element(
+    'figure',
+    {},
+    element('figcaption', {}, title),
+    barChart(bars, text, 4, marked),
+    element('div', { class: 'ends', 'aria-hidden': 'true' }, ...axis),
   );
 }
 
 function actions(drawing: Drawing, incident: ShownIncident): HTMLElement {
-  const { words, links } = drawing;
-  const { id, headline, search, reason, size, steps } = incident;
-  const action = (label: string, run: () => void, look: string): HTMLElement =>
+  const { words, links, copyLink } = drawing;
+  const { id, headline, events, reason, isOfVerdict, steps } = incident;
+  const action = (label: string, run: () => void, look = 'secondary'): HTMLElement =>
     button(label, run, { class: `action ${look}`, 'aria-description': headline });
   const isDotted = steps.some((step) => step.words.some(({ look }) => look === 'inferred'));
-  const legend = [' · ', element('span', { class: 'inferred' }, words.inferredHelp)];
   return element(
     'div',
     { class: 'actions' },
-    search === undefined ? '' : action(words.showEvents, () => links.follow(search), 'primary'),
-    reason === undefined ? action(words.review, () => drawing.review(id), 'secondary') : '',
-    element('span', { class: 'size', title: id }, size, ...(isDotted ? legend : [])),
+    events === undefined ? '' : action(events.label, () => links.follow(events.search), 'primary'),
+    isOfVerdict && reason === undefined ? action(words.review, () => drawing.review(id)) : '',
+    isOfVerdict && copyLink !== undefined ? action(words.copyLink, () => copyLink(id)) : '',
+    isDotted ? element('span', { class: 'inferred' }, words.inferredHelp) : '',
   );
 }

@@ -7,8 +7,8 @@ import type {
   ShownVerdict,
 } from '../../../answers/explorerModel/findings/shownFindings';
 import { button, element, fillPlaceholders } from '../../rendering';
-import { svgElement } from '../icon';
 import { renderWords } from '../wording';
+import { barChart } from './barChart';
 import { disclosure, lengthLinks, sentence, type Drawing } from './drawing';
 
 export function quietSections(drawing: Drawing, verdict: ShownVerdict): readonly HTMLElement[] {
@@ -59,7 +59,7 @@ function routineTable({ words, links }: Drawing, { items }: Listed<ShownRoutine>
       element('td', {}, one.what),
       element('td', {}, one.howOften),
       element('td', { class: 'quiet' }, one.since),
-      element('td', { title: one.perDayText }, perDayChart(one)),
+      element('td', { title: one.perDayText }, barChart(one.perDay, one.perDayText, 12)),
     );
   const head = titles.map((title) => element('th', { scope: 'col' }, title));
   return element(
@@ -67,25 +67,6 @@ function routineTable({ words, links }: Drawing, { items }: Listed<ShownRoutine>
     { 'aria-label': words.routine },
     element('thead', {}, element('tr', {}, ...head)),
     element('tbody', {}, ...items.map(row)),
-  );
-}
-
-/** A bar for each day, scaled to the busiest. The quietest still shows. */
-function perDayChart({ perDay, perDayText }: ShownRoutine): SVGSVGElement {
-  const most = Math.max(1, ...perDay);
-  const bars = perDay.map((count, at) =>
-    count === 0 ? '' : `M${at} 100v-${Math.max(12, Math.round((100 * count) / most))}h.7V100Z`,
-  );
-  return svgElement(
-    'svg',
-    {
-      class: 'perDay',
-      viewBox: `0 0 ${perDay.length} 100`,
-      preserveAspectRatio: 'none',
-      role: 'img',
-      'aria-label': perDayText,
-    },
-    svgElement('path', { d: bars.join('') }),
   );
 }
 

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { findingsBadge } from '../../../../src/answers/explorerModel/findings/findingsModel';
+import { shownFindings } from '../../../fixtures/shownFindings';
 import { atOnce } from '../../../../src/log/slices';
 import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
 import type { ExplorerModel } from '../../../../src/answers/explorerModel/explorerModel';
@@ -106,7 +108,10 @@ describe('client lines in the explorer', () => {
       facets.find(({ title }) => title === 'HSM')?.values.map(({ count }) => count),
       ['15', '15'],
     );
-    assert.match(textOf(findings[0]?.words), /10\.0\.1\.10 is connecting: 15 client lines since/);
+    assert.match(
+      textOf(findings[0]?.words),
+      /10\.0\.1\.10 cannot be reached: 15 attempts to connect since/,
+    );
     atOnce(model.search(findings[0]!.search));
     assert.equal(model.overview.coverage.shown, 15);
   });
@@ -143,13 +148,63 @@ describe('client lines in the explorer', () => {
       );
     const model = explored(cluster, [start(1), start(2), start(3, 4), start(4)].flat());
     const [finding] = atOnce(model.search('what:client')).findings;
-    assert.match(textOf(finding?.words), /: 4 client lines since .* It connected /);
+    assert.match(textOf(finding?.words), /could not be reached: 4 attempts .* It connected /);
     assert.equal(finding?.level, 'low');
     assert.equal(atOnce(model.search(finding.search)).coverage.shown, 4);
     assert.deepEqual(
       atOnce(model.search(`what:client until:${timeOf(cluster, 150)}`)).findings,
       [],
     );
+  });
+
+  it('that fail now take the banner from an earlier incident, and are listed in Findings', () => {
+    const cluster = smallCluster();
+    const client = cluster.connect().logIn('payments_app');
+    client.exportKey(client.makeTokenKey(), client.makeTokenKey());
+    const attempts = (hsm: string, from: number) =>
+      Array.from({ length: 12 }, (_, at) =>
+        connecting(hsm, { time: timeOf(cluster, from + 10 * at) }),
+      );
+    const lines = [
+      ...attempts('10.0.3.10', 0),
+      ...attempts('10.0.4.10', 200),
+      ...attempts('10.0.1.10', 900),
+    ];
+    const model = explored(cluster, lines);
+    atOnce(model.checkRules());
+    const { findings } = model.overview;
+    const { length } = model.facts.incidents;
+    assert.match(
+      textOf(findings[0]?.words),
+      /^HSM 10\.0\.1\.10 cannot be reached: 12 .* Check the route/,
+    );
+    assert.ok(findings[1]?.incident);
+    assert.deepEqual(
+      findings.map(({ more }) => more),
+      [undefined, undefined, `and ${length} more`],
+    );
+    const { items } = shownFindings(model).failures;
+    assert.deepEqual(
+      items.map(({ isOngoing }) => isOngoing),
+      [true, false, false],
+    );
+    for (const { events } of items) {
+      assert.equal(events?.label, 'Show 12 lines');
+      assert.equal(atOnce(model.search(events.search)).coverage.shown, 12);
+      assert.deepEqual(shownFindings(model).failures.items, items);
+      assert.equal(findingsBadge(model.facts, model.selection)?.count, String(length + 3));
+    }
+  });
+
+  it('have their failures in Findings without an audit log', () => {
+    const model = explored(new SimulatedCluster(1), [clientRecord({ message: refusal })]);
+    const { notes, failures } = shownFindings(model);
+    assert.match(textOf(notes[0]?.words), /^These are the failures in the client logs/);
+    assert.deepEqual(
+      failures.items.map(({ headline, explanations }) => [headline, explanations[0]?.label]),
+      [[refusal, 'What to do']],
+    );
+    assert.equal(findingsBadge(model.facts, model.selection)?.label, '1 client failure');
   });
 
   it('rank a cause above the code that it makes calls return', () => {

@@ -75,6 +75,13 @@ describe('the language of searches', () => {
     assert.deepEqual(wanted('seq:xyz is:bad user: x'), [{ kind: 'word', word: 'x' }]);
   });
 
+  it('has a fault for an incident, which only the explorer can look up', () => {
+    const { terms, faults } = parsed('incident:20260417-183124-9f2c-2');
+    assert.deepEqual(terms[0]?.wanted, { kind: 'incident', id: '20260417-183124-9f2c-2' });
+    assert.equal(faults[0]?.isLeftOut, true);
+    assert.match(faults[0].sentence, /only .* in the explorer/);
+  });
+
   it('reads times as everywhere else, the end from where the range begins', () => {
     assert.deepEqual(time('since:2h'), ['2026-03-12T10:00:00.000Z', undefined]);
     assert.deepEqual(time('since:03:05 until:04:00'), [

@@ -11,8 +11,9 @@ import { LogSet } from '../../../../../src/answers/logSet';
 import type { NamedLog } from '../../../../../src/answers/namedLog';
 import { verdictOf, type AuditOptions } from '../../../../../src/answers/questions/audit';
 import { ReadAction } from '../../../../../src/answers/reading/readableLogs';
+import { frameOf } from '../../../../../src/cluster/findings/incidentFrame';
 import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
-import { openIncidents } from '../../../../../src/answers/explorerModel/overview/openIncidents';
+import { locateIncidents } from '../../../../../src/answers/explorerModel/overview/openIncidents';
 import {
   readRules,
   withException,
@@ -57,13 +58,13 @@ describe('the Findings view', () => {
     assert.deepEqual(
       shown.incidents.items.map(({ id, level, headline, steps, explanations }) => [
         [id, level, headline],
-        steps.map(({ words }) => textOf(words)),
-        explanations.map(({ words }) => textOf(words)),
+        steps.map(({ words, why }) => [textOf(words), textOf(why)]),
+        explanations.map(({ label, words }) => ({ label, text: textOf(words) })),
       ]),
-      incidents.map(({ id, level, headline, steps, why, innocent, advice }) => [
-        [id, level, headline],
-        steps.map(({ sentence }) => sentence),
-        [why, innocent, advice],
+      incidents.map((one) => [
+        [one.id, one.level, one.headline],
+        one.steps.map(({ sentence, why = '' }) => [sentence, why]),
+        frameOf(one).explanations,
       ]),
     );
     assert.deepEqual(
@@ -88,12 +89,21 @@ describe('the Findings view', () => {
     );
   });
 
-  it('counts no more events in an incident than Show events finds @slow', () => {
-    const model = explore();
-    for (const { size, search = '', headline } of shownFindings(model).verdict!.incidents.items) {
-      atOnce(model.search(search));
-      const count = Number(/(\d+) events?$/.exec(size)?.[1]);
-      assert.ok(count <= model.events(undefined).events.length, `${headline}: ${size}`);
+  it('says how many events Show events finds, and keeps all its incidents meanwhile @slow', () => {
+    const model = explore(withReview('{}', audit().incidents[1]!, 'Planned'));
+    const { incidents, reviewed } = shownFindings(model).verdict!;
+    const badge = badgeOf(model);
+    assert.equal(reviewed.items.length, 1);
+    for (const { id, events, headline } of [...incidents.items, ...reviewed.items]) {
+      const { coverage, findings } = atOnce(model.search(events!.search));
+      assert.match(events!.label, new RegExp(`^Show ${coverage.shown} events?$`), headline);
+      assert.deepEqual(
+        findings.map(({ words }) => textOf(words)),
+        [headline],
+      );
+      const { verdict, chosen, notes } = shownFindings(model);
+      assert.deepEqual([verdict?.incidents, chosen, notes], [incidents, id, []]);
+      assert.deepEqual(badgeOf(model), badge);
     }
   });
 
@@ -245,6 +255,8 @@ describe('the Findings view', () => {
     assert.deepEqual(page().more, { label: `Show 50 more of ${length - 50}`, length: 100 });
     assert.deepEqual(page(100).more, { label: 'Show all', length: 150 });
     assert.deepEqual([page(150).items.length, page(150).more], [length, undefined]);
+    atOnce(model.search(model.facts.incidents[70]!.search));
+    assert.equal(page().items.length, 71, 'a link reaches its incident');
   });
 
   it('shows an incident that has no events, also in a search for its key', () => {
@@ -260,17 +272,14 @@ describe('the Findings view', () => {
     const facts = {
       ...model.facts,
       verdict,
-      incidents: atOnce(openIncidents(verdict, model.facts)),
+      ...atOnce(locateIncidents(verdict, model.facts)),
     };
     const found = (search: string) => {
       atOnce(model.search(search));
       return atOnce(new FindingsModel().show(facts, model.selection)).verdict!.incidents.items;
     };
     const [shown] = found('key:9999');
-    assert.deepEqual(
-      [shown?.headline, shown?.search, shown?.size],
-      ['Seen', undefined, '1 finding'],
-    );
+    assert.deepEqual([shown?.headline, shown?.events], ['Seen', undefined]);
     assert.deepEqual(found('key:262155'), []);
   });
 });

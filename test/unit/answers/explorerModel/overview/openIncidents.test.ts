@@ -28,7 +28,9 @@ function explore(logs: readonly NamedLog[], rules = '{}'): ExplorerModel {
 /** The top incident and the count of the others, as the banner says them. */
 function bannerOf({ findings }: Overview): string {
   return findings
-    .flatMap(({ words, incident }) => (incident ? `${textOf(words)} ${incident.more}`.trim() : []))
+    .flatMap(({ words, incident, more = '' }) =>
+      incident ? `${textOf(words)} ${more}`.trim() : [],
+    )
     .join('\n');
 }
 

@@ -1,0 +1,81 @@
+import * as l10n from '@vscode/l10n';
+import { hashOf } from '../../../cluster/findings/series';
+import type { ClientFailure } from '../../../log/client/clientFailures';
+import type { ClientLog } from '../../../log/client/clientLog';
+import { clientOutcome, isBareAnswer } from '../../../log/client/lineRoles';
+import type { ClientLine } from '../../../log/client/lines/clientLine';
+import { explanationOf, isConnecting } from '../../../log/client/lines/describeClientLine';
+import { printable } from '../../../log/text/printable';
+
+/** The failures of all client logs that have one title. */
+export interface FailureGroup {
+  /** For `incident:`. Stays the same as the logs grow. */
+  readonly id: string;
+  readonly title: string;
+  readonly line: ClientLine;
+  readonly failures: readonly ClientFailure[];
+  /** Its rows have one of these kinds and lie in [from, to), Unix µs. */
+  readonly kinds: readonly number[];
+  readonly from: number;
+  readonly to: number;
+  /** Its latest time in a log that ends while it still repeats, Unix µs. */
+  readonly repeatedUntil: number | undefined;
+}
+
+/** A failure has ended once it has been missing for a minute, and for three of its usual pauses. */
+const leastPauseMs = 60_000;
+const pausesMissed = 3;
+
+/** @param samples a line of each kind, through all logs */
+export function failureGroups(
+  logs: readonly ClientLog[],
+  samples: readonly ClientLine[],
+): readonly FailureGroup[] {
+  // `failures` omits a return code whose cause is in the line above, and a single attempt to connect.
+  const groups = new Map<
+    string,
+    { line: ClientLine; failures: ClientFailure[]; kinds: number[]; repeatedUntil?: number }
+  >();
+  for (const log of logs) {
+    const end = (log.times.findLast(Number.isFinite) ?? NaN) / 1000;
+    for (const failure of log.failures) {
+      const { line } = failure.first;
+      const title = titleOf(line);
+      if (title === undefined) continue;
+      const group = groups.get(title) ?? { line, failures: [], kinds: [] };
+      groups.set(title, group);
+      group.failures.push(failure);
+      if (repeatsAt(end, failure))
+        group.repeatedUntil = Math.max(group.repeatedUntil ?? 0, (failure.last.time ?? 0) * 1000);
+    }
+  }
+  if (groups.size === 0) return [];
+  for (const [kind, line] of samples.entries()) groups.get(titleOf(line) ?? '')?.kinds.push(kind);
+  return Array.from(groups, ([title, { line, failures, kinds, repeatedUntil }]) => {
+    // Attempts before and after the retries are normal starts.
+    const retries = isConnecting(line) ? failures : [];
+    const firsts = retries.map(({ first }) => first.line.time ?? -Infinity);
+    const lasts = retries.map(({ last }) => last.time ?? Infinity);
+    return {
+      ...{ id: `client-${hashOf(title)}`, title, line, failures, kinds, repeatedUntil },
+      from: retries.length === 0 ? -Infinity : Math.min(...firsts) * 1000,
+      to: retries.length === 0 ? Infinity : (Math.max(...lasts) + 1) * 1000,
+    };
+  });
+}
+
+/** @param end the time of its log's last line, Unix ms */
+function repeatsAt(end: number, { first, last, count, connected }: ClientFailure): boolean {
+  const [from = NaN, to = NaN] = [first.line.time, last.time];
+  const allowed = Math.max(leastPauseMs, (pausesMissed * (to - from)) / (count - 1));
+  return connected === undefined && count > 1 && end - to <= allowed;
+}
+
+function titleOf(line: ClientLine): string | undefined {
+  if (isBareAnswer(line)) return l10n.t('Error of the CloudHSM CLI');
+  const unknown = clientOutcome(line) === 'failure' ? l10n.t('Unknown failure') : undefined;
+  const name = explanationOf(line)?.fact.name ?? unknown;
+  if (name === undefined || line.hsm === undefined) return name;
+  const hsm = `HSM ${printable(line.hsm, 64)}`;
+  return name.includes('HSM …') ? name.replace('HSM …', () => hsm) : `${name} (${hsm})`;
+}

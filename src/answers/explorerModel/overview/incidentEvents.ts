@@ -1,0 +1,90 @@
+import type { Finding } from '../../../cluster/findings/finding';
+import type { Incident } from '../../../cluster/findings/incidents';
+import { MatchFinding } from '../../../cluster/findings/match';
+import { isRule } from '../../../cluster/findings/rule';
+import { distinct, visitInSteps } from '../../../cluster/findings/series';
+import { actionsIn } from '../../../cluster/findings/tables/actionTable';
+import { logOf, rowOf, type Place } from '../../../cluster/record/recordLog';
+import { OutcomeCode } from '../../../log/event/outcome';
+import { userKey } from '../../../log/event/who';
+import type { Steps } from '../../../log/slices';
+import type { EventColumns } from '../columns/eventColumns';
+import { placeOfRow } from '../columns/eventIds';
+import type { Explored } from '../explored';
+
+/** Where an incident is among the explorer's events. */
+export interface IncidentEvents {
+  /** The places of its commands and its evidence, which may include a login of days before. */
+  readonly places: readonly number[];
+  /** The places of what happened in it, on every HSM. */
+  readonly events: readonly number[];
+  /** The time of its first step, Unix µs. */
+  readonly from: number;
+}
+
+/** About a millisecond of work. */
+const eventsPerStep = 1024;
+
+export function* incidentEvents(
+  { steps, findings, time }: Incident,
+  { logs, events }: Pick<Explored, 'logs' | 'events'>,
+): Steps<IncidentEvents> {
+  const { times } = events.columns;
+  const placeOf = (event: Place | undefined): number | undefined =>
+    event === undefined ? undefined : placeOfRow(logOf(event), rowOf(event), logs, events);
+  // A finding about state is dated at the end of the log, long after its event.
+  const from = steps
+    .flatMap(({ event }) => times[placeOf(event) ?? -1] ?? [])
+    .reduce((least, own) => (own > -Infinity ? Math.min(least, own) : least), time);
+  const places: number[] = [];
+  const own = new Set<number>();
+  /** The events on either side of a gap or a silence, whose copies say nothing about it. */
+  const edges = new Set<number>();
+  for (const finding of findings) {
+    const { match, rows = [] } = finding instanceof MatchFinding ? finding : {};
+    const kept = match?.joins === 'hsm' ? edges : own;
+    const cite = (event: Place | undefined): void => {
+      const place = placeOf(event);
+      if (place === undefined) return;
+      places.push(place);
+      // A silence or a state consists of its evidence.
+      if (finding.isState || !(events.timeAt(place) < from)) kept.add(place);
+    };
+    yield* visitInSteps(finding.allEvents, cite, eventsPerStep);
+    yield* visitInSteps(actionsIn(rows), ({ wrappingEvent }) => cite(wrappingEvent), eventsPerStep);
+    for (const place of refusalsOf(finding, events)) own.add(place);
+  }
+  yield* addCopies(own, events);
+  return { places, events: distinct([...own, ...edges]), from };
+}
+
+/** The refusals before a login, of which its evidence has only a few. */
+function refusalsOf({ rule, users, time, last }: Finding, events: EventColumns): Iterable<number> {
+  if (!isRule(rule, 'login-after-failures')) return [];
+  const names = new Set(users.map(userKey));
+  return events.placesOf(
+    ({ command, facts, user }) =>
+      command === 'login' &&
+      facts.ended === OutcomeCode.failure &&
+      user !== undefined &&
+      names.has(userKey(user)),
+    time,
+    last,
+  );
+}
+
+/** Adds the other events of each event's action, except for the connections that precede a login. */
+function* addCopies(own: Set<number>, events: EventColumns): Steps<void> {
+  const { rootDistance, kinds, longestAction } = events.columns;
+  const rootOf = (place: number): number => place - (rootDistance[place] ?? 0);
+  const roots = new Set(Uint32Array.from(own, rootOf).sort());
+  let place = 0;
+  const scanFrom = (root: number): void => {
+    const end = Math.min(events.length, root + longestAction + 1);
+    for (place = Math.max(place, root); place < end; place++) {
+      if (roots.has(rootOf(place)) && events.kinds.all[kinds[place] ?? 0]?.command !== 'connect')
+        own.add(place);
+    }
+  };
+  yield* visitInSteps([...roots], scanFrom, eventsPerStep);
+}
