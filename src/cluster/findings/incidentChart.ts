@@ -133,7 +133,8 @@ function axisOf(
   const isBusy = isAboutHour ? busy >= leastBars : busy > past / 3;
   const fits = own.to - own.from <= hourlyPast;
   if (fits && (isBusy || log.to - log.from <= 2 * hourlyPast)) return hours;
-  const { from, to } = around(day, 0.75 * maxBars * day, 0.25 * maxBars * day - 2 * day);
+  const reach = maxBars * day;
+  const { from, to } = around(day, 0.75 * reach, Math.max(0.25 * reach, log.from + reach - own.to));
   return { from, to, width: Math.max(1, Math.round((to - from) / day / maxBars)) * day };
 }
 

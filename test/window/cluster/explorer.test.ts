@@ -135,6 +135,7 @@ describe('the explorer of a cluster', () => {
     await picture(window(), 'findings-events');
     await keyboard.press('Escape');
     await page.getByRole('tab', { name: 'Findings, 10 incidents', selected: true }).waitFor();
+    await stolen.locator('.disclosure:focus').waitFor();
     await stolen
       .getByRole('listitem')
       .getByRole('button', { name: 'release-signing 262155' })
@@ -224,6 +225,7 @@ describe('the explorer of a cluster', () => {
   });
 
   it('shows one HSM after a click on its stream, whichever view is open', async () => {
+    await explorer.search.press('Enter');
     await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     await (await window().treeRow('hsm-c2pmvg5lsoa')).click();
     await explorer.page.locator('.facets .only', { hasText: 'c2pm' }).waitFor();

@@ -27,6 +27,6 @@ export function barChart(
       'aria-label': text,
     },
     svgElement('path', { d: bars.join('') }),
-    svgElement('path', { class: 'marked', d: own.join('') }),
+    svgElement('path', { class: 'ofIncident', d: own.join('') }),
   );
 }

@@ -27,6 +27,8 @@ class FindingsView implements PageView<ToFindings> {
   private shown: ToFindings | undefined;
   private announced = '';
   private revealed: string | undefined;
+  /** The part that last had the focus, which a return from its events gives back. */
+  private focusedKey: string | undefined;
   /** Why no events could be read. */
   private failure: Note | undefined;
 
@@ -34,6 +36,9 @@ class FindingsView implements PageView<ToFindings> {
     this.state = host.kept ?? {};
     this.wide.addEventListener('change', () => this.draw());
     this.root.addEventListener('keydown', (event) => this.key(event));
+    this.root.addEventListener('focusin', ({ target }) => {
+      this.focusedKey = (target as HTMLElement).closest<HTMLElement>('[data-key]')?.dataset.key;
+    });
     this.root.addEventListener('scrollend', () => this.keep({ scrollTop: this.root.scrollTop }));
   }
 
@@ -50,15 +55,11 @@ class FindingsView implements PageView<ToFindings> {
   /** Opens the incident that the search is for, once. A link leads here. */
   private reveal({ chosen, verdict }: ShownFindings): void {
     if (chosen === this.revealed) return;
-    const partOf = (key: string | undefined) =>
-      [...this.root.querySelectorAll<HTMLElement>('[data-key]')].find(
-        ({ dataset }) => dataset.key === key,
-      );
     const expand = (key: string | undefined): void =>
-      partOf(key)?.querySelector<HTMLElement>(':scope > * > [aria-expanded="false"]')?.click();
+      this.partOf(key)?.querySelector<HTMLElement>(':scope > * > [aria-expanded="false"]')?.click();
     if (verdict?.reviewed.items.some(({ id }) => id === chosen) === true) expand('reviewed');
     expand(chosen);
-    const card = partOf(chosen);
+    const card = this.partOf(chosen);
     card?.scrollIntoView({ block: 'nearest' });
     this.revealed = card?.dataset.key;
   }
@@ -72,7 +73,14 @@ class FindingsView implements PageView<ToFindings> {
   }
 
   focus(): void {
-    (this.toggles()[0] ?? this.root).focus({ preventScroll: true });
+    const left = this.partOf(this.focusedKey)?.querySelector<HTMLElement>('.disclosure');
+    const toggles = this.toggles();
+    (toggles.find((one) => one === left) ?? toggles[0] ?? this.root).focus({ preventScroll: true });
+  }
+
+  private partOf(key: string | undefined): HTMLElement | undefined {
+    const parts = [...this.root.querySelectorAll<HTMLElement>('[data-key]')];
+    return parts.find(({ dataset }) => dataset.key === key);
   }
 
   private draw(): void {
@@ -188,8 +196,7 @@ class FindingsView implements PageView<ToFindings> {
       (toggle) => !(toggle.compareDocumentPosition(focused) & Node.DOCUMENT_POSITION_PRECEDING),
     );
     return () => {
-      const parts = [...root.querySelectorAll<HTMLElement>('[data-key]')];
-      const same = parts.find(({ dataset }) => dataset.key === part?.dataset.key);
+      const same = this.partOf(part?.dataset.key);
       const buttons = same?.querySelectorAll('button');
       const toggles = this.toggles();
       const next = buttons?.[at] ?? buttons?.[0] ?? toggles[heading] ?? toggles[0] ?? root;

@@ -73,10 +73,10 @@ describe('the chart of an incident', () => {
     const { bars, marked, isHourly, title } = chartOf(verdict, 'refused-logins')!;
     assert.match(title, /signing_app logged in/);
     assert.ok(isHourly);
-    assert.deepEqual(bars, [...times(48, () => 1), 0, 0, 0]);
+    assert.deepEqual(bars, [...times(48, () => 1), 0, 0, 0, 0]);
     assert.deepEqual(
       marked,
-      [48, 49, 50].map((bar) => ({ bar, count: 0 })),
+      [48, 49, 50, 51].map((bar) => ({ bar, count: 0 })),
     );
   });
 
