@@ -76,7 +76,7 @@ describe('the chart of an incident', () => {
     assert.deepEqual(bars, [...times(48, () => 1), 0, 0, 0, 0]);
     assert.deepEqual(
       marked,
-      [48, 49, 50, 51].map((bar) => ({ bar, count: 0 })),
+      [48, 49, 50].map((bar) => ({ bar, count: 0 })),
     );
   });
 
