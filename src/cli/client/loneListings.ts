@@ -1,12 +1,24 @@
 import * as l10n from '@vscode/l10n';
 import { columns } from '../../cluster/report/columns';
-import { forReading, listedColumns } from '../../cluster/names/namedTables';
+import {
+  type InventoryColumn,
+  keyColumns,
+  userColumns,
+} from '../../cluster/names/inventoryColumns';
+import { forReading } from '../../cluster/names/namedTables';
 import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
 import type { NamedListing } from '../../log/listings/listing';
 import { roleOfCliName } from '../../log/reference/userTypes';
-import type { Io } from '../io';
+import type { InputProblems } from '../inputProblems';
+import { type Io, tell } from '../io';
 import { tableText } from '../record/moments';
 import type { ClientReport } from './clientReport';
+
+/** The formats for programs have no place for listings without an audit log. */
+export function noteLoneListings({ loneListings }: InputProblems, io: Io): void {
+  if (loneListings.length > 0)
+    tell(io, l10n.t('without an audit log, only --format text shows the listed users and keys.'));
+}
 
 /** For people: the users and keys of listings that have no audit log, then the failures of clients. */
 export function loneListingsText(
@@ -30,8 +42,10 @@ export function loneListingsText(
     title: string,
     rows: readonly RecordRow[],
   ): RecordTable => {
-    const own = name === 'users' ? columns('name', 'role') : columns('handle');
-    return { name, title, rows, columns: { ...own, ...listedColumns()[name], ...columns('file') } };
+    const listed = Object.entries<InventoryColumn<never>>(
+      name === 'users' ? userColumns() : keyColumns(),
+    ).filter(([key, { version }]) => version === 2 || ['name', 'role', 'handle'].includes(key));
+    return { name, title, rows, columns: { ...Object.fromEntries(listed), ...columns('file') } };
   };
   const tables = [table('users', l10n.t('Users'), users), table('keys', l10n.t('Keys'), keys)]
     .filter(({ rows }) => rows.length > 0)

@@ -1,6 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { stateOf } from '../../answers/questions/state';
-import { forReading, withKeyLabels, withLabelledHandles } from '../../cluster/names/namedTables';
+import {
+  inSchema,
+  withInferences,
+  withKeyLabels,
+  withLabelledHandles,
+} from '../../cluster/names/namedTables';
 import { atOnce } from '../../log/slices';
 import { csvKeys, type RecordTable, tablesCsv, tablesJson } from '../../cluster/report/recordTable';
 import { changeTables, stateTables } from '../../cluster/report/stateTables';
@@ -8,7 +13,7 @@ import { stateHead } from '../../cluster/report/stateText';
 import { parseMoment } from '../../log/time/timeInput';
 import { stringValue, type Command, exitCodes } from '../command';
 import { ClientsAt } from '../client/clientsAt';
-import { loneListingsText } from '../client/loneListings';
+import { loneListingsText, noteLoneListings } from '../client/loneListings';
 import { InputProblems } from '../inputProblems';
 import { validateFiles } from '../inputOptions';
 import { validateLocal } from '../localClock';
@@ -86,7 +91,10 @@ export const state: Command = {
       firstInCsv?: readonly string[],
     ): Promise<void> => {
       if (format === 'csv') return io.write(tablesCsv(tables, firstInCsv));
-      return io.write(format === 'json' ? tablesJson(times, tables) : text().join('\n'));
+      if (format === 'json') return io.write(tablesJson(times, tables));
+      // Empty tables would describe a cluster of which nothing was read. A note says why.
+      const isEmpty = complaints.events === 0 && complaints.loneListings.length === 0;
+      return io.write(isEmpty ? '' : text().join('\n'));
     };
     if (other === undefined) {
       const client = await clients.end(log ?? clients.times, complaints, search);
@@ -97,7 +105,7 @@ export const state: Command = {
       const isClientOnly = log === undefined && !client.isEmpty;
       await print(
         { v: version, at: formatMoment(at) },
-        [...tables, ...ofClients],
+        [...tables.map((table) => inSchema(table, version)), ...ofClients],
         () =>
           loneListings.length > 0
             ? [loneListingsText(loneListings, client, io, isLocal)]
@@ -106,7 +114,7 @@ export const state: Command = {
                 ...(isClientOnly && words.values.at === undefined
                   ? []
                   : [stateHead(found, log, time)]),
-                ...(isClientOnly ? [] : texts(version === 1 ? tables : tables.map(forReading))),
+                ...(isClientOnly ? [] : texts(tables.map(withInferences))),
                 ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
               ],
         csvKeys([...stateTables(found), ...ofClients]),
@@ -130,6 +138,7 @@ export const state: Command = {
     }
     complaints.reportIrregularities();
     complaints.end(false);
+    if (format !== 'text') noteLoneListings(complaints, io);
     return complaints.exitCode;
   },
 };

@@ -35,10 +35,16 @@ export interface Observation {
   readonly hsm?: string | undefined;
   /** Events that bear on it, in time order. */
   readonly events?: readonly Place[] | undefined;
+  /** For how things stand: a time before which they did not, Unix µs. An older review has not seen it. */
+  readonly since?: number | undefined;
+  readonly amounts?: FactRow['amounts'];
 }
 
 /** One of the keys or users that a group is about. */
-export interface Member extends Pick<Observation, 'time' | 'user' | 'key' | 'events'> {
+export interface Member extends Pick<
+  Observation,
+  'time' | 'user' | 'key' | 'events' | 'since' | 'amounts'
+> {
   /** Tells it from the others, in the same words on every run. */
   readonly subject: string;
 }
@@ -74,11 +80,17 @@ export interface Observed {
   readonly notes?: readonly string[];
 }
 
-const columns = { subject: 'subject', user: 'user', key: 'key', hsm: 'hsm' } as const;
+const columns = {
+  subject: ['text', 'What the finding is about.'],
+  user: ['user', 'The user that it concerns.'],
+  key: ['key', 'The key that it concerns.'],
+  hsm: ['hsm', 'The HSM that it concerns.'],
+} as const;
 type Column = keyof typeof columns;
 
 /** Gives exceptions their columns. The record has no such rows, so no rule can query it. */
 export const observationTable: FactTable<Column> = {
+  row: 'something that was seen outside the events. Only exceptions can use these columns',
   columns,
   subject: ['subject', 'user', 'key'],
   rows: () => [],
@@ -97,6 +109,8 @@ export function observedMatches(
     sure: FactRow['sure'],
   ): FactRow<Column> => ({
     time: one.time ?? end,
+    since: one.since,
+    amounts: one.amounts,
     involved: { users: [one.user], keys: [one.key], hsms: one.hsm === undefined ? [] : [one.hsm] },
     value: (column) => one[column],
     events: one.events ?? [],

@@ -13,6 +13,7 @@ import {
   type Thresholds,
   bundledRules,
   bundledThresholds,
+  coverNames,
 } from './rule';
 import { RuleReader } from './ruleReader';
 import { factTables } from './tables/factTables';
@@ -90,7 +91,7 @@ function thresholdsOf(reader: RuleReader, node: Node | undefined): Partial<Thres
 function reviewOf(reader: RuleReader, node: Node): Review {
   const members = reader.members(
     node,
-    ['incident', 'findings', 'through', 'reason', 'by'],
+    ['incident', 'findings', 'through', 'covers', 'reason', 'by'],
     ['incident', 'reason'],
   );
   const [findings, through, by] = ['findings', 'through', 'by'].map((name) => members.get(name));
@@ -104,6 +105,8 @@ function reviewOf(reader: RuleReader, node: Node): Review {
     reader.fail(node, sentence);
   }
   const time = through && dayOf(reader, through);
+  const covers = members.get('covers');
+  const counts = covers && [...reader.members(covers, coverNames)];
   return {
     incident: reader.string(members.get('incident')),
     reason,
@@ -111,6 +114,9 @@ function reviewOf(reader: RuleReader, node: Node): Review {
     findings: findings && reader.count(findings),
     // A time includes its whole second, because that is how times are printed.
     through: time && Math.max(time.to, time.from + 1e6),
+    ...(counts && {
+      covers: Object.fromEntries(counts.map(([name, count]) => [name, reader.count(count)])),
+    }),
   };
 }
 
@@ -197,7 +203,7 @@ function whereOf(reader: RuleReader, node: Node, table: string): Rule['where'] {
   const columns = factTables[table]?.columns ?? {};
   const where: Record<string, Condition> = {};
   for (const [name, value] of reader.members(node, Object.keys(columns))) {
-    where[name] = conditionOf(reader, value, columns[name] ?? 'user');
+    where[name] = conditionOf(reader, value, columns[name]?.[0] ?? 'user');
   }
   return where;
 }
@@ -205,10 +211,14 @@ function whereOf(reader: RuleReader, node: Node, table: string): Rule['where'] {
 const comparisons: Partial<Record<ColumnKind, readonly string[]>> = {
   number: ['not', 'atLeast', 'lessThan'],
   length: ['atLeast', 'lessThan'],
+  age: ['atLeast', 'lessThan'],
   times: ['atLeast', 'lessThan', 'within'],
 };
 
 function conditionOf(reader: RuleReader, node: Node, kind: ColumnKind): Condition {
+  // No key is ever exactly so old, so the rule would pass in silence.
+  if (kind === 'age' && node.type !== 'object')
+    reader.fail(node, l10n.t('expected a comparison such as {0}', '{ "atLeast": "90d" }'));
   if (node.type === 'array') {
     if (node.children?.length === 0) reader.fail(node, l10n.t('expected at least one value'));
     return reader.items(node).map((item) => valueOf(reader, item, kind) as string | number);
@@ -230,6 +240,7 @@ function valueOf(reader: RuleReader, node: Node, kind: ColumnKind): string | num
       if (typeof value === 'boolean') return value;
       return reader.fail(node, l10n.t('expected true or false'));
     case 'length':
+    case 'age':
       if (typeof value === 'string' && !Number.isNaN(amount(value))) return value;
       return reader.fail(node, l10n.t('expected a duration such as "10m" or "90d"'));
     case 'number':

@@ -1,6 +1,9 @@
+import { type Inventory, inventoryOf } from '../names/inventory';
+import { namedStateAt } from '../names/namedState';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { inBatches } from '../../log/batches';
 import { lastNotAbove, partitionPoint } from '../../log/ordering/binarySearch';
+import type { Steps } from '../../log/slices';
 import { keysOf } from '../record/commands';
 import { IntegerList, RowViews } from '../record/tables/columns';
 import type { Gap, Hsm } from '../record/tables/hsms';
@@ -12,7 +15,7 @@ import type { UserLife } from '../record/tables/users';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import { EventScan } from './eventScan';
 import type { MentionedKey } from './keyWords';
-import { eachInSteps, groupedBy } from './series';
+import { distinct, eachInSteps, groupedBy } from './series';
 import { WrongPasswords } from './wrongPasswords';
 
 const officerType = 'CN_CRYPTO_OFFICER';
@@ -55,7 +58,9 @@ export class RecordFacts {
   sessionKeys = 0;
   /** When a quorum was first set; Infinity if none was. */
   readonly firstQuorum: number;
+  private failedCopies: ReadonlyMap<Place, readonly Place[]> | undefined;
   private wholeFrom: number | undefined;
+  private atEnd: Inventory | undefined;
   private officers: readonly UserLife[] | undefined;
   private lastLogins: ReadonlyMap<string, Login> | undefined;
 
@@ -123,6 +128,11 @@ export class RecordFacts {
     });
   }
 
+  /** The users and keys at the end of the audited period. */
+  *inventory(): Steps<Inventory> {
+    return (this.atEnd ??= yield* inventoryOf(this, namedStateAt(this.record, this.end)));
+  }
+
   isInTime(time: number): boolean {
     return time >= this.from && time < this.to;
   }
@@ -145,6 +155,13 @@ export class RecordFacts {
   /** The original of a copy, or else the event itself. */
   originalOf(event: Place): Place {
     return this.record.copyOf(logOf(event), rowOf(event)) ?? event;
+  }
+
+  /** The HSMs that recorded a refused login or a failed command. */
+  refusersOf(event: Place): readonly string[] {
+    this.failedCopies ??= groupedBy(this.scan.failedCopies(), (copy) => this.originalOf(copy));
+    const all = [event, ...(this.failedCopies.get(event) ?? [])];
+    return distinct(all.map((one) => this.hsmOf(one)));
   }
 
   /** The HSMs that are in the cluster at a time. */

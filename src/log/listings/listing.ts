@@ -17,6 +17,7 @@ export interface KeyFacts {
   readonly isPublic?: boolean;
   readonly isToken?: boolean;
   readonly isExtractable?: boolean;
+  readonly isNeverExtractable?: boolean;
   /** The attribute `wrap-with-trusted`. */
   readonly needsTrustedWrap?: boolean;
   /** The attributes that differ between HSMs, by the CLI's names; `cluster-coverage` if an HSM lacks the key. */
@@ -108,6 +109,11 @@ export const noListing = {
   isClientLog: false,
   looksLikeClientLog: false,
 } as const;
+
+/** Whether it is a list of keys or users and nothing else. One key in a transcript does not make it a list. */
+export function isPlainList({ pages, users, isClientLog }: Listing): boolean {
+  return pages.length + users.length > 0 && !isClientLog;
+}
 
 /** Whether it can give a key a label. */
 export function namesKeys({ keys, keyStoreCalls = [] }: Listing): boolean {

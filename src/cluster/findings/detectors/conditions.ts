@@ -23,8 +23,11 @@ export function* conditionMatches(rule: Rule, context: AuditContext): Search<Mat
   if (rule.method === undefined) {
     const { raise, level } = rule;
     const isRaised = rowTest(raise?.where ?? {});
-    for (const row of rows)
-      yield { rule, ...gradeOf(raise && isRaised(row) ? raise.level : level), rows: [row], tell };
+    for (const row of rows) {
+      const identity = row.subject && { subject: row.subject.id, isDated: false };
+      const grade = gradeOf(raise && isRaised(row) ? raise.level : level);
+      yield { rule, ...grade, rows: [row], tell, identity };
+    }
     return;
   }
   const subjects = new Map<string, FactRow[]>();
@@ -41,7 +44,9 @@ export function* conditionMatches(rule: Rule, context: AuditContext): Search<Mat
       const isSetUp = isPartOfSetUp && context.isSetUp(endOf(occasion));
       const grade = gradeOf(rule.level, [isSetUp && 'set-up']);
       const habit = isSetUp ? undefined : subject;
-      yield { rule, ...grade, rows: occasion, began: occasion[0]?.since, habit, why, tell };
+      const [first] = occasion;
+      const deed = first instanceof ActionRow ? `${rule.id} ${kindOf(first)}` : undefined;
+      yield { rule, ...grade, rows: occasion, began: first?.since, habit, deed, why, tell };
     }
   }
 }
@@ -60,15 +65,20 @@ function* matchingRows({ table, where }: Rule, { facts }: AuditContext): Steps<r
 /** Rows with the same subject can be one occasion. */
 function subjectOf(row: FactRow): string {
   if (!(row instanceof ActionRow)) return row.involved.users?.[0] ?? '';
-  const { by, opcode } = row;
-  const verb = verbOf(opcode);
-  return JSON.stringify([by, verb ?? `${opcode} ${row.hsm}`, row.keyKind === 'session']);
+  return JSON.stringify([row.by, kindOf(row), verbOf(row.opcode) ?? row.hsm]);
+}
+
+function kindOf({ opcode, keyKind }: ActionRow): string {
+  return `${verbOf(opcode) ?? opcode} ${keyKind === 'session'}`;
 }
 
 function tellRows(rule: Rule, rows: readonly FactRow[]): Telling {
   const [first] = rows;
   const title = ruleText(rule.title);
-  if (rule.method === undefined) return { headline: title, sentence: first?.sentence ?? '' };
+  if (rule.method === undefined) {
+    const headline = first?.subject ? l10n.t('{0}: {1}', title, first.subject.name) : title;
+    return { headline, sentence: first?.sentence ?? '' };
+  }
   if (first instanceof ActionRow) {
     const told = tellActions(actionsIn(rows));
     if (!isRule(rule, 'user-without-quorum')) return told;
