@@ -30,11 +30,12 @@ export function* shapesOf(set: LogSet, version: string): Steps<string> {
     yield* eachInSteps(log.length, (row) => {
       const facts = log.table.facts(row);
       names.add(log.table.user(row)).add(log.table.targetUser(row));
-      const known = byFacts.get(facts);
-      if (known !== undefined) return void known.count++;
-      const example = { event: log.eventAlone(row), count: 1 };
-      byFacts.set(facts, example);
-      examples.push(example);
+      let example = byFacts.get(facts);
+      if (example === undefined) {
+        byFacts.set(facts, (example = { event: log.eventAlone(row), count: 0 }));
+        examples.push(example);
+      }
+      example.count++;
     });
   }
   const users = distinct(names).map((name) => name.toLowerCase());

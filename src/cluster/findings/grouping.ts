@@ -7,8 +7,8 @@ import type { Extent, IncidentFacts } from './incidents';
 import type { MatchFinding } from './match';
 import { formatName } from './names';
 import { idOf, latestOf, namesOf, standingOf } from './reviews';
-import type { Review } from './rule';
-import { addTo, byTime, day, groupedBy, visitInSteps } from './series';
+import type { Review, Thresholds } from './rule';
+import { addTo, byTime, groupedBy, visitInSteps } from './series';
 
 /**
  * Groups findings into incidents and marks each finding with its incident and review. The findings
@@ -23,7 +23,7 @@ export function* groupFindings(
   const ids = new Map<string, number>();
   const groups: IncidentFacts[] = [];
   const open = findings.filter(({ exception }) => exception === undefined).sort(byTime);
-  const all = (yield* linked(open, context.thresholds.occasionPause)).filter((members) =>
+  const all = (yield* linked(open, context.thresholds)).filter((members) =>
     members.some(({ level }) => isSerious(level)),
   );
   const ownIds: string[] = [];
@@ -75,7 +75,10 @@ function extentOf(members: readonly MatchFinding[], context: AuditContext): Exte
  * HSM, so an HSM links two only if one of them is about that HSM.
  * @param findings in time order
  */
-function* linked(findings: readonly MatchFinding[], pause: number): Steps<MatchFinding[][]> {
+function* linked(
+  findings: readonly MatchFinding[],
+  { occasionPause: pause, startPeriod }: Thresholds,
+): Steps<MatchFinding[][]> {
   const parents = findings.map((_, index) => index);
   const rootOf = (index: number): number => {
     let at = index;
@@ -121,7 +124,7 @@ function* linked(findings: readonly MatchFinding[], pause: number): Steps<MatchF
       }
     }
     if (match.cause !== undefined)
-      share(`cause ${match.cause}`, Math.min(finding.last, last + day / 2) + pause);
+      share(`cause ${match.cause}`, Math.min(finding.last, last + startPeriod) + pause);
     if (match.joins !== 'hsm' && match.joins !== 'start') share(`event ${finding.event}`);
   };
   yield* visitInSteps(findings, link, 64);

@@ -8,9 +8,6 @@ import { rankOf } from './rule';
 import { byTime, daysOf, groupedBy, startOf } from './series';
 import type { FactRow } from './tables/factTable';
 
-/** Up to this many repeats stay separate findings. They are low either way. */
-const maxRepeats = 3;
-
 /**
  * Tells once what keeps coming back. Its first occasion keeps its level and gives the number, and
  * so does one that is far larger or still going on. The rest are low, and one finding if they are many.
@@ -35,7 +32,7 @@ export function withHabitsFolded(
 function folded(matches: readonly Match[], context: AuditContext): readonly Match[] {
   const [first, ...later] = matches;
   if (first === undefined || first.rule.isLevelSet === true) return matches;
-  const { routineDays, habitDays, habitOccasions, burstFactor } = context.thresholds;
+  const { routineDays, habitDays, habitOccasions, burstFactor, alikeFactor } = context.thresholds;
   const starts = matches.map(({ rows }) => startOf(rows));
   const isHigh = rankOf(first.level) >= rankOf('high');
   const isOften =
@@ -49,7 +46,9 @@ function folded(matches: readonly Match[], context: AuditContext): readonly Matc
   const isMatchedLater = (match: Match, at: number): boolean =>
     context.isEarly(startOf(match.rows)) &&
     context.isRoutine(
-      later.slice(at).flatMap((one) => (2 * sizeOf(one) >= sizeOf(match) ? startOf(one.rows) : [])),
+      later
+        .slice(at)
+        .flatMap((one) => (alikeFactor * sizeOf(one) >= sizeOf(match) ? startOf(one.rows) : [])),
     );
   for (const [at, match] of later.entries()) {
     const isLarger = sizeOf(match) >= burstFactor * peak && !isMatchedLater(match, at);
@@ -75,7 +74,7 @@ function folded(matches: readonly Match[], context: AuditContext): readonly Matc
     repeatOf: told,
     deed: undefined,
   };
-  const rest = repeats.length <= maxRepeats ? repeats : [joined(repeats, first)];
+  const rest = repeats.length <= habitOccasions ? repeats : [joined(repeats, first)];
   return [told, ...kept, ...rest.map((one) => ({ ...one, ...lowered }))];
 }
 

@@ -24,6 +24,8 @@ const lowerings = {
   few: 'low',
   /** It is part of how a new HSM joins the cluster. */
   'new-hsm': 'low',
+  /** The key may be a copy from an HSM whose log is absent. */
+  'unseen-hsm': 'low',
   /** It began early in the log, but keeps reaching for other keys. */
   early: 'medium',
   /** No key left or was destroyed, and no one lost control. */

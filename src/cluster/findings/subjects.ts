@@ -71,7 +71,7 @@ function* withUnknownSender(alike: Activity[], context: AuditContext): Steps<Act
   const unknown = alike.find(({ subject }) => subject === undefined);
   if (unknown === undefined || unknown.verb === 'fail') return alike;
   const { first, last } = unknown.tally;
-  const pause = Math.max(day, 2 * longestPause(unknown.times));
+  const pause = Math.max(day, context.thresholds.alikeFactor * longestPause(unknown.times));
   const isRoutine = context.isRoutine(unknown.times);
   const continues = ({ subject, tally, times }: Activity): boolean => {
     if (subject === undefined) return false;

@@ -11,8 +11,9 @@ import type { Detector, Facts, Search } from '../detector';
 import { formatKeys } from '../keyWords';
 import { settled } from '../recordFacts';
 import type { RuleId } from '../rule';
-import { day } from '../series';
+import { day, daysOf } from '../series';
 import type { ActionRow } from '../tables/actionTable';
+import { copiesOfUnseenHsms } from '../unseenHsms';
 
 interface Strange extends Facts<ActionRow> {
   readonly activity: Activity;
@@ -70,6 +71,9 @@ export const insertedKeys: Detector<Strange> = {
   needs: ['whole log', 'separate HSMs'],
   *find(context) {
     const { facts } = context;
+    const unseen = copiesOfUnseenHsms(facts);
+    // Such copies on one day may be one incident.
+    const explained = new Set(daysOf(unseen, 2) > 1 ? unseen : []);
     for (const activity of context.activities.filter(({ detail }) => isInsertion(detail))) {
       const foreign = activity.filtered((at) => {
         const { time, key } = activity.rowAt(at);
@@ -83,7 +87,10 @@ export const insertedKeys: Detector<Strange> = {
           facts.membersAt(time).every(isHeard)
         );
       });
-      yield* occasionsOf('key-inserted', foreign, context);
+      for (const found of occasionsOf('key-inserted', foreign, context)) {
+        const isCopy = found?.rows.every(({ time }) => explained.has(time)) === true;
+        yield found && { ...found, lowered: [...(found.lowered ?? []), isCopy && 'unseen-hsm'] };
+      }
     }
   },
   tell(_, rows) {

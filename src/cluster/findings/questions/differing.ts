@@ -21,6 +21,7 @@ import {
   eachInSteps,
   endOf,
   groupedBy,
+  isMost,
   lengthOf,
   runsOf,
   startOf,
@@ -61,7 +62,7 @@ export const differing: Detector<Facts<PartialRow>> = {
     const unanswered: PartialRow[] = [];
     for (const [activity, rows] of groupedBy(partial, (row) => row.activity)) {
       // What seldom reaches every HSM is sent that way on purpose.
-      const isUsual = 2 * rows.length > activity.tally.count;
+      const isUsual = isMost(rows.length, activity.tally.count);
       if (activity.verb === 'login') {
         yield* refusedBySome(
           rows.filter(({ isRefused }) => isRefused),

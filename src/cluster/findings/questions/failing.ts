@@ -80,7 +80,8 @@ export function isStillGoing(
   { horizon, thresholds }: AuditContext,
 ): boolean {
   const lastPause = lengthOf(rows.slice(-2));
-  const due = 2 * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));
+  const due =
+    thresholds.alikeFactor * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));
   const patience = hasSucceeded ? due : Math.max(due, thresholds.graceTime);
   return horizon - endOf(rows) <= Math.min(thresholds.occasionPause, patience);
 }

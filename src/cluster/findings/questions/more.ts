@@ -54,7 +54,7 @@ const words: Pick<Detector<More>, 'tell' | 'why'> = {
       laterDays > 0 &&
         l10n.t(
           'It reached {0} or more on {1} later days.',
-          formatInteger(Math.ceil(size / 2)),
+          formatInteger(Math.ceil(size / context.thresholds.alikeFactor)),
           laterDays,
         ),
     ]

@@ -83,7 +83,10 @@ export function* noveltiesOf(
     const age = time - tally.first;
     const isRoutine =
       use.days >= routineDays && (dayOf(use.last) - dayOf(use.began)) * day >= routineSpan;
-    return pause !== undefined || !(age < day / 2 || (age < learningPeriod && isRoutine));
+    return (
+      pause !== undefined ||
+      !(age < context.thresholds.startPeriod || (age < learningPeriod && isRoutine))
+    );
   });
   const allDays = new Set(novel.map(({ time }) => dayOf(time))).size;
   const usualDays = daysOf(times) - 1 - allDays;

@@ -56,12 +56,12 @@ export class UsualHours {
 
   /** A little work at any time says nothing, but many acts do, and so do office days and a schedule. */
   get isTelling(): boolean {
-    const { hourDays, hourCount, routineDays } = this.thresholds;
+    const { hourDays, hourCount, routineDays, alikeFactor } = this.thresholds;
     const hours = new Set(
       [...this.seen.keys()].filter((own) => this.seen[own] === 1).map((own) => own % 24),
     );
     return (
-      this.days >= 2 * hourDays ||
+      this.days >= alikeFactor * hourDays ||
       this.count >= hourCount ||
       !this.hasWeekend ||
       hours.size <= routineDays

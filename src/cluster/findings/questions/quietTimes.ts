@@ -4,7 +4,7 @@ import type { Steps } from '../../../log/slices';
 import type { Activity, Subject } from '../activity';
 import type { AuditContext } from '../auditContext';
 import { silencesOf } from '../detectors/silentHsms';
-import { day, dayOf, endOf, startOf, week } from '../series';
+import { day, dayOf, endOf, isMost, startOf, week } from '../series';
 import { overdueAfter, usualWork, type Stretch } from './usualWork';
 
 /** When the account that had the name at a time was deleted, Unix µs; Infinity if it was not. */
@@ -32,7 +32,7 @@ export function isExplained(
     (most, gap) => Math.max(most, Math.min(to, gap.to) - Math.max(from, gap.from)),
     0,
   );
-  if (2 * lost > to - from) return true;
+  if (isMost(lost, to - from)) return true;
   // A retired account is deleted some time after its last work, perhaps after one more login.
   const deleted = deletionOf(activity, from, context);
   if (deleted > from + day && deleted <= to + context.thresholds.occasionPause) return true;
@@ -101,7 +101,7 @@ export function mayBeHoliday(
   if (to - from < day && sides.length > 0 && !sides.some(isAtPace)) return true;
   // Work that is busy enough to show how it stops may rest on holidays only.
   const isBusy = to - from > day && median(tally.perDay.map(({ count }) => count)) >= stopCount;
-  if (to - from < reach || !(isBusy || rests(activity))) return false;
+  if (to - from < reach || !(isBusy || rests(activity, context))) return false;
   const isEdge = (inside: number, outside: number): boolean =>
     usualIn(inside) >= stopCount / 2 && isAtPace(outside);
   if (isEdge(from + 1, before) || isEdge(to - reach, after)) return false;
@@ -112,9 +112,9 @@ export function mayBeHoliday(
       other.tally.between(from + shift, to + shift),
     );
     if (Math.max(usual, later) < least) continue;
-    if (2 * now < Math.max(usual, later)) away.add(other.subject);
+    if (thresholds.alikeFactor * now < Math.max(usual, later)) away.add(other.subject);
     // A scheduled job may know no holidays.
-    else if (rests(other) && overdueAfter(other, thresholds) === Infinity)
+    else if (rests(other, context) && overdueAfter(other, thresholds) === Infinity)
       atWork.add(other.subject);
   }
   return (
@@ -142,15 +142,15 @@ export function isBreak(
   let alike = 0;
   for (let at = 1; (times[at] ?? Infinity) <= from && alike < thresholds.pastDays; at++) {
     const pause = (times[at] ?? 0) - (times[at - 1] ?? 0);
-    if (2 * pause > length && pause < 2 * length) alike++;
+    if (thresholds.alikeFactor * pause > length && pause < thresholds.alikeFactor * length) alike++;
   }
   return alike >= thresholds.pastDays;
 }
 
-/** Whether some day of the week usually has less than half of what the others have. */
-function rests({ tally }: Activity): boolean {
+/** Whether some day of the week usually has far less than the others. */
+function rests({ tally }: Activity, { thresholds }: AuditContext): boolean {
   const counts = Array.from({ length: 7 }, () => 0);
   for (const one of tally.perDay)
     counts[dayOf(one.day) % 7] = (counts[dayOf(one.day) % 7] ?? 0) + one.count;
-  return 2 * Math.min(...counts) < median(counts);
+  return thresholds.alikeFactor * Math.min(...counts) < median(counts);
 }

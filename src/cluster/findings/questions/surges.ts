@@ -147,7 +147,12 @@ function laterDaysOf(
   let next = -Infinity;
   for (let at = done; at < times.length; at++) {
     const time = times[at] ?? 0;
-    if (2 * (sizes[at] ?? 0) < size || (starts[at] ?? 0) < done || time < next) continue;
+    if (
+      context.thresholds.alikeFactor * (sizes[at] ?? 0) < size ||
+      (starts[at] ?? 0) < done ||
+      time < next
+    )
+      continue;
     alike.push(time);
     next = (dayOf(time) + 1) * day;
   }

@@ -43,7 +43,7 @@ export function usualWork(
   times: Float64Array,
   { from, to }: Stretch,
   { grain, least, most, isEarly, excluded }: Comparison,
-  { comparedDays, pastDays, restDays, usualPercent }: Thresholds,
+  { comparedDays, pastDays, restDays, usualPercent, alikeFactor }: Thresholds,
 ): UsualWork | undefined {
   const [first = 0, last = 0] = [times[0], times.at(-1)];
   const countAt = (back: number): number =>
@@ -84,7 +84,8 @@ export function usualWork(
   // One day of the same kind is little, but it may show that such days are slower.
   const isSlower =
     same.length === 1 &&
-    median(same.map(({ count }) => 2 * count)) < median(compared.map(({ count }) => count));
+    median(same.map(({ count }) => alikeFactor * count)) <
+      median(compared.map(({ count }) => count));
   const typical = same.length > 1 || isSlower ? same : compared;
   return {
     count: median(typical.map(({ count }) => count)),
@@ -121,6 +122,6 @@ export function overdueAfter(activity: Activity, thresholds: Thresholds): number
   if (!isSchedule) return Infinity;
   // A job that now and then misses a run must miss more.
   return slips.filter((pause) => pause > beat && pause <= overdue).length > 1
-    ? 2 * overdue
+    ? thresholds.alikeFactor * overdue
     : overdue;
 }

@@ -5,8 +5,8 @@ import { opcodes } from '../../../fixtures/sample/codes';
 import { cliAnswer, keyList, plainKey, userList, verboseKey } from '../../../fixtures/listings';
 import { aDay, daily, guess, judgeListed, makeKeys, play, times, visit } from './scenarios';
 
-const isListed = ({ rule }: { rule: { method?: string | undefined } }): boolean =>
-  rule.method === 'observation';
+const isListed = ({ rule }: { rule: { id: string; method?: string | undefined } }): boolean =>
+  rule.method === 'observation' && rule.id !== 'assumption-fails';
 const told = ({ findings }: Verdict) =>
   findings.filter(isListed).map(({ level, sentence }) => `${level}: ${sentence}`);
 const reason = ({ notTested }: Verdict, id: string): string =>
