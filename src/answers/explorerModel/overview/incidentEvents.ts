@@ -1,12 +1,8 @@
-import type { Finding } from '../../../cluster/findings/finding';
 import type { Incident } from '../../../cluster/findings/incidents';
 import { MatchFinding } from '../../../cluster/findings/match';
-import { isRule } from '../../../cluster/findings/rule';
 import { distinct, visitInSteps } from '../../../cluster/findings/series';
 import { actionsIn } from '../../../cluster/findings/tables/actionTable';
 import { logOf, rowOf, type Place } from '../../../cluster/record/recordLog';
-import { OutcomeCode } from '../../../log/event/outcome';
-import { userKey } from '../../../log/event/who';
 import type { Steps } from '../../../log/slices';
 import type { EventColumns } from '../columns/eventColumns';
 import { placeOfRow } from '../columns/eventIds';
@@ -52,25 +48,9 @@ export function* incidentEvents(
     };
     yield* visitInSteps(finding.allEvents, cite, eventsPerStep);
     yield* visitInSteps(actionsIn(rows), ({ wrappingEvent }) => cite(wrappingEvent), eventsPerStep);
-    for (const place of refusalsOf(finding, events)) own.add(place);
   }
   yield* addCopies(own, events);
   return { places, events: distinct([...own, ...edges]), from };
-}
-
-/** The refusals before a login, of which its evidence has only a few. */
-function refusalsOf({ rule, users, time, last }: Finding, events: EventColumns): Iterable<number> {
-  if (!isRule(rule, 'login-after-failures')) return [];
-  const names = new Set(users.map(userKey));
-  return events.placesOf(
-    ({ command, facts, user }) =>
-      command === 'login' &&
-      facts.ended === OutcomeCode.failure &&
-      user !== undefined &&
-      names.has(userKey(user)),
-    time,
-    last,
-  );
 }
 
 /** Adds the other events of each event's action, except for the connections that precede a login. */

@@ -110,7 +110,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     note: 'One attempt is normal at startup. Without an answer, the client probably retries forever.',
     provenance: 'That it retries forever is inferred from a public report.',
     usualCause:
-      'If it repeats: no route to the HSM, a closed port, or an HSM that no longer exists.',
+      'Attempts repeat if there is no route to the HSM, a port is closed, or the HSM no longer exists.',
     whatToDo:
       'Check the route and the security group (ports 2223 to 2225), and remove the addresses of deleted HSMs from the configuration.',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#99'),
