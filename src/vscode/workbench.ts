@@ -295,6 +295,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     audit,
     hiddenProblems,
     teamRules,
+    memory: globalState,
     assistants: new Assistants(host, connections, teamRules),
     listings,
     logListings,

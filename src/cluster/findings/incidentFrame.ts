@@ -41,7 +41,8 @@ export function formatNews(news: readonly string[]): string {
   return `${news.join('; ') || l10n.t('further findings')}.`;
 }
 
-/** `Ticket 4711 (Security)` */
-export function formatReview({ reason, by }: Review): string {
-  return by === undefined ? ruleText(reason) : `${ruleText(reason)} (${ruleText(by)})`;
+/** `Ticket 4711 (Security, 2026-04-02)` */
+export function formatReview({ reason, by, date }: Review): string {
+  const signed = [by === undefined ? [] : ruleText(by), date ?? []].flat().join(', ');
+  return signed === '' ? ruleText(reason) : `${ruleText(reason)} (${signed})`;
 }

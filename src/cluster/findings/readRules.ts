@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { applyEdits, modify, type Node } from 'jsonc-parser';
+import { applyEdits, findNodeAtLocation, modify, parseTree, type Node } from 'jsonc-parser';
 import { quoted } from '../../log/text/printable';
 import { formatUtc } from '../../log/time/moments';
 import { writtenReview, type Incident } from './incidents';
@@ -91,10 +91,12 @@ function thresholdsOf(reader: RuleReader, node: Node | undefined): Partial<Thres
 function reviewOf(reader: RuleReader, node: Node): Review {
   const members = reader.members(
     node,
-    ['incident', 'findings', 'through', 'covers', 'reason', 'by'],
+    ['incident', 'findings', 'through', 'covers', 'reason', 'by', 'date'],
     ['incident', 'reason'],
   );
-  const [findings, through, by] = ['findings', 'through', 'by'].map((name) => members.get(name));
+  const [findings, through, by, date] = ['findings', 'through', 'by', 'date'].map((name) =>
+    members.get(name),
+  );
   const reasonNode = members.get('reason') ?? node;
   const reason = reader.string(reasonNode);
   if (reason.trim() === '') reader.fail(reasonNode, l10n.t('a review needs a reason'));
@@ -111,6 +113,7 @@ function reviewOf(reader: RuleReader, node: Node): Review {
     incident: reader.string(members.get('incident')),
     reason,
     by: by && reader.string(by),
+    ...(date && { date: formatUtc(dayOf(reader, date).from).slice(0, 10) }),
     findings: findings && reader.count(findings),
     // A time includes its whole second, because that is how times are printed.
     through: time && Math.max(time.to, time.from + 1e6),
@@ -273,8 +276,41 @@ export function withException(text: string, exception: WrittenException): string
  * Appends a review that closes an incident as it stands, preserving comments and indentation.
  * @throws RulesError if the file or the result is invalid
  */
-export function withReview(text: string, incident: Incident, reason: string): string {
-  return withItem(text, 'reviews', writtenReview(incident, reason));
+export function withReview(
+  text: string,
+  incident: Incident,
+  reason: string,
+  signed: Pick<Review, 'by' | 'date'> = {},
+): string {
+  return withItem(text, 'reviews', { ...writtenReview(incident, reason), ...signed });
+}
+
+/**
+ * Removes all reviews of an incident, which reopens it.
+ * @throws RulesError if the file is invalid
+ */
+export function withoutReviews(
+  text: string,
+  { id, formerIds }: Pick<Incident, 'id' | 'formerIds'>,
+): string {
+  const { reviews = [] } = readRules(text);
+  return reviews.reduceRight(
+    (rest, { incident }, at) =>
+      incident === id || formerIds.includes(incident) ? withoutReview(rest, at) : rest,
+    text,
+  );
+}
+
+/** `modify` breaks a list on one line if it removes the last item. */
+function withoutReview(text: string, at: number): string {
+  const root = parseTree(text);
+  const list = root && findNodeAtLocation(root, ['reviews']);
+  const [before, own, after] = [at - 1, at, at + 1].map((place) => list?.children?.[place]);
+  if (list === undefined || own === undefined) return text;
+  const endOf = ({ offset, length }: Node): number => offset + length;
+  if (after !== undefined) return text.slice(0, own.offset) + text.slice(after.offset);
+  if (before !== undefined) return text.slice(0, endOf(before)) + text.slice(endOf(own));
+  return `${text.slice(0, list.offset)}[]${text.slice(endOf(list))}`;
 }
 
 function withItem(text: string, list: string, item: object): string {

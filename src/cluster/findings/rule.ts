@@ -104,6 +104,8 @@ export interface Review {
   readonly reason: string;
   /** Who reviewed it. */
   readonly by?: string | undefined;
+  /** The UTC day of the review: `2026-04-02`. */
+  readonly date?: string | undefined;
   /** How many findings the incident had. */
   readonly findings?: number | undefined;
   /** The end of the time that was reviewed, Unix µs, exclusive. */

@@ -64,6 +64,8 @@ export interface Context {
   readonly hiddenProblems: HiddenProblems;
   readonly teamRules: TeamRules;
   readonly listings: AddedListings;
+  /** The user's last answers, kept for all windows. */
+  readonly memory: vscode.Memento;
   readonly assistants: Assistants;
   /** Tracks logs that are too large for extensions. */
   readonly largeLogs: Pick<LargeLogStatus, 'add'>;

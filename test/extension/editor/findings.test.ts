@@ -144,7 +144,10 @@ describe('the audit of open logs', () => {
     await executeCommand(fix?.command ?? '', fix?.arguments?.[0]);
     assert.match(
       await readFile(rules.fsPath, 'utf8'),
-      new RegExp(`"reviews"[^]*${id}[^]*A planned drill`),
+      new RegExp(`"reviews"[^]*${id}[^]*A planned drill[^]*"by"[^]*"date": "\\d{4}-`),
+    );
+    assert.ok(
+      vscode.window.visibleTextEditors.every(({ document }) => document.uri.path !== rules.path),
     );
     await until('the incident is gone', () =>
       vscode.languages.getDiagnostics(first).every((one) => !one.message.includes(id)),

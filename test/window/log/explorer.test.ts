@@ -67,12 +67,25 @@ describe('the explorer in the window', () => {
     await findings.getByRole('button', { name: /logged in after 7 refusals/ }).click();
     const guessed = findings.locator('.incident', { hasText: 'logged in after 7 refusals' });
     await guessed.getByRole('button', { name: 'Mark as reviewed…' }).click();
+    await window()
+      .page.getByText(/logged in after 7 refusals.* What did the review find/)
+      .first()
+      .waitFor();
+    await picture(window(), 'findings-review');
     await window().enter('Ticket 4711');
+    await window().page.getByText('Who reviewed it?').first().waitFor();
+    await window().enter('Security');
     await findings.getByRole('button', { name: /^Reviewed\s*1 incident/ }).click();
-    await findings.locator('.reviewed dd', { hasText: 'Ticket 4711' }).waitFor();
+    await findings.locator('.reviewed dd', { hasText: /Ticket 4711 \(Security, 20/ }).waitFor();
     assert.match(await readFile(rules, 'utf8'), /"incident": "20260312-031207-\w+"/);
     await picture(window(), 'findings-reviewed');
-    await rulesTab.click({ button: 'middle' });
+    assert.equal(await rulesTab.count(), 0);
+    await guessed.getByRole('button', { name: 'Reopen…' }).click();
+    await window()
+      .page.locator('.monaco-dialog-box')
+      .getByRole('button', { name: 'Reopen' })
+      .click();
+    await guessed.getByRole('button', { name: 'Mark as reviewed…' }).waitFor();
     await writeFile(rules, '{\n  "rules": 5\n}\n');
     await findings.getByText(/Only the built-in rules apply.* Correct line 2/).waitFor();
     await picture(window(), 'findings-broken-rules');

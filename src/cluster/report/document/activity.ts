@@ -137,7 +137,11 @@ export function acceptedSections(known: DocumentFacts): readonly Section[] {
   const reviewed = verdict.incidents.flatMap((incident) => {
     const { review, headline, events } = incident;
     if (review === undefined) return [];
-    const by = review.by === undefined ? l10n.t('Review') : l10n.t('Review by {0}', review.by);
+    const who = review.by === undefined ? l10n.t('Review') : l10n.t('Review by {0}', review.by);
+    const time = Date.parse(review.date ?? '') * 1000;
+    const by = Number.isNaN(time)
+      ? who
+      : l10n.t('{0} on {1}', who, known.calendar.days(time, time, true));
     return { days: daysOf(incident, known), what: headline, reason: review.reason, by, events };
   });
   const excepted = [...groupedBy(verdict.findings, ({ exception }) => exception)].flatMap(

@@ -58,14 +58,14 @@ function reviewTable({ verdict: { rules, incidents } }: TableFacts): ReportTable
   );
   return {
     name: 'reviews',
-    columns: forms('incident', 'reason', 'by', 'holds'),
+    columns: forms('incident', 'reason', 'by', 'holds', 'date'),
     added: 'all',
     rows: (rules.reviews ?? []).map((review) => {
-      const { incident, reason, by = null } = review;
+      const { incident, reason, by = null, date = null } = review;
       const found = byId.get(incident);
       // Incidents that have grown together are closed by all their reviews.
       const holds = found?.id === incident ? found.review === review : found?.review !== undefined;
-      return { incident, reason, by, holds: found === undefined ? null : holds };
+      return { incident, reason, by, holds: found === undefined ? null : holds, date };
     }),
   };
 }

@@ -1,20 +1,24 @@
 import * as vscode from 'vscode';
 import type { Incident } from '../../../cluster/findings/incidents';
-import { withException, withReview } from '../../../cluster/findings/readRules';
+import { withException, withoutReviews, withReview } from '../../../cluster/findings/readRules';
 import { RulesError } from '../../../cluster/findings/ruleReader';
 import { formatUtc } from '../../../log/time/moments';
 import type { FindingCase } from '../../editor/problems/findingDiagnostic';
 import { HumanError } from '../../../sources/humanError';
-import type { CommandFactory } from '../context';
+import { withoutLinks } from '../../../log/text/withoutLinks';
+import { openDocument } from '../../openTexts';
+import type { CommandFactory, Context } from '../context';
 import { askForTarget, folderOf } from '../export/exportTarget';
-import { defaultRulesFile, unusableRules, type TeamRules } from './teamRules';
+import { defaultRulesFile, unusableRules, unwrittenRules, type TeamRules } from './teamRules';
 
 type RulesEdit = (text: string) => string;
 
-/** The quick fixes that add to the rules file: an exception for a finding, or an incident's review. */
+const reviewerKey = 'reviewer';
+
+/** Edits the rules file: adds an exception for a finding, reviews an open incident or reopens a closed one. */
 export const addException: CommandFactory =
-  ({ teamRules }) =>
-  async (subject?: FindingCase | { readonly incident: Incident }) => {
+  (context) => async (subject?: FindingCase | { readonly incident: Incident }) => {
+    const { teamRules } = context;
     if (subject === undefined) {
       throw new HumanError(vscode.l10n.t('Select a finding in Problems and use its quick fix.'));
     }
@@ -27,13 +31,18 @@ export const addException: CommandFactory =
     }
     await teamRules.read(); // a broken file is reported before anything is typed
     const edit = await ('incident' in subject
-      ? askForReview(subject.incident)
+      ? subject.incident.review === undefined
+        ? askForReview(context, subject.incident)
+        : askToReopen(subject.incident)
       : askForException(subject));
     if (edit === undefined) return;
     const uri = teamRules.uri ?? (await askForFile(teamRules));
     if (uri === undefined) return;
     try {
-      await editFile(uri, edit);
+      // The editor keeps unsaved changes, and shows an exception, which may need narrowing.
+      if ('incident' in subject && openDocument(uri)?.isDirty !== true)
+        await teamRules.edit(uri, edit);
+      else await editFile(uri, edit);
     } catch (error) {
       throw error instanceof RulesError ? unusableRules(uri, error) : error;
     }
@@ -52,12 +61,42 @@ async function askForException({ rule, where, time }: FindingCase): Promise<Rule
   return (text) => withException(text, { rule, where, reason, since, until });
 }
 
-async function askForReview(incident: Incident): Promise<RulesEdit | undefined> {
+async function askForReview(
+  { memory, clock }: Context,
+  incident: Incident,
+): Promise<RulesEdit | undefined> {
+  const title = vscode.l10n.t('Mark as Reviewed');
   const reason = await askForReason(
-    vscode.l10n.t('Mark Incident {0} as Reviewed', incident.id),
-    vscode.l10n.t('What did the review find? The reason appears in the audit report.'),
+    title,
+    withoutLinks(
+      vscode.l10n.t(
+        '{0}. What did the review find? The answer appears in the report.',
+        incident.headline,
+      ),
+    ),
   );
-  return reason === undefined ? undefined : (text) => withReview(text, incident, reason);
+  if (reason === undefined) return undefined;
+  const name = await vscode.window.showInputBox({
+    title,
+    prompt: vscode.l10n.t('Who reviewed it? The report prints the name with today’s date.'),
+    value: memory.get<string>(reviewerKey) ?? '',
+    ignoreFocusOut: true,
+    validateInput: (text) => (text.trim() === '' ? vscode.l10n.t('Type a name.') : undefined),
+  });
+  if (name === undefined) return undefined;
+  const signed = { by: name.trim(), date: dayOf(clock() * 1000) };
+  await memory.update(reviewerKey, signed.by);
+  return (text) => withReview(text, incident, reason, signed);
+}
+
+async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
+  const reopen = vscode.l10n.t('Reopen');
+  const chosen = await vscode.window.showWarningMessage(
+    vscode.l10n.t('Reopen this incident and delete its review?'),
+    { modal: true, detail: incident.headline },
+    reopen,
+  );
+  return chosen === reopen ? (text) => withoutReviews(text, incident) : undefined;
 }
 
 function dayOf(usecs: number): string {
@@ -105,9 +144,7 @@ async function askForFile(teamRules: TeamRules): Promise<vscode.Uri | undefined>
 async function editFile(uri: vscode.Uri, change: RulesEdit): Promise<void> {
   const creation = new vscode.WorkspaceEdit();
   creation.createFile(uri, { ignoreIfExists: true, contents: new TextEncoder().encode('{}\n') });
-  const unwritten = new HumanError(
-    vscode.l10n.t('The rules file {0} could not be saved. Check that it is writable.', uri.fsPath),
-  );
+  const unwritten = unwrittenRules(uri);
   if (!(await vscode.workspace.applyEdit(creation))) throw unwritten;
   const document = await vscode.workspace.openTextDocument(uri);
   await vscode.window.showTextDocument(document, {

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { textEncoding } from '../../../sources/files/textEncoding';
 import { type LoadedRules, type RuleSet, defaultRules } from '../../../cluster/findings/rule';
 import { RulesError } from '../../../cluster/findings/ruleReader';
-import { sha256 } from '../../documents/files/atomicFiles';
+import { exists, sha256 } from '../../documents/files/atomicFiles';
 import { findingSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../../sources/humanError';
 
@@ -58,7 +58,7 @@ export class TeamRules implements vscode.Disposable {
         /* webpackMode: "eager" */ '../../../cluster/findings/readRules.js'
       );
       return {
-        rules: readRules(new TextDecoder(textEncoding(bytes).name).decode(bytes)),
+        rules: readRules(textOf(bytes)),
         rulesFile: { name: vscode.workspace.asRelativePath(uri), sha256: await sha256(bytes) },
       };
     } catch (error) {
@@ -68,6 +68,21 @@ export class TeamRules implements vscode.Disposable {
       this.showFault(uri, fault);
       throw fault;
     }
+  }
+
+  /**
+   * Changes a rules file on disk, without opening it. Creates a missing one.
+   * @throws RulesError, or HumanError if the file cannot be written
+   */
+  async edit(uri: vscode.Uri, change: (text: string) => string): Promise<void> {
+    const { fs } = vscode.workspace;
+    const text = change((await exists(uri)) ? textOf(await fs.readFile(uri)) : '');
+    try {
+      await fs.writeFile(uri, new TextEncoder().encode(text));
+    } catch (cause) {
+      throw unwrittenRules(uri, cause);
+    }
+    this.changes.fire();
   }
 
   /** Like `read`, but falls back to the bundled rules. */
@@ -130,6 +145,18 @@ export class TeamRules implements vscode.Disposable {
       workspace.onDidSaveTextDocument((document) => touched(document.uri)),
     );
   }
+}
+
+function textOf(bytes: Uint8Array): string {
+  return new TextDecoder(textEncoding(bytes).name).decode(bytes);
+}
+
+export function unwrittenRules(uri: vscode.Uri, cause?: unknown): HumanError {
+  return new HumanError(
+    vscode.l10n.t('The rules file {0} could not be saved. Check that it is writable.', uri.fsPath),
+    undefined,
+    { cause },
+  );
 }
 
 export function unusableRules(uri: vscode.Uri, cause: unknown): HumanError {

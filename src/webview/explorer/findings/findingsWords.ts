@@ -9,6 +9,7 @@ export function findingsWords() {
     steps: l10n.t('Steps'),
     showEvents: l10n.t('Show events'),
     review: l10n.t('Mark as reviewed…'),
+    reopen: l10n.t('Reopen…'),
     copyLink: l10n.t('Copy link'),
     inferred: l10n.t('(inferred)'),
     inferredHelp: l10n.t('Dotted names are inferred'),

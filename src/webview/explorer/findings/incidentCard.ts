@@ -82,7 +82,9 @@ function actions(drawing: Drawing, incident: ShownIncident): HTMLElement {
     'div',
     { class: 'actions' },
     events === undefined ? '' : action(events.label, () => links.follow(events.search), 'primary'),
-    isOfVerdict && reason === undefined ? action(words.review, () => drawing.review(id)) : '',
+    isOfVerdict
+      ? action(reason === undefined ? words.review : words.reopen, () => drawing.review(id))
+      : '',
     isOfVerdict && copyLink !== undefined ? action(words.copyLink, () => copyLink(id)) : '',
     isDotted ? element('span', { class: 'inferred' }, words.inferredHelp) : '',
   );

@@ -2,7 +2,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { levels, bundledRules } from '../../../../src/cluster/findings/rule';
-import { readRules, withException } from '../../../../src/cluster/findings/readRules';
+import {
+  readRules,
+  withException,
+  withoutReviews,
+} from '../../../../src/cluster/findings/readRules';
+import { formatReview } from '../../../../src/cluster/findings/incidentFrame';
 import { RulesError } from '../../../../src/cluster/findings/ruleReader';
 import { factTables } from '../../../../src/cluster/findings/tables/factTables';
 import { literal, testOf } from '../../../../src/cluster/findings/values';
@@ -156,5 +161,32 @@ describe('an exception that is added to a rules file', () => {
 
   it('is refused where the file has a mistake', () => {
     assert.throws(() => withException('{ "exceptions": 1 }', exception), RulesError);
+  });
+});
+
+describe('a review', () => {
+  const review = (incident: string) => ({ incident, findings: 1, reason: 'Drill' });
+
+  it('says who made it and when', () => {
+    const text = JSON.stringify({
+      reviews: [{ ...review('a'), by: 'Security', date: '2026-04-02' }],
+    });
+    assert.deepEqual(schemaFaults('rules', text), []);
+    assert.deepEqual(readRules(text).reviews?.map(formatReview), ['Drill (Security, 2026-04-02)']);
+    assert.throws(() => readRules(text.replace('2026-04-02', 'soon')), RulesError);
+  });
+
+  it('is removed with all others of its incident, also under a former id', () => {
+    for (const ids of [['a', 'b', 'a', 'former'], ['a', 'b'], ['b', 'a'], ['a']]) {
+      for (const indent of [0, 2]) {
+        const text = `// ours\n${JSON.stringify({ reviews: ids.map(review) }, undefined, indent)}`;
+        const rest = withoutReviews(text, { id: 'a', formerIds: ['former'] });
+        assert.match(rest, /^\/\/ ours\n/);
+        assert.deepEqual(
+          readRules(rest).reviews?.map(({ incident }) => incident),
+          ids.filter((id) => id === 'b'),
+        );
+      }
+    }
   });
 });
