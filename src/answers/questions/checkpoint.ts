@@ -13,7 +13,7 @@ import type { InputNotes } from '../input/inputNotes';
 import type { LogSet } from '../logSet';
 import { clustersOf } from '../namedLog';
 import { assertOneCluster, type ExpiringLog, filedLogs, groupExpiry, newHash } from './filedLogs';
-import { fileLog, firstAuditText, minIdLength } from './filing';
+import { type FiledLogs, fileLog, firstAuditText, minIdLength } from './filing';
 import type { SavedCheckpoint } from './references';
 import { startOfDay } from './verify';
 
@@ -44,43 +44,52 @@ export interface NewCheckpoint extends Pick<Recorded, 'ranges' | 'conflicts'> {
 export async function checkpointOf(
   files: readonly ExpiringLog[],
   notes: InputNotes,
-  { now, previous, since, onBatch, run = atOnce }: CheckpointRequest,
+  request: CheckpointRequest,
 ): Promise<NewCheckpoint> {
   const spill = new TextSpill();
   try {
-    const logs = await filedLogs(files, notes, spill, onBatch);
-    const before = previous?.checkpoint;
-    if (logs.hasUnread) {
-      throw new HumanError(
-        l10n.t('No checkpoint was written, because the logs could not be read completely.'),
-      );
-    }
-    if (logs.boots.length === 0 && before === undefined)
-      throw new HumanError(l10n.t('No checkpoint was written, because there are no events.'));
-    assertOneCluster(before?.cluster, logs.cluster);
-    const group = await groupExpiry(files, logs, before);
-    const first = firstTime(logs.boots);
-    const isSequel = group === undefined && before !== undefined && follows(first, before);
-    const { boots, ...recorded } = await run(
-      record(before?.boots ?? [], logs.boots, {
-        newHash,
-        since: since === undefined ? undefined : startOfDay(since) * 1000,
-        expiry: isSequel ? first + 1 : group?.expiry && group.expiry.before * 1000,
-      }),
-      l10n.t('Hashing the events'),
-    );
-    const cluster = logs.cluster ?? before?.cluster;
-    const expiry = group?.expiry ?? before?.expiry;
-    return {
-      checkpoint: { cluster, made: now, previous: previous?.sha256, expiry, boots },
-      isSequel,
-      shortened: group?.shortened,
-      untimed: logs.untimed,
-      ...recorded,
-    };
+    const logs = await filedLogs(files, notes, spill, request.onBatch);
+    return await checkpointOfFiled(logs, files, request);
   } finally {
     spill.close();
   }
+}
+
+/** Like `checkpointOf`, for logs that have been read from `files`. */
+export async function checkpointOfFiled(
+  logs: FiledLogs,
+  files: readonly ExpiringLog[],
+  { now, previous, since, run = atOnce }: CheckpointRequest,
+): Promise<NewCheckpoint> {
+  const before = previous?.checkpoint;
+  if (logs.hasUnread) {
+    throw new HumanError(
+      l10n.t('No checkpoint was written, because the logs could not be read completely.'),
+    );
+  }
+  if (logs.boots.length === 0 && before === undefined)
+    throw new HumanError(l10n.t('No checkpoint was written, because there are no events.'));
+  assertOneCluster(before?.cluster, logs.cluster);
+  const group = await groupExpiry(files, logs, before);
+  const first = firstTime(logs.boots);
+  const isSequel = group === undefined && before !== undefined && follows(first, before);
+  const { boots, ...recorded } = await run(
+    record(before?.boots ?? [], logs.boots, {
+      newHash,
+      since: since === undefined ? undefined : startOfDay(since) * 1000,
+      expiry: isSequel ? first + 1 : group?.expiry && group.expiry.before * 1000,
+    }),
+    l10n.t('Hashing the events'),
+  );
+  const cluster = logs.cluster ?? before?.cluster;
+  const expiry = group?.expiry ?? before?.expiry;
+  return {
+    checkpoint: { cluster, made: now, previous: previous?.sha256, expiry, boots },
+    isSequel,
+    shortened: group?.shortened,
+    untimed: logs.untimed,
+    ...recorded,
+  };
 }
 
 /** Whether logs that begin at a time (Unix µs) follow a checkpoint, or repeat only its last day. */

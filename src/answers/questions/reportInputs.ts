@@ -12,7 +12,7 @@ import type { AuditLog } from '../../log/table/auditLog';
 import { tallyOf, streamsOf } from '../../log/table/pieceTally';
 import { parseLogGroupArn } from '../../sources/cloudwatch/arn';
 import { type LogSet, unreadOf } from '../logSet';
-import { type Checksum, clustersOf } from '../namedLog';
+import { type Checksum, clustersOf, logName } from '../namedLog';
 
 /** The account and region are known only for logs that were fetched. */
 export function subjectOf({ logs }: LogSet): ReportSubject {
@@ -34,7 +34,7 @@ export async function filesOf(
     const isOfEvents = own === undefined && log.length > 0;
     const { bytes = null, sha256 = null } =
       (isOfEvents ? await run(eventsChecksum(log), '') : own) ?? {};
-    const name = nameOf(number) ?? input?.name ?? '';
+    const name = nameOf(number) ?? input?.name ?? logName(named) ?? '';
     files.push({ name, events: log.length, bytes, sha256, isOfEvents, unread: unreadOf(named) });
   }
   return files;

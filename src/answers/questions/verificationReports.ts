@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { type Note, shownName } from '../note';
 import type { Verification } from './verify';
 import { formatDay } from '../../cluster/checkpoints/checkpoint';
-import { lackedSentence } from '../../cluster/checkpoints/checkpointTest';
+import { differs, lackedSentence } from '../../cluster/checkpoints/checkpointTest';
 import { formatRetention } from '../../cluster/checkpoints/retention';
 import {
   type Difference,
@@ -66,7 +66,16 @@ function rangeJson({ verdict, reason, boot, day, sequences, events, differences 
   });
 }
 
-export function* verificationText(verification: Verification, name: string): Iterable<string> {
+/** @param alarm colours the lines that tell of a change */
+export function* verificationText(
+  verification: Verification,
+  name: string,
+  alarm = (line: string): string => line,
+): Iterable<string> {
+  const hasChanged = verification.result === 'changed';
+  const sentence = resultSentence(verification, name);
+  const result = hasChanged ? alarm(sentence) : sentence;
+  if (hasChanged) yield `${result}\n\n`;
   const lines = rangeRuns(verification.ranges);
   const titles = [
     l10n.t('Verdict'),
@@ -89,13 +98,14 @@ export function* verificationText(verification: Verification, name: string): Ite
       )
       .join('  ');
   yield `${aligned(titles)}\n`;
-  for (const [at, { differences, events }] of lines.entries()) {
-    yield `${aligned(rows[at] ?? [])}\n`;
+  for (const [at, { first, differences, events }] of lines.entries()) {
+    const row = aligned(rows[at] ?? []);
+    yield `${differs(first) ? alarm(row) : row}\n`;
     yield* differences.flatMap(differenceLines).map((line) => `  ${printable(line)}\n`);
     if (differences.length > 0 && events > differences.length)
       yield `  ${l10n.t('and {0} more', formatInteger(events - differences.length))}\n`;
   }
-  yield `\n${conclusion(verification, name).join('\n')}\n`;
+  yield `\n${[...conclusion(verification), result].join('\n')}\n`;
 }
 
 function cellsOf({ first, last, events }: RangeRun): readonly string[] {
@@ -125,7 +135,7 @@ function differenceLines({ sequence, time, reference, found }: Difference): read
   return [title, ...only(reference, found, '-'), ...only(found, reference, '+')];
 }
 
-function conclusion(verification: Verification, name: string): readonly string[] {
+function conclusion(verification: Verification): readonly string[] {
   const { events, saved, since, expiry, shortened, ranges } = verification;
   const counts = verdicts
     .filter((verdict) => events[verdict] > 0)
@@ -155,7 +165,6 @@ function conclusion(verification: Verification, name: string): readonly string[]
         'Only the oldest events are missing. If the retention period used to be shorter, they have expired: make a new checkpoint.',
       ),
     lackedSentence(ranges),
-    resultSentence(verification, name),
   ];
   return sentences.filter((sentence) => typeof sentence === 'string');
 }
@@ -175,11 +184,8 @@ export function resultSentence({ result, saved }: Verification, name: string): s
       ? shownName(name)
       : l10n.t('the checkpoint of {0}', isoTime(saved.checkpoint.made).replace(/\.\d+/, ''));
   return {
-    unchanged: l10n.t(
-      'Verified against {0}. This is proof only if those who can change the log could not change that too.',
-      reference,
-    ),
-    changed: l10n.t('Not verified: the log differs from {0}.', reference),
+    unchanged: l10n.t('Verified against {0}. Keep it where log admins cannot edit it.', reference),
+    changed: l10n.t('Changed: the log differs from {0}.', reference),
     incomplete: l10n.t('Not verified: the log could not be fully compared with {0}.', reference),
   }[result];
 }

@@ -4,9 +4,8 @@ import { noteText } from '../../answers/note';
 import type { Level } from '../../cluster/findings/rule';
 import { gate } from '../../cluster/findings/verdict';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
-import { allTime } from '../../sources/timeRange';
-import { sinceOption, validateTimeRange, timeRangeOf, untilOption } from '../cloudwatch/timeOption';
-import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
+import { sinceOption, validateTimeRange, untilOption } from '../cloudwatch/timeOption';
+import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
 import { tell, writeAll } from '../io';
 import { validateFiles } from '../inputOptions';
@@ -18,6 +17,7 @@ import { version } from '../version';
 import { checkpointExitCode, checkpointOption, readCheckpointOption } from './checkpointOption';
 import { findingsText } from './findingReports';
 import { findingsSarif } from './findingsSarif';
+import { periodOf, periodOption, validatePeriod } from './periodOption';
 import { readRulesFile, rulesOption } from './rulesOption';
 import { baselineRefusal, newsOf } from './alerts';
 import { readBaseline } from './sarifBaseline';
@@ -38,6 +38,7 @@ export const audit: Command = {
         sarif: l10n.t('the findings in SARIF 2.1.0, for code scanning'),
       }),
     },
+    period: periodOption,
     since: sinceOption(),
     until: untilOption,
     where: whereOption,
@@ -77,6 +78,7 @@ export const audit: Command = {
   ],
   isGate: () => true,
   validate: (words) =>
+    validatePeriod(words) ??
     validateTimeRange(words) ??
     (words.values.where !== undefined && isReport(stringValue(words, 'format') ?? 'text')
       ? l10n.t(
@@ -156,13 +158,4 @@ export const audit: Command = {
 
 function isReport(format: string): format is ReportFormat {
   return reportFormats.some((one) => one === format);
-}
-
-/** The reporting period, in Unix µs. */
-function periodOf(words: CommandArgs): { readonly from: number; readonly to: number } {
-  const { from, to } = timeRangeOf(words, Date.now());
-  return {
-    from: from === allTime.from ? -Infinity : from * 1000,
-    to: to === allTime.to ? Infinity : to * 1000,
-  };
 }

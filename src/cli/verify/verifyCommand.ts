@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { assertApart, assertNotItself, referenceOf } from '../../answers/questions/references';
 import { verificationOf } from '../../answers/questions/verify';
+import { styled } from '../colours';
 import { type Command, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import { writeAll } from '../io';
@@ -76,7 +77,7 @@ export const verify: Command = {
         io,
         stringValue(words, 'format') === 'json'
           ? verificationJson(verification, name, [...ofCopy.all, ...complaints.all])
-          : verificationText(verification, name),
+          : verificationText(verification, name, (line) => styled(io, 'red', line)),
       );
       return exitCodeOf[verification.result];
     } catch (error) {

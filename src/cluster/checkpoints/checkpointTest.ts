@@ -119,7 +119,7 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
         checkpoint,
       ),
     ],
-    changed: [l10n.t('Not verified: the log differs from {0}.', checkpoint)],
+    changed: [l10n.t('Changed: the log differs from {0}.', checkpoint)],
     incomplete: [l10n.t('Not verified: the log could not be fully compared with {0}.', checkpoint)],
   }[test.result];
   if (test.events.expired > 0)

@@ -68,6 +68,7 @@ export class TabActions {
     else if (id === 'saveSearch') await searches.save();
     else if (id === 'openInLog') await commands.executeCommand('cloudhsm.goToRawEvent');
     else if (id === 'addLogs') await commands.executeCommand('cloudhsm.mergeLogs');
+    else if (id === 'writeReport') await commands.executeCommand('cloudhsm.writeAuditReport');
     else if (id === openRulesAction) await commands.executeCommand('vscode.open', host.rules.uri);
     else if (id === 'remedy') await this.remedy?.run();
     else if (id === 'plainText') await commands.executeCommand('vscode.openWith', uri, 'default');

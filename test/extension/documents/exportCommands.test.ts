@@ -150,6 +150,9 @@ describe('exporting', () => {
     );
     await vscode.window.showTextDocument(await opened('export/report.hsmaudit', text));
     const target = vscode.Uri.joinPath(folder, 'report.html');
+    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+      items.find(({ label }) => /^(?:Another period|Do not verify)/.test(label)),
+    );
     answer('showInputBox', () => '2026-03-13');
     answer('showSaveDialog', () => target);
     answer('showInformationMessage', () => undefined);
@@ -162,7 +165,9 @@ describe('exporting', () => {
 
   it('writes the report of a cluster in the sidebar that is not open', async () => {
     const target = vscode.Uri.joinPath(folder, 'cluster.html');
-    answer('showInputBox', () => '');
+    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+      items.find(({ label }) => /^(?:The whole log|Do not verify)/.test(label)),
+    );
     answer('showSaveDialog', () => target);
     answer('showInformationMessage', () => undefined);
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport', {

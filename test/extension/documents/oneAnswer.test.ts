@@ -113,6 +113,9 @@ describe('the command line and the editor', () => {
       answer('showErrorMessage', () => undefined); // until it is read
       answer('showInformationMessage', () => undefined);
       answer('showWarningMessage', (_: string, ...buttons: unknown[]) => buttons.at(-1));
+      answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+        items.find(({ label }) => /^(?:The whole log|Do not verify)/.test(label)),
+      );
       answer('showInputBox', () => '');
       answer('showSaveDialog', () => outside);
       const written = async (command: string, begins: string): Promise<string> => {

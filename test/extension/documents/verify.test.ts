@@ -64,7 +64,7 @@ describe('Verify…', () => {
   async function verified(shown: vscode.Uri, reference: string): Promise<string> {
     await vscode.commands.executeCommand('vscode.open', shown);
     const isFolder = !reference.endsWith('.json');
-    answer('showQuickPick', (items: readonly unknown[]) => items[isFolder ? 0 : 1]);
+    answer('showQuickPick', (items: readonly unknown[]) => items.at(isFolder ? -2 : -1));
     answer('showOpenDialog', ({ canSelectFolders }: vscode.OpenDialogOptions) =>
       canSelectFolders === isFolder ? [vscode.Uri.file(reference)] : undefined,
     );
@@ -89,7 +89,7 @@ describe('Verify…', () => {
     for (const reference of [evidence, path.join(evidence, 'checkpoint.json')]) {
       for (const [log, message] of [
         [uri, /^Information: Verified/],
-        [changed, /^Warning: Not verified/],
+        [changed, /^Error: Changed: /],
       ] as const) {
         const { output, complaints } = await runOnDisk([
           'verify',
@@ -123,6 +123,43 @@ describe('Verify…', () => {
     endpoint.store.seed(logGroup, stream, eventsOf('alice', 'eve'));
     assert.match(await verified(uri, evidence), /- User Name : bob\n +\+ User Name : eve\n/);
     assert.match(await verified(explorer, checkpoint), /^Events: 2 changed\.$/m);
+  });
+
+  it('is offered again by Write Report, which verifies and writes the next checkpoint', async () => {
+    const group = '/aws/cloudhsm/cluster-reportedlog';
+    endpoint.store.seed(group, stream, eventsOf('alice', 'bob'));
+    const evidence = await exported(streamUri({ connection, logGroup: group, stream }), 'report');
+    await verified(clusterUri(connection, group), evidence);
+    const folder = path.dirname(evidence);
+    const name = 'cluster-reportedlog-2026-Q1';
+    const report = async (reference: string): Promise<string> => {
+      answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+        items.find(({ label, description }) => label === '2026-Q1' || description === reference),
+      );
+      answer('showSaveDialog', () => vscode.Uri.file(path.join(folder, `${name}-report.html`)));
+      await vscode.commands.executeCommand('cloudhsm.writeAuditReport', {
+        kind: 'cluster',
+        connection: { kind: 'connection', name: connection },
+        cluster: { logGroup: group, name: 'cluster-reportedlog' },
+      });
+      return readFile(path.join(folder, `${name}-report.html`), 'utf8');
+    };
+    const unchanged = await report('used last time');
+    assert.match(unchanged, /2 events \([^)]*\) are unchanged since the checkpoint/);
+    assert.match(
+      unchanged,
+      new RegExp(`<b>E1</b> ${stream}</p>|<td>${stream}</td><td class="number">2<`),
+    );
+    assert.doesNotMatch(unchanged, /\.hsmaudit/);
+    assert.match(said.at(-1)!, /^Information: The log is unchanged\..*2026-Q1-checkpoint\.json/);
+
+    endpoint.store.deleteStream(group, stream);
+    endpoint.store.seed(group, stream, eventsOf('alice', 'eve'));
+    const changed = await report('written with the last report');
+    assert.match(changed, /<div class="verdict">\n<p><\w+ class="alarm">The log has changed:/);
+    assert.match(said.at(-1)!, /^Error: The log has changed\..*2026-Q1-checkpoint-2\.json/);
+    // The rewritten log does not become the reference.
+    assert.match(await report('written with the last report'), /The log has changed:/);
   });
 
   it('takes the evidence of earlier versions', async () => {

@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { parseCommandLine } from '../../../src/cli/commandLine';
+import { commands } from '../../../src/cli/commands';
 import { projectRoot } from '../../host/projectPaths';
 import { runCommand } from './fakeIo';
 
@@ -89,7 +91,8 @@ describe('the first page of a report on the sample', () => {
       .map(timeOf);
     const end = times.sort((one, other) => one - other).at(-142) ?? 0;
     const cut = await page({ ...sample, ...keeping((time) => time < end) }, [], kept);
-    assert.match(cut, /failed verification:\*\* 142 events in the checkpoint of .* are gone/);
+    assert.match(cut, /The log has changed:\*\* 142 events in the checkpoint of .* are gone/);
+    assert.match(cut, /^- Period: .*\n\n\*\*The log has changed:/m);
     assert.match(cut, /\| \*\*1\*\* \| Critical \| Events have been removed/);
     const renamed = { ...sample, [oldest]: sample[oldest]!.replaceAll('security_o', 'backup_o') };
     assert.match(await page(renamed, [], kept), /\| \*\*1\*\* \| Critical \| The log has changed/);
@@ -101,6 +104,19 @@ describe('the first page of a report on the sample', () => {
       await page(sample, ['--since', '2026-04-01'], early),
       /this period was not verified:\*\* no sequence number is missing in this period, .*\(2–8 March\)/,
     );
+  });
+
+  it('takes a period by its name, and says above the signature what is attested', async () => {
+    const march = await page(sample, ['--period', '2026-03']);
+    assert.equal(march, await page(sample, ['--since', '2026-03-01', '--until', '2026-04-01']));
+    assert.match(march, /^I have reviewed this report .*\n\nReviewed by:/m);
+    for (const [words, mistake] of [
+      [['2026-Q5'], /is not a period/],
+      [['2026-Q1', '--since', '2d'], /use either --period/],
+    ] as const) {
+      const asked = parseCommandLine(['audit', '--period', ...words, oldest], commands);
+      assert.match(JSON.stringify(asked), mistake);
+    }
   });
 
   it('says when nothing could be compared', async () => {

@@ -68,10 +68,7 @@ describe('the first page of a report', () => {
     );
     assert.match(page, /only if somebody else keeps it/);
     const failed = firstPage(await report('md', cut, checkpoint));
-    assert.match(
-      failed,
-      /\*\*The log failed verification:\*\* 3 events in the checkpoint of .* are gone/,
-    );
+    assert.match(failed, /\*\*The log has changed:\*\* 3 events in the checkpoint of .* are gone/);
     assert.match(failed, /\| \*\*1\*\* \| Critical \| Events have been removed/);
   });
 

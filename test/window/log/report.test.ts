@@ -17,11 +17,13 @@ describe('the audit report in the editor', () => {
 
   it('opens rendered, and leads from a step to its event', async () => {
     await window().openFile(file);
-    await window().runCommand('CloudHSM: Write Audit Report…');
-    await window().page.getByText('Leave empty for the whole log').first().waitFor();
-    await window().enter('2026-03');
-    await window().saveAs('audit-report.html', path.join(window().folder!, 'audit-report.html'));
-    await window().notification('The report is in audit-report.html');
+    await window().runCommand('CloudHSM: Write Report…');
+    const list = window().page.locator('.quick-input-list');
+    await list.getByText('2026-03', { exact: true }).click();
+    await list.getByText('Do not verify').click();
+    const name = 'cloudhsm-2026-03-report.html';
+    await window().saveAs(name, path.join(window().folder!, name));
+    await window().notification(`The report is in ${name}. Keep cloudhsm-2026-03-checkpoint.json`);
     await window()
       .page.locator('.notification-list-item')
       .getByText('Open', { exact: true })

@@ -99,6 +99,8 @@ export interface FrontPage {
   readonly scope: readonly (readonly [term: string, text: Text])[];
   readonly verdict: readonly Text[];
   readonly sections: readonly Section[];
+  /** What the signature confirms. */
+  readonly attestation: string;
   /** What the reviewer fills in. */
   readonly blanks: readonly string[];
 }

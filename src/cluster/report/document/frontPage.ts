@@ -37,9 +37,10 @@ export function frontPage(known: DocumentFacts): FrontPage {
   const given = (term: string, text: string | undefined): FrontPage['scope'] =>
     text === undefined ? [] : [[term, printable(text, 40)]];
   const lacking = listed(daysWithoutLog(known));
+  const leading = [incidentSentence(known), logSentence(known)];
   const verdict = [
-    incidentSentence(known),
-    logSentence(known),
+    // All else rests on the log.
+    ...(known.checkpoint?.result === 'changed' ? leading.toReversed() : leading),
     inventorySentence(known),
     routineSentence(known),
     ...unknownCommands(known),
@@ -56,6 +57,9 @@ export function frontPage(known: DocumentFacts): FrontPage {
     ],
     verdict,
     sections: [incidentList(known, extraLines(verdict, known)), completenessSection(known)],
+    attestation: l10n.t(
+      'I have reviewed this report for the period above, including its open incidents, the completeness of the log and what was not tested.',
+    ),
     blanks: [l10n.t('Reviewed by'), l10n.t('Signature'), l10n.t('Date')],
   };
 }

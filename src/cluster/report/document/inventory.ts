@@ -22,6 +22,8 @@ import { column, counted, heading, listed, muted, note, tableOf } from './wordin
 /** In rows. Further ones are in an appendix. */
 const maxUsers = 60;
 const maxKeys = 40;
+/** Of those, rows of handles without a label, which tell a reviewer little. */
+const maxBareKeys = 8;
 /** In one row. */
 const maxRuns = 12;
 
@@ -110,8 +112,8 @@ function userTable(known: DocumentFacts, users: readonly InventoryUser[]): reado
 }
 
 export function keysSection(known: DocumentFacts): Section {
-  const keys = keyRows(known);
-  const labels = keys.some(({ label }) => label !== null)
+  const { shown, further } = keyParts(known);
+  const labels = [...shown, ...further].some(({ label }) => label !== null)
     ? l10n.t(
         'Labels and attributes come from the listings in Appendix C. The number after a label is the key’s handle, by which the two are matched.',
       )
@@ -124,10 +126,9 @@ export function keysSection(known: DocumentFacts): Section {
     title: l10n.t('Keys'),
     aside: l10n.t('Persistent keys at the end of the period, those in incidents first'),
     blocks: [
-      ...keyTable(known, keys.slice(0, maxKeys)),
+      ...keyTable(known, shown),
       ...inAppendix(
-        keys
-          .slice(maxKeys)
+        further
           .flatMap(({ runs }) => runs)
           .reduce((sum, { first, last }) => sum + Number(last - first) + 1, 0),
       ),
@@ -197,6 +198,16 @@ function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
   return rows;
 }
 
+/** The rows of the section, and those of the appendix. */
+function keyParts(known: DocumentFacts): Record<'shown' | 'further', readonly KeyRow[]> {
+  const rows = keyRows(known);
+  let bare = 0;
+  const shown = new Set(
+    rows.filter(({ label }) => label !== null || ++bare <= maxBareKeys).slice(0, maxKeys),
+  );
+  return { shown: [...shown], further: rows.filter((row) => !shown.has(row)) };
+}
+
 function keyTable(known: DocumentFacts, keys: readonly KeyRow[]): readonly Block[] {
   const all = keyColumns();
   const cell = (key: KeyColumn, row: InventoryKey) => textOf(readingOf(all, key, row), known);
@@ -246,7 +257,7 @@ function inAppendix(count: number): readonly Block[] {
 
 /** The users and keys for which their sections have no room. */
 export function furtherInventory(known: DocumentFacts): readonly Block[] {
-  const [users, keys] = [known.state.users.slice(maxUsers), keyRows(known).slice(maxKeys)];
+  const [users, keys] = [known.state.users.slice(maxUsers), keyParts(known).further];
   return [
     ...(users.length === 0 ? [] : [heading(l10n.t('Further users')), ...userTable(known, users)]),
     ...(keys.length === 0 ? [] : [heading(l10n.t('Further keys')), ...keyTable(known, keys)]),

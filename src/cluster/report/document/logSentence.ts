@@ -40,7 +40,7 @@ export function logSentence(known: DocumentFacts): Text {
     hasChanged && fault === undefined
       ? l10n.t('{0}, although {1}.', compared, numbers)
       : l10n.t('{0}, and {1}.', numbers, compared);
-  const lead = hasChanged ? l10n.t('The log failed verification:') : own;
+  const lead = hasChanged ? l10n.t('The log has changed:') : own;
   return [
     { kind: isSound ? 'strong' : 'alarm', text: lead },
     ` ${rest}${lacked === undefined ? '' : ` ${lacked}`}`,
@@ -188,9 +188,9 @@ function comparison(test: CheckpointTest, known: DocumentFacts): string {
       ? l10n.t('nothing could be compared with {0}', checkpoint)
       : l10n.t('the log could not be fully compared with {0}', checkpoint);
   }
-  if (events.missing === 0) return l10n.t('events have changed since {0}', checkpoint);
+  if (events.missing === 0) return l10n.t('events differ from {0}', checkpoint);
   if (events.changed > 0)
-    return l10n.t('events have been changed and removed since {0}', checkpoint);
+    return l10n.t('events have been edited and removed since {0}', checkpoint);
   return counted(events.missing, l10n.t('1 event in {0} is gone', checkpoint), (all) =>
     l10n.t('{0} events in {1} are gone', all, checkpoint),
   );

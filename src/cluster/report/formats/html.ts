@@ -47,7 +47,10 @@ ${frontHtml(title, front)}`;
   }
 }
 
-function frontHtml(title: string, { scope, verdict, sections, blanks }: FrontPage): string {
+function frontHtml(
+  title: string,
+  { scope, verdict, sections, attestation, blanks }: FrontPage,
+): string {
   const terms = scope.map(
     ([term, text]) => `<div><dt>${html(term)}</dt><dd>${html(text)}</dd></div>`,
   );
@@ -56,7 +59,8 @@ function frontHtml(title: string, { scope, verdict, sections, blanks }: FrontPag
 <dl class="scope">${terms.join('')}</dl>
 <div class="verdict">
 ${verdict.map((text) => `<p>${html(text)}</p>\n`).join('')}</div>
-${sections.map((section) => `${openSection(section)}</section>\n`).join('')}<div class="sign">${blanks.map((blank) => `<span>${html(blank)}</span>`).join('')}</div>
+${sections.map((section) => `${openSection(section)}</section>\n`).join('')}<p class="attestation">${html(attestation)}</p>
+<div class="sign">${blanks.map((blank) => `<span>${html(blank)}</span>`).join('')}</div>
 </div>
 `;
 }

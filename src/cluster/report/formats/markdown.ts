@@ -33,6 +33,7 @@ class Markdown {
     // Bold lines, so that a link to a section never leads to its summary here.
     for (const { title: own, aside = '', blocks } of front.sections)
       yield `${`**${prose(own)}.** ${this.text(aside)}`.trimEnd()}\n\n${this.blocks(blocks)}`;
+    yield `${prose(front.attestation)}\n\n`;
     yield `${front.blanks.map((blank) => `${prose(blank)}: ${'\\_'.repeat(12)}`).join(' ')}\n\n`;
     yield `${prose(footer)}\n\n`;
     for (const section of [...sections, ...appendices]) yield this.section(section);

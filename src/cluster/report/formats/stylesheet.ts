@@ -71,7 +71,8 @@ i.changed { background: var(--bad); }
 :is(.bar, .legend) i.mark { top: -.3rem; bottom: -.3rem; width: 1px; min-width: 1px; background: var(--ink); }
 .legend { display: flex; flex-wrap: wrap; gap: 0 1.4rem; }
 .legend i { display: inline-block; width: 1.2rem; height: .7rem; margin-right: .45rem; }
-.sign { display: grid; grid-template-columns: 1.2fr 1.2fr .7fr; gap: 2rem; margin: auto 0 0; padding-top: 3.6rem; font-size: .84rem; color: var(--muted); }
+.attestation { margin-top: auto; padding-top: 1rem; font-size: .88rem; }
+.sign { display: grid; grid-template-columns: 1.2fr 1.2fr .7fr; gap: 2rem; padding-top: 2.4rem; font-size: .84rem; color: var(--muted); }
 .sign span { padding-top: .25rem; border-top: 1px solid var(--ink); }
 article { margin-top: 1.3rem; padding-left: 2rem; }
 article + article { padding-top: 1.3rem; border-top: 1px solid var(--muted); }

@@ -1,19 +1,38 @@
 import * as vscode from 'vscode';
-import { withoutLinks } from '../../../log/text/withoutLinks';
+import type { CheckpointTest } from '../../../cluster/checkpoints/checkpointTest';
 import { baseName } from '../../documents/files/tabName';
+import { showResult } from '../record/verify';
 
-/** Says where a report was saved, and offers to show it rendered. */
-export async function offerReport(target: vscode.Uri, html: Uint8Array): Promise<void> {
-  const [open, print] = [vscode.l10n.t('Open'), vscode.l10n.t('Open in Browser')];
+/**
+ * Says where a report and its checkpoint were saved, and offers to show the report rendered.
+ * @param result of the verification, if there was one
+ */
+export async function offerReport(
+  target: vscode.Uri,
+  html: Uint8Array,
+  result: CheckpointTest['result'] | undefined,
+  checkpoint: vscode.Uri | undefined,
+): Promise<void> {
+  const [open, print] = [vscode.l10n.t('Open'), vscode.l10n.t('Open in Browser to Print')];
   // Only a browser prints, and it can only open local files.
   const isLocal =
     vscode.env.uiKind === vscode.UIKind.Desktop && vscode.env.remoteName === undefined;
-  const chosen = await vscode.window.showInformationMessage(
-    withoutLinks(
-      vscode.l10n.t('The report is in {0}. To print it, open it in a browser.', baseName(target)),
-    ),
-    ...(isLocal ? [open, print] : [open]),
-  );
+  const results = {
+    unchanged: vscode.l10n.t('The log is unchanged.'),
+    changed: vscode.l10n.t('The log has changed.'),
+    incomplete: vscode.l10n.t('The log could not be fully verified.'),
+  };
+  const sentences = [
+    ...(result === undefined ? [] : [results[result]]),
+    vscode.l10n.t('The report is in {0}.', baseName(target)),
+    checkpoint === undefined
+      ? vscode.l10n.t(
+          'There is no new checkpoint: that needs the complete, original text of the logs.',
+        )
+      : vscode.l10n.t('Keep {0} where log admins cannot edit it.', baseName(checkpoint)),
+  ];
+  const buttons = isLocal ? [open, print] : [open];
+  const chosen = await showResult(result ?? 'unchanged', sentences.join(' '), ...buttons);
   if (chosen === print) await vscode.env.openExternal(target);
   if (chosen !== open) return;
   const { webview } = vscode.window.createWebviewPanel(

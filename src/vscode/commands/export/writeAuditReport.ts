@@ -1,81 +1,96 @@
 import * as vscode from 'vscode';
-import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
+import { clustersOf } from '../../../answers/namedLog';
+import { verdictOf } from '../../../answers/questions/audit';
+import { checkpointOfSet } from '../../../answers/questions/checkpoint';
+import { reportBytes, type ReportOptions } from '../../../answers/questions/report';
 import { hostSlicing, inSlices, type Run } from '../../../log/slices';
-import { formatUtc } from '../../../log/time/moments';
-import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
-import { parseTimeRange, type TimeSpan } from '../../../log/time/timeRange';
+import { clusterUri } from '../../documents/explorerAddress';
 import { writeFileAtomically } from '../../documents/files/atomicFiles';
-import type { CommandFactory } from '../context';
+import type { CommandFactory, Context } from '../context';
+import { pickCluster } from '../pickers/clusterPick';
 import { withCancellableProgress } from '../progress';
+import { askForReference, rememberReference } from '../record/references';
 import { shownRecord } from '../record/shownRecord';
 import { shownSafety } from '../record/shownSafety';
-import { addressOf, type Chosen } from '../views/explorerTarget';
+import { shownUri, storedOrigin } from '../record/verifiedLogs';
+import type { Chosen } from '../views/explorerTarget';
 import { askForTarget, folderOf } from './exportTarget';
+import { verifyForReport, writeCheckpoint } from './reportCheckpoints';
+import { askForPeriod } from './reportPeriod';
 import { offerReport } from './reportPreview';
-import { verdictOf } from '../../../answers/questions/audit';
-import { reportBytes, type ReportOptions } from '../../../answers/questions/report';
 
-/** Asks for a period, writes the report on a cluster's row or the logs that are shown, and offers to show it. */
+/** Asks for a period and an earlier checkpoint, then writes the report and the next checkpoint. */
 export const writeAuditReport: CommandFactory = (context) => async (chosen?: Chosen) => {
-  const isRow = chosen !== undefined && 'kind' in chosen && chosen.kind === 'cluster';
-  const [cluster] = isRow ? addressOf(chosen).sources : [];
-  const { sources, set, record } = await shownRecord(context, cluster);
+  const subject = await subjectOf(context, chosen);
+  if (subject === undefined) return;
+  const { sources, set, record } = await shownRecord(
+    context,
+    subject.isCluster ? subject.uri : undefined,
+  );
   const { rules, rulesFile } = await context.teamRules.read();
-  const span = await askForPeriod(record);
+  const span = await askForPeriod(record, context.clock() * 1000);
   if (span === undefined) return;
+  const stored = storedOrigin(subject.uri);
+  const reference = stored === undefined ? 'none' : await askForReference(context, stored, true);
+  if (reference === undefined) return;
+  const renewal =
+    stored && reference !== 'none' ? await verifyForReport(context, stored, reference) : undefined;
   const target = await askForTarget(
-    vscode.l10n.t('Write an audit report'),
+    vscode.l10n.t('Save the report'),
     folderOf(sources[0]),
-    'audit-report.html',
+    `${clustersOf(set.logs)[0] ?? 'cloudhsm'}-${span.name}-report.html`,
     { HTML: ['html'] },
   );
   if (target === undefined) return;
-  const html = await withCancellableProgress(
+  const checkpoint = renewal?.test;
+  const [html, next] = await withCancellableProgress(
     vscode.l10n.t('Writing the report'),
     async (signal) => {
       const run: Run = (steps) => inSlices(steps, hostSlicing, signal);
-      const period =
-        span.from <= record.first && span.to >= record.last
-          ? {}
-          : { from: span.from, to: span.to + 1 };
+      const isWhole = span.from === record.first && span.to === record.last;
+      const period = isWhole ? {} : { from: span.from, to: span.to + 1 };
       const safety = await shownSafety(context, sources, set, signal);
       const options: ReportOptions = {
-        verdict: await inSlices(verdictOf(set, rules, { ...period, safety }), hostSlicing, signal),
+        verdict: await run(verdictOf(set, rules, { ...period, checkpoint, safety }), ''),
         format: 'html',
-        nameOf: (log) => nameOf(sources[log]),
+        nameOf: (log) => fileNameOf(sources[log]),
+        checkpoint,
         rulesFile,
         version: context.version,
       };
+      const hashes = renewal ? renewal.next : await run(checkpointOfSet(set, context.clock()), '');
       const bytes = await reportBytes(set, options, run);
       await writeFileAtomically(target, bytes);
-      return bytes;
+      return [bytes, hashes && (await writeCheckpoint(hashes, target))] as const;
     },
   );
-  await offerReport(target, html);
+  if (stored && next) await rememberReference(context, stored, 'written', next);
+  await offerReport(target, html, checkpoint?.result, next);
 };
 
-function nameOf(source: vscode.Uri | undefined): string {
-  return source === undefined ? '' : vscode.workspace.asRelativePath(source);
+/**
+ * A clicked cluster, or else the logs that are shown, or else a cluster that the user picks. A
+ * cluster's tab may hold only its last hour, so a cluster is always read whole.
+ */
+async function subjectOf(
+  context: Context,
+  chosen: Chosen | undefined,
+): Promise<{ readonly uri: vscode.Uri; readonly isCluster: boolean } | undefined> {
+  if (chosen !== undefined && 'kind' in chosen && chosen.kind === 'cluster')
+    return { uri: clusterUri(chosen.connection.name, chosen.cluster.logGroup), isCluster: true };
+  const address = context.activeExplorer()?.document.address;
+  if (address?.kind === 'cluster')
+    return { uri: clusterUri(address.connection, address.logGroup), isCluster: true };
+  const shown = shownUri(context);
+  if (shown !== undefined) return { uri: shown, isCluster: false };
+  const title = vscode.l10n.t('Write a report on which cluster?');
+  const picked = await pickCluster(context, { title, withSample: context.sample.value });
+  return picked && { uri: clusterUri(picked.connection, picked.cluster.logGroup), isCluster: true };
 }
 
-/** The report's period in Unix µs, inclusive; undefined on Escape. */
-async function askForPeriod({ first, last }: ClusterRecord): Promise<TimeSpan | undefined> {
-  const all = { from: first, to: last };
-  const period = (text: string): TimeSpan | undefined =>
-    text.trim() === '' ? all : parseTimeRange(text, { near: last, first, last }, 'since');
-  const typed = await vscode.window.showInputBox({
-    title: vscode.l10n.t('Write Audit Report'),
-    prompt: vscode.l10n.t(
-      'The log holds {0} to {1} (UTC). Type a month, a day or two times. Leave empty for the whole log.',
-      formatUtc(first),
-      formatUtc(last),
-    ),
-    ignoreFocusOut: true,
-    validateInput: (text) =>
-      period(text) === undefined
-        ? (ambiguousTimeMessage(text) ??
-          vscode.l10n.t('Type a time such as 2026-03, or two with “to” between.'))
-        : undefined,
-  });
-  return typed === undefined ? undefined : period(typed);
+/** Null for what was fetched or is not saved: no reader of the report could open that. */
+function fileNameOf(source: vscode.Uri | undefined): string | null {
+  const isFile =
+    source !== undefined && vscode.workspace.fs.isWritableFileSystem(source.scheme) === true;
+  return isFile ? vscode.workspace.asRelativePath(source) : null;
 }

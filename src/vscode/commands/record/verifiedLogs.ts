@@ -37,15 +37,23 @@ export async function verifiedLogs(
     const picked = await pickCluster(context, { title, withSample: context.sample.value });
     return picked && ofCluster({ ...picked, logGroup: picked.cluster.logGroup });
   }
-  const origins = originsOf(shown);
-  const files = origins.filter((origin) => origin instanceof vscode.Uri);
-  if (files.some((file) => file.scheme !== 'file' || openDocument(file)?.isDirty === true)) {
+  const stored = storedOrigin(shown);
+  if (stored === undefined) {
     throw new HumanError(
       vscode.l10n.t(
         'Only a stored log can be verified. Save this log to a file, or undo its changes.',
       ),
     );
   }
+  return stored;
+}
+
+/** Where the logs of a tab are stored; undefined if one of them is not saved. */
+export function storedOrigin(shown: vscode.Uri): VerifiedLogs | undefined {
+  const origins = originsOf(shown);
+  const files = origins.filter((origin) => origin instanceof vscode.Uri);
+  if (files.some((file) => file.scheme !== 'file' || openDocument(file)?.isDirty === true))
+    return undefined;
   const groups = origins.flatMap((origin) => (origin instanceof vscode.Uri ? [] : origin));
   const clusters = [
     ...new Map(groups.map((one) => [JSON.stringify([one.connection, one.logGroup]), one])).values(),
@@ -62,7 +70,8 @@ function ofCluster(cluster: ClusterAddress): VerifiedLogs {
   return { name: baseName({ path: cluster.logGroup }), files: [], clusters: [cluster] };
 }
 
-function shownUri(context: Context): vscode.Uri | undefined {
+/** Undefined if the active tab shows no audit log. */
+export function shownUri(context: Context): vscode.Uri | undefined {
   const tab = context.activeExplorer();
   if (tab !== undefined) return explorerUri(tab.document.address);
   const document = vscode.window.activeTextEditor?.document;

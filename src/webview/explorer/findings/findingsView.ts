@@ -3,7 +3,7 @@ import type {
   ShownVerdict,
 } from '../../../answers/explorerModel/findings/shownFindings';
 import { type Note, type Overview, textOf } from '../../../answers/explorerModel/shown';
-import { element } from '../../rendering';
+import { button, element } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
 import { actionButton, renderWords } from '../wording';
 import { disclosure, lengthLinks, type Drawing } from './drawing';
@@ -22,6 +22,7 @@ const maxToggled = 500;
 /** What is failing now, the earlier incidents in rank order, then the changes, the routine and what was not tested. */
 class FindingsView implements PageView<ToFindings> {
   readonly root = element('div', { class: 'findingsView', tabindex: '-1' });
+  readonly tools: HTMLElement;
   private readonly wide = matchMedia(wideQuery);
   private state: FindingsState;
   private shown: ToFindings | undefined;
@@ -34,6 +35,7 @@ class FindingsView implements PageView<ToFindings> {
 
   constructor(private readonly host: ViewHost<FromFindings, FindingsState>) {
     this.state = host.kept ?? {};
+    this.tools = button(host.words.writeReport, () => host.act('writeReport'));
     this.wide.addEventListener('change', () => this.draw());
     this.root.addEventListener('keydown', (event) => this.key(event));
     this.root.addEventListener('focusin', ({ target }) => {

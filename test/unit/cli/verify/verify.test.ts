@@ -118,6 +118,14 @@ describe('verify', () => {
     assert.ok(!output.includes('\u001b'));
   });
 
+  it('says first, and in red, that a log has changed', async () => {
+    const files = rawFiles(renamed);
+    const words = ['verify', '--color', 'always', '--against', 'saved', ...Object.keys(files)];
+    const { output } = await runCommand(words, { ...files, saved });
+    assert.ok(output.startsWith('\x1b[31mChanged: the log differs'), output);
+    assert.ok(output.includes('\n\x1b[31mchanged ') && output.includes('\nsame '), output);
+  });
+
   it('compares whole days from --since on, and names the others', async () => {
     for (const against of [saved, events]) {
       const later = await verdicts(rawFiles(renamed), against, '--since', '2026-03-03T23:00Z');

@@ -1,0 +1,53 @@
+import type { Checkpoint } from '../../cluster/checkpoints/checkpoint';
+import type { CheckpointTest } from '../../cluster/checkpoints/checkpointTest';
+import type { Run } from '../../log/slices';
+import { TextSpill } from '../../sources/files/textSpill';
+import type { InputNotes } from '../input/inputNotes';
+import { checkpointOfFiled } from './checkpoint';
+import { type ExpiringLog, filedLogs } from './filedLogs';
+import type { SavedCheckpoint } from './references';
+import { verificationOfFiled } from './verify';
+
+interface RenewalRequest {
+  /** Of the checkpoint's file. */
+  readonly name: string;
+  readonly saved: SavedCheckpoint;
+  /** Unix ms. */
+  readonly now: number;
+  readonly run: Run;
+}
+
+export interface Renewal {
+  readonly test: CheckpointTest;
+  /** It keeps the earlier hashes of what has changed. Undefined if some input could not be read. */
+  readonly next: Checkpoint | undefined;
+}
+
+/**
+ * Verifies logs against a checkpoint and makes the next one, from one reading.
+ * @throws HumanError if a side has no events, or the sides are not of one cluster
+ */
+export async function renewalOf(
+  files: readonly ExpiringLog[],
+  notes: InputNotes,
+  { name, saved, now, run }: RenewalRequest,
+): Promise<Renewal> {
+  const spill = new TextSpill();
+  try {
+    const logs = await filedLogs(files, notes, spill);
+    const { checkpoint: reference, sha256 } = saved;
+    const { result, events, ranges, shortened } = await verificationOfFiled(
+      { reference, logs, files },
+      { against: saved, run },
+    );
+    const next = logs.hasUnread
+      ? undefined
+      : await checkpointOfFiled(logs, files, { now, previous: saved, run });
+    return {
+      test: { name, sha256, made: reference.made, result, events, ranges, shortened },
+      next: next?.checkpoint,
+    };
+  } finally {
+    spill.close();
+  }
+}

@@ -1,0 +1,91 @@
+import * as vscode from 'vscode';
+import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
+import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
+import { parsePeriod, periodAt, type PeriodUnit } from '../../../log/time/calendarPeriods';
+import { formatUtc } from '../../../log/time/moments';
+import { parseTimeRange, type TimeSpan } from '../../../log/time/timeRange';
+
+export interface ReportPeriod extends TimeSpan {
+  /** For the name of a file. */
+  readonly name: string;
+}
+
+type LogTimes = Pick<ClusterRecord, 'first' | 'last'>;
+
+/** Of each unit. Earlier ones can be typed. */
+const maxOffered = 4;
+
+/**
+ * Offers the quarters and months of a log, or takes a typed period.
+ * @param now Unix µs
+ * @returns undefined on Escape
+ */
+export async function askForPeriod(log: LogTimes, now: number): Promise<ReportPeriod | undefined> {
+  const whole = byDays({ from: log.first, to: log.last });
+  const offered = (unit: PeriodUnit, previous: string) =>
+    Array.from({ length: maxOffered }, (_, back) => periodAt(log.last, unit, back))
+      .filter(({ to }) => to >= log.first)
+      .map((period) => ({
+        label: period.name,
+        description: period.name === periodAt(now, unit, 1).name ? previous : '',
+        period,
+      }));
+  const quarters = offered('quarter', vscode.l10n.t('last quarter'));
+  const items = [
+    ...quarters.filter(({ description }) => description !== ''),
+    {
+      label: vscode.l10n.t('The whole log'),
+      description: vscode.l10n.t('{0} to {1}', dayOf(log.first), dayOf(log.last)),
+      period: whole,
+    },
+    ...quarters.filter(({ description }) => description === ''),
+    ...offered('month', vscode.l10n.t('last month')),
+    { label: vscode.l10n.t('Another period…'), alwaysShow: true, period: undefined },
+  ];
+  const chosen = await vscode.window.showQuickPick(items, {
+    title: vscode.l10n.t('Write a report on which period?'),
+    matchOnDescription: true,
+    ignoreFocusOut: true,
+  });
+  return chosen && (chosen.period ?? typedPeriod(log, now));
+}
+
+async function typedPeriod(
+  { first, last }: LogTimes,
+  now: number,
+): Promise<ReportPeriod | undefined> {
+  const periodOf = (text: string): ReportPeriod | undefined => {
+    const span = parseTimeRange(text, { near: last, first, last }, 'since');
+    return parsePeriod(text, now) ?? (span && byDays(span));
+  };
+  const typed = await vscode.window.showInputBox({
+    title: vscode.l10n.t('Write a report on which period?'),
+    prompt: vscode.l10n.t(
+      'The log holds {0} to {1} (UTC). Type a year, a quarter, a month, a day or two times.',
+      formatUtc(first),
+      formatUtc(last),
+    ),
+    ignoreFocusOut: true,
+    validateInput(text) {
+      const period = periodOf(text);
+      if (period === undefined) {
+        return (
+          ambiguousTimeMessage(text) ??
+          vscode.l10n.t('Type a period such as 2026-Q1 or 2026-03, or two times with “to” between.')
+        );
+      }
+      return period.from > last || period.to < first
+        ? vscode.l10n.t('The log has no events in this period. Type another one.')
+        : undefined;
+    },
+  });
+  return typed === undefined ? undefined : periodOf(typed);
+}
+
+function byDays(span: TimeSpan): ReportPeriod {
+  return { ...span, name: [...new Set([span.from, span.to].map(dayOf))].join('-to-') };
+}
+
+function dayOf(usecs: number): string {
+  return formatUtc(usecs).slice(0, 10);
+}
