@@ -51,7 +51,7 @@ export function remedyButton(
     case 'addConnection':
       return command(vscode.l10n.t('Add Connection'), 'addConnection');
     case 'showLog':
-      return command(vscode.l10n.t('Show Log'), 'showLog');
+      return command(vscode.l10n.t('Show Extension Output'), 'showLog');
     case 'openLargeLog':
       return command(vscode.l10n.t('Explore'), 'openLargeLog');
     case 'query':

@@ -10,7 +10,6 @@ import { atOnce } from '../../src/log/slices';
 import { AuditLog } from '../../src/log/table/auditLog';
 import { SampleSource } from '../../src/sources/sample/sampleSource';
 import { allItems } from '../../src/sources/logSource';
-import { pageWords } from '../../src/webview/explorer/pageWords';
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 const captured = (text: string, pattern: RegExp): readonly string[] =>
@@ -39,10 +38,6 @@ const ofWalkthrough = Object.entries(JSON.parse(read('package.nls.json')) as Rec
   .filter(([key]) => key.startsWith('walkthrough.'))
   .flatMap(([, text]) => captured(text, /\btype: (.+?)\.?$/gm));
 
-const ofSearchBox = pageWords()
-  .searchHint.replace(/^[^:]*: /, '')
-  .split(', ');
-
 async function exploredSample(): Promise<ExplorerModel> {
   const source = new SampleSource();
   const health = await source.health();
@@ -64,7 +59,7 @@ async function exploredSample(): Promise<ExplorerModel> {
 
 describe('the searches in the manual and the walkthrough', () => {
   it('are all understood', () => {
-    const searches = [...pages.flatMap(searchesIn), ...ofWalkthrough, ...ofSearchBox];
+    const searches = [...pages.flatMap(searchesIn), ...ofWalkthrough];
     assert.ok(searches.length > 50, `only ${searches.length} searches were found`);
     for (const text of searches) {
       const search = parseSearch(text, clockOfNow(Date.UTC(2026, 2, 12, 12) * 1000));
@@ -76,6 +71,8 @@ describe('the searches in the manual and the walkthrough', () => {
   it('find events in the sample wherever the explorer is introduced @slow', async () => {
     assert.notEqual(ofWalkthrough.length, 0);
     const model = await exploredSample();
+    const ofSearchBox = model.overview.hint.replace(/^[^:]*: /, '').split(', ');
+    assert.match(ofSearchBox.join(), /^by:payments_app,failed,/);
     const searches = [
       ...['README.md', 'docs/explorer.md'].flatMap(searchesIn),
       ...ofWalkthrough,

@@ -47,7 +47,7 @@ const hidden = (menus.commandPalette ?? [])
 
 /** Quick fixes, rows of the sidebar, and ids of version 0.1.0 for which the explorer has a control. */
 const controls =
-  /\.(?:openStreamDecoded|openLargeLog|mergeLogs|openTimeRange|searchEvents|openTailed|fetchGap|loadMore|addException)$/;
+  /\.(?:openStreamDecoded|openLargeLog|mergeLogs|openTimeRange|searchEvents|openTailed|fetchGap|loadMore|addException|show(?:Findings|Users|Keys|ClusterAt)|compareTwoTimes)$/;
 
 /** What a hand does again and again while it reads. */
 const reading = commands
@@ -77,6 +77,21 @@ describe('the commands of the extension', () => {
         command,
       );
     }
+  });
+
+  it('offer the sample, exploring and the report in the palette when nothing is open', () => {
+    for (const name of ['showSample', 'explore', 'writeAuditReport']) {
+      const entry = menus.commandPalette?.find(({ command }) => command === `cloudhsm.${name}`);
+      assert.match(entry?.when ?? '', /^(?:!\(editorLangId [^&]*\))?$/, name);
+    }
+  });
+
+  it('leave next and previous, and all but one way to copy an event, out of the palette', () => {
+    const shown = commands
+      .map(({ command }) => command)
+      .filter((command) => /goTo(?:Next|Previous)|copyEvent/.test(command))
+      .filter((command) => !hidden.includes(command));
+    assert.deepEqual(shown, ['cloudhsm.copyEventAsJson']);
   });
 
   it('that are no longer there are in no menu and on no key', () => {
@@ -120,8 +135,8 @@ describe('the walkthrough', () => {
   const steps = walkthroughs.flatMap((walkthrough) => walkthrough.steps);
   const known = commands.map(({ command }) => command);
 
-  it('has words and a picture with a description for every step', () => {
-    assert.ok(steps.length > 0);
+  it('has at most five steps, each with words and a picture with a description', () => {
+    assert.ok(steps.length > 0 && steps.length <= 5);
     for (const { title, description, media } of steps) {
       for (const key of [title, description, media.altText]) {
         assert.ok(words[key.slice(1, -1)], key);

@@ -136,6 +136,8 @@ export interface Overview {
   readonly version: number;
   /** The current search. The page adopts it unless the user is typing. */
   readonly search: string;
+  /** Example searches, for the empty search box. Has names from the log, made printable. */
+  readonly hint: string;
   /** Syntax errors, with their offsets in the search. */
   readonly faults: readonly {
     readonly from: number;

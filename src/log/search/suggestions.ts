@@ -67,14 +67,16 @@ export function suggestions(
   return { from, items: [...fields, ...items].slice(0, maxSuggestions) };
 }
 
+/** Each field once, by its own name: `who` leads to `by:`. */
 function fieldsFor(typed: string): readonly Suggestion[] {
-  return [...fieldsByName]
-    .filter(([name]) => name.startsWith(typed))
-    .map(([name, field]) => ({
-      label: `${name}:`,
-      detail: searchFields[field](),
-      insert: `${name}:`,
-    }));
+  const fields = [...fieldsByName].flatMap(([name, field]) =>
+    name.startsWith(typed) ? field : [],
+  );
+  return [...new Set(fields)].map((field) => ({
+    label: `${field}:`,
+    detail: searchFields[field](),
+    insert: `${field}:`,
+  }));
 }
 
 /** The filter says Succeeded where the search says `ok`. */

@@ -37,8 +37,8 @@ export class LiveSwitch {
     uri: vscode.Uri,
   ) {
     this.audience = { isAsked: () => this.isAsked, isShown: () => panel.visible };
-    this.status.name = l10n.t('CloudHSM: Tail');
-    this.status.text = `$(pulse) ${l10n.t('Live: {0}', tabName(baseName(uri)))}`;
+    this.status.name = l10n.t('CloudHSM: Live Events');
+    this.status.text = `$(broadcast) ${l10n.t('Live: {0}', tabName(baseName(uri)))}`;
     this.status.tooltip = liveCost();
     this.status.command = { title: '', command: 'vscode.open', arguments: [uri] };
   }

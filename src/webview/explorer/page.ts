@@ -216,7 +216,7 @@ class Page {
     const before = this.overview;
     const { search, faults, coverage, live, empty } = overview;
     this.overview = overview;
-    this.search.show(search, faults);
+    this.search.show(overview);
     if (differs(before, overview, 'times')) this.times.show(overview);
     if (differs(before, overview, 'live')) this.showLive(live);
     if (differs(before, overview, 'coverage')) this.coverage.show(coverage);

@@ -3,7 +3,6 @@ import * as l10n from '@vscode/l10n';
 /** The page's labels. The extension sends them, because a webview has no access to translations. */
 export function pageWords() {
   return {
-    searchHint: l10n.t('Search: payments_app, failed, key:262152, since:03:05'),
     writeReport: l10n.t('Write report…'),
     search: l10n.t('Search'),
     clearSearch: l10n.t('Clear the Search'),

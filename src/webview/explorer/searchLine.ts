@@ -46,7 +46,6 @@ export class SearchLine {
   constructor(private readonly host: SearchHost) {
     const { words } = host;
     const { input, list } = this;
-    input.placeholder = words.searchHint;
     input.setAttribute('aria-label', words.search);
     input.setAttribute('aria-autocomplete', 'list');
     input.setAttribute('aria-expanded', 'false');
@@ -85,7 +84,8 @@ export class SearchLine {
   }
 
   /** Shows the active search, unless the user is typing another. */
-  show(search: string, faults: Overview['faults']): void {
+  show({ search, faults, hint }: Overview): void {
+    if (this.input.placeholder !== hint) this.input.placeholder = hint;
     this.isTyping &&= document.activeElement === this.input && this.input.value !== search;
     const isPainted = this.input.value === search && this.faults.length + faults.length === 0;
     this.faults = faults;

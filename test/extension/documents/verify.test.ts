@@ -30,7 +30,7 @@ const eventsOf = (...users: readonly string[]) =>
     message: loginOf(user, { sequence, usecs: someTime + BigInt(sequence) * 1_000_000n }),
   }));
 
-describe('Verify…', () => {
+describe('Verify Logs…', () => {
   let endpoint: Endpoint;
   let said: string[];
 

@@ -41,7 +41,7 @@ describe('a client log in the explorer', () => {
 
   it('opens from its text, without its passwords', async () => {
     await window().openFile('cloudhsm-pkcs11.log');
-    await window().page.getByRole('button', { name: 'Explore…' }).click();
+    await window().page.getByRole('button', { name: 'Explore Logs…' }).click();
     await explorer.covered('124 client lines');
     assert.match(await explorer.row('starting').innerText(), /HSM_PASSWORD=\*{4}/);
     await picture(window(), 'client-alone');
@@ -100,7 +100,7 @@ describe('a client log in the explorer', () => {
     const file = path.join(window().folder!, 'rotated.log');
     await window().closeAll();
     await window().openFile('rotated.log');
-    await window().page.getByRole('button', { name: 'Explore…' }).click();
+    await window().page.getByRole('button', { name: 'Explore Logs…' }).click();
     await explorer.covered('2,480 client lines');
     rmSync(file);
     await explorer.search.fill('returning 4711');

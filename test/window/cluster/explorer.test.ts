@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { themeSetting } from '../../host/themeSetting';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
-import { rowMenu, editorAction, menuItem } from '../treeActions';
+import { editorAction, menuItem } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
@@ -170,8 +170,8 @@ describe('the explorer of a cluster', () => {
     await explorer.search.press('Enter');
   });
 
-  it('answers who owns a key and whether it is on all HSMs, from the menu of the cluster', async () => {
-    await rowMenu(window(), cluster, 'Show Keys');
+  it('answers who owns a key and whether it is on all HSMs', async () => {
+    await explorer.page.getByRole('tab', { name: /^Keys/ }).click();
     const row = explorer.entry('release-signing 262155');
     await row.getByRole('gridcell', { name: 'signing_app', exact: true }).first().waitFor();
     await row.getByRole('gridcell', { name: '2 of 2 HSMs' }).waitFor();
@@ -297,7 +297,7 @@ describe('the explorer of a cluster', () => {
       (await window().lineTexts()).filter((line) => /^20\d\d-/.test(line)).length,
       count,
     );
-    await editorAction(window(), 'Explore…');
+    await editorAction(window(), 'Explore Logs…');
     await explorer.selected('Created key');
   });
 
@@ -319,7 +319,7 @@ describe('the explorer of a cluster', () => {
     await window().line('CN_GENERATE_KEY');
     await picture(window(), 'explorer-event-text');
     await offered();
-    await editorAction(window(), 'Explore…');
+    await editorAction(window(), 'Explore Logs…');
     await explorer.selected('Created key');
     assert.equal(await explorer.search.inputValue(), 'key:262152');
   });

@@ -116,7 +116,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
   });
 
   it('shows failures as they come, who fails and why, and what that costs', async () => {
-    await rowAction(window(), cluster, 'Tail');
+    await rowAction(window(), cluster, 'Show Live Events');
     await explorer.covered('AWS charges for each minute');
     send(40, Date.now());
     await explorer.covered('41 events');

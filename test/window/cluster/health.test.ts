@@ -233,7 +233,7 @@ describe('the health of a cluster in the window', () => {
   });
 
   it('writes the recommended alarms of a cluster into a document', async () => {
-    await rowMenu(window(), cluster, 'Write Recommended Alarms');
+    await rowMenu(window(), 'Health', 'Write Recommended Alarms');
     await window().pick('CloudFormation');
     await window().line('# Recommended alarms for cluster-sampledemo2');
     await window().line('AWSTemplateFormatVersion: "2010-09-09"');

@@ -104,7 +104,7 @@ describe('decoded views in a window of usual width', () => {
       await window().editorShown('.hsmdecoded');
       await window().goToLine(2);
       await window().line('Outcome');
-      await window().runCommand('CloudHSM: Go to Next Failure');
+      await window().page.keyboard.press('Control+Alt+W');
       // A theme that omits a colour could hide the failure bar.
       await window().page.waitForFunction(failureBar);
       await picture(window(), `decoded-${theme.toLowerCase().replaceAll(' ', '-')}`);

@@ -32,7 +32,7 @@ describe('the explorer in the window', () => {
     const [name = ''] = Object.keys(sampleFiles());
     await window().openFile(name);
     await window().line('Time');
-    await window().page.getByRole('button', { name: 'Explore…' }).click();
+    await window().page.getByRole('button', { name: 'Explore Logs…' }).click();
     await explorer.row('Logged in').waitFor();
     await picture(window(), 'explorer-file');
     await explorer.explained();
@@ -50,7 +50,7 @@ describe('the explorer in the window', () => {
   });
 
   it('shows all logs of a folder as one', async () => {
-    await rowMenu(window(), 'exported', 'Explore…');
+    await rowMenu(window(), 'exported', 'Explore Logs…');
     await explorer.explained();
     assert.match(await explorer.page.locator('.coverage').innerText(), /^\d+ events\s+All 3 HSMs/);
     await explorer.page
@@ -150,7 +150,7 @@ describe('the explorer in the window', () => {
   });
 
   it('says what is wrong with a file that only begins like a log', async () => {
-    await rowMenu(window(), 'soon.txt', 'Explore…');
+    await rowMenu(window(), 'soon.txt', 'Explore Logs…');
     await explorer.row('Event without an opcode').waitFor();
     await explorer.covered('could not be understood');
     await picture(window(), 'explorer-soon');

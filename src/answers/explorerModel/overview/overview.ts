@@ -39,6 +39,7 @@ export function* overviewOf(
   return {
     ...loadingOverview(explored, selection, values),
     search: search.text,
+    hint: searchHint(facets),
     faults: search.faults,
     findings: topFindings(explored, selection),
     chart: yield* chartOf(explored, selection),
@@ -106,6 +107,15 @@ function* chartOf(
           ? hsmLanes(record, missing, state.unread ?? [], span, clock)
           : yield* lifeLanes(record, subject, selection, span, explored),
   };
+}
+
+/** Names the first user and key of the filters. */
+function searchHint(facets: Overview['facets']): string {
+  const terms = facets.flatMap(({ values }) => values.map(({ term }) => term));
+  const [user, key] = [/^(?:user|by):[\w.@-]{1,32}$/, /^key:\d+$/].map(
+    (form) => terms.find((term) => form.test(term)) ?? [],
+  );
+  return l10n.t('Search: {0}', [user ?? [], 'failed', key ?? [], 'since:2h'].flat().join(', '));
 }
 
 /** The items of the time menu: the presets, plus the searched range if it is a custom one. */

@@ -58,7 +58,7 @@ export function frontPage(known: DocumentFacts): FrontPage {
     verdict,
     sections: [incidentList(known, extraLines(verdict, known)), completenessSection(known)],
     attestation: l10n.t(
-      'I have reviewed this report for the period above, including its open incidents, the completeness of the log and what was not tested.',
+      'I have reviewed this report on the period above: its incidents, the log’s completeness and what was not tested.',
     ),
     blanks: [l10n.t('Reviewed by'), l10n.t('Signature'), l10n.t('Date')],
   };

@@ -39,7 +39,7 @@ export function logSentence(known: DocumentFacts): Text {
   const rest =
     hasChanged && fault === undefined
       ? l10n.t('{0}, although {1}.', compared, numbers)
-      : l10n.t('{0}, and {1}.', numbers, compared);
+      : l10n.t('{0}, and {1}.', ...(hasChanged ? [compared, numbers] : [numbers, compared]));
   const lead = hasChanged ? l10n.t('The log has changed:') : own;
   return [
     { kind: isSound ? 'strong' : 'alarm', text: lead },

@@ -47,7 +47,7 @@ td:not([class]) { min-width: 6.5rem; }
 .evidence { width: 7.5rem; min-width: 5.5rem; overflow-wrap: normal; }
 .spark { display: inline-block; width: 8rem; height: 1rem; vertical-align: middle; fill: var(--new); border-bottom: 1px solid var(--rule); }
 .front { display: flex; flex-direction: column; }
-.front section { margin-top: 1.9rem; }
+.front section { margin-top: 1.5rem; }
 .front .table td { padding-block: .45rem; }
 .scope { display: flex; flex-wrap: wrap; gap: .4rem 2.6rem; margin-top: 1.3rem; padding: .8rem 0; border-top: 1px solid var(--ink); border-bottom: 1px solid var(--rule); }
 .scope dt { font-size: .84rem; }

@@ -192,7 +192,9 @@ export const openTailed = leadingTo((search, { clock }) => ({
 
 /** Shows the events of a cluster or stream as they arrive. */
 export const tail: CommandFactory = (context) => async (chosen?: Chosen) => {
-  const one = chosen ?? (await pickClusterRow(context, vscode.l10n.t('Tail which cluster?')));
+  const one =
+    chosen ??
+    (await pickClusterRow(context, vscode.l10n.t('Show the live events of which cluster?')));
   if (one !== undefined) await showState(context, () => ({ live: 'on' }), one);
 };
 

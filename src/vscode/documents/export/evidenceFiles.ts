@@ -177,7 +177,7 @@ function instructions(hasCheckpoint: boolean): string {
     ),
     '',
     l10n.t(
-      'To see that the log itself has not changed since, use “CloudHSM: Verify…” in VS Code, or run in this folder:',
+      'To see that the log itself has not changed since, use “CloudHSM: Verify Logs…” in VS Code, or run in this folder:',
     ),
     '',
     '  cloudhsm-logs verify CLUSTER_OR_FILES --against .',

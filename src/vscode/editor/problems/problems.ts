@@ -295,7 +295,7 @@ function containerRemark(log: AuditLog, severity: vscode.DiagnosticSeverity): vs
   return remark(
     firstOtherLine(log, 0, 0, Math.min(log.content.length, headLength)),
     vscode.l10n.t(
-      'This text holds events in a table or in JSON and is not checked in this form. Run “Explore…” to read them, or check the file on the command line.',
+      'This text holds events in a table or in JSON and is not checked in this form. Run “Explore Logs…” to read them, or check the file on the command line.',
     ),
     severity,
     otherText,

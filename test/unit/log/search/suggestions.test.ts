@@ -33,8 +33,12 @@ describe('what the search line offers', () => {
     assert.deepEqual(offered('since:2'), ['since:24h ']);
   });
 
-  it('is the headings of the filters too, and the names that a wildcard matches', () => {
-    assert.deepEqual(offered('wh'), ['who:', 'what:']);
+  it('is one word for each field, also for the heading of its filter, and the names that a wildcard matches', () => {
+    assert.deepEqual(
+      offered('').filter((one) => /^(?:by|who|is|outcome):/.test(one)),
+      ['by:', 'is:'],
+    );
+    assert.deepEqual(offered('wh'), ['by:', 'what:']);
     assert.deepEqual(offered('who:au'), ['who:auditor ']);
     assert.deepEqual(offered('outcome:succ'), ['outcome:ok ']);
     assert.deepEqual(offered('user:p*app'), ['user:payments_app ']);
