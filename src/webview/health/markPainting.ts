@@ -23,21 +23,18 @@ export function nearMarks(
   );
 }
 
-/** Draws thresholds as lines, or as arrowheads at the edge if they are off the chart. */
+/** Draws thresholds as lines. Those off the chart are only named above it. */
 export function paintMarks(plot: uPlot, marks: readonly Mark[], theme: Theme): void {
   const { ctx, bbox } = plot;
   const colours = { attention: theme.warning, limit: theme.failure, alarm: theme.foreground };
   const taken: number[] = [];
   ctx.save();
   ctx.lineWidth = devicePixelRatio;
-  for (const [index, { kind, value }] of marks.entries()) {
+  for (const { kind, value } of marks) {
     // Centre the line on a pixel to keep it sharp.
     let y = Math.floor(plot.valToPos(value, 'y', true)) + 0.5;
     const bottom = bbox.top + bbox.height;
-    if (y < bbox.top || y > bottom) {
-      pointAway(plot, colours[kind], index, y < bbox.top);
-      continue;
-    }
+    if (y < bbox.top || y > bottom) continue;
     // An alarm at the recommended value would hide that line.
     const room = 2 * devicePixelRatio;
     while (taken.some((other) => Math.abs(other - y) < room)) y += room;
@@ -51,18 +48,4 @@ export function paintMarks(plot: uPlot, marks: readonly Mark[], theme: Theme): v
     ctx.stroke();
   }
   ctx.restore();
-}
-
-/** Draws an arrowhead that points to a mark off the chart. */
-function pointAway({ ctx, bbox }: uPlot, colour: string, index: number, isUp: boolean): void {
-  const size = 5 * devicePixelRatio;
-  const x = bbox.left + bbox.width - size * (2 + 3 * index);
-  const tip = isUp ? bbox.top : bbox.top + bbox.height;
-  const base = tip + (isUp ? 1.6 : -1.6) * size;
-  ctx.fillStyle = colour;
-  ctx.beginPath();
-  ctx.moveTo(x, tip);
-  ctx.lineTo(x + size, base);
-  ctx.lineTo(x - size, base);
-  ctx.fill();
 }

@@ -151,17 +151,13 @@ describe("the health view's page in a browser of its own", function () {
     await page.getByRole('button', { name: 'Show All' }).waitFor({ state: 'hidden' });
   });
 
-  it('points up to thresholds that are out of sight, and draws the others', async () => {
+  it('draws no warning on a chart that is far from its thresholds, and lines on others', async () => {
     const [warning, failure] = [
       [0xcc, 0xa7, 0x00],
       [0xf1, 0x4c, 0x4c],
     ];
     await view.send({ type: 'page', page: quiet });
-    for (const colour of [warning, failure]) {
-      const [above, below] = await pixels(colour);
-      assert.ok(above > 15 && above < 80, `an arrowhead, not ${above} pixels`);
-      assert.equal(below, 0);
-    }
+    for (const colour of [warning, failure]) assert.deepEqual(await pixels(colour), [0, 0]);
     await view.send({ type: 'page', page: busy });
     const [limit] = await pixels(failure);
     assert.ok(limit > 100, `a line across, not ${limit} pixels`);
