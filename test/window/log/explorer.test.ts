@@ -52,7 +52,10 @@ describe('the explorer in the window', () => {
   it('shows all logs of a folder as one', async () => {
     await rowMenu(window(), 'exported', 'Explore Logs…');
     await explorer.explained();
-    assert.match(await explorer.page.locator('.coverage').innerText(), /^\d+ events\s+All 3 HSMs/);
+    assert.match(
+      await explorer.page.locator('.coverage').innerText(),
+      /^\d+ events\s+All 3 HSMs \(1 deleted\)/,
+    );
     await explorer.page
       .locator('.banners', { hasText: 'signing_app exported key 262155' })
       .waitFor();

@@ -124,20 +124,26 @@ function formatCount(
   return all === 0 ? ofClients : `${ofAudit}, ${ofClients}`;
 }
 
-/** `All 3 HSMs, 2 March – 17 April` */
-function formatSpan({ events, clock }: Explored, { from, to }: SearchedTime): string {
+/** `All 3 HSMs (1 deleted), 2 March – 17 April` */
+function formatSpan({ events, record, clock }: Explored, { from, to }: SearchedTime): string {
   const { times } = events.columns;
   const first = Math.max(times[0] ?? NaN, from);
   const last = Math.min(times[events.length - 1] ?? NaN, to - 1);
   const streams = events.kinds.all.flatMap(({ facts, hsm }) => (facts.isCertificate ? [] : hsm));
   const hsms = [...new Set(streams)];
   const [only] = hsms;
-  const which =
+  const deleted = record?.hsms.filter(({ ended }) => ended !== undefined).length ?? 0;
+  const all =
     hsms.length === 1 && only !== undefined
       ? printable(only, 64)
       : hsms.length === 2
         ? l10n.t('Both HSMs')
         : l10n.t('All {0} HSMs', clock.count(hsms.length));
+  // The sidebar counts only the HSMs that the cluster has now.
+  const which =
+    deleted === 0 || hsms.length === 1
+      ? all
+      : l10n.t('{0} ({1} deleted)', all, clock.count(deleted));
   if (!Number.isFinite(last)) return l10n.t('{0}, without times', which);
   return l10n.t('{0}, {1}', which, clock.span(first, last));
 }
