@@ -177,6 +177,14 @@ export class ClusterRecord {
     return hsmLogin === none ? undefined : start.hsmLogins.view(hsmLogin);
   }
 
+  /** The latest login on an event's connection, even if it is over. */
+  lastLoginOf(event: Place): HsmLogin['login'] | undefined {
+    const { fields, start } = this.eventAt(logOf(event), rowOf(event));
+    if (start === undefined || fields.session === undefined) return undefined;
+    const hsmLogin = start.lastLoginAt(connectionOf(fields.session), fields.sequence);
+    return hsmLogin === none ? undefined : start.hsmLogins.view(hsmLogin).login;
+  }
+
   /** The sender according to the event's own HSM only. */
   private nameOnHsm(event: Place): string | undefined {
     const { fields, start } = this.eventAt(logOf(event), rowOf(event));

@@ -14,6 +14,18 @@ const [wrap, unwrap] = ['CN_WRAP_KEY', 'CN_UNWRAP_KEY'];
  * it in a CN_NIST_AES_WRAP, right after an export and right before an import.
  */
 export function wrappingKeyOf(table: EventTable, row: number): ExactNumber | undefined {
+  const step = wrappingStepOf(table, row);
+  return step === undefined ? undefined : keysOf(table, step)[0];
+}
+
+/** The row of the export whose wrapping key an event records, if it is such an event. */
+export function exportOfStep(table: EventTable, row: number): number | undefined {
+  if (!successfulOpcode(table, row).startsWith('CN_NIST_AES_WRAP')) return undefined;
+  const before = neighbourInSession(table, row, -1);
+  return before !== undefined && wrappingStepOf(table, before) === row ? before : undefined;
+}
+
+function wrappingStepOf(table: EventTable, row: number): number | undefined {
   const opcode = successfulOpcode(table, row);
   if (opcode !== wrap && opcode !== unwrap) return undefined;
   const step = opcode === wrap ? 1 : -1;
@@ -24,7 +36,7 @@ export function wrappingKeyOf(table: EventTable, row: number): ExactNumber | und
   const rival = neighbourInSession(table, partner, step);
   if (rival !== undefined && successfulOpcode(table, rival) === (opcode === wrap ? unwrap : wrap))
     return undefined;
-  return keysOf(table, partner)[0];
+  return partner;
 }
 
 function successfulOpcode(table: EventTable, row: number): string {

@@ -10,6 +10,7 @@ import {
   type RecordLog,
 } from '../../../cluster/record/recordLog';
 import { hsmOf } from '../../../cluster/record/replay/startEvents';
+import { exportOfStep } from '../../../cluster/record/wrappingKeys';
 import type { EventColumns } from './eventColumns';
 import { inBatches } from '../../../log/batches';
 
@@ -30,8 +31,9 @@ const beginnings: Readonly<Partial<Record<Command, Command>>> = {
 
 /**
  * Annotates events from the record: who sent each command, and which events form one _action_. An
- * action is a command with its copies on other HSMs, a login with its connection, a new key with
- * its transfer to the other HSMs, or the start and end of a backup.
+ * action is a command with its copies on other HSMs, a login with its connection, a client's
+ * disconnection from all HSMs, a new key with its transfer to the other HSMs, an export with its
+ * wrapping step, or the start and end of a backup.
  */
 export class EventActions {
   /** The number of events annotated so far. */
@@ -45,6 +47,8 @@ export class EventActions {
   private readonly earlyCopies = new Map<Place, number[]>();
   /** Connections without a login yet, oldest first. */
   private connections = new Map<string, number>();
+  /** By login, the place of its first disconnection, oldest first. Only recent ones. */
+  private readonly disconnections = new Map<Place, number>();
 
   constructor(private readonly events: EventColumns) {}
 
@@ -146,6 +150,17 @@ export class EventActions {
         this.join(connected, place, place);
         return;
       }
+      case 'finalize': {
+        const login = record.lastLoginOf(placeOf(number, row))?.event;
+        if (login !== undefined) this.disconnected(login, place);
+        return;
+      }
+      case 'use-key': {
+        const exported = exportOfStep(log.table, row);
+        const first = exported === undefined ? undefined : this.placeOf(number, exported, place);
+        if (first !== undefined) this.join(first, place, place);
+        return;
+      }
       case 'generate-key':
       case 'import-key':
         this.made[this.events.columns.keys[place] ?? 0] = place + 1;
@@ -164,6 +179,17 @@ export class EventActions {
       default:
         return;
     }
+  }
+
+  private disconnected(login: Place, place: number): void {
+    const { times } = this.events.columns;
+    for (const [other, first] of this.disconnections) {
+      if ((times[place] ?? 0) - (times[first] ?? 0) < maxDelay) break;
+      this.disconnections.delete(other);
+    }
+    const first = this.disconnections.get(login);
+    if (first === undefined) this.disconnections.set(login, place);
+    else this.join(first, place, place);
   }
 
   private copiedOut(place: number): void {

@@ -119,11 +119,8 @@ export class LoginStart {
    * apply
    */
   hsmLoginAt(connection: ExactNumber, sequence: number, time: number): number {
-    const known = this.connections.get(connection)?.hsmLogins;
-    if (known === undefined) return none;
-    const index = known.indexAt(sequence);
-    if (index === none) return none;
-    const hsmLogin = known.values[index] ?? none;
+    const hsmLogin = this.lastLoginAt(connection, sequence);
+    if (hsmLogin === none) return none;
     const { hsmLogins } = this;
     const to = hsmLogins.to.at(hsmLogin);
     const isOver =
@@ -131,6 +128,14 @@ export class LoginStart {
         ? time - this.ahead > hsmLogins.logins.clusterUntil.at(hsmLogins.login.at(hsmLogin))
         : sequence > to;
     return isOver ? none : hsmLogin;
+  }
+
+  /** The latest HSM login on a connection at an event, even if it is over, or `none`. */
+  lastLoginAt(connection: ExactNumber, sequence: number): number {
+    const known = this.connections.get(connection)?.hsmLogins;
+    if (known === undefined) return none;
+    const index = known.indexAt(sequence);
+    return index === none ? none : (known.values[index] ?? none);
   }
 
   /** An event's session: a login, or the stretch before, between or after logins. */

@@ -28,7 +28,6 @@ describe("the explorer's rows", () => {
       [
         'Exported key 7 · wrapping key 6',
         'Used wrapping key 5',
-        'Used wrapping key 6',
         'Imported key 8 · wrapping key 5',
         'Exported key 9',
       ],
@@ -51,6 +50,25 @@ describe("the explorer's rows", () => {
         .join(''),
     );
     assert.equal(wrappingKeyOf(table, 1), 6);
+  });
+
+  it('show one disconnection that three HSMs record, apart from that of another login', () => {
+    const model = new ExplorerModel({ now: () => scriptStart / 1000, locale: 'en-GB' });
+    const logs = scriptedLogs(
+      ...['0 a 1.3 LOGIN bob', '0.02 b 1.3 LOGIN bob', '0.04 c 1.3 LOGIN bob'],
+      ...['30 a 2.3 LOGIN eve', '60 a 1.3 APP_FINALIZE bob', '60.01 a 2.3 APP_FINALIZE eve'],
+      ...['60.02 b 1.3 APP_FINALIZE bob', '60.04 c 1.3 APP_FINALIZE bob'],
+    );
+    atOnce(model.setLogs(logs));
+    atOnce(model.explain());
+    atOnce(model.search('opcode:CN_APP_FINALIZE'));
+    assert.deepEqual(
+      eventLinesOf(model).map(({ who, hsms, repeated }) => [textOf(who), hsms.length, repeated]),
+      [
+        ['eve', 1, undefined],
+        ['bob', 3, undefined],
+      ],
+    );
   });
 
   it('say that a key reached another HSM only if one received it', () => {
