@@ -16,6 +16,7 @@ import type { ExactNumber } from '../../log/text/exactNumber';
 import { EventScan } from './eventScan';
 import type { MentionedKey } from './keyWords';
 import { distinct, eachInSteps, groupedBy } from './series';
+import { copiesOfUnseenHsms } from './unseenHsms';
 import { WrongPasswords } from './wrongPasswords';
 
 const officerType = 'CN_CRYPTO_OFFICER';
@@ -46,6 +47,8 @@ export class RecordFacts {
   private readonly takenIn = new Set<Place>();
   /** Whether some HSMs' logs are evidently missing. */
   private areOthersUnseen = false;
+  /** When keys were copied to or from an HSM whose log is absent, Unix µs. */
+  unseenCopies: readonly number[] = [];
   private readonly gapLists = new Map<string | undefined, GapList>();
   private lives: ReadonlyMap<string, readonly UserLife[]> | undefined;
   /** The last moment of the audited period, at which state is evaluated. */
@@ -92,6 +95,7 @@ export class RecordFacts {
     const wrongPasswords = yield* WrongPasswords.read(record, scan);
     const facts = new RecordFacts(record, from, to, scan, isPart, wrongPasswords);
     yield* facts.readCopies();
+    facts.unseenCopies = yield* copiesOfUnseenHsms(facts, facts.takenIn, settled);
     yield* inBatches(0, record.keys.length, (first, end) => facts.readKeys(first, end), 4096);
     return facts;
   }

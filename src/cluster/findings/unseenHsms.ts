@@ -1,46 +1,55 @@
 /** Keys that were copied to or from an HSM whose log is absent. */
 import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../log/slices';
 import { formatUtc } from '../../log/time/moments';
 import type { Place } from '../record/recordLog';
-import { type RecordFacts, settled } from './recordFacts';
+import type { RecordFacts } from './recordFacts';
+import { eachInSteps } from './series';
 
-/** The times of such copies, ascending, in Unix µs. */
-export function copiesOfUnseenHsms(facts: RecordFacts): readonly number[] {
+/**
+ * @param takenIn the original of each insertion, which is an extraction if the logs have one
+ * @param within how long a copy takes, in µs
+ * @returns the times of such copies, ascending, in Unix µs
+ */
+export function* copiesOfUnseenHsms(
+  facts: RecordFacts,
+  takenIn: ReadonlySet<Place>,
+  within: number,
+): Steps<readonly number[]> {
   const { record, scan } = facts;
   if (facts.isPart || record.isMixed) return [];
   const madeAt = (event: Place): number | undefined => {
     const [handle] = facts.keysOf(event);
-    const key =
-      handle === undefined ? undefined : record.keys.withHandleAt(handle, facts.timeOf(event));
-    return key?.made?.time;
+    if (handle === undefined) return undefined;
+    return record.keys.withHandleAt(handle, facts.timeOf(event))?.made?.time;
   };
-  const inserts = Array.from(scan.unordered('CN_INSERT_MASKED_OBJECT_USER'));
-  const extracted = new Set(scan.unordered('CN_EXTRACT_MASKED_OBJECT_USER'));
-  const received = new Set(inserts.map((event) => facts.originalOf(event)));
-  const unexplained = inserts.filter(
-    (event) => !extracted.has(facts.originalOf(event)) && madeAt(event) === undefined,
-  );
-  // Only the HSM that runs a client's commands records its logout. If that is here, the key is from another cluster.
-  const logouts = unexplained.length === 0 ? [] : scan.unordered('CN_LOGOUT');
-  const leaving = new Set(Array.from(logouts, (event) => record.hsmLoginOf(event)?.login.event));
-  const from = unexplained.filter((event) => {
-    const login = record.hsmLoginOf(event)?.login.event;
-    return login === undefined || !leaving.has(login);
-  });
-  // Clients copy a new key only if the cluster has other HSMs.
-  const to = [...extracted].filter((event) => {
-    if (received.has(event)) return false;
+  const loginOf = (event: Place): Place | undefined => record.hsmLoginOf(event)?.login.event;
+  const each = (events: ArrayLike<Place>, visit: (event: Place) => unknown): Steps<void> =>
+    eachInSteps(events.length, (at) => visit(events[at] ?? 0));
+  const found: Place[] = [];
+  const inserted = new Set(takenIn);
+  yield* each(scan.unordered('CN_EXTRACT_MASKED_OBJECT_USER'), (event) => {
+    if (inserted.delete(event)) return;
+    // Clients copy a new key only if the cluster has other HSMs.
     const time = facts.timeOf(event);
-    return time - (madeAt(event) ?? -Infinity) < settled && facts.membersAt(time).length === 1;
+    if (time - (madeAt(event) ?? -Infinity) < within && facts.membersAt(time).length === 1)
+      found.push(event);
   });
-  return [...from, ...to]
+  // Only a client's own HSM records its logout. If that is here, the key is from another cluster.
+  const ended = new Set<Place | undefined>();
+  if (inserted.size > 0)
+    yield* each(scan.unordered('CN_LOGOUT'), (event) => ended.add(loginOf(event)));
+  ended.delete(undefined);
+  yield* each([...inserted], (event) => {
+    if (madeAt(event) === undefined && !ended.has(loginOf(event))) found.push(event);
+  });
+  return found
     .map((event) => facts.timeOf(event))
-    .filter((time) => facts.gapsBetween(time - settled, time + settled).length === 0)
+    .filter((time) => facts.gapsBetween(time - within, time + within).length === 0)
     .sort((one, other) => one - other);
 }
 
-export function unseenHsmNotes(facts: RecordFacts): readonly string[] {
-  const times = copiesOfUnseenHsms(facts);
+export function unseenHsmNotes({ unseenCopies: times }: RecordFacts): readonly string[] {
   const [first, last] = [times[0], times.at(-1)];
   if (first === undefined || last === undefined) return [];
   const [from = '', to = ''] = [first, last].map((time) => formatUtc(time).slice(0, 10));

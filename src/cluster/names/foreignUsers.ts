@@ -16,7 +16,8 @@ export function areForeignUsers(
   const names = new Set(
     listed.map(({ name }) => userKey(name)).filter((name) => !usualNames.has(name)),
   );
-  if (names.size === 0) return false;
+  // A single user is an extract of a list.
+  if (names.size === 0 || listed.length < 2) return false;
   const logged = record.users.filter(({ name }) => !usualNames.has(userKey(name)));
   return (
     logged.some(

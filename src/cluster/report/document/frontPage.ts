@@ -13,7 +13,6 @@ import { type FrontPage, inlinesOf, type Section, type Text } from './document';
 import { type DocumentFacts, isDated } from './documentFacts';
 import { incidentLines, openIncidents } from './incidents';
 import { keyCount } from './inventory';
-import { copiesOfUnseenHsms } from '../../findings/unseenHsms';
 import { daysWithoutLog, isOneOfSeveral, isPartlyRead, logSentence } from './logSentence';
 import { rulesTurnedOff, testedRules } from './rules';
 import { counted, listed, muted, note } from './wording';
@@ -145,7 +144,7 @@ function inventorySentence(known: DocumentFacts): Text {
     facts.gapsBetween(-Infinity, facts.end).length === 0 &&
     !isPartlyRead(known) &&
     !isOneOfSeveral(known) &&
-    copiesOfUnseenHsms(facts).length === 0;
+    facts.unseenCopies.length === 0;
   const held = listed([users(state.users.length), keys]);
   let lead = l10n.t('The log shows {0}, and there may be more:', held);
   if (isAll) {

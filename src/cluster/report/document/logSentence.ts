@@ -5,7 +5,6 @@ import { formatInteger } from '../../../log/text/quantities';
 import { type CheckpointTest, lackedEvents } from '../../checkpoints/checkpointTest';
 import type { Range } from '../../checkpoints/ranges';
 import { day, dayOf } from '../../findings/series';
-import { copiesOfUnseenHsms } from '../../findings/unseenHsms';
 import { missingEvents } from '../../record/tables/hsms';
 import type { Text } from './document';
 import type { DocumentFacts } from './documentFacts';
@@ -140,7 +139,7 @@ function lackingLogs(known: DocumentFacts): Fault | undefined {
   const doubt = l10n.t('The log may be incomplete:');
   if (isOneOfSeveral(known))
     return [doubt, l10n.t('it is that of one HSM, but keys were copied to or from others')];
-  const unseen = copiesOfUnseenHsms(facts).filter((time) => facts.isInTime(time));
+  const unseen = facts.unseenCopies.filter((time) => facts.isInTime(time));
   if (unseen.length > 0) {
     const days = calendar.days(unseen[0] ?? 0, unseen.at(-1) ?? 0);
     return [
