@@ -6,7 +6,12 @@ import {
   irregularityMessage,
   type Irregularity,
 } from '../../log/event/irregularity';
-import { dayInName, type Listing, type NamedListing } from '../../log/listings/listing';
+import {
+  dayInName,
+  isTrailListing,
+  type Listing,
+  type NamedListing,
+} from '../../log/listings/listing';
 import { isEmptyListing } from '../../log/listings/readListing';
 import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../../log/text/otherEncoding';
 import { countLineEnds } from '../../log/text/linePlaces';
@@ -145,7 +150,7 @@ export class InputNotes {
   /** The lists of keys and users, if there is no audit log to apply them to. */
   get loneListings(): readonly NamedListing[] {
     const all = this.hasAuditEvents ? [] : [...this.listings, ...this.alone];
-    return all.filter(({ keyStoreCalls }) => keyStoreCalls === undefined);
+    return all.filter((one) => !isTrailListing(one));
   }
 
   private readEvents(file: string, state: FileState, batch: EventBatch): void {
@@ -339,9 +344,7 @@ export class InputNotes {
         this.add('eventless', file, other ?? eventlessFileMessage(state, isPipe));
       }
     }
-    const trails = new Set(
-      this.listings.flatMap(({ file, keyStoreCalls }) => (keyStoreCalls ? file : [])),
-    );
+    const trails = new Set(this.listings.filter(isTrailListing).map(({ file }) => file));
     for (const file of this.hasAuditEvents || hasOthers ? [] : this.listingFiles)
       if (!this.files.has(file))
         this.add(hasEvents ? 'listing' : 'eventless', file, loneListingMessage(trails.has(file)));
@@ -430,7 +433,7 @@ function unlistedTextMessage({ places, named }: FileState): string {
 function loneListingMessage(isTrail: boolean): string {
   return isTrail
     ? l10n.t(
-        'there are no audit events in it. It has CloudTrail events, which name the keys of a KMS key store: pass it together with the audit logs.',
+        'there are no audit events in it. It has CloudTrail events, which show calls on backups, HSMs and KMS keys: pass it together with the audit logs.',
       )
     : l10n.t(
         'there are no audit events in it. It is a listing of keys or users: pass it together with the audit logs.',

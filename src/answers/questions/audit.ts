@@ -15,6 +15,8 @@ import { differingCopiesOf } from './differingCopies';
 import { FoundInRecord } from './foundInRecord';
 import { withKeyStoreCalls } from './keyStoreCalls';
 import { observedSafety } from './logSafety';
+import { withClusterCalls } from './lookedUpCalls';
+import { unaskedRules } from './unaskedRules';
 
 export interface AuditOptions extends VerdictScope {
   /** Keeps only what rests on matching events. The rules still see all events. */
@@ -34,7 +36,7 @@ export function* verdictOf(
   rules: RuleSet,
   { where, isPart = false, checkpoint, safety, observed = [], ...period }: AuditOptions = {},
 ): Steps<Verdict> {
-  const record = withKeyStoreCalls(yield* set.record(), safety);
+  const record = withClusterCalls(withKeyStoreCalls(yield* set.record(), safety), safety);
   const compared =
     checkpoint === undefined ? [] : [observedByCheckpoint(checkpoint, createHash('sha256'))];
   const isSome = isPart || set.isPart;
@@ -45,7 +47,7 @@ export function* verdictOf(
     ...period,
     isPart: isSome,
     differingCopies,
-    observed: [...compared, ...kept, ...observed],
+    observed: [...compared, ...kept, ...(safety ? [] : [unaskedRules(record)]), ...observed],
   };
   return yield* verdictWhere(set, yield* verdictInSteps(record, rules, scope), where);
 }

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import { trailFile } from '../../sources/sample/sampleFiles';
 import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
 import type { InputProblems } from '../inputProblems';
 import type { Batch } from '../../answers/input/eventBatch';
@@ -45,6 +46,7 @@ async function clusterLogs(
 ): Promise<readonly LogFile[]> {
   const groups = [...new Set(words.words.filter((word) => isGroup(word, io)))];
   const files = words.words.filter((word) => !isGroup(word, io));
+  if (words.values.sample === true) files.push(trailFile);
   return [
     ...groups.map((group) => groupLog(group, words, io, hasClients)),
     ...(await namedLogs(files, io, stringValue(words, 'stream'), complaints, hasClients, {

@@ -94,7 +94,7 @@ export function* verdictInSteps(
   };
   yield* visitInSteps(found, add, 256);
   yield* visitInSteps(yield* routineChanges(found, context), add, 256);
-  yield* visitInSteps(observedMatches(observed, rules.rules, facts, to, all), add, 256);
+  yield* visitInSteps(observedMatches(observed, rules.rules, context, to, all), add, 256);
   const repeats = groupedBy(all, ({ match, exception }) =>
     exception ? undefined : match.repeatOf,
   );
@@ -122,7 +122,7 @@ export function* verdictInSteps(
     rules,
     rulesWithoutInput: given.rules.filter((rule) => !applies(rule)),
     ...order,
-    routine: routineOf(context),
+    routine: [...routineOf(context), ...observed.flatMap((one) => one.routine?.(context) ?? [])],
     notTested,
     notes,
     differingCopies,

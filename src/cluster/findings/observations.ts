@@ -1,8 +1,9 @@
 /** Findings that come from outside the events, such as a checkpoint or a log group's settings. */
 import type { Place } from '../record/recordLog';
+import type { AuditContext } from './auditContext';
 import type { Finding } from './finding';
 import type { Match, Telling } from './match';
-import type { RecordFacts } from './recordFacts';
+import type { Routine } from './routine';
 import type { Level, Rule } from './rule';
 import { hashOf } from './series';
 import type { FactRow, FactTable } from './tables/factTable';
@@ -69,7 +70,9 @@ export interface Observed {
   readonly rules: readonly string[];
   readonly observations: readonly Observation[];
   /** @param found the findings in the events, which may explain what was observed */
-  groups?(found: readonly Finding[]): readonly ObservationGroup[];
+  groups?(found: readonly Finding[], context: AuditContext): readonly ObservationGroup[];
+  /** Regular work that it has shown, which is no finding. */
+  routine?(context: AuditContext): readonly Routine[];
   /** The cause is `log` by default, which does not fail a gate. */
   readonly notTested?: readonly {
     readonly rule: string;
@@ -100,7 +103,7 @@ export const observationTable: FactTable<Column> = {
 export function observedMatches(
   observed: readonly Observed[],
   rules: readonly Rule[],
-  { end }: RecordFacts,
+  context: AuditContext,
   to: number,
   found: readonly Finding[],
 ): readonly Match[] {
@@ -108,7 +111,7 @@ export function observedMatches(
     one: Member & Pick<Observation, 'hsm'>,
     sure: FactRow['sure'],
   ): FactRow<Column> => ({
-    time: one.time ?? end,
+    time: one.time ?? context.facts.end,
     since: one.since,
     amounts: one.amounts,
     involved: { users: [one.user], keys: [one.key], hsms: one.hsm === undefined ? [] : [one.hsm] },
@@ -120,7 +123,7 @@ export function observedMatches(
   });
   const all = observed.flatMap((one) => [
     ...one.observations.map(groupOfOne),
-    ...(one.groups?.(found) ?? []),
+    ...(one.groups?.(found, context) ?? []),
   ]);
   return all.flatMap((group): Match | [] => {
     const rule = observingRule(rules, group.rule);

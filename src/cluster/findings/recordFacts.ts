@@ -166,9 +166,14 @@ export class RecordFacts {
 
   /** The HSMs that are in the cluster at a time. */
   membersAt(time: number): readonly Hsm[] {
-    return this.record.hsms.filter(
-      ({ first, ended }) => first <= time && !(ended !== undefined && ended <= time),
-    );
+    return this.record.hsms.filter((hsm) => hsm.first <= time && this.endOf(hsm) > time);
+  }
+
+  /** The time of an HSM's end marker, or else of its deletion in CloudTrail; Infinity without either. */
+  endOf(hsm: Hsm): number {
+    if (hsm.ended !== undefined) return hsm.ended;
+    const deletion = this.record.names.calls?.on(hsm, 'DeleteHsm');
+    return deletion === undefined ? Infinity : Math.max(deletion.time, hsm.last);
   }
 
   /**

@@ -7,12 +7,18 @@ import {
   labelledHandle,
   shownIdLength,
 } from '../../log/listings/keyLabel';
-import type { KeyFacts, ListedUser, NamedListing } from '../../log/listings/listing';
+import {
+  isTrailListing,
+  type KeyFacts,
+  type ListedUser,
+  type NamedListing,
+} from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import { addTo, groupedBy } from '../findings/series';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
 import type { UserLife } from '../record/tables/users';
+import { ClusterCalls } from './clusterCalls';
 import { type ComparedListing, compareListings } from './comparedListings';
 import { KeyStore } from './keyStore';
 import { type ComparedKey, creatorOf, firstSeen } from './listedLives';
@@ -46,6 +52,8 @@ export class ClusterNames {
   readonly listings: readonly ComparedListing[];
   /** What CloudTrail says about the keys of `kmsuser`; undefined without its events. */
   readonly keyStore: KeyStore | undefined;
+  /** What CloudTrail says about HSMs and backups; undefined without its events. */
+  readonly calls: ClusterCalls | undefined;
   /** Oldest listing first. */
   private readonly mentions = new Map<ExactNumber, Mention[]>();
   private readonly listedUsers = new Map<string, NamedUser[]>();
@@ -60,8 +68,10 @@ export class ClusterNames {
     const trails = listings.filter(({ keyStoreCalls }) => keyStoreCalls !== undefined);
     const printed = compareListings(
       record,
-      listings.filter(({ keyStoreCalls }) => keyStoreCalls === undefined),
+      listings.filter((one) => !isTrailListing(one)),
     );
+    const hasCalls = listings.some(({ calls }) => calls !== undefined);
+    this.calls = hasCalls ? new ClusterCalls(record.hsms, listings) : undefined;
     this.keyStore = trails.length === 0 ? undefined : new KeyStore(record, trails);
     const isGiven = trails.some(({ lookUp }) => lookUp === undefined);
     this.listings = this.keyStore && isGiven ? [...printed, this.keyStore.listing] : printed;

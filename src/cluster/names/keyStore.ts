@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { ListingTime, NamedListing } from '../../log/listings/listing';
+import { isTrailListing, type ListingTime, type NamedListing } from '../../log/listings/listing';
 import { trailListing } from '../../log/listings/trailListing';
 import { formatInteger } from '../../log/text/quantities';
 import type { KeyStoreCall } from '../../log/trail/keyStoreCall';
@@ -92,6 +92,13 @@ export function ofCluster(listing: NamedListing, cluster: string | undefined): N
   const { keyStoreCalls, clusters = [] } = listing;
   if (cluster !== undefined && clusters.length > 0 && !clusters.includes(cluster))
     return { ...listing, users: [], otherCluster: clusters[0] };
-  if (keyStoreCalls === undefined || cluster === undefined) return listing;
-  return { ...listing, keyStoreCalls: keyStoreCalls.filter((call) => call.cluster === cluster) };
+  if (cluster === undefined || !isTrailListing(listing)) return listing;
+  return {
+    ...listing,
+    ...(keyStoreCalls && {
+      keyStoreCalls: keyStoreCalls.filter((call) => call.cluster === cluster),
+    }),
+    // Calls about other clusters show whose a backup is.
+    ...(listing.calls && { calls: { ...listing.calls, cluster } }),
+  };
 }

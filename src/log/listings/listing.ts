@@ -1,5 +1,6 @@
 import type { ExactNumber } from '../text/exactNumber';
 import type { KeyStoreCall } from '../trail/keyStoreCall';
+import type { TrailEvent } from '../trail/trailEvent';
 import { parseMoment } from '../time/timeInput';
 
 /*
@@ -60,6 +61,20 @@ export interface KeyPage {
   readonly isEdited: boolean;
 }
 
+/** The calls on HSMs and backups among some CloudTrail events. They may be of any cluster. */
+export interface CallListing {
+  readonly events: readonly TrailEvent[];
+  /** The time that is known to be covered, Unix µs. `from` is after `to` if there is none. */
+  readonly from: number;
+  readonly to: number;
+  /** Whether CloudTrail itself was asked. */
+  readonly isLookUp: boolean;
+  /** Why they are incomplete, in printable sentences. */
+  readonly unread?: string | undefined;
+  /** The cluster of the logs that they came with, if it is known. */
+  readonly cluster?: string | undefined;
+}
+
 /** The content of one file. */
 export interface Listing {
   /** Includes those of the pages. */
@@ -74,6 +89,8 @@ export interface Listing {
   readonly problems: readonly string[];
   /** Whether it also holds lines or failures of a client. */
   readonly isClientLog: boolean;
+  /** Only for CloudTrail events of CloudHSM or AWS RAM. */
+  readonly calls?: CallListing;
   /** Whether it can be read as a client log at all, if only for its prompts. */
   readonly looksLikeClientLog: boolean;
   /** Set for other output that people take for a listing. Its problem says what it is. */
@@ -109,6 +126,11 @@ export const noListing = {
   isClientLog: false,
   looksLikeClientLog: false,
 } as const;
+
+/** Whether it holds CloudTrail events. */
+export function isTrailListing({ keyStoreCalls, calls }: Listing): boolean {
+  return keyStoreCalls !== undefined || calls !== undefined;
+}
 
 /** Whether it can give a key a label. */
 export function namesKeys({ keys, keyStoreCalls = [] }: Listing): boolean {

@@ -1,7 +1,7 @@
 import { hasEvents } from '../client/indexing/clientIndex';
 import { listingMarks, readCliOutput, readOnlyAnswer } from './cliOutput';
 import { labelHeader, readLabelTable } from './labelTable';
-import type { Listing } from './listing';
+import { isTrailListing, type Listing } from './listing';
 import { mayBeTrail, readTrailListing } from './trailListing';
 import { userTableMark } from './userTables';
 
@@ -17,7 +17,7 @@ export function mayBeListing(text: string): boolean {
 }
 
 /**
- * Reads the output of the CloudHSM CLI or of `listUsers`, a table of labels, or CloudTrail events of AWS KMS.
+ * Reads the output of the CloudHSM CLI or of `listUsers`, a table of labels, or CloudTrail events.
  * @returns undefined for any other text, and for one with audit events
  */
 export function readListing(text: string): Listing | undefined {
@@ -33,6 +33,7 @@ export function readListing(text: string): Listing | undefined {
   return isEmptyListing(listing) && listing.problems.length === 0 ? undefined : listing;
 }
 
-export function isEmptyListing({ keys, pages, users, keyStoreCalls }: Listing): boolean {
-  return keys.length + pages.length + users.length === 0 && keyStoreCalls === undefined;
+export function isEmptyListing(listing: Listing): boolean {
+  const { keys, pages, users } = listing;
+  return keys.length + pages.length + users.length === 0 && !isTrailListing(listing);
 }

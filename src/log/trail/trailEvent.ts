@@ -1,4 +1,5 @@
 import { trailEventSource } from '../reference/trailEvents';
+import { type ClusterChange, clusterChange } from './clusterChange';
 import { type KeyStoreCall, keyStoreCall } from './keyStoreCall';
 
 /** A CloudTrail event. All text is untrusted: callers choose user agents, names and parameters. */
@@ -30,6 +31,8 @@ export interface TrailEvent {
   readonly id: string | undefined;
   /** For a KMS key that was created or deleted in a CloudHSM key store. */
   readonly keyStore?: KeyStoreCall;
+  /** For a call that changes HSMs or backups, or may share one. */
+  readonly change?: ClusterChange;
 }
 
 export interface TrailIdentity {
@@ -74,6 +77,7 @@ export function trailEvent(record: Members): TrailEvent {
   const isServiceEvent = record.eventType === 'AwsServiceEvent';
   const rejection = rejectionOf(name, record);
   const keyStore = keyStoreCall(record);
+  const change = clusterChange(record);
   return {
     time: Date.parse(text(record.eventTime) ?? ''),
     name,
@@ -96,6 +100,7 @@ export function trailEvent(record: Members): TrailEvent {
     stream: isServiceEvent || rejection !== undefined ? undefined : streamOf(name, record),
     id: text(record.eventID),
     ...(keyStore && { keyStore }),
+    ...(change && { change }),
   };
 }
 

@@ -7,6 +7,7 @@ import type { AwsConnection } from '../connections/connection';
 import {
   clusterId,
   serviceRoleName,
+  trailDays,
   type ClusterFacts,
   type ClusterMetrics,
   type HealthSource,
@@ -34,7 +35,6 @@ import type { TimeRange } from '../timeRange';
 const lookupSpacingMs = 500;
 const lookupPage = 50;
 const day = 24 * 60 * 60 * 1000;
-const trailDays = 90;
 
 const sdkApis = {
   metrics: openMetricsApi,

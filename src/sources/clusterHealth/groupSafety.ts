@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { isoTime } from '../../log/time/moments';
+import { clusterCallNames, shareCallNames } from '../../log/trail/clusterChange';
 import { keyStoreCallNames } from '../../log/trail/keyStoreCall';
 import type { TrailEvent } from '../../log/trail/trailEvent';
 import { trailRecords } from '../../log/trail/trailRecords';
@@ -11,7 +12,7 @@ import {
   type LogStream,
   streamsSince,
 } from '../logSource';
-import { clusterId, type HealthSource } from './healthSource';
+import { clusterId, type HealthSource, trailDays } from './healthSource';
 
 /** An answer, or as much of it as there is. */
 interface Asked<Value> {
@@ -25,9 +26,13 @@ export interface GroupSafety {
   readonly logGroup: string;
   readonly settings: Asked<GroupSettings | undefined>;
   readonly streams: Asked<readonly LogStream[]>;
+  /** Where CloudTrail's event history begins, Unix ms. */
+  readonly historyFrom: number;
   /** Calls on this log group in CloudTrail's event history. */
   readonly deletions: Asked<readonly TrailEvent[]>;
   readonly retentionChanges: Asked<readonly TrailEvent[]>;
+  /** Calls on the HSMs and backups of all clusters in the region. */
+  readonly clusterCalls: Asked<readonly TrailEvent[]>;
   /** Calls of AWS KMS on the keys in this cluster; undefined if they were not asked for. */
   readonly keyStore?: Asked<readonly TrailEvent[]> | undefined;
 }
@@ -49,11 +54,12 @@ export async function readGroupSafety(
   const health = await source.health?.();
   if (source.settings === undefined || health === undefined) return undefined;
   const { logGroup } = cluster;
-  const [settings, streams, { deletions, retentionChanges, keyStore }] = await Promise.all([
-    asked(source.settings(cluster, signal), undefined),
-    asked(streamsSince(source, cluster, 0, signal), []),
-    callsOn(logGroup, hasKeyStore, health, signal),
-  ]);
+  const [settings, streams, { deletions, retentionChanges, keyStore, clusterCalls }] =
+    await Promise.all([
+      asked(source.settings(cluster, signal), undefined),
+      asked(streamsSince(source, cluster, 0, signal), []),
+      callsOn(logGroup, hasKeyStore, health, signal),
+    ]);
   signal?.throwIfAborted();
   const linked = settings.value?.mayBeLinked === true && {
     unread: l10n.t(
@@ -64,10 +70,12 @@ export async function readGroupSafety(
     logGroup,
     settings,
     streams,
+    historyFrom: Date.now() + (source.clockAhead ?? 0) - trailDays * 86_400_000,
     // The caller's own account may have a log group of the same name.
     deletions: linked ? { value: [], ...linked } : deletions,
     retentionChanges: linked ? { value: [], ...linked } : retentionChanges,
     keyStore: keyStore && linked ? { value: [], ...linked } : keyStore,
+    clusterCalls: linked ? { value: [], ...linked } : clusterCalls,
   };
 }
 
@@ -88,22 +96,28 @@ async function callsOn(
   hasKeyStore: boolean,
   health: Pick<HealthSource, 'trail'>,
   signal: AbortSignal | undefined,
-): Promise<Pick<GroupSafety, 'deletions' | 'retentionChanges' | 'keyStore'>> {
+): Promise<Pick<GroupSafety, 'deletions' | 'retentionChanges' | 'keyStore' | 'clusterCalls'>> {
   const isOwn = ({ source, parameters, keyStore }: TrailEvent): boolean =>
     keyStore?.cluster === clusterId({ logGroup }) ||
     (source === 'logs.amazonaws.com' &&
       parameters.some(([name, value]) => name === 'logGroupName' && value === logGroup));
   /** @returns why it stopped early */
-  const collect = async (name: string, into: TrailEvent[]): Promise<string | undefined> => {
+  const collect = async (
+    name: string | undefined,
+    into: TrailEvent[],
+  ): Promise<string | undefined> => {
     let [pages, oldest] = [0, Date.now()];
-    for await (const { records, hasMore } of health.trail({ name, ...(signal && { signal }) })) {
+    for await (const { records, hasMore } of health.trail({
+      ...(name && { name }),
+      ...(signal && { signal }),
+    })) {
       const events = records.flatMap((record) => trailRecords(record).events);
-      into.push(...events.filter(isOwn));
+      into.push(...events.filter((event) => event.change !== undefined || isOwn(event)));
       oldest = events.findLast(({ time }) => time > 0)?.time ?? oldest;
       if (hasMore && ++pages >= maxPages)
         return l10n.t(
           'CloudTrail has too many {0} calls in this region. Those before {1} were not read.',
-          name,
+          name ?? 'CloudHSM',
           isoTime(oldest),
         );
     }
@@ -111,7 +125,9 @@ async function callsOn(
   };
   /** After a refusal, further lookups would only be refused too. */
   let failure: string | undefined;
-  const lookUp = async (...names: readonly string[]): Promise<Asked<readonly TrailEvent[]>> => {
+  const lookUp = async (
+    ...names: readonly (string | undefined)[]
+  ): Promise<Asked<readonly TrailEvent[]>> => {
     const value: TrailEvent[] = [];
     let cut: string | undefined;
     for (const name of names) {
@@ -122,10 +138,17 @@ async function callsOn(
     const unread = failure ?? cut;
     return { value, ...(unread !== undefined && { unread }) };
   };
+  const onClusters = async (): Promise<Asked<readonly TrailEvent[]>> => {
+    // Without a name, it gets all of CloudHSM's calls. A monitor that lists clusters fills those pages.
+    const { value, unread } = await lookUp(undefined);
+    const rest = await lookUp(...(unread === undefined ? [] : clusterCallNames), ...shareCallNames);
+    return { ...rest, value: [...value, ...rest.value] };
+  };
   return {
     deletions: await lookUp('DeleteLogStream', 'DeleteLogGroup'),
     retentionChanges: await lookUp('PutRetentionPolicy', 'DeleteRetentionPolicy'),
     // By their source, the cryptographic calls would fill every page.
     keyStore: hasKeyStore ? await lookUp(...keyStoreCallNames) : undefined,
+    clusterCalls: await onClusters(),
   };
 }

@@ -158,6 +158,9 @@ export interface HealthSource {
  */
 export const serviceRoleName = 'AWSServiceRoleForCloudHSM';
 
+/** How far the event history reaches. Source: AWS CloudTrail API Reference, LookupEvents. */
+export const trailDays = 90;
+
 /** The cluster ID is the last segment of the log group name. */
 export function clusterId({ logGroup }: Pick<Cluster, 'logGroup'>): string {
   return logGroup.slice(logGroup.lastIndexOf('/') + 1);

@@ -5,6 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
 import { readCliOutput } from '../../log/listings/cliOutput';
 import { dayInName, type NamedListing } from '../../log/listings/listing';
+import { readTrailListing } from '../../log/listings/trailListing';
 import type { MetricName } from '../../log/reference/metrics';
 import { AuditLog } from '../../log/table/auditLog';
 import { HumanError } from '../humanError';
@@ -61,8 +62,8 @@ export function readStreams(): readonly SampleStream[] {
 }
 
 export function readListings(): readonly NamedListing[] {
-  return [keyListFile, userListFile].map((file) => ({
-    ...readCliOutput(unpacked(file)),
+  return [keyListFile, userListFile, trailFile].map((file) => ({
+    ...(readTrailListing(unpacked(file)) ?? readCliOutput(unpacked(file))),
     sha256: createHash('sha256').update(readFileSync(file)).digest('hex'),
     file: path.basename(file),
     time: dayInName(file),

@@ -32,6 +32,7 @@ export function listingNotes(
     kind === 'users' ? users.length > 0 : keys.length + pages.length > 0,
   );
   const others = added
+    .filter(({ calls, keyStoreCalls }) => calls === undefined || keyStoreCalls !== undefined)
     .filter(
       ({ file, keyStoreCalls }) => !(keyStoreCalls ? own : all).some((one) => one.file === file),
     )

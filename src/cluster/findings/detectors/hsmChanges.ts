@@ -1,9 +1,12 @@
 /** Finds what happens to the HSMs themselves. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
+import type { ClusterCall } from '../../names/clusterCalls';
 import type { Hsm, Turn } from '../../record/tables/hsms';
 import { tellClause } from '../activityWords';
 import type { AuditContext } from '../auditContext';
+import { formatCaller } from '../calls/callWords';
+import { unmarkedEnd } from '../calls/unmarkedEnd';
 import type { Detector, Facts } from '../detector';
 import { formatLength, formatName, formatTimes } from '../names';
 import { byTime, day, lengthOf } from '../series';
@@ -135,6 +138,7 @@ interface Shortage extends Facts<TurnRow> {
   readonly isOpen: boolean;
   /** The most HSMs that the cluster had at once before. */
   readonly most: number;
+  readonly deletion: ClusterCall | undefined;
 }
 
 /** The times with no HSM, with one for longer than a replacement takes, or with fewer than usual for a day. */
@@ -166,6 +170,7 @@ export const fewHsms: Detector<Shortage> = {
       if (most === 1 && facts.lacksOtherHsms(turn.time - 1)) continue;
       yield {
         ...{ rule: 'few-hsms', joins: 'hsm', habit: '', hsm: hsm.name, left, most, size },
+        deletion: facts.record.names.calls?.on(hsm, 'DeleteHsm'),
         rows: [
           {
             ...rowOf(turn, hsm, until),
@@ -186,13 +191,17 @@ export const fewHsms: Detector<Shortage> = {
       if (left === 0) longest = Math.max(longest, size);
     }
   },
-  tell({ hsm, left, size, isOpen }) {
+  tell({ hsm, left, size, isOpen, deletion }) {
     const amount =
       [l10n.t('no HSM'), l10n.t('only one HSM')][left] ?? l10n.t('only {0} HSMs', left);
     const headline = isOpen
       ? l10n.t('The cluster has {0} left', amount)
       : l10n.t('The cluster had {0} for {1}', amount, formatLength(size));
-    return { headline, sentence: l10n.t('{0}, after {1} ended.', headline, formatName(hsm)) };
+    const sentence =
+      deletion === undefined
+        ? l10n.t('{0}, after {1} ended.', headline, formatName(hsm))
+        : l10n.t('{0}, after {1} deleted {2}.', headline, formatCaller(deletion), formatName(hsm));
+    return { headline, sentence };
   },
   why: ({ most, left }) =>
     [
@@ -213,7 +222,9 @@ function changesOf({
   );
   return facts.record.hsms
     .flatMap((hsm) => {
-      const turn = hsm.turns.findLast(({ what, time }) => what === 'end' && time === hsm.ended);
+      const turn =
+        hsm.turns.findLast(({ what, time }) => what === 'end' && time === hsm.ended) ??
+        unmarkedEnd(facts, hsm);
       const joined = { hsm, time: cut.has(hsm.name) ? -1 : hsm.first };
       return turn === undefined ? [joined] : [joined, { hsm, time: turn.time, turn }];
     })

@@ -119,7 +119,8 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
   const { record, end, isPart } = facts;
   const found: Silence[] = [];
   const spells = yield* spellsOf(facts, thresholds.silenceLength);
-  for (const { name: hsm, ended, restarts } of record.hsms) {
+  for (const member of record.hsms) {
+    const { name: hsm, ended, restarts } = member;
     const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const [time, last] = [before.time, after?.time ?? end];
@@ -143,7 +144,11 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
       if (latest !== undefined) test(latest, first);
       if (latest === undefined || last.time > latest.time) latest = last;
     }
-    if (latest !== undefined && !(ended !== undefined && ended < facts.to)) test(latest, undefined);
+    const gone = facts.endOf(member);
+    if (latest !== undefined && gone >= facts.to) test(latest, undefined);
+    // CloudTrail explains its silence only from the deletion on.
+    else if (latest !== undefined && ended === undefined && !isPart)
+      test(latest, { ...latest, time: Math.min(gone, end) });
     for (const own of context.occasionsOf(rows)) {
       const measured = own.reduce((sum, row) => sum + row.logins, 0);
       found.push({

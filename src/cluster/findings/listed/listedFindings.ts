@@ -1,4 +1,5 @@
 /** Holds listings against the log. Without them, their rules are no part of the verdict. */
+import { observedCalls } from '../calls/callFindings';
 import type { Observed } from '../observations';
 import type { RecordFacts } from '../recordFacts';
 import { observedKeys } from './listedKeys';
@@ -11,5 +12,6 @@ export function observedInListings(facts: RecordFacts): readonly Observed[] {
   return [
     ...(printed.length === 0 ? [] : [observedKeys(facts, printed), observedUsers(facts, printed)]),
     ...(keyStore === undefined ? [] : [observedKeyStore(facts, keyStore)]),
+    ...observedCalls(facts),
   ];
 }

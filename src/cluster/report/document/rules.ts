@@ -28,12 +28,6 @@ function lackingInput({ id }: Rule): string {
       return l10n.t('No checkpoint was given.');
     case 'kms-material-left':
       return l10n.t('No CloudTrail events of a key store were read.');
-    case 'log-deleted':
-    case 'retention-changed':
-    case 'stream-created-late':
-    case 'short-retention':
-    case 'no-deletion-protection':
-      return l10n.t('The log group’s settings were not read.');
     default:
       return l10n.t('No listing of keys or users was given.');
   }

@@ -10,6 +10,7 @@ import { day } from '../../findings/series';
 import { hsmsOf } from '../periodFacts';
 import type { Block, Inline, Section } from './document';
 import type { DocumentFacts } from './documentFacts';
+import { hsmCallBlocks } from './hsmCalls';
 import { column, evidenceColumn, heading, muted, note, tableOf } from './wording';
 
 /** More than the objects of most archives, because each has a checksum. */
@@ -43,6 +44,7 @@ export function sourcesAppendix(known: DocumentFacts): Section {
       ...fileBlocks(known),
       ...listingBlocks(known),
       ...hsmBlocks(known),
+      ...hsmCallBlocks(known),
       ...gapBlocks(known),
       ...checkpointBlocks(known),
       heading(l10n.t('Glossary')),
@@ -111,6 +113,7 @@ function listingBlocks({ facts: { record }, calendar }: DocumentFacts): readonly
 
 function hsmBlocks({ facts, state, calendar, eventCounts }: DocumentFacts): readonly Block[] {
   const names = new Set(hsmsOf(facts).map(({ name }) => name));
+  const members = new Set(facts.membersAt(facts.end).map(({ name }) => name));
   const columns = [
     column(l10n.t('HSM')),
     column(l10n.t('First event'), 'short'),
@@ -129,7 +132,7 @@ function hsmBlocks({ facts, state, calendar, eventCounts }: DocumentFacts): read
         name,
         moment(first),
         moment(last),
-        ended === null ? l10n.t('In the cluster') : l10n.t('Ended'),
+        ended === null && members.has(name) ? l10n.t('In the cluster') : l10n.t('Ended'),
         formatInteger(restarts),
         formatInteger(eventCounts.get(name) ?? 0),
       ],

@@ -1,9 +1,10 @@
 import * as vscode from 'vscode';
+import { callRules } from '../../../cluster/findings/calls/callRules';
 import { type Finding, formatLevel } from '../../../cluster/findings/finding';
 import type { Incident } from '../../../cluster/findings/incidents';
-import type { Where } from '../../../cluster/findings/rule';
+import { isRule, type Where } from '../../../cluster/findings/rule';
 import type { Verdict } from '../../../cluster/findings/verdict';
-import { logOf, rowOf } from '../../../cluster/record/recordLog';
+import { logOf, placeOf, rowOf } from '../../../cluster/record/recordLog';
 import { firstLine } from '../../../cluster/subjects/subjectPlaces';
 import type { ViewedLog } from '../decoded/decodedViews';
 import { rangeOf } from '../eventRange';
@@ -99,7 +100,9 @@ export function* verdictProblems(
   const listed: (readonly [Finding, number, RankedIncident | undefined])[] = [];
   for (const [own, ranked] of groups) {
     for (const finding of own) {
-      const { event } = finding;
+      // An incident in CloudTrail has no event here, so it goes at the top of the first log.
+      const isCall = ranked !== undefined && isRule(finding.rule, ...callRules);
+      const event = isCall ? placeOf(0, 0) : finding.event;
       const isHere = event !== undefined && group[logOf(event)]?.uri === uri;
       if (isHere && !off.has(finding.rule.id)) listed.push([finding, rowOf(event), ranked]);
       yield;

@@ -1,0 +1,25 @@
+import * as l10n from '@vscode/l10n';
+import { callRules } from '../../cluster/findings/calls/callRules';
+import type { Observed } from '../../cluster/findings/observations';
+import type { RuleId } from '../../cluster/findings/rule';
+import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+
+const groupRules: readonly RuleId[] = [
+  'log-deleted',
+  'retention-changed',
+  'stream-created-late',
+  'short-retention',
+  'no-deletion-protection',
+];
+
+/** The rules that only AWS can decide, where it was not asked. They share a reason, and so a line. */
+export function unaskedRules({ names }: ClusterRecord): Observed {
+  const rules = names.calls === undefined ? [...callRules, ...groupRules] : groupRules;
+  const reason =
+    names.calls === undefined
+      ? l10n.t(
+          'CloudTrail and the log group’s settings were not read. Audit the log group itself, or add saved CloudTrail events.',
+        )
+      : l10n.t('The log group’s settings and history were not read. Audit the log group itself.');
+  return { rules, observations: [], notTested: rules.map((rule) => ({ rule, reason })) };
+}
