@@ -6,7 +6,7 @@ import { appendFileSync, mkdirSync, renameSync, truncateSync, writeFileSync } fr
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { nodeDisk } from '../../../src/answers/input/disk';
-import { keyListFile, userListFile } from '../../../src/sources/sample/sampleFiles';
+import { keyListFile, trailFile, userListFile } from '../../../src/sources/sample/sampleFiles';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
 import { runCommand, runOnDisk } from './fakeIo';
@@ -174,7 +174,7 @@ describe('an answer on files', () => {
           write(`both/${hsm.name}.log`, joined(hsm.events.filter((event) => early.has(event))));
         write(`both/${name}`, joined(all.slice(100)));
         const both = path.join(scratch.path, 'both');
-        const { output } = await runOnDisk(['audit', both, keyListFile, userListFile]);
+        const { output } = await runOnDisk(['audit', both, keyListFile, userListFile, trailFile]);
         assert.equal(output, (await runOnDisk(['audit', '--sample'])).output);
       });
     }

@@ -93,9 +93,9 @@ describe('the explorer of a cluster', () => {
     const { findings, page } = explorer;
     await page.getByRole('button', { name: 'Clear the Search' }).click();
     await explorer.search.press('Enter');
-    await page.getByRole('button', { name: 'and 9 more' }).click();
+    await page.getByRole('button', { name: 'and 10 more' }).click();
     await page
-      .getByRole('tab', { name: 'Findings, 10 incidents to review', selected: true })
+      .getByRole('tab', { name: 'Findings, 11 incidents to review', selected: true })
       .waitFor();
     const first = findings.locator('.incident').first();
     await first.getByText('Give the application the new password').waitFor();
@@ -127,12 +127,12 @@ describe('the explorer of a cluster', () => {
     await explorer.covered(/14 of \d+ events/);
     await explorer.row('Exported').waitFor();
     await keyboard.press('Escape');
-    await page.getByRole('tab', { name: 'Findings, 10 incidents', selected: true }).waitFor();
+    await page.getByRole('tab', { name: 'Findings, 11 incidents', selected: true }).waitFor();
     await stolen
       .getByRole('listitem')
       .getByRole('button', { name: 'release-signing 262155' })
       .click();
-    await page.getByRole('tab', { name: 'Findings, 1 of 10 incidents to review' }).click();
+    await page.getByRole('tab', { name: 'Findings, 2 of 11 incidents to review' }).click();
     assert.equal(await explorer.search.inputValue(), 'key:262155');
     await findings.getByText('The search hides open incidents: 3 high, 6 medium.').waitFor();
     await findings.getByRole('button', { name: 'Clear the search' }).click();

@@ -9,7 +9,7 @@ export const callRules: readonly RuleId[] = [
   'backup-shared',
   'backup-copied',
   'backup-deleted',
-  'backup-retention-shortened',
+  'backup-expires-sooner',
   'cluster-cloned',
   'last-hsm-deleted',
   'hsm-changed',
@@ -58,13 +58,13 @@ export function ruledCalls(facts: RecordFacts, calls: ClusterCalls): readonly Ru
       case 'DeleteBackup':
         return { rule: 'backup-deleted' };
       case 'ModifyBackupAttributes':
-        return { rule: 'backup-retention-shortened' };
+        return { rule: 'backup-expires-sooner' };
       case 'CreateCluster':
         return call.isCreation ? undefined : { rule: 'cluster-cloned' };
       case 'ModifyCluster':
         if (days === undefined || days >= (before ?? Infinity)) return undefined;
         return {
-          rule: 'backup-retention-shortened',
+          rule: 'backup-expires-sooner',
           level: before === undefined && days >= defaultRetentionDays ? 'low' : undefined,
           why:
             before === undefined

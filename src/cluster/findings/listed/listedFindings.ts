@@ -11,7 +11,7 @@ export function observedInListings(facts: RecordFacts): readonly Observed[] {
   const printed = listings.filter((one) => one !== keyStore?.listing);
   return [
     ...(printed.length === 0 ? [] : [observedKeys(facts, printed), observedUsers(facts, printed)]),
-    ...(keyStore === undefined ? [] : [observedKeyStore(facts, keyStore)]),
     ...observedCalls(facts),
+    ...(keyStore === undefined ? [] : [observedKeyStore(facts, keyStore)]),
   ];
 }

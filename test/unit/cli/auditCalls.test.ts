@@ -1,0 +1,359 @@
+import assert from 'node:assert/strict';
+import { type Endpoint, startEndpoint } from '../../endpoint/server';
+import type { SimulatedCluster } from '../../fixtures/cluster/simulatedCluster';
+import { hostileTexts } from '../../fixtures/hostileTexts';
+import { schemaFaults } from '../../fixtures/reportSchema';
+import { alertFaults, type Sarif } from '../../fixtures/sarif';
+import { aDay, daily, play, times, visit } from '../cluster/findings/scenarios';
+import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
+import { runCommand, runOnDisk } from './fakeIo';
+
+const own = 'cluster-callstestab2';
+const other = 'cluster-otherstore22';
+const [first, second, third] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'];
+const callRules = /^(backup-|cluster-cloned|last-hsm|hsm-changed|call-refused)/;
+const untied = ' The call cannot be tied to a cluster, so it may be about another one.';
+const arnOf = (backup: string): string =>
+  `arn:aws:cloudhsm:eu-west-3:111122223333:backup/${backup}`;
+const ram = { eventSource: 'ram.amazonaws.com' };
+
+const working = (days: number) => (cluster: SimulatedCluster) =>
+  daily(cluster, days, () => visit(cluster, 'payments_app'));
+const steady = play(working(20));
+const start = Number(steady.hsms[0]!.events[0]!.usecs / 1000n);
+const dayOf = ({ now }: SimulatedCluster): number => (Number(now / 1000n) - start) / (aDay * 1000);
+
+/** @param day counted from the first event of the logs */
+function call(day: number, eventName: string, request: unknown, response?: object, more?: object) {
+  const eventTime = new Date(start + day * aDay * 1000).toISOString();
+  return {
+    eventVersion: '1.11',
+    userIdentity: { userName: 'mallory' } as object,
+    eventSource: 'cloudhsm.amazonaws.com',
+    sourceIPAddress: '192.0.2.1',
+    ...{ eventTime, eventName, requestParameters: request, responseElements: response ?? null },
+    eventID: `${eventName} ${eventTime} ${JSON.stringify(request)}`,
+    ...more,
+  };
+}
+
+function copy(day: number, region: string, more?: object, sourceCluster = own) {
+  const request = { backupId: `backup-${Math.floor(day)}`, destinationRegion: region };
+  return call(day, 'CopyBackupToRegion', request, { destinationBackup: { sourceCluster } }, more);
+}
+
+/** A role whose session has a new name every time. */
+const job = (day: number) => ({
+  userIdentity: { arn: `arn:aws:sts::111122223333:assumed-role/Recovery/run-${day}` },
+});
+const deletion = (day: number, hsmId: string) =>
+  call(day, 'DeleteHsm', { clusterId: own, eniIp: '10.0.0.1' }, { hsmId });
+const deletedBackup = (day: number, backupId: string, clusterId = own, more?: object) =>
+  call(day, 'DeleteBackup', { backupId }, { backup: { clusterId } }, more);
+const retention = (day: number, value: string, clusterId = own) =>
+  call(day, 'ModifyCluster', { clusterId, backupRetentionPolicy: { type: 'DAYS', value } });
+const looks = [0, 30].map((day) => call(day, 'DescribeClusters', null));
+
+function audit(
+  trail: readonly object[] | string | undefined,
+  words: readonly string[] = [],
+  { hsms }: Pick<SimulatedCluster, 'hsms'> = steady,
+  folder = `${own}/`,
+) {
+  const files: Record<string, string> = Object.fromEntries(
+    hsms.map(({ name, events }) => [
+      `${folder}${name}.log`,
+      events.map(({ text }) => `${text.trimEnd()}\n\n`).join(''),
+    ]),
+  );
+  if (trail !== undefined)
+    files['trail.json'] = typeof trail === 'string' ? trail : JSON.stringify({ Records: trail });
+  return runCommand(['audit', ...Object.keys(files), ...words], files);
+}
+
+function read(output: string) {
+  assert.deepEqual(schemaFaults('audit', output), []);
+  type Row = Record<'rule' | 'level' | 'sentence' | 'reason' | 'who' | 'what', string>;
+  const report = JSON.parse(output) as Record<'findings' | 'notTested' | 'routine', Row[]>;
+  const told = (rules: RegExp): readonly string[] =>
+    report.findings
+      .filter(({ rule }) => rules.test(rule))
+      .map(({ level, sentence }) => `${level}: ${sentence}`)
+      .sort();
+  return {
+    told,
+    findings: told(callRules),
+    serious: told(callRules).filter((line) => !line.startsWith('low')),
+    routine: report.routine.map(({ who, what }) => `${who} ${what}`),
+    untested: report.notTested.filter(({ rule }) => callRules.test(rule)),
+  };
+}
+
+async function judged(calls: readonly object[], ...rest: [SimulatedCluster?, string?]) {
+  return read((await audit([...looks, ...calls], ['--format', 'json'], ...rest)).output);
+}
+
+describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
+  it('show a share by a resource policy, and a clone', async () => {
+    const Statement = { Effect: 'Allow', Principal: { AWS: ['444455556666'] } };
+    const { findings, untested } = await judged([
+      copy(3, 'eu-west-1'),
+      call(5, 'PutResourcePolicy', {
+        resourceArn: arnOf('backup-3'),
+        policy: JSON.stringify({ Statement }),
+      }),
+      call(6, 'CreateCluster', { sourceBackupId: 'backup-3' }, { cluster: { clusterId: other } }),
+    ]);
+    assert.deepEqual(findings, [
+      'high: mallory copied backup-3 to eu-west-1 (CopyBackupToRegion from 192.0.2.1).',
+      `high: mallory created ${other} from backup-3 (CreateCluster from 192.0.2.1).`,
+      'high: mallory shared backup-3 with 444455556666 (PutResourcePolicy from 192.0.2.1).',
+    ]);
+    assert.deepEqual(untested, []);
+  });
+
+  it('show a share through RAM, and a principal that is added to it later', async () => {
+    const resourceShareArn = 'arn:aws:ram:eu-west-3:111122223333:resource-share/1';
+    const subnet = 'arn:aws:ec2:eu-west-3:111122223333:subnet/subnet-1';
+    const resourceArns = [...times(20, () => subnet), arnOf('backup-x')];
+    const { findings } = await judged([
+      call(2, 'CreateResourceShare', { resourceArns: [subnet], principals: ['1'] }, {}, ram),
+      call(
+        3,
+        'CreateResourceShare',
+        { principals: ['2'] },
+        { resourceShare: { resourceShareArn } },
+        ram,
+      ),
+      call(4, 'AssociateResourceShare', { resourceShareArn, resourceArns }, {}, ram),
+      call(9, 'AssociateResourceShare', { resourceShareArn, principals: ['3'] }, {}, ram),
+    ]);
+    assert.deepEqual(
+      findings,
+      ['2', '3'].map(
+        (to) =>
+          `high: mallory shared backup-x with ${to} (AssociateResourceShare from 192.0.2.1).${untied}`,
+      ),
+    );
+  });
+
+  it('count daily copies and expiry as routine, but not a copy to another region', async () => {
+    const { findings, routine } = await judged([
+      ...times(20, (day) => copy(day + 1, 'eu-west-1', job(day))),
+      deletedBackup(8, 'backup-1', own, { eventType: 'AwsServiceEvent' }),
+      copy(12.5, 'ap-south-1', job(99)),
+      copy(14.5, 'eu-west-1'),
+    ]);
+    assert.deepEqual(findings, [
+      'high: "Recovery/run-99" copied backup-12 to ap-south-1 (CopyBackupToRegion from 192.0.2.1).',
+      'low: mallory copied backup-14 to eu-west-1 (CopyBackupToRegion from 192.0.2.1).',
+    ]);
+    assert.ok(routine.includes('Recovery copies backups to eu-west-1'), routine.join());
+  });
+
+  it('tell once of daily copies that begin later', async () => {
+    for (const days of [3, 12]) {
+      const { serious } = await judged(times(days, (day) => copy(day + 8, 'eu-west-1')));
+      assert.match(serious.join('\n'), /^high: mallory copied backup-8 to eu-west-1 [^\n]*$/);
+    }
+  });
+
+  it('tell of many deletions at once, even by a job that deletes one a day', async () => {
+    const { findings } = await judged([
+      ...times(20, (day) => deletedBackup(day + 1, `backup-${day}`)),
+      ...times(9, (at) => deletedBackup(15.5 + at / 1e4, `backup-x${at}`)),
+    ]);
+    assert.deepEqual(findings, [
+      'medium: mallory deleted 9 backups (DeleteBackup from 192.0.2.1).',
+    ]);
+  });
+
+  it('show a shorter retention, and not a longer one', async () => {
+    const { findings } = await judged([
+      ...[retention(1, '120'), retention(2, '200'), retention(3, '200'), retention(4, '150')],
+      ...[true, false].map((neverExpires) =>
+        call(5, 'ModifyBackupAttributes', { backupId: 'backup-x', neverExpires }),
+      ),
+    ]);
+    assert.deepEqual(findings, [
+      'low: mallory set the retention of backups to 120 days (ModifyCluster from 192.0.2.1).',
+      `medium: mallory allowed backup-x to expire (ModifyBackupAttributes from 192.0.2.1).${untied}`,
+      'medium: mallory set the retention of backups to 150 days (ModifyCluster from 192.0.2.1).',
+    ]);
+    assert.equal((await judged([retention(1, '7')])).serious.length, 1);
+  });
+
+  it('show a refused call that has no parameters', async () => {
+    const errorMessage = `User: x is not authorized to perform: y on resource: ${arnOf('backup-x')}`;
+    const denied = { errorCode: 'AccessDenied', errorMessage };
+    assert.deepEqual((await judged([call(3, 'DeleteBackup', null, undefined, denied)])).findings, [
+      `medium: mallory tried to delete backup-x (DeleteBackup from 192.0.2.1: AccessDenied).${untied}`,
+    ]);
+  });
+
+  it('leave out other clusters and other services, even if only the HSMs name the cluster', async () => {
+    const calls = [
+      call(0, 'CreateHsm', { clusterId: own }, { hsm: { hsmId: first } }),
+      copy(3, 'ap-south-1', {}, other),
+      call(4, 'PutResourcePolicy', { resourceArn: arnOf('backup-3') }),
+      call(4, 'CreateCluster', { sourceBackupId: 'backup-3' }, { cluster: { clusterId: own } }),
+      call(4, 'CreateCluster', { hsmType: 'hsm2m.medium' }, { cluster: { clusterId: other } }),
+      call(5, 'PutResourcePolicy', { policyName: 'x' }, {}, { eventSource: 'logs.amazonaws.com' }),
+      ...[deletedBackup(6, 'backup-x', other), retention(7, '7', other)],
+    ];
+    for (const folder of [`${own}/`, ''])
+      assert.deepEqual((await judged(calls, steady, folder)).findings, [
+        `low: mallory added ${first} (CreateHsm from 192.0.2.1).`,
+      ]);
+  });
+
+  it('show which HSM was the last', async () => {
+    const { serious } = await judged([first, second, third].map((id) => deletion(25, id)));
+    assert.deepEqual(serious, [
+      `high: mallory deleted the last HSM, ${third} (DeleteHsm from 192.0.2.1).`,
+    ]);
+    const replaced = call(24, 'CreateHsm', { clusterId: own }, { hsm: { hsmId: 'hsm-new' } });
+    const calls = [replaced, ...[first, second, third].map((id) => deletion(25, id))];
+    assert.deepEqual((await judged(calls)).serious, []);
+  });
+
+  it('explain HSMs that end without a marker, and the report names the caller', async () => {
+    let day = 0;
+    const cluster = play((one) => {
+      working(10)(one);
+      day = dayOf(one);
+      for (const hsm of one.hsms.slice(1)) {
+        one.fail(hsm);
+        hsm.events.pop();
+      }
+      working(10)(one);
+    });
+    const ofHsms = /^(hsm-silent|few-hsms)/;
+    assert.match((await judged([], cluster)).told(ofHsms).join(), /has been silent/);
+    const calls = [deletion(day, second), deletion(day + 0.001, third)];
+    assert.deepEqual((await judged(calls, cluster)).told(ofHsms), [
+      `medium: The cluster has only one HSM left, after mallory from 192.0.2.1 deleted ${third}.`,
+    ]);
+    const late = await judged([deletion(day + 6, second), deletion(day + 6, third)], cluster);
+    assert.match(late.told(ofHsms).join(), /hsm-bbbbbbbbbbb was silent for 7 days/);
+    const { output } = await audit(calls, ['--format', 'md'], cluster);
+    assert.match(output, /\| hsm-bbbbbbbbbbb \| Not in the events[^|]*\| mallory from 192/);
+    assert.match(output, /\| hsm-bbbbbbbbbbb \|.*\| Ended \|/);
+  });
+
+  it('are not tested without them, in one line that fails no gate', async () => {
+    const { code, output } = await audit(undefined, ['--fail-on', 'high']);
+    const lines = output.split('\n').filter((line) => /backup-shared|log-deleted/.test(line));
+    assert.equal(code, 0);
+    assert.match(lines.join('\n'), /^ {2}backup-shared, .*log-deleted.*were not read[^\n]*$/);
+  });
+
+  it('are not tested where the file ends early, begins late or is cut off', async () => {
+    const whole = JSON.stringify({ Records: [...looks, copy(3, 'eu-west-1'), looks[0]] });
+    const files = [
+      [[looks[0]!], /no call of CloudHSM after 2026-03-02/],
+      [[copy(9, 'eu-west-1'), looks[1]!], /from 2026-03-02 to 2026-03-11/],
+      [whole.slice(0, -50), /could not be read in full/],
+    ] as const;
+    for (const [trail, reason] of files) {
+      const { untested } = read((await audit(trail, ['--format', 'json'])).output);
+      assert.equal(untested.length, 8);
+      assert.match(untested[0]!.reason, reason);
+    }
+  });
+
+  it('fail a gate only in the period in which they happened', async () => {
+    const calls = [...looks, copy(3, 'eu-west-1')];
+    const gate = ['--format', 'sarif', '--fail-on', 'high'];
+    const { code, output } = await audit(calls, gate);
+    assert.deepEqual([code, alertFaults(JSON.parse(output) as Sarif)], [1, []]);
+    assert.equal((await audit(calls, [...gate, '--since', '2026-03-10'])).code, 0);
+  });
+
+  it('keep hostile text inert', async () => {
+    const calls = hostileTexts.map(({ text }, at) =>
+      copy(at / 2, text, { userIdentity: { userName: text }, sourceIPAddress: text }),
+    );
+    const refusals = calls.map((one) => ({ ...one, eventID: undefined, errorCode: 'x\u001b[2J' }));
+    for (const format of ['text', 'md', 'html']) {
+      const { output } = await audit([...calls, ...refusals], ['--format', format]);
+      assert.match(output, /evil\d\d/);
+      // oxlint-disable-next-line no-control-regex -- they must not be there
+      assert.doesNotMatch(output, /[\u0000\u001b\u202e\u2028\r]|x{300}/);
+      if (format === 'html') assert.doesNotMatch(output, /<b><b>|<script|<img/);
+    }
+  });
+
+  it('give the sample’s build agent its finding', async () => {
+    const { output } = await runOnDisk(['audit', '--sample']);
+    assert.match(output, /^medium: build-agent tried to copy backup-\w+ to ap-southeast-1/m);
+  });
+});
+
+describe('CloudHSM’s own calls for a log group @slow', () => {
+  let awsFiles: AwsFiles;
+  let endpoint: Endpoint;
+  const logGroup = `/aws/cloudhsm/${own}`;
+  const today = (Date.now() - start) / (aDay * 1000);
+
+  before(async () => {
+    awsFiles = await makeAwsFiles();
+    awsFiles.setEnvironment({
+      AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE',
+      AWS_SECRET_ACCESS_KEY: 'secret',
+      AWS_EC2_METADATA_DISABLED: 'true',
+    });
+  });
+  after(() => awsFiles.remove());
+  beforeEach(async () => {
+    endpoint = await startEndpoint();
+    for (const { name, events } of steady.hsms) {
+      const stored = events.map(({ usecs, text }) => ({
+        timestamp: Number(usecs / 1000n),
+        message: text,
+      }));
+      endpoint.store.seed(logGroup, name, stored);
+    }
+  });
+  afterEach(() => endpoint.stop());
+
+  const asked = async (...words: readonly string[]) => {
+    const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
+    const around = { identify: () => undefined };
+    return runCommand(['audit', logGroup, ...connection, ...words], {}, around);
+  };
+
+  it('are found behind a monitor’s calls, and not tested before CloudTrail’s 90 days', async () => {
+    const share = { resourceArns: [arnOf('backup-x')], principals: ['444455556666'] };
+    endpoint.surroundings.trail.push(
+      ...times(520, (at) => call(today - 1 - at / 1e3, 'DescribeClusters', null)),
+      ...[deletedBackup(today - 5, 'backup-x'), deletedBackup(today - 0.5, 'backup-y')],
+      deletedBackup(today - 4, 'backup-z', other),
+      call(today - 6, 'CreateResourceShare', share, {}, ram),
+    );
+    const { findings, untested } = read((await asked('--format', 'json')).output);
+    assert.deepEqual(findings, [
+      'high: mallory shared backup-x with 444455556666 (CreateResourceShare from 192.0.2.1).',
+      'medium: mallory deleted backup-x (DeleteBackup from 192.0.2.1).',
+      'medium: mallory deleted backup-y (DeleteBackup from 192.0.2.1).',
+    ]);
+    assert.match(untested[0]!.reason, /only the last 90 days/);
+  });
+
+  it('keep one incident for a daily share whose oldest call expires', async () => {
+    const { trail } = endpoint.surroundings;
+    const shared = (day: number) =>
+      call(today - 89.5 + day, 'PutResourcePolicy', { resourceArn: arnOf(`backup-${day}`) });
+    trail.push(...times(12, shared));
+    const idOf = async () => /Incident: +(backup-shared-\w+)/.exec((await asked()).output)?.[1];
+    const id = await idOf();
+    trail.shift();
+    assert.deepEqual([typeof id, await idOf()], ['string', id]);
+  });
+
+  it('are not tested without the permission', async () => {
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    const { untested } = read((await asked('--format', 'json')).output);
+    assert.equal(untested.filter(({ reason }) => /cloudtrail:LookupEvents/.test(reason)).length, 8);
+  });
+});
