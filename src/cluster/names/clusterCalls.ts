@@ -1,7 +1,7 @@
 import type { CallListing, NamedListing } from '../../log/listings/listing';
 import type { ClusterChange } from '../../log/trail/clusterChange';
 import type { TrailEvent } from '../../log/trail/trailEvent';
-import { distinct, groupedBy } from '../findings/series';
+import { distinct, groupedBy, hour } from '../findings/series';
 import type { Hsm } from '../record/tables/hsms';
 
 /** A call that is about a cluster, or may be. */
@@ -58,7 +58,9 @@ export class ClusterCalls {
         ? parts.flatMap((part) => (part.time <= call.time ? part.backups : []))
         : call.backups;
       const recipients =
-        call.recipients.length > 0 ? call.recipients : parts.flatMap((part) => part.recipients);
+        call.recipients.length > 0
+          ? call.recipients
+          : parts.flatMap((part) => (part.time < call.time + hour ? part.recipients : []));
       const backups = distinct(named).filter((backup) => mayBeOwn(owners.get(backup)));
       const isCreation = name === 'CreateCluster' && own !== undefined && cluster === own;
       const isOnBackups = named.length > 0 || /ResourceShare$/.test(name);

@@ -12,6 +12,7 @@ import {
   type KeyFacts,
   type ListedUser,
   type NamedListing,
+  namesKeys,
 } from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import { addTo, groupedBy } from '../findings/series';
@@ -21,6 +22,7 @@ import type { UserLife } from '../record/tables/users';
 import { ClusterCalls } from './clusterCalls';
 import { type ComparedListing, compareListings } from './comparedListings';
 import { KeyStore } from './keyStore';
+import { hasKmsUser } from './keyStorePairs';
 import { type ComparedKey, creatorOf, firstSeen } from './listedLives';
 import { type ListingNote, listingNotes } from './listingNotes';
 
@@ -72,7 +74,9 @@ export class ClusterNames {
     );
     const hasCalls = listings.some(({ calls }) => calls !== undefined);
     this.calls = hasCalls ? new ClusterCalls(record.hsms, listings) : undefined;
-    this.keyStore = trails.length === 0 ? undefined : new KeyStore(record, trails);
+    // Events that were saved for CloudHSM's calls need no word on a key store that is not there.
+    const isAside = hasCalls && !trails.some(namesKeys) && !hasKmsUser(record);
+    this.keyStore = trails.length === 0 || isAside ? undefined : new KeyStore(record, trails);
     const isGiven = trails.some(({ lookUp }) => lookUp === undefined);
     this.listings = this.keyStore && isGiven ? [...printed, this.keyStore.listing] : printed;
     for (const listing of printed.toSorted((one, other) => one.time.at - other.time.at)) {

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
+import { readListing } from '../../../src/log/listings/readListing';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import type { SimulatedCluster } from '../../fixtures/cluster/simulatedCluster';
 import { hostileTexts } from '../../fixtures/hostileTexts';
 import { schemaFaults } from '../../fixtures/reportSchema';
 import { alertFaults, type Sarif } from '../../fixtures/sarif';
-import { aDay, daily, play, times, visit } from '../cluster/findings/scenarios';
+import { aDay, daily, judgeListed, play, times, visit } from '../cluster/findings/scenarios';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
 import { runCommand, runOnDisk } from './fakeIo';
 
@@ -32,7 +33,7 @@ function call(day: number, eventName: string, request: unknown, response?: objec
     eventSource: 'cloudhsm.amazonaws.com',
     sourceIPAddress: '192.0.2.1',
     ...{ eventTime, eventName, requestParameters: request, responseElements: response ?? null },
-    eventID: `${eventName} ${eventTime} ${JSON.stringify(request)}`,
+    eventID: `${eventName} ${eventTime} ${JSON.stringify([request, response])}`,
     ...more,
   };
 }
@@ -68,7 +69,10 @@ function audit(
   );
   if (trail !== undefined)
     files['trail.json'] = typeof trail === 'string' ? trail : JSON.stringify({ Records: trail });
-  return runCommand(['audit', ...Object.keys(files), ...words], files);
+  return runCommand(['audit', ...Object.keys(files), ...words], files, {
+    identify: (id) => ({ id, isPipe: false }),
+    readListing: (file) => (file === 'trail.json' ? readListing(files[file]!) : undefined),
+  });
 }
 
 function read(output: string) {
@@ -260,6 +264,14 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       assert.equal(untested.length, 8);
       assert.match(untested[0]!.reason, reason);
     }
+  });
+
+  it('say nothing of AWS KMS if the look-up for RAM found nothing', () => {
+    const files = {
+      'calls.json': JSON.stringify({ Records: looks }),
+      'ram.json': '{"Events": []}',
+    };
+    assert.deepEqual(judgeListed(steady, files).facts.record.names.notes, []);
   });
 
   it('fail a gate only in the period in which they happened', async () => {

@@ -262,7 +262,7 @@ describe('an answer on files', () => {
       const archive = path.join(scratch.path, 's3');
       const totals = async (...operands: string[]) =>
         /^Findings: .*/m.exec((await runOnDisk(['audit', ...operands])).output)![0];
-      assert.equal(await totals(archive, userListFile), await totals('--sample'));
+      assert.equal(await totals(archive, userListFile, trailFile), await totals('--sample'));
       assert.doesNotMatch((await runOnDisk(['check', archive])).output, /error:|missing/);
     });
 

@@ -83,8 +83,8 @@ describe('the Findings view', () => {
       ]),
     );
     assert.deepEqual(
-      shown.notTested.items.map(({ titles, reason }) => [titles, reason]),
-      notTested.map(({ rule, reason }) => [[rule.title], reason]),
+      shown.notTested.items.flatMap(({ titles, reason }) => titles.map((title) => [title, reason])),
+      notTested.map(({ rule, reason }) => [rule.title, reason]),
     );
   });
 
