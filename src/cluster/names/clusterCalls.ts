@@ -52,7 +52,7 @@ export class ClusterCalls {
     this.all = calls.flatMap((call): ClusterCall | [] => {
       const { name, event, cluster, share } = call;
       // A share may get its backups in one call and its principals in another.
-      const parts = (share !== undefined && shares.get(share)) || [];
+      const parts = share === undefined ? [] : (shares.get(share) ?? []);
       const isAddition = call.backups.length === 0 && call.recipients.length > 0;
       const named = isAddition
         ? parts.flatMap((part) => (part.time <= call.time ? part.backups : []))
@@ -63,7 +63,7 @@ export class ClusterCalls {
           : parts.flatMap((part) => (part.time < call.time + hour ? part.recipients : []));
       const backups = distinct(named).filter((backup) => mayBeOwn(owners.get(backup)));
       const isCreation = name === 'CreateCluster' && own !== undefined && cluster === own;
-      const isOnBackups = named.length > 0 || /ResourceShare$/.test(name);
+      const isOnBackups = named.length > 0 || name.endsWith('ResourceShare');
       const isOther = isOnBackups
         ? backups.length === 0
         : !mayBeOwn(cluster) || (name === 'CreateCluster' && event.parameters.length > 0);

@@ -366,6 +366,6 @@ describe('CloudHSM’s own calls for a log group @slow', () => {
   it('are not tested without the permission', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     const { untested } = read((await asked('--format', 'json')).output);
-    assert.equal(untested.filter(({ reason }) => /cloudtrail:LookupEvents/.test(reason)).length, 8);
+    assert.equal(untested.filter(({ reason }) => reason.includes('cloudtrail:LookupEvents')).length, 8);
   });
 });
