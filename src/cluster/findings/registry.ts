@@ -3,9 +3,11 @@ import { borrowedAccounts, deletedUserLogins, shortLivedUsers } from './detector
 import { changesOfControl } from './detectors/changesOfControl';
 import { exportsAfterRefusals } from './detectors/exportsAfterRefusals';
 import { fewHsms, hsmTurns } from './detectors/hsmChanges';
+import { jumpingClocks } from './detectors/jumpingClocks';
 import { gapsInLogs } from './detectors/missing';
 import { refusedLogins, slowRefusals } from './detectors/refusedLogins';
 import { silentHsms, stillSilentHsms } from './detectors/silentHsms';
+import { insertedKeys, unknownCommands } from './detectors/strangeCommands';
 import { returningAccounts } from './questions/back';
 import { differing } from './questions/differing';
 import { failing } from './questions/failing';
@@ -34,6 +36,8 @@ export const detectors: readonly Detector[] = [
   longLogins,
   failing,
   floods,
+  unknownCommands,
+  insertedKeys,
   newCommands,
   oddCommands,
   sessionKeys,
@@ -48,5 +52,6 @@ export const detectors: readonly Detector[] = [
   silentHsms,
   stillSilentHsms,
   hsmTurns,
+  jumpingClocks,
   fewHsms,
 ];

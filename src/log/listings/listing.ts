@@ -81,12 +81,14 @@ export interface Listing {
   readonly keys: readonly ListedKey[];
   readonly pages: readonly KeyPage[];
   readonly users: readonly ListedUser[];
-  /** The clusters that the prompts of a transcript name. */
+  /** The clusters that a transcript’s commands were sent to, by `--cluster-id` or the prompt. */
   readonly clusters?: readonly string[];
   /** Only for CloudTrail events. They may be of any cluster. */
   readonly keyStoreCalls?: readonly KeyStoreCall[];
   /** What could not be read, as sentences that follow the file's name and a colon. */
   readonly problems: readonly string[];
+  /** Whether some of its keys or users could not be read. */
+  readonly isCut?: true;
   /** Whether it also holds lines or failures of a client. */
   readonly isClientLog: boolean;
   /** Only for CloudTrail events of CloudHSM or AWS RAM. */
@@ -114,8 +116,8 @@ export interface NamedListing extends Listing {
   readonly time: ListingTime | undefined;
   /** The cluster that it is of, if that is known not to be the log's. */
   readonly otherCluster?: string | undefined;
-  /** For an answer of CloudTrail itself, which is no input: why it is incomplete, if it is. */
-  readonly lookUp?: { readonly unread: string | undefined } | undefined;
+  /** For an answer of CloudTrail itself, which is no input: its start in Unix µs, and why it is incomplete. */
+  readonly lookUp?: { readonly unread: string | undefined; readonly from: number } | undefined;
 }
 
 /** What is left of a file that lists nothing and is no client log. */

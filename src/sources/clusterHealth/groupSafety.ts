@@ -2,7 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { isoTime } from '../../log/time/moments';
 import { clusterCallNames, shareCallNames } from '../../log/trail/clusterChange';
 import { keyStoreCallNames } from '../../log/trail/keyStoreCall';
-import type { TrailEvent } from '../../log/trail/trailEvent';
+import { affecting, retentionCallNames, retentionPolicyOf } from '../../log/trail/retentionCall';
+import { parameterOf, type TrailEvent } from '../../log/trail/trailEvent';
 import { trailRecords } from '../../log/trail/trailRecords';
 import { HumanError } from '../humanError';
 import {
@@ -73,7 +74,12 @@ export async function readGroupSafety(
     historyFrom: Date.now() + (source.clockAhead ?? 0) - trailDays * 86_400_000,
     // The caller's own account may have a log group of the same name.
     deletions: linked ? { value: [], ...linked } : deletions,
-    retentionChanges: linked ? { value: [], ...linked } : retentionChanges,
+    retentionChanges: linked
+      ? { value: [], ...linked }
+      : {
+          ...retentionChanges,
+          value: affecting(retentionChanges.value, logGroup, settings.value?.retentionPolicy),
+        },
     keyStore: keyStore && linked ? { value: [], ...linked } : keyStore,
     clusterCalls: linked ? { value: [], ...linked } : clusterCalls,
   };
@@ -97,10 +103,10 @@ async function callsOn(
   health: Pick<HealthSource, 'trail'>,
   signal: AbortSignal | undefined,
 ): Promise<Pick<GroupSafety, 'deletions' | 'retentionChanges' | 'keyStore' | 'clusterCalls'>> {
-  const isOwn = ({ source, parameters, keyStore }: TrailEvent): boolean =>
-    keyStore?.cluster === clusterId({ logGroup }) ||
-    (source === 'logs.amazonaws.com' &&
-      parameters.some(([name, value]) => name === 'logGroupName' && value === logGroup));
+  const isOwn = (call: TrailEvent): boolean =>
+    call.keyStore?.cluster === clusterId({ logGroup }) ||
+    (call.source === 'logs.amazonaws.com' &&
+      (parameterOf(call, 'logGroupName') === logGroup || retentionPolicyOf(call) !== undefined));
   /** @returns why it stopped early */
   const collect = async (
     name: string | undefined,
@@ -146,7 +152,7 @@ async function callsOn(
   };
   return {
     deletions: await lookUp('DeleteLogStream', 'DeleteLogGroup'),
-    retentionChanges: await lookUp('PutRetentionPolicy', 'DeleteRetentionPolicy'),
+    retentionChanges: await lookUp(...retentionCallNames),
     // By their source, the cryptographic calls would fill every page.
     keyStore: hasKeyStore ? await lookUp(...keyStoreCallNames) : undefined,
     clusterCalls: await onClusters(),

@@ -74,7 +74,13 @@ export function tooLarge(head: string): Listing {
     formatBytes(maxListingBytes),
   );
   const isClientLog = !listAlone.test(head) && labelHeader(head) === undefined;
-  return { ...noListing, problems: [problem], isClientLog, looksLikeClientLog: isClientLog };
+  return {
+    ...noListing,
+    problems: [problem],
+    isCut: true,
+    isClientLog,
+    looksLikeClientLog: isClientLog,
+  };
 }
 
 /** Decodes UTF-8, UTF-16, UTF-16 that PowerShell appended to UTF-8, and the Windows-1252 of spreadsheets. */

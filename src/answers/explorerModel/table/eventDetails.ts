@@ -158,6 +158,9 @@ function actorWords(
       service: undefined,
       'no-login': undefined, // usually the HSM's own command
       gap: l10n.t('The user is unknown: a login may be among the missing events.'),
+      layout: l10n.t(
+        'The user is unknown: in this log, session handles do not tie commands to logins.',
+      ),
       'several-hsms': l10n.t(
         'The user is unknown: the log mixes events from several HSMs without naming them.',
       ),
@@ -169,7 +172,7 @@ function actorWords(
   const sentence = l10n.t('{0}, inferred from {1} on the same connection');
   if (actor.login === undefined) return [filledWords(sentence, who, l10n.t('other events'))];
   const [table, login] = [record.tableOf(actor.login), rowOf(actor.login)];
-  const time = table.time(login);
+  const time = record.printedLogs[logOf(actor.login)]?.table.time(login) ?? NaN;
   const sequence = termOf('seq', formatHex(table.exactSequence(login) ?? 0));
   const link = {
     text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', timeOf(time)),
