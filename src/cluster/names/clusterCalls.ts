@@ -11,7 +11,7 @@ export interface ClusterCall extends ClusterChange {
   readonly event: TrailEvent;
   /** Whether it is known to be about this cluster. */
   readonly isTied: boolean;
-  /** Whether it created this cluster, not another from its backup. */
+  /** Whether it may have created this cluster, not another from its backup. */
   readonly isCreation: boolean;
 }
 
@@ -62,14 +62,15 @@ export class ClusterCalls {
           ? call.recipients
           : parts.flatMap((part) => (part.time < call.time + hour ? part.recipients : []));
       const backups = distinct(named).filter((backup) => mayBeOwn(owners.get(backup)));
-      const isCreation = name === 'CreateCluster' && own !== undefined && cluster === own;
+      const mayBeOwnStart = own === undefined ? named.length === 0 : cluster === own;
+      const isCreation = name === 'CreateCluster' && event.rejection === undefined && mayBeOwnStart;
       const isOnBackups = named.length > 0 || name.endsWith('ResourceShare');
       const isOther = isOnBackups
         ? backups.length === 0
         : !mayBeOwn(cluster) || (name === 'CreateCluster' && event.parameters.length > 0);
       if (isOther && !isCreation) return [];
       const clusters = isOnBackups ? backups.map((backup) => owners.get(backup)) : [cluster];
-      const isTied = isCreation || (own !== undefined && clusters.includes(own));
+      const isTied = own !== undefined && (isCreation || clusters.includes(own));
       return { ...call, backups, recipients: distinct(recipients), isTied, isCreation };
     });
     const dated = this.all.filter(({ event, time }) => event.rejection === undefined && time > 0);
