@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { median } from '../../log/ordering/median';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtc } from '../../log/time/moments';
 import type { Activity } from './activity';
@@ -6,7 +7,7 @@ import { formatActivity, formatSubject } from './activityWords';
 import type { Incident } from './incidents';
 import { MatchFinding } from './match';
 import { isRule } from './rule';
-import { day, median } from './series';
+import { day } from './series';
 import type { Verdict } from './verdict';
 
 /** The series that an incident departs from. Its text contains names from the log, made printable. */
