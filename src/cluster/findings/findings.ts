@@ -100,7 +100,7 @@ export function* verdictInSteps(
   const add = (match: Match): void => void each.push(...findingsOf(match));
   yield* visitInSteps(found, add, 256);
   yield* visitInSteps(yield* routineChanges(found, context), add, 256);
-  yield* visitInSteps(observedMatches(observed, rules.rules, facts, to, each), add, 256);
+  yield* visitInSteps(observedMatches(observed, rules.rules, context, to, each), add, 256);
   const assumptions = yield* assumptionsOf(context);
   const all = withFailuresFolded(each, assumptions, context, findingsOf);
   const repeats = groupedBy(all, ({ match, exception }) =>
@@ -130,7 +130,7 @@ export function* verdictInSteps(
     rules,
     rulesWithoutInput: given.rules.filter((rule) => !applies(rule)),
     ...order,
-    routine: routineOf(context),
+    routine: [...routineOf(context), ...observed.flatMap((one) => one.routine?.(context) ?? [])],
     notTested,
     assumptions,
     notes,

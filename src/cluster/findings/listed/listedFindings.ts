@@ -1,4 +1,5 @@
 /** Holds listings against the log. Without them, their rules are no part of the verdict. */
+import { observedCalls } from '../calls/callFindings';
 import type { Observed } from '../observations';
 import type { RecordFacts } from '../recordFacts';
 import { observedKeys } from './listedKeys';
@@ -10,6 +11,7 @@ export function observedInListings(facts: RecordFacts): readonly Observed[] {
   const printed = listings.filter((one) => one !== keyStore?.listing);
   return [
     ...(printed.length === 0 ? [] : [observedKeys(facts, printed), observedUsers(facts, printed)]),
+    ...observedCalls(facts),
     ...(keyStore === undefined ? [] : [observedKeyStore(facts, keyStore)]),
   ];
 }
