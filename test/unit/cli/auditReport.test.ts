@@ -183,3 +183,22 @@ describe('the body of a report', () => {
     assert.equal(files[0]?.sha256, createHash('sha256').update(story[first]!).digest('hex'));
   });
 });
+
+describe('the keys of a report', () => {
+  it('are in the appendix from the ninth row of bare handles on', async () => {
+    const made = Array.from(
+      { length: 11 },
+      (_, day) => `${day * 86_400} a 1.3 GENERATE_KEY ${700 + day}`,
+    );
+    const logs = Object.fromEntries(
+      [...scriptedTexts(made)].map(([hsm, text]) => [`${hsm}.log`, text]),
+    );
+    const text = await report('md', logs);
+    const rowsIn = (heading: RegExp): number | undefined =>
+      text
+        .split(heading)[1]
+        ?.split('\n## ')[0]
+        ?.match(/^\| 7\d\d\b/gm)?.length;
+    assert.deepEqual([rowsIn(/^## Keys$/m), rowsIn(/^### Further keys$/m)], [8, 3]);
+  });
+});
