@@ -70,7 +70,16 @@ export function alertsOf(
   const { findings, incidents, context } = verdict;
   const results = baseline && isTied(baseline, verdict, clusters) ? baseline.results : undefined;
   const byId = new Map(incidents.map((incident) => [incident.id, incident]));
+  const open = findings.filter(isOpen);
   const fingerprintOf = fingerprinter();
+  const fingerprints = open.map(({ identity }) => fingerprintOf(identity));
+  const claimed = new Set(fingerprints);
+  const endOf = ({ incident, last }: Reported): string => `${incident} ${last}`;
+  const unclaimed = new Map(
+    [...(results ?? [])].flatMap(([print, one]) =>
+      claimed.has(print) || one.incident === undefined ? [] : [[endOf(one), one]],
+    ),
+  );
   const ofFirstVersion = [...(results?.values() ?? [])].filter((one) => one.isOfFirstVersion);
   const byIncident = groupedBy(ofFirstVersion, ({ incident }) => incident);
   const known = new Map(
@@ -79,17 +88,19 @@ export function alertsOf(
       distinct([incident.id, ...incident.names()]).flatMap((id) => byIncident.get(id) ?? []),
     ]),
   );
-  return findings.filter(isOpen).map((finding): Alert => {
-    const { identity, otherIdentities, level, last, isState, incident } = finding;
-    const fingerprint = fingerprintOf(identity);
+  return open.map((finding, at): Alert => {
+    const { otherIdentities, level, last, isState, incident } = finding;
+    const fingerprint = fingerprints[at] ?? '';
     const through = isState ? undefined : byId.get(incident ?? '')?.extent.latest;
     const reported = { level, last, through, incident, covers: coversOf([finding], context) };
     const alert = { finding, fingerprint, reported, news: [] };
     if (baseline === undefined) return { ...alert, novelty: undefined };
     // Another rule may have told the same commands.
-    const before = [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))]
-      .map((one) => results?.get(one))
-      .find((one) => one !== undefined);
+    const before =
+      [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))]
+        .map((one) => results?.get(one))
+        .find((one) => one !== undefined) ??
+      (isState || finding.rule.method === undefined ? undefined : unclaimed.get(endOf(reported)));
     if (before === undefined) {
       const isKnown = isCovered(finding, known.get(incident ?? '') ?? []);
       return { ...alert, novelty: isKnown ? 'unchanged' : 'new' };
@@ -97,6 +108,10 @@ export function alertsOf(
     const seen = { through: baseline.endUsecs + 1, covers: before.covers };
     const news = newsSince(seen, [finding], context);
     const novelty = news.length > 0 ? 'updated' : noveltyOf(finding, reported, before);
+    // Refusals are compared with their number when they were last news, or they could creep up for ever.
+    const { refusals } = before.covers ?? {};
+    if (novelty === 'unchanged' && refusals !== undefined)
+      reported.covers = { ...reported.covers, refusals };
     return { ...alert, novelty, news };
   });
 }

@@ -6,7 +6,6 @@ import { IntegerList, none } from '../record/tables/columns';
 import type { Login } from '../record/tables/loginColumns';
 import type { Verb } from './actionWords';
 import type { RecordFacts } from './recordFacts';
-import { isMost } from './series';
 import { ActionRow } from './tables/actionTable';
 import { loginRow, type LoginRow } from './tables/loginTable';
 import { Tally } from './tally';
@@ -134,7 +133,7 @@ export class Activity implements Act {
     );
     // A key that is older than the log has outlasted its connection.
     const unknown = sample.filter(({ key, keyKind }) => key?.made && keyKind === undefined);
-    return isMost(unknown.length, length);
+    return 10 * unknown.length > length;
   }
 
   /** Unix µs. */

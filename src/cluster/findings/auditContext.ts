@@ -6,11 +6,12 @@ import { familiesOf } from './families';
 import { readOtherActivities, type History } from './history';
 import type { RecordFacts } from './recordFacts';
 import { bundledThresholds, type Rule, type RuleId, type RuleSet, type Thresholds } from './rule';
-import { day, dayOf, daysOf, groupedBy, runsOf, type Timed } from './series';
+import { addTo, day, dayOf, daysOf, endOf, groupedBy, runsOf, startOf, type Timed } from './series';
 import { bySubject, mended } from './subjects';
+import { ActionRow } from './tables/actionTable';
 import { amount } from './values';
 
-type Departure = Pick<Facts, 'activity' | 'rows'>;
+type Departure = Pick<Facts, 'activity' | 'rows' | 'evidence'>;
 
 /** What the detectors work on: the activities, the rules that are on, and their thresholds. */
 export class AuditContext {
@@ -26,6 +27,8 @@ export class AuditContext {
   private readonly setUpEnd: number;
   private readonly known = new Map<unknown, unknown>();
   private departures: ReadonlyMap<Subject, readonly Departure[]> = new Map();
+  /** For each subject, its logins that were made for an incident, up to the incident's last act. */
+  private readonly visits = new Map<Subject, Timed[]>();
 
   private constructor(
     readonly facts: RecordFacts,
@@ -105,6 +108,13 @@ export class AuditContext {
   /** Marks the acts of incidents, once all are found. */
   setApart(departures: readonly Departure[]): void {
     this.departures = groupedBy(departures, ({ activity }) => activity?.subject);
+    for (const { rows, evidence = [] } of departures)
+      for (const own of [evidence, rows]) {
+        const [first] = own;
+        const login = first instanceof ActionRow ? first.login : undefined;
+        if (login && startOf(own) - login.time <= this.thresholds.occasionPause)
+          addTo(this.visits, this.subjectOf(login.user), { time: login.time, last: endOf(own) });
+      }
   }
 
   /** An activity without its acts in incidents. For words only: no detector knows those yet. */
@@ -120,12 +130,16 @@ export class AuditContext {
     return usual;
   }
 
-  /** The times of an activity's usual acts before a time, without the set-up if enough is left. */
+  /** The times of an activity's acts before a time, without incidents and set-up if any are left. */
   usualTimes(activity: Activity, until = Infinity): Float64Array {
     const { times, tally } = this.usualOf(activity);
     const end = tally.indexAt(until);
-    const later = times.subarray(tally.indexAt(this.setUpEnd), end);
-    return daysOf(later, 2) >= 2 ? later : times.subarray(0, end);
+    const isApart = new Uint8Array(end).fill(1, 0, tally.indexAt(this.setUpEnd));
+    for (const { time, last = time } of this.visits.get(activity.subject) ?? [])
+      isApart.fill(1, tally.indexAt(time), tally.indexAt(last + 1));
+    const all = times.subarray(0, end);
+    const usual = isApart.includes(1) ? all.filter((_, at) => isApart[at] === 0) : all;
+    return usual.length > 0 ? usual : all;
   }
 
   /** On how many days a subject had been at work before a time, going by its most regular activity. */

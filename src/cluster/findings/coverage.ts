@@ -22,12 +22,19 @@ export interface Seen {
 }
 
 /** Something that a row touches. A further one is news. */
-type Kind = 'keys' | 'wrappingKeys' | 'users' | 'hsms' | 'roles';
+type Kind = 'keys' | 'wrappingKeys' | 'users' | 'hsms' | 'roles' | 'quorum';
 type Marks = Record<Kind, Set<string>>;
 
 function noMarks(): Marks {
   const none = (): Set<string> => new Set();
-  return { keys: none(), wrappingKeys: none(), users: none(), hsms: none(), roles: none() };
+  return {
+    keys: none(),
+    wrappingKeys: none(),
+    users: none(),
+    hsms: none(),
+    roles: none(),
+    quorum: none(),
+  };
 }
 
 /** Stands for any key that its user has just made. */
@@ -63,10 +70,13 @@ function mark(
     return;
   }
   const verb = isRule(rule, 'masked-copy-out') ? 'export' : verbOf(row.opcode);
-  if (verb === undefined || verb === 'create') return;
+  // New keys are harmless, unless the rules file asks for each.
+  if (verb === undefined || (verb === 'create' && rule.isLevelSet !== true)) return;
   add('users', [subjectOf(row.by), subjectOf(row.user)]);
   if (row.opcode === 'CN_CREATE_CO') add('roles', ['admin']);
   const { wrappingKey, time, user } = row;
+  // The log does not show the new value, so no change is like another.
+  if (verb === 'changeQuorum') add('quorum', [String(time)]);
   if (wrappingKey !== undefined) {
     const { origin, made } = facts.record.keys.withHandleAt(wrappingKey, time) ?? {};
     const isOwn = origin === 'generated' && time - (made?.time ?? 0) < thresholds.newKeyAge;
@@ -79,18 +89,31 @@ function mark(
   add('keys', [isHabit && isOnOwnNewKeys([row], context) ? ownKey : key]);
 }
 
+/** What a row adds to the sums. A command that failed counts as a refusal. */
+function amountsOf({ basis }: Finding, row: FactRow): NonNullable<FactRow['amounts']> {
+  return (
+    row.amounts ?? (basis.question === 'failing' && row instanceof ActionRow ? { refusals: 1 } : {})
+  );
+}
+
+/** Whether a finding consists of refusals, which are news by their number and not by their occasions. */
+export function isOfRefusals(finding: Finding): boolean {
+  const [first] = finding.allRows;
+  return first !== undefined && amountsOf(finding, first).refusals !== undefined;
+}
+
 /** How much there is of some findings, with the repeats of their habits. */
 export function coversOf(findings: readonly Finding[], context: AuditContext): Covers {
   const marks = noMarks();
   const covers = { refusals: 0, missing: 0, retentionDays: 0 };
   for (const finding of findings) {
     for (const row of finding.allRows) mark(marks, finding, row, false, context);
-    for (const { amounts } of finding.allRows) {
-      covers.refusals += amounts?.refusals ?? 0;
-      covers.missing += amounts?.missing ?? 0;
-      covers.retentionDays = amounts?.retentionDays ?? covers.retentionDays;
+    for (const row of [...finding.allRows, ...finding.laterRows]) {
+      const { refusals = 0, missing = 0, retentionDays } = amountsOf(finding, row);
+      covers.refusals += refusals;
+      covers.missing += missing;
+      covers.retentionDays = retentionDays ?? covers.retentionDays;
     }
-    for (const { amounts } of finding.laterRows) covers.refusals += amounts?.refusals ?? 0;
   }
   const { keys, users, hsms } = marks;
   const all = { keys: keys.size, users: users.size, hsms: hsms.size, ...covers };
@@ -122,28 +145,31 @@ export function newsSince(
     const isSeen = ({ event, since = -Infinity, time }: FactRow): boolean =>
       (event === undefined ? since : time) < through;
     const { allRows, laterRows, rule } = finding;
+    const count = (row: FactRow, name: keyof typeof sums, isKnown: boolean): void => {
+      const amount = amountsOf(finding, row)[name] ?? 0;
+      sums[name] += amount;
+      if (isKnown) seenSums[name] += amount;
+    };
     for (const row of allRows) {
       const isKnown = isSeen(row) && !isWiderGap(row, seen, context);
       mark(isKnown ? before : after, finding, row, false, context);
       if (isKnown && laterRows.length > 0) mark(before, finding, row, true, context);
       if (!isKnown && isRule(rule, 'user-locked')) lockouts.push(row.involved.users?.[0]);
-      for (const name of ['refusals', 'missing'] as const) {
-        sums[name] += row.amounts?.[name] ?? 0;
-        if (isKnown) seenSums[name] += row.amounts?.[name] ?? 0;
-      }
+      count(row, 'refusals', isKnown);
+      count(row, 'missing', isKnown);
     }
-    // In a routine of deletions or shares that was seen, or may have been, one key is like another.
-    const isOnAnyKey =
-      finding.acts[0]?.opcode !== 'CN_WRAP_KEY' &&
-      !isRule(rule, 'masked-copy-out') &&
-      (seen.isStart === true ||
-        context.isRoutine(timesOf([...allRows, ...laterRows].filter(isSeen).sort(byTime))));
+    if (laterRows.length === 0) continue;
+    // In a routine that was seen, or may have been, one HSM is like another. So is a key that stays in.
+    const wasRoutine =
+      seen.isStart === true ||
+      context.isRoutine(timesOf([...allRows, ...laterRows].filter(isSeen).sort(byTime)));
+    const isExport = finding.acts[0]?.opcode === 'CN_WRAP_KEY' || isRule(rule, 'masked-copy-out');
+    const spare = noMarks();
+    const ignored = wasRoutine && { hsms: spare.hsms, ...(!isExport && { keys: spare.keys }) };
     for (const row of laterRows) {
-      const marks = isSeen(row) ? before : after;
-      mark(isOnAnyKey ? { ...marks, keys: new Set() } : marks, finding, row, true, context);
-      if (seen.isStart === true) continue;
-      sums.refusals += row.amounts?.refusals ?? 0;
-      if (isSeen(row)) seenSums.refusals += row.amounts?.refusals ?? 0;
+      mark(isSeen(row) ? before : { ...after, ...ignored }, finding, row, true, context);
+      count(row, 'missing', isSeen(row));
+      if (seen.isStart !== true) count(row, 'refusals', isSeen(row));
     }
   }
   const { covers } = seen;
@@ -183,6 +209,7 @@ export function newsSince(
           (more) => l10n.t('further users ({0})', more),
         ),
     further('roles').length > 0 && l10n.t('the admin role'),
+    further('quorum').length > 0 && l10n.t('another change of the quorum'),
     missing === 1 && l10n.t('1 more missing event'),
     missing > 1 && l10n.t('{0} more missing events', formatInteger(missing)),
     missing <= 0 && phrase('hsms', formatNames, (more) => l10n.t('further HSMs ({0})', more)),

@@ -10,7 +10,7 @@ import { excuser } from './exceptions';
 import { isSerious, isOpen } from './finding';
 import { formerIncidentNotes } from './formerIncidents';
 import { groupFindings } from './grouping';
-import { withHabitsFolded } from './habits';
+import { withHabitsFolded, withUnexcusedRest } from './habits';
 import { readHistory } from './history';
 import { gradeOf } from './levels';
 import { observedInListings } from './listed/listedFindings';
@@ -75,18 +75,20 @@ export function* verdictInSteps(
       yield* collect(conditionMatches(rule, context), byCondition);
   }
   notTested.push(...observedNotTested(observed, rules.rules));
-  const asFound = withHabitsFolded(yield* detected(context), context);
+  const exceptionNotes: string[] = [];
+  const excuse = excuser(rules, facts, exceptionNotes);
+  const asFound = withHabitsFolded(yield* detected(context), excuse, context);
   const byDetector = [...asFound, ...restOfLogins(asFound, context)];
   context.setApart(byDetector.filter(isDeparture));
   const found = withoutOverlap(
-    withHabitsFolded(byCondition, context),
-    withRepeats(byDetector, from),
+    withHabitsFolded(byCondition, excuse, context),
+    withRepeats(withUnexcusedRest(byDetector, excuse, context), from),
   );
   const notes = [
     ...observed.flatMap((one) => one.notes ?? []),
     ...notesOn(context, differingCopies),
+    ...exceptionNotes,
   ];
-  const excuse = excuser(rules, facts, notes);
   const all: MatchFinding[] = [];
   const add = (match: Match): void => {
     for (const [exception, rows] of groupedBy(match.rows, (row) => excuse(match, row)))
@@ -114,7 +116,7 @@ export function* verdictInSteps(
   yield;
   const order = ranked(findings, incidents);
   const reviewed = (rules.reviews ?? []).map(({ incident }) => incident);
-  notes.push(...formerIncidentNotes({ ...order, context, from, isPart }, reviewed));
+  notes.push(...formerIncidentNotes({ ...order, context, from, isPart, notTested }, reviewed));
   return {
     from,
     to,

@@ -1,15 +1,44 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import type { AuditContext } from './auditContext';
+import { isSerious } from './finding';
 import { gradeOf } from './levels';
 import { ruleText, type Match } from './match';
 import { formatTimes } from './names';
-import { rankOf } from './rule';
-import { byTime, daysOf, groupedBy, startOf } from './series';
+import { rankOf, type Exception } from './rule';
+import { byTime, day, daysOf, groupedBy, runsOf, startOf } from './series';
 import type { FactRow } from './tables/factTable';
 
 /** Up to this many repeats stay separate findings. They are low either way. */
 const maxRepeats = 3;
+
+type Excuse = (match: Match, row: FactRow) => Exception | undefined;
+
+/** An occasion that exceptions cover is no incident, so it cannot stand for those that they do not. */
+function isExcused(match: Match, excuse: Excuse): boolean {
+  return match.rows.every((row) => excuse(match, row) !== undefined);
+}
+
+/** Where the first occasion of a routine is excused, adds the first that is not. */
+export function withUnexcusedRest(
+  matches: readonly Match[],
+  excuse: Excuse,
+  context: AuditContext,
+): readonly Match[] {
+  return matches.flatMap((match) => {
+    const { repeats, level } = match;
+    if (repeats === undefined || !isSerious(level) || !isExcused(match, excuse)) return match;
+    const open = repeats().filter((row) => excuse(match, row) === undefined);
+    const [rows, ...later] = runsOf(open, context.thresholds.occasionPause, day);
+    if (rows === undefined) return match;
+    const why = (): string => l10n.t('An exception covers how this routine began, but not this.');
+    const rest = { rows, why, occasions: () => later.length + 1, repeats: () => later.flat() };
+    return [
+      { ...match, repeats: undefined },
+      { ...match, ...rest, agreeing: undefined },
+    ];
+  });
+}
 
 /**
  * Tells once what keeps coming back. Its first occasion keeps its level and gives the number, and
@@ -17,11 +46,15 @@ const maxRepeats = 3;
  */
 export function withHabitsFolded(
   matches: readonly Match[],
+  excuse: Excuse,
   context: AuditContext,
 ): readonly Match[] {
   return [...groupedBy(matches, ({ habit }) => habit)].flatMap(([habit, own]) => {
     if (habit === undefined) return own;
-    const alike = groupedBy(own, ({ rule, level, question }) => `${rule.id} ${level} ${question}`);
+    const alike = groupedBy(
+      own,
+      (one) => `${one.rule.id} ${one.level} ${one.question} ${isExcused(one, excuse)}`,
+    );
     return [...alike.values()].flatMap((some) =>
       folded(
         some.sort((one, other) => startOf(one.rows) - startOf(other.rows)),

@@ -11,7 +11,9 @@ export function joinHeadlines(first: Finding, second: Finding): string {
     if (actor !== undefined && isDoneBy(first, actor)) then = then.slice(actor.length + 1);
     const key = ` ${second.keyPhrase ?? ''}`;
     if (second.keyPhrase !== undefined && first.headline.endsWith(key) && then.endsWith(key))
-      then = l10n.t('{0} it', then.slice(0, -key.length));
+      then = l10n
+        .t('{0} it', then.slice(0, -key.length))
+        .replace(l10n.t('the attributes of it'), l10n.t('its attributes'));
   }
   then = then.replace(/^(?:An?|The|Someone) /, (word) => word.toLowerCase());
   return second.time < first.last

@@ -35,8 +35,8 @@ export function formatLength(usecs: number): string {
   const minutes = Math.round(seconds / 60);
   if (minutes === 60) return l10n.t('1 hour');
   if (minutes < 120) return l10n.t('{0} minutes', minutes);
-  const hours = Math.round(minutes / 60);
-  return hours < 48 ? l10n.t('{0} hours', hours) : l10n.t('{0} days', Math.round(hours / 24));
+  const hours = Math.round(seconds / 3600);
+  return hours < 48 ? l10n.t('{0} hours', hours) : l10n.t('{0} days', Math.round(seconds / 86_400));
 }
 
 /** `once`, `twice`, `1,200 times` */

@@ -4,7 +4,7 @@ import { formatTimes } from './names';
 import { dayOf, daysOf } from './series';
 
 /** How far from the truth a rounded rate may be, as a share of it. */
-const tolerance = 0.25;
+const tolerance = 0.18;
 /** Work that nearly always comes within a period is told by that period. */
 const slack = 1.2;
 
@@ -16,7 +16,7 @@ const slack = 1.2;
 export function formatRate(times: Float64Array): string {
   const [first, last] = [dayOf(times[0] ?? 0), dayOf(times.at(-1) ?? 0)];
   const days = daysOf(times);
-  if (days < 2) return formatTimes(times.length);
+  if (days < 2) return l10n.t('{0} so far', formatTimes(times.length));
   const interval = (last - first) / (days - 1);
   const perDay = times.length / days / interval;
   const onWorkingDays = workingDayRate(times, first, last, days);

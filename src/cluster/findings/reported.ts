@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
+import { isOfRefusals } from './coverage';
 import type { Finding } from './finding';
 import { rankOf, type Covers, type Level } from './rule';
 import type { Verdict } from './verdict';
@@ -27,7 +28,8 @@ export type Novelty = 'new' | 'updated' | 'unchanged';
  */
 export function noveltyOf(finding: Finding, now: Reported, before: Reported): Novelty {
   const hasGrown = now.last > before.last;
-  const hasRecurred = hasGrown && (now.through ?? 0) > (before.through ?? Infinity);
+  const hasRecurred =
+    hasGrown && !isOfRefusals(finding) && (now.through ?? 0) > (before.through ?? Infinity);
   const isRegraded = before.isOfFirstVersion === true && finding.rule.isLevelSet !== true;
   const level = isRegraded ? finding.lastingLevel : now.level;
   const hasRisen = rankOf(level) > rankOf(before.level) && (hasGrown || !isRegraded);

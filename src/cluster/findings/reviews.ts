@@ -1,7 +1,7 @@
 /** What an incident is called, and whether a review covers it. */
 import { formatUtc } from '../../log/time/moments';
 import type { AuditContext } from './auditContext';
-import { newsSince } from './coverage';
+import { isOfRefusals, newsSince } from './coverage';
 import { isSerious } from './finding';
 import type { Incident } from './incidents';
 import type { MatchFinding } from './match';
@@ -50,6 +50,11 @@ function nameAt(time: number, kind: string | boolean): string {
 export function timeOfId(id: string): number {
   const stamp = /^(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-.*$/;
   return stamp.test(id) ? Date.parse(id.replace(stamp, '$1-$2-$3T$4:$5:$6Z')) * 1000 : NaN;
+}
+
+/** Whether an id is that of an incident which began at a time, or with a login at that time. */
+export function isNamedAfter(id: string, time: number): boolean {
+  return id.startsWith(nameAt(time, false));
 }
 
 /** Bounds the acts on either side of a surge's start that may have named it. */
@@ -159,6 +164,7 @@ function unseenFindings(
   const isSeen = (one: MatchFinding): boolean =>
     !isDated ||
     latestOf(one, context) < through ||
+    (one.time < through && isOfRefusals(one)) ||
     (one.match.question === 'more' && latestOf(one, context) === one.time && isNamed(one));
   const holds = (some: readonly MatchFinding[]): boolean =>
     some.length <= count && some.every(isSeen);

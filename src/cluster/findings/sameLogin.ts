@@ -1,18 +1,25 @@
 /** Whoever takes keys in one login takes them all, also those with which nothing stands out. */
-import type { Place } from '../record/recordLog';
+import { rowOf, type Place } from '../record/recordLog';
 import type { Activity } from './activity';
 import { tellActs } from './activityWords';
 import type { AuditContext } from './auditContext';
 import { isSerious } from './finding';
 import { gradeOf } from './levels';
 import type { Match } from './match';
+import type { Rule } from './rule';
 import { distinct, endOf, groupedBy, startOf } from './series';
 import { isHarmful, ruleOf } from './stakes';
 import { actionsIn, type ActionRow } from './tables/actionTable';
 
-/** The routine acts on persistent keys that belong to the same login as a serious finding. */
+/** The routine acts on persistent keys, and the few failures, in the same login as a serious finding. */
 export function restOfLogins(found: readonly Match[], context: AuditContext): readonly Match[] {
+  const failures = new Set(
+    found.flatMap(({ activity, rows }) =>
+      activity?.verb === 'fail' ? rows.map(({ event }) => event) : [],
+    ),
+  );
   return [...groupedBy(found, ({ activity }) => activity)].flatMap(([activity, own]) => {
+    if (activity?.verb === 'fail') return otherFailures(activity, own, failures, context);
     if (activity?.object !== 'persistent keys' || !isHarmful(activity)) return [];
     const rule = context.rule(ruleOf(activity) ?? 'burst');
     if (rule === undefined || rule.isLevelSet === true) return [];
@@ -22,13 +29,45 @@ export function restOfLogins(found: readonly Match[], context: AuditContext): re
       const rows = isSerious(match.level) ? around(activity, match, told, context) : [];
       if (rows.length === 0) return [];
       return {
-        ...{ rule, rows, activity, deed: match.deed, isContext: true, isCircumstantial: true },
-        ...gradeOf(rule.level, ['same-login']),
+        ...stepOf(rule, rows, activity),
+        deed: match.deed,
         tell: (some) => tellActs(activity, actionsIn(some)),
-        why: () => '',
       };
     });
   });
+}
+
+/** Other commands that were refused for the same reason, too few for a finding of their own. */
+function otherFailures(
+  failing: Activity,
+  found: readonly Match[],
+  told: Set<Place | undefined>,
+  context: AuditContext,
+): readonly Match[] {
+  const { record } = context.facts;
+  const responseOf = ({ tally: { places } }: Activity): unknown =>
+    record.tableOf(places.at(0)).responseCode(rowOf(places.at(0)));
+  const serious = found.filter(
+    ({ level, rule, question }) =>
+      isSerious(level) && question === 'failing' && rule.isLevelSet !== true,
+  );
+  if (serious.length === 0) return [];
+  const others = context
+    .activitiesOf(failing.subject)
+    .filter((one) => one.verb === 'fail' && responseOf(one) === responseOf(failing));
+  return serious.flatMap((match) =>
+    others.flatMap((activity): Match | [] => {
+      const rows = activity === failing ? [] : around(activity, match, told, context);
+      if (rows.length === 0) return [];
+      const { rule, deed } = match;
+      return { ...stepOf(rule, rows, activity), deed, tell: (some) => match.tell(some) };
+    }),
+  );
+}
+
+function stepOf(rule: Rule, rows: readonly ActionRow[], activity: Activity): Omit<Match, 'tell'> {
+  const grade = gradeOf(rule.level, ['same-login']);
+  return { rule, rows, activity, ...grade, isContext: true, isCircumstantial: true, why: () => '' };
 }
 
 /** @param told the acts that are in a finding; those that are returned are added */

@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import type { Place } from '../record/recordLog';
+import { verbOf } from './actionWords';
 import type { AuditContext } from './auditContext';
 import { backgroundOf } from './background';
 import { byLevel, isSerious, type Finding, type Step } from './finding';
@@ -58,7 +59,7 @@ export function headlineOf(deeds: readonly Deed[]): string {
   if (main === undefined) return '';
   const other = companionOf(main, others);
   const alike = others.filter(
-    (one) => one.rule === main.rule && one.level === main.level && one !== other,
+    (one) => isAlike(one, main) && one.level === main.level && one !== other,
   );
   const isCause = other !== undefined && other.time < main.time;
   const headline = isCause ? joinHeadlines(other, main) : main.headline;
@@ -74,14 +75,22 @@ export function headlineOf(deeds: readonly Deed[]): string {
     : headline;
 }
 
+/** One rule may cover several acts, such as creating an admin and resetting its password. */
+function isAlike(one: Finding, other: Finding): boolean {
+  const verb = ({ acts }: Finding): string | undefined => verbOf(acts[0]?.opcode ?? '');
+  return one.rule === other.rule && (one.rule.method === undefined || verb(one) === verb(other));
+}
+
 /** What a headline tells beside the main deed: its cause if there is one, or else what followed. */
 function companionOf(main: Finding, others: readonly Finding[]): Finding | undefined {
   // A weak circumstance is a step, and no part of the headline.
   const apart = others.filter(
-    ({ event, time, isCircumstantial, level, rule, deed }) =>
+    ({ event, time, isCircumstantial, level, rule, deed, basis, users }) =>
       event !== main.event &&
       time !== main.time &&
       (!isCircumstantial || isSerious(level)) &&
+      // Of several who came at an odd hour, some may have come only through the deed.
+      (basis.question !== 'off-hours' || !isCircumstantial || users.length < 2) &&
       (rule !== main.rule || (deed !== undefined && main.acts.length > 0)),
   );
   const before = apart.filter(({ time }) => time < main.time).sort(byTime);

@@ -184,6 +184,17 @@ describe('an audit with a baseline', () => {
     assert.deepEqual([...codes.slice(1), await night()], [1, 0, 1, 1, 0]);
   });
 
+  it('fails when refusals have doubled over several nights', async () => {
+    const cluster = play((one) => guess(one, 'signing_app', 6));
+    const night = nights(cluster);
+    const codes = [await night()];
+    for (const count of [4, 4, 4]) {
+      guess(cluster, 'signing_app', count);
+      codes.push(await night());
+    }
+    assert.deepEqual(codes.slice(1), [0, 1, 0]);
+  });
+
   it('fails for a further occasion that joins a reported finding', async () => {
     const cluster = play(() => undefined);
     const night = nights(cluster);

@@ -36,6 +36,7 @@ export const shortLivedUsers: Detector<ShortLife> = {
           creation,
           deletion,
           rows: [deletion],
+          evidence: [creation],
           began: made.time,
         },
         measure: { unit: 'µs', measured, limit: thresholds.shortLife },

@@ -9,10 +9,12 @@ import { formatActivity, formatSubject, tellActs, tellClause } from '../activity
 import type { AuditContext } from '../auditContext';
 import type { Detector, Facts } from '../detector';
 import { formatLength } from '../names';
-import { day, dayOf, distinct, hour, startOf } from '../series';
+import { day, dayOf, distinct, groupedBy, hour, startOf } from '../series';
 import { ruleOf } from '../stakes';
 import type { ActionRow } from '../tables/actionTable';
 import type { FactRow } from '../tables/factTable';
+import type { Step } from '../finding';
+import type { Telling } from '../match';
 import type { LoginRow } from '../tables/loginTable';
 
 interface OddHour<Row extends FactRow> extends Facts<Row> {
@@ -203,12 +205,21 @@ export const oddLogins: Detector<OddHour<LoginRow>> = {
     }
   },
   tell({ isWeekend }, rows) {
-    const who = formatUsers(distinct(rows.map(({ user }) => user)), false);
-    return tellClause(
-      isWeekend
-        ? l10n.t('{0} logged in on a weekend', who)
-        : l10n.t('{0} logged in at an unusual hour', who),
-    );
+    const tell = (own: readonly LoginRow[]): Telling => {
+      const who = formatUsers(distinct(own.map(({ user }) => user)), false);
+      return tellClause(
+        isWeekend
+          ? l10n.t('{0} logged in on a weekend', who)
+          : l10n.t('{0} logged in at an unusual hour', who),
+      );
+    };
+    const firsts = [...groupedBy(rows, ({ user }) => user).values()].flatMap(([one]) => one ?? []);
+    if (firsts.length === 1) return tell(rows);
+    const steps = firsts.map((one): Step => {
+      const { time, events, event, sure } = one;
+      return { time, events, event, sure, sentence: tell([one]).sentence };
+    });
+    return { ...tell(rows), steps };
   },
   why: formatOddness,
 };

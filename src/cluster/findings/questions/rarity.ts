@@ -34,7 +34,9 @@ export function formatRarity(
   const own = context
     .activitiesOf(activity.subject)
     .filter((one) => one.subject !== undefined && one.object.endsWith('keys'))
-    .filter((one) => context.isHabit(context.usualOf(one)))
+    .filter(
+      (one) => context.isHabit(context.usualOf(one)) && daysOf(context.usualTimes(one), 2) > 1,
+    )
     .sort((one, other) => weightOf(one) - weightOf(other));
   const usual = own.find(({ verb }) => verb === activity.verb) ?? own[0];
   if (usual === undefined || activity.object !== 'persistent keys') return rarity;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { alertsOf } from '../../../../src/cli/audit/alerts';
+import { alertsOf, auditedOf } from '../../../../src/cli/audit/alerts';
 import { baselineOf } from '../../../../src/cli/audit/sarifBaseline';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
 import type { Incident } from '../../../../src/cluster/findings/incidents';
@@ -14,6 +14,7 @@ import { AuditLog } from '../../../../src/log/table/auditLog';
 import { assertStoredVerdict } from '../../../fixtures/verdictSnapshot';
 import { heldBackClusters } from '../../../fixtures/workloads/heldBackClusters';
 import { knownClusters } from '../../../fixtures/workloads/knownClusters';
+import { recount } from '../../../fixtures/workloads/recount/recount';
 import { figures, score } from '../../../fixtures/workloads/score';
 import type { ClusterRecipe } from '../../../fixtures/workloads/truth';
 import { projectRoot } from '../../../host/projectPaths';
@@ -25,7 +26,9 @@ function audit(recipe: ClusterRecipe) {
   const numbers = new Map(logs.map(({ name }, number) => [name, number]));
   const verdict = atOnce(verdictInSteps(record, defaultRules.rules));
   const senderOf = (hsm: string, row: number) => record.by(numbers.get(hsm) ?? 0, row, false).name;
-  return { name: recipe.name, record, verdict, score: score(cluster, verdict.findings, senderOf) };
+  const events = cluster.logs.flatMap((log) => log.events);
+  const scored = score(cluster, verdict.findings, senderOf);
+  return { name: recipe.name, events, record, verdict, score: scored };
 }
 
 /** What version 0.1.0 wrote about a cluster: a review of each incident, or its SARIF. */
@@ -37,6 +40,12 @@ function released(file: string): Buffer {
 function exportsFurtherKeys({ lead, news }: Incident): boolean {
   return lead?.rule.id === 'key-exported' && lead.occasions > 1 && /^\d+ keys/.test(news.join());
 }
+
+/** One cluster gets a new HSM every day. In the other, a burst turns out to begin a routine. */
+const earlierNights: Readonly<Record<string, string>> = {
+  'certificate-authority': '2026-03-04T12:00Z',
+  'held-back-8': '2026-03-16',
+};
 
 const sets = [
   ['ordinary workloads', knownClusters, 40, 40],
@@ -61,6 +70,51 @@ for (const [what, recipes, planted, least] of sets) {
 
     it('gives the stored verdicts', () => {
       for (const { name, verdict } of audits) assertStoredVerdict(name, verdict);
+    });
+
+    it('says only what a recount from the simulator’s truth confirms', () => {
+      const recounts = audits.map(({ name, events, verdict }) => recount(name, events, verdict));
+      assert.deepEqual(
+        recounts.flatMap(({ faults }) => faults),
+        [],
+      );
+      assert.ok(recounts.every(({ numbers }) => numbers > 0));
+    });
+
+    it('would fail the recount with a wrong number, a wrong time or a number that it cannot read', () => {
+      const { name, events, verdict } = audits[0] ?? assert.fail();
+      const incident = verdict.incidents.find(({ headline }) =>
+        /\b\d+ (keys|times)/.test(headline),
+      );
+      const { headline, time, last, steps } = incident ?? assert.fail();
+      for (const change of [
+        { headline: headline.replace(/\b\d+/, (count) => String(Number(count) - 1)) },
+        { steps: steps.map((step) => ({ ...step, time: step.time + 1 })) },
+        { steps: steps.map((step) => ({ ...step, why: 'It took 3 tries.' })) },
+      ]) {
+        const incidents = [{ headline, time, last, steps, ...change }];
+        assert.notDeepEqual(recount(name, events, { incidents, routine: [] }).faults, []);
+      }
+    });
+
+    it('fails no night for what it has reported under another rule, or for each HSM of a habit', () => {
+      for (const { name, record, verdict } of audits.filter((one) => one.name in earlierNights)) {
+        const to = Date.parse(earlierNights[name] ?? '') * 1000;
+        const earlier = atOnce(verdictInSteps(record, defaultRules.rules, { to }));
+        const results = new Map(
+          alertsOf(earlier, undefined).map((one) => [one.fingerprint, one.reported]),
+        );
+        const baseline = { ...auditedOf(earlier, []), isOfFirstVersion: false, results };
+        const again = alertsOf(verdict, baseline).filter(
+          ({ finding, novelty }) =>
+            novelty !== 'unchanged' && finding.level !== 'low' && finding.time < to,
+        );
+        assert.deepEqual(
+          again.map(({ finding }) => finding.headline),
+          [],
+          name,
+        );
+      }
     });
 
     it('keeps closed what was reviewed in version 0.1.0, also where it now finds more', () => {

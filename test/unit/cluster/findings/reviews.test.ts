@@ -14,15 +14,18 @@ import { formatUtc } from '../../../../src/log/time/moments';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { userList } from '../../../fixtures/listings';
 import { schemaFaults } from '../../../fixtures/reportSchema';
-import { userTypes } from '../../../fixtures/sample/codes';
+import { opcodes, userTypes } from '../../../fixtures/sample/codes';
 import { projectRoot } from '../../../host/projectPaths';
 import {
   aDay,
+  anHour,
+  command,
   daily,
   exportKeys,
   guess,
   judge,
   judgeListed,
+  makeKeys,
   play,
   times,
   verdictOn,
@@ -165,6 +168,52 @@ for (const version of ['today', '0.1.0'] as const) {
       assert.deepEqual([after(seen, more(9)), after(seen, more(10))], [[], ['10 more refusals']]);
     });
 
+    it('covers more failed commands until there are twice as many', () => {
+      const fail =
+        (count: number): Scenario =>
+        (cluster) =>
+          times(count, () => command(cluster, opcodes.wrapKey, 7, 198));
+      const more =
+        (count: number): Scenario =>
+        (cluster) =>
+          slowly(cluster, 1, () => fail(count)(cluster));
+      assert.deepEqual(
+        [after(fail(6), more(5)), after(fail(6), more(6))],
+        [[], ['6 more refusals']],
+      );
+    });
+
+    it('covers a job that is refused every few hours until its refusals double', () => {
+      const job =
+        (runs: number): Scenario =>
+        (cluster) =>
+          times(runs, () => {
+            cluster.pass(3 * anHour);
+            guess(cluster, 'signing_app', 1);
+          });
+      const seen = inTurn(days(20), job(16));
+      assert.deepEqual([after(seen, job(8)), after(seen, job(16))], [[], ['16 more refusals']]);
+    });
+
+    it('does not cover another change of the quorum', () => {
+      const change: Scenario = (cluster) =>
+        slowly(cluster, 1, () => visit(cluster, 'security_officer', (one) => one.setQuorum()));
+      assert.deepEqual(after(change, change), ['another change of the quorum']);
+    });
+
+    it('does not cover events that go missing as a habit', () => {
+      const { events } = play((cluster) =>
+        daily(cluster, 30, () => visit(cluster, 'payments_app')),
+      );
+      const without = (gaps: number) =>
+        events.map((all, hsm) => {
+          const cut = times(gaps, (at) => all.length - 55 + 10 * at);
+          return hsm === 0 ? all.filter((_, at) => !cut.includes(at)) : all;
+        });
+      const rules = reviewsOf(verdictOn(without(1)), version);
+      assert.deepEqual(news(verdictOn(without(5), rules)), ['4 more missing events']);
+    });
+
     it('does not cover a gap that has grown', () => {
       const { events } = play((cluster) => daily(cluster, 9, () => visit(cluster, 'payments_app')));
       const without = (count: number) =>
@@ -211,6 +260,13 @@ describe('a review', () => {
     assert.deepEqual(news(verdict), []);
   });
 
+  it('does not cover a further new key where the rules file asks for each', () => {
+    const levels = { 'key-created': 'high' };
+    const make: Scenario = (cluster) => makeKeys(cluster, 1);
+    const rules = { levels, ...reviewsOf(judge(make, { levels }), 'today') };
+    assert.match(news(judge(inTurn(make, make), rules)).join(), /^key \d+$/);
+  });
+
   it('does not cover a shorter retention', () => {
     const keeping = (retentionDays: number): VerdictScope => {
       const seen = {
@@ -241,6 +297,26 @@ describe('a review', () => {
     );
   });
 
+  it('is not told that its incident has become a routine that only had work at that time', () => {
+    const routine: Scenario = (cluster) => daily(cluster, 10, () => makeKeys(cluster, 1));
+    const guessing: Scenario = (cluster) => guess(cluster, 'signing_app', 6);
+    const happens = inTurn(routine, guessing, routine);
+    const rules = { ...reviewsOf(judge(happens), 'today'), levels: { 'refused-logins': 'off' } };
+    assert.match(
+      judge(happens, rules).notes.join(),
+      /^Reported earlier, and no longer an incident/,
+    );
+  });
+
+  it('is told when a list no longer shows what it is about, but not when there is no list', () => {
+    const cluster = play(days(1));
+    const listed = (locked: string) => ({ users: userList({ username: 'payments_app', locked }) });
+    const rules = reviewsOf(judgeListed(cluster, listed('true')), 'today');
+    const isTold = (files: Record<string, string>): boolean =>
+      /no longer an incident: user-locked-/.test(judgeListed(cluster, files, rules).notes.join());
+    assert.deepEqual([isTold(listed('false')), isTold({})], [true, false]);
+  });
+
   it('names the same incident if the files begin with their newest event', () => {
     const folder = path.join(projectRoot, 'sample/cluster-sampledemo2');
     const logs = readdirSync(folder)
@@ -264,5 +340,34 @@ describe('a review', () => {
       ids((events) => events.toReversed()),
       oldestFirst,
     );
+  });
+});
+
+describe('an exception for the first occasion of a habit', () => {
+  const open = (
+    rule: string,
+    where: object,
+    work: (cluster: SimulatedCluster, at: number) => void,
+  ) => {
+    const habit = inTurn(days(20), (cluster) => daily(cluster, 10, (at) => work(cluster, at)));
+    const exceptions = [{ rule, where, reason: 'Planned', until: '2099-01-01' }];
+    return news(judge(habit, { exceptions }));
+  };
+
+  it('does not hide the further keys that leave', () => {
+    assert.deepEqual(
+      open('key-exported', { key: 100 }, (cluster, at) => exportKeys(cluster, [100 + at], 77)),
+      ['payments_app exported key 101, the first of 9 such occasions'],
+    );
+  });
+
+  it('does not hide the other users that come and go', () => {
+    const headlines = open('short-lived-user', { user: 'bob' }, (cluster, at) =>
+      visit(cluster, 'security_officer', (client) => {
+        client.createUser(at === 0 ? 'bob' : 'mallory');
+        client.deleteUser(at === 0 ? 'bob' : 'mallory');
+      }),
+    );
+    assert.match(headlines.join(), /^mallory existed for only .*, the first of 9 such occasions$/);
   });
 });
