@@ -5,6 +5,7 @@ import { formatUtc } from '../../log/time/moments';
 import { formatUsers, verbOf } from './actionWords';
 import { deletedAccount } from './background';
 import { isSerious, type Finding } from './finding';
+import { objectOf } from './history';
 import { formatKeys } from './keyWords';
 import type { RecordFacts } from './recordFacts';
 import { isRule } from './rule';
@@ -15,7 +16,14 @@ import { actionsIn, type ActionRow } from './tables/actionTable';
 /** What can be put right, in the order in which to do it. */
 const remedies = {
   reset: () => undefined,
-  admin: (rows) => l10n.t('delete {0}', usersOf(rows)),
+  // Admins own no keys. They come back first, because the intruder may be the only admin left.
+  deleteAdmin: (rows) => l10n.t('create {0} again', usersOf(rows)),
+  admin(rows, _, facts) {
+    const left = rows.filter(
+      ({ user = '' }) => deletedAccount(user, facts.end + 1, facts) === undefined,
+    );
+    return left.length === 0 ? undefined : l10n.t('delete {0}', usersOf(left));
+  },
   delete(rows, began) {
     // No one misses a key that was made for the occasion.
     const older = rows.filter(({ key }) => (key?.made?.time ?? -Infinity) < began);
@@ -26,11 +34,18 @@ const remedies = {
   deleteUser: (rows) =>
     l10n.t('restore the keys of {0} from a backup made before {1}', usersOf(rows), timeOf(rows)),
   export: (rows) => l10n.t('replace {0}', keysOf(rows)),
-} satisfies Record<string, (rows: readonly ActionRow[], began: number) => string | undefined>;
+} satisfies Record<
+  string,
+  (rows: readonly ActionRow[], began: number, facts: RecordFacts) => string | undefined
+>;
 
 type Harm = keyof typeof remedies;
 
-function harmOf({ rule, level, acts: [first] }: Finding, lead: Finding): Harm | undefined {
+function harmOf(
+  { rule, level, acts: [first] }: Finding,
+  lead: Finding,
+  facts: RecordFacts,
+): Harm | undefined {
   if (first === undefined || first.keyKind === 'session' || !isSerious(level)) return undefined;
   if (isRule(rule, 'masked-copy-out')) return 'export';
   // That rule's own advice says what to do about the user.
@@ -39,7 +54,8 @@ function harmOf({ rule, level, acts: [first] }: Finding, lead: Finding): Harm | 
   const verb = verbOf(first.opcode);
   if (verb === 'export' || verb === 'delete') return verb;
   if (!isRule(rule, 'burst', 'spree')) return undefined;
-  return verb === 'deleteUser' ? verb : verb === 'resetPassword' ? 'reset' : undefined;
+  if (verb !== 'deleteUser') return verb === 'resetPassword' ? 'reset' : undefined;
+  return objectOf(first, verb, facts) === 'admins' ? 'deleteAdmin' : verb;
 }
 
 /** A team's own rule keeps its own advice. */
@@ -48,7 +64,7 @@ export function adviceOn(deeds: readonly Deed[], facts: RecordFacts): string {
   if (lead?.rule.method === undefined) return lead?.advice ?? '';
   const builtIn = deeds.filter(({ whole }) => whole.rule.method !== undefined);
   const harms = builtIn.flatMap(({ whole, parts }) => {
-    const harm = harmOf(whole, lead);
+    const harm = harmOf(whole, lead, facts);
     // What a habit has exported since is gone too.
     const later = harm === 'export' ? actionsIn(parts.flatMap((one) => one.laterRows)) : [];
     return harm === undefined ? [] : { harm, whole, rows: [...whole.acts, ...later] };
@@ -64,7 +80,7 @@ export function adviceOn(deeds: readonly Deed[], facts: RecordFacts): string {
     ...passwordSteps(exposed),
     ...Object.entries(remedies).map(([harm, remedy]) => {
       const rows = byHarm.get(harm as Harm)?.flatMap((one) => one.rows);
-      return rows && remedy(rows.sort(byTime), began);
+      return rows && remedy(rows.sort(byTime), began, facts);
     }),
   ]);
   if (harms.length === 0 || steps.length === 0) return lead.advice;

@@ -80,7 +80,7 @@ function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
   return activities.flat().sort((one, other) => one.tally.first - other.tally.first);
 }
 
-function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): ObjectClass {
+export function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): ObjectClass {
   if (verb === 'changeQuorum') return 'quorum';
   if (verb !== 'createUser' && verb !== 'deleteUser' && verb !== 'resetPassword')
     return row.keyKind === 'session' ? 'session keys' : 'persistent keys';

@@ -9,7 +9,7 @@ import type { Detector, Facts } from '../detector';
 import { formatLength, formatName, formatSender, formatTimes } from '../names';
 import { isStillGoing } from '../questions/failing';
 import { surgesOf } from '../questions/surges';
-import { byTime, distinct, groupedBy, lengthOf, runsOf, startOf, timesOf } from '../series';
+import { byTime, distinct, endOf, groupedBy, lengthOf, runsOf, startOf, timesOf } from '../series';
 import type { LoginRow } from '../tables/loginTable';
 import { refusalSeries, type Refusal, type Series } from './refusals';
 import { formatAbsence, refusalGuidance, tellLogin, tellRefusals, tellSpray } from './refusalWords';
@@ -98,7 +98,15 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
       );
     const reset = wasReset === true && l10n.t('The password was changed before that login.');
     const absent = formatAbsence(refusals, context.facts);
-    return (rule === 'old-password' ? [absent, changed, share] : [absent, share, changed, reset])
+    const logins =
+      rule === 'login-after-failures'
+        ? context.history.logins.get(refusals[0]?.user ?? '')
+        : undefined;
+    const count = logins?.tally.between(startOf(refusals), endOf(refusals)) ?? 0;
+    const between = count > 0 && l10n.t('It also logged in {0} between them.', formatTimes(count));
+    return (
+      rule === 'old-password' ? [absent, changed, share] : [absent, share, between, changed, reset]
+    )
       .filter(Boolean)
       .join(' ');
   },

@@ -313,7 +313,9 @@ describe('a review', () => {
     const listed = (locked: string) => ({ users: userList({ username: 'payments_app', locked }) });
     const rules = reviewsOf(judgeListed(cluster, listed('true')), 'today');
     const isTold = (files: Record<string, string>): boolean =>
-      /no longer an incident: user-locked-/.test(judgeListed(cluster, files, rules).notes.join());
+      judgeListed(cluster, files, rules)
+        .notes.join()
+        .includes('no longer an incident: user-locked-');
     assert.deepEqual([isTold(listed('false')), isTold({})], [true, false]);
   });
 

@@ -69,6 +69,16 @@ describe('the headline of an incident', () => {
 });
 
 describe('the steps of an incident', () => {
+  it('say that a login succeeded between the refusals', () => {
+    const incident = first((cluster) =>
+      times(2, () => {
+        guess(cluster, 'payments_app', 7);
+        visit(cluster, 'payments_app');
+      }),
+    );
+    assert.match(reasons(incident), /It also logged in once between them\./);
+  });
+
   it('each have their own reason', () => {
     const { steps } = first((cluster) => {
       guess(cluster, 'payments_app', 6);
@@ -190,6 +200,26 @@ describe('the advice on an incident', () => {
       }).advice;
     assert.match(on('export'), /password of payments_app and replace the 12 keys\.$/);
     assert.match(on('delete'), /restore the 12 keys from a backup made before 2026-.* UTC\.$/);
+  });
+
+  const withEve = (deleted: readonly string[]): string =>
+    first((cluster) => {
+      visit(cluster, 'security_officer', (one) => one.createUser('eve', userTypes.cryptoOfficer));
+      visit(cluster, 'eve', (client) => {
+        for (const name of deleted) client.deleteUser(name);
+      });
+      if (deleted.length === 0) visit(cluster, 'security_officer', (one) => one.deleteUser('eve'));
+    }).advice;
+
+  it('is to bring back deleted admins before the only one left is deleted', () => {
+    assert.match(
+      withEve(['security_officer', 'backup_officer', 'admin']),
+      /, create security_officer, backup_officer, and admin again, and delete eve\.$/,
+    );
+  });
+
+  it('is not to delete an admin who is gone', () => {
+    assert.doesNotMatch(withEve([]), /delete eve/);
   });
 
   it('is that of the rule where the sender of a failure is to be found', () => {
