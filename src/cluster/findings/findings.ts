@@ -12,7 +12,7 @@ import { excuser } from './exceptions';
 import { isSerious, isOpen } from './finding';
 import { formerIncidentNotes } from './formerIncidents';
 import { groupFindings } from './grouping';
-import { withHabitsFolded } from './habits';
+import { withHabitsFolded, withUnexcusedRest } from './habits';
 import { readHistory } from './history';
 import { gradeOf } from './levels';
 import { observedInListings } from './listed/listedFindings';
@@ -79,18 +79,20 @@ export function* verdictInSteps(
       yield* collect(conditionMatches(rule, context), byCondition);
   }
   notTested.push(...observedNotTested(observed, rules.rules));
-  const asFound = withHabitsFolded(yield* detected(context), context);
+  const exceptionNotes: string[] = [];
+  const excuse = excuser(rules, facts, exceptionNotes);
+  const asFound = withHabitsFolded(yield* detected(context), excuse, context);
   const byDetector = [...asFound, ...restOfLogins(asFound, context)];
   context.setApart(byDetector.filter(isDeparture));
   const found = withoutOverlap(
-    withHabitsFolded(byCondition, context),
-    withRepeats(byDetector, from),
+    withHabitsFolded(byCondition, excuse, context),
+    withRepeats(withUnexcusedRest(byDetector, excuse, context), from),
   );
   const notes = [
     ...observed.flatMap((one) => one.notes ?? []),
     ...notesOn(context, differingCopies),
+    ...exceptionNotes,
   ];
-  const excuse = excuser(rules, facts, notes);
   const findingsOf = (match: Match): readonly MatchFinding[] =>
     Array.from(
       groupedBy(match.rows, (row) => excuse(match, row)),
@@ -122,7 +124,7 @@ export function* verdictInSteps(
   yield;
   const order = ranked(findings, incidents);
   const reviewed = (rules.reviews ?? []).map(({ incident }) => incident);
-  notes.push(...formerIncidentNotes({ ...order, context, from, isPart }, reviewed));
+  notes.push(...formerIncidentNotes({ ...order, context, from, isPart, notTested }, reviewed));
   return {
     from,
     to,
