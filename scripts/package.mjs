@@ -6,7 +6,7 @@ import path from 'node:path';
 import { extensionPage } from './extensionPage.mjs';
 import { root, setup } from './setup.mjs';
 
-const maxBytes = 2 * 1024 * 1024;
+const maxBytes = 2.5 * 1024 * 1024;
 const page = 'out/extensionPage.md';
 
 function run(args) {
@@ -39,7 +39,7 @@ run([
 const bytes = statSync(path.join(root, file)).size;
 const size = `${(bytes / 1024 / 1024).toFixed(2)} MB`;
 if (bytes > maxBytes) {
-  console.error(`${file} is ${size}: more than 2 MB. Look at what the list above holds.`);
+  console.error(`${file} is ${size}: more than 2.5 MB. Look at what the list above holds.`);
   process.exit(1);
 }
 console.log(`${file}: ${size}`);

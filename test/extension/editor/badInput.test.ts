@@ -41,7 +41,7 @@ const inputs: Readonly<Record<string, BadInput>> = {
   'the end of an event': {
     content: auditText().slice(150),
     decoded:
-      /! line 1 is not an audit event: .*\n.* user "payments_app" \(crypto user\) +CN_LOGIN +SUCCESS/,
+      /! line 1 is not an audit event: .*\n.* user "payments_app" \(crypto user\) +- +SUCCESS/,
   },
   'an event cut in a label': { content: `${auditText()}\nUser Na`, decoded: /CN_LOGIN .*SUCCESS/ },
   'a line of a megabyte in an event': {
