@@ -13,7 +13,6 @@ import { settled } from '../recordFacts';
 import type { RuleId } from '../rule';
 import { day, daysOf } from '../series';
 import type { ActionRow } from '../tables/actionTable';
-import { copiesOfUnseenHsms } from '../unseenHsms';
 
 interface Strange extends Facts<ActionRow> {
   readonly activity: Activity;
@@ -71,7 +70,7 @@ export const insertedKeys: Detector<Strange> = {
   needs: ['whole log', 'separate HSMs'],
   *find(context) {
     const { facts } = context;
-    const unseen = copiesOfUnseenHsms(facts);
+    const unseen = facts.unseenCopies;
     // Such copies on one day may be one incident.
     const explained = new Set(daysOf(unseen, 2) > 1 ? unseen : []);
     for (const activity of context.activities.filter(({ detail }) => isInsertion(detail))) {

@@ -156,7 +156,7 @@ describe('decoding an event', () => {
 
   it('gives no number for a value that is none, and keeps it as printed', () => {
     const event = audit(
-      'Time: 13/45/26 99:00:00.000000\nSequence No : 29\nKey Handle : 0x7\nResponse : maybe',
+      'Time: 13/45/26 99:00:00.000000\nSequence No : 29\nKey Handle : 7f\nResponse : maybe',
     );
     assert.equal(fieldOf(event, 'time')?.textUsecs, undefined);
     assert.equal(fieldOf(event, 'sequence')?.number, undefined);
