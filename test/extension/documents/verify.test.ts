@@ -99,7 +99,7 @@ describe('Verify Logs…', () => {
         ]);
         assert.equal(
           await verified(log, reference),
-          output.replace(evidence, path.basename(evidence)),
+          output.replaceAll(evidence, path.basename(evidence)),
         );
         assert.match(said.at(-1)!, message);
         assert.equal(complaints, '');

@@ -92,7 +92,7 @@ describe('the audit of open logs', () => {
       findingOf(first, attack)?.range,
     );
     const fix = fixes.find(({ title }) => title.includes(`exception to “${attack}”`))?.command;
-    const typed = ['A planned drill', '2026-03-31', ''];
+    const typed = ['A planned drill', '2026-03-31'];
     answer('showInputBox', () => typed.shift());
     await executeCommand(fix?.command ?? '', fix?.arguments?.[0]);
     assert.deepEqual(JSON.parse(await readFile(rules.fsPath, 'utf8')), {
@@ -114,6 +114,9 @@ describe('the audit of open logs', () => {
     answer('showInformationMessage', () => undefined);
     answer('showSaveDialog', () => vscode.Uri.joinPath(folder, 'report.html'));
     answer('showOpenDialog', () => [folder]);
+    answer('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+      items.find(({ label }) => /^(?:The whole log|Do not verify)/.test(label)),
+    );
     await vscode.window.showTextDocument(first);
     await executeCommand('cloudhsm.writeAuditReport');
     await executeCommand('cloudhsm.exportEvidence');

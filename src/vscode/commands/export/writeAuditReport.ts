@@ -83,6 +83,10 @@ async function subjectOf(
     return { uri: clusterUri(address.connection, address.logGroup), isCluster: true };
   const shown = shownUri(context);
   if (shown !== undefined) return { uri: shown, isCluster: false };
+  const { input } = vscode.window.tabGroups.activeTabGroup.activeTab ?? {};
+  // An explorer that is still opening.
+  if (input instanceof vscode.TabInputCustom && input.viewType.startsWith('cloudhsm.explorer'))
+    return { uri: input.uri, isCluster: false };
   const title = vscode.l10n.t('Write a report on which cluster?');
   const picked = await pickCluster(context, { title, withSample: context.sample.value });
   return picked && { uri: clusterUri(picked.connection, picked.cluster.logGroup), isCluster: true };
