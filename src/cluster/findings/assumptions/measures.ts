@@ -5,11 +5,12 @@ import { opcodeByName } from '../../../log/reference/opcodes';
 import type { Steps } from '../../../log/slices';
 import { commandOf, type Command } from '../../record/commands';
 import { logOf, rowOf, type Place } from '../../record/recordLog';
+import { NumberList } from '../../record/tables/columns';
 import { Occasions } from '../../record/tables/occasions';
 import type { AuditContext } from '../auditContext';
 import { silencesOf } from '../detectors/silentHsms';
 import { settled, type RecordFacts } from '../recordFacts';
-import { day, dayOf, groupedBy, startOf, visitInSteps } from '../series';
+import { day, dayOf, eachInSteps, groupedBy, startOf, visitInSteps } from '../series';
 import { ActionRow } from '../tables/actionTable';
 
 /** Of each opcode, at most this many events are counted, evenly spread. */
@@ -92,8 +93,9 @@ export function readableKeyHandles({ facts }: AuditContext): Steps<Occasions> {
 }
 
 /** Insertions that follow an extraction, and name its key. */
-export function* equalKeyHandles({ facts }: AuditContext): Steps<Occasions> {
-  const extractions = yield* timesOf('extract-key', facts);
+export function* equalKeyHandles(context: AuditContext): Steps<Occasions> {
+  const { facts } = context;
+  const extractions = yield* context.shared(extractionTimes);
   return yield* counted(sampleOf(facts, 'insert-key'), 0.5, facts, (event, time) =>
     isNear(extractions, time) && facts.keysOf(event).length > 0
       ? facts.record.copyOf(logOf(event), rowOf(event)) !== undefined
@@ -102,8 +104,9 @@ export function* equalKeyHandles({ facts }: AuditContext): Steps<Occasions> {
 }
 
 /** Either half of the copy of a new key, where the other HSMs' logs would show the other half. */
-export function* loggedCopies({ facts }: AuditContext): Steps<Occasions> {
-  const extractions = yield* timesOf('extract-key', facts);
+export function* loggedCopies(context: AuditContext): Steps<Occasions> {
+  const { facts } = context;
+  const extractions = yield* context.shared(extractionTimes);
   const insertions = yield* timesOf('insert-key', facts);
   const events = sampleOf(facts, 'extract-key', 'insert-key');
   return yield* counted(events, 0.5, facts, (event, time) => {
@@ -116,16 +119,18 @@ export function* loggedCopies({ facts }: AuditContext): Steps<Occasions> {
   });
 }
 
+/** The times of a command on any HSM, ascending. */
 function* timesOf(command: Command, facts: RecordFacts): Steps<Float64Array> {
-  const opcodes = [...facts.scan.opcodes.keys()].filter(
-    (opcode) => commandOf({ opcode }) === command,
-  );
-  const times = Float64Array.from(
-    opcodes.flatMap((opcode) => [...facts.scan.unordered(opcode)]),
-    (event) => facts.timeOf(event),
-  );
-  yield;
-  return times.sort();
+  const times = new NumberList();
+  for (const opcode of facts.scan.opcodes.keys()) {
+    const events = commandOf({ opcode }) === command ? facts.scan.unordered(opcode) : [];
+    yield* eachInSteps(events.length, (at) => times.add(facts.timeOf(events[at] ?? 0)), 16_384);
+  }
+  return times.values().sort();
+}
+
+function extractionTimes({ facts }: AuditContext): Steps<Float64Array> {
+  return timesOf('extract-key', facts);
 }
 
 /** @param times ascending */
