@@ -76,7 +76,10 @@ export const insertedKeys: Detector<Strange> = {
     for (const activity of context.activities.filter(({ detail }) => isInsertion(detail))) {
       const foreign = activity.filtered((at) => {
         const { time, key } = activity.rowAt(at);
-        const isKnown = key?.made !== undefined || (key?.appeared?.time ?? 0) < time - settled;
+        // By a clock that is behind, a copy arrives before its key is made.
+        const made =
+          key && (key.made ?? facts.record.keys.withHandleAt(key.handle, time + settled)?.made);
+        const isKnown = made !== undefined || (key?.appeared?.time ?? 0) < time - settled;
         // An HSM that has fallen silent may have made the key.
         const isHeard = (hsm: Hsm): boolean =>
           facts.wroteAfter(hsm, time) || facts.end - hsm.last < context.thresholds.silenceLength;

@@ -215,6 +215,18 @@ describe('a command that no other rule can judge', () => {
     assert.equal(gate(routine, 'low'), 'fail');
   });
 
+  it('does not include a copy that is logged before its key is made', () => {
+    const { findings } = judge((cluster) => {
+      const [last = 0] = makeKeys(cluster, 1);
+      cluster.pass(aDay);
+      const client = cluster.connect(cluster.hsms[1]).logIn('payments_app');
+      command(cluster, opcodes.insertMaskedObject, last + 1);
+      cluster.pass(-3);
+      assert.equal(client.makeTokenKey(), last + 1);
+    });
+    assert.ok(!findings.some(({ rule }) => rule.id === 'key-inserted'));
+  });
+
   it('includes a key that is inserted without an extraction', () => {
     const { incidents } = judge((cluster) => {
       makeKeys(cluster, 2);
