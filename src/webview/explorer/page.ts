@@ -41,6 +41,7 @@ class Page {
   private readonly times: TimeMenu;
   private readonly live: HTMLButtonElement;
   private readonly back = button('', () => this.goBack(), { class: 'back', hidden: '' });
+  private readonly heading = element('h1', { class: 'said' });
   private readonly tabs: Tabs;
   private readonly coverage: CoverageLine;
   private readonly faults = element('div', { class: 'faults' });
@@ -105,17 +106,22 @@ class Page {
     document.body.replaceChildren(
       element(
         'div',
-        { class: 'ask' },
+        { class: 'ask', role: 'search' },
         this.back,
         this.search.root,
         ...tools,
         this.times.root,
         this.live,
       ),
-      element('div', { class: 'tabBar' }, this.tabs.root, this.coverage.root),
-      this.failure,
-      this.faults,
-      ...views.map(({ root }) => root),
+      element(
+        'main',
+        {},
+        this.heading,
+        element('div', { class: 'tabBar' }, this.tabs.root, this.coverage.root),
+        this.failure,
+        this.faults,
+        ...views.map(({ root }) => root),
+      ),
       ...this.announcer.roots,
     );
     this.showView(this.state.view ?? 'events');
@@ -187,6 +193,7 @@ class Page {
   private showView(wanted: ViewId): void {
     this.view = this.views.has(wanted) ? wanted : 'events';
     this.tabs.show(this.view);
+    this.heading.textContent = this.words[this.view];
     for (const [id, { tools }] of this.views) tools?.toggleAttribute('hidden', id !== this.view);
     this.times.root.hidden = this.views.get(this.view)?.replacesTime === true;
     this.showBack();

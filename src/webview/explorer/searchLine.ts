@@ -60,7 +60,7 @@ export class SearchLine {
     this.save = iconButton('save', words.saveSearch, () => host.save());
     this.root = element(
       'div',
-      { class: 'search', role: 'search' },
+      { class: 'search' },
       icon('search'),
       element('div', { class: 'typed' }, this.below, input),
       this.save,

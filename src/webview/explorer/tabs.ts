@@ -40,9 +40,13 @@ export class Tabs {
     const name = this.words[view];
     tab.replaceChildren(name);
     tab.title = badge?.label ?? '';
-    tab.setAttribute('aria-label', badge === undefined ? name : `${name}, ${badge.label}`);
+    tab.removeAttribute('aria-label');
     if (badge === undefined) return;
-    tab.append(element('span', { class: badge.isAlert ? 'badge isAlert' : 'badge' }, badge.count));
+    const { count, label, isAlert } = badge;
+    // Voice control finds a tab by its visible text, so its name must begin with that.
+    const counted = label.startsWith(`${count} `) ? label : `${count}: ${label}`;
+    tab.setAttribute('aria-label', `${name}, ${counted}`);
+    tab.append(' ', element('span', { class: isAlert ? 'badge isAlert' : 'badge' }, count));
   }
 
   private key(event: KeyboardEvent): void {

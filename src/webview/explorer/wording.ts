@@ -43,6 +43,18 @@ export function renderWords(words: Words, host: LinkHost, isTabStop = true): rea
   });
 }
 
+/** Renders a sentence that wraps. A line may break after any button, even before a comma. */
+export function renderParagraph(words: Words, host: LinkHost): readonly Node[] {
+  return renderWords(words, host).map((node, at, nodes) => {
+    const next = nodes[at + 1];
+    if (!(node instanceof HTMLButtonElement && next instanceof Text)) return node;
+    const [punctuation] = /^[,.;:!?)”]+/.exec(next.data) ?? [];
+    if (punctuation === undefined) return node;
+    next.deleteData(0, punctuation.length);
+    return element('span', { class: 'unbroken' }, node, punctuation);
+  });
+}
+
 /** A link that runs an action. */
 export function actionButton({ id, label }: Action, host: LinkHost): HTMLButtonElement {
   return button(label, () => host.act(id), { class: 'link' });

@@ -89,7 +89,7 @@ describe("the explorer's page in a browser of its own", () => {
   it('goes to the end of a table only once its length is known', async () => {
     await open();
     await show({ hasMoreLines: true });
-    const grid = page.getByRole('grid');
+    const grid = page.getByRole('treegrid');
     assert.equal(await grid.getAttribute('aria-rowcount'), '-1');
     await grid.press('End');
     await grid.press('ArrowUp');
@@ -107,7 +107,7 @@ describe("the explorer's page in a browser of its own", () => {
       top: 0,
       selected: undefined,
     });
-    const grid = page.getByRole('grid');
+    const grid = page.getByRole('treegrid');
     assert.equal(await grid.getAttribute('aria-rowcount'), String(lines + 1));
     await grid.focus();
     await page.keyboard.press('End');
@@ -131,9 +131,9 @@ describe("the explorer's page in a browser of its own", () => {
   it('goes through the table by the keyboard, row by row as sentences', async () => {
     await open();
     await show({ search: 'user:payments_app failed' });
-    await page.getByRole('grid').focus();
+    await page.getByRole('treegrid').focus();
     const heard = (): Promise<string | null> =>
-      page.getByRole('grid').evaluate((grid) => {
+      page.getByRole('treegrid').evaluate((grid) => {
         const { document } = globalThis as unknown as {
           document: { getElementById(id: string): { getAttribute(name: string): string } | null };
         };
@@ -272,7 +272,7 @@ describe("the explorer's page in a browser of its own", () => {
     await sent('ready', { state });
     await show({ search: 'is:failed' });
     assert.equal(await page.getByRole('tab', { selected: true }).textContent(), 'Events');
-    await page.getByRole('grid').focus();
+    await page.getByRole('treegrid').focus();
     await page.keyboard.press('ArrowDown');
     const kept = await page.evaluate(() => (globalThis as unknown as { kept: PageState }).kept);
     assert.deepEqual([kept.search, kept.selected], ['is:failed', '03:14:13 payments_app']);
@@ -299,7 +299,7 @@ describe("the explorer's page in a browser of its own", () => {
     await page.close();
     await open({ state });
     await show({}, incidentLines, { selected: 1 });
-    await page.getByRole('grid').press('Enter');
+    await page.getByRole('treegrid').press('Enter');
     await sent('select', { version: 1, line: 1 });
     await view.send({ type: 'details', details: incidentDetails });
     await page.locator('pre:focus').waitFor();
@@ -324,7 +324,7 @@ describe("the explorer's page in a browser of its own", () => {
       await view.send({ type: 'rowMenu', item: { kind: 'not', field: 'user' } });
       await sent('filter', { term: `user:${name}`, state: 'not' });
     }
-    const context = await page.getByRole('grid').getAttribute('data-vscode-context');
+    const context = await page.getByRole('treegrid').getAttribute('data-vscode-context');
     assert.match(context ?? '', /"cloudhsmItems":"user hsm opcode around"/);
   });
 
@@ -333,7 +333,7 @@ describe("the explorer's page in a browser of its own", () => {
     const label = { text: 'payments-wrap-'.repeat(20), term: 'key:262153' };
     const what = [{ text: 'Exported with ', look: 'failed' } as const, label];
     await show({}, [eventLine('03:00:00', 'app', what, { isFailed: true })], { selected: 0 });
-    await page.getByRole('grid').focus();
+    await page.getByRole('treegrid').focus();
     const colourOf = (selector: string) =>
       page.evaluate(`getComputedStyle(document.querySelector('.selected ${selector}')).color`);
     assert.equal(await colourOf('.failed'), await colourOf('.who'), 'red on blue is hard to read');
@@ -356,6 +356,9 @@ describe("the explorer's page in a browser of its own", () => {
     await page.getByRole('tab', { name: 'Events' }).press('ArrowRight');
     await sent('showView', { view: 'findings' });
     await page.getByRole('tabpanel', { name: 'Findings, 3 incidents to review' }).waitFor();
+    const sum = { count: '5', label: '3 incidents to review, 2 client failures' };
+    await view.send({ type: 'badge', view: 'findings', badge: sum });
+    await page.getByRole('tab', { name: 'Findings, 5: 3 incidents to review' }).waitFor();
     assert.equal(await page.locator('.table .grid').isVisible(), false);
     const state = await page.evaluate(() => (globalThis as unknown as { kept: PageState }).kept);
     await page.close();
@@ -491,6 +494,30 @@ describe("the explorer's page in a browser of its own", () => {
     await expanded.nth(1).waitFor({ state: 'detached' });
     const overflow = "document.querySelector('.findingsView').scrollWidth - innerWidth";
     assert.ok(Number(await page.evaluate(overflow)) <= 0, 'no text widens the view');
+  });
+
+  it('keeps a comma on the line of the name before it, at every width', async () => {
+    await open();
+    await show({}, incidentLines, { selected: 1 });
+    const words = [
+      { text: 'Ask ' },
+      { text: 'admin', term: 'user:admin' },
+      { text: ', then wait.' },
+    ];
+    await view.send({ type: 'details', details: { ...incidentDetails, paragraphs: [words] } });
+    const lines = await page.evaluate<string[]>(`{
+      const paragraph = document.querySelector('.meaning p');
+      const name = paragraph.querySelector('button');
+      const comma = new Range();
+      comma.setStart(name.nextSibling, 0);
+      comma.setEnd(name.nextSibling, 1);
+      Array.from({ length: 100 }, (_, at) => {
+        paragraph.style.width = 50 + at + 'px';
+        return comma.getBoundingClientRect().left >= name.getBoundingClientRect().right - 1 ? 'same' : 'next';
+      });
+    }`);
+    assert.deepEqual(new Set(lines), new Set(['same']));
+    assert.equal(await page.locator('.meaning p').textContent(), 'Ask admin, then wait.');
   });
 
   it('shows hostile text as text in Users and Keys, and drops columns for a narrow tab', async () => {

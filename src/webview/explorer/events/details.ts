@@ -2,7 +2,7 @@ import type { Details, RawLook } from '../../../answers/explorerModel/shown';
 import { element } from '../../rendering';
 import { iconButton } from '../icon';
 import type { PageWords } from '../messages';
-import { actionButton, renderWords, type LinkHost } from '../wording';
+import { actionButton, renderParagraph, type LinkHost } from '../wording';
 
 /** The details and raw text of the selected event. */
 export class DetailsView {
@@ -50,13 +50,13 @@ export class DetailsView {
     const { title, paragraphs, facts, rawTitle, raw, actions = [] } = details;
     this.meaning.replaceChildren(
       element('h2', {}, title),
-      ...paragraphs.map((words) => element('p', {}, ...renderWords(words, host))),
+      ...paragraphs.map((words) => element('p', {}, ...renderParagraph(words, host))),
       element(
         'dl',
         {},
         ...facts.flatMap(({ label, value }) => [
           element('dt', {}, label),
-          element('dd', {}, ...renderWords(value, host)),
+          element('dd', {}, ...renderParagraph(value, host)),
         ]),
       ),
     );

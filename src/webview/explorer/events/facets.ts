@@ -18,7 +18,7 @@ export class FacetsView {
 
   constructor(private readonly host: FacetHost) {
     const { words } = host;
-    this.root = element('aside', { class: 'facets', id: 'facets' });
+    this.root = element('section', { class: 'facets', id: 'facets' });
     this.root.setAttribute('aria-label', words.filters);
     this.root.addEventListener('scroll', () => (this.scrollTop = this.root.scrollTop));
     this.root.addEventListener('keydown', (event) => this.key(event));

@@ -65,6 +65,7 @@ export function lineView(
       row.className = `row event${line.isFailed ? ' isFailed' : ''} ${line.fold}`;
       row.classList.toggle('isInGap', line.missing !== undefined);
       row.setAttribute('aria-label', line.label);
+      row.setAttribute('aria-level', line.fold === 'inner' ? '2' : '1');
       if (line.fold === 'open' || line.fold === 'closed') {
         row.setAttribute('aria-expanded', String(line.fold === 'open'));
       }

@@ -76,7 +76,7 @@ export class Table {
     this.menu = new RowMenu({ ...host, copy: () => this.copy() });
     this.grid = element(
       'div',
-      { class: 'grid', role: 'grid', tabindex: '0', 'aria-multiselectable': 'true' },
+      { class: 'grid', role: 'treegrid', tabindex: '0', 'aria-multiselectable': 'true' },
       this.head.root,
       this.rows,
     );

@@ -2,7 +2,7 @@ import type { Listed, ListName } from '../../../answers/explorerModel/findings/s
 import type { Words } from '../../../answers/explorerModel/shown';
 import { button, element } from '../../rendering';
 import { icon } from '../icon';
-import { renderWords, type LinkHost } from '../wording';
+import { renderParagraph, type LinkHost } from '../wording';
 import type { FindingsWords } from './findingsMessages';
 
 /** What the parts of the Findings view are drawn with. */
@@ -71,6 +71,6 @@ export function sentence(drawing: Drawing, words: Words, isInferred: boolean): H
     { class: isDotted ? 'said' : 'quiet' },
     ` ${drawing.words.inferred}`,
   );
-  const parts = renderWords(words, drawing.links);
+  const parts = renderParagraph(words, drawing.links);
   return element('span', { class: 'sentence' }, ...parts, ...(isInferred ? [mark] : []));
 }

@@ -5,7 +5,7 @@ import type {
 } from '../../../answers/explorerModel/findings/shownFindings';
 import { button, element } from '../../rendering';
 import { shape } from '../icon';
-import { renderWords } from '../wording';
+import { renderParagraph } from '../wording';
 import { barChart } from './barChart';
 import { disclosure, sentence, type Drawing } from './drawing';
 
@@ -35,7 +35,7 @@ function story(drawing: Drawing, incident: ShownIncident): readonly Node[] {
   const { steps, chart, remarks, explanations } = incident;
   const explained = explanations.flatMap(({ label, words }) => [
     element('dt', {}, label),
-    element('dd', {}, ...renderWords(words, drawing.links)),
+    element('dd', {}, ...renderParagraph(words, drawing.links)),
   ]);
   const attributes = { class: 'steps', 'aria-label': drawing.words.steps };
   // The buttons are shown last, but the keyboard reaches them before the many links.
@@ -50,7 +50,7 @@ function story(drawing: Drawing, incident: ShownIncident): readonly Node[] {
 
 function stepItem(drawing: Drawing, step: ShownStep): HTMLElement {
   const { time, day, fullTime, words, isInferred, why } = step;
-  const reason = element('span', { class: 'why' }, ' ', ...renderWords(why, drawing.links));
+  const reason = element('span', { class: 'why' }, ' ', ...renderParagraph(why, drawing.links));
   return element(
     'li',
     {},

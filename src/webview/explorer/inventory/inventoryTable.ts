@@ -129,7 +129,7 @@ export class InventoryTable {
     this.root.style.setProperty('--columns', `14px ${tracks.join(' ')}`);
     const focused = this.head.querySelector<HTMLElement>(':focus')?.dataset.column;
     this.head.replaceChildren(
-      element('span', { role: 'columnheader', 'aria-label': words.incident }),
+      element('span', { role: 'columnheader' }, element('span', { class: 'said' }, words.incident)),
       ...columns.map((column) => this.title(column, sorting, dropped.has(column.id))),
     );
     if (focused !== undefined)
