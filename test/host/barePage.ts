@@ -33,7 +33,7 @@ export async function openBarePage<To, From>(
     .map(([name, value]) => `--vscode-${name}:${value}`)
     .join(';');
   await page.setContent(
-    `<!DOCTYPE html><html style="${style}"><body class="vscode-${kind}"></body></html>`,
+    `<!DOCTYPE html><html lang="en" style="${style}"><title>CloudHSM</title><body class="vscode-${kind}"></body></html>`,
   );
   await page.evaluate((kept) => {
     const sent: unknown[] = [];

@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { themeSetting } from '../../host/themeSetting';
+import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
 import { editorAction, menuItem } from '../treeActions';
@@ -112,10 +113,35 @@ describe('the explorer of a cluster', () => {
     await window().runCommand('CloudHSM: Copy Event as JSON');
     await window().notification('Select an event in the Events tab first.');
     await window().runCommand('Notifications: Clear All Notifications');
-    await changeSettings(window(), { 'workbench.colorTheme': themeSetting('Light Modern') });
-    await page.locator('body.vscode-light .incident').first().waitFor();
-    await picture(window(), 'findings-light');
-    await changeSettings(window(), {});
+  });
+
+  it('breaks no accessibility rule in any view, light or dark', async () => {
+    const { findings, page } = explorer;
+    const show = (name: RegExp) => page.getByRole('tab', { name }).click();
+    for (const [kind, theme] of [
+      ['light', 'Light Modern'],
+      ['dark', 'Dark Modern'],
+    ] as const) {
+      await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
+      await page.locator(`body.vscode-${kind}`).waitFor();
+      await show(/^Events/);
+      await explorer.row('wrong password').locator('.time').click();
+      await page.getByRole('heading', { name: /Login failed/ }).waitFor();
+      // Without the focus, a selected row keeps its grey and coloured text.
+      await page.locator('.details pre').focus();
+      await assertAccessible(page);
+      await picture(window(), `events-${kind}`);
+      for (const name of [/^Users/, /^Keys/]) {
+        await show(name);
+        await page.getByRole('grid', { name }).press('Home');
+        await page.locator('.entry[aria-selected="true"]:visible').waitFor();
+        await assertAccessible(page);
+      }
+      await show(/^Findings/);
+      await findings.locator('.steps .why').first().waitFor();
+      await assertAccessible(page);
+      if (kind === 'light') await picture(window(), 'findings-light');
+    }
   });
 
   it('leads by keyboard from an incident to its events and back, and keeps it expanded', async () => {
@@ -128,7 +154,13 @@ describe('the explorer of a cluster', () => {
     await keyboard.press('Tab');
     const show = stolen.locator('button:focus', { hasText: /^Show \d+ events$/ });
     const count = /\d+/.exec(await show.innerText())?.[0];
-    await show.press('Enter');
+    for (const name of ['Mark as reviewed…', 'Copy link']) {
+      await keyboard.press('Tab');
+      assert.equal(await stolen.locator(':focus').innerText(), name);
+    }
+    await keyboard.press('Tab');
+    await stolen.locator('.steps .link:focus').waitFor();
+    await stolen.getByRole('button', { name: /^Show \d+ events$/ }).press('Enter');
     await explorer.covered(new RegExp(`^${count} of \\d+ events`));
     await explorer.row('Exported').waitFor();
     await picture(window(), 'findings-events');

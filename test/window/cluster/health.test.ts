@@ -5,6 +5,7 @@ import type { FrameLocator, Locator } from 'playwright-core';
 import { spanLength } from '../../../src/vscode/health/healthPage';
 import { sampleNow } from '../../../src/sources/sample/sampleHealth';
 import { laneHeight, TimelineScale } from '../../../src/webview/health/timelineScale';
+import { assertAccessible } from '../accessibility';
 import type { PaintedCanvas } from '../paintedCanvas';
 import { picture } from '../pictures';
 import { rowAction, rowMenu } from '../treeActions';
@@ -83,6 +84,8 @@ describe('the health of a cluster in the window', () => {
     await view().locator('.timeline canvas').waitFor();
     await picture(window(), 'health-month');
   });
+
+  it('breaks no accessibility rule in a dark theme', () => assertAccessible(view()));
 
   it('goes from event to event with the keyboard, and opens one in its document', async () => {
     const timeline = view().locator('.timeline canvas');

@@ -7,7 +7,9 @@ import { laneHeight, TimelineScale } from '../../../src/webview/health/timelineS
 import { pageOf, sessionAlarm, sessionsOf } from '../../fixtures/healthPages';
 import { launchBrowser } from '../../host/browser';
 import { openBarePage, type BarePage } from '../../host/barePage';
+import type { PageTheme } from '../../host/pageThemes';
 import { projectRoot } from '../../host/projectPaths';
+import { assertAccessible } from '../accessibility';
 import type { PaintedCanvas } from '../paintedCanvas';
 
 const quiet = pageOf([
@@ -70,12 +72,14 @@ describe("the health view's page in a browser of its own", function () {
     browser = await launchBrowser();
   });
   after(() => browser.close());
-  beforeEach(async () => {
-    const script = path.join(projectRoot, 'dist', 'health.js');
-    view = await openBarePage(browser, script, { size: { width: 900, height: 800 } });
-    await view.send({ type: 'words', words: pageWords() });
-  });
+  beforeEach(() => open('dark'));
   afterEach(() => view.page.close());
+
+  async function open(theme: PageTheme): Promise<void> {
+    const script = path.join(projectRoot, 'dist', 'health.js');
+    view = await openBarePage(browser, script, { size: { width: 900, height: 800 }, theme });
+    await view.send({ type: 'words', words: pageWords() });
+  }
 
   const press = (name: string): Promise<void> => view.page.getByRole('button', { name }).click();
 
@@ -91,6 +95,16 @@ describe("the health view's page in a browser of its own", function () {
     assert.ok(message?.type === 'png');
     return message.url;
   }
+
+  it('breaks no accessibility rule in a light theme, as charts or as tables', async () => {
+    await view.page.close();
+    await open('light');
+    await view.send({ type: 'page', page: busy });
+    await view.send({ type: 'timeline', timeline, notes: [] });
+    await assertAccessible(view.page);
+    await press('As Table');
+    await assertAccessible(view.page);
+  });
 
   it('saves the same picture while the table stands in the place of the charts', async () => {
     const recolour = (colour: string): Promise<void> =>
