@@ -43,10 +43,10 @@ export function descriptionMarkdown(
   // Trusted URLs from the reference tables.
   const links = [
     ...(link === undefined ? [] : [`[${escapeMarkdown(vscode.l10n.t('Documentation'))}](${link})`]),
-    ...citations.map(
-      ({ url, tooltip }) =>
-        `[${escapeMarkdown(vscode.l10n.t('Source'))}](${url} "${escapeMarkdown(tooltip)}")`,
-    ),
+    ...citations.map(({ url, tooltip }, at) => {
+      const text = at === 0 ? vscode.l10n.t('Source') : vscode.l10n.t('Source {0}', at + 1);
+      return `[${escapeMarkdown(text)}](${url} "${escapeMarkdown(tooltip)}")`;
+    }),
   ];
   if (links.length > 0) blocks.push(links.join(' · '));
   const markdown = new vscode.MarkdownString(blocks.join('\n\n'));

@@ -50,7 +50,7 @@ function words(markdown: string): string {
 
 /** Links to the pages that the reference tables name, on a line of their own. */
 const referenceLink =
-  /^(?:(?:^| · )\[(?:Documentation|Source)\]\(https:\/\/[\w./#?=&-]+(?: "(?:\\.|[^"\\])*")?\))+$/;
+  /^(?:(?:^| · )\[(?:Documentation|Source(?: \d)?)\]\(https:\/\/[\w./#?=&-]+(?: "(?:\\.|[^"\\])*")?\))+$/;
 
 /**
  * The punctuation that a renderer could interpret, after removing escapes and the hover's own
