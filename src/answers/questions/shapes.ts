@@ -6,11 +6,12 @@ import { distinct, eachInSteps } from '../../cluster/findings/series';
 import type { AuditField, LogEvent } from '../../log/event/auditEvent';
 import { commandTypeByName } from '../../log/reference/commandTypes';
 import { logTypeByName } from '../../log/reference/logTypes';
-import { opcodeByName } from '../../log/reference/opcodes';
+import { opcodeByName, opcodes } from '../../log/reference/opcodes';
 import { responseByCode, responseByText } from '../../log/reference/responses';
 import { userTypeByName } from '../../log/reference/userTypes';
 import type { Steps } from '../../log/slices';
 import type { ShapeFacts } from '../../log/scan/shape';
+import { labels } from '../../log/text/labels';
 import { formatInteger } from '../../log/text/quantities';
 import type { LogSet } from '../logSet';
 import { verdictOf } from './audit';
@@ -19,6 +20,13 @@ import { verdictOf } from './audit';
 const maxShapes = 200;
 
 const lookups = [opcodeByName, commandTypeByName, logTypeByName, userTypeByName];
+
+/** The words that an unknown label may show. Any other could be a name. */
+const firmwareWords: ReadonlySet<string> = new Set(
+  [...labels.map(({ text }) => text), ...opcodes.map(({ name }) => name)].flatMap((text) =>
+    text.toLowerCase().split(/[^a-z]+/),
+  ),
+);
 
 /** Has no name, handle, id or time from the logs. @param version of the product */
 export function* shapesOf(set: LogSet, version: string): Steps<string> {
@@ -64,7 +72,11 @@ function linesOf(event: LogEvent, users: readonly string[]): readonly string[] {
       ? text
       : '<text>';
   const label = ({ id, label: text }: Pick<AuditField, 'label'> & { id: string }): string =>
-    id === 'unknown' ? safe(text, /^[A-Za-z][A-Za-z /()_]{0,40}$/) : text;
+    id === 'unknown'
+      ? safe(text, /^[A-Za-z][A-Za-z /()_]{0,40}$/).replace(/(?<![<a-z])[a-z]+/gi, (word) =>
+          firmwareWords.has(word.toLowerCase()) ? word : '<word>',
+        )
+      : text;
   if (event.kind === 'certificate')
     return event.fields.map((field) => `${label(field)}: <${kindOf(field.value)}>`);
   const valueOf = (field: AuditField): string => {

@@ -85,7 +85,7 @@ const variant = /(?:_V)?\d+$/;
 /** The name that AWS documents: `CN_WRAP_KEY` for `CN_WRAP_KEY2`. */
 export function documentedName(opcode: string): string {
   const endsInLetter = opcode.charCodeAt(opcode.length - 1) > 0x39;
-  return endsInLetter ? opcode : opcode.replace(variant, '');
+  return endsInLetter || opcode.startsWith('0x') ? opcode : opcode.replace(variant, '');
 }
 
 export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command {

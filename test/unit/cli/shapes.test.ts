@@ -32,9 +32,12 @@ describe('check --shapes', () => {
           .replace(/(?<=^Response : 163:HSM Error: ).*/m, `no such user ${name} ${handle}`)
           .replace(/(?<=^Response : )0:.*/m, `${handle}:HSM Error: ${name}`)
           .replace(/(?<=^Opcode : )CN_LOGOUT.*/m, `${name} (${handle})`)
-          .replace(/^Log type.*/m, `$&\nOwner : ${name}\n${name} : ${handle}\nstray ${name}`);
+          .replace(
+            /^Log type.*/m,
+            `$&\nKey Type : ${name}\nLogin of carol : 1\n${name} : ${handle}\nstray ${name}`,
+          );
         const { output } = await shapes(planted, `hsm-aaaaaaaaaaa.${name}.log`);
-        assert.match(output, /^ {2}Owner: <text>$/m);
+        assert.match(output, /^ {2}Key Type: <text>\n {2}Login \S+ <word>: <decimal>$/m);
         assert.ok(!output.includes(name), name);
         assert.doesNotMatch(output, /\d{5}|0x[\da-f]{5}|hsm-a|admin\b|_app|_officer|\d\d[:/]\d\d/);
       }),

@@ -129,12 +129,12 @@ function* timesOf(command: Command, facts: RecordFacts): Steps<Float64Array> {
   return times.values().sort();
 }
 
-function extractionTimes({ facts }: AuditContext): Steps<Float64Array> {
+export function extractionTimes({ facts }: AuditContext): Steps<Float64Array> {
   return timesOf('extract-key', facts);
 }
 
 /** @param times ascending */
-function isNear(times: Float64Array, time: number): boolean {
+export function isNear(times: Float64Array, time: number): boolean {
   return (times[firstAtLeast(times, time - settled)] ?? Infinity) <= time + settled;
 }
 

@@ -5,7 +5,7 @@ import type { Hsm } from '../../record/tables/hsms';
 import { formatSenders } from '../actionWords';
 import type { Activity } from '../activity';
 import { tellActs, tellClause } from '../activityWords';
-import { isUnknownOpcode } from '../assumptions/measures';
+import { extractionTimes, isNear, isUnknownOpcode } from '../assumptions/measures';
 import type { AuditContext } from '../auditContext';
 import type { Detector, Facts, Search } from '../detector';
 import { formatKeys } from '../keyWords';
@@ -25,6 +25,17 @@ export function isStrange({ verb, detail = '' }: Activity): boolean {
 
 function isInsertion(opcode: string | undefined): boolean {
   return commandOf({ opcode }) === 'insert-key';
+}
+
+/** The replay pairs only commands that it knows. Another HSM records the same within a second. */
+export function withoutCopies(activity: Activity): Activity {
+  let first = { time: -Infinity, hsms: new Set<string>() };
+  return activity.filtered((at) => {
+    const { time, hsm } = activity.rowAt(at);
+    if (time - first.time <= 1e6 && first.hsms.size < first.hsms.add(hsm).size) return false;
+    first = { time, hsms: new Set([hsm]) };
+    return true;
+  });
 }
 
 /** Medium when it is new for its sender, and low as a routine. */
@@ -59,7 +70,7 @@ export const unknownCommands: Detector<Strange> = {
   *find(context) {
     for (const activity of context.activities)
       if (isStrange(activity) && !isInsertion(activity.detail))
-        yield* occasionsOf('unknown-command', activity, context);
+        yield* occasionsOf('unknown-command', withoutCopies(activity), context);
   },
   tell: ({ activity }, rows) => tellActs(activity, rows),
 };
@@ -71,15 +82,18 @@ export const insertedKeys: Detector<Strange> = {
   *find(context) {
     const { facts } = context;
     const unseen = facts.unseenCopies;
+    const extractions = yield* context.shared(extractionTimes);
     // Such copies on one day may be one incident.
     const explained = new Set(daysOf(unseen, 2) > 1 ? unseen : []);
     for (const activity of context.activities.filter(({ detail }) => isInsertion(detail))) {
       const foreign = activity.filtered((at) => {
         const { time, key } = activity.rowAt(at);
         // By a clock that is behind, a copy arrives before its key is made.
-        const made =
-          key && (key.made ?? facts.record.keys.withHandleAt(key.handle, time + settled)?.made);
-        const isKnown = made !== undefined || (key?.appeared?.time ?? 0) < time - settled;
+        const made = key && facts.record.keys.withHandleAt(key.handle, time + settled)?.made;
+        const isKnown =
+          key === undefined
+            ? isNear(extractions, time)
+            : time - (made?.time ?? -Infinity) < settled;
         // An HSM that has fallen silent may have made the key.
         const isHeard = (hsm: Hsm): boolean =>
           facts.wroteAfter(hsm, time) || facts.end - hsm.last < context.thresholds.silenceLength;

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import { isUnknownOpcode } from '../../findings/assumptions/measures';
+import { withoutCopies } from '../../findings/detectors/strangeCommands';
 import { isSerious } from '../../findings/finding';
 import { formatLength, formatNames } from '../../findings/names';
 import type { Routine } from '../../findings/routine';
@@ -210,6 +211,7 @@ function routineSentence({ verdict }: DocumentFacts): Text {
 function unknownCommands({ verdict }: DocumentFacts): readonly Text[] {
   const all = verdict.context.activities
     .filter(({ verb, detail = '' }) => verb === 'run' && isUnknownOpcode(detail))
+    .map(withoutCopies)
     .map(({ detail, tally }) => ({ detail, count: tally.between(verdict.from, verdict.to) }))
     .filter(({ count }) => count > 0);
   if (all.length === 0) return [];

@@ -227,6 +227,23 @@ describe('a command that no other rule can judge', () => {
     assert.ok(!findings.some(({ rule }) => rule.id === 'key-inserted'));
   });
 
+  it('counts once, however many HSMs record it', () => {
+    const { incidents } = judge((cluster) => {
+      for (const hsm of cluster.members)
+        hsm.write({ usecs: cluster.now, opcode: policy, sessionHandle: hsm.handle(900, 3) });
+    });
+    assert.equal(incidents[0]?.headline, 'Someone ran CN_SET_SOME_POLICY once');
+  });
+
+  it('includes an old key that is inserted from a saved copy', () => {
+    const verdict = judge((cluster) => {
+      const [key = 0] = makeKeys(cluster, 1);
+      cluster.pass(12 * aDay);
+      command(cluster, opcodes.insertMaskedObject, key);
+    });
+    assert.deepEqual(alarms(verdict), ['medium key-inserted']);
+  });
+
   it('includes a key that is inserted without an extraction', () => {
     const { incidents } = judge((cluster) => {
       makeKeys(cluster, 2);
