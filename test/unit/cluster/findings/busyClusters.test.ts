@@ -31,9 +31,9 @@ function audit(recipe: ClusterRecipe) {
   return { name: recipe.name, events, record, verdict, score: scored };
 }
 
-/** What version 0.1.0 wrote about a cluster: a review of each incident, or its SARIF. */
-function released(file: string): Buffer {
-  return readFileSync(path.join(projectRoot, 'test/fixtures/released/verdicts', file));
+/** What a version wrote about a cluster: a review of each incident, or its SARIF. */
+function released(file: string, version = '0.1.0'): Buffer {
+  return readFileSync(path.join(projectRoot, `test/fixtures/released/verdicts-${version}`, file));
 }
 
 /** Whether it is a habit that has exported other keys since its first occasion was reviewed. */
@@ -152,6 +152,34 @@ for (const [what, recipes, planted, least] of sets) {
         );
       }
       assert.ok(grown > 0);
+    });
+
+    it('closes every incident with the reviews that version 0.2.0 wrote', () => {
+      for (const { name, record } of audits) {
+        const rules = readRules(released(`${name}.json`, '0.2.0').toString());
+        const { incidents } = atOnce(verdictInSteps(record, rules));
+        const open = incidents.filter(({ review }) => review === undefined);
+        assert.deepEqual(
+          open.map(({ headline }) => headline),
+          [],
+          name,
+        );
+        assert.ok(incidents.length > 0, name);
+      }
+    });
+
+    it('calls nothing serious new that a baseline of version 0.2.0 has seen', () => {
+      for (const { name, verdict } of audits) {
+        const baseline = baselineOf(gunzipSync(released(`${name}.sarif.gz`, '0.2.0')).toString());
+        const news = alertsOf(verdict, baseline).filter(
+          ({ finding, novelty }) => novelty !== 'unchanged' && finding.level !== 'low',
+        );
+        assert.deepEqual(
+          news.map(({ finding }) => finding.sentence),
+          [],
+          name,
+        );
+      }
     });
 
     it('calls nothing new in an incident that a baseline of version 0.1.0 has', () => {
