@@ -11,6 +11,8 @@ export const testEnvironment = {
   grep: 'CLOUDHSM_TEST_GREP',
   /** The seed of the property tests, an integer. */
   seed: 'CLOUDHSM_TEST_SEED',
+  /** How many innocent clusters the property test of the findings composes. */
+  clusters: 'CLOUDHSM_TEST_CLUSTERS',
   /** Comma-separated path prefixes to skip in test/extension/. */
   without: 'CLOUDHSM_TEST_WITHOUT',
   /** If set, a served VS Code does not compress what it sends to its page. */

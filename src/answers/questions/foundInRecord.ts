@@ -28,7 +28,7 @@ export class FoundInRecord {
       wanted.kind === 'key' && !isNot && wanted.numbers.length === 0 ? (wanted.labelled ?? []) : [],
     );
     const asksWho = asksForNames(search);
-    this.found = record.printedLogs.map((log, index) => {
+    this.found = record.logs.map((log, index) => {
       const found = new Uint8Array(log.table.length);
       const by = (row: number): string | undefined => record.by(index, row, false).name;
       const textOf = (row: number): string => logs[index]?.log.eventText(row) ?? '';

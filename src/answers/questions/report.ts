@@ -83,7 +83,7 @@ function printedFacts(
   record: ClusterRecord,
   place: number,
 ): Pick<EvidenceEvent, 'time' | 'hsm' | 'rebootCounter' | 'sequence'> {
-  const log = record.printedLogs[logOf(place)];
+  const log = record.logs[logOf(place)];
   const row = rowOf(place);
   const time = log?.table.time(row) ?? NaN;
   return {

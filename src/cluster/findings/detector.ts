@@ -79,6 +79,7 @@ export interface Guidance {
 export type Need =
   | 'whole log'
   | 'separate HSMs'
+  | 'named HSMs'
   | 'two HSMs'
   | ((thresholds: Thresholds) => number);
 

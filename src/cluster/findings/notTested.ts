@@ -57,6 +57,8 @@ export function unmetNeed(
         return facts.isPart ? partReason() : undefined;
       case 'separate HSMs':
         return facts.record.isMixed ? mixedReason() : undefined;
+      case 'named HSMs':
+        return facts.canCompareHsms ? undefined : mixedReason();
       case 'two HSMs':
         return facts.record.hsms.length < 2 ? aloneReason() : undefined;
       default:
@@ -93,6 +95,7 @@ function undecidedColumn(
 ): string | undefined {
   const { record, isPart, end } = facts;
   const mixed = record.isMixed ? mixedReason() : undefined;
+  const unnamed = facts.canCompareHsms ? undefined : mixedReason();
   const part = isPart ? partReason() : undefined;
   switch (column) {
     case 'silence': {
@@ -113,12 +116,12 @@ function undecidedColumn(
           : l10n.t('It needs the complete log from the cluster’s first day.'))
       );
     case 'hsms':
-      return mixed ?? part;
+      return unnamed ?? part;
     case 'missingOn':
-      return mixed ?? (record.hsms.length < 2 ? aloneReason() : undefined);
+      return unnamed ?? (record.hsms.length < 2 ? aloneReason() : undefined);
     case 'takenIn':
       return (
-        mixed ??
+        unnamed ??
         part ??
         (record.hsms.length < 2 && facts.lacksOtherHsms(end) ? oneHsmReason() : undefined)
       );

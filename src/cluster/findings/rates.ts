@@ -1,5 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
+import type { Activity } from './activity';
+import type { AuditContext } from './auditContext';
 import { formatTimes } from './names';
 import { dayOf, daysOf } from './series';
 
@@ -37,6 +39,17 @@ export function formatRate(times: Float64Array): string {
   return count === 1
     ? l10n.t('about once {0}', period)
     : l10n.t('about {0} {1}', formatInteger(count), period);
+}
+
+/** The rate of an activity before a time, without incidents. If too little is left, the count of all its acts. */
+export function formatUsualRate(
+  activity: Activity,
+  context: AuditContext,
+  until = Infinity,
+): string {
+  const usual = context.usualTimes(activity, until);
+  if (daysOf(usual, 2) > 1) return formatRate(usual);
+  return l10n.t('{0} so far', formatTimes(activity.tally.indexAt(until)));
 }
 
 function isRound(rate: number): boolean {

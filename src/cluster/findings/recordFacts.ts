@@ -6,6 +6,7 @@ import { lastNotAbove, partitionPoint } from '../../log/ordering/binarySearch';
 import type { Steps } from '../../log/slices';
 import { keysOf } from '../record/commands';
 import { IntegerList, RowViews } from '../record/tables/columns';
+import { copyDelay } from '../record/tables/copies';
 import type { Gap, Hsm } from '../record/tables/hsms';
 import type { KeyLife } from '../record/tables/keys';
 import type { Login } from '../record/tables/loginColumns';
@@ -24,7 +25,7 @@ const copyIn = 'CN_INSERT_MASKED_OBJECT_USER';
 const copyOut = 'CN_EXTRACT_MASKED_OBJECT_USER';
 
 /** The time for all HSMs to execute and log a command, in µs. */
-export const settled = 5_000_000;
+export const settled = copyDelay;
 
 /** Gaps in the order of their ends. */
 interface GapList {
@@ -135,6 +136,11 @@ export class RecordFacts {
   /** The users and keys at the end of the audited period. */
   *inventory(): Steps<Inventory> {
     return (this.atEnd ??= yield* inventoryOf(this, namedStateAt(this.record, this.end)));
+  }
+
+  /** Whether it is certain which HSM wrote each event, so that one HSM can be compared with another. */
+  get canCompareHsms(): boolean {
+    return !this.record.isMixed && !this.record.hasGuessedHsms;
   }
 
   isInTime(time: number): boolean {
@@ -316,12 +322,16 @@ export class RecordFacts {
     if (this.takenIn.has(copy)) return true;
     const time = this.timeOf(copy);
     const own = this.hsmOf(copy);
+    // A new key that another HSM has was received, whatever that HSM's clock says.
+    const key = record.keys.withHandleAt(this.keysOf(copy)[0] ?? 0, time);
+    const isNew = time - (key?.made?.time ?? -Infinity) < settled;
+    if (isNew && key?.marks.some(({ hsm }) => hsm.name !== own) === true) return true;
     const others = this.membersAt(time).filter(({ name }) => name !== own);
     const isSeen = others.every((hsm) => this.wroteAfter(hsm, time));
     if (
       !isSeen ||
       this.isPart ||
-      record.isMixed ||
+      !this.canCompareHsms ||
       this.gapsBetween(time, time + settled).length > 0
     ) {
       return undefined;

@@ -1,7 +1,7 @@
 import type { Act } from './activity';
 import { formatActivity, formatSubject } from './activityWords';
 import type { AuditContext } from './auditContext';
-import { formatRate } from './rates';
+import { formatUsualRate } from './rates';
 
 /** Regular work that is not counted as a finding. It is listed so that someone can sign it off. */
 export interface Routine {
@@ -49,7 +49,7 @@ export function routineOf(context: AuditContext): readonly Routine[] {
       const words = {
         who: formatSubject(activity, true),
         what: formatActivity(activity),
-        howOften: formatRate(context.usualTimes(activity)),
+        howOften: formatUsualRate(activity, context),
       };
       const events = tally.places.values();
       const isOf = (name: string | undefined): boolean =>

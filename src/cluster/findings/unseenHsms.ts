@@ -17,7 +17,7 @@ export function* copiesOfUnseenHsms(
   within: number,
 ): Steps<readonly number[]> {
   const { record, scan } = facts;
-  if (facts.isPart || record.isMixed) return [];
+  if (facts.isPart || !facts.canCompareHsms) return [];
   const madeAt = (event: Place): number | undefined => {
     const [handle] = facts.keysOf(event);
     if (handle === undefined) return undefined;

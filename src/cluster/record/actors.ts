@@ -40,7 +40,8 @@ function recordedActor(
 ): string | undefined {
   const printed = event.facts.namesSender ? event.user : undefined;
   if (printed !== undefined || start === undefined) return printed;
-  const id = printedId(event);
+  // The service's own commands carry a user id too, such as those of an HSM that is starting up.
+  const id = event.sequence < start.firstLogin ? undefined : printedId(event);
   return id === undefined ? undefined : userIds.nameOf(start.hsmNumber, id, event.time);
 }
 

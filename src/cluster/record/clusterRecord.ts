@@ -68,15 +68,10 @@ export class ClusterRecord {
 
   /** The same record with one more listing. */
   withListing(listing: NamedListing): ClusterRecord {
-    return new ClusterRecord(this.printedLogs, this.replay, [...this.listings, listing]);
+    return new ClusterRecord(this.logs, this.replay, [...this.listings, listing]);
   }
 
   /** The logs, with generated names for unnamed HSMs that can be distinguished. */
-  get printedLogs(): readonly RecordLog[] {
-    return this.replay.printedLogs;
-  }
-
-  /** The same, with the times that the record goes by: see `ClockJump`. */
   get logs(): readonly RecordLog[] {
     return this.replay.logs;
   }
@@ -98,6 +93,11 @@ export class ClusterRecord {
   /** Whether a log mixes HSMs that cannot be distinguished. If so, few senders are known. */
   get isMixed(): boolean {
     return this.replay.isMixed;
+  }
+
+  /** Whether some HSMs are only guessed from the events of one file. They may be of other clusters. */
+  get hasGuessedHsms(): boolean {
+    return this.replay.hasGuessedHsms;
   }
 
   /** Whether the log starts at the cluster's initialisation, so that no key or user predates it. */

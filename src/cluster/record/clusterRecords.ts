@@ -78,7 +78,7 @@ export class ClusterRecords {
   /** A log, with the names that its record has given to unnamed HSMs. */
   logAt(log: number): RecordLog {
     const { part, log: own } = this.placeOf(log);
-    const named = part.record.printedLogs[own];
+    const named = part.record.logs[own];
     if (named === undefined) throw new RangeError(`no log ${log}`);
     return named;
   }

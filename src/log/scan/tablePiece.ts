@@ -89,11 +89,6 @@ export class TablePiece {
     this.extrasAt = new Uint16Array(buffer, place(2 * rows), rows);
   }
 
-  /** A view of the same buffer with other times. */
-  withTimes(times: Float64Array): TablePiece {
-    return Object.assign(new TablePiece(this.form, this.vocabulary, this.buffer), { times });
-  }
-
   /** A copy with room for more shapes and starts than 16 bits can number. */
   widened(): TablePiece {
     const wide = new TablePiece({ ...this.form, wide: true }, this.vocabulary);

@@ -173,7 +173,7 @@ function actorWords(
   const sentence = l10n.t('{0}, inferred from {1} on the same connection');
   if (actor.login === undefined) return [filledWords(sentence, who, l10n.t('other events'))];
   const [table, login] = [record.tableOf(actor.login), rowOf(actor.login)];
-  const time = record.printedLogs[logOf(actor.login)]?.table.time(login) ?? NaN;
+  const time = record.logs[logOf(actor.login)]?.table.time(login) ?? NaN;
   const sequence = termOf('seq', formatHex(table.exactSequence(login) ?? 0));
   const link = {
     text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', timeOf(time)),

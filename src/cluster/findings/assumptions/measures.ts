@@ -113,8 +113,8 @@ export function* loggedCopies(context: AuditContext): Steps<Occasions> {
     const row = new ActionRow(facts, event, time);
     const { made } = row.key ?? {};
     if (made === undefined || Math.abs(time - made.time) >= settled) return undefined;
-    if (facts.membersAt(time).length < 2 || !facts.isComplete(made.time, time + settled))
-      return undefined;
+    if (!facts.canCompareHsms || facts.membersAt(time).length < 2) return undefined;
+    if (!facts.isComplete(made.time, time + settled)) return undefined;
     return isNear(commandOf(row) === 'extract-key' ? insertions : extractions, time);
   });
 }
@@ -140,10 +140,10 @@ export function isNear(times: Float64Array, time: number): boolean {
 
 /** HSMs whose logs end while the others go on. */
 export function* endMarkers(context: AuditContext): Steps<Occasions> {
-  const { record, to, isPart } = context.facts;
+  const { record, to, isPart, canCompareHsms } = context.facts;
   const occasions = new Occasions(0.5);
   for (const { ended = Infinity } of record.hsms) if (ended < to) occasions.add(true, ended);
-  if (isPart || record.isMixed || record.hsms.length < 2) return occasions;
+  if (isPart || !canCompareHsms || record.hsms.length < 2) return occasions;
   for (const { rows, isOngoing } of yield* context.shared(silencesOf))
     if (isOngoing === true) occasions.add(false, startOf(rows.slice(-1)));
   return occasions;

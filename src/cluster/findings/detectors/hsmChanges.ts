@@ -122,7 +122,7 @@ interface Shortage extends Facts<TurnRow> {
 /** The times with no HSM, with one for longer than a replacement takes, or with fewer than usual for a day. */
 export const fewHsms: Detector<Shortage> = {
   rules: ['few-hsms'],
-  needs: ['whole log', 'separate HSMs', 'two HSMs'],
+  needs: ['whole log', 'named HSMs', 'two HSMs'],
   isCircumstantial: true,
   *find(context) {
     const { facts, horizon, thresholds } = context;

@@ -97,7 +97,7 @@ const words: Pick<Detector<Silence>, 'tell' | 'why'> = {
 /** Clients log in to every HSM, so the logins on the others show what a silent one has missed. */
 export const silentHsms: Detector<Silence> = {
   rules: ['hsm-silent'],
-  needs: ['separate HSMs', 'two HSMs'],
+  needs: ['named HSMs', 'two HSMs'],
   *find(context) {
     for (const one of yield* context.shared(silencesOf)) if (one.isOngoing !== true) yield one;
   },
@@ -107,7 +107,7 @@ export const silentHsms: Detector<Silence> = {
 /** An HSM that is still silent cannot be told from a log that is not loaded. */
 export const stillSilentHsms: Detector<Silence> = {
   ...silentHsms,
-  needs: ['separate HSMs', 'two HSMs', 'whole log'],
+  needs: ['named HSMs', 'two HSMs', 'whole log'],
   *find(context) {
     for (const one of yield* context.shared(silencesOf)) if (one.isOngoing === true) yield one;
   },

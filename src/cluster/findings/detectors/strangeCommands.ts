@@ -78,7 +78,7 @@ export const unknownCommands: Detector<Strange> = {
 /** Insertions are acts of their own only if they are no copy of an extraction. */
 export const insertedKeys: Detector<Strange> = {
   rules: ['key-inserted'],
-  needs: ['whole log', 'separate HSMs'],
+  needs: ['whole log', 'named HSMs'],
   *find(context) {
     const { facts } = context;
     const unseen = facts.unseenCopies;
@@ -87,13 +87,11 @@ export const insertedKeys: Detector<Strange> = {
     const explained = new Set(daysOf(unseen, 2) > 1 ? unseen : []);
     for (const activity of context.activities.filter(({ detail }) => isInsertion(detail))) {
       const foreign = activity.filtered((at) => {
-        const { time, key } = activity.rowAt(at);
-        // By a clock that is behind, a copy arrives before its key is made.
-        const made = key && facts.record.keys.withHandleAt(key.handle, time + settled)?.made;
+        const { time, key, hsm: own } = activity.rowAt(at);
+        // An HSM's first copy of a key that another HSM made is not from outside, whatever the clocks say.
+        const received = key?.made && key.marks.find(({ hsm }) => hsm.name === own)?.time;
         const isKnown =
-          key === undefined
-            ? isNear(extractions, time)
-            : time - (made?.time ?? -Infinity) < settled;
+          key === undefined ? isNear(extractions, time) : time - (received ?? -Infinity) < settled;
         // An HSM that has fallen silent may have made the key.
         const isHeard = (hsm: Hsm): boolean =>
           facts.wroteAfter(hsm, time) || facts.end - hsm.last < context.thresholds.silenceLength;

@@ -5,6 +5,7 @@ import type { Steps } from '../../../log/slices';
 import { formatInteger } from '../../../log/text/quantities';
 import { logOf, rowOf, type Place } from '../../record/recordLog';
 import type { Hsm } from '../../record/tables/hsms';
+import { isOn, lastMark } from '../../record/tables/presence';
 import { actionHeadline, formatSenders } from '../actionWords';
 import type { Activity } from '../activity';
 import { tellClause } from '../activityWords';
@@ -51,7 +52,7 @@ class PartialRow extends ActionRow {
 
 export const differing: Detector<Facts<PartialRow>> = {
   rules: ['hsms-differ'],
-  needs: ['whole log', 'separate HSMs', 'two HSMs'],
+  needs: ['whole log', 'named HSMs', 'two HSMs'],
   isCircumstantial: true,
   *find(context) {
     const { activities, logins } = context.history;
@@ -185,6 +186,7 @@ function* partialRows(
     const missing = record.hsms.filter(
       (hsm) =>
         !on.includes(hsm.name) &&
+        !isAlreadyDone(row, hsm, facts) &&
         isServing(hsm, time, context) &&
         (facts.wroteAfter(hsm, time) || isRefusing(hsm)) &&
         facts.gapsBetween(time - settled, time + settled, hsm.name).length === 0,
@@ -199,6 +201,19 @@ function* partialRows(
     if (missing.length > 0 && (row.isRefused || !isJoining) && rows.push(row) % 256 === 0) yield;
   }
   return rows;
+}
+
+/** Whether an HSM had no need of a command, as when a user is created again for the HSM that lacks it. */
+function isAlreadyDone(
+  { activity, user = '', time }: PartialRow,
+  hsm: Hsm,
+  facts: RecordFacts,
+): boolean {
+  const { verb } = activity;
+  const life = facts.userAt(user, time);
+  if (life === undefined) return false;
+  if (verb === 'createUser') return isOn(life, hsm, time + settled);
+  return verb === 'deleteUser' && lastMark(life.marks, hsm, time + settled)?.isThere === false;
 }
 
 /** Whether clients have had time to find an HSM, and it was not about to end or restart. */

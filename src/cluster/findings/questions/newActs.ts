@@ -9,7 +9,7 @@ import { formatActivity, formatSubject, tellActions, tellActs, tellClause } from
 import type { AuditContext } from '../auditContext';
 import type { Detector, Facts } from '../detector';
 import { formatTimes } from '../names';
-import { formatRate } from '../rates';
+import { formatUsualRate } from '../rates';
 import { day, daysOf, eachInSteps, endOf, groupedBy, isMost, startOf } from '../series';
 import { isOnOwnNewKeys, keyRules, ruleOf } from '../stakes';
 import type { ActionRow } from '../tables/actionTable';
@@ -95,7 +95,7 @@ export const firstOccasions: Detector<NewAct> = {
       'A routine begins here: {0} {1}, {2}.',
       formatSubject(activity),
       formatActivity(activity),
-      formatRate(context.usualTimes(activity)),
+      formatUsualRate(activity, context),
     );
     if (isDraining !== true) return why;
     const { size } = new Set(atOnce(context.usualOf(activity).keys()));

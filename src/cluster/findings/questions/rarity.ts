@@ -3,7 +3,7 @@ import type { Activity } from '../activity';
 import { formatActivity, formatSubject } from '../activityWords';
 import type { AuditContext } from '../auditContext';
 import { formatLength } from '../names';
-import { formatRate } from '../rates';
+import { formatUsualRate } from '../rates';
 import { daysOf } from '../series';
 import { weightOf } from '../stakes';
 
@@ -40,5 +40,5 @@ export function formatRarity(
     .sort((one, other) => weightOf(one) - weightOf(other));
   const usual = own.find(({ verb }) => verb === activity.verb) ?? own[0];
   if (usual === undefined || activity.object !== 'persistent keys') return rarity;
-  return `${rarity} ${l10n.t('It normally {0}, {1}.', formatActivity(usual), formatRate(context.usualTimes(usual)))}`;
+  return `${rarity} ${l10n.t('It normally {0}, {1}.', formatActivity(usual), formatUsualRate(usual, context))}`;
 }

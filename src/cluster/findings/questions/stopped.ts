@@ -10,7 +10,7 @@ import { absence } from '../detectors/missing';
 import { refusalSeries } from '../detectors/refusals';
 import { formatLength, formatTimes } from '../names';
 import { settled } from '../recordFacts';
-import { formatRate } from '../rates';
+import { formatUsualRate } from '../rates';
 import { day, daysOf, distinct } from '../series';
 import {
   deletionOf,
@@ -101,7 +101,7 @@ export const stopped: Detector<Silence> = {
     if (compared === undefined)
       return l10n.t(
         'Its rate until then was {0}.',
-        formatRate(context.usualTimes(activity, stretch.from + 1)),
+        formatUsualRate(activity, context, stretch.from + 1),
       );
     return l10n.t(
       'In a comparable period of {0}, it usually did so {1}.',

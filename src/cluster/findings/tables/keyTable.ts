@@ -54,7 +54,7 @@ function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm
   const done = made.time + settled;
   const members = facts.membersAt(made.time);
   const canTell =
-    !facts.record.isMixed &&
+    facts.canCompareHsms &&
     members.length > 1 &&
     !(key.ended !== undefined && key.ended.time < done);
   if (!canTell) return undefined;

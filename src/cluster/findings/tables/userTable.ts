@@ -73,7 +73,7 @@ class UserRow implements FactRow<Columns> {
 
   private get missingOn(): readonly Hsm[] {
     const { facts, time, on } = this;
-    if (!this.isAboutHsms || facts.record.isMixed) return [];
+    if (!this.isAboutHsms || !facts.canCompareHsms) return [];
     // A restore brought the deleted user back only if no newer backup was used.
     if (this.deletion !== undefined && !on.every((hsm) => this.isContentKnown(hsm))) return [];
     return facts.membersAt(time).filter((hsm) => this.isMissingOn(hsm, time));

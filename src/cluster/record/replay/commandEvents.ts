@@ -11,6 +11,8 @@ import type { ReplayEvent, RecordTables } from '../tables/recordTables';
 
 const unknownUser: ReadonlySet<number | undefined> = new Set([157, 206]);
 const wrongPassword = 163;
+/** Only the text of this response is public, not its number. */
+const userExists = /already (?:created|exists)/i;
 
 /** The user type that each command creates. */
 const madeTypes: Readonly<Record<string, string>> = {
@@ -35,7 +37,8 @@ export class CommandEvents {
   read(event: ReplayEvent, isCopy: boolean): void {
     const { command, ended, opcode } = event.fields.facts;
     if (ended !== OutcomeCode.success) {
-      if (command === 'login') this.refused(event);
+      if (command === 'login' || command === 'create-user' || command === 'delete-user')
+        this.refused(event);
       return;
     }
     switch (command) {
@@ -79,13 +82,13 @@ export class CommandEvents {
     }
   }
 
-  /** A refused login shows whether the HSM has the user. */
+  /** A refusal shows whether the HSM has the user. */
   private refused({ fields, start, time, place }: ReplayEvent): void {
-    const user = fields.user;
+    const user = fields.targetUser ?? fields.user;
     if (user === undefined) return;
     const code = fields.facts.responseCode;
-    const type = fields.facts.userType;
-    if (code === wrongPassword)
+    const type = user === fields.user ? fields.facts.userType : undefined;
+    if (code === wrongPassword || userExists.test(fields.facts.shape.facts.responseText ?? ''))
       this.tables.users.seen(user, type, start.life, { time, event: place });
     else if (unknownUser.has(code)) this.tables.users.missing(user, type, start.life, time);
   }

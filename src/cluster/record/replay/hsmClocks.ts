@@ -1,15 +1,19 @@
 import { median } from '../../../log/ordering/median';
+import type { Steps } from '../../../log/slices';
 import type { RecordLog } from '../recordLog';
-import { minMatches, tolerance } from './offsetChanges';
+import { slowDelay } from '../tables/logins';
 import { startId, type StartEvents } from './startEvents';
 import { StartLogins } from './startLogins';
 
 /* Times are in µs. */
 
 /** The largest difference between two clocks that is looked for. */
-export const maxOffset = 300_000_000;
+const maxOffset = 300_000_000;
 /** The largest that is believed when fewer than `minMatches` logins show it. */
 const maxWeakOffset = 5_000_000;
+const minMatches = 3;
+/** Logins whose differences are this close show the same offset. */
+const tolerance = 200_000;
 /** Another HSM usually records a login after `usualDelay`, and hardly ever after `longDelay`. */
 const usualDelay = 40_000;
 const longDelay = 500_000;
@@ -17,7 +21,7 @@ const longDelay = 500_000;
 /** These bound the work for one HSM, however long its log is. */
 const maxSamples = 96;
 const maxNeighbours = 48;
-export const maxPeers = 32;
+const maxPeers = 32;
 
 /** A login, and a login of the same user on another HSM that may be the same one. */
 interface Pair {
@@ -27,13 +31,19 @@ interface Pair {
   readonly difference: number;
 }
 
-/** Estimates how far each HSM's clock is ahead, from the logins that several HSMs record. */
+/**
+ * Estimates how far each HSM's clock is ahead, from the logins that several HSMs record. The
+ * estimate only helps to pair the copies of a command. It is never shown, and it changes no time:
+ * an HSM that is slow to log in looks the same as one whose clock is ahead.
+ */
 export class HsmClocks {
   /** By `startId`. */
-  readonly logins = new Map<string, StartLogins>();
+  private readonly logins = new Map<string, StartLogins>();
   private readonly offsets = new Map<string, number>();
   /** The number of logins that the last estimate rests on. */
   private estimatedFrom = 0;
+  /** Whether the copies of a login are seconds apart, by an amount that varies too much for an offset. */
+  areLoginsSlow = false;
 
   /** How far a start's clock is ahead of the first HSM's; 0 if nothing shows a difference. */
   aheadOf(start: string): number {
@@ -52,7 +62,7 @@ export class HsmClocks {
     for (const { hsm, rebootCounter, rows, isOneHsm } of starts) {
       if (!isOneHsm) continue;
       const id = startId(hsm, rebootCounter);
-      const logins = this.logins.get(id) ?? new StartLogins(hsm, rebootCounter);
+      const logins = this.logins.get(id) ?? new StartLogins(hsm);
       this.logins.set(id, logins);
       yield* logins.read(rows, logs);
     }
@@ -60,7 +70,9 @@ export class HsmClocks {
     const isSettled = this.estimatedFrom > maxSamples && count < 2 * this.estimatedFrom;
     if (size === this.logins.size && (isSettled || count === this.estimatedFrom)) return true;
     this.estimatedFrom = count;
-    const offsets = yield* estimates([...this.logins.values()]);
+    const { offsets, areSlow } = yield* estimates([...this.logins.values()]);
+    if (areSlow && !this.areLoginsSlow && this.offsets.size > 0) return false;
+    this.areLoginsSlow ||= areSlow;
     const ofHsm = new Map<string, number>();
     for (const [id, logins] of this.logins) {
       // Until a login shows otherwise, a restart leaves the clock as it was.
@@ -77,8 +89,9 @@ export class HsmClocks {
 /** Compares each start with the earlier one whose logins go on the longest. */
 function* estimates(
   starts: readonly StartLogins[],
-): Generator<undefined, ReadonlyMap<StartLogins, number>, undefined> {
+): Steps<{ readonly offsets: ReadonlyMap<StartLogins, number>; readonly areSlow: boolean }> {
   const offsets = new Map<StartLogins, number>();
+  let areSlow = false;
   const lastOf = ({ times, length }: StartLogins): number => times.at(length - 1);
   const inOrder = starts
     .filter(({ length }) => length > 0)
@@ -86,18 +99,30 @@ function* estimates(
   let peers: StartLogins[] = [];
   for (const own of inOrder) {
     const peer = peers.find(({ hsm }) => hsm !== own.hsm);
-    const offset = peer && offsetBetween(own, peer);
-    if (peer !== undefined && offset !== undefined)
-      offsets.set(own, (offsets.get(peer) ?? 0) + offset);
+    if (peer !== undefined) {
+      const samples = sampledPairs(own, peer);
+      const offset = offsetBetween(own, peer, samples);
+      if (offset !== undefined) offsets.set(own, (offsets.get(peer) ?? 0) + offset);
+      areSlow ||= samples.filter((pairs) => isSlow(pairs, offset)).length >= minMatches;
+    }
     peers = [...peers, own].sort((one, other) => lastOf(other) - lastOf(one)).slice(0, maxPeers);
     yield;
   }
-  return offsets;
+  return { offsets, areSlow };
+}
+
+/** Whether a login's nearest copy is late, even with the clocks aligned. */
+function isSlow(pairs: readonly Pair[], offset = 0): boolean {
+  const delay = Math.min(...pairs.map(({ difference }) => Math.abs(difference - offset)));
+  return delay > longDelay && delay <= slowDelay;
 }
 
 /** How far one clock is ahead of another; undefined if the logins do not show it. */
-function offsetBetween(own: StartLogins, other: StartLogins): number | undefined {
-  const samples = sampledPairs(own, other);
+function offsetBetween(
+  own: StartLogins,
+  other: StartLogins,
+  samples: readonly (readonly Pair[])[],
+): number | undefined {
   const centre = commonDifference(samples.flat());
   if (centre === undefined) return undefined;
   const near = samples.map((pairs) =>
@@ -159,7 +184,7 @@ function commonDifference(pairs: readonly Pair[]): number | undefined {
   const sorted = Float64Array.from(pairs, ({ difference }) => difference).sort();
   let end = 0;
   const spans = Array.from(sorted, (difference, from) => {
-    while ((sorted[end] ?? Infinity) <= difference + tolerance.usual) end++;
+    while ((sorted[end] ?? Infinity) <= difference + tolerance) end++;
     return { count: end - from, middle: sorted[(from + end - 1) >> 1] ?? 0 };
   });
   const most = spans.reduce((high, { count }) => Math.max(high, count), 0);

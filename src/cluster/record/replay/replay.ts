@@ -1,17 +1,13 @@
 import { hsmIdIn } from '../../../log/event/hsmId';
-import type { Steps } from '../../../log/slices';
-import { clockChanges } from './clockChanges';
-import { clockJumps } from './clockJumps';
 import { CommandEvents } from './commandEvents';
 import { visitInOrder, type EventVisitor } from './eventMerge';
 import { HsmClocks } from './hsmClocks';
 import { HsmEvents } from './hsmEvents';
-import { HsmLife, type ClockJump, type Gap } from '../tables/hsms';
+import { HsmLife, type Gap } from '../tables/hsms';
 import { reserveRows } from '../tables/columns';
 import type { RecordLog } from '../recordLog';
 import { SenderEvents } from './senderEvents';
 import { hsmOf, startEvents, startId, type StartEvents } from './startEvents';
-import { steadyLogs } from './steadyLogs';
 import { RecordTables, ReplayStart, type ReplayEvent } from '../tables/recordTables';
 import { UnnamedHsms } from './unnamedHsms';
 
@@ -47,8 +43,6 @@ export class Replay implements EventVisitor {
   /** Replaced whenever new events change the sender of earlier commands. */
   answers = {};
   /** With generated names for unnamed HSMs that can be distinguished. */
-  printedLogs: readonly RecordLog[] = [];
-  /** The same, with the jumps of clocks taken out of their times. */
   logs: readonly RecordLog[] = [];
   /** For each log, the number of rows read and the last row's fingerprint. */
   private read: readonly { readonly rows: number; readonly last: string }[] = [];
@@ -59,8 +53,7 @@ export class Replay implements EventVisitor {
   private readonly lives = new Map<string, HsmLife>();
   /** The HSMs that are known by their log stream or id, not only by the name of a file. */
   private readonly identified = new Set<string>();
-  private clocks = new HsmClocks();
-  private jumps: ReadonlyMap<string, readonly ClockJump[]> = new Map();
+  private readonly clocks = new HsmClocks();
   private readonly hsmEvents = new HsmEvents(this.tables);
   private readonly senderEvents = new SenderEvents(this.tables);
   private readonly commandEvents: CommandEvents | undefined;
@@ -77,7 +70,7 @@ export class Replay implements EventVisitor {
    * replay
    */
   *readNew(given: readonly RecordLog[]): Generator<undefined, boolean, undefined> {
-    if (this.isReading || this.jumps.size > 0 || !this.isGrown(given)) return false;
+    if (this.isReading || !this.isGrown(given)) return false;
     this.isReading = true; // stays set if the generator is abandoned halfway
     const logs: RecordLog[] = [];
     for (const [number, log] of given.entries()) {
@@ -86,7 +79,7 @@ export class Replay implements EventVisitor {
     // A log may turn out to have several HSMs only after it has grown.
     const areNamed = (one: RecordLog | undefined): boolean => one?.streamOf !== undefined;
     if (this.logs.some((log, index) => areNamed(log) !== areNamed(logs[index]))) return false;
-    this.printedLogs = this.logs = logs;
+    this.logs = logs;
     const from = logs.map((_, log) => this.read[log]?.rows ?? 0);
     const events = yield* startEvents(logs, from);
     if (this.read.length > 0 && !events.every((one) => this.follows(one))) return false;
@@ -95,7 +88,8 @@ export class Replay implements EventVisitor {
       this.senderEvents.followsSessions = true;
     }
     const areSeveral = this.lives.size > 1 || events.some(({ hsm }) => hsm !== events[0]?.hsm);
-    if (areSeveral && !(yield* this.readClocks(events))) return false;
+    if (areSeveral && !(yield* this.clocks.read(events, logs))) return false;
+    this.tables.logins.areSlow = this.clocks.areLoginsSlow;
     const late = this.lateFacts;
     const starts = events.map((one) => ({ start: this.startFor(one), rows: one.rows }));
     if (this.read.length === 0)
@@ -109,18 +103,6 @@ export class Replay implements EventVisitor {
     });
     this.isReading = false;
     return true;
-  }
-
-  /** @returns false if the new events change the times of earlier ones */
-  private *readClocks(events: readonly StartEvents[]): Steps<boolean> {
-    if (!(yield* this.clocks.read(events, this.logs))) return false;
-    const changes = yield* clockChanges(this.clocks.logins.values());
-    if (changes.length === 0) return true;
-    if (this.read.length > 0) return false;
-    this.jumps = yield* clockJumps(changes, events, this.logs);
-    this.logs = yield* steadyLogs(this.logs, this.jumps);
-    this.clocks = new HsmClocks();
-    return yield* this.clocks.read(events, this.logs);
   }
 
   /** Where HSMs cannot be told apart, only those that are identified have gaps. */
@@ -189,7 +171,7 @@ export class Replay implements EventVisitor {
     const id = startId(hsm, rebootCounter);
     let start = this.starts.get(id);
     if (start === undefined) {
-      const life = this.lives.get(hsm) ?? new HsmLife(hsm, this.jumps.get(hsm));
+      const life = this.lives.get(hsm) ?? new HsmLife(hsm);
       this.lives.set(hsm, life);
       start = new ReplayStart(life, rebootCounter, isOneHsm, this.tables.logins.hsmLogins);
       start.ahead = this.clocks.aheadOf(id);
@@ -198,6 +180,10 @@ export class Replay implements EventVisitor {
       this.starts.set(id, start);
     }
     return start;
+  }
+
+  get hasGuessedHsms(): boolean {
+    return [...this.lives.keys()].some((hsm) => this.unnamed.some((log) => log.hasNamed(hsm)));
   }
 
   get isMixed(): boolean {

@@ -149,7 +149,8 @@ export class SenderEvents {
     const { fields, start, place } = event;
     const { copies, userIds, witnesses } = this.tables;
     const { name } = actorOf(fields, start.isOneHsm ? start : undefined, userIds, false);
-    const original = copies.fold(command, subject, event, name);
+    const hasFailed = fields.facts.ended === OutcomeCode.failure;
+    const original = copies.fold(command, subject, event, name, hasFailed);
     if (original === undefined) return false;
     if (subject !== undefined && name !== original.by) {
       if (name === undefined) witnesses.set(place, original.event);

@@ -15,17 +15,14 @@ const maxLookAhead = 256;
 export class StartLogins {
   /** Unix µs, by the HSM's own clock. */
   readonly times = new NumberList();
-  readonly places = new NumberList();
+  private readonly places = new NumberList();
   /** All events in the order written, which need not be that of the file, and each login's run. */
   private readonly rows = new RowRuns();
   private readonly runs = new NumberList();
   private readonly fields = new EventReader();
   private logs: readonly RecordLog[] = [];
 
-  constructor(
-    readonly hsm: string,
-    readonly rebootCounter: bigint | undefined,
-  ) {}
+  constructor(readonly hsm: string) {}
 
   get length(): number {
     return this.times.length;

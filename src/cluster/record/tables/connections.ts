@@ -86,6 +86,8 @@ export class LoginStart {
    * the cluster's clock: as printed, minus this.
    */
   ahead = 0;
+  /** Its first login or gap, by sequence number. Before that, nobody can have been logged in. */
+  firstLogin = Infinity;
   /** The last sequence number so far. */
   sequence = -1;
   /** The first sequence number after the last gap, or -1, and its time. */
@@ -107,6 +109,7 @@ export class LoginStart {
 
   /** @param isDoubtful whether the gap could hide a login */
   addGap(end: number, from: number, time: number, isDoubtful: boolean): void {
+    this.firstLogin = Math.min(this.firstLogin, end);
     this.gapEnd = end;
     this.gapStartTime = from;
     this.gapEndTime = time;

@@ -42,10 +42,13 @@ const maxAtOnce = 64;
 /** The target of a command, compared by value. */
 type Subject = string | ExactNumber | undefined;
 
-/** The maximum delay before another HSM records the same command, in µs. */
-const maxDelay = 1_000_000;
-/** The maximum delay between extracting a key and inserting it on another HSM, in µs. */
-const maxWayLength = 5_000_000;
+/**
+ * How far apart two HSMs may record one command, in either order, in µs. It allows for an error in
+ * the estimate of their clocks.
+ */
+export const copyDelay = 5_000_000;
+/** A client that is refused may try again on another HSM, so the copy of a failure must be closer. */
+const failureDelay = 1_000_000;
 /** Above this size, expired commands are evicted. */
 const maxRemembered = 1000;
 
@@ -105,7 +108,9 @@ export class Copies {
   /** By log and row, the index in `copies`. */
   private readonly indexes: (IntegerList | undefined)[] = [];
   private readonly commands = new Map<string, Recent>();
-  private readonly keyTransfers = new Recent(maxWayLength);
+  private readonly extractions = new Recent(copyDelay);
+  /** Those that no extraction has explained so far. */
+  private readonly insertions = new Recent(copyDelay);
 
   add(copy: Place, original: Place): void {
     (this.indexes[logOf(copy)] ??= new IntegerList()).set(rowOf(copy), this.copies.length);
@@ -123,9 +128,11 @@ export class Copies {
     subject: Subject,
     event: HsmEvent,
     by: string | undefined,
+    hasFailed: boolean,
   ): Action | undefined {
     let recent = this.commands.get(command);
-    if (recent === undefined) this.commands.set(command, (recent = new Recent(maxDelay)));
+    if (recent === undefined)
+      this.commands.set(command, (recent = new Recent(hasFailed ? failureDelay : copyDelay)));
     return this.folded(recent, subject, event, by);
   }
 
@@ -145,14 +152,20 @@ export class Copies {
     return original;
   }
 
-  /** Records that a key was extracted. */
+  /** Records that a key was extracted. By a clock that is behind, its insertion may have come first. */
   keyOut(handle: ExactNumber, event: HsmEvent): void {
-    this.keyTransfers.add(handle, event, undefined);
+    const insertion = this.insertions.find(handle, event, undefined);
+    if (insertion !== undefined) {
+      insertion.hsms = { hsm: event.start.hsmNumber, others: insertion.hsms };
+      this.add(insertion.event, event.place);
+    }
+    this.extractions.add(handle, event, undefined);
   }
 
   /** Records that a key was inserted, as a copy of its extraction from another HSM. */
   keyIn(handle: ExactNumber, event: HsmEvent): void {
-    this.folded(this.keyTransfers, handle, event, undefined);
+    const isExtracted = this.extractions.find(handle, event, undefined) !== undefined;
+    this.folded(isExtracted ? this.extractions : this.insertions, handle, event, undefined);
   }
 
   /** Undefined if the event is not a copy. */

@@ -16,23 +16,6 @@ export interface Hsm {
   readonly restores: readonly Restore[];
   /** What happened to the HSM itself, in the order of its log. */
   readonly turns: readonly Turn[];
-  readonly jumps: readonly ClockJump[];
-}
-
-/** A change of an HSM's clock against those of the others. The record's times are without it. */
-export interface ClockJump {
-  /** The events on either side. `before` is undefined if the clock was off from the first. */
-  readonly place: Place;
-  readonly before: Place | undefined;
-  /** How much the clock gained, and how far it is ahead from then on, in µs. */
-  readonly size: number;
-  readonly ahead: number;
-  /** The HSM that it was compared with. */
-  readonly peer: string;
-  /** False if the clock of the peer may as well have jumped the other way. */
-  readonly isCertain: boolean;
-  /** How many logins show it; Infinity if the time goes back in the HSM's own log. */
-  readonly logins: number;
 }
 
 /** An event at which an HSM restarted, set its clock back, began a restore or ended. */
@@ -80,10 +63,7 @@ export class HsmLife implements Hsm {
   /** How many user changes `Users.check` has processed for it. */
   changesChecked = 0;
 
-  constructor(
-    readonly name: string,
-    readonly jumps: readonly ClockJump[] = [],
-  ) {}
+  constructor(readonly name: string) {}
 
   saw(time: number): void {
     if (!Number.isFinite(time)) return;

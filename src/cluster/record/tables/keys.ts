@@ -2,6 +2,7 @@ import { connectionOf, sessionInConnection } from '../../../log/event/sessionHan
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { Connection } from './connections';
 import type { Hsm, HsmLife } from './hsms';
+import { copyDelay } from './copies';
 import { KeyColumns, KeyIs } from './keyColumns';
 import { IntegerList, none, NumberList } from './columns';
 import type { Life } from './presence';
@@ -22,9 +23,6 @@ export interface KeyLife extends Life {
   /** Whether it ended with its connection, which no event records. */
   readonly wentUnseen: boolean;
 }
-
-/** The tolerated clock difference between HSMs, in µs. */
-const clockSkew = 1_000_000;
 
 /** NaN if the event has no session handle. */
 function connectionNumber({ fields: { session } }: ReplayEvent): number {
@@ -81,7 +79,10 @@ export class Keys {
     const number = all.handles.numberOf(handle);
     const known = this.latest.at(number);
     if (known !== none && !this.isDeleted(known)) {
-      if (all.is(known, KeyIs.appeared) && event.time - all.beginTime.at(known) < clockSkew) {
+      // By a clock that is behind, a copy arrives before its key is made.
+      const isEarlyCopy = all.is(known, KeyIs.token) && !all.isFirstOn(known, hsm);
+      const isRecent = event.time - all.beginTime.at(known) < copyDelay;
+      if (all.is(known, KeyIs.appeared) && (isEarlyCopy || isRecent)) {
         all.begin.set(known, event.place);
         all.beginTime.set(known, event.time);
         this.wasMade(known, hsm, origin);

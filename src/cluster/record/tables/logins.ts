@@ -10,6 +10,8 @@ export type OnConnectionLost = (connection: Connection, end: TimedEvent) => void
 
 /** The maximum delay before another HSM records the same login, in µs. */
 const maxDelay = 1_000_000;
+/** The same, in a cluster where some HSM is slow to log in. */
+export const slowDelay = 10_000_000;
 /** Two logins of one user are twins if they begin within this many µs. */
 const twinDelay = 250_000;
 /** Limits the search through a burst of logins by one user. */
@@ -21,6 +23,8 @@ export class Logins {
   readonly hsmLogins = new HsmLoginColumns(this.all);
   /** Counts logins known only from their end. Each changes the sender of earlier events. */
   foundLate = 0;
+  /** See `HsmClocks.areLoginsSlow`. */
+  areSlow = false;
   private readonly connections: Connection[] = [];
   private readonly twins = new TwinLogins(this.hsmLogins, this.connections);
   /** The ends of a login that were seen on two HSMs. As a rule only one records them. */
@@ -35,6 +39,10 @@ export class Logins {
   private readonly before = new IntegerList();
 
   constructor(private readonly onConnectionLost: OnConnectionLost) {}
+
+  private get delay(): number {
+    return this.areSlow ? slowDelay : maxDelay;
+  }
 
   connection(start: LoginStart, number: ExactNumber): Connection {
     let connection = start.connections.get(number);
@@ -69,6 +77,7 @@ export class Logins {
   ): Place | undefined {
     const { all } = this;
     const { start } = connection;
+    start.firstLogin = Math.min(start.firstLogin, start.sequence);
     this.replace(connection, event);
     const account = this.account(user, userType);
     const latest = this.latest.at(account);
@@ -79,7 +88,7 @@ export class Logins {
     if (!all.isOpen(login)) this.hsmLogins.to.set(hsmLogin, start.sequence);
     if (original !== none) {
       const before = this.before.at(original);
-      const isRecent = all.clusterKnown.at(before) >= now - maxDelay;
+      const isRecent = all.clusterKnown.at(before) >= now - this.delay;
       if (isRecent && !this.isRecordedOn(before, start.hsmNumber)) this.twins.add(before, original);
       return all.event.at(original);
     }
@@ -99,7 +108,7 @@ export class Logins {
     if (this.all.hsms.length === 1) return none;
     let login = latest;
     for (let left = maxAtOnce; left > 0 && login !== none; left--) {
-      if (this.all.clusterKnown.at(login) < now - maxDelay) break;
+      if (this.all.clusterKnown.at(login) < now - this.delay) break;
       if (!this.isRecordedOn(login, hsm)) return login;
       login = this.before.at(login);
     }

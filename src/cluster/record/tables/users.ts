@@ -1,3 +1,4 @@
+import { copyDelay } from './copies';
 import type { Hsm, HsmLife } from './hsms';
 import { isOn, lastMark, type Change, type Life, type Mark } from './presence';
 import type { Place } from '../recordLog';
@@ -55,9 +56,6 @@ function isSameType(one: string | undefined, other: string | undefined): boolean
   if (one === other || one === undefined || other === undefined) return true;
   return (one === preOfficer && other === officer) || (one === officer && other === preOfficer);
 }
-
-/** The time for a command to reach all HSMs, in µs. */
-const settled = 1_000_000;
 
 interface UserCommand extends Change {
   readonly user: User;
@@ -118,9 +116,12 @@ export class Users {
     isCopy: boolean,
   ): void {
     const known = this.find(name, type);
-    // An HSM cannot create a user twice. If only other HSMs have it, this is the same user being
-    // synchronised.
-    const isSame = known !== undefined && known.ended === undefined && !isOn(known, hsm, time);
+    // An HSM cannot create a user twice. Unless a gap hides the deletion, this HSM lacked the user
+    // and is being repaired.
+    const isSame =
+      known !== undefined &&
+      known.ended === undefined &&
+      (!isOn(known, hsm, time) || hsm.gapEnd <= (known.made?.time ?? hsm.first));
     if (known !== undefined && (isCopy || isSame)) {
       known.isOn(hsm, time);
       return;
@@ -194,7 +195,7 @@ export class Users {
       if (told === undefined) return;
       // By this HSM's clock.
       const sent = told.time - told.ahead + hsm.ahead;
-      if (sent + settled > time) return;
+      if (sent + copyDelay > time) return;
       hsm.changesChecked++;
       const { user, isDeletion } = told;
       if (told.hsm === hsm || !(hsm.first <= sent)) continue;
@@ -202,7 +203,7 @@ export class Users {
       if (!isDeletion) {
         if (hasGap && user.ended === undefined) user.isOn(hsm, told.time);
       } else if (!hasGap && isOn(user, hsm, told.time - 1)) {
-        const did = (lastMark(user.marks, hsm, Infinity)?.time ?? -Infinity) >= sent;
+        const did = (lastMark(user.marks, hsm, Infinity)?.time ?? -Infinity) >= sent - copyDelay;
         if (!did) user.keptOn.push(hsm);
       }
     }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { hsmNames, recordLogs } from '../../../fixtures/cluster/clusterStory';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
@@ -10,12 +11,12 @@ type Logs = readonly (readonly KnownEvent[])[];
 const { first, second, third } = hsmNames;
 
 /** Sixty logins, about half an hour apart, and the time before each. */
-function work(pause = (random: () => number) => 600 + 2400 * random()) {
+function work() {
   const random = seededRandom(7);
   let before: readonly bigint[] = [];
   const { events } = play((cluster) => {
     before = times(60, (index) => {
-      cluster.pass(pause(() => random.next()));
+      cluster.pass(600 + 2400 * random.next());
       const { now } = cluster;
       cluster.pass(100);
       visit(cluster, index % 3 === 0 ? 'signing_app' : 'payments_app', (client) => {
@@ -43,69 +44,49 @@ function shifted(logs: Logs, hsm: string, seconds: number, from = 0n, to = 2n **
   );
 }
 
-/** What is told of the clocks, after making sure that nothing else is. */
-function told(logs: Logs, rules?: object): readonly string[] {
-  const verdict = verdictOn(logs, rules);
-  assert.deepEqual(
-    alarms(verdict).filter((alarm) => alarm !== 'medium clock-jumped'),
-    [],
-  );
-  return verdict.findings.filter(({ level }) => level !== 'low').map(({ sentence }) => sentence);
+function clockSentences({ findings }: Verdict): readonly string[] {
+  return findings.filter(({ rule }) => rule.id === 'clock-jumped').map(({ sentence }) => sentence);
 }
 
 describe('a clock that jumps', () => {
   const { events, before } = work();
 
-  for (const [seconds, words] of [
-    [180, 'jumped ahead by 3 minutes'],
-    [-180, 'went back by 3 minutes'],
-    [5 * anHour, 'jumped ahead by 5 hours'],
-    [-5 * anHour, 'went back by 5 hours'],
-    [3 * aDay, 'jumped ahead by 3 days'],
-  ] as const) {
-    it(`is the only incident if it ${words}, and all senders keep their names`, () => {
-      for (const hsm of [first, third]) {
-        const moved = shifted(events, hsm, seconds, before[20]);
-        assert.deepEqual(told(moved), [`The clock of ${hsm} ${words}.`]);
-        const logs = recordLogs(moved);
-        const record = new ClusterRecord(logs);
-        for (const [log, { events: own }] of logs.entries())
-          for (const [row, { by }] of own.entries()) assert.equal(record.by(log, row).name, by);
+  it('is reported if the time goes back in the HSM’s own log', () => {
+    const verdict = verdictOn(shifted(events, second, -5 * anHour, before[20]));
+    assert.match(clockSentences(verdict).join(), /^The clock of hsm-b+ went back by \d hours\.$/);
+  });
+
+  it('is not reported if it goes back by less than the threshold', () => {
+    const moved = shifted(events, second, -5 * anHour, before[20]);
+    assert.deepEqual(clockSentences(verdictOn(moved, { thresholds: { clockJump: '6h' } })), []);
+  });
+
+  for (const seconds of [20, 180, -180, 5 * anHour, 3 * aDay]) {
+    it(`is not guessed from a shift of ${seconds} s, and no key or sender gets lost by it`, () => {
+      for (const [hsm, logs] of [
+        [first, events],
+        [third, events],
+        [second, events.slice(0, 2)],
+      ] as const) {
+        const moved = shifted(logs, hsm, seconds, before[20]);
+        const verdict = verdictOn(moved);
+        const others = alarms(verdict).filter((alarm) => !/hsms-differ|hsm-silent/.test(alarm));
+        assert.deepEqual(others, []);
+        for (const [log, own] of moved.entries())
+          for (const [row, { by }] of own.entries())
+            assert.equal(verdict.facts.record.by(log, row).name, by);
       }
     });
   }
 
-  it('is one incident with its correction', () => {
-    const [sentence, ...others] = told(shifted(events, second, 7200, before[10], before[40]));
-    assert.match(
-      sentence ?? '',
-      /jumped ahead by 2 hours\. The clocks agreed again \d+ hours later/,
-    );
-    assert.deepEqual(others, []);
-  });
-
-  it('names both HSMs if there is no third to tell which is wrong', () => {
-    assert.deepEqual(told(shifted(events.slice(0, 2), second, 180, before[20])), [
-      `The clock of ${second} jumped ahead by 3 minutes, or that of ${first} went back.`,
-    ]);
-  });
-
-  it('is found in a schedule that repeats every half hour', () => {
-    const regular = work(() => 1700);
-    assert.deepEqual(told(shifted(regular.events, second, 180, regular.before[20])), [
-      `The clock of ${second} jumped ahead by 3 minutes.`,
-    ]);
-  });
-
-  it('is no finding below the threshold, and causes no other', () => {
-    const moved = shifted(events, second, 20, before[20]);
-    assert.deepEqual(told(moved), []);
-    assert.equal(told(moved, { thresholds: { clockJump: '10s' } }).length, 1);
-    assert.deepEqual(told(moved, { thresholds: { clockJump: '10s', clockLogins: 50 } }), []);
+  it('shows as logins that the other HSMs lack, with a wrong clock as a possible cause', () => {
+    const [incident] = verdictOn(shifted(events, second, 180, before[20])).incidents;
+    assert.match(incident?.headline ?? '', /logins of .* have no matching event/);
+    assert.match(incident?.innocent ?? '', /clock is wrong/);
   });
 
   it('is not seen in clocks that have always been a little apart', () => {
-    assert.deepEqual(told(shifted(events, second, 120)), []);
+    assert.deepEqual(alarms(verdictOn(shifted(events, second, 120))), []);
   });
 
   it('is not seen in an HSM that lacks some logins', () => {
@@ -113,15 +94,12 @@ describe('a clock that jumps', () => {
     const lacking = events.map((log) =>
       log.filter(({ hsm, usecs }) => hsm !== second || usecs < from || usecs > to),
     );
-    assert.ok(!alarms(verdictOn(lacking)).includes('medium clock-jumped'));
+    assert.deepEqual(clockSentences(verdictOn(lacking)), []);
   });
 
-  it('leaves the printed times to whatever shows an event', () => {
+  it('leaves every event at its printed time', () => {
     const logs = recordLogs(shifted(events, second, 180, before[20]));
     const record = new ClusterRecord(logs);
-    const last = (logs[1]?.table.length ?? 0) - 1;
-    const printed = record.printedLogs[1]?.table.time(last) ?? NaN;
-    assert.equal(printed, logs[1]?.table.time(last));
-    assert.equal(Math.round((printed - (record.logs[1]?.table.time(last) ?? NaN)) / 1e6), 180);
+    assert.equal(record.hsms[1]?.last, logs[1]?.table.time(logs[1].table.length - 1));
   });
 });

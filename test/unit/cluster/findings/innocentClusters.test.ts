@@ -1,0 +1,81 @@
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import type { Finding } from '../../../../src/cluster/findings/finding';
+import type { RuleId } from '../../../../src/cluster/findings/rule';
+import { logOf, rowOf, type Place } from '../../../../src/cluster/record/recordLog';
+import { innocentCluster, repairedUser } from '../../../fixtures/cluster/innocentCluster';
+import { testEnvironment } from '../../../host/testEnvironment';
+import { verdictOn } from './scenarios';
+
+/** The rules that state a fact about the HSMs or the log, and not a judgement of what is unusual. */
+const factRules: ReadonlySet<string> = new Set<RuleId>([
+  'assumption-fails',
+  'clock-jumped',
+  'deleted-user-login',
+  'events-missing',
+  'hsm-restarted',
+  'hsm-silent',
+  'hsms-differ',
+  'initialised-again',
+  'key-inserted',
+  'key-not-copied',
+  'masked-copy-out',
+  'user-on-some-hsms',
+  'user-without-quorum',
+]);
+
+/** Whether a finding says that the HSM which did lack the repaired user lacked it. */
+function isAboutRepairedUser({ sentence }: Finding, lacking: string | undefined): boolean {
+  const [, named] = /(?:but not on|refused .* by) (hsm-\w+)(?:\.| and let in)/.exec(sentence) ?? [];
+  return sentence.includes(repairedUser) && lacking !== undefined && named === lacking;
+}
+
+function falseStatements(seed: number): readonly string[] {
+  const { logs, lacking } = innocentCluster(seed);
+  const { findings, incidents, facts } = verdictOn(logs);
+  const eventAt = (place: Place) => logs[logOf(place)]?.[rowOf(place)];
+  const printed = new Set(logs.flat().map(({ usecs }) => Number(usecs)));
+  // A silence is dated when the work was due, and a state at the end of the log.
+  const dated = findings.filter(({ rule, isState }) => !isState && rule.id !== 'routine-stopped');
+  const steps = incidents.flatMap((one) => one.steps).filter(({ time }) => printed.has(time));
+  return [
+    ...findings
+      .filter((one) => factRules.has(one.rule.id) && !isAboutRepairedUser(one, lacking))
+      .map(({ rule, sentence }) => `did not happen, ${rule.id}: ${sentence}`),
+    ...dated
+      .filter(
+        ({ time, allEvents }) => !allEvents.some((one) => Number(eventAt(one)?.usecs) === time),
+      )
+      .map(({ sentence }) => `not at a printed time: ${sentence}`),
+    ...steps
+      .flatMap(({ events }) => events)
+      .filter((event) => facts.timeOf(event) !== Number(eventAt(event)?.usecs))
+      .map((event) => `evidence at another time: ${eventAt(event)?.text}`),
+    ...logs.flatMap((log, number) =>
+      log.flatMap(({ by, text }, row) => {
+        const { name = by } = facts.record.by(number, row, false);
+        return name === by ? [] : `not sent by ${name}: ${text}`;
+      }),
+    ),
+  ];
+}
+
+describe('the audit of clusters that are composed of innocent parts @slow', () => {
+  it('states nothing that did not happen, and gives every event its printed time', () => {
+    const numRuns = Number(process.env[testEnvironment.clusters] ?? 200);
+    fc.assert(
+      fc.property(fc.noBias(fc.noShrink(fc.nat())), (seed) =>
+        assert.deepEqual(falseStatements(seed), []),
+      ),
+      { numRuns },
+    );
+  });
+
+  it('does report a user that one HSM lacks', () => {
+    const found = Array.from({ length: 20 }, (_, seed) => innocentCluster(seed)).flatMap(
+      ({ logs, lacking }) =>
+        verdictOn(logs).findings.filter((one) => isAboutRepairedUser(one, lacking)),
+    );
+    assert.ok(found.length > 0);
+  });
+});
