@@ -1,4 +1,4 @@
-import { type RuleSet, bundledRules } from '../../cluster/findings/rule';
+import { type RuleSet, bundledRules } from '../../cluster/findings/rules/rule';
 import { inBatches } from '../../log/batches';
 import { timeTerms } from '../../log/search/searchText';
 import type { Verdict } from '../../cluster/findings/verdict';

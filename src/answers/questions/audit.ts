@@ -4,7 +4,7 @@ import {
   observedByCheckpoint,
 } from '../../cluster/checkpoints/checkpointTest';
 import { verdictInSteps } from '../../cluster/findings/findings';
-import type { RuleSet } from '../../cluster/findings/rule';
+import type { RuleSet } from '../../cluster/findings/rules/rule';
 import { narrowed, type Verdict, type VerdictScope } from '../../cluster/findings/verdict';
 import { hasKmsUser } from '../../cluster/names/keyStorePairs';
 import type { Search } from '../../log/search/search';

@@ -1,8 +1,8 @@
 /** What the settings and the history of a log group mean for an audit. */
 import * as l10n from '@vscode/l10n';
 import { formatRetention, minRetentionDays } from '../../cluster/checkpoints/retention';
-import { formatLength, formatName, formatSender } from '../../cluster/findings/names';
-import type { Observation, Observed } from '../../cluster/findings/observations';
+import { formatLength, formatName, formatSender } from '../../cluster/findings/phrases';
+import type { Observation, Observed } from '../../cluster/findings/detect/observations';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { printable } from '../../log/text/printable';
 import { formatUtc, isoTime } from '../../log/time/moments';

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { bundledThresholds } from '../../cluster/findings/rule';
+import { bundledThresholds } from '../../cluster/findings/rules/rule';
 import type { Verdict } from '../../cluster/findings/verdict';
 
 /**

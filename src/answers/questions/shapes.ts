@@ -1,7 +1,7 @@
 /** Describes how a log is written, without anything that it says: for a bug report. */
 import * as l10n from '@vscode/l10n';
-import { formatCounts } from '../../cluster/findings/assumptions/assumptions';
-import { defaultRules } from '../../cluster/findings/rule';
+import { formatCounts } from '../../cluster/findings/detect/assumptions/assumptions';
+import { defaultRules } from '../../cluster/findings/rules/rule';
 import { distinct, eachInSteps } from '../../cluster/findings/series';
 import type { AuditField, LogEvent } from '../../log/event/auditEvent';
 import { commandTypeByName } from '../../log/reference/commandTypes';

@@ -1,4 +1,4 @@
-import { RecordFacts } from '../../cluster/findings/recordFacts';
+import { RecordFacts } from '../../cluster/findings/activity/recordFacts';
 import { type Inventory, inventoryOf } from '../../cluster/names/inventory';
 import { namedStateAt } from '../../cluster/names/namedState';
 import { inventoryTables } from '../../cluster/names/namedTables';

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { callRules } from '../../cluster/findings/calls/callRules';
-import type { Observed } from '../../cluster/findings/observations';
-import type { RuleId } from '../../cluster/findings/rule';
+import { callRules } from '../../cluster/findings/detect/calls/callRules';
+import type { Observed } from '../../cluster/findings/detect/observations';
+import type { RuleId } from '../../cluster/findings/rules/rule';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 
 const groupRules: readonly RuleId[] = [

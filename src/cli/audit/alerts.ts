@@ -1,19 +1,19 @@
 /** Compares a verdict with a baseline. */
 import * as l10n from '@vscode/l10n';
-import { coversOf, newsSince } from '../../cluster/findings/coverage';
-import { isOpen, type Finding } from '../../cluster/findings/finding';
-import { formerIncidentNotes } from '../../cluster/findings/formerIncidents';
-import { formatNews } from '../../cluster/findings/incidentFrame';
-import { formatNames } from '../../cluster/findings/names';
+import { isOpen, type Finding } from '../../cluster/findings/detect/finding';
+import { coversOf, newsSince } from '../../cluster/findings/incidents/coverage';
 import {
   isCovered,
   noveltyOf,
   withoutReported,
   type Novelty,
   type Reported,
-} from '../../cluster/findings/reported';
+} from '../../cluster/findings/incidents/reported';
+import { formatNames } from '../../cluster/findings/phrases';
 import { distinct, groupedBy } from '../../cluster/findings/series';
 import type { Verdict } from '../../cluster/findings/verdict';
+import { formerIncidentNotes } from '../../cluster/findings/words/formerIncidents';
+import { formatNews } from '../../cluster/findings/words/incidentFrame';
 import { fingerprinter } from '../sarif/sarifLog';
 import type { Audited, Baseline } from './sarifBaseline';
 

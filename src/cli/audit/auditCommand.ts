@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { clustersOf } from '../../answers/namedLog';
 import { noteText } from '../../answers/note';
-import type { Level } from '../../cluster/findings/rule';
+import type { Level } from '../../cluster/findings/rules/rule';
 import { gate } from '../../cluster/findings/verdict';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
 import { sinceOption, validateTimeRange, untilOption } from '../cloudwatch/timeOption';

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { readCheckpoint } from '../../answers/questions/references';
 import { CheckpointTester } from '../../answers/questions/checkpointTester';
 import { type CheckpointTest, uncomparedReason } from '../../cluster/checkpoints/checkpointTest';
-import { isOpen } from '../../cluster/findings/finding';
+import { isOpen } from '../../cluster/findings/detect/finding';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { HumanError } from '../../sources/humanError';
 import { isGroup } from '../cloudwatch/groupLog';

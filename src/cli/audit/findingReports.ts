@@ -1,11 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { rulesHashOf } from '../../answers/questions/rulesHash';
-import { formatAssumptions } from '../../cluster/findings/assumptions/assumptions';
-import { findingTotals, formatLevel, type IncidentStep } from '../../cluster/findings/finding';
-import { formatReview, frameOf } from '../../cluster/findings/incidentFrame';
-import { writtenReview, type Incident } from '../../cluster/findings/incidents';
-import type { Routine } from '../../cluster/findings/routine';
-import { rankOf } from '../../cluster/findings/rule';
+import { formatAssumptions } from '../../cluster/findings/detect/assumptions/assumptions';
+import {
+  findingTotals,
+  formatLevel,
+  type IncidentStep,
+} from '../../cluster/findings/detect/finding';
+import { formatReview, frameOf } from '../../cluster/findings/words/incidentFrame';
+import { writtenReview, type Incident } from '../../cluster/findings/words/incident';
+import type { Routine } from '../../cluster/findings/activity/routine';
+import { rankOf } from '../../cluster/findings/rules/rule';
 import { distinct, groupedBy } from '../../cluster/findings/series';
 import { latestChanges } from '../../cluster/findings/summaries';
 import type { Verdict } from '../../cluster/findings/verdict';

@@ -2,8 +2,8 @@
 import * as l10n from '@vscode/l10n';
 import { readWhole, textOf } from '../../answers/input/wholeFile';
 import { noteText } from '../../answers/note';
-import type { Reported } from '../../cluster/findings/reported';
-import { coverNames, levels, type Covers } from '../../cluster/findings/rule';
+import type { Reported } from '../../cluster/findings/incidents/reported';
+import { coverNames, levels, type Covers } from '../../cluster/findings/rules/rule';
 import { distinct } from '../../cluster/findings/series';
 import { readErrorMessage } from '../../sources/files/readErrors';
 import { type Io, tell } from '../io';

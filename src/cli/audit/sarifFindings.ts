@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { byLevel, type Finding } from '../../cluster/findings/finding';
-import { guidanceOf, ruleText } from '../../cluster/findings/match';
-import type { Level, Rule } from '../../cluster/findings/rule';
+import { byLevel, type Finding } from '../../cluster/findings/detect/finding';
+import { guidanceOf, ruleText } from '../../cluster/findings/detect/match';
+import type { Level, Rule } from '../../cluster/findings/rules/rule';
 import { groupedBy } from '../../cluster/findings/series';
 import type { Verdict } from '../../cluster/findings/verdict';
 import type { Place } from '../../cluster/record/recordLog';

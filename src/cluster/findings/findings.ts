@@ -1,29 +1,31 @@
 import type { Steps } from '../../log/slices';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { Place } from '../record/recordLog';
-import { tellActions } from './activityWords';
-import { assumptionsOf } from './assumptions/assumptions';
-import { withFailuresFolded } from './assumptions/folding';
-import { AuditContext } from './auditContext';
-import { detected } from './detection';
-import type { Search } from './detector';
-import { conditionMatches } from './detectors/conditions';
-import { excuser } from './exceptions';
-import { isSerious, isOpen } from './finding';
-import { formerIncidentNotes } from './formerIncidents';
-import { groupFindings } from './grouping';
-import { withHabitsFolded, withUnexcusedRest } from './habits';
-import { readHistory } from './history';
-import { gradeOf } from './levels';
-import { observedInListings } from './listed/listedFindings';
-import { MatchFinding, type Match } from './match';
-import { notesOn, undecided } from './notTested';
-import { observedMatches, observedNotTested } from './observations';
-import { RecordFacts } from './recordFacts';
-import { routineOf } from './routine';
-import { usesCondition, type Rule, type RuleSet } from './rule';
-import { resolveWhere } from './ruleValues';
-import { restOfLogins } from './sameLogin';
+import { tellActions } from './activity/activityWords';
+import { AuditContext } from './activity/auditContext';
+import { readHistory } from './activity/history';
+import { RecordFacts } from './activity/recordFacts';
+import { routineOf } from './activity/routine';
+import { resolveWhere } from './activity/ruleValues';
+import { deedOf, ruleOf } from './activity/stakes';
+import { actionsIn } from './activity/tables/actionTable';
+import type { FactRow } from './activity/tables/factTable';
+import { assumptionsOf } from './detect/assumptions/assumptions';
+import { conditionMatches } from './detect/conditions';
+import { detected } from './detect/detection';
+import type { Search } from './detect/detector';
+import { isOpen, isSerious } from './detect/finding';
+import { observedInListings } from './detect/listed/listedFindings';
+import { MatchFinding, type Match } from './detect/match';
+import { notesOn, undecided } from './detect/notTested';
+import { observedMatches, observedNotTested } from './detect/observations';
+import { groupFindings } from './incidents/grouping';
+import { excuser } from './reduce/exceptions';
+import { withFailuresFolded } from './reduce/failedAssumptions';
+import { restOfLogins } from './reduce/related';
+import { withHabitsFolded, withUnexcusedRest } from './reduce/repeats';
+import { gradeOf } from './rules/levels';
+import { usesCondition, type Rule, type RuleSet } from './rules/rule';
 import {
   addTo,
   byTime,
@@ -35,10 +37,8 @@ import {
   startOf,
   visitInSteps,
 } from './series';
-import { deedOf, ruleOf } from './stakes';
-import { actionsIn } from './tables/actionTable';
-import type { FactRow } from './tables/factTable';
 import { ranked, type NotTested, type Verdict, type VerdictScope } from './verdict';
+import { formerIncidentNotes } from './words/formerIncidents';
 
 /**
  * Applies rules to a record, in steps of about a millisecond. Everything up to the end of the period

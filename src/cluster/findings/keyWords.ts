@@ -7,7 +7,7 @@ import {
   shownLabel,
 } from '../../log/listings/keyLabel';
 import { formatInteger } from '../../log/text/quantities';
-import { formatSome } from './names';
+import { formatSome } from './phrases';
 
 /** A key as a sentence names it. */
 export interface MentionedKey {

@@ -1,6 +1,6 @@
 /** Short forms of a verdict that several front ends show. */
-import type { Finding } from './finding';
-import type { Rule } from './rule';
+import type { Finding } from './detect/finding';
+import type { Rule } from './rules/rule';
 import { groupedBy } from './series';
 import type { Verdict } from './verdict';
 

@@ -1,13 +1,13 @@
 import type { Place } from '../record/recordLog';
-import type { Assumption } from './assumptions/assumptions';
-import type { AuditContext } from './auditContext';
-import type { History } from './history';
-import { byLevel, isSerious, isOpen, type Finding } from './finding';
-import { byRank, FindingsIncident, type Incident, type IncidentFacts } from './incidents';
-import type { Observed } from './observations';
-import type { RecordFacts } from './recordFacts';
-import type { Routine } from './routine';
-import { rankOf, type Level, type Rule, type RuleSet } from './rule';
+import type { AuditContext } from './activity/auditContext';
+import type { History } from './activity/history';
+import type { RecordFacts } from './activity/recordFacts';
+import type { Routine } from './activity/routine';
+import type { Assumption } from './detect/assumptions/assumptions';
+import { byLevel, isOpen, isSerious, type Finding } from './detect/finding';
+import type { Observed } from './detect/observations';
+import { rankOf, type Level, type Rule, type RuleSet } from './rules/rule';
+import { byRank, FindingsIncident, type Incident, type IncidentFacts } from './words/incident';
 
 /** What a verdict covers. */
 export interface VerdictScope {

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { inferredLabel, shownLabel } from '../../log/listings/keyLabel';
 import { termName } from '../../log/reference/terms';
 import { capitalised, printable } from '../../log/text/printable';
-import { formatName, formatNames } from '../findings/names';
+import { formatName, formatNames } from '../findings/phrases';
 import type { InventoryKey, InventoryUser } from './inventory';
 
 /** A cell as people read it. */

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtc } from '../../log/time/moments';
-import { formatNames, formatSome } from '../findings/names';
+import { formatNames, formatSome } from '../findings/phrases';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { ComparedListing, KeyList } from './comparedListings';
 import { foreignUsersMessage } from './foreignUsers';

@@ -1,9 +1,9 @@
 /** What both forms of the report say about the audited period. */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../log/slices';
-import type { RecordFacts } from '../findings/recordFacts';
+import type { RecordFacts } from '../findings/activity/recordFacts';
 import { eachInSteps } from '../findings/series';
-import type { Tally } from '../findings/tally';
+import type { Tally } from '../findings/activity/tally';
 import type { Verdict } from '../findings/verdict';
 import { roleOf } from '../record/clusterState';
 import { type Place, rowOf } from '../record/recordLog';

@@ -1,5 +1,5 @@
 import type { CheckpointTest } from '../checkpoints/checkpointTest';
-import type { LoadedRules } from '../findings/rule';
+import type { LoadedRules } from '../findings/rules/rule';
 import type { Verdict } from '../findings/verdict';
 import type { Place } from '../record/recordLog';
 

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { formatNames } from '../findings/names';
+import { formatNames } from '../findings/phrases';
 import type { Inventory } from '../names/inventory';
 import { inventoryTables, withInferences } from '../names/namedTables';
 import type { ClusterState } from '../record/clusterState';

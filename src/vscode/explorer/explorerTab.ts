@@ -13,7 +13,7 @@ import { timeOfId } from '../../answers/explorerModel/columns/eventIds';
 import { searchAround } from '../../answers/explorerModel/surroundings';
 import type { ExplorerAddress } from '../documents/explorerAddress';
 import { sameUri } from '../openTexts';
-import type { RuleSet } from '../../cluster/findings/rule';
+import type { RuleSet } from '../../cluster/findings/rules/rule';
 import type { AddedListings } from '../documents/addedListings';
 import type { ColumnSetting } from '../documents/asText/decodedDocuments';
 import type { SourceLog } from '../documents/asText/sourceLogs';

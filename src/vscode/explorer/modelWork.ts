@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { ExplorerState } from '../../answers/explorerModel/explored';
 import { exploredLog } from '../../answers/explorerModel/exploredLog';
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
-import type { RuleSet } from '../../cluster/findings/rule';
+import type { RuleSet } from '../../cluster/findings/rules/rule';
 import { hostSlicing, inSlices, backgroundSlicing, type Steps } from '../../log/slices';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { ReadLogs } from '../../answers/reading/readableLogs';

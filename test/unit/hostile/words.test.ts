@@ -3,7 +3,7 @@ import { defaultColumns } from '../../../src/log/export/decodedColumns';
 import { decodedSteps } from '../../../src/answers/decoded/decodedSteps';
 import { clientLogOf } from '../../../src/log/client/indexing/clientIndex';
 import { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
-import { bundledRules } from '../../../src/cluster/findings/rule';
+import { bundledRules } from '../../../src/cluster/findings/rules/rule';
 import { formatSearchQuery } from '../../../src/log/cloudwatchSearch/searchQuery';
 import { atOnce } from '../../../src/log/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { formatAssumptions } from '../../../cluster/findings/assumptions/assumptions';
-import type { Finding } from '../../../cluster/findings/finding';
-import { ruleText } from '../../../cluster/findings/match';
+import { formatAssumptions } from '../../../cluster/findings/detect/assumptions/assumptions';
+import type { Finding } from '../../../cluster/findings/detect/finding';
+import { ruleText } from '../../../cluster/findings/detect/match';
 import { latestChanges, silentRules } from '../../../cluster/findings/summaries';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { isEmptySearch, searchedIncident } from '../../../log/search/search';

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { formatLevel } from '../../../cluster/findings/finding';
-import { incidentChart } from '../../../cluster/findings/incidentChart';
-import { formatReview, frameOf } from '../../../cluster/findings/incidentFrame';
-import type { Incident } from '../../../cluster/findings/incidents';
+import { formatLevel } from '../../../cluster/findings/detect/finding';
+import { incidentChart } from '../../../cluster/findings/words/incidentChart';
+import { formatReview, frameOf } from '../../../cluster/findings/words/incidentFrame';
+import type { Incident } from '../../../cluster/findings/words/incident';
 import { distinct } from '../../../cluster/findings/series';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { capitalised } from '../../../log/text/printable';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../cluster/findings/finding';
-import { formatName } from '../../../cluster/findings/names';
+import type { Finding } from '../../../cluster/findings/detect/finding';
+import { formatName } from '../../../cluster/findings/phrases';
 import { termOf } from '../../../log/search/searchTerms';
 import type { Part, Words } from '../shown';
 

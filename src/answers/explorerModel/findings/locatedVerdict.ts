@@ -1,5 +1,5 @@
-import type { Finding } from '../../../cluster/findings/finding';
-import type { Routine } from '../../../cluster/findings/routine';
+import type { Finding } from '../../../cluster/findings/detect/finding';
+import type { Routine } from '../../../cluster/findings/activity/routine';
 import { visitInSteps } from '../../../cluster/findings/series';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { logOf, rowOf, type Place } from '../../../cluster/record/recordLog';

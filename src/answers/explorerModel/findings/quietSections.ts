@@ -1,10 +1,13 @@
 /** The rows of the sections below the incidents. */
 import * as l10n from '@vscode/l10n';
 import { capitalised } from '../../../log/text/printable';
-import { type Assumption, formatCounts } from '../../../cluster/findings/assumptions/assumptions';
-import type { Finding } from '../../../cluster/findings/finding';
-import { ruleText } from '../../../cluster/findings/match';
-import type { Routine } from '../../../cluster/findings/routine';
+import {
+  type Assumption,
+  formatCounts,
+} from '../../../cluster/findings/detect/assumptions/assumptions';
+import type { Finding } from '../../../cluster/findings/detect/finding';
+import { ruleText } from '../../../cluster/findings/detect/match';
+import type { Routine } from '../../../cluster/findings/activity/routine';
 import { dayOf, groupedBy } from '../../../cluster/findings/series';
 import type { NotTested } from '../../../cluster/findings/verdict';
 import { termOf } from '../../../log/search/searchTerms';

@@ -1,5 +1,5 @@
 /** What the Findings view is sent. As in `../shown.ts`, all text is untrusted, and imports are types. */
-import type { Level } from '../../../cluster/findings/rule';
+import type { Level } from '../../../cluster/findings/rules/rule';
 import type { Note, Words } from '../shown';
 
 /** The lists that can be long. */

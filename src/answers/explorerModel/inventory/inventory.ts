@@ -1,8 +1,8 @@
 /** What the Users and Keys views have in common: items, their columns and their groups. */
 import * as l10n from '@vscode/l10n';
-import type { History } from '../../../cluster/findings/history';
-import { type Finding, formatLevel } from '../../../cluster/findings/finding';
-import type { RecordFacts } from '../../../cluster/findings/recordFacts';
+import type { History } from '../../../cluster/findings/activity/history';
+import { type Finding, formatLevel } from '../../../cluster/findings/detect/finding';
+import type { RecordFacts } from '../../../cluster/findings/activity/recordFacts';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import type { Inventory as State } from '../../../cluster/names/inventory';
 import {

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import { readHistory } from '../../../cluster/findings/history';
-import { RecordFacts } from '../../../cluster/findings/recordFacts';
+import { readHistory } from '../../../cluster/findings/activity/history';
+import { RecordFacts } from '../../../cluster/findings/activity/recordFacts';
 import { inventoryOf, isLasting } from '../../../cluster/names/inventory';
 import { type NamedState, namedStateAt } from '../../../cluster/names/namedState';
 import type { NamedListing } from '../../../log/listings/listing';

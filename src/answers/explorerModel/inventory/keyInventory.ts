@@ -1,6 +1,6 @@
 /** The rows, columns and groups of the Keys view. */
 import * as l10n from '@vscode/l10n';
-import { formatName } from '../../../cluster/findings/names';
+import { formatName } from '../../../cluster/findings/phrases';
 import { eachInSteps, visitInSteps } from '../../../cluster/findings/series';
 import { type InventoryKey, isLasting } from '../../../cluster/names/inventory';
 import { keyColumns, readingOf } from '../../../cluster/names/inventoryColumns';

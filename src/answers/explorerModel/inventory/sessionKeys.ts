@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { formatName, formatTimes } from '../../../cluster/findings/names';
+import { formatName, formatTimes } from '../../../cluster/findings/phrases';
 import { groupedBy } from '../../../cluster/findings/series';
 import { anyOf } from '../../../log/search/searchText';
 import { termOf } from '../../../log/search/searchTerms';

@@ -1,6 +1,6 @@
 /** What the Users view sums up below its table. */
 import * as l10n from '@vscode/l10n';
-import { formatName } from '../../../cluster/findings/names';
+import { formatName } from '../../../cluster/findings/phrases';
 import { eachInSteps } from '../../../cluster/findings/series';
 import { roleOf } from '../../../cluster/record/clusterState';
 import { rowOf } from '../../../cluster/record/recordLog';

@@ -1,6 +1,6 @@
 /** The rows and columns of the Users view. */
 import * as l10n from '@vscode/l10n';
-import { formatName, formatTimes } from '../../../cluster/findings/names';
+import { formatName, formatTimes } from '../../../cluster/findings/phrases';
 import { groupedBy, visitInSteps } from '../../../cluster/findings/series';
 import { type InventoryUser, isLasting } from '../../../cluster/names/inventory';
 import { userColumns } from '../../../cluster/names/inventoryColumns';

@@ -1,7 +1,7 @@
-import type { Incident } from '../../../cluster/findings/incidents';
-import { MatchFinding } from '../../../cluster/findings/match';
+import type { Incident } from '../../../cluster/findings/words/incident';
+import { MatchFinding } from '../../../cluster/findings/detect/match';
 import { distinct, visitInSteps } from '../../../cluster/findings/series';
-import { actionsIn } from '../../../cluster/findings/tables/actionTable';
+import { actionsIn } from '../../../cluster/findings/activity/tables/actionTable';
 import { logOf, rowOf, type Place } from '../../../cluster/record/recordLog';
 import type { Steps } from '../../../log/slices';
 import type { EventColumns } from '../columns/eventColumns';

@@ -1,4 +1,4 @@
-import type { Incident } from '../../../cluster/findings/incidents';
+import type { Incident } from '../../../cluster/findings/words/incident';
 import { inBatches } from '../../../log/batches';
 import type { Steps } from '../../../log/slices';
 import type { Banner } from '../shown';

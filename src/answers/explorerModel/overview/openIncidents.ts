@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { Incident } from '../../../cluster/findings/incidents';
+import type { Incident } from '../../../cluster/findings/words/incident';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import type { Search } from '../../../log/search/search';
 import { stateOf, termOf } from '../../../log/search/searchTerms';

@@ -4,7 +4,7 @@ import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import { differs } from '../../checkpoints/checkpointTest';
 import { rangeRuns } from '../../checkpoints/ranges';
-import { formatAssumptions } from '../../findings/assumptions/assumptions';
+import { formatAssumptions } from '../../findings/detect/assumptions/assumptions';
 import { day, distinct } from '../../findings/series';
 import { type Hsm, missingEvents } from '../../record/tables/hsms';
 import { hsmsOf } from '../periodFacts';

@@ -1,7 +1,7 @@
 /** The report for people, independent of HTML and Markdown. All its strings are untrusted text. */
-import type { Frame } from '../../findings/incidentFrame';
-import type { IncidentChart } from '../../findings/incidentChart';
-import type { Level } from '../../findings/rule';
+import type { Frame } from '../../findings/words/incidentFrame';
+import type { IncidentChart } from '../../findings/words/incidentChart';
+import type { Level } from '../../findings/rules/rule';
 import type { Place } from '../../record/recordLog';
 
 export type SectionId =

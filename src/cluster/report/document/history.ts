@@ -1,10 +1,10 @@
 /** The appendix that lists each change, whether it is a finding or not. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
-import { actionSentence } from '../../findings/actionWords';
-import type { Activity } from '../../findings/activity';
+import { actionSentence } from '../../findings/activity/actionWords';
+import type { Activity } from '../../findings/activity/activity';
 import { day, distinct, groupedBy, hour, runsOf, startOf } from '../../findings/series';
-import type { ActionRow } from '../../findings/tables/actionTable';
+import type { ActionRow } from '../../findings/activity/tables/actionTable';
 import { backupsOf, countInPeriod } from '../periodFacts';
 import type { Block, Inline, Section } from './document';
 import { type DocumentFacts, sentenceOf } from './documentFacts';

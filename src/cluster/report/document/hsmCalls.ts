@@ -1,8 +1,8 @@
 /** Who added and deleted each HSM, according to CloudTrail. */
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
-import { formatCaller } from '../../findings/calls/callWords';
-import { formatSome } from '../../findings/names';
+import { formatCaller } from '../../findings/detect/calls/callWords';
+import { formatSome } from '../../findings/phrases';
 import type { ClusterCall } from '../../names/clusterCalls';
 import { hsmsOf } from '../periodFacts';
 import type { Block } from './document';

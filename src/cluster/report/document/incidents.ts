@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { incidentChart } from '../../findings/incidentChart';
-import { frameOf } from '../../findings/incidentFrame';
-import type { Incident } from '../../findings/incidents';
+import { incidentChart } from '../../findings/words/incidentChart';
+import { frameOf } from '../../findings/words/incidentFrame';
+import type { Incident } from '../../findings/words/incident';
 import { dayOf } from '../../findings/series';
 import type { Verdict } from '../../findings/verdict';
 import { type Block, inlinesOf, type Section, type Story, type Text } from './document';

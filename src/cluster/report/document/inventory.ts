@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatList } from '../../../log/text/lists';
 import { formatInteger } from '../../../log/text/quantities';
-import { formatNames } from '../../findings/names';
+import { formatNames } from '../../findings/phrases';
 import { dayOf } from '../../findings/series';
 import type { InventoryKey, InventoryUser } from '../../names/inventory';
 import {

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import { inventoryOf, isLasting } from '../../names/inventory';
 import { namedStateAt } from '../../names/namedState';
-import type { RecordFacts } from '../../findings/recordFacts';
+import type { RecordFacts } from '../../findings/activity/recordFacts';
 import { accessOf, beginOf } from '../periodFacts';
 import { type ReportRequest, shortHash } from '../report';
 import { acceptedSections, changesSection, routineSection } from './activity';

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import { checkpointNotes } from '../../checkpoints/checkpointTest';
-import { bundledRules, type Rule } from '../../findings/rule';
+import { bundledRules, type Rule } from '../../findings/rules/rule';
 import { groupedBy } from '../../findings/series';
 import type { Verdict } from '../../findings/verdict';
 import { controls, type Topic } from '../controls';

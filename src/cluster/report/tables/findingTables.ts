@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatHex } from '../../../log/text/exactNumber';
-import type { Finding } from '../../findings/finding';
+import type { Finding } from '../../findings/detect/finding';
 import { groupedBy } from '../../findings/series';
 import type { Gap } from '../../record/tables/hsms';
 import type { Members, RecordRow } from '../recordTable';

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
-import { verbOf, type Verb } from '../../findings/actionWords';
+import { verbOf, type Verb } from '../../findings/activity/actionWords';
 import { eachInSteps } from '../../findings/series';
-import { ActionRow } from '../../findings/tables/actionTable';
+import { ActionRow } from '../../findings/activity/tables/actionTable';
 import { isLasting } from '../../names/inventory';
 import type { RecordRow } from '../recordTable';
 import { changeTable, endTables, forms, type ReportTable, type TableFacts } from './tableFacts';

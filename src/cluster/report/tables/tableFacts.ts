@@ -1,5 +1,5 @@
 import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
-import type { RecordFacts } from '../../findings/recordFacts';
+import type { RecordFacts } from '../../findings/activity/recordFacts';
 import type { Inventory } from '../../names/inventory';
 import { keyColumns, userColumns } from '../../names/inventoryColumns';
 import type { Place } from '../../record/recordLog';

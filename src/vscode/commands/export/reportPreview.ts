@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { CheckpointTest } from '../../../cluster/checkpoints/checkpointTest';
-import type { Incident } from '../../../cluster/findings/incidents';
+import type { Incident } from '../../../cluster/findings/words/incident';
 import { formatUtc } from '../../../log/time/moments';
 import { baseName } from '../../documents/files/tabName';
 import { plainLabel } from '../../editor/plainLabel';

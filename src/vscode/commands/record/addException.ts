@@ -1,7 +1,11 @@
 import * as vscode from 'vscode';
-import type { Incident } from '../../../cluster/findings/incidents';
-import { withException, withoutReviews, withReview } from '../../../cluster/findings/readRules';
-import { RulesError } from '../../../cluster/findings/ruleReader';
+import type { Incident } from '../../../cluster/findings/words/incident';
+import {
+  withException,
+  withoutReviews,
+  withReview,
+} from '../../../cluster/findings/rules/readRules';
+import { RulesError } from '../../../cluster/findings/rules/ruleReader';
 import { formatUtc } from '../../../log/time/moments';
 import type { FindingCase } from '../../editor/problems/findingDiagnostic';
 import { HumanError } from '../../../sources/humanError';

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { textEncoding } from '../../../sources/files/textEncoding';
-import { type LoadedRules, type RuleSet, defaultRules } from '../../../cluster/findings/rule';
-import { RulesError } from '../../../cluster/findings/ruleReader';
+import { type LoadedRules, type RuleSet, defaultRules } from '../../../cluster/findings/rules/rule';
+import { RulesError } from '../../../cluster/findings/rules/ruleReader';
 import { exists, sha256 } from '../../documents/files/atomicFiles';
 import { findingSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../../sources/humanError';
@@ -55,7 +55,7 @@ export class TeamRules implements vscode.Disposable {
     try {
       const bytes = await vscode.workspace.fs.readFile(uri);
       const { readRules } = await import(
-        /* webpackMode: "eager" */ '../../../cluster/findings/readRules.js'
+        /* webpackMode: "eager" */ '../../../cluster/findings/rules/readRules.js'
       );
       return {
         rules: readRules(textOf(bytes)),

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type * as vscode from 'vscode';
-import { type LoadedRules, defaultRules } from '../../../cluster/findings/rule';
+import { type LoadedRules, defaultRules } from '../../../cluster/findings/rules/rule';
 import { baseName } from '../files/tabName';
 import { exportSteps, type EventList, type ExportFormat } from './exportedEvents';
 import { inSlices, type Slicing, type Run } from '../../../log/slices';

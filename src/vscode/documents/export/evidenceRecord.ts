@@ -1,4 +1,4 @@
-import type { LoadedRules } from '../../../cluster/findings/rule';
+import type { LoadedRules } from '../../../cluster/findings/rules/rule';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import type { Gap } from '../../../cluster/record/tables/hsms';
 import { logOf } from '../../../cluster/record/recordLog';

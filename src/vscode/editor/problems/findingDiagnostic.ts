@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
-import { callRules } from '../../../cluster/findings/calls/callRules';
-import { type Finding, formatLevel } from '../../../cluster/findings/finding';
-import type { Incident } from '../../../cluster/findings/incidents';
-import { isRule, type Where } from '../../../cluster/findings/rule';
+import { callRules } from '../../../cluster/findings/detect/calls/callRules';
+import { type Finding, formatLevel } from '../../../cluster/findings/detect/finding';
+import type { Incident } from '../../../cluster/findings/words/incident';
+import { isRule, type Where } from '../../../cluster/findings/rules/rule';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { logOf, placeOf, rowOf } from '../../../cluster/record/recordLog';
 import { firstLine } from '../../../cluster/subjects/subjectPlaces';

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { clusterInPath } from '../../../log/containers/streamNames';
-import type { RuleSet } from '../../../cluster/findings/rule';
+import type { RuleSet } from '../../../cluster/findings/rules/rule';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import type { NamedListing } from '../../../log/listings/listing';
 import { backgroundSlicing, inSlices } from '../../../log/slices';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { ExplorerModel } from '../../../../src/answers/explorerModel/explorerModel';
 import { LogSet } from '../../../../src/answers/logSet';
-import { readRules } from '../../../../src/cluster/findings/readRules';
+import { readRules } from '../../../../src/cluster/findings/rules/readRules';
 import { atOnce } from '../../../../src/log/slices';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { exploredCluster } from '../../../fixtures/exploredCluster';

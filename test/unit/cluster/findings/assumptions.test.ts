@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import type { AssumptionId } from '../../../../src/cluster/findings/assumptions/assumptions';
+import type { AssumptionId } from '../../../../src/cluster/findings/detect/assumptions/assumptions';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
-import { writtenReview } from '../../../../src/cluster/findings/incidents';
-import { readRules } from '../../../../src/cluster/findings/readRules';
+import { writtenReview } from '../../../../src/cluster/findings/words/incident';
+import { readRules } from '../../../../src/cluster/findings/rules/readRules';
 import { gate, type Verdict } from '../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/slices';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { loweringNames } from '../../../../src/cluster/findings/levels';
-import { detectors } from '../../../../src/cluster/findings/registry';
-import { bundledRules } from '../../../../src/cluster/findings/rule';
+import { loweringNames } from '../../../../src/cluster/findings/rules/levels';
+import { detectors } from '../../../../src/cluster/findings/detect/registry';
+import { bundledRules } from '../../../../src/cluster/findings/rules/rule';
 import { silentRules } from '../../../../src/cluster/findings/summaries';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
-import { readRules } from '../../../../src/cluster/findings/readRules';
+import { readRules } from '../../../../src/cluster/findings/rules/readRules';
 import { gate, type VerdictScope } from '../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/slices';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import type { Finding } from '../../../../src/cluster/findings/finding';
+import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
-import { readRules } from '../../../../src/cluster/findings/readRules';
-import { bundledRules } from '../../../../src/cluster/findings/rule';
+import { readRules } from '../../../../src/cluster/findings/rules/readRules';
+import { bundledRules } from '../../../../src/cluster/findings/rules/rule';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/slices';
 import { seededRandom } from '../../../fixtures/sample/random';

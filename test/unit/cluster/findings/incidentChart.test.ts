@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { incidentChart } from '../../../../src/cluster/findings/incidentChart';
+import { incidentChart } from '../../../../src/cluster/findings/words/incidentChart';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { runCommand } from '../../cli/fakeIo';

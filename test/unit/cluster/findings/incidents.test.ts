@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { withReview } from '../../../../src/cluster/findings/readRules';
+import { withReview } from '../../../../src/cluster/findings/rules/readRules';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
-import { defaultRules } from '../../../../src/cluster/findings/rule';
+import { defaultRules } from '../../../../src/cluster/findings/rules/rule';
 import { gate, narrowed, type Verdict } from '../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/slices';

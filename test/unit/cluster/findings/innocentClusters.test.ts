@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { Finding } from '../../../../src/cluster/findings/finding';
-import type { RuleId } from '../../../../src/cluster/findings/rule';
+import type { Finding } from '../../../../src/cluster/findings/detect/finding';
+import type { RuleId } from '../../../../src/cluster/findings/rules/rule';
 import { logOf, rowOf, type Place } from '../../../../src/cluster/record/recordLog';
 import { innocentCluster, repairedUser } from '../../../fixtures/cluster/innocentCluster';
 import { testEnvironment } from '../../../host/testEnvironment';

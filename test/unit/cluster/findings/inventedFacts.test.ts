@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
-import { defaultRules } from '../../../../src/cluster/findings/rule';
+import { defaultRules } from '../../../../src/cluster/findings/rules/rule';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';

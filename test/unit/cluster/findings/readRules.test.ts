@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { levels, bundledRules } from '../../../../src/cluster/findings/rule';
+import { levels, bundledRules } from '../../../../src/cluster/findings/rules/rule';
 import {
   readRules,
   withException,
   withoutReviews,
-} from '../../../../src/cluster/findings/readRules';
-import { formatReview } from '../../../../src/cluster/findings/incidentFrame';
-import { RulesError } from '../../../../src/cluster/findings/ruleReader';
-import { factTables } from '../../../../src/cluster/findings/tables/factTables';
-import { literal, testOf } from '../../../../src/cluster/findings/values';
+} from '../../../../src/cluster/findings/rules/readRules';
+import { formatReview } from '../../../../src/cluster/findings/words/incidentFrame';
+import { RulesError } from '../../../../src/cluster/findings/rules/ruleReader';
+import { factTables } from '../../../../src/cluster/findings/activity/tables/factTables';
+import { literal, testOf } from '../../../../src/cluster/findings/rules/values';
 import { projectRoot } from '../../../host/projectPaths';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 

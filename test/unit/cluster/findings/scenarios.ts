@@ -1,5 +1,5 @@
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
-import { readRules } from '../../../../src/cluster/findings/readRules';
+import { readRules } from '../../../../src/cluster/findings/rules/readRules';
 import type { Verdict, VerdictScope } from '../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/slices';

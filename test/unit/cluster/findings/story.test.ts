@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import type { Incident } from '../../../../src/cluster/findings/incidents';
-import { formatRate } from '../../../../src/cluster/findings/rates';
+import type { Incident } from '../../../../src/cluster/findings/words/incident';
+import { formatRate } from '../../../../src/cluster/findings/activity/rates';
 import { day } from '../../../../src/cluster/findings/series';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { opcodes, userTypes } from '../../../fixtures/sample/codes';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import type { Finding } from '../../../../src/cluster/findings/finding';
+import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { gate, type Verdict } from '../../../../src/cluster/findings/verdict';
 import { projectRoot } from '../../../host/projectPaths';
 import {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { RecordFacts } from '../../../../src/cluster/findings/recordFacts';
+import { RecordFacts } from '../../../../src/cluster/findings/activity/recordFacts';
 import { inventoryOf } from '../../../../src/cluster/names/inventory';
 import { namedStateAt } from '../../../../src/cluster/names/namedState';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';

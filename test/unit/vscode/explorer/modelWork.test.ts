@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
-import { bundledRules } from '../../../../src/cluster/findings/rule';
+import { bundledRules } from '../../../../src/cluster/findings/rules/rule';
 import { atOnce } from '../../../../src/log/slices';
 import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
 import { ModelWork } from '../../../../src/vscode/explorer/modelWork';

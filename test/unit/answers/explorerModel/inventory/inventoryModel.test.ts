@@ -4,7 +4,7 @@ import { InventoryModel } from '../../../../../src/answers/explorerModel/invento
 import { textOf } from '../../../../../src/answers/explorerModel/shown';
 import { readLogs } from '../../../../../src/answers/reading/fileReading';
 import { ReadAction } from '../../../../../src/answers/reading/readableLogs';
-import { readRules } from '../../../../../src/cluster/findings/readRules';
+import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { atOnce } from '../../../../../src/log/slices';
 import { sampleLogFolder } from '../../../../../src/sources/sample/sampleFiles';
 import { recordLogs, smallCluster } from '../../../../fixtures/cluster/clusterStory';

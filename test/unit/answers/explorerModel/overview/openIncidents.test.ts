@@ -9,7 +9,7 @@ import {
   readRules,
   withException,
   withReview,
-} from '../../../../../src/cluster/findings/readRules';
+} from '../../../../../src/cluster/findings/rules/readRules';
 import { logOf, rowOf } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';

@@ -1,0 +1,214 @@
+import { inBatches } from '../../../log/batches';
+import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
+import type { Steps } from '../../../log/slices';
+import type { Place } from '../../record/recordLog';
+import { IntegerList, none } from '../../record/tables/columns';
+import type { Login } from '../../record/tables/loginColumns';
+import type { Verb } from './actionWords';
+import type { RecordFacts } from './recordFacts';
+import { ActionRow } from './tables/actionTable';
+import { loginRow, type LoginRow } from './tables/loginTable';
+import { Tally } from './tally';
+
+/** A key of unknown kind counts as persistent. */
+export type ObjectClass =
+  | 'persistent keys'
+  | 'session keys'
+  | 'users'
+  | 'admins'
+  | 'own password'
+  | 'quorum'
+  | 'cluster';
+
+/** What an activity consists of. */
+export interface Act {
+  /** `copy` takes a masked key out of an HSM, `run` is any other command, and `fail` is a failure. */
+  readonly verb: Verb | 'login' | 'backup' | 'copy' | 'run' | 'fail';
+  readonly object: ObjectClass;
+  /** Tells apart the acts that share a verb: the opcode of `run`, and the failure of `fail`. */
+  readonly detail?: string | undefined;
+  /** Whether its keys only count as persistent, because the log does not show their kind. */
+  readonly isKindUnknown?: boolean;
+}
+
+/** Accounts that a job creates over and over. */
+export interface Family {
+  /** Printable: `ci_*`. */
+  readonly label: string;
+  /** Whether its accounts are deleted again within `shortLife`. */
+  readonly isShortLived: boolean;
+}
+
+/** An account by its name, or a family. Undefined for the service and for unknown senders. */
+export type Subject = string | Family | undefined;
+
+/** How many acts are asked about the kind of their keys. */
+const maxSample = 64;
+
+/** Some acts of an activity, [from, to). */
+export interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+/**
+ * One subject's acts of one kind, in time order. It holds times and places, and makes a row only for
+ * an act that a finding needs.
+ */
+export class Activity implements Act {
+  readonly verb: Act['verb'];
+  readonly object: ObjectClass;
+  readonly detail: string | undefined;
+  readonly tally = new Tally();
+  /** For logins, the index of each among the record's logins. */
+  private readonly logins = new IntegerList();
+  private knownKeys: Int32Array | undefined;
+
+  constructor(
+    private readonly facts: RecordFacts,
+    readonly subject: Subject,
+    { verb, object, detail }: Act,
+  ) {
+    [this.verb, this.object, this.detail] = [verb, object, detail];
+  }
+
+  /** The acts of several activities of one kind, as those of one subject. */
+  static *merged(first: Activity, rest: readonly Activity[], subject: Subject): Steps<Activity> {
+    const middle = rest.length >> 1;
+    const second = rest[middle];
+    if (second === undefined)
+      return first.subject === subject ? first : first.filtered(() => true, subject);
+    const one = yield* Activity.merged(first, rest.slice(0, middle), subject);
+    const other = yield* Activity.merged(second, rest.slice(middle + 1), subject);
+    const both = new Activity(one.facts, subject, one);
+    const [own, others] = [one.times, other.times];
+    let taken = 0;
+    yield* inBatches(
+      0,
+      own.length + others.length,
+      (from, to) => {
+        for (let at = from; at < to; at++) {
+          if ((own[taken] ?? Infinity) <= (others[at - taken] ?? Infinity)) both.take(one, taken++);
+          else both.take(other, at - taken);
+        }
+      },
+      16_384,
+    );
+    return both;
+  }
+
+  /** @param login for a login, its index among the record's logins */
+  add(place: Place, time: number, login = none): void {
+    if (login !== none) this.logins.add(login);
+    this.tally.add(place, time);
+  }
+
+  private take({ tally, logins }: Activity, index: number): void {
+    this.add(tally.places.at(index), tally.times.at(index), logins.at(index));
+  }
+
+  filtered(isKept: (index: number) => boolean, subject = this.subject): Activity {
+    const kept = new Activity(this.facts, subject, this);
+    for (let index = 0; index < this.tally.count; index++)
+      if (isKept(index)) kept.take(this, index);
+    return kept;
+  }
+
+  /** The account, unless the subject is something else. */
+  get user(): string | undefined {
+    return typeof this.subject === 'string' ? this.subject : undefined;
+  }
+
+  /** The same for all activities with the same act. */
+  get kind(): string {
+    return `${this.verb} ${this.object} ${this.detail ?? ''}`;
+  }
+
+  get isKindUnknown(): boolean {
+    const { object, tally } = this;
+    if (object !== 'persistent keys') return false;
+    const length = Math.min(tally.count, maxSample);
+    const sample = Array.from({ length }, (_, at) =>
+      this.rowAt(Math.floor((at * tally.count) / length)),
+    );
+    // A key that is older than the log has outlasted its connection.
+    const unknown = sample.filter(({ key, keyKind }) => key?.made && keyKind === undefined);
+    return 10 * unknown.length > length;
+  }
+
+  /** Unix µs. */
+  get times(): Float64Array {
+    return this.tally.times.values();
+  }
+
+  rowAt(index: number): ActionRow {
+    return new ActionRow(this.facts, this.tally.places.at(index), this.tally.times.at(index));
+  }
+
+  rows({ from, to }: Range = { from: 0, to: this.tally.count }): ActionRow[] {
+    return Array.from({ length: to - from }, (_, at) => this.rowAt(from + at));
+  }
+
+  /** Splits the acts into runs at each pause longer than `pause`, and after each `longest`. */
+  *runs(
+    pause: number,
+    { from: first, to: end }: Range = { from: 0, to: this.tally.count },
+    longest = Infinity,
+  ): Generator<Range, void, undefined> {
+    const { times } = this;
+    for (let from = first; from < end;) {
+      const to = endOfRun(times, from, end, pause, longest);
+      yield { from, to };
+      from = to;
+    }
+  }
+
+  /** The key of each act, as its index among the record's keys, or `none`. */
+  *keys(): Steps<Int32Array> {
+    if (this.knownKeys !== undefined) return this.knownKeys;
+    const { facts, tally } = this;
+    const keys = new Int32Array(tally.count);
+    yield* inBatches(
+      0,
+      tally.count,
+      (from, to) => {
+        for (let at = from; at < to; at++) {
+          const [handle] = facts.keysOf(tally.places.at(at));
+          keys[at] =
+            handle === undefined ? none : facts.record.keys.indexAt(handle, tally.times.at(at));
+        }
+      },
+      2048,
+    );
+    return (this.knownKeys = keys);
+  }
+
+  /** For logins only, as are the next two. */
+  loginOf(index: number): Login {
+    return this.facts.record.logins.at(this.logins.at(index));
+  }
+
+  loginAt(index: number): LoginRow | undefined {
+    if (index < 0 || index >= this.tally.count) return undefined;
+    return loginRow(this.facts, this.loginOf(index));
+  }
+
+  /** The first login later than a time. */
+  loginAfter(time: number): LoginRow | undefined {
+    return this.loginAt(time < this.tally.first ? 0 : lastAtOrBefore(this.times, time) + 1);
+  }
+}
+
+function endOfRun(
+  times: Float64Array,
+  from: number,
+  end: number,
+  pause: number,
+  longest: number,
+): number {
+  const limit = (times[from] ?? 0) + longest;
+  let to = from + 1;
+  while (to < end && (times[to] ?? 0) - (times[to - 1] ?? 0) <= pause && (times[to] ?? 0) < limit)
+    to++;
+  return to;
+}

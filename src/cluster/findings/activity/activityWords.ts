@@ -1,0 +1,111 @@
+import * as l10n from '@vscode/l10n';
+import { capitalised } from '../../../log/text/printable';
+import { formatInteger } from '../../../log/text/quantities';
+import type { Telling } from '../detect/match';
+import { formatKeys } from '../keyWords';
+import { formatLength, formatName, formatTimes } from '../phrases';
+import { distinct, lengthOf } from '../series';
+import { actionHeadline, actionSentence, formatSenders, withWrapping } from './actionWords';
+import type { Act, Activity } from './activity';
+import { settled } from './recordFacts';
+import type { ActionRow } from './tables/actionTable';
+
+/** @param isFirst whether it begins a sentence */
+export function formatSubject({ subject, verb }: Activity, isFirst = false): string {
+  if (typeof subject === 'string') return formatName(subject);
+  if (verb === 'backup') return l10n.t('AWS');
+  const label = subject?.label ?? l10n.t('an unknown user');
+  return isFirst && label.includes(' ') ? capitalised(label) : label;
+}
+
+type Tense = 'present' | 'past' | 'gerund';
+
+/** `exports session keys`, `exported session keys`, `exporting session keys` */
+export function formatActivity(
+  { verb, object, detail = '', isKindUnknown }: Act,
+  tense: Tense = 'present',
+): string {
+  const lasting = isKindUnknown ? l10n.t('keys that may be persistent') : l10n.t('persistent keys');
+  const keys = object === 'session keys' ? l10n.t('session keys') : lasting;
+  const users = object === 'admins' ? l10n.t('admins') : l10n.t('users');
+  const of = (what: string, present: string, past: string, gerund: string): string =>
+    l10n.t({ present, past, gerund }[tense], what);
+  switch (verb) {
+    case 'create':
+    case 'createUser':
+      return of(verb === 'create' ? keys : users, 'creates {0}', 'created {0}', 'creating {0}');
+    case 'delete':
+    case 'deleteUser':
+      return of(verb === 'delete' ? keys : users, 'deletes {0}', 'deleted {0}', 'deleting {0}');
+    case 'import':
+      return of(keys, 'imports {0}', 'imported {0}', 'importing {0}');
+    case 'export':
+      return of(keys, 'exports {0}', 'exported {0}', 'exporting {0}');
+    case 'share':
+      return of(keys, 'shares {0}', 'shared {0}', 'sharing {0}');
+    case 'copy':
+      return of(keys, 'copies {0}', 'copied {0}', 'copying {0}');
+    case 'modify':
+      return formatChanging(l10n.t('the attributes of {0}', keys), tense);
+    case 'resetPassword':
+      if (object === 'own password') return formatChanging(l10n.t('its own password'), tense);
+      return of(l10n.t('the passwords of {0}', users), 'resets {0}', 'reset {0}', 'resetting {0}');
+    case 'changeQuorum':
+      return formatChanging(l10n.t('the quorum'), tense);
+    case 'login':
+      return of('', 'logs in', 'logged in', 'logging in');
+    case 'backup':
+      return of(l10n.t('the cluster'), 'backs up {0}', 'backed up {0}', 'backing up {0}');
+    case 'run':
+      return of(formatName(detail), 'runs {0}', 'ran {0}', 'running {0}');
+    case 'fail':
+      return of('', 'has this failure', 'had this failure', 'having this failure');
+  }
+}
+
+function formatChanging(what: string, tense: Tense): string {
+  return l10n.t(
+    { present: 'changes {0}', past: 'changed {0}', gerund: 'changing {0}' }[tense],
+    what,
+  );
+}
+
+/** A telling whose sentence is its headline. */
+export function tellClause(headline: string): Telling {
+  return { headline, sentence: `${headline}.` };
+}
+
+export function tellActions(rows: readonly ActionRow[]): Telling {
+  const keys = rows[0]?.labelledKeys.slice(0, 1) ?? [];
+  const keyPhrase = keys.length === 0 ? undefined : formatKeys(keys);
+  return { headline: actionHeadline(rows), keyPhrase, sentence: actionSentence(rows) };
+}
+
+/** Tells some acts of an activity. Persistent keys and users are named, and the rest is counted. */
+export function tellActs(activity: Activity, rows: readonly ActionRow[]): Telling {
+  const { verb, object } = activity;
+  if (object !== 'session keys' && object !== 'cluster') return tellActions(rows);
+  const who = verb === 'backup' ? formatSubject(activity) : formatSenders(rows);
+  const did = `${who} ${formatCounted(activity, rows)}`;
+  const headline =
+    rows.length === 1 ? did : l10n.t('{0} in {1}', did, formatLength(lengthOf(rows)));
+  return { headline, sentence: withWrapping(headline, rows) };
+}
+
+/** `imported 200 session keys`, `logged in 150 times` */
+function formatCounted(activity: Activity, rows: readonly ActionRow[]): string {
+  const { verb, object } = activity;
+  const did = formatActivity(activity, 'past');
+  if (object !== 'session keys' && verb !== 'copy') return `${did} ${formatTimes(rows.length)}`;
+  // A handle is given out again once its key is gone.
+  const count = distinct(rows.map((row) => row.key?.made?.event ?? row.handles[0] ?? row)).length;
+  if (verb === 'copy' && count > 1 && rows.every(({ keyAge = Infinity }) => keyAge < settled))
+    return l10n.t('created {0} persistent keys', formatInteger(count));
+  if (verb === 'copy')
+    return count === 1
+      ? l10n.t('copied a persistent key out of an HSM')
+      : l10n.t('copied {0} persistent keys out of an HSM', formatInteger(count));
+  const keys =
+    count === 1 ? l10n.t('a session key') : l10n.t('{0} session keys', formatInteger(count));
+  return did.replace(l10n.t('session keys'), keys);
+}

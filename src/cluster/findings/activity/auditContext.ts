@@ -1,0 +1,221 @@
+import type { Steps } from '../../../log/slices';
+import { rowOf } from '../../record/recordLog';
+import type { Facts } from '../detect/detector';
+import {
+  bundledThresholds,
+  type Rule,
+  type RuleId,
+  type RuleSet,
+  type Thresholds,
+} from '../rules/rule';
+import { amount } from '../rules/values';
+import {
+  addTo,
+  day,
+  dayOf,
+  daysOf,
+  endOf,
+  groupedBy,
+  runsOf,
+  startOf,
+  type Timed,
+} from '../series';
+import type { Activity, Family, Subject } from './activity';
+import { familiesOf } from './families';
+import { readOtherActivities, type History } from './history';
+import type { RecordFacts } from './recordFacts';
+import { bySubject, mended } from './subjects';
+import { ActionRow } from './tables/actionTable';
+
+type Departure = Pick<Facts, 'activity' | 'rows' | 'evidence'>;
+
+/** What the detectors work on: the activities, the rules that are on, and their thresholds. */
+export class AuditContext {
+  readonly thresholds: Thresholds;
+  /** Each subject's activities of every kind, logins and failures included. */
+  activities: readonly Activity[] = [];
+  /** Those that are listed as routine. */
+  routines: readonly Activity[] = [];
+  private bySubject: ReadonlyMap<Subject, readonly Activity[]> = new Map();
+  private families: ReadonlyMap<string, Family> = new Map();
+  private readonly rules: ReadonlyMap<string, Rule>;
+  /** The end of the cluster's set-up, Unix µs; -Infinity if the log does not show it. */
+  private readonly setUpEnd: number;
+  private readonly known = new Map<unknown, unknown>();
+  private departures: ReadonlyMap<Subject, readonly Departure[]> = new Map();
+  /** For each subject, its logins that were made for an incident, up to the incident's last act. */
+  private readonly visits = new Map<Subject, Timed[]>();
+
+  private constructor(
+    readonly facts: RecordFacts,
+    readonly history: History,
+    private readonly given: RuleSet,
+    private readonly readAt: number | undefined,
+  ) {
+    const bundled = Object.entries(bundledThresholds).map(([name, one]) => [
+      name,
+      amount(one.default),
+    ]);
+    this.thresholds = { ...(Object.fromEntries(bundled) as Thresholds), ...given.thresholds };
+    this.rules = new Map(given.rules.filter(({ method }) => method).map((rule) => [rule.id, rule]));
+    this.setUpEnd = initialisation(facts) + this.thresholds.setUpPeriod;
+  }
+
+  /** @param readAt when a log group was read, Unix µs */
+  static *of(
+    facts: RecordFacts,
+    history: History,
+    rules: RuleSet,
+    readAt?: number,
+  ): Steps<AuditContext> {
+    const context = new AuditContext(facts, history, rules, readAt);
+    context.families = yield* familiesOf(facts, history, context.thresholds);
+    const work = yield* bySubject(history.activities, context);
+    const logins = yield* bySubject([...history.logins.values()], context);
+    const others = yield* bySubject(yield* readOtherActivities(facts), context);
+    const listed = [...work, ...logins, history.backups];
+    context.routines = listed.filter((activity) => context.isHabit(activity));
+    context.activities = yield* mended([...listed, ...others], context);
+    context.bySubject = groupedBy(context.activities, ({ subject }) => subject);
+    return context;
+  }
+
+  /** A built-in rule; undefined if it is off, or if a team's rule has replaced it. */
+  rule(id: RuleId): Rule | undefined {
+    return this.rules.get(id);
+  }
+
+  /** Whether the rules file sets any of these thresholds. */
+  isSet(...names: readonly (keyof Thresholds)[]): boolean {
+    return names.some((name) => this.given.thresholds?.[name] !== undefined);
+  }
+
+  /** Computes something that several detectors need, once. */
+  *shared<Value>(compute: (context: AuditContext) => Steps<Value>): Steps<Value> {
+    if (!this.known.has(compute)) this.known.set(compute, yield* compute(this));
+    return this.known.get(compute) as Value;
+  }
+
+  subjectOf(user: string | undefined): Subject {
+    return this.families.get(user ?? '') ?? user;
+  }
+
+  activitiesOf(subject: Subject): readonly Activity[] {
+    return this.bySubject.get(subject) ?? [];
+  }
+
+  /**
+   * Whether something happened on enough days, over a long enough time, to be routine.
+   * @param times ascending
+   */
+  isRoutine(times: ArrayLike<number>, days = this.thresholds.routineDays): boolean {
+    const span = (dayOf(times[times.length - 1] ?? NaN) - dayOf(times[0] ?? NaN)) * day;
+    return span >= this.thresholds.routineSpan && daysOf(times, days) >= days;
+  }
+
+  /** Whether an activity is routine, or is what the accounts of a family keep doing. */
+  isHabit(activity: Activity): boolean {
+    if (this.isRoutine(activity.times)) return true;
+    const { occasionPause, habitOccasions } = this.thresholds;
+    const isFamily = typeof activity.subject === 'object';
+    return isFamily && [...activity.runs(occasionPause)].length > habitOccasions;
+  }
+
+  /** Marks the acts of incidents, once all are found. */
+  setApart(departures: readonly Departure[]): void {
+    this.departures = groupedBy(departures, ({ activity }) => activity?.subject);
+    for (const { rows, evidence = [] } of departures)
+      for (const own of [evidence, rows]) {
+        const [first] = own;
+        const login = first instanceof ActionRow ? first.login : undefined;
+        if (login && startOf(own) - login.time <= this.thresholds.occasionPause)
+          addTo(this.visits, this.subjectOf(login.user), { time: login.time, last: endOf(own) });
+      }
+  }
+
+  /** An activity without its acts in incidents. For words only: no detector knows those yet. */
+  usualOf(activity: Activity): Activity {
+    let usual = this.known.get(activity) as Activity | undefined;
+    if (usual !== undefined) return usual;
+    const { subject, kind, tally } = activity;
+    const own = this.departures.get(subject)?.filter((one) => one.activity?.kind === kind) ?? [];
+    const apart = new Set(own.flatMap(({ rows }) => rows.map(({ event }) => event)));
+    usual =
+      apart.size === 0 ? activity : activity.filtered((at) => !apart.has(tally.places.at(at)));
+    this.known.set(activity, usual);
+    return usual;
+  }
+
+  /** The times of an activity's acts before a time, without incidents and set-up if any are left. */
+  usualTimes(activity: Activity, until = Infinity): Float64Array {
+    const { times, tally } = this.usualOf(activity);
+    const end = tally.indexAt(until);
+    const isApart = new Uint8Array(end).fill(1, 0, tally.indexAt(this.setUpEnd));
+    for (const { time, last = time } of this.visits.get(activity.subject) ?? [])
+      isApart.fill(1, tally.indexAt(time), tally.indexAt(last + 1));
+    const all = times.subarray(0, end);
+    const usual = isApart.includes(1) ? all.filter((_, at) => isApart[at] === 0) : all;
+    return usual.length > 0 ? usual : all;
+  }
+
+  /** On how many days a subject had been at work before a time, going by its most regular activity. */
+  pastOf(subject: Subject, time: number, most = Infinity): number {
+    return this.activitiesOf(subject).reduce(
+      (days, { verb, times, tally }) =>
+        verb === 'fail'
+          ? days
+          : Math.max(days, daysOf(times.subarray(0, tally.indexAt(time)), most)),
+      0,
+    );
+  }
+
+  /** Whether a time is so early in the log that what begins then may be older than the log. */
+  isEarly(time: number): boolean {
+    return time - this.facts.first < this.thresholds.learningPeriod;
+  }
+
+  isSetUp(time: number): boolean {
+    return time < this.setUpEnd;
+  }
+
+  /** The time that the log covers, up to the end of the audited period, in µs. */
+  get length(): number {
+    return this.facts.end - this.facts.first;
+  }
+
+  /**
+   * Until when the absence of events means that nothing happened, Unix µs. A file ends with its last
+   * event. A log group also shows that nothing has been delivered since.
+   */
+  get horizon(): number {
+    const { facts, readAt = -Infinity, thresholds } = this;
+    return Math.max(facts.end, Math.min(facts.to - 1, readAt - thresholds.deliveryDelay));
+  }
+
+  get isTooShort(): boolean {
+    return this.length < this.thresholds.routineSpan;
+  }
+
+  occasionsOf<Item extends Timed>(items: readonly Item[]): Item[][] {
+    return runsOf(items, this.thresholds.occasionPause);
+  }
+}
+
+/**
+ * When the cluster was initialised, or -Infinity. An HSM that is initialised after a login, or
+ * then restored from a backup, joins an older cluster.
+ */
+export function initialisation(facts: RecordFacts): number {
+  const { record, scan } = facts;
+  const firstLogin = record.logins.length > 0 ? record.logins.at(0).known : Infinity;
+  for (const event of scan.unordered('CN_INIT_TOKEN')) {
+    const time = record.tableOf(event).time(rowOf(event));
+    if (!(time <= firstLogin)) continue;
+    const hsm = record.hsms.find(({ name }) => name === facts.hsmOf(event));
+    const isRestored = hsm?.restores.some(
+      ({ at, backup }) => at <= firstLogin && backup !== 'nothing',
+    );
+    if (isRestored !== true) return time;
+  }
+  return -Infinity;
+}

@@ -1,0 +1,225 @@
+import { inBatches } from '../../../log/batches';
+import { OutcomeCode } from '../../../log/event/outcome';
+import type { ShapeFacts } from '../../../log/scan/shape';
+import type { TablePiece } from '../../../log/scan/tablePiece';
+import type { Steps } from '../../../log/slices';
+import type { ClusterRecord } from '../../record/clusterRecord';
+import { documentedName } from '../../record/commands';
+import { logOf, placeOf, rowOf, type Place } from '../../record/recordLog';
+import { hsmOf } from '../../record/replay/startEvents';
+import { NumberList } from '../../record/tables/columns';
+
+const rowsPerStep = 8192;
+
+/** Responses that say the HSM was out of sessions or busy, not that it turned the user down. */
+export const busyResponses: ReadonlySet<number | undefined> = new Set([140, 187]);
+
+/** Events in time order, each once, without copies on other HSMs. */
+export interface TimedEvents {
+  readonly places: Float64Array;
+  /** Unix µs. */
+  readonly times: Float64Array;
+}
+
+/** Events as they were read. */
+class EventList {
+  readonly places = new NumberList();
+  readonly times = new NumberList();
+  /** Where each stretch of ascending times begins. */
+  readonly runs: number[] = [];
+  private last = Infinity;
+  ordered: TimedEvents | undefined;
+
+  add(place: Place, time: number): void {
+    if (time < this.last) this.runs.push(this.places.length);
+    this.places.add(place);
+    this.times.add((this.last = time));
+  }
+}
+
+/** Sorts the events of a record by opcode and outcome, and puts them in order on demand. */
+export class EventScan {
+  /** By documented name. */
+  private readonly succeeded = new Map<string, EventList>();
+  private readonly refused = new EventList();
+  private readonly failed = new EventList();
+  /** The documented name of each opcode in the logs, with its number. */
+  readonly opcodes = new Map<string, bigint | undefined>();
+
+  private constructor(private readonly record: ClusterRecord) {}
+
+  /** @param to events from this time on are left out, Unix µs */
+  static *of(record: ClusterRecord, to: number): Steps<EventScan> {
+    const scan = new EventScan(record);
+    const byShape = new Map<TablePiece['vocabulary'], (EventList | null | undefined)[]>();
+    for (const [log, { table }] of record.logs.entries()) {
+      let first = placeOf(log, 0);
+      for (const { piece, rows } of table.parts()) {
+        const lists = byShape.get(piece.vocabulary) ?? [];
+        byShape.set(piece.vocabulary, lists);
+        scan.addPiece(piece, rows, first, to, lists);
+        first += rows;
+        yield;
+      }
+    }
+    return scan;
+  }
+
+  private addPiece(
+    piece: TablePiece,
+    rows: number,
+    first: Place,
+    to: number,
+    lists: (EventList | null | undefined)[],
+  ): void {
+    const { shapes, times, vocabulary } = piece;
+    for (let row = 0; row < rows; row++) {
+      const shape = shapes[row] ?? 0;
+      const time = times[row] ?? NaN;
+      let list = lists[shape];
+      if (list === undefined) lists[shape] = list = this.listOf(vocabulary.shape(shape).facts);
+      if (time < to) list?.add(first + row, time);
+    }
+  }
+
+  private listOf(facts: ShapeFacts): EventList | null {
+    const opcode = documentedName(facts.opcode ?? '');
+    this.opcodes.set(opcode, facts.opcodeCode ?? this.opcodes.get(opcode));
+    if (facts.ended === OutcomeCode.failure) {
+      const isRefusal = opcode === 'CN_LOGIN' && !busyResponses.has(facts.responseCode);
+      return isRefusal ? this.refused : this.failed;
+    }
+    if (facts.ended !== OutcomeCode.success || facts.isCertificate) return null;
+    const list = this.succeeded.get(opcode) ?? new EventList();
+    this.succeeded.set(opcode, list);
+    return list;
+  }
+
+  /**
+   * Frees all but the events that have been put in order, because a verdict may be kept for long.
+   * Other opcodes have no events from then on.
+   */
+  release(): void {
+    for (const [opcode, { ordered }] of this.succeeded) {
+      if (ordered === undefined) this.succeeded.delete(opcode);
+      else this.succeeded.set(opcode, Object.assign(new EventList(), { ordered }));
+    }
+  }
+
+  /** The successful events of an opcode as they were read, with their copies. */
+  unordered(opcode: string): Float64Array {
+    return this.succeeded.get(opcode)?.places.values() ?? new Float64Array();
+  }
+
+  /** @param isWanted given the documented name of an opcode */
+  *commands(isWanted: (opcode: string) => boolean): Steps<TimedEvents> {
+    const all: TimedEvents[] = [];
+    for (const [opcode, list] of this.succeeded) {
+      if (isWanted(opcode)) all.push(yield* this.inOrder(list));
+    }
+    return yield* merged(all);
+  }
+
+  refusedLogins(): Steps<TimedEvents> {
+    return this.inOrder(this.refused);
+  }
+
+  /** The refused logins and failed commands that are copies of another HSM's. */
+  failedCopies(): readonly Place[] {
+    const isCopy = (place: Place): boolean =>
+      this.record.copyOf(logOf(place), rowOf(place)) !== undefined;
+    return [this.refused, this.failed].flatMap(({ places }) => [...places.values().filter(isCopy)]);
+  }
+
+  /** All failures other than refused logins. */
+  failures(): Steps<TimedEvents> {
+    return this.inOrder(this.failed);
+  }
+
+  private *inOrder(list: EventList): Steps<TimedEvents> {
+    if (list.ordered !== undefined) return list.ordered;
+    const read = { places: list.places.values(), times: list.times.values() };
+    const all = yield* sorted(read, list.runs, 0, list.runs.length);
+    const kept = eventsOf(all.places.length);
+    const seen = new Set<string>();
+    let count = 0;
+    const keep = (from: number, to: number): void => {
+      for (let at = from; at < to; at++) {
+        const place = all.places[at] ?? 0;
+        const time = all.times[at] ?? 0;
+        const isTied = at > 0 && time === all.times[at - 1];
+        if (!isTied && seen.size > 0) seen.clear();
+        // Overlapping logs have an event twice, and the record knows only the first as a copy.
+        const mayRepeat = isTied || (at + 1 < all.times.length && time === all.times[at + 1]);
+        if (mayRepeat && seen.size === seen.add(this.idOf(place)).size) continue;
+        if (this.record.copyOf(logOf(place), rowOf(place)) !== undefined) continue;
+        kept.places[count] = place;
+        kept.times[count++] = time;
+      }
+    };
+    yield* inBatches(0, all.places.length, keep, rowsPerStep);
+    return (list.ordered = sliceOf(kept, 0, count));
+  }
+
+  private idOf(place: Place): string {
+    const log = this.record.logs[logOf(place)];
+    if (log === undefined) return '';
+    const row = rowOf(place);
+    const { table } = log;
+    return `${hsmOf(log, row)} ${table.rebootCounter(row)} ${table.exactSequence(row)} ${table.opcode(row)}`;
+  }
+}
+
+function eventsOf(length: number): TimedEvents {
+  return { places: new Float64Array(length), times: new Float64Array(length) };
+}
+
+function sliceOf({ places, times }: TimedEvents, from: number, to: number): TimedEvents {
+  return { places: places.subarray(from, to), times: times.subarray(from, to) };
+}
+
+/** A merge sort over the ascending runs [from, to). A log in time order is one run. */
+function* sorted(
+  events: TimedEvents,
+  runs: readonly number[],
+  from: number,
+  to: number,
+): Steps<TimedEvents> {
+  const own = sliceOf(events, runs[from] ?? 0, runs[to] ?? events.places.length);
+  if (to - from <= 1) return own;
+  if (own.places.length <= rowsPerStep / 4) {
+    const order = Array.from(own.times.keys()).sort(
+      (one, other) => (own.times[one] ?? 0) - (own.times[other] ?? 0),
+    );
+    const ordered = (values: Float64Array): Float64Array =>
+      Float64Array.from(order, (at) => values[at] ?? 0);
+    return { places: ordered(own.places), times: ordered(own.times) };
+  }
+  const middle = (from + to) >> 1;
+  return yield* merged([
+    yield* sorted(events, runs, from, middle),
+    yield* sorted(events, runs, middle, to),
+  ]);
+}
+
+/** Of events with equal times, those of an earlier list come first. */
+function* merged([first = eventsOf(0), ...others]: readonly TimedEvents[]): Steps<TimedEvents> {
+  let all = first;
+  for (const other of others) {
+    const one = all;
+    const both = eventsOf(one.places.length + other.places.length);
+    let taken = 0;
+    const take = (from: number, to: number): void => {
+      for (let at = from; at < to; at++) {
+        const isOne = (one.times[taken] ?? Infinity) <= (other.times[at - taken] ?? Infinity);
+        const source = isOne ? one : other;
+        const index = isOne ? taken++ : at - taken;
+        both.places[at] = source.places[index] ?? 0;
+        both.times[at] = source.times[index] ?? 0;
+      }
+    };
+    yield* inBatches(0, both.places.length, take);
+    all = both;
+  }
+  return all;
+}

@@ -1,0 +1,64 @@
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../log/slices';
+import type { UserLife } from '../../record/tables/users';
+import { formatName } from '../phrases';
+import type { Thresholds } from '../rules/rule';
+import { addTo, byTime, groupedBy, runsOf, visitInSteps } from '../series';
+import type { Family } from './activity';
+import type { History } from './history';
+import type { RecordFacts } from './recordFacts';
+
+/** A crypto user whose creation is in the log. */
+interface Made {
+  readonly user: UserLife;
+  readonly time: number;
+}
+
+/** What varies in a generated name: all from its first number or hexadecimal word on. */
+const serial = /(?<![a-z\d])[\da-f]{4,}(?![a-z\d]).*|\d.*/is;
+
+/**
+ * Finds the accounts that one admin creates over and over: those whose names differ only in a
+ * number, and those that are all deleted again soon. An account with another creator, role or form
+ * of name is no member, and neither is one that is used long after the others would be gone.
+ * @returns the family of each member's name
+ */
+export function* familiesOf(
+  facts: RecordFacts,
+  { logins }: History,
+  { habitOccasions, occasionPause, shortLife, usualPercent }: Thresholds,
+): Steps<ReadonlyMap<string, Family>> {
+  const byCreator = new Map<string, Made[]>();
+  yield* visitInSteps(
+    facts.record.users,
+    (user) => {
+      const { name, made, type } = user;
+      if (made === undefined || made.time >= facts.to || type !== 'CN_CRYPTO_USER') return;
+      // A name that is used again is one account.
+      if (facts.usersNamed(name).length > 1) return;
+      const creator = facts.record.actor(made.event).name;
+      if (creator !== undefined) addTo(byCreator, creator, { user, time: made.time });
+    },
+    512,
+  );
+  const families = new Map<string, Family>();
+  const isBrief = ({ user, time }: Made): boolean =>
+    Math.min(user.ended?.time ?? Infinity, facts.end) - time < shortLife;
+  const isUsedLate = ({ user, time }: Made): boolean =>
+    (logins.get(user.name)?.tally.last ?? time) - time >= shortLife;
+  const add = (all: Made[], label: string): void => {
+    if (runsOf(all.sort(byTime), occasionPause).length <= habitOccasions) return;
+    const isShortLived = 100 * all.filter(isBrief).length >= usualPercent * all.length;
+    const family = { label, isShortLived };
+    for (const one of all)
+      if (!(isShortLived && isUsedLate(one))) families.set(one.user.name, family);
+  };
+  for (const [creator, all] of byCreator) {
+    for (const [stem, own] of groupedBy(all, ({ user }) => user.name.replace(serial, '')))
+      if (stem !== '') add(own, `${formatName(stem)}*`);
+    const others = all.filter((one) => !families.has(one.user.name) && isBrief(one));
+    add(others, l10n.t('a temporary account of {0}', formatName(creator)));
+    yield;
+  }
+  return families;
+}

@@ -1,0 +1,166 @@
+import { inBatches } from '../../../log/batches';
+import type { Steps } from '../../../log/slices';
+import type { ExactNumber } from '../../../log/text/exactNumber';
+import { commandOf, documentedName } from '../../record/commands';
+import { logOf, rowOf, type Place } from '../../record/recordLog';
+import { NumberList } from '../../record/tables/columns';
+import { distinct, eachInSteps } from '../series';
+import { verbOf, type Verb } from './actionWords';
+import { Activity, type Act, type ObjectClass } from './activity';
+import { busyResponses, type TimedEvents } from './eventScan';
+import type { RecordFacts } from './recordFacts';
+import { ActionRow } from './tables/actionTable';
+
+/** What each account did, up to the end of the audited period. */
+export interface History {
+  /** The work on keys, users and the quorum, in order of first appearance. */
+  readonly activities: readonly Activity[];
+  readonly logins: ReadonlyMap<string, Activity>;
+  /** The times of all logins, ascending. */
+  readonly loginTimes: Float64Array;
+  /** Those that were completed. */
+  readonly backups: Activity;
+  readonly restores: Activity;
+}
+
+export function* readHistory(facts: RecordFacts): Steps<History> {
+  const logins = new Map<string, Activity>();
+  const loginTimes = new NumberList();
+  yield* eachInSteps(facts.record.logins.length, (number) => {
+    const { user, since, event } = facts.record.logins.at(number);
+    if (since === undefined || event === undefined || !(since < facts.to)) return;
+    let own = logins.get(user);
+    if (own === undefined)
+      logins.set(user, (own = new Activity(facts, user, { verb: 'login', object: 'cluster' })));
+    own.add(event, since, number);
+    loginTimes.add(since);
+  });
+  const backups = yield* ofService('CN_BACKUP_END', facts);
+  const restores = yield* ofService('CN_RESTORE_END', facts);
+  const activities = yield* readWork(facts);
+  return { activities, logins, loginTimes: loginTimes.values().sort(), backups, restores };
+}
+
+function* ofService(wanted: string, facts: RecordFacts): Steps<Activity> {
+  const activity = new Activity(facts, undefined, { verb: 'backup', object: 'cluster' });
+  const { places, times } = yield* facts.scan.commands((opcode) => opcode === wanted);
+  yield* eachInSteps(places.length, (at) => activity.add(places[at] ?? 0, times[at] ?? 0));
+  return activity;
+}
+
+function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
+  const { scan, record } = facts;
+  const activities: Activity[][] = [];
+  // For most handles, all keys that have had them are of one kind.
+  const lasting = new Map<ExactNumber, number>();
+  const { lastingKeys } = facts;
+  yield* eachInSteps(lastingKeys.length, (at) => {
+    const { handle } = lastingKeys.at(at);
+    lasting.set(handle, (lasting.get(handle) ?? 0) + 1);
+  });
+  const sure = new Set<ExactNumber>();
+  for (const [handle, count] of lasting)
+    if (record.keys.withHandle(handle).length === count) sure.add(handle);
+  for (const verb of distinct([...scan.opcodes.keys()].map(verbOf))) {
+    const acts = new Map<ObjectClass, Act>();
+    const actOf = (place: Place, time: number): Act => {
+      const handle = record.tableOf(place).exactHandle(rowOf(place), 'privateKey');
+      const object = sure.has(handle)
+        ? 'persistent keys'
+        : handle === 0 || lasting.has(handle)
+          ? objectOf(new ActionRow(facts, place, time), verb, facts)
+          : 'session keys';
+      let act = acts.get(object);
+      if (act === undefined) acts.set(object, (act = { verb, object }));
+      return act;
+    };
+    const events = yield* scan.commands((opcode) => verbOf(opcode) === verb);
+    activities.push(yield* bySender(events, actOf, facts));
+  }
+  return activities.flat().sort((one, other) => one.tally.first - other.tally.first);
+}
+
+export function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): ObjectClass {
+  if (verb === 'changeQuorum') return 'quorum';
+  if (verb !== 'createUser' && verb !== 'deleteUser' && verb !== 'resetPassword')
+    return row.keyKind === 'session' ? 'session keys' : 'persistent keys';
+  if (verb === 'createUser') return row.opcode === 'CN_CREATE_CO' ? 'admins' : 'users';
+  if (row.isOwnAccount === true) return 'own password';
+  const type = facts.userAt(row.user ?? '', row.time)?.type;
+  return type?.endsWith('OFFICER') === true ? 'admins' : 'users';
+}
+
+/**
+ * The activities that `History` has no verb for: copies of keys, every other command whether it is
+ * known or not, and failures. What is only a part of another act, such as a logout, is left out.
+ */
+export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activity[]> {
+  const { scan, record } = facts;
+  const activities: Activity[][] = [];
+  for (const opcode of scan.opcodes.keys()) {
+    const command = commandOf({ opcode });
+    if (command !== 'other' && command !== 'insert-key' && command !== 'extract-key') continue;
+    const act: Act =
+      command === 'extract-key'
+        ? { verb: 'copy', object: 'cluster' }
+        : { verb: 'run', object: 'cluster', detail: opcode };
+    activities.push(
+      yield* bySender(yield* scan.commands((one) => one === opcode), () => act, facts),
+    );
+  }
+  const [byShape, byDetail] = [new Map<unknown, Act>(), new Map<string, Act>()];
+  const failureOf = (place: Place): Act => {
+    const shape = record.tableOf(place).facts(rowOf(place));
+    let act = byShape.get(shape);
+    if (act !== undefined) return act;
+    const { opcode = '', responseCode, responseText } = shape ?? {};
+    const name = documentedName(opcode);
+    // Someone who is turned down tries something else, so attempts are one activity.
+    const detail = JSON.stringify([
+      isAttempt(name, responseCode) || name,
+      responseCode ?? responseText,
+    ]);
+    byDetail.set(
+      detail,
+      (act = byDetail.get(detail) ?? { verb: 'fail', object: 'cluster', detail }),
+    );
+    byShape.set(shape, act);
+    return act;
+  };
+  activities.push(yield* bySender(yield* scan.failures(), failureOf, facts));
+  return activities.flat();
+}
+
+/** Whether a failed command tried to take, change or delete something, and was turned down. */
+export function isAttempt(opcode: string, response: number | undefined): boolean {
+  const verb = verbOf(opcode);
+  return verb !== undefined && verb !== 'create' && !busyResponses.has(response);
+}
+
+/** @param actOf returns the same object for the same act */
+function* bySender(
+  { places, times }: TimedEvents,
+  actOf: (place: Place, time: number) => Act,
+  facts: RecordFacts,
+): Steps<Activity[]> {
+  const byAct = new Map<Act, Map<string | undefined, Activity>>();
+  const activities: Activity[] = [];
+  const read = (from: number, to: number): void => {
+    for (let at = from; at < to; at++) {
+      const place = places[at] ?? 0;
+      const time = times[at] ?? 0;
+      const act = actOf(place, time);
+      const user = facts.record.by(logOf(place), rowOf(place), false).name;
+      let byUser = byAct.get(act);
+      if (byUser === undefined) byAct.set(act, (byUser = new Map<string | undefined, Activity>()));
+      let activity = byUser.get(user);
+      if (activity === undefined) {
+        byUser.set(user, (activity = new Activity(facts, user, act)));
+        activities.push(activity);
+      }
+      activity.add(place, time);
+    }
+  };
+  yield* inBatches(0, places.length, read, 2048);
+  return activities;
+}

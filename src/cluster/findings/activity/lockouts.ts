@@ -1,0 +1,100 @@
+/** Infers lockouts from wrong passwords. The log prints the same failure before and after one. */
+import { OutcomeCode } from '../../../log/event/outcome';
+import { userKey } from '../../../log/event/who';
+import type { ShapeFacts } from '../../../log/scan/shape';
+import type { Command } from '../../record/commands';
+import type { Place, TimedEvent } from '../../record/recordLog';
+import { addTo } from '../series';
+import type { RecordFacts } from './recordFacts';
+import { wrongPassword } from './wrongPasswords';
+
+/** This many wrong passwords in a row lock a user, unless the cluster predates February 2018. */
+const lockoutThreshold = 5;
+
+interface Attempts {
+  /** By HSM, the wrong passwords in a row. */
+  readonly inRow: Map<string, number>;
+  /** The places of those that may have locked the user, and that nothing has confirmed or refuted. */
+  locks: number[];
+}
+
+interface UserEvent {
+  readonly facts: Pick<ShapeFacts, 'ended' | 'responseCode'>;
+  readonly hsm: string;
+  readonly user?: string | undefined;
+  readonly target?: string | undefined;
+}
+
+/** Counts wrong passwords per user and HSM, in events that come in time order. */
+export class Lockouts {
+  /** The places of the events that most likely locked a user. */
+  readonly locked = new Set<number>();
+  /** By `userKey`. */
+  private readonly users = new Map<string, Attempts>();
+
+  /** Resets the counts, since a login may have succeeded in the gap. */
+  afterGap(hsm: string): void {
+    for (const { inRow } of this.users.values()) inRow.delete(hsm);
+  }
+
+  next(place: number, command: Command, { facts, hsm, user, target }: UserEvent): void {
+    const name = command === 'login' ? user : (target ?? user);
+    if (name === undefined) return;
+    if (facts.ended === OutcomeCode.success) {
+      if (this.users.size > 0) this.succeeded(command, userKey(name), hsm);
+    } else if (command === 'login' && facts.responseCode === wrongPassword) {
+      this.refused(place, userKey(name), hsm);
+    }
+  }
+
+  private succeeded(command: Command, user: string, hsm: string): void {
+    const attempts = this.users.get(user);
+    if (attempts === undefined) return;
+    if (command !== 'login' && command !== 'change-password' && command !== 'delete-user') return;
+    // Only a new password unlocks a user, so a login without one shows that there was no lockout.
+    if (command === 'login') for (const place of attempts.locks) this.locked.delete(place);
+    attempts.locks = [];
+    attempts.inRow.delete(hsm);
+    if (attempts.inRow.size === 0) this.users.delete(user);
+  }
+
+  refused(place: number, user: string, hsm: string): void {
+    const attempts = this.users.get(user) ?? { inRow: new Map<string, number>(), locks: [] };
+    const count = (attempts.inRow.get(hsm) ?? 0) + 1;
+    this.users.set(user, attempts);
+    attempts.inRow.set(hsm, count);
+    if (count !== lockoutThreshold) return;
+    attempts.locks.push(place);
+    this.locked.add(place);
+  }
+}
+
+/** The users who are most likely locked at a time, each with the time of the lockout. Unix µs. */
+export function lockoutsAt(facts: RecordFacts, at: number): ReadonlyMap<string, number> {
+  const runs = facts.wrongPasswords.sinceLastLogin(at).flatMap(({ user, attempts, nextLogin }) => {
+    const { made, passwords = [], ended } = facts.userAt(user, at) ?? {};
+    const resets = [made, ...passwords, ended].flatMap((change) => change?.time ?? []);
+    const since = resets.findLast((time) => time <= at) ?? -Infinity;
+    const isRefuted = nextLogin < (resets.find((time) => time > at) ?? Infinity);
+    const own = isRefuted ? [] : attempts.filter(({ time }) => time > since);
+    return own.length < lockoutThreshold ? [] : { user, own };
+  });
+  const copies = new Map<Place, Place[]>();
+  const places = new Set(runs.flatMap(({ own }) => own.map(({ place }) => place)));
+  if (places.size > 0)
+    facts.record.visitCopies((copy, place) => places.has(place) && addTo(copies, place, copy));
+  const found = new Map<string, number>();
+  for (const { user, own } of runs) {
+    const lockouts = new Lockouts();
+    const locks = ({ place, time }: TimedEvent, index: number): boolean => {
+      for (const gap of facts.gapsBetween((own[index - 1]?.time ?? time) + 1, time))
+        if (gap.to <= time) lockouts.afterGap(gap.hsm);
+      for (const event of [place, ...(copies.get(place) ?? [])])
+        lockouts.refused(place, user, facts.hsmOf(event));
+      return lockouts.locked.size > 0;
+    };
+    const lock = own.find(locks);
+    if (lock !== undefined) found.set(user, lock.time);
+  }
+  return found;
+}

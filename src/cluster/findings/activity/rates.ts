@@ -1,0 +1,74 @@
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../log/text/quantities';
+import { formatTimes } from '../phrases';
+import { dayOf, daysOf } from '../series';
+import type { Activity } from './activity';
+import type { AuditContext } from './auditContext';
+
+/** How far from the truth a rounded rate may be, as a share of it. */
+const tolerance = 0.18;
+/** Work that nearly always comes within a period is told by that period. */
+const slack = 1.2;
+
+/**
+ * Says how often something happens, by the shortest period that has it as a rule:
+ * `about 195 a day`, `about 9 on working days`, `about 6 a month`.
+ * @param times ascending, Unix µs
+ */
+export function formatRate(times: Float64Array): string {
+  const [first, last] = [dayOf(times[0] ?? 0), dayOf(times.at(-1) ?? 0)];
+  const days = daysOf(times);
+  if (days < 2) return l10n.t('{0} so far', formatTimes(times.length));
+  const interval = (last - first) / (days - 1);
+  const perDay = times.length / days / interval;
+  const onWorkingDays = workingDayRate(times, first, last, days);
+  if (onWorkingDays !== undefined)
+    return onWorkingDays === 1
+      ? l10n.t('about once each working day')
+      : l10n.t('about {0} on working days', formatInteger(onWorkingDays));
+  const periods = [
+    [1, l10n.t('a day')],
+    [7, l10n.t('a week')],
+    [30.4, l10n.t('a month')],
+    [91.3, l10n.t('a quarter')],
+    [365.25, l10n.t('a year')],
+  ] as const;
+  const [length, period] =
+    periods.find(([one]) => interval <= slack * one && isRound(perDay * one)) ?? periods[4];
+  const count = Math.max(1, Math.round(perDay * length));
+  return count === 1
+    ? l10n.t('about once {0}', period)
+    : l10n.t('about {0} {1}', formatInteger(count), period);
+}
+
+/** The rate of an activity before a time, without incidents. If too little is left, the count of all its acts. */
+export function formatUsualRate(
+  activity: Activity,
+  context: AuditContext,
+  until = Infinity,
+): string {
+  const usual = context.usualTimes(activity, until);
+  if (daysOf(usual, 2) > 1) return formatRate(usual);
+  return l10n.t('{0} so far', formatTimes(activity.tally.indexAt(until)));
+}
+
+function isRound(rate: number): boolean {
+  return Math.abs(Math.round(rate) - rate) <= tolerance * rate;
+}
+
+/** The rate on Monday to Friday, if nearly all of those days have the work and weekends hardly any. */
+function workingDayRate(
+  times: Float64Array,
+  first: number,
+  last: number,
+  days: number,
+): number | undefined {
+  // Day 2 of 1970 was a Saturday.
+  const isWeekend = (one: number): boolean => (one + 5) % 7 < 2;
+  let [weekdays, onWeekends] = [0, 0];
+  for (let one = first; one <= last; one++) if (!isWeekend(one)) weekdays++;
+  for (const time of times) if (isWeekend(dayOf(time))) onWeekends++;
+  const rate = (times.length - onWeekends) / weekdays;
+  const isFit = weekdays <= last - first && 20 * onWeekends < times.length;
+  return isFit && slack * days >= weekdays && isRound(rate) ? Math.round(rate) : undefined;
+}

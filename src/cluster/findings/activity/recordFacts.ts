@@ -1,0 +1,356 @@
+import { inBatches } from '../../../log/batches';
+import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch';
+import type { Steps } from '../../../log/slices';
+import type { ExactNumber } from '../../../log/text/exactNumber';
+import { inventoryOf, type Inventory } from '../../names/inventory';
+import { namedStateAt } from '../../names/namedState';
+import type { ClusterRecord } from '../../record/clusterRecord';
+import { keysOf } from '../../record/commands';
+import { logOf, rowOf, type Place } from '../../record/recordLog';
+import { hsmOf } from '../../record/replay/startEvents';
+import { IntegerList, RowViews } from '../../record/tables/columns';
+import { copyDelay } from '../../record/tables/copies';
+import type { Gap, Hsm } from '../../record/tables/hsms';
+import type { KeyLife } from '../../record/tables/keys';
+import type { Login } from '../../record/tables/loginColumns';
+import type { UserLife } from '../../record/tables/users';
+import type { MentionedKey } from '../keyWords';
+import { distinct, eachInSteps, groupedBy } from '../series';
+import { EventScan } from './eventScan';
+import { copiesOfUnseenHsms } from './unseenHsms';
+import { WrongPasswords } from './wrongPasswords';
+
+const officerType = 'CN_CRYPTO_OFFICER';
+const copyIn = 'CN_INSERT_MASKED_OBJECT_USER';
+const copyOut = 'CN_EXTRACT_MASKED_OBJECT_USER';
+
+/** The time for all HSMs to execute and log a command, in µs. */
+export const settled = copyDelay;
+
+/** Gaps in the order of their ends. */
+interface GapList {
+  readonly gaps: readonly Gap[];
+  /** For each gap, the earliest start among it and those after it. */
+  readonly earliest: readonly number[];
+}
+
+interface LastLogin {
+  /** Unix µs. */
+  readonly until: number;
+  readonly event: Place | undefined;
+}
+
+/** Facts that rules derive from a record, computed on demand and cached. */
+export class RecordFacts {
+  /** The time of the last event before each restart. */
+  private readonly lastEvents = new Map<string, number>();
+  /** The extractions that another HSM received. */
+  private readonly takenIn = new Set<Place>();
+  /** Whether some HSMs' logs are evidently missing. */
+  private areOthersUnseen = false;
+  /** When keys were copied to or from an HSM whose log is absent, Unix µs. */
+  unseenCopies: readonly number[] = [];
+  private readonly gapLists = new Map<string | undefined, GapList>();
+  private lives: ReadonlyMap<string, readonly UserLife[]> | undefined;
+  /** The last moment of the audited period, at which state is evaluated. */
+  readonly end: number;
+  /** The time of the first event of the logs. */
+  readonly first: number;
+  /** The indexes of all keys other than session keys, which are usually far more. */
+  private readonly lasting = new IntegerList();
+  /** How many session keys were created in the audited period. */
+  sessionKeys = 0;
+  /** When a quorum was first set; Infinity if none was. */
+  readonly firstQuorum: number;
+  private failedCopies: ReadonlyMap<Place, readonly Place[]> | undefined;
+  private wholeFrom: number | undefined;
+  private atEnd: Inventory | undefined;
+  private officers: readonly UserLife[] | undefined;
+  private lastLogins: ReadonlyMap<string, Login> | undefined;
+
+  private constructor(
+    readonly record: ClusterRecord,
+    readonly from: number,
+    readonly to: number,
+    readonly scan: EventScan,
+    readonly isPart: boolean,
+    readonly wrongPasswords: WrongPasswords,
+  ) {
+    this.first = record.first;
+    this.end = Math.min(to - 1, record.last);
+    this.firstQuorum = record.quorums.reduce((least, { time }) => Math.min(least, time), Infinity);
+  }
+
+  /**
+   * @param from the start of the audited period, Unix µs, inclusive
+   * @param to its end, exclusive
+   * @param isPart true if only some of the cluster's logs, or only some of their time, were loaded
+   */
+  static *read(
+    record: ClusterRecord,
+    from: number,
+    to: number,
+    isPart = false,
+  ): Generator<undefined, RecordFacts, undefined> {
+    const scan = yield* EventScan.of(record, to);
+    const wrongPasswords = yield* WrongPasswords.read(record, scan);
+    const facts = new RecordFacts(record, from, to, scan, isPart, wrongPasswords);
+    yield* facts.readCopies();
+    facts.unseenCopies = yield* copiesOfUnseenHsms(facts, facts.takenIn, settled);
+    yield* inBatches(0, record.keys.length, (first, end) => facts.readKeys(first, end), 4096);
+    return facts;
+  }
+
+  private readKeys(from: number, to: number): void {
+    const { names } = this.record;
+    for (let at = from; at < to; at++) {
+      const key = this.record.keys.at(at);
+      if (names.kindOf(key) !== 'session') this.lasting.add(at);
+      else if (this.isInTime(key.made?.time ?? NaN)) this.sessionKeys++;
+    }
+  }
+
+  /** All keys other than session keys. */
+  get lastingKeys(): RowViews<KeyLife> {
+    return new RowViews(this.lasting.length, (at) => this.record.keys.at(this.lasting.at(at)));
+  }
+
+  private *readCopies(): Generator<undefined, void, undefined> {
+    const { record, scan } = this;
+    const copiesIn = scan.unordered(copyIn);
+    yield* eachInSteps(copiesIn.length, (at) =>
+      this.takenIn.add(this.originalOf(copiesIn[at] ?? 0)),
+    );
+    this.areOthersUnseen = record.hsms.length === 1 && copiesIn.length > 0;
+    // Clients copy a new key only if the cluster has other HSMs.
+    const { places, times } = yield* scan.commands((opcode) => opcode === copyOut);
+    yield* eachInSteps(places.length, (at) => {
+      if (this.areOthersUnseen) return;
+      const [handle] = this.keysOf(places[at] ?? 0);
+      const time = times[at] ?? 0;
+      const made = handle === undefined ? undefined : record.keys.withHandleAt(handle, time)?.made;
+      this.areOthersUnseen = made !== undefined && time - made.time < settled;
+    });
+  }
+
+  /** The users and keys at the end of the audited period. */
+  *inventory(): Steps<Inventory> {
+    return (this.atEnd ??= yield* inventoryOf(this, namedStateAt(this.record, this.end)));
+  }
+
+  /** Whether it is certain which HSM wrote each event, so that one HSM can be compared with another. */
+  get canCompareHsms(): boolean {
+    return !this.record.isMixed && !this.record.hasGuessedHsms;
+  }
+
+  isInTime(time: number): boolean {
+    return time >= this.from && time < this.to;
+  }
+
+  timeOf(event: Place): number {
+    return this.record.tableOf(event).time(rowOf(event));
+  }
+
+  hsmOf(event: Place): string {
+    const log = this.record.logs[logOf(event)];
+    return log === undefined ? '' : hsmOf(log, rowOf(event));
+  }
+
+  /** The evidence for a command: its login, its approvals, and finally the event itself. */
+  evidenceOf(command: Place): readonly Place[] {
+    const approvals = this.record.approvalsOf(command).map(({ event }) => event);
+    return [...this.record.actorEvidence(command), ...approvals, command];
+  }
+
+  /** The original of a copy, or else the event itself. */
+  originalOf(event: Place): Place {
+    return this.record.copyOf(logOf(event), rowOf(event)) ?? event;
+  }
+
+  /** The HSMs that recorded a refused login or a failed command. */
+  refusersOf(event: Place): readonly string[] {
+    this.failedCopies ??= groupedBy(this.scan.failedCopies(), (copy) => this.originalOf(copy));
+    const all = [event, ...(this.failedCopies.get(event) ?? [])];
+    return distinct(all.map((one) => this.hsmOf(one)));
+  }
+
+  /** The HSMs that are in the cluster at a time. */
+  membersAt(time: number): readonly Hsm[] {
+    return this.record.hsms.filter((hsm) => hsm.first <= time && this.endOf(hsm) > time);
+  }
+
+  /** The time of an HSM's end marker, or else of its deletion in CloudTrail; Infinity without either. */
+  endOf(hsm: Hsm): number {
+    if (hsm.ended !== undefined) return hsm.ended;
+    const deletion = this.record.names.calls?.on(hsm, 'DeleteHsm');
+    return deletion === undefined ? Infinity : Math.max(deletion.time, hsm.last);
+  }
+
+  /**
+   * Whether an HSM kept logging after a time without restarting. Events lost at the end of a start
+   * leave no gap, so only later events prove that the log is complete.
+   */
+  wroteAfter(hsm: Hsm, time: number): boolean {
+    const restart = hsm.restarts.find((one) => one > time);
+    if (restart === undefined) return hsm.last > time + settled;
+    const id = `${restart} ${hsm.name}`;
+    let last = this.lastEvents.get(id);
+    if (last === undefined) {
+      last = this.record.lastEventOf(hsm, restart - 1) ?? -Infinity;
+      this.lastEvents.set(id, last);
+    }
+    return last > time + settled;
+  }
+
+  /** Whether the logs have every event of an inclusive time range, from every HSM. */
+  isComplete(from: number, to: number): boolean {
+    return (
+      !this.lacksOtherHsms(from) &&
+      this.gapsBetween(from, to).length === 0 &&
+      this.membersAt(from).every((hsm) => this.wroteAfter(hsm, to))
+    );
+  }
+
+  /** Whether an HSM joined or restarted shortly before a time, so that running clients log in to it. */
+  isJoinTime(time: number, within: number): boolean {
+    const isRecent = (began: number): boolean => time >= began && time - began < within;
+    return this.record.hsms.some(
+      ({ first, restarts }) =>
+        (first > this.first + within && isRecent(first)) || restarts.some(isRecent),
+    );
+  }
+
+  /** The gaps that overlap an inclusive time range. */
+  gapsBetween(from: number, to: number, hsm?: string): readonly Gap[] {
+    const { gaps, earliest } = this.gapsOf(hsm);
+    const found: Gap[] = [];
+    const first = partitionPoint(gaps.length, (at) => (gaps[at]?.to ?? 0) < from);
+    for (let at = first; (earliest[at] ?? Infinity) <= to && at < gaps.length; at++) {
+      const gap = gaps[at];
+      if (gap !== undefined && gap.from <= to) found.push(gap);
+    }
+    return found;
+  }
+
+  private gapsOf(hsm: string | undefined): GapList {
+    let list = this.gapLists.get(hsm);
+    if (list === undefined) {
+      const gaps = this.record.gaps
+        .filter((gap) => (hsm === undefined || gap.hsm === hsm) && !Number.isNaN(gap.from + gap.to))
+        .sort((one, other) => one.to - other.to);
+      let least = Infinity;
+      const earliest = gaps.toReversed().map(({ from }) => (least = Math.min(least, from)));
+      this.gapLists.set(hsm, (list = { gaps, earliest: earliest.reverse() }));
+    }
+    return list;
+  }
+
+  /**
+   * The time after which no login or user change can be missing, Unix µs. Every HSM records those,
+   * so a gap hides none while another HSM's log is complete.
+   */
+  get wholeSince(): number {
+    if (this.wholeFrom !== undefined) return this.wholeFrom;
+    const { record, end } = this;
+    const isCovered = ({ from, to }: Gap): boolean =>
+      record.hsms.some(
+        (hsm) =>
+          hsm.first <= Math.max(from, this.first) &&
+          hsm.last + settled >= to &&
+          this.gapsBetween(from, Math.min(to, end), hsm.name).length === 0,
+      );
+    const last = record.gaps.findLast((gap) => gap.from <= end && !isCovered(gap));
+    return (this.wholeFrom = record.isMixed ? end : Math.min(end, last?.to ?? -Infinity));
+  }
+
+  /** Whether the log shows every user: it is complete from the cluster's initialisation on. */
+  get isWhole(): boolean {
+    const hasBeginning = this.record.users.some(({ isFirst }) => isFirst);
+    return !this.isPart && hasBeginning && this.wholeSince === -Infinity;
+  }
+
+  /** The users that have had a name, oldest first. */
+  usersNamed(name: string): readonly UserLife[] {
+    this.lives ??= groupedBy(this.record.users, (user) => user.name);
+    return this.lives.get(name) ?? [];
+  }
+
+  /** The user that had a name at a time, or else the first to get it later. */
+  userAt(name: string, time: number): UserLife | undefined {
+    const users = this.usersNamed(name);
+    const begin = (at: number): number =>
+      (users[at]?.made ?? users[at]?.appeared)?.time ?? -Infinity;
+    return users[Math.max(0, lastNotAbove(users.length, begin, time))];
+  }
+
+  /** Counts the known crypto officers at a time, optionally excluding one. */
+  officersAt(time: number, without?: string): number {
+    this.officers ??= this.record.users.filter(({ type }) => type === officerType);
+    const names = this.officers.flatMap(({ name, made, ended, activated, marks }) => {
+      const isThere =
+        name !== without &&
+        (activated?.time ?? made?.time ?? marks[0]?.time ?? Infinity) <= time &&
+        (ended?.time ?? Infinity) > time;
+      return isThere ? name : [];
+    });
+    return new Set(names).size;
+  }
+
+  /** When a user was last logged in, as of the end of the audited period. */
+  lastLoginOf(user: string): LastLogin | undefined {
+    const { end } = this;
+    const login = (this.lastLogins ??= this.record.logins.lastOpenUpTo(end)).get(user);
+    return login && { until: Math.min(login.until ?? end, end), event: login.event };
+  }
+
+  /** The time since a quorum was first set, in µs; undefined if none was set yet. */
+  quorumAge(time: number): number | undefined {
+    return this.firstQuorum <= time ? time - this.firstQuorum : undefined;
+  }
+
+  /** A key's age in µs; a lower bound if it predates the log. */
+  ageOf(key: KeyLife, time: number): number {
+    return time - ((key.made ?? key.appeared)?.time ?? this.first);
+  }
+
+  /**
+   * Whether an extracted key was inserted into another HSM; undefined if a gap or a missing log
+   * could hide that.
+   */
+  isTakenIn(copy: Place): boolean | undefined {
+    const { record } = this;
+    if (this.takenIn.has(copy)) return true;
+    const time = this.timeOf(copy);
+    const own = this.hsmOf(copy);
+    // A new key that another HSM has was received, whatever that HSM's clock says.
+    const key = record.keys.withHandleAt(this.keysOf(copy)[0] ?? 0, time);
+    const isNew = time - (key?.made?.time ?? -Infinity) < settled;
+    if (isNew && key?.marks.some(({ hsm }) => hsm.name !== own) === true) return true;
+    const others = this.membersAt(time).filter(({ name }) => name !== own);
+    const isSeen = others.every((hsm) => this.wroteAfter(hsm, time));
+    if (
+      !isSeen ||
+      this.isPart ||
+      !this.canCompareHsms ||
+      this.gapsBetween(time, time + settled).length > 0
+    ) {
+      return undefined;
+    }
+    return this.lacksOtherHsms(time) ? undefined : false;
+  }
+
+  /** Whether the logs show only one HSM at that time although the cluster may have more. */
+  lacksOtherHsms(time: number): boolean {
+    if (this.membersAt(time).length > 1) return false;
+    return this.isPart || this.areOthersUnseen;
+  }
+
+  /** A handle, with its label at a time. */
+  labelled(handle: ExactNumber, time: number): MentionedKey {
+    return { handle: String(handle), label: this.record.names.label(handle, time) };
+  }
+
+  keysOf(event: Place): readonly ExactNumber[] {
+    return keysOf(this.record.tableOf(event), rowOf(event));
+  }
+}

@@ -1,0 +1,136 @@
+import * as l10n from '@vscode/l10n';
+import { opcodeName, opcodeNames } from '../../../log/cloudwatchSearch/opcodeInput';
+import { userTypes } from '../../../log/reference/userTypes';
+import { exactNumberOf, hsmTest } from '../../../log/search/valueMatching';
+import { editDistance } from '../../../log/text/editDistance';
+import { quoted } from '../../../log/text/printable';
+import { roleOf } from '../../record/clusterState';
+import { documentedName } from '../../record/commands';
+import type { Condition, Where } from '../rules/rule';
+import { isList, literal, testOf, type ColumnKind } from '../rules/values';
+import { distinct } from '../series';
+import type { RecordFacts } from './recordFacts';
+import { factTables } from './tables/factTables';
+
+/** Conditions in the spelling of the tables, and a sentence for each value that cannot occur. */
+export interface ResolvedWhere {
+  readonly where: Where;
+  readonly mistakes: readonly string[];
+}
+
+type Typed = string | number;
+
+/** Takes the values of a rules file as a search does: `cn_wrap_key`, `0x1a`, `crypto-user`, `0x40008`. */
+export function resolveWhere(written: Where, table: string, facts: RecordFacts): ResolvedWhere {
+  const mistakes: string[] = [];
+  const where: Record<string, Condition> = {};
+  for (const [column, condition] of Object.entries(written)) {
+    const kind = factTables[table]?.columns[column]?.[0];
+    const resolve = (typed: Typed): readonly Typed[] => {
+      const values = spellings(String(typed), kind, facts);
+      const mistake = values && mistakeIn(String(typed), values, kind, facts);
+      if (mistake !== undefined) mistakes.push(`${column}: ${mistake}`);
+      return values ?? [typed];
+    };
+    const resolveAll = (all: Typed | readonly Typed[]): readonly Typed[] =>
+      [all].flat().flatMap(resolve);
+    if (typeof condition === 'boolean' || kind === 'flag') where[column] = condition;
+    else if (typeof condition !== 'object' || isList(condition))
+      where[column] = resolveAll(condition);
+    else
+      where[column] =
+        condition.not === undefined ? condition : { ...condition, not: resolveAll(condition.not) };
+  }
+  return { where, mistakes };
+}
+
+/** What the tables call a value; undefined where it is compared as it is written. */
+function spellings(
+  text: string,
+  kind: ColumnKind | undefined,
+  facts: RecordFacts,
+): readonly string[] | undefined {
+  const number = exactNumberOf(text.trim());
+  switch (kind) {
+    case 'key':
+      return [number?.toString() ?? text];
+    case 'opcode': {
+      if (text.includes('*')) return [text];
+      const printed = [...facts.scan.opcodes].filter(
+        ([, code]) => number !== undefined && code === number,
+      );
+      const name = opcodeName(text);
+      const isKnown = opcodeNames.includes(name);
+      return printed.length > 0
+        ? printed.map(([own]) => own)
+        : [number === undefined || isKnown ? documentedName(name) : name];
+    }
+    case 'role': {
+      const bare = (name = ''): string => name.toLowerCase().replace(/[\s_-]+/g, ' ');
+      const type = userTypes.find(({ name, role, cliRole }) =>
+        [name, role, cliRole ?? name].map(bare).includes(bare(text)),
+      );
+      return [type?.role ?? text];
+    }
+    case 'keyKind':
+      return [text.toLowerCase() === 'persistent' ? 'token' : text];
+    case 'origin':
+      return [text];
+    case 'hsm': {
+      const names = facts.record.hsms.map(({ name }) => name);
+      if (text.includes('*') || text === '' || names.includes(text)) return undefined;
+      return [text, ...names.filter(hsmTest([{ text, isQuoted: false }])).map(literal)];
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Every value that a column can have; undefined if there is no such list. */
+function vocabularyOf(
+  kind: ColumnKind | undefined,
+  { scan, record }: RecordFacts,
+): readonly string[] | undefined {
+  switch (kind) {
+    case 'opcode':
+      return distinct([...opcodeNames.map(documentedName), ...scan.opcodes.keys()]);
+    case 'role':
+      return distinct([
+        ...userTypes.map(({ role }) => role),
+        ...record.users.map(({ type }) => roleOf(type) ?? undefined),
+      ]);
+    case 'keyKind':
+      return ['token', 'session'];
+    case 'origin':
+      return ['generated', 'imported', 'derived'];
+    default:
+      return undefined;
+  }
+}
+
+/** Only the start of a long value is compared. */
+const maxCompared = 64;
+
+function mistakeIn(
+  typed: string,
+  values: readonly string[],
+  kind: ColumnKind | undefined,
+  facts: RecordFacts,
+): string | undefined {
+  if (kind === 'key') {
+    if (/^[\d*]+$/.test(values.join())) return undefined;
+    return l10n.t('{0} is not a key handle. Write it as 262152 or 0x40008.', quoted(typed));
+  }
+  const known = vocabularyOf(kind, facts);
+  if (known === undefined || known.some(testOf(values))) return undefined;
+  const bare = (name: string): string =>
+    name.slice(0, maxCompared).toLowerCase().replace(/^cn_/, '');
+  const [closest] = known
+    .map((name) => ({ name, distance: editDistance(bare(typed), bare(name)) }))
+    .sort((one, other) => one.distance - other.distance);
+  return l10n.t(
+    '{0} is not a known value. The closest is {1}.',
+    quoted(typed),
+    quoted(closest?.name ?? ''),
+  );
+}

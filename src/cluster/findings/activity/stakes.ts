@@ -1,0 +1,79 @@
+/** What is at stake in an act: which rule it falls under, and so at which level. */
+import type { RuleId } from '../rules/rule';
+import type { Act, Activity } from './activity';
+import type { AuditContext } from './auditContext';
+import type { ActionRow } from './tables/actionTable';
+
+export const keyRules = {
+  create: 'key-created',
+  import: 'key-imported',
+  export: 'key-exported',
+  share: 'key-shared',
+  modify: 'key-modified',
+  delete: 'key-deleted',
+} as const satisfies Partial<Record<Act['verb'], RuleId>>;
+
+/** The rule for an act on persistent keys, users or the quorum; undefined for any other. */
+export function ruleOf({ verb, object }: Act): RuleId | undefined {
+  switch (object) {
+    case 'persistent keys':
+      return keyRules[verb as keyof typeof keyRules];
+    case 'quorum':
+      return 'quorum-changed';
+    case 'admins':
+      return 'admin-changed';
+    case 'users':
+    case 'own password':
+      return 'user-changed';
+    case 'session keys':
+    case 'cluster':
+      return undefined;
+  }
+}
+
+const harmful: ReadonlySet<Act['verb']> = new Set([
+  'export',
+  'share',
+  'delete',
+  'deleteUser',
+  'resetPassword',
+]);
+
+/** Whether an act takes a persistent key or a user away, or gives it to someone else. */
+export function isHarmful(act: Act): boolean {
+  return harmful.has(act.verb) && act.object !== 'session keys';
+}
+
+/** The same for work on keys or users that is told as one. Keys that are lost are counted whoever took them. */
+export function deedOf(activity: Activity): string | undefined {
+  const { object, kind, subject } = activity;
+  if (object === 'cluster') return undefined;
+  if (object === 'persistent keys' && isHarmful(activity)) return kind;
+  return JSON.stringify([kind, subject]);
+}
+
+/** One change often shows in several activities of a subject. The first of these tells it best. */
+const byTelling: readonly Act['verb'][] = ['export', 'import', 'create', 'copy', 'login', 'delete'];
+
+/** Lower for the act that says more. */
+export function weightOf({ verb, object }: Act): number {
+  const place = byTelling.indexOf(verb);
+  return object === 'persistent keys'
+    ? place - byTelling.length
+    : place < 0
+      ? byTelling.length
+      : place;
+}
+
+/** Whether the sender made each key so recently that little can depend on them yet. */
+export function isOnOwnNewKeys(
+  rows: readonly ActionRow[],
+  { facts, thresholds }: AuditContext,
+): boolean {
+  return rows.every(({ key, by, time }) => {
+    if (key?.made === undefined || by === undefined) return false;
+    return (
+      time - key.made.time < thresholds.newKeyAge && facts.record.actor(key.made.event).name === by
+    );
+  });
+}

@@ -1,0 +1,86 @@
+/** Turns what each account did into what each subject did. */
+import type { Steps } from '../../../log/slices';
+import { day, groupedBy, longestPause } from '../series';
+import { Activity } from './activity';
+import type { AuditContext } from './auditContext';
+import { isOnOwnNewKeys } from './stakes';
+import type { ActionRow } from './tables/actionTable';
+
+/** Joins the activities of each family's accounts. */
+export function* bySubject(
+  activities: readonly Activity[],
+  context: AuditContext,
+): Steps<readonly Activity[]> {
+  const joined: Activity[] = [];
+  for (const [subject, own] of groupedBy(activities, ({ user }) => context.subjectOf(user))) {
+    for (const [first, ...rest] of groupedBy(own, ({ kind }) => kind).values())
+      if (first !== undefined) joined.push(yield* Activity.merged(first, rest, subject));
+  }
+  return joined.sort((one, other) => one.tally.first - other.tally.first);
+}
+
+/** Mends what the start of a log or a gap does to activities, so that it does not look like a change. */
+export function* mended(
+  activities: readonly Activity[],
+  context: AuditContext,
+): Steps<readonly Activity[]> {
+  const ofSessions = activities.filter(({ object }) => object === 'session keys');
+  const sessionUsers = new Set(ofSessions.map(({ subject }) => subject));
+  const kept = activities.flatMap((activity) => {
+    const { object, subject, verb } = activity;
+    const hasSessions = subject === undefined ? sessionUsers.size > 0 : sessionUsers.has(subject);
+    if (object !== 'persistent keys' || verb === 'create' || !hasSessions) return activity;
+    // An account of a family makes too few keys for the record to tell their kind.
+    const isOfFamily =
+      typeof subject === 'object' &&
+      subject.isShortLived &&
+      ofSessions.some((one) => one.subject === subject && one.verb === verb);
+    const own = activity.filtered((at) => {
+      const row = activity.rowAt(at);
+      const isOwn = isOfFamily && row.keyKind === undefined && isOnOwnNewKeys([row], context);
+      return !isOwn && !isStraySessionKey(row, context);
+    });
+    return own.tally.count === 0 ? [] : own;
+  });
+  const all: Activity[][] = [];
+  for (const alike of groupedBy(kept, ({ kind }) => kind).values())
+    all.push(yield* withUnknownSender(alike, context));
+  return all.flat();
+}
+
+/**
+ * Whether a key of unknown kind is plainly a session key whose creation is just outside the log: it
+ * is destroyed as one, soon after a gap or the log's start.
+ */
+function isStraySessionKey(row: ActionRow, { facts, thresholds }: AuditContext): boolean {
+  const { key } = row;
+  if (key?.ended === undefined || row.keyKind !== undefined || key.made !== undefined) return false;
+  const { time } = key.ended;
+  const since = time - thresholds.occasionPause;
+  if (time >= facts.to || (key.marks[0]?.time ?? time) < since) return false;
+  return facts.first >= since || facts.gapsBetween(since, time, row.hsm).length > 0;
+}
+
+/**
+ * A login that is older than the log, or hidden by a gap, leaves an application's commands without
+ * a sender for a while. They are judged with the named routine that they continue, so that neither
+ * half looks new. No finding names that user for them.
+ * @param alike activities of one kind
+ */
+function* withUnknownSender(alike: Activity[], context: AuditContext): Steps<Activity[]> {
+  const unknown = alike.find(({ subject }) => subject === undefined);
+  if (unknown === undefined || unknown.verb === 'fail') return alike;
+  const { first, last } = unknown.tally;
+  const pause = Math.max(day, context.thresholds.alikeFactor * longestPause(unknown.times));
+  const isRoutine = context.isRoutine(unknown.times);
+  const continues = ({ subject, tally, times }: Activity): boolean => {
+    if (subject === undefined) return false;
+    if (tally.first <= first) return context.isRoutine(times);
+    const takesOver = Math.abs(tally.first - last) <= pause;
+    return takesOver && (isRoutine || (context.isEarly(first) && context.isRoutine(times)));
+  };
+  const [host] = alike.filter(continues).sort((one, other) => other.tally.count - one.tally.count);
+  if (host === undefined) return alike;
+  const both = yield* Activity.merged(host, [unknown], host.subject);
+  return [both, ...alike.filter((one) => one !== host && one !== unknown)];
+}

@@ -1,0 +1,255 @@
+import * as l10n from '@vscode/l10n';
+import type { ExactNumber } from '../../../../log/text/exactNumber';
+import { formatInteger } from '../../../../log/text/quantities';
+import type { Actor } from '../../../record/actors';
+import { documentedName } from '../../../record/commands';
+import { logOf, rowOf, type Place } from '../../../record/recordLog';
+import type { KeyLife } from '../../../record/tables/keys';
+import { wrappingKeyOf } from '../../../record/wrappingKeys';
+import type { MentionedKey } from '../../keyWords';
+import { testOf, type Value } from '../../rules/values';
+import { distinct } from '../../series';
+import { actionSentence } from '../actionWords';
+import type { RecordFacts } from '../recordFacts';
+import { noFailures, type Failures } from '../wrongPasswords';
+import type { FactRow, FactTable, Involved, LoginEvent } from './factTable';
+
+const columns = {
+  opcode: ['opcode', 'The command, by name or number: `CN_DELETE_USER`, `delete_user`, `"0x1a"`.'],
+  by: ['user', 'Who sent the command.'],
+  hsm: ['hsm', 'The HSM that executed it, by its log stream.'],
+  hsmAge: ['length', 'How long the log of the HSM had gone on.'],
+  user: ['user', 'Whom the command names.'],
+  ownAccount: ['flag', 'Whether the command is about the user who sent it.'],
+  approvals: ['number', '1 if the command had an approved quorum token, and 0 if it had none.'],
+  quorumAge: ['length', 'How long before a quorum was first set.'],
+  key: ['key', 'The key handle: `262152` or `"0x40008"`.'],
+  keyKind: ['keyKind', '`persistent` (or `token`), or `session`.'],
+  keyAge: ['length', 'How old the key was.'],
+  wrappingKey: ['key', 'The handle of the key that wrapped an exported key.'],
+  takenIn: ['flag', 'Whether another HSM received the masked copy of a key.'],
+  failuresBeforeLogin: [
+    'times',
+    'Refused passwords before the login in which the command was sent.',
+  ],
+} as const;
+
+type Columns = keyof typeof columns;
+
+export const actionTable: FactTable<Columns> = {
+  row: 'a successful command of a client, once for all HSMs',
+  columns,
+  subject: ['by', 'user', 'key'],
+  *rows(facts, { opcode = '*' }) {
+    const { places, times } = yield* facts.scan.commands(testOf(opcode));
+    for (const [at, event] of places.entries()) yield new ActionRow(facts, event, times[at] ?? NaN);
+  },
+};
+
+/** One command. */
+export class ActionRow implements FactRow<Columns> {
+  private sender: string | undefined | null = null;
+  private life: KeyLife | undefined | null = null;
+  private wrapping: ExactNumber | undefined | null = null;
+
+  constructor(
+    private readonly facts: RecordFacts,
+    readonly event: Place,
+    readonly time: number,
+  ) {}
+
+  /** The documented name. */
+  get opcode(): string {
+    return documentedName(this.facts.record.tableOf(this.event).opcode(rowOf(this.event)) ?? '');
+  }
+
+  private get actor(): Actor {
+    return this.facts.record.actor(this.event);
+  }
+
+  get by(): string | undefined {
+    const { event } = this;
+    if (this.sender === null)
+      this.sender = this.facts.record.by(logOf(event), rowOf(event), false).name;
+    return this.sender;
+  }
+
+  get hsm(): string {
+    return this.facts.hsmOf(this.event);
+  }
+
+  get sure(): 'recorded' | 'inferred' {
+    return this.actor.sure === 'inferred' ? 'inferred' : 'recorded';
+  }
+
+  /** The command's target user. */
+  get user(): string | undefined {
+    const { record } = this.facts;
+    const table = record.tableOf(this.event);
+    const row = rowOf(this.event);
+    const name = table.targetUser(row) ?? table.user(row);
+    return name === undefined ? undefined : record.userName(name);
+  }
+
+  get handles(): readonly string[] {
+    return this.facts.keysOf(this.event).map(String);
+  }
+
+  get labelledKeys(): readonly MentionedKey[] {
+    return this.facts.keysOf(this.event).map((handle) => this.facts.labelled(handle, this.time));
+  }
+
+  get labelledWrappingKey(): MentionedKey | undefined {
+    const { wrappingKey } = this;
+    return wrappingKey === undefined ? undefined : this.facts.labelled(wrappingKey, this.time);
+  }
+
+  get keyKind(): KeyLife['kind'] {
+    const { key } = this;
+    return key && this.facts.record.names.kindOf(key);
+  }
+
+  get key(): KeyLife | undefined {
+    if (this.life !== null) return this.life;
+    const [handle] = this.facts.keysOf(this.event);
+    this.life =
+      handle === undefined ? undefined : this.facts.record.keys.withHandleAt(handle, this.time);
+    return this.life;
+  }
+
+  /** In µs; a lower bound if the key is older than the log. */
+  get keyAge(): number | undefined {
+    const { key } = this;
+    return key && this.facts.ageOf(key, this.time);
+  }
+
+  /** The key that wrapped an exported key, if the log names it. */
+  get wrappingKey(): ExactNumber | undefined {
+    if (this.wrapping !== null) return this.wrapping;
+    const { event, facts } = this;
+    const isExport = this.opcode === 'CN_WRAP_KEY';
+    return (this.wrapping = isExport
+      ? wrappingKeyOf(facts.record.tableOf(event), rowOf(event))
+      : undefined);
+  }
+
+  /** The nearest event of the same session that names the wrapping key. */
+  get wrappingEvent(): Place | undefined {
+    const { event, facts, wrappingKey } = this;
+    if (wrappingKey === undefined) return undefined;
+    const table = facts.record.tableOf(event);
+    const row = rowOf(event);
+    const sequence = table.exactSequence(row) ?? NaN;
+    for (let distance = 1; distance < table.length; distance++) {
+      const step = [distance, -distance].find(
+        (one) =>
+          table.exactSession(row + one) === table.exactSession(row) &&
+          (table.exactSequence(row + one) ?? NaN) > sequence &&
+          facts.keysOf(event + one)[0] === wrappingKey,
+      );
+      if (step !== undefined) return event + step;
+    }
+    return undefined;
+  }
+
+  /** Only a password change can target the sender's own account. */
+  get isOwnAccount(): boolean | undefined {
+    if (this.opcode !== 'CN_CHANGE_PSWD') return false;
+    return this.by === undefined ? undefined : this.by === this.user;
+  }
+
+  private get approvals(): number | undefined {
+    const { facts, event, time, actor } = this;
+    const { record } = facts;
+    const { length } = record.approvalsOf(event);
+    if (length > 0) return length;
+    // The token is submitted between the login and the command.
+    if (actor.name === undefined || actor.login === undefined) return undefined;
+    const hadToken = record.hadToken(event);
+    if (facts.isPart || facts.lacksOtherHsms(time)) {
+      // Only the logout shows that this HSM executed the commands, and so would have seen the token.
+      const hsmLogin = record.hsmLoginOf(event);
+      if (hadToken || hsmLogin === undefined || hsmLogin.named === hsmLogin.from) return undefined;
+    }
+    const gaps = facts.gapsBetween(
+      facts.timeOf(actor.login),
+      time,
+      hadToken ? undefined : this.hsm,
+    );
+    return gaps.length > 0 ? undefined : 0;
+  }
+
+  get login(): LoginEvent | undefined {
+    const { actor, facts } = this;
+    if (actor.name === undefined || actor.login === undefined) return undefined;
+    const event = facts.originalOf(actor.login);
+    return { user: actor.name, time: facts.timeOf(event), event };
+  }
+
+  /** The wrong passwords before the command's login. */
+  get failures(): Failures {
+    const { login } = this;
+    return login === undefined
+      ? noFailures
+      : this.facts.wrongPasswords.before(login.user, login.time);
+  }
+
+  get involved(): Involved {
+    const keys = [...this.handles, this.wrappingKey?.toString()];
+    return { users: [this.by, this.user], keys, hsms: [this.hsm], login: this.login };
+  }
+
+  value(column: Columns): Value {
+    const { facts, event, time } = this;
+    switch (column) {
+      case 'opcode':
+      case 'by':
+      case 'hsm':
+      case 'user':
+      case 'approvals':
+      case 'keyKind':
+      case 'keyAge':
+        return this[column];
+      case 'hsmAge': {
+        const { hsm: own } = this;
+        const hsm = facts.record.hsms.find(({ name }) => name === own);
+        return hsm === undefined ? undefined : time - hsm.first;
+      }
+      case 'ownAccount':
+        return this.isOwnAccount;
+      case 'quorumAge':
+        return facts.quorumAge(time);
+      case 'key':
+        return this.handles[0];
+      case 'wrappingKey':
+        return this.wrappingKey?.toString();
+      case 'takenIn':
+        return facts.isTakenIn(event);
+      case 'failuresBeforeLogin':
+        return this.failures.count;
+    }
+  }
+
+  get events(): readonly Place[] {
+    return distinct([
+      ...this.failures.events,
+      ...this.facts.evidenceOf(this.event),
+      this.wrappingEvent,
+    ]);
+  }
+
+  get gaps(): readonly never[] {
+    return [];
+  }
+
+  get sentence(): string {
+    const count = this.failures.count();
+    const summary = actionSentence([this]);
+    if (count < 2) return summary;
+    return `${summary} ${l10n.t('That login came after {0} wrong passwords.', formatInteger(count))}`;
+  }
+}
+
+export function actionsIn(rows: readonly FactRow[]): readonly ActionRow[] {
+  return rows.filter((row) => row instanceof ActionRow);
+}

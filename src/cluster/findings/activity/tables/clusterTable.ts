@@ -1,0 +1,60 @@
+import * as l10n from '@vscode/l10n';
+import type { Place } from '../../../record/recordLog';
+import type { Gap } from '../../../record/tables/hsms';
+import type { Value } from '../../rules/values';
+import type { RecordFacts } from '../recordFacts';
+import type { FactRow, FactTable } from './factTable';
+
+const columns = {
+  officers: ['number', 'How many admins there are.'],
+  hsms: ['number', 'How many HSMs there are.'],
+} as const;
+
+type Columns = keyof typeof columns;
+
+export const clusterTable: FactTable<Columns> = {
+  row: 'the cluster at the end of the period',
+  columns,
+  subject: [],
+  *rows(facts) {
+    if (facts.record.first <= facts.end) yield new ClusterRow(facts);
+  },
+};
+
+class ClusterRow implements FactRow<Columns> {
+  readonly sure = 'inferred';
+  readonly time: number;
+  readonly involved = {};
+
+  constructor(private readonly facts: RecordFacts) {
+    this.time = facts.end;
+  }
+
+  value(column: Columns): Value {
+    const { facts, time } = this;
+    if (column === 'hsms') return facts.isPart ? undefined : facts.membersAt(time).length;
+    return facts.isWhole ? facts.officersAt(time) : undefined;
+  }
+
+  /** The latest changes to the number of officers. */
+  get events(): readonly Place[] {
+    const changes = this.facts.record.users
+      .filter(({ type }) => type === 'CN_CRYPTO_OFFICER')
+      .flatMap(({ made, activated, ended }) => [made, activated, ended])
+      .filter((one) => one !== undefined)
+      .filter(({ time }) => time <= this.time);
+    changes.sort((one, other) => one.time - other.time);
+    return changes.slice(-5).map(({ event }) => event);
+  }
+
+  get gaps(): readonly Gap[] {
+    return this.facts.gapsBetween(-Infinity, this.time);
+  }
+
+  get sentence(): string {
+    const count = this.facts.officersAt(this.time);
+    return count === 1
+      ? l10n.t('The cluster has 1 admin.')
+      : l10n.t('The cluster has {0} admins.', count);
+  }
+}

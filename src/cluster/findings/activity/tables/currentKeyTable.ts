@@ -1,0 +1,189 @@
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../../log/slices';
+import { exactOf, type ExactNumber } from '../../../../log/text/exactNumber';
+import { capitalised } from '../../../../log/text/printable';
+import type { NamedKey } from '../../../names/clusterNames';
+import { isLasting, type InventoryKey } from '../../../names/inventory';
+import { keyColumns, readingOf } from '../../../names/inventoryColumns';
+import { endsEarly, firstSeen } from '../../../names/listedLives';
+import type { Place } from '../../../record/recordLog';
+import { formatKeys, type MentionedKey } from '../../keyWords';
+import { formatLength } from '../../phrases';
+import type { Where } from '../../rules/rule';
+import type { Bounds, Value } from '../../rules/values';
+import { day, distinct, hour } from '../../series';
+import type { RecordFacts } from '../recordFacts';
+import type { FactRow, FactTable, Involved } from './factTable';
+
+const columns = {
+  key: ['key', 'The key handle: `262152` or `"0x40008"`.'],
+  label: ['text', 'Its label, from a key list.'],
+  age: ['age', 'How old it is. Of a key that is older than the log, only the least age is known.'],
+  type: ['text', 'From a verbose key list: `AES-256`, `RSA-2048 private`, `EC public`.'],
+  owner: ['user', 'Its owner in a verbose key list, or else its creator.'],
+  extractable: ['flag', 'From a verbose key list, or else true if the key was exported.'],
+  neverExtractable: ['flag', 'From a verbose key list, or else false if the key was exported.'],
+  lastExport: ['age', 'How long ago it was last exported. Never is longer than any duration.'],
+} as const;
+
+export type CurrentKeyColumn = keyof typeof columns;
+
+export const currentKeyTable: FactTable<CurrentKeyColumn> = {
+  row: 'a persistent key that exists at the end of the period',
+  columns,
+  subject: ['key'],
+  *rows(facts) {
+    yield* yield* currentKeys(facts);
+  },
+};
+
+export function* currentKeys(facts: RecordFacts): Steps<readonly CurrentKeyRow[]> {
+  const { keys, completeSince } = yield* facts.inventory();
+  const table = { facts, completeSince, shown: keyColumns() };
+  return keys.filter(isLasting).map((key) => new CurrentKeyRow(table, key));
+}
+
+/** What all rows share. */
+interface Table {
+  readonly facts: RecordFacts;
+  readonly completeSince: number;
+  readonly shown: ReturnType<typeof keyColumns>;
+}
+
+export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
+  readonly sure = 'inferred';
+  readonly gaps = [];
+
+  /** @param told the columns that its sentence tells */
+  constructor(
+    private readonly table: Table,
+    private readonly key: InventoryKey,
+    private readonly told: readonly string[] = [],
+  ) {}
+
+  get time(): number {
+    return this.table.facts.end;
+  }
+
+  get involved(): Involved {
+    return { keys: [this.key.handle] };
+  }
+
+  /** Handles are reused, so the time of its creation is a part of it. */
+  get subject(): { readonly id: string; readonly name: string } {
+    return { id: `${this.key.handle} ${this.key.made}`, name: formatKeys([this.mention]) };
+  }
+
+  get mention(): MentionedKey {
+    return this.table.facts.labelled(this.handle, this.time);
+  }
+
+  private get handle(): ExactNumber {
+    return exactOf(BigInt(this.key.handle));
+  }
+
+  private get listed(): NamedKey | undefined {
+    return this.table.facts.record.names.key(this.handle, this.time);
+  }
+
+  shownFor(where: Where): CurrentKeyRow {
+    return new CurrentKeyRow(this.table, this.key, Object.keys(where));
+  }
+
+  value(column: CurrentKeyColumn): Value {
+    const { key, table } = this;
+    switch (column) {
+      case 'key':
+        return key.handle;
+      case 'age':
+        return this.age;
+      case 'lastExport':
+        return this.sinceExport;
+      case 'label':
+        return key.label ?? (this.hasEmptyLabel ? '' : undefined);
+      default:
+        return readingOf(table.shown, column, key).value ?? undefined;
+    }
+  }
+
+  private get hasEmptyLabel(): boolean {
+    const { source, inconsistent = [] } = this.listed ?? {};
+    return source === 'list' && !inconsistent.includes('label');
+  }
+
+  private get age(): Bounds {
+    const { key, time } = this;
+    if (key.made !== null) return { least: time - key.made, most: time - key.made };
+    return { least: Math.max(0, time - this.knownSince), most: Infinity };
+  }
+
+  /**
+   * The earliest time at which a key without a creation must have existed. It is at least as old as
+   * the unbroken log before its first trace, or that log would have its creation.
+   */
+  private get knownSince(): number {
+    const { facts } = this.table;
+    const { record } = facts;
+    const { listed } = this;
+    const isOnlyListed = listed?.inLog === 'unseen' && this.key.event === undefined;
+    // It may have been created after the log was saved.
+    if (isOnlyListed && endsEarly(record, listed.listing.time)) return Infinity;
+    const life = isOnlyListed ? undefined : record.keys.withHandleAt(this.handle, this.time);
+    const seen = life === undefined ? (listed?.listing.time.at ?? Infinity) : firstSeen(life);
+    if (record.isFromStart || life?.appeared !== undefined || facts.lacksOtherHsms(seen))
+      return seen;
+    // An earlier key may have had its handle.
+    const lives = record.keys.withHandle(this.handle);
+    if (lives.length > 0 && firstSeen(lives.at(0)) < seen) return seen;
+    return Math.min(seen, facts.gapsBetween(-Infinity, seen).at(-1)?.to ?? facts.first);
+  }
+
+  /** Missing events may hide a later export. */
+  private get sinceExport(): Bounds {
+    const { key, time, table } = this;
+    const most = key.lastExport === null ? Infinity : time - key.lastExport;
+    const least = Math.min(most, Math.max(0, time - table.completeSince));
+    return { least: key.isFullyLogged ? most : least, most };
+  }
+
+  get events(): readonly Place[] {
+    const { event, exportEvent } = this.key;
+    const cited = distinct([event, this.told.includes('lastExport') ? exportEvent : undefined]);
+    return distinct(cited.flatMap((one) => this.table.facts.evidenceOf(one)));
+  }
+
+  get sentence(): string {
+    const { key, told, age } = this;
+    const { shown } = this.table;
+    const [name, least] = [capitalised(this.subject.name), formatAge(age.least)];
+    const facts = (['type', 'owner', 'extractable', 'neverExtractable'] as const)
+      .filter((column) => told.includes(column))
+      .map((column) =>
+        l10n.t('{0}: {1}.', shown[column].title, readingOf(shown, column, key).text ?? ''),
+      );
+    return [
+      age.least === age.most
+        ? l10n.t('{0} is {1} old.', name, least)
+        : age.least > 0
+          ? l10n.t('{0} is at least {1} old.', name, least)
+          : l10n.t('{0} is of unknown age.', name),
+      ...facts,
+      ...(told.includes('lastExport') ? [this.exportSentence] : []),
+      ...(key.kind === null ? [l10n.t('It may be a session key.')] : []),
+    ].join(' ');
+  }
+
+  private get exportSentence(): string {
+    const { least, most } = this.sinceExport;
+    if (most < Infinity) return l10n.t('The log shows its last export {0} ago.', formatAge(most));
+    return least === Infinity
+      ? l10n.t('It was never exported.')
+      : l10n.t('The log shows no export of it.');
+  }
+}
+
+/** Rounds down, so that “at least” stays true. */
+function formatAge(usecs: number): string {
+  const unit = [day, hour, 60e6].find((one) => usecs >= (one === 60e6 ? 1.5 : 2) * one) ?? 1e6;
+  return formatLength(usecs - (usecs % unit));
+}

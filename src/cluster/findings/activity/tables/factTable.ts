@@ -1,0 +1,62 @@
+import type { Place } from '../../../record/recordLog';
+import type { Gap } from '../../../record/tables/hsms';
+import type { Covers, Where } from '../../rules/rule';
+import type { ColumnKind, Value } from '../../rules/values';
+import type { RecordFacts } from '../recordFacts';
+
+/** A login, by the event that recorded it first. */
+export interface LoginEvent {
+  readonly user: string;
+  /** Unix µs. */
+  readonly time: number;
+  readonly event: Place;
+}
+
+/** Who and what a row is about. Names are untrusted. */
+export interface Involved {
+  readonly users?: readonly (string | undefined)[];
+  readonly keys?: readonly (string | undefined)[];
+  readonly hsms?: readonly string[];
+  /** The login in which it happened. */
+  readonly login?: LoginEvent | undefined;
+}
+
+/** A row that rules are tested against. Expensive values are computed on demand. */
+export interface FactRow<Column extends string = string> {
+  /** Unix µs. */
+  readonly time: number;
+  /** The end of a row that lasts, such as a gap. */
+  readonly last?: number | undefined;
+  /** For a row about state: when it came about, if the log shows that. */
+  readonly since?: number | undefined;
+  /** What it adds to the numbers that a review records. */
+  readonly amounts?: Pick<Covers, 'refusals' | 'missing' | 'retentionDays'> | undefined;
+  /** Undefined for a row about state. */
+  readonly event?: Place | undefined;
+  readonly involved: Involved;
+  /** For a row that is an incident by itself: what tells it from others on every run, and its name. */
+  readonly subject?: { readonly id: string; readonly name: string };
+  value(column: Column): Value;
+  /** The evidence, in time order. A finding is shown at `event`, or else at the last of these. */
+  readonly events: readonly Place[];
+  readonly sure: 'recorded' | 'inferred';
+  /** Gaps that could change the result. */
+  readonly gaps: readonly Gap[];
+  readonly sentence: string;
+  /** Adapts the sentence and evidence to a rule's conditions. */
+  shownFor?(where: Where): FactRow<Column>;
+}
+
+/** A table that rules can query. Its columns hold facts derived from several events. */
+export interface FactTable<Column extends string = string> {
+  /** What one row is. It goes into the rules' schema, as do the columns' descriptions. */
+  readonly row: string;
+  readonly columns: Readonly<Record<Column, readonly [kind: ColumnKind, description: string]>>;
+  /** The columns that identify a row's subject, used to write an exception for a finding. */
+  readonly subject: readonly Column[];
+  /**
+   * The rows up to the end of the audited period, in time order, with undefined between steps.
+   * @param where allows leaving out rows that cannot match
+   */
+  rows(facts: RecordFacts, where: Where): Iterable<FactRow<Column> | undefined>;
+}

@@ -1,0 +1,142 @@
+import * as l10n from '@vscode/l10n';
+import type { Place } from '../../../record/recordLog';
+import type { Gap, Hsm } from '../../../record/tables/hsms';
+import type { KeyLife } from '../../../record/tables/keys';
+import type { Change } from '../../../record/tables/presence';
+import { formatKeys } from '../../keyWords';
+import { formatNames, formatSender } from '../../phrases';
+import { testOf, type Value } from '../../rules/values';
+import { eachInSteps } from '../../series';
+import { settled, type RecordFacts } from '../recordFacts';
+import type { FactRow, FactTable, Involved } from './factTable';
+
+const columns = {
+  key: ['key', 'The key handle: `262152` or `"0x40008"`.'],
+  kind: ['keyKind', '`persistent` (or `token`), or `session`.'],
+  origin: ['origin', '`generated`, `imported` or `derived`.'],
+  by: ['user', 'Who made the key.'],
+  missingOn: ['number', 'On how many HSMs the key was not seen.'],
+} as const;
+
+type Columns = keyof typeof columns;
+
+export const keyTable: FactTable<Columns> = {
+  row: 'a key that was created in the period',
+  columns,
+  subject: ['key'],
+  *rows(facts, where) {
+    const wantsSessionKeys = testOf(where.kind ?? '*')('session');
+    const keys = wantsSessionKeys ? facts.record.keys : facts.lastingKeys;
+    const rows: KeyRow[] = [];
+    // Newer clients copy a key to one other HSM, and the service does the rest without an event.
+    const copying = { everywhere: 0, all: 0 };
+    yield* eachInSteps(keys.length, (index) => {
+      const key = keys.at(index);
+      const { kind, made } = key;
+      if (made === undefined || made.time >= facts.to) return;
+      rows.push(new KeyRow(facts, key, made, copying));
+      const missing = kind === 'token' ? missingOn(facts, key, made) : undefined;
+      if (missing !== undefined) copying.all++;
+      if (missing?.length === 0) copying.everywhere++;
+    });
+    yield* rows;
+  },
+};
+
+/** How many token keys reached every HSM. A missing copy means something only if most did. */
+interface Copying {
+  readonly everywhere: number;
+  readonly all: number;
+}
+
+/** The HSMs on which a new key was never seen; undefined if their logs are inconclusive. */
+function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm[] | undefined {
+  const done = made.time + settled;
+  const members = facts.membersAt(made.time);
+  const canTell =
+    facts.canCompareHsms &&
+    members.length > 1 &&
+    !(key.ended !== undefined && key.ended.time < done);
+  if (!canTell) return undefined;
+  // Only a listing shows that this key is persistent, and it also shows whether every HSM has it.
+  const listed = key.kind === 'token' ? undefined : facts.record.names.keyOf(key);
+  if (listed?.isToken === true && listed.inconsistent?.includes('cluster-coverage') !== true)
+    return [];
+  const { marks } = key;
+  const unseen = members.filter(
+    (hsm) =>
+      !marks.some((mark) => mark.hsm === hsm) && !hsm.restores.some(({ at }) => at > made.time),
+  );
+  const missing = unseen.filter(
+    (hsm) =>
+      facts.wroteAfter(hsm, made.time) && facts.gapsBetween(made.time, done, hsm.name).length === 0,
+  );
+  return missing.length === 0 && unseen.length > 0 ? undefined : missing;
+}
+
+class KeyRow implements FactRow<Columns> {
+  readonly sure = 'inferred';
+  readonly time: number;
+  readonly gaps: readonly Gap[] = [];
+
+  constructor(
+    private readonly facts: RecordFacts,
+    private readonly key: KeyLife,
+    private readonly made: Change,
+    private readonly copying: Copying,
+  ) {
+    this.time = made.time;
+  }
+
+  get event(): Place {
+    return this.made.event;
+  }
+
+  get involved(): Involved {
+    const { facts, key, made } = this;
+    const missing = (missingOn(facts, key, made) ?? []).map(({ name }) => name);
+    return {
+      users: [this.by],
+      keys: [String(key.handle)],
+      hsms: [facts.hsmOf(made.event), ...missing],
+    };
+  }
+
+  private get by(): string | undefined {
+    return this.facts.record.actor(this.made.event).name;
+  }
+
+  value(column: Columns): Value {
+    const { key, facts, made } = this;
+    switch (column) {
+      case 'key':
+        return String(key.handle);
+      case 'kind':
+        return facts.record.names.kindOf(key);
+      case 'origin':
+        return key.origin;
+      case 'by':
+        return this.by;
+      case 'missingOn':
+        return this.copying.everywhere * 2 > this.copying.all
+          ? missingOn(facts, key, made)?.length
+          : undefined;
+    }
+  }
+
+  get events(): readonly Place[] {
+    return this.facts.evidenceOf(this.made.event);
+  }
+
+  get sentence(): string {
+    const { by, key, facts, made } = this;
+    const missing = missingOn(facts, key, made) ?? [];
+    const summary = l10n.t(
+      '{0} created {1}.',
+      formatSender(by),
+      formatKeys([facts.labelled(key.handle, made.time)]),
+    );
+    if (missing.length === 0) return summary;
+    return `${summary} ${l10n.t('It was not seen on {0}.', formatNames(missing.map(({ name }) => name)))}`;
+  }
+}

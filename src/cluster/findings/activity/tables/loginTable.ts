@@ -1,0 +1,108 @@
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../../log/text/quantities';
+import { roleOf } from '../../../record/clusterState';
+import type { Place } from '../../../record/recordLog';
+import type { Login } from '../../../record/tables/loginColumns';
+import { formatLength, formatName } from '../../phrases';
+import { testOf, type Value } from '../../rules/values';
+import type { RecordFacts } from '../recordFacts';
+import type { Failures } from '../wrongPasswords';
+import type { FactRow, FactTable, Involved } from './factTable';
+
+const columns = {
+  user: ['user', 'Who logged in.'],
+  role: ['role', '`crypto officer` (or `admin`), or `crypto user`.'],
+  hsm: ['hsm', 'The HSM that executed it, by its log stream.'],
+  failuresBefore: ['times', 'Refused passwords of the same user since the login before.'],
+  otherOfficers: ['number', 'How many other admins there were.'],
+} as const;
+
+type Columns = keyof typeof columns;
+
+export const loginTable: FactTable<Columns> = {
+  row: 'a successful login, once for all HSMs',
+  columns,
+  subject: ['user'],
+  *rows(facts, { user = '*' }) {
+    const isWanted = testOf(user);
+    const names = new Map<string, boolean>();
+    let seen = 0;
+    for (const login of facts.record.logins) {
+      if (!names.has(login.user)) names.set(login.user, isWanted(login.user));
+      if (names.get(login.user) === true) yield loginRow(facts, login);
+      else if (++seen % 16 === 0) yield undefined;
+    }
+  },
+};
+
+/** Undefined if the log has only the logout, or if the login is after the audited period. */
+export function loginRow(facts: RecordFacts, login: Login): LoginRow | undefined {
+  const { since, event } = login;
+  if (since === undefined || event === undefined || !(since < facts.to)) return undefined;
+  return new LoginRow(facts, login, since, event);
+}
+
+export class LoginRow implements FactRow<Columns> {
+  readonly sure = 'recorded';
+
+  constructor(
+    private readonly facts: RecordFacts,
+    private readonly login: Login,
+    readonly time: number,
+    readonly event: Place,
+  ) {}
+
+  get user(): string {
+    return this.login.user;
+  }
+
+  get hsm(): string {
+    return this.login.hsm;
+  }
+
+  get gaps(): readonly never[] {
+    return [];
+  }
+
+  get involved(): Involved {
+    const { user, hsm, time, event } = this;
+    return { users: [user], hsms: [hsm], login: { user, time, event } };
+  }
+
+  get failures(): Failures {
+    return this.facts.wrongPasswords.before(this.user, this.time);
+  }
+
+  value(column: Columns): Value {
+    const { facts, login, time } = this;
+    switch (column) {
+      case 'user':
+      case 'hsm':
+        return login[column];
+      case 'role':
+        return roleOf(login.userType) ?? undefined;
+      case 'failuresBefore':
+        return this.failures.count;
+      case 'otherOfficers':
+        return facts.officersAt(time, login.user);
+    }
+  }
+
+  get events(): readonly Place[] {
+    return [...this.failures.events, this.event];
+  }
+
+  get sentence(): string {
+    const [user, hsm] = [formatName(this.user), formatName(this.hsm)];
+    const { first, count } = this.failures;
+    if (first === undefined) return l10n.t('{0} logged in to {1}.', user, hsm);
+    if (count() === 1) return l10n.t('{0} logged in to {1} after a wrong password.', user, hsm);
+    return l10n.t(
+      '{0} logged in to {1} after {2} wrong passwords in {3}.',
+      user,
+      hsm,
+      formatInteger(count()),
+      formatLength(this.time - first),
+    );
+  }
+}

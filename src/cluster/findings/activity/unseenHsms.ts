@@ -1,0 +1,62 @@
+/** Keys that were copied to or from an HSM whose log is absent. */
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../log/slices';
+import { formatUtc } from '../../../log/time/moments';
+import type { Place } from '../../record/recordLog';
+import { eachInSteps } from '../series';
+import type { RecordFacts } from './recordFacts';
+
+/**
+ * @param takenIn the original of each insertion, which is an extraction if the logs have one
+ * @param within how long a copy takes, in µs
+ * @returns the times of such copies, ascending, in Unix µs
+ */
+export function* copiesOfUnseenHsms(
+  facts: RecordFacts,
+  takenIn: ReadonlySet<Place>,
+  within: number,
+): Steps<readonly number[]> {
+  const { record, scan } = facts;
+  if (facts.isPart || !facts.canCompareHsms) return [];
+  const madeAt = (event: Place): number | undefined => {
+    const [handle] = facts.keysOf(event);
+    if (handle === undefined) return undefined;
+    return record.keys.withHandleAt(handle, facts.timeOf(event))?.made?.time;
+  };
+  const loginOf = (event: Place): Place | undefined => record.hsmLoginOf(event)?.login.event;
+  const each = (events: ArrayLike<Place>, visit: (event: Place) => unknown): Steps<void> =>
+    eachInSteps(events.length, (at) => visit(events[at] ?? 0));
+  const found: Place[] = [];
+  const inserted = new Set(takenIn);
+  yield* each(scan.unordered('CN_EXTRACT_MASKED_OBJECT_USER'), (event) => {
+    if (inserted.delete(event)) return;
+    // Clients copy a new key only if the cluster has other HSMs.
+    const time = facts.timeOf(event);
+    if (time - (madeAt(event) ?? -Infinity) < within && facts.membersAt(time).length === 1)
+      found.push(event);
+  });
+  // Only a client's own HSM records its logout. If that is here, the key is from another cluster.
+  const ended = new Set<Place | undefined>();
+  if (inserted.size > 0)
+    yield* each(scan.unordered('CN_LOGOUT'), (event) => ended.add(loginOf(event)));
+  ended.delete(undefined);
+  yield* each([...inserted], (event) => {
+    if (madeAt(event) === undefined && !ended.has(loginOf(event))) found.push(event);
+  });
+  return found
+    .map((event) => facts.timeOf(event))
+    .filter((time) => facts.gapsBetween(time - within, time + within).length === 0)
+    .sort((one, other) => one - other);
+}
+
+export function unseenHsmNotes({ unseenCopies: times }: RecordFacts): readonly string[] {
+  const [first, last] = [times[0], times.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const [from = '', to = ''] = [first, last].map((time) => formatUtc(time).slice(0, 10));
+  return [
+    l10n.t(
+      'The logs may be incomplete: keys were copied, but the HSM at the other end is not in them ({0}). If the cluster had other HSMs, pass their logs too.',
+      from === to ? from : l10n.t('{0} to {1}', from, to),
+    ),
+  ];
+}

@@ -1,0 +1,90 @@
+import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch';
+import type { Steps } from '../../../log/slices';
+import type { ClusterRecord } from '../../record/clusterRecord';
+import { rowOf, type Place, type TimedEvent } from '../../record/recordLog';
+import type { NumberList } from '../../record/tables/columns';
+import type { EarlierEvents } from '../rules/values';
+import { addTo, eachInSteps } from '../series';
+import type { EventScan } from './eventScan';
+
+export const wrongPassword = 163;
+
+/** Limits the evidence to the most recent attempts. */
+const maxEvents = 20;
+
+/** The wrong passwords before one login. */
+export interface Failures {
+  /** Counts them, back from the login. */
+  readonly count: EarlierEvents;
+  /** Unix µs; undefined if there are none. */
+  readonly first: number | undefined;
+  /** The most recent ones. */
+  readonly events: readonly Place[];
+}
+
+interface Run {
+  readonly user: string;
+  readonly attempts: readonly TimedEvent[];
+  /** Infinity if the log has none. */
+  readonly nextLogin: number;
+}
+
+export const noFailures: Failures = { count: () => 0, first: undefined, events: [] };
+
+/** Indexes wrong-password attempts by user, each counted once across all HSMs. */
+export class WrongPasswords {
+  private constructor(
+    private readonly attempts: ReadonlyMap<string, readonly TimedEvent[]>,
+    private readonly logins: ReadonlyMap<string, NumberList>,
+  ) {}
+
+  static *read(record: ClusterRecord, scan: EventScan): Steps<WrongPasswords> {
+    const { places, times } = yield* scan.refusedLogins();
+    const attempts = new Map<string, TimedEvent[]>();
+    yield* eachInSteps(places.length, (at) => {
+      const place = places[at] ?? 0;
+      const table = record.tableOf(place);
+      const user = table.user(rowOf(place));
+      if (user === undefined || table.responseCode(rowOf(place)) !== wrongPassword) return;
+      addTo(attempts, record.userName(user), { place, time: times[at] ?? 0 });
+    });
+    return new WrongPasswords(attempts, record.logins.timesOf(attempts.keys()));
+  }
+
+  /** A user's attempts between the previous login and the one at `login`, Unix µs. */
+  before(user: string, login: number): Failures {
+    const attempts = this.attempts.get(user);
+    if (attempts === undefined) return noFailures;
+    const timeAt = (index: number): number => attempts[index]?.time ?? 0;
+    const to = lastNotAbove(attempts.length, timeAt, login) + 1;
+    const from = lastNotAbove(attempts.length, timeAt, this.loginBefore(user, login)) + 1;
+    if (from >= to) return noFailures;
+    return {
+      count: (within = Infinity) =>
+        to -
+        Math.max(
+          from,
+          partitionPoint(to, (index) => timeAt(index) < login - within),
+        ),
+      first: timeAt(from),
+      events: attempts.slice(Math.max(from, to - maxEvents), to).map(({ place }) => place),
+    };
+  }
+
+  /** Each user's attempts between their last login and a time, inclusive. Times are Unix µs. */
+  sinceLastLogin(at: number): readonly Run[] {
+    return Array.from(this.attempts, ([user, all]) => {
+      const since = this.loginBefore(user, at + 1);
+      const logins = this.logins.get(user)?.values();
+      const attempts = all.filter(({ time }) => time > since && time <= at);
+      return { user, attempts, nextLogin: logins?.find((time) => time > at) ?? Infinity };
+    });
+  }
+
+  private loginBefore(user: string, login: number): number {
+    const times = this.logins.get(user);
+    if (times === undefined) return -Infinity;
+    const at = lastNotAbove(times.length, (index) => times.at(index), login - 1);
+    return at < 0 ? -Infinity : times.at(at);
+  }
+}

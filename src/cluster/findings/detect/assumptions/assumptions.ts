@@ -1,0 +1,199 @@
+/**
+ * What the replay takes for granted about a log, although AWS documents little of it. Each is
+ * measured on every log, because the first live one will differ from the simulated ones.
+ */
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../../log/slices';
+import { formatList } from '../../../../log/text/lists';
+import { formatInteger } from '../../../../log/text/quantities';
+import type { Occasions } from '../../../record/tables/occasions';
+import type { AuditContext } from '../../activity/auditContext';
+import { keyRules } from '../../activity/stakes';
+import type { RuleId } from '../../rules/rule';
+import * as explained from './explained';
+import * as measures from './measures';
+
+interface Definition {
+  /** What is assumed, as a clause. */
+  readonly claim: string;
+  /** What the occasions are. */
+  readonly unit: string;
+  /** If it fails: a headline, and the harmless reading with the other one. */
+  readonly failure: string;
+  readonly readings: string;
+  /** The rules whose findings its failure would explain. */
+  readonly rules: readonly RuleId[];
+  /** Which findings of those rules. Without it, all. */
+  readonly explains?: explained.Test;
+  /** Whether its failure alone leaves the verdict sound. */
+  readonly isMild?: boolean;
+  measure(context: AuditContext): Occasions | Steps<Occasions>;
+}
+
+const layout = {
+  failure: 'Session handles do not tie commands to logins, so no sender is inferred',
+  readings:
+    'Either these HSMs lay out their session handles in another way, or the log was edited to hide who sent commands.',
+  rules: ['long-login', 'user-without-quorum'],
+} as const;
+const copyRules = ['masked-copy-out', 'key-not-copied', 'key-inserted'] as const;
+const listRules = ['key-not-logged', 'deleted-key-listed', 'key-gone'] as const;
+
+const definitions = {
+  'known-opcodes': {
+    claim: 'the reference knows every command',
+    unit: 'successful events',
+    failure: 'Commands that the reference does not know keep occurring',
+    readings:
+      'Either these HSMs log commands that AWS has not documented, or someone keeps sending one that no rule can judge.',
+    rules: ['unknown-command'],
+    explains: explained.isWidelySent,
+    isMild: true,
+    measure: measures.knownOpcodes,
+  },
+  'commands-follow-logins': {
+    claim: 'a command has a login on its connection',
+    unit: 'commands',
+    ...layout,
+    measure: ({ facts }) => facts.record.layout.commands,
+  },
+  'logouts-match-logins': {
+    claim: 'a logout names the user of its connection',
+    unit: 'logouts',
+    ...layout,
+    measure: ({ facts }) => facts.record.layout.logouts,
+  },
+  'one-partition': {
+    claim: 'the session handles of an HSM share their first byte',
+    unit: 'logins',
+    failure: 'The first byte of a session handle does not name its HSM',
+    readings:
+      'Either these HSMs lay out their session handles in another way, or one log holds the events of several HSMs.',
+    rules: [],
+    isMild: true,
+    measure: measures.onePartition,
+  },
+  'approval-tokens': {
+    claim: 'the approval of a quorum is logged before the command',
+    unit: 'changes to users since a quorum was set',
+    failure: 'No change to a user has a logged approval, although a quorum was set',
+    readings:
+      'Either these HSMs log no approvals, or the quorum does not protect user management. “quorum token-sign list-quorum-values” in CloudHSM CLI shows which.',
+    rules: ['user-without-quorum'],
+    measure: measures.approvalTokens,
+  },
+  'readable-key-handles': {
+    claim: 'an event names its key by a number',
+    unit: 'events on keys',
+    failure: 'Key handles cannot be read, so lists and counts of keys are incomplete',
+    readings:
+      'Either these HSMs print key handles in another form, or the log was edited to hide which keys were used.',
+    rules: ['hsms-differ', ...Object.values(keyRules), ...copyRules, ...listRules],
+    explains: explained.mayBeOnSessionKeys,
+    measure: measures.readableKeyHandles,
+  },
+  'equal-key-handles': {
+    claim: 'a key has the same handle on every HSM',
+    unit: 'copies',
+    failure: 'Copies of a key have other handles, so one key counts as several',
+    readings:
+      'Either each of these HSMs has its own handles, or other keys are inserted than those that were extracted.',
+    rules: ['hsms-differ', 'key-deleted', ...copyRules, ...listRules],
+    explains: explained.isOnKeys,
+    measure: measures.equalKeyHandles,
+  },
+  'logged-copies': {
+    claim: 'the copy of a new key is logged on both HSMs',
+    unit: 'extractions and insertions',
+    failure: 'Copies of new keys are logged on only one HSM',
+    readings:
+      'Either these HSMs log only one half of a copy, or the keys go to an HSM whose log was not read.',
+    rules: copyRules,
+    measure: measures.loggedCopies,
+  },
+  'end-markers': {
+    claim: 'the log of a deleted HSM ends with a marker',
+    unit: 'HSMs whose logs end',
+    failure: 'The logs of several HSMs end without a marker',
+    readings:
+      'Either these HSMs were deleted and write no marker, or they are cut off or the ends of their logs were removed. CloudTrail shows each DeleteHsm.',
+    rules: ['hsm-silent'],
+    explains: ({ isOngoing }) => isOngoing,
+    measure: measures.endMarkers,
+  },
+  'rare-gaps': {
+    claim: 'every event reaches the log',
+    unit: 'days, counted for each HSM',
+    failure: 'Single events are often missing',
+    readings:
+      'Either these HSMs do not deliver every event or the export was filtered, or someone keeps removing events.',
+    rules: ['events-missing'],
+    explains: explained.isSmallGap,
+    measure: measures.rareGaps,
+  },
+} as const satisfies Record<string, Definition>;
+
+export type AssumptionId = keyof typeof definitions;
+
+/** An assumption, as one log bears it out. */
+export interface Assumption extends Required<Omit<Definition, 'measure'>> {
+  readonly id: AssumptionId;
+  /** On how many occasions it could have held, on how many it did, and on how many days it did not. */
+  readonly occasions: number;
+  readonly held: number;
+  readonly missedDays: number;
+  readonly result: Occasions['result'];
+}
+
+export function* assumptionsOf(context: AuditContext): Steps<readonly Assumption[]> {
+  const all: Assumption[] = [];
+  for (const id of Object.keys(definitions) as AssumptionId[]) {
+    const definition: Definition = definitions[id];
+    const {
+      claim,
+      unit,
+      failure,
+      readings,
+      rules,
+      explains = () => true,
+      isMild = false,
+    } = definition;
+    const measured = definition.measure(context);
+    const { count, held, missedDays, result } = 'result' in measured ? measured : yield* measured;
+    const words = {
+      claim: l10n.t(claim),
+      unit: l10n.t(unit),
+      failure: l10n.t(failure),
+      readings: l10n.t(readings),
+    };
+    all.push({ id, ...words, rules, explains, isMild, occasions: count, held, missedDays, result });
+  }
+  return all;
+}
+
+/** One sentence on all assumptions. */
+export function formatAssumptions(all: readonly Assumption[]): string {
+  const of = (result: Assumption['result']) => all.filter((one) => one.result === result);
+  const [holding, failing, unseen] = [of('holds'), of('fails'), of('not-seen')];
+  if (holding.length === all.length)
+    return l10n.t('All {0} assumptions about how HSMs log hold.', all.length);
+  const parts = [
+    holding.length === 1 ? l10n.t('1 holds') : l10n.t('{0} hold', holding.length),
+    unseen.length > 0 && l10n.t('{0} could not be seen', unseen.length),
+    failing.length === 0 && l10n.t('none fails'),
+    failing.length === 1 && l10n.t('1 fails'),
+    failing.length > 1 && l10n.t('{0} fail', failing.length),
+  ].filter((part) => part !== false);
+  const sentence = l10n.t(
+    'Of {0} assumptions about how HSMs log, {1}',
+    all.length,
+    formatList(parts),
+  );
+  const claims = failing.map(({ claim }) => l10n.t('that {0}', claim));
+  return claims.length === 0 ? `${sentence}.` : `${sentence}: ${claims.join(', ')}.`;
+}
+
+/** `3 of 26 HSMs whose logs end` */
+export function formatCounts({ held, occasions, unit }: Assumption): string {
+  return l10n.t('{0} of {1} {2}', formatInteger(held), formatInteger(occasions), unit);
+}

@@ -1,0 +1,168 @@
+/** Counts on a log what the replay takes for granted. Only events up to the end of the period count. */
+import { partitionOf } from '../../../../log/event/sessionHandle';
+import { firstAtLeast } from '../../../../log/ordering/binarySearch';
+import { opcodeByName } from '../../../../log/reference/opcodes';
+import type { Steps } from '../../../../log/slices';
+import { commandOf, type Command } from '../../../record/commands';
+import { logOf, rowOf, type Place } from '../../../record/recordLog';
+import { NumberList } from '../../../record/tables/columns';
+import { Occasions } from '../../../record/tables/occasions';
+import type { AuditContext } from '../../activity/auditContext';
+import { settled, type RecordFacts } from '../../activity/recordFacts';
+import { ActionRow } from '../../activity/tables/actionTable';
+import { day, dayOf, eachInSteps, groupedBy, startOf, visitInSteps } from '../../series';
+import { silencesOf } from '../events/silentHsms';
+
+/** Of each opcode, at most this many events are counted, evenly spread. */
+const maxSample = 2000;
+
+/** Successful events, with their copies on other HSMs. */
+function sampleOf({ scan }: RecordFacts, ...commands: readonly Command[]): readonly Place[] {
+  const opcodes = [...scan.opcodes.keys()].filter((opcode) =>
+    commands.includes(commandOf({ opcode })),
+  );
+  return opcodes.flatMap((opcode) => {
+    const all = scan.unordered(opcode);
+    const length = Math.min(all.length, maxSample);
+    return Array.from({ length }, (_, at) => all[Math.floor((at * all.length) / length)] ?? 0);
+  });
+}
+
+/** @param test undefined where it could not have held */
+function* counted(
+  events: readonly Place[],
+  leastShare: number,
+  facts: RecordFacts,
+  test: (event: Place, time: number) => boolean | undefined,
+): Steps<Occasions> {
+  const occasions = new Occasions(leastShare);
+  const visit = (event: Place): void => {
+    const time = facts.timeOf(event);
+    const isHeld = test(event, time);
+    if (isHeld !== undefined) occasions.add(isHeld, time);
+  };
+  yield* visitInSteps(events, visit, 256);
+  return occasions;
+}
+
+export function isUnknownOpcode(opcode: string): boolean {
+  return opcode !== '' && opcodeByName(opcode) === undefined && commandOf({ opcode }) === 'other';
+}
+
+/** Every successful event. */
+export function* knownOpcodes({ facts }: AuditContext): Steps<Occasions> {
+  const occasions = new Occasions(1);
+  for (const opcode of facts.scan.opcodes.keys()) {
+    const events = facts.scan.unordered(opcode);
+    if (!isUnknownOpcode(opcode)) occasions.addHeld(events.length);
+    else for (const event of events) occasions.add(false, facts.timeOf(event));
+    yield;
+  }
+  return occasions;
+}
+
+/** Logins whose session handle has the first byte of the one before it in that start of its HSM. */
+export function onePartition({ facts }: AuditContext): Steps<Occasions> {
+  const last = new Map<string, number>();
+  return counted(sampleOf(facts, 'login'), 0.9, facts, (event) => {
+    const [table, row] = [facts.record.tableOf(event), rowOf(event)];
+    const session = table.exactSession(row);
+    if (session === undefined || facts.record.isMixed) return undefined;
+    const start = `${facts.hsmOf(event)} ${table.startKey(row)}`;
+    const [before, own] = [last.get(start), partitionOf(session)];
+    last.set(start, own);
+    return before === undefined ? undefined : before === own;
+  });
+}
+
+/** Changes to other users after a quorum was set. One token shows that tokens are logged. */
+export function approvalTokens({ facts }: AuditContext): Steps<Occasions> {
+  const changes = sampleOf(facts, 'create-user', 'delete-user', 'change-password');
+  return counted(changes, 0, facts, (event, time) => {
+    if (facts.originalOf(event) !== event || !(time > facts.firstQuorum)) return undefined;
+    const row = new ActionRow(facts, event, time);
+    const approvals = row.isOwnAccount === false ? row.value('approvals') : undefined;
+    return approvals === undefined ? undefined : approvals !== 0;
+  });
+}
+
+/** Events that create, use or delete a key. */
+export function readableKeyHandles({ facts }: AuditContext): Steps<Occasions> {
+  const events = sampleOf(facts, 'generate-key', 'import-key', 'destroy-key', 'tombstone-key');
+  return counted(events, 0.9, facts, (event) => facts.keysOf(event).length > 0);
+}
+
+/** Insertions that follow an extraction, and name its key. */
+export function* equalKeyHandles(context: AuditContext): Steps<Occasions> {
+  const { facts } = context;
+  const extractions = yield* context.shared(extractionTimes);
+  return yield* counted(sampleOf(facts, 'insert-key'), 0.5, facts, (event, time) =>
+    isNear(extractions, time) && facts.keysOf(event).length > 0
+      ? facts.record.copyOf(logOf(event), rowOf(event)) !== undefined
+      : undefined,
+  );
+}
+
+/** Either half of the copy of a new key, where the other HSMs' logs would show the other half. */
+export function* loggedCopies(context: AuditContext): Steps<Occasions> {
+  const { facts } = context;
+  const extractions = yield* context.shared(extractionTimes);
+  const insertions = yield* timesOf('insert-key', facts);
+  const events = sampleOf(facts, 'extract-key', 'insert-key');
+  return yield* counted(events, 0.5, facts, (event, time) => {
+    const row = new ActionRow(facts, event, time);
+    const { made } = row.key ?? {};
+    if (made === undefined || Math.abs(time - made.time) >= settled) return undefined;
+    if (!facts.canCompareHsms || facts.membersAt(time).length < 2) return undefined;
+    if (!facts.isComplete(made.time, time + settled)) return undefined;
+    return isNear(commandOf(row) === 'extract-key' ? insertions : extractions, time);
+  });
+}
+
+/** The times of a command on any HSM, ascending. */
+function* timesOf(command: Command, facts: RecordFacts): Steps<Float64Array> {
+  const times = new NumberList();
+  for (const opcode of facts.scan.opcodes.keys()) {
+    const events = commandOf({ opcode }) === command ? facts.scan.unordered(opcode) : [];
+    yield* eachInSteps(events.length, (at) => times.add(facts.timeOf(events[at] ?? 0)), 16_384);
+  }
+  return times.values().sort();
+}
+
+export function extractionTimes({ facts }: AuditContext): Steps<Float64Array> {
+  return timesOf('extract-key', facts);
+}
+
+/** @param times ascending */
+export function isNear(times: Float64Array, time: number): boolean {
+  return (times[firstAtLeast(times, time - settled)] ?? Infinity) <= time + settled;
+}
+
+/** HSMs whose logs end while the others go on. */
+export function* endMarkers(context: AuditContext): Steps<Occasions> {
+  const { record, to, isPart, canCompareHsms } = context.facts;
+  const occasions = new Occasions(0.5);
+  for (const { ended = Infinity } of record.hsms) if (ended < to) occasions.add(true, ended);
+  if (isPart || !canCompareHsms || record.hsms.length < 2) return occasions;
+  for (const { rows, isOngoing } of yield* context.shared(silencesOf))
+    if (isOngoing === true) occasions.add(false, startOf(rows.slice(-1)));
+  return occasions;
+}
+
+/** The days of each HSM, and those without a small gap. A few small gaps are incidents. */
+export function* rareGaps({ facts, thresholds }: AuditContext): Steps<Occasions> {
+  const { record, to, isPart, end } = facts;
+  const gaps = record.gaps.filter(
+    (gap) => !gap.isBeginning && gap.to < to && gap.last - gap.first < thresholds.smallGap,
+  );
+  const occasions = new Occasions(gaps.length < thresholds.frequentGaps ? 0 : 1);
+  if (isPart || record.isMixed) return occasions;
+  const byHsm = groupedBy(gaps, ({ hsm }) => hsm);
+  for (const { name, first, last } of record.hsms) {
+    const missed = new Set(byHsm.get(name)?.map((gap) => dayOf(gap.to)));
+    for (const one of missed) occasions.add(false, one * day);
+    occasions.addHeld(dayOf(Math.min(last, end)) - dayOf(first) + 1 - missed.size);
+    yield;
+  }
+  return occasions;
+}

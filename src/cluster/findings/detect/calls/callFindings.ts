@@ -1,0 +1,164 @@
+/** The findings in CloudHSM's own calls. Without CloudTrail, see `answers/questions/unaskedRules.ts`. */
+import * as l10n from '@vscode/l10n';
+import { formatUtc } from '../../../../log/time/moments';
+import type { ClusterCalls } from '../../../names/clusterCalls';
+import type { AuditContext } from '../../activity/auditContext';
+import { formatRate } from '../../activity/rates';
+import type { RecordFacts } from '../../activity/recordFacts';
+import type { Routine } from '../../activity/routine';
+import { formatNames, formatSender } from '../../phrases';
+import { day, dayOf, endOf, groupedBy, longestPause, runsOf, startOf, timesOf } from '../../series';
+import { isOpen, isSerious, type Finding } from '../finding';
+import type { Member, ObservationGroup, Observed } from '../observations';
+import { callRules, ruledCalls, uncountedHsms, type RuledCall } from './callRules';
+import { tellCalls } from './callWords';
+
+export function observedCalls(facts: RecordFacts): readonly Observed[] {
+  const { calls } = facts.record.names;
+  if (calls === undefined) return [];
+  const [unread, uncounted] = [unreadReason(facts, calls), uncountedHsms(facts)];
+  const isCounted = !calls.all.some(({ name }) => name === 'DeleteHsm');
+  const notTested = callRules.flatMap((rule) => {
+    const reason = unread ?? (rule === 'last-hsm-deleted' && !isCounted ? uncounted : undefined);
+    return reason === undefined ? [] : { rule, reason };
+  });
+  const ruled = ruledCalls(facts, calls);
+  const habits = (context: AuditContext): readonly Habit[] =>
+    Array.from(groupedBy(ruled, habitOf).values(), (own) => judged(own, calls, context));
+  const groups: Observed['groups'] = (found, context) =>
+    habits(context).flatMap(({ told }) => told.map((one) => groupOf(one, found)));
+  const routine: Observed['routine'] = (context) =>
+    habits(context).flatMap(({ usual }) => routineOf(usual, context));
+  return [{ rules: callRules, observations: [], groups, routine, notTested }];
+}
+
+/** Says which part of the audited period CloudTrail was not read for. */
+function unreadReason(facts: RecordFacts, { sources }: ClusterCalls): string | undefined {
+  const [unread] = sources.flatMap(({ calls }) => calls.unread ?? []);
+  if (unread !== undefined) return unread;
+  const date = (time: number): string => formatUtc(time).slice(0, 10);
+  let covered = Math.max(facts.from, facts.first);
+  for (const { from, to, isLookUp } of sources
+    .map(({ calls }) => calls)
+    .sort((one, other) => one.from - other.from)) {
+    // A file does not say what time was saved, so its events have to.
+    if (covered >= facts.end || from > to) continue;
+    if (isLookUp && from > covered)
+      return l10n.t(
+        'CloudTrail’s event history has only the last 90 days. Calls before {0} were not read.',
+        date(from),
+      );
+    if (from > covered + day)
+      return l10n.t(
+        'The saved CloudTrail events have no call of CloudHSM from {0} to {1}, so that time may be missing.',
+        date(covered),
+        date(Math.min(from, facts.end)),
+      );
+    covered = Math.max(covered, to);
+  }
+  return covered + day < facts.end || sources.every(({ calls }) => calls.from > calls.to)
+    ? l10n.t(
+        'The saved CloudTrail events have no call of CloudHSM after {0}, so that time may be missing.',
+        date(covered),
+      )
+    : undefined;
+}
+
+/** The sessions of a role are one identity. */
+function callerOf({ event: { identity, who } }: RuledCall): string | undefined {
+  return /:assumed-role\/([^/]+)/.exec(identity.arn ?? '')?.[1] ?? who;
+}
+
+function habitOf(call: RuledCall): string {
+  const { rule, name, level, why, recipients, retentionDays, event } = call;
+  const deed = rule === 'backup-shared' ? rule : name;
+  const caller = [event.identity.account, event.identity.type, callerOf(call)];
+  return JSON.stringify([rule, deed, level, why, caller, recipients, retentionDays]);
+}
+
+/** Alike calls of one identity: the occasions to tell, and the calls that are routine. */
+interface Habit {
+  readonly told: readonly (readonly RuledCall[])[];
+  readonly usual: readonly RuledCall[];
+}
+
+function judged(own: readonly RuledCall[], calls: ClusterCalls, context: AuditContext): Habit {
+  const { facts, thresholds } = context;
+  const occasions = runsOf(own, thresholds.occasionPause, day);
+  const dated = own.filter(({ time }) => time > 0);
+  const isRoutine = context.isRoutine(timesOf(dated));
+  const rule = own[0]?.rule;
+  const isUpkeep = rule === 'backup-copied' || rule === 'backup-deleted';
+  const known = calls.sources.reduce((least, one) => Math.min(least, one.calls.from), Infinity);
+  const wasRunning =
+    isRoutine && startOf(dated) - Math.max(known, facts.first) <= 2 * longestPause(timesOf(dated));
+  const sizes = occasions.map(({ length }) => length).sort((one, other) => one - other);
+  const limit = thresholds.surgeFactor * (sizes[sizes.length >> 1] ?? 0);
+  const [told, usual]: [(readonly RuledCall[])[], RuledCall[][]] = [[], []];
+  for (const [at, occasion] of occasions.entries()) {
+    const tell = (how: Partial<RuledCall>) =>
+      told.push(occasion.map((one) => ({ ...one, ...how })));
+    const isRepeat = isRoutine && at > 0;
+    if (!(startOf(occasion) > 0)) tell({});
+    else if (isRoutine && occasion.length > limit)
+      tell({ why: l10n.t('That is far more than this identity usually does at once.') });
+    else if (isUpkeep && (wasRunning || isRepeat)) usual.push(occasion);
+    else if (occasion[0]?.isKnownRegion === true)
+      tell({ level: 'low', why: l10n.t('Backups have been copied to this region before.') });
+    else if (isRepeat) tell({ level: 'low', why: l10n.t('This identity does that regularly.') });
+    // The oldest call in CloudTrail's history is another one every night.
+    else tell({ isStanding: wasRunning && known > facts.first && rule !== 'hsm-changed' });
+  }
+  return { told, usual: usual.flat() };
+}
+
+function groupOf(calls: readonly RuledCall[], found: readonly Finding[]): ObservationGroup {
+  const { rule = 'call-refused', level, why, time = NaN } = calls[0] ?? {};
+  // The log's own finding names the caller.
+  const isTold =
+    rule === 'last-hsm-deleted' &&
+    found.some(
+      (one) =>
+        one.rule.id === 'few-hsms' &&
+        one.basis.measure?.measured === 0 &&
+        isOpen(one) &&
+        isSerious(one.level) &&
+        Math.abs(one.time - time) < day / 24,
+    );
+  const members = calls.map((call) => {
+    const { event, name, recipients } = call;
+    return call.isStanding === true
+      ? { subject: [callerOf(call), name, ...recipients].join(' '), call }
+      : {
+          subject: `${event.who ?? ''} ${name} ${event.id ?? call.time}`,
+          time: call.time || undefined,
+          call,
+        };
+  });
+  const tell = (some: readonly (Member & { readonly call: RuledCall })[]) =>
+    tellCalls(
+      some.map(({ call }) => call),
+      rule === 'last-hsm-deleted',
+    );
+  return { rule, level: isTold ? 'low' : level, why, members, sure: 'recorded', tell };
+}
+
+function routineOf(all: readonly RuledCall[], { facts }: AuditContext): readonly Routine[] {
+  const calls = all.filter(({ time }) => dayOf(time) <= dayOf(facts.end));
+  const [first] = calls;
+  if (first === undefined || endOf(calls) < facts.from) return [];
+  const what =
+    first.rule === 'backup-copied'
+      ? l10n.t('copies backups to {0}', formatNames(first.recipients) || l10n.t('another region'))
+      : l10n.t('deletes backups');
+  const days = groupedBy(calls, ({ time }) => dayOf(time) * day);
+  return [
+    {
+      ...{ user: undefined, isOf: () => false, verb: 'backup', object: 'cluster', what },
+      who: formatSender(callerOf(first)),
+      howOften: formatRate(Float64Array.from(timesOf(calls))),
+      ...{ count: calls.length, first: first.time, last: endOf(calls), events: new Float64Array() },
+      perDay: Array.from(days, ([start, own]) => ({ day: start, count: own.length })),
+    },
+  ];
+}

@@ -1,0 +1,138 @@
+/** Is an account back after a far longer pause than any before, or used for the first time in weeks? */
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../../log/slices';
+import type { Activity } from '../../activity/activity';
+import { tellClause } from '../../activity/activityWords';
+import type { AuditContext } from '../../activity/auditContext';
+import type { LoginRow } from '../../activity/tables/loginTable';
+import { formatLength, formatName } from '../../phrases';
+import { dayOf, daysOf, eachInSteps, longestPause } from '../../series';
+import type { Detector, Facts, Measure, Search } from '../detector';
+import { adminLogins, isAdmin, isReconnection, loginsOfClients, UsualHours } from './offHours';
+import { olderLogins } from './olderLogins';
+
+interface Return extends Facts<LoginRow> {
+  readonly measure: Measure;
+}
+
+export const returningAccounts: Detector<Return> = {
+  rules: ['unusual-login'],
+  needs: ['whole log', ({ retiredAfter }) => retiredAfter],
+  isCircumstantial: true,
+  *find(context) {
+    for (const logins of loginsOfClients(context)) yield* returnsOf(logins, context);
+  },
+  tell({ measure: { measured, days } }, [login]) {
+    const [user, length] = [formatName(login?.user ?? ''), formatLength(measured)];
+    return tellClause(
+      days === 0
+        ? l10n.t('{0} logged in for the first time in at least {1}', user, length)
+        : l10n.t('{0} logged in after {1} of silence', user, length),
+    );
+  },
+  why({ measure: { usual = 0, days = 0 } }) {
+    if (days === 0) return l10n.t('The log has no earlier login of this account.');
+    if (days === 1) return l10n.t('Before that it had logged in on only one day.');
+    return l10n.t(
+      'Before that it had logged in on {0} days, with pauses of at most {1}.',
+      days,
+      formatLength(usual),
+    );
+  },
+};
+
+function* returnsOf(logins: Activity, context: AuditContext): Search<Return> {
+  const { facts, thresholds } = context;
+  const { retiredAfter, unusedAfter, rhythmDays, pauseFactor, routineSpan } = thresholds;
+  const { times, user } = logins;
+  const found: { readonly index: number; readonly measure: Measure }[] = [];
+  const { left: older = -Infinity } =
+    (yield* context.shared(olderLogins)).get(logins.subject) ?? {};
+  let [days, longest] = [0, 0];
+  yield* eachInSteps(
+    times.length,
+    (at) => {
+      const time = times[at] ?? 0;
+      const before = times[at - 1] ?? facts.first;
+      // The fewer days there are, the less their pauses say.
+      const limit =
+        days >= rhythmDays
+          ? Math.max(retiredAfter, pauseFactor * longest)
+          : Math.max(retiredAfter + routineSpan, rhythmDays * longest);
+      if (time - before >= limit) {
+        const name = user ?? logins.loginOf(at).user;
+        const made = facts.userAt(name, time)?.made?.time ?? -Infinity;
+        // An account that was still logged in was not silent.
+        const left = at === 0 ? before : lastLogout(logins, at);
+        const worked = context
+          .activitiesOf(logins.subject)
+          .map(({ tally, verb }) =>
+            verb !== 'fail' && tally.first < time
+              ? tally.times.at(tally.indexAt(time) - 1)
+              : -Infinity,
+          );
+        const measured =
+          time -
+          Math.max(
+            left,
+            older < time || at === 0 ? older : left,
+            ...worked,
+            facts.wholeSince,
+            made,
+          );
+        if (measured >= limit && !isReconnection(logins, at, context))
+          found.push({ index: at, measure: { unit: 'µs', measured, usual: longest, limit, days } });
+      }
+      if (at === 0 || dayOf(time) > dayOf(before)) days++;
+      if (at > 0) longest = Math.max(longest, time - before);
+    },
+    32_768,
+  );
+  for (const { index, measure } of found) {
+    const login = logins.loginAt(index);
+    if (login === undefined) continue;
+    const { days: before = 0, usual = 0 } = measure;
+    const isClear = before >= rhythmDays && measure.measured >= rhythmDays * usual;
+    const isThin = !isClear && (yield* isRareVisit(logins, index, measure, context));
+    if (isThin && measure.measured < unusedAfter) continue;
+    yield {
+      rule: 'unusual-login',
+      activity: logins,
+      question: 'back',
+      rows: [login],
+      measure,
+      lowered: [isThin && 'thin-past'],
+    };
+  }
+}
+
+/** When the login before one ended, or else when it began. Unix µs. */
+function lastLogout(logins: Activity, index: number): number {
+  return logins.loginOf(index - 1).until ?? logins.times[index - 1] ?? 0;
+}
+
+/**
+ * Whether an account may simply be one that is seldom needed. It is not if it comes at an hour at
+ * which neither it nor the admins work. Nor is an application that was regular or unused for long,
+ * unless its later pauses are as long.
+ */
+function* isRareVisit(
+  logins: Activity,
+  index: number,
+  { measured, days = 0 }: Measure,
+  context: AuditContext,
+): Steps<boolean> {
+  const { pauseFactor, routineDays, pastDays, unusedAfter } = context.thresholds;
+  const later = logins.times.subarray(index);
+  const [time = 0] = later;
+  const hours = new UsualHours(context.thresholds);
+  const admins = (yield* context.shared(adminLogins))?.times ?? [];
+  for (const one of [...admins, ...logins.times]
+    .filter((other) => other < time)
+    .sort((a, b) => a - b))
+    hours.add(one);
+  const isOdd = hours.days >= pastDays && hours.isTelling && hours.isOddHour(time);
+  if (isAdmin(logins)) return !isOdd;
+  if (daysOf(later) >= routineDays && pauseFactor * longestPause(later) >= measured) return true;
+  return !isOdd && days === 0 && measured < unusedAfter;
+}

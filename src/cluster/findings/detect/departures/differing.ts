@@ -1,0 +1,245 @@
+/** Do some HSMs have or accept a command or a login, and others not? */
+import * as l10n from '@vscode/l10n';
+import { firstAtLeast } from '../../../../log/ordering/binarySearch';
+import type { Steps } from '../../../../log/slices';
+import { formatInteger } from '../../../../log/text/quantities';
+import { logOf, rowOf, type Place } from '../../../record/recordLog';
+import type { Hsm } from '../../../record/tables/hsms';
+import { isOn, lastMark } from '../../../record/tables/presence';
+import { actionHeadline, formatSenders } from '../../activity/actionWords';
+import type { Activity } from '../../activity/activity';
+import { tellClause } from '../../activity/activityWords';
+import type { AuditContext } from '../../activity/auditContext';
+import { settled, type RecordFacts } from '../../activity/recordFacts';
+import { ActionRow } from '../../activity/tables/actionTable';
+import type { Involved } from '../../activity/tables/factTable';
+import { formatLength, formatNames, formatTimes } from '../../phrases';
+import {
+  addTo,
+  byTime,
+  day,
+  distinct,
+  eachInSteps,
+  endOf,
+  groupedBy,
+  isMost,
+  lengthOf,
+  runsOf,
+  startOf,
+} from '../../series';
+import type { Detector, Facts, Search } from '../detector';
+import { silencesOf } from '../events/silentHsms';
+import { isStillGoing } from './failing';
+
+/** An act that some HSMs certainly lack. */
+class PartialRow extends ActionRow {
+  missing: readonly string[] = [];
+  /** Whether one of them refused it. */
+  isRefused = false;
+
+  constructor(
+    facts: RecordFacts,
+    readonly activity: Activity,
+    readonly index: number,
+  ) {
+    super(facts, activity.tally.places.at(index), activity.tally.times.at(index));
+  }
+
+  override get involved(): Involved {
+    return { ...super.involved, hsms: [...this.missing, this.hsm] };
+  }
+}
+
+export const differing: Detector<Facts<PartialRow>> = {
+  rules: ['hsms-differ'],
+  needs: ['whole log', 'named HSMs', 'two HSMs'],
+  isCircumstantial: true,
+  *find(context) {
+    const { activities, logins } = context.history;
+    const sentToAll = activities.filter(({ verb, object }) =>
+      object.endsWith('keys') ? verb === 'delete' && object === 'persistent keys' : true,
+    );
+    const partial = yield* partialRows([...sentToAll, ...logins.values()], context);
+    const unanswered: PartialRow[] = [];
+    for (const [activity, rows] of groupedBy(partial, (row) => row.activity)) {
+      // What seldom reaches every HSM is sent that way on purpose.
+      const isUsual = isMost(rows.length, activity.tally.count);
+      if (activity.verb === 'login') {
+        yield* refusedBySome(
+          rows.filter(({ isRefused }) => isRefused),
+          context,
+        );
+        if (!isUsual) for (const row of rows) if (!row.isRefused) unanswered.push(row);
+      } else if (activity.verb !== 'delete' || !isUsual) {
+        for (const own of context.occasionsOf(rows))
+          yield { ...factsOf(own, 'commands'), habit: activity };
+      }
+    }
+    // An HSM that logs nothing at all is a finding of its own.
+    const silences = groupedBy(yield* context.shared(silencesOf), ({ hsm }) => hsm);
+    const isSilent = (hsm: string, time: number): boolean =>
+      silences.get(hsm)?.some(({ rows }) => startOf(rows) <= time && time <= endOf(rows)) === true;
+    const others = unanswered.filter(
+      ({ missing, time }) => !missing.every((hsm) => isSilent(hsm, time)),
+    );
+    for (const [hsms, rows] of groupedBy(others.sort(byTime), ({ missing }) => missing.join())) {
+      for (const own of runsOf(rows, day)) {
+        if (own.length >= context.thresholds.differingLogins)
+          yield { ...factsOf(own, 'logins'), habit: hsms, joins: 'hsm' };
+      }
+    }
+  },
+  tell(_, rows) {
+    const hsms = formatNames(distinct(rows.flatMap(({ missing }) => missing)));
+    const [who, length] = [formatSenders(rows), formatLength(lengthOf(rows))];
+    if (rows[0]?.activity.verb !== 'login')
+      return tellClause(l10n.t('{0}, but not on {1}', actionHeadline(rows), hsms));
+    const headline = rows[0].isRefused
+      ? l10n.t(
+          '{0} was refused {1} by {2} and let in by another HSM',
+          who,
+          formatTimes(rows.length),
+          hsms,
+        )
+      : l10n.t(
+          '{0} logins of {1} have no matching event on {2}',
+          formatInteger(rows.length),
+          who,
+          hsms,
+        );
+    return rows.length === 1
+      ? tellClause(headline)
+      : { headline, sentence: l10n.t('{0}, within {1}.', headline, length) };
+  },
+  why: ({ rows: [first] }) =>
+    first?.isRefused === true
+      ? l10n.t('The HSMs disagree on this user or its password.')
+      : undefined,
+};
+
+function factsOf(rows: readonly PartialRow[], unit: 'commands' | 'logins'): Facts<PartialRow> {
+  return {
+    rule: 'hsms-differ',
+    question: 'differing',
+    rows,
+    measure: { unit, measured: rows.length, usual: 0 },
+  };
+}
+
+/** One finding for as long as a user's logins are refused by some HSM, however seldom it logs in. */
+function* refusedBySome(
+  rows: readonly PartialRow[],
+  context: AuditContext,
+): Search<Facts<PartialRow>> {
+  const runs: PartialRow[][] = [];
+  for (const run of runsOf(rows, context.thresholds.occasionPause)) {
+    const before = runs.at(-1);
+    if (before !== undefined && before.at(-1)?.index === (run[0]?.index ?? 0) - 1)
+      before.push(...run);
+    else runs.push(run);
+  }
+  for (const own of runs) {
+    const { activity, index = 0 } = own.at(-1) ?? {};
+    const isOngoing = isStillGoing(own, index + 1 !== activity?.tally.count, context);
+    yield { ...factsOf(own, 'logins'), isOngoing, habit: activity };
+  }
+}
+
+/** The acts that an HSM lacks although its log is complete for that time. */
+function* partialRows(
+  activities: readonly Activity[],
+  context: AuditContext,
+): Steps<readonly PartialRow[]> {
+  const { facts } = context;
+  const { record } = facts;
+  const copies = record.logs.map(({ table }) => new Uint8Array(table.length));
+  record.visitCopies((_, original) => {
+    const counts = copies[logOf(original)];
+    if (counts !== undefined) counts[rowOf(original)] = (counts[rowOf(original)] ?? 0) + 1;
+  });
+  yield;
+  const suspects = new Map<Place, { readonly row: PartialRow; readonly on: string[] }>();
+  for (const activity of activities) {
+    const { places, times } = activity.tally;
+    yield* eachInSteps(activity.tally.count, (at) => {
+      const [place, time] = [places.at(at), times.at(at)];
+      let serving = 0;
+      for (const hsm of record.hsms) if (isServing(hsm, time, context)) serving++;
+      if ((copies[logOf(place)]?.[rowOf(place)] ?? 0) + 1 >= serving) return;
+      const row = new PartialRow(facts, activity, at);
+      // Only the command for persistent keys is sent to every HSM.
+      if (activity.verb !== 'delete' || row.opcode === 'CN_TOMBSTONE_OBJECT')
+        suspects.set(place, { row, on: [row.hsm] });
+    });
+  }
+  if (suspects.size === 0) return [];
+  record.visitCopies((copy, original) => suspects.get(original)?.on.push(facts.hsmOf(copy)));
+  const refusals = yield* refusalTimes(facts);
+  const rows: PartialRow[] = [];
+  for (const { row, on } of suspects.values()) {
+    const { time, activity } = row;
+    const isRefusing = ({ name }: Hsm): boolean => {
+      const times = activity.verb === 'login' ? (refusals.get(`${name} ${row.user}`) ?? []) : [];
+      return (times[firstAtLeast(times, time - settled)] ?? Infinity) <= time + settled;
+    };
+    // A refusal is an answer, so the log need not go on after it.
+    const missing = record.hsms.filter(
+      (hsm) =>
+        !on.includes(hsm.name) &&
+        !isAlreadyDone(row, hsm, facts) &&
+        isServing(hsm, time, context) &&
+        (facts.wroteAfter(hsm, time) || isRefusing(hsm)) &&
+        facts.gapsBetween(time - settled, time + settled, hsm.name).length === 0,
+    );
+    const refusing = missing.filter(isRefusing);
+    row.isRefused = refusing.length > 0;
+    row.missing = (row.isRefused ? refusing : missing).map(({ name }) => name);
+    // Running clients log in to an HSM that has just joined or restarted, and to no other.
+    const isJoining =
+      activity.verb === 'login' &&
+      record.hsms.some((hsm) => on.includes(hsm.name) && !isServing(hsm, time, context));
+    if (missing.length > 0 && (row.isRefused || !isJoining) && rows.push(row) % 256 === 0) yield;
+  }
+  return rows;
+}
+
+/** Whether an HSM had no need of a command, as when a user is created again for the HSM that lacks it. */
+function isAlreadyDone(
+  { activity, user = '', time }: PartialRow,
+  hsm: Hsm,
+  facts: RecordFacts,
+): boolean {
+  const { verb } = activity;
+  const life = facts.userAt(user, time);
+  if (life === undefined) return false;
+  if (verb === 'createUser') return isOn(life, hsm, time + settled);
+  return verb === 'deleteUser' && lastMark(life.marks, hsm, time + settled)?.isThere === false;
+}
+
+/** Whether clients have had time to find an HSM, and it was not about to end or restart. */
+function isServing(
+  { first, ended = Infinity, turns }: Hsm,
+  time: number,
+  { facts, thresholds }: AuditContext,
+): boolean {
+  const { graceTime } = thresholds;
+  if (time >= ended - graceTime || time < first + (first - facts.first > graceTime ? graceTime : 0))
+    return false;
+  return !turns.some(
+    ({ what, before, time: at }) =>
+      what !== 'setback' && time >= (before?.time ?? at) - settled && time < at + graceTime,
+  );
+}
+
+/** When each HSM refused each user, by the names of both. */
+function* refusalTimes(facts: RecordFacts): Steps<ReadonlyMap<string, readonly number[]>> {
+  const { record } = facts;
+  const { places, times } = yield* facts.scan.refusedLogins();
+  const all = new Map<string, number[]>();
+  yield* eachInSteps(places.length, (at) => {
+    const place = places[at] ?? 0;
+    const user = record.userName(record.tableOf(place).user(rowOf(place)) ?? '');
+    addTo(all, `${facts.hsmOf(place)} ${user}`, times[at] ?? 0);
+  });
+  return all;
+}

@@ -1,0 +1,80 @@
+/** Does a login last far longer than any before? */
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../../log/text/quantities';
+import { tellClause } from '../../activity/activityWords';
+import type { LoginRow } from '../../activity/tables/loginTable';
+import { formatLength, formatName } from '../../phrases';
+import { daysOf, eachInSteps } from '../../series';
+import type { Detector, Facts, Measure } from '../detector';
+import { loginsOfClients } from './offHours';
+import { olderLogins } from './olderLogins';
+
+interface LongLogin extends Facts<LoginRow> {
+  readonly measure: Measure;
+  readonly earlier: number;
+  readonly isOpen: boolean;
+}
+
+export const longLogins: Detector<LongLogin> = {
+  rules: ['long-login'],
+  needs: ['whole log', 'separate HSMs', ({ longLoginLength }) => longLoginLength],
+  isCircumstantial: true,
+  *find(context) {
+    const { facts, thresholds } = context;
+    const { longLoginLength, longLoginFactor, longLoginCount, pastDays } = thresholds;
+    const older = yield* context.shared(olderLogins);
+    for (const logins of loginsOfClients(context)) {
+      const { times } = logins;
+      const found: LongLogin[] = [];
+      let [longest, ended, lost] = [older.get(logins.subject)?.longest ?? 0, 0, 0];
+      yield* eachInSteps(times.length, (at) => {
+        const time = times[at] ?? 0;
+        const { left, until } = logins.loginOf(at);
+        const measured = Math.min(left ?? Infinity, facts.end) - time;
+        const limit = Math.max(longLoginLength, longLoginFactor * longest);
+        // A login without an end is still open only where the log would show that end.
+        if (
+          left === undefined &&
+          (lost++ > 0 || until !== undefined || !facts.isComplete(time, time + limit))
+        ) {
+          longest = Math.max(longest, Math.min(until ?? time, facts.end) - time);
+          return;
+        }
+        if (measured >= limit && facts.gapsBetween(time, time + measured).length > 0) return;
+        const days =
+          measured >= limit && ended >= longLoginCount ? daysOf(times.subarray(0, at)) : 0;
+        const login = days >= pastDays ? logins.loginAt(at) : undefined;
+        if (login !== undefined)
+          found.push({
+            ...{
+              rule: 'long-login',
+              activity: logins,
+              question: 'longer',
+              habit: logins,
+              size: measured,
+            },
+            ...{ rows: [login], earlier: ended, isOpen: (left ?? Infinity) > facts.end },
+            measure: { unit: 'µs', measured, usual: longest, limit, days },
+          });
+        // An unusual login is no part of what is usual, until such logins are a habit.
+        if (left !== undefined && (login === undefined || found.length > thresholds.habitOccasions))
+          [longest, ended] = [Math.max(longest, measured), ended + 1];
+      });
+      yield* found;
+    }
+  },
+  tell({ measure, isOpen }, [login]) {
+    const [user, length] = [formatName(login?.user ?? ''), formatLength(measure.measured)];
+    return tellClause(
+      isOpen
+        ? l10n.t('{0} has been logged in for {1}', user, length)
+        : l10n.t('{0} stayed logged in for {1}', user, length),
+    );
+  },
+  why: ({ earlier, measure }) =>
+    l10n.t(
+      'None of its {0} usual logins before lasted longer than {1}.',
+      formatInteger(earlier),
+      formatLength(measure.usual ?? 0),
+    ),
+};

@@ -1,0 +1,248 @@
+/** Is there far more of it within a window of time than ever before? */
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../../log/slices';
+import { formatInteger } from '../../../../log/text/quantities';
+import type { Activity } from '../../activity/activity';
+import { formatSubject, tellActs } from '../../activity/activityWords';
+import type { AuditContext } from '../../activity/auditContext';
+import { deedOf, isHarmful, isOnOwnNewKeys } from '../../activity/stakes';
+import type { ActionRow } from '../../activity/tables/actionTable';
+import { formatLength } from '../../phrases';
+import type { RuleId } from '../../rules/rule';
+import { day, lengthOf, startOf } from '../../series';
+import type { Detector, Facts, Measure, Search } from '../detector';
+import { formatRarity } from './rarity';
+import { surgesOf, type Surge, type SurgeLimits } from './surges';
+
+interface More extends Facts<ActionRow> {
+  readonly activity: Activity;
+  readonly measure: Measure;
+  readonly surge: Surge;
+  /** In µs. */
+  readonly window: number;
+}
+
+const words: Pick<Detector<More>, 'tell' | 'why'> = {
+  tell: ({ activity }, rows) => tellActs(activity, rows),
+  why(
+    { activity, rule, rows, measure: { unit }, surge: { size, peak, laterDays }, window },
+    context,
+  ) {
+    const count = formatInteger(size);
+    const amounts: Partial<Record<Measure['unit'], string>> = {
+      keys: l10n.t('{0} keys', count),
+      users: l10n.t('{0} users', count),
+      occasions: l10n.t('{0} occasions', count),
+      logins: l10n.t('{0} logins', count),
+      commands: l10n.t('{0} commands', count),
+    };
+    const who = formatSubject(activity);
+    // The event of a share may name no key.
+    const counted = unit === 'keys' && rows[0]?.handles.length === 0 ? 'commands' : unit;
+    const amount = amounts[counted] ?? count;
+    const before =
+      peak > 0
+        ? l10n.t('Its usual peak is {0}.', formatInteger(peak))
+        : rule === 'burst'
+          ? formatRarity(activity, rows.length, context)
+          : l10n.t('This is new for {0}.', who);
+    return [
+      lengthOf(rows) > window
+        ? l10n.t('It peaked at {0} within {1}.', amount, formatLength(window))
+        : l10n.t('That is {0} within {1}.', amount, formatLength(window)),
+      before,
+      laterDays > 0 &&
+        l10n.t(
+          'It reached {0} or more on {1} later days.',
+          formatInteger(Math.ceil(size / context.thresholds.alikeFactor)),
+          laterDays,
+        ),
+    ]
+      .filter(Boolean)
+      .join(' ');
+  },
+};
+
+function moreOf(
+  rule: RuleId,
+  activity: Activity,
+  surge: Surge,
+  unit: Measure['unit'],
+  window: number,
+  context: AuditContext,
+): More {
+  const rows = activity.rows(surge);
+  const days = context.pastOf(activity.subject, startOf(rows));
+  const measure = { unit, measured: surge.size, usual: surge.peak, limit: surge.limit, days };
+  return { rule, activity, question: 'more', rows, measure, surge, window, size: surge.size };
+}
+
+/** Many persistent keys or users within an hour. It needs no past. */
+export const bursts: Detector<More> = {
+  rules: ['burst'],
+  needs: ['whole log'],
+  *find(context) {
+    const {
+      burstWindow: window,
+      burstKeys,
+      burstUsers,
+      burstFactor: factor,
+      creationFactor,
+      routineSpan,
+    } = context.thresholds;
+    for (const activity of context.activities) {
+      const { verb, object, times } = activity;
+      const isOnKeys = object === 'persistent keys';
+      const isMild = !isHarmful(activity);
+      if (isMild && !isOnKeys) continue;
+      // Creating keys is harmless until it fills an HSM.
+      const least = isOnKeys ? burstKeys * (verb === 'create' ? creationFactor : 1) : burstUsers;
+      const targets = yield* targetsOf(activity, context);
+      let before = -Infinity;
+      for (const surge of yield* surgesOf(times, targets, { window, least, factor }, context)) {
+        const isUsual = surge.laterDays > 0;
+        // The first time is told as what it is: the start of a routine, or not routine.
+        if (surge.peak === 0 && (isUsual || isMild)) continue;
+        if (isUsual && (isMild || context.isEarly(times[surge.from] ?? 0))) continue;
+        if (verb !== 'export' && context.isSetUp(times[surge.to - 1] ?? 0)) continue;
+        const more = moreOf('burst', activity, surge, isOnKeys ? 'keys' : 'users', window, context);
+        const isOwn = verb === 'share' && isOnOwnNewKeys(more.rows, context);
+        // A migration goes on for days, and is news once.
+        const isSequel =
+          isOnKeys &&
+          verb !== 'export' &&
+          verb !== 'delete' &&
+          startOf(more.rows) - before < routineSpan;
+        before = startOf(more.rows);
+        yield { ...more, lowered: [isSequel && 'repeat', (isMild || isOwn) && 'harmless'] };
+      }
+    }
+  },
+  ...words,
+};
+
+/** Numbers the key or user of each act. The temporary accounts of a family are one. */
+function* targetsOf(activity: Activity, context: AuditContext): Steps<Int32Array | undefined> {
+  if (activity.verb === 'create') return undefined;
+  if (activity.object === 'persistent keys') return yield* activity.keys();
+  const numbers = new Map<unknown, number>();
+  return Int32Array.from(activity.times, (_, at) => {
+    const { user } = activity.rowAt(at);
+    const subject = context.subjectOf(user);
+    const target = typeof subject === 'object' && subject.isShortLived ? subject : user;
+    if (target !== undefined && !numbers.has(target)) numbers.set(target, numbers.size);
+    return numbers.get(target) ?? -1;
+  });
+}
+
+/** Many occasions of harmful work within a few days. */
+export const sprees: Detector<More> = {
+  rules: ['spree'],
+  needs: ['whole log'],
+  *find(context) {
+    const {
+      occasionPause,
+      spreeWindow: window,
+      spreeOccasions: least,
+      spreeFactor: factor,
+    } = context.thresholds;
+    for (const activity of context.activities) {
+      const { verb, object, times } = activity;
+      if (
+        object === 'admins' ||
+        !(isHarmful(activity) || (verb === 'modify' && object === 'persistent keys'))
+      )
+        continue;
+      const occasions = [...activity.runs(occasionPause)];
+      const starts = Float64Array.from(occasions, ({ from }) => times[from] ?? 0);
+      for (const surge of yield* surgesOf(starts, undefined, { window, least, factor }, context)) {
+        const isUsual = surge.laterDays > 0 || typeof activity.subject === 'object';
+        if (isUsual && (surge.peak === 0 || context.isEarly(starts[surge.from] ?? 0))) continue;
+        const acts = {
+          from: occasions[surge.from]?.from ?? 0,
+          to: occasions[surge.to - 1]?.to ?? 0,
+        };
+        // Exports that are not routine are no less serious for being many.
+        const stake = verb === 'export' && !context.isHabit(activity) ? 'key-exported' : undefined;
+        yield {
+          ...moreOf('spree', activity, { ...surge, ...acts }, 'occasions', window, context),
+          stake,
+        };
+      }
+    }
+  },
+  ...words,
+};
+
+/** Work that is harmless in itself, on another scale than the subject's past. */
+export const floods: Detector<More> = {
+  rules: ['flood', 'surge'],
+  needs: ['whole log', ({ pastDays }) => pastDays * day],
+  isCircumstantial: true,
+  *find(context) {
+    const { burstWindow, floodCount, floodFactor, surgeWindow, surgeCount, surgeFactor } =
+      context.thresholds;
+    for (const activity of context.activities) {
+      const { subject, verb, object } = activity;
+      if (subject === undefined || verb === 'fail') continue;
+      const canFlood = verb === 'login' || (verb === 'import' && object === 'session keys');
+      if (canFlood)
+        yield* beyondPast(
+          'flood',
+          activity,
+          { window: burstWindow, least: floodCount, factor: floodFactor },
+          context,
+        );
+      // Where a rules file has tuned the rule for these acts, that rule alone decides.
+      const own = canFlood
+        ? 'flood'
+        : object === 'session keys' || object === 'cluster'
+          ? undefined
+          : 'burst';
+      const isTuned = canFlood
+        ? context.isSet('floodCount', 'floodFactor')
+        : context.isSet('burstKeys', 'burstUsers', 'burstFactor');
+      if (own !== undefined && (isTuned || context.rule(own) === undefined)) continue;
+      for (const window of [burstWindow, surgeWindow]) {
+        for (const more of beyondPast(
+          'surge',
+          activity,
+          { window, least: surgeCount, factor: surgeFactor },
+          context,
+        ))
+          yield more && canFlood ? { ...more, alsoExcusedBy: 'flood' } : more;
+      }
+    }
+  },
+  ...words,
+};
+
+function* beyondPast(
+  rule: RuleId,
+  activity: Activity,
+  limits: SurgeLimits,
+  context: AuditContext,
+): Search<More> {
+  const { pastDays, learningPeriod } = context.thresholds;
+  const { subject, times, verb } = activity;
+  const born = Math.min(...context.activitiesOf(subject).map(({ tally }) => tally.first));
+  const pastFrom = born + pastDays * day;
+  for (const surge of yield* surgesOf(times, undefined, { ...limits, pastFrom }, context)) {
+    const time = times[surge.from] ?? 0;
+    if (context.isSetUp(time) || (surge.laterDays > 0 && time - born < learningPeriod)) continue;
+    // The first days of an account that is as old as the log are compared with those after them.
+    const hasPast =
+      time < pastFrom
+        ? context.isEarly(born) &&
+          surge.peak > 0 &&
+          context.pastOf(subject, Infinity, pastDays + 1) > pastDays
+        : rule === 'flood' || context.pastOf(subject, time, pastDays) >= pastDays;
+    if (!hasPast) continue;
+    const unit = verb === 'login' ? 'logins' : 'commands';
+    yield {
+      ...moreOf(rule, activity, surge, unit, limits.window, context),
+      habit: activity,
+      deed: deedOf(activity) ?? JSON.stringify([activity.kind, subject]),
+    };
+  }
+}

@@ -1,0 +1,120 @@
+import { firstAtLeast } from '../../../../log/ordering/binarySearch';
+import type { Steps } from '../../../../log/slices';
+import type { Activity } from '../../activity/activity';
+import type { AuditContext } from '../../activity/auditContext';
+import { day, dayOf, daysOf, eachInSteps, runsOf } from '../../series';
+
+/** An occasion on which a routine used a value that it did not begin with, or had long given up. */
+export interface NewValue {
+  /** Its acts in the activity. */
+  readonly indexes: readonly number[];
+  /** The first act of each value that was used before. */
+  usual(): readonly number[];
+  /** How many acts came before it, and on how many days. */
+  readonly earlier: number;
+  readonly days: number;
+  /** For a value that is back: how long it was not used, in µs. */
+  readonly pause: number | undefined;
+  /** Whether it went on to be used on enough days to be part of the routine. */
+  readonly isAdopted: boolean;
+}
+
+/** What is known of one value. Times are Unix µs. */
+interface Use {
+  readonly first: number;
+  readonly began: number;
+  last: number;
+  longestPause: number;
+  days: number;
+  /** The acts of its current novelty, for as long as that lasts. */
+  open: number[] | undefined;
+}
+
+/**
+ * Where new values are normal, as with a key for each tenant, there is no novelty.
+ * @param values for each act; negative if it is unknown
+ * @param needsRepeat whether the routine must have kept to its values on at least one day
+ */
+export function* newValuesOf(
+  activity: Activity,
+  values: Int32Array,
+  needsRepeat: boolean,
+  context: AuditContext,
+): Steps<readonly NewValue[]> {
+  const {
+    occasionPause,
+    retiredAfter,
+    pauseFactor,
+    learningPeriod,
+    routineDays,
+    routineSpan,
+    novelDays,
+    patternFactor,
+  } = context.thresholds;
+  const { times, tally } = activity;
+  const uses = new Map<number, Use>();
+  const starts: { use: Use; time: number; indexes: number[]; pause: number | undefined }[] = [];
+  yield* eachInSteps(times.length, (at) => {
+    const [value = -1, time = 0] = [values[at], times[at]];
+    if (value < 0) return;
+    let use = uses.get(value);
+    const pause = time - (use?.last ?? time);
+    // The routine must have gone on in the meantime, with other values.
+    const isBack =
+      use !== undefined &&
+      pause >= Math.max(retiredAfter, pauseFactor * use.longestPause) &&
+      daysOf(times.subarray(tally.indexAt(use.last + day), at), routineDays + 1) > routineDays;
+    if (use === undefined || isBack) {
+      if (use === undefined)
+        uses.set(
+          value,
+          (use = { first: at, began: time, last: time, longestPause: 0, days: 1, open: undefined }),
+        );
+      use.open = [];
+      starts.push({ use, time, indexes: use.open, pause: isBack ? pause : undefined });
+    } else if (pause > occasionPause || time - (times[use.open?.[0] ?? 0] ?? 0) >= day)
+      use.open = undefined;
+    use.open?.push(at);
+    if (dayOf(time) > dayOf(use.last)) use.days++;
+    use.longestPause = Math.max(use.longestPause, pause);
+    use.last = time;
+  });
+  const novel = starts.filter(({ use, time, pause }) => {
+    const age = time - tally.first;
+    const isRoutine =
+      use.days >= routineDays && (dayOf(use.last) - dayOf(use.began)) * day >= routineSpan;
+    return (
+      pause !== undefined ||
+      !(age < context.thresholds.startPeriod || (age < learningPeriod && isRoutine))
+    );
+  });
+  const allDays = new Set(novel.map(({ time }) => dayOf(time))).size;
+  const usualDays = daysOf(times) - 1 - allDays;
+  const hasPattern =
+    (allDays <= novelDays || allDays * patternFactor <= usualDays) &&
+    !(needsRepeat && usualDays < 1);
+  const workDays = tally.perDay.map((one) => dayOf(one.day));
+  const daysBefore = (time: number): number => firstAtLeast(workDays, dayOf(time));
+  let [seen, today] = [0, NaN];
+  // Later novelties do not undo a pattern that had held until then.
+  const kept = novel.filter(({ time }) => {
+    if (dayOf(time) !== today) [seen, today] = [seen + 1, dayOf(time)];
+    return hasPattern || seen * patternFactor <= daysBefore(time) - seen;
+  });
+  const acts = kept
+    .flatMap((start) => start.indexes.map((index) => ({ index, time: times[index] ?? 0, start })))
+    .sort((one, other) => one.index - other.index);
+  return runsOf(acts, occasionPause).map((own) => {
+    const { index = 0, time = 0, start } = own[0] ?? {};
+    return {
+      indexes: own.map((act) => act.index),
+      usual: () => [...uses.values()].flatMap(({ first }) => (first < index ? first : [])),
+      earlier: index,
+      days: daysBefore(time),
+      pause: start?.pause,
+      isAdopted: own.some(
+        (act) => act.start.pause === undefined && act.start.use.days >= routineDays,
+      ),
+    };
+  });
+}

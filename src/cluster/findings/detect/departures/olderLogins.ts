@@ -1,0 +1,28 @@
+import type { Steps } from '../../../../log/slices';
+import type { Subject } from '../../activity/activity';
+import type { AuditContext } from '../../activity/auditContext';
+import { eachInSteps } from '../../series';
+
+/** What is known of logins that began before the log or in a gap, and whose end is in the log. */
+export interface OlderLogins {
+  /** A lower bound for the longest, in µs. */
+  readonly longest: number;
+  /** When the last of them ended, Unix µs. */
+  readonly left: number;
+}
+
+export function* olderLogins(context: AuditContext): Steps<ReadonlyMap<Subject, OlderLogins>> {
+  const { record, to } = context.facts;
+  const all = new Map<Subject, OlderLogins>();
+  yield* eachInSteps(record.logins.length, (at) => {
+    const { user, since, known, left = Infinity } = record.logins.at(at);
+    if (since !== undefined || left >= to) return;
+    const subject = context.subjectOf(user);
+    const own = all.get(subject) ?? { longest: 0, left };
+    all.set(subject, {
+      longest: Math.max(own.longest, left - known),
+      left: Math.max(own.left, left),
+    });
+  });
+  return all;
+}

@@ -1,0 +1,235 @@
+/** Does a routine work on a key, or wrap with one, that breaks with how it always goes? */
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../../log/slices';
+import { formatInteger } from '../../../../log/text/quantities';
+import { none } from '../../../record/tables/columns';
+import type { Activity } from '../../activity/activity';
+import { tellActs } from '../../activity/activityWords';
+import type { AuditContext } from '../../activity/auditContext';
+import { keyRules, ruleOf } from '../../activity/stakes';
+import type { ActionRow } from '../../activity/tables/actionTable';
+import { formatKeys } from '../../keyWords';
+import { formatLength } from '../../phrases';
+import { dayOf, eachInSteps, isMost, startOf, timesOf, visitInSteps } from '../../series';
+import type { Detector, Facts, Search } from '../detector';
+import { newValuesOf, type NewValue } from './newValues';
+
+interface Odd extends Facts<ActionRow> {
+  readonly activity: Activity;
+  readonly trait: 'wrapping key' | 'key' | 'age';
+  readonly novelty?: NewValue;
+  /** The wrapping key of each export of the activity. */
+  readonly values?: Int32Array;
+}
+
+export const outOfPattern: Detector<Odd> = {
+  rules: [
+    'key-exported',
+    'key-deleted',
+    'key-imported',
+    'key-shared',
+    'key-modified',
+    'unusual-command',
+  ],
+  needs: ['whole log'],
+  *find(context) {
+    for (const activity of context.activities) {
+      const { verb, object } = activity;
+      if (!(verb in keyRules) || verb === 'create' || !context.isHabit(activity)) continue;
+      if (verb === 'export') yield* wrappingKeys(activity, context);
+      if (object === 'session keys') continue;
+      if (verb !== 'import' && verb !== 'delete') yield* otherKeys(activity, context);
+      yield* olderKeys(activity, context);
+    }
+  },
+  tell: ({ activity }, rows) => tellActs(activity, rows),
+  why({ activity, trait, novelty, measure, lowered, values, rows }) {
+    const usual = novelty?.usual().map((index) => activity.rowAt(index)) ?? [];
+    const earlier = formatInteger(novelty?.earlier ?? 0);
+    if (trait === 'age')
+      return l10n.t(
+        'The key was at least {0} old. None of the earlier keys in this routine was older than {1}.',
+        formatLength(measure?.measured ?? 0),
+        formatLength(measure?.usual ?? 0),
+      );
+    if (lowered?.includes('addition') === true)
+      return l10n.t('The routine has taken in keys that were created since its last run.');
+    if (trait === 'key')
+      return l10n.t(
+        'The earlier commands of this routine, {0} in all, were only on {1}.',
+        earlier,
+        formatKeys(usual.flatMap(({ labelledKeys }) => labelledKeys)),
+      );
+    if (novelty?.pause !== undefined)
+      return l10n.t('This wrapping key had not been used for {0}.', formatLength(novelty.pause));
+    const before = values?.subarray(0, novelty?.earlier) ?? [];
+    const named = before.filter((value) => value !== none && value !== unnamed).length;
+    if (named === 0)
+      return l10n.t('The log names no wrapping key for the earlier exports, {0} in all.', earlier);
+    const share =
+      named === before.length
+        ? l10n.t('All {0} earlier exports', earlier)
+        : l10n.t('The {0} earlier exports whose wrapping key the log shows', formatInteger(named));
+    const keys = usual.flatMap(({ labelledWrappingKey }) => labelledWrappingKey ?? []);
+    const past =
+      typeof activity.subject === 'object'
+        ? l10n.t('{0} were wrapped in another way.', share)
+        : l10n.t('{0} were wrapped with {1}.', share, formatKeys(keys));
+    if (rows[0]?.wrappingKey !== undefined) return past;
+    return `${l10n.t('The log does not show its wrapping key, so another mechanism or key may have been used.')} ${past}`;
+  },
+};
+
+function oddOf(activity: Activity, trait: Odd['trait'], novelty: NewValue): Odd {
+  const { indexes, pause, days } = novelty;
+  return {
+    ...{ activity, trait, novelty },
+    rule: ruleOf(activity) ?? 'unusual-command',
+    question: pause === undefined ? 'new' : 'back',
+    rows: indexes.map((index) => activity.rowAt(index)),
+    measure: { unit: 'commands', measured: indexes.length, usual: 0, days },
+  };
+}
+
+/** How long after an export its wrapping key may be logged, in µs. */
+const wrapDelay = 2e6;
+/** What stands for a wrapping key that the log does not name, and for one that was just generated. */
+const [unnamed, generated] = [2 ** 31 - 1, 2 ** 31 - 2];
+
+function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
+  const { facts, thresholds } = context;
+  const { record } = facts;
+  const isOwnNew = (key: number, time: number, age: number): boolean => {
+    const { origin, made } = record.keys.at(key);
+    return origin === 'generated' && time - (made?.time ?? -Infinity) < age;
+  };
+  const values = new Int32Array(activity.tally.count);
+  yield* eachInSteps(
+    values.length,
+    (at) => {
+      const { wrappingKey, time, event } = activity.rowAt(at);
+      if (wrappingKey !== undefined) {
+        const key = record.keys.indexAt(wrappingKey, time);
+        // Each account of a family makes its own keys.
+        const isOwn =
+          typeof activity.subject === 'object' &&
+          key !== none &&
+          isOwnNew(key, time, thresholds.newKeyAge);
+        values[at] = isOwn ? generated : key;
+        return;
+      }
+      // Not every mechanism logs its key, so a missing one is a change unless it may have been lost.
+      const table = record.tableOf(event);
+      const isAtEdge = [0, table.length - 1].some(
+        (row) => Math.abs(table.time(row) - time) <= wrapDelay,
+      );
+      values[at] =
+        isAtEdge || facts.gapsBetween(time, time + wrapDelay).length > 0 ? none : unnamed;
+    },
+    512,
+  );
+  let adopted = 0;
+  for (const novelty of yield* newValuesOf(activity, values, false, context)) {
+    const [first = 0] = novelty.indexes;
+    const key = values[first] ?? none;
+    // Unknown senders may be several applications.
+    if (activity.object === 'session keys' && activity.rowAt(first).by === undefined) continue;
+    // A key that was generated in an HSM is known to no one. For persistent keys, it takes a precedent.
+    const isRotation =
+      activity.object === 'session keys'
+        ? key === unnamed ||
+          (key < generated && isOwnNew(key, activity.times[first] ?? 0, thresholds.routineSpan))
+        : novelty.isAdopted && adopted++ > 0;
+    yield {
+      ...oddOf(activity, 'wrapping key', novelty),
+      values,
+      lowered: [isRotation && 'rotation'],
+    };
+  }
+}
+
+/** Commands on another key than the few that the routine always works on. */
+function* otherKeys(activity: Activity, context: AuditContext): Search<Odd> {
+  const keys = yield* activity.keys();
+  const found = yield* newValuesOf(activity, keys, true, context);
+  const added = found.length === 0 ? new Set() : yield* additions(activity, keys, context);
+  let adopted = 0;
+  for (const novelty of found) {
+    if (novelty.pause !== undefined) continue;
+    const isAddition = novelty.indexes.every((index) => added.has(index));
+    const isRotation = novelty.isAdopted && adopted++ > 0;
+    yield {
+      ...oddOf(activity, 'key', novelty),
+      lowered: [isAddition && 'addition', isRotation && 'rotation'],
+    };
+  }
+}
+
+/**
+ * The commands with which a full run of a routine takes in keys that were created since the last
+ * one, as an escrow of all master keys does. A key that an earlier run passed over is no addition.
+ */
+function* additions(
+  activity: Activity,
+  all: Int32Array,
+  { facts, thresholds }: AuditContext,
+): Steps<ReadonlySet<number>> {
+  const added = new Set<number>();
+  let [usual, lastRun] = [new Set<number>(), NaN];
+  yield* visitInSteps(
+    [...activity.runs(thresholds.occasionPause)],
+    ({ from, to }) => {
+      const keys = new Set(all.subarray(from, to));
+      if (isMost([...usual].filter((key) => !keys.has(key)).length, usual.size)) return;
+      const start = activity.times[from] ?? 0;
+      for (let at = from; at < to; at++) {
+        const key = all[at] ?? none;
+        const made = key === none ? NaN : (facts.record.keys.at(key).made?.time ?? NaN);
+        if (made > lastRun && made < start - thresholds.occasionPause) added.add(at);
+      }
+      [usual, lastRun] = [keys, start];
+    },
+    64,
+  );
+  return added;
+}
+
+/** Commands on a key that is far older than any that the routine worked on before. */
+function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
+  const { facts, thresholds } = context;
+  const { times } = activity;
+  const keys = yield* activity.keys();
+  const measures = new Map<ActionRow, Odd['measure']>();
+  const seen = new Set<number>();
+  let [oldest, aged, days, today] = [0, 0, 0, NaN];
+  yield* eachInSteps(keys.length, (at) => {
+    const [number = none, time = 0] = [keys[at], times[at]];
+    const key = number === none ? undefined : facts.record.keys.at(number);
+    const age = key === undefined ? 0 : facts.ageOf(key, time);
+    const isKnown =
+      aged >=
+        thresholds.keyAgeKeys * (oldest < thresholds.newKeyAge ? 1 : thresholds.keyAgeFactor) &&
+      days >= thresholds.routineDays;
+    // A key that the routine has worked on before is simply growing older.
+    const isNew = !seen.has(number);
+    const limit = Math.max(thresholds.newKeyAge, thresholds.keyAgeFactor * oldest);
+    if (isKnown && isNew && age > limit) {
+      measures.set(activity.rowAt(at), { unit: 'µs', measured: age, usual: oldest, limit, days });
+      return;
+    }
+    oldest = Math.max(oldest, age);
+    seen.add(number);
+    if (isNew && key?.made !== undefined) aged++;
+    if (dayOf(time) !== today) [days, today] = [days + 1, dayOf(time)];
+  });
+  const odd = [...measures.keys()];
+  const isUsual = context.isRoutine(timesOf(odd));
+  for (const rows of context.occasionsOf(odd).slice(0, isUsual ? 1 : Infinity)) {
+    yield {
+      ...{ activity, rows, trait: 'age', question: 'new' },
+      rule: ruleOf(activity) ?? 'unusual-command',
+      measure: rows[0] && measures.get(rows[0]),
+      lowered: [isUsual && context.isEarly(startOf(rows)) && 'from-the-start'],
+    };
+  }
+}

@@ -1,0 +1,156 @@
+/** The harmless reasons for a silence. */
+import { median } from '../../../../log/ordering/median';
+import type { Steps } from '../../../../log/slices';
+import type { Activity, Subject } from '../../activity/activity';
+import type { AuditContext } from '../../activity/auditContext';
+import { day, dayOf, endOf, isMost, startOf, week } from '../../series';
+import { silencesOf } from '../events/silentHsms';
+import { overdueAfter, usualWork, type Stretch } from './usualWork';
+
+/** When the account that had the name at a time was deleted, Unix µs; Infinity if it was not. */
+export function deletionOf({ user }: Activity, time: number, { facts }: AuditContext): number {
+  const deleted = user === undefined ? undefined : facts.userAt(user, time)?.ended?.time;
+  return deleted !== undefined && deleted <= facts.end ? deleted : Infinity;
+}
+
+/** The times in which some HSM logged nothing while the others did. */
+export function* unseenTimes(context: AuditContext): Steps<readonly Stretch[]> {
+  const silences = context.facts.record.hsms.length < 2 ? [] : yield* context.shared(silencesOf);
+  return silences.map(({ rows }) => ({ from: startOf(rows), to: endOf(rows) }));
+}
+
+/** Whether the log may only lack the acts or their sender, or the account is gone. */
+export function isExplained(
+  activity: Activity,
+  { from, to }: Stretch,
+  unseen: readonly Stretch[],
+  context: AuditContext,
+): boolean {
+  const { facts } = context;
+  const { subject, kind, verb } = activity;
+  const lost = [...facts.gapsBetween(from, to), ...unseen].reduce(
+    (most, gap) => Math.max(most, Math.min(to, gap.to) - Math.max(from, gap.from)),
+    0,
+  );
+  if (isMost(lost, to - from)) return true;
+  // A retired account is deleted some time after its last work, perhaps after one more login.
+  const deleted = deletionOf(activity, from, context);
+  if (deleted > from + day && deleted <= to + context.thresholds.occasionPause) return true;
+  if (verb === 'backup') return facts.membersAt(from + (to - from) / 2).length === 0;
+  const others = subject === undefined ? context.activities : context.activitiesOf(undefined);
+  return others.some(
+    (other) =>
+      other !== activity &&
+      other.kind === kind &&
+      other.tally.between(from, to) > 0 &&
+      (subject !== undefined || other.tally.first > activity.tally.first),
+  );
+}
+
+/** Whether another account took up the same work as this one stopped, and kept at it. */
+export function isHandover(
+  activity: Activity,
+  { from, to }: Stretch,
+  context: AuditContext,
+): boolean {
+  const { occasionPause, stopRuns } = context.thresholds;
+  const half = (to - from) / 2;
+  return (
+    half > day / 2 &&
+    context.activities.some(
+      ({ kind, tally, subject }) =>
+        kind === activity.kind &&
+        subject !== activity.subject &&
+        tally.between(
+          from - Math.min(half, context.thresholds.routineSpan / 2),
+          from - occasionPause,
+        ) === 0 &&
+        tally.between(from - occasionPause, from + occasionPause) > stopRuns &&
+        tally.between(from + half, to) > 0,
+    )
+  );
+}
+
+/**
+ * Whether a silence may be a holiday. One does not cut work off or resume it at full pace, and the
+ * others who rest on weekends are away as well.
+ */
+export function mayBeHoliday(
+  activity: Activity,
+  { from, to }: Stretch,
+  context: AuditContext,
+): boolean {
+  const { thresholds } = context;
+  const { stopCount, stopMargin, stopLength, unusualHours: reach, pauseFactor } = thresholds;
+  const { times, tally } = activity;
+  const least = stopCount / stopMargin;
+  const comparison = {
+    grain: stopLength / stopCount,
+    least: 1,
+    most: stopCount,
+    isEarly: true,
+    excluded: [],
+  };
+  const usualIn = (start: number): number =>
+    usualWork(times, { from: start, to: start + reach }, comparison, thresholds)?.count ?? 0;
+  const isAtPace = (start: number): boolean =>
+    pauseFactor * tally.between(start, start + reach) >= usualIn(start);
+  const [before, after] = [from + 1 - reach, to];
+  // A few quiet hours are nothing on a day that is slow throughout.
+  const sides = [before, after].filter((start) => usualIn(start) >= stopCount / 2);
+  if (to - from < day && sides.length > 0 && !sides.some(isAtPace)) return true;
+  // Work that is busy enough to show how it stops may rest on holidays only.
+  const isBusy = to - from > day && median(tally.perDay.map(({ count }) => count)) >= stopCount;
+  if (to - from < reach || !(isBusy || rests(activity, context))) return false;
+  const isEdge = (inside: number, outside: number): boolean =>
+    usualIn(inside) >= stopCount / 2 && isAtPace(outside);
+  if (isEdge(from + 1, before) || isEdge(to - reach, after)) return false;
+  const weeks = Math.ceil((to - from) / week) * week;
+  const [away, atWork] = [new Set<Subject>(), new Set<Subject>()];
+  for (const other of context.routines.filter((one) => one.subject !== activity.subject)) {
+    const [usual = 0, now = 0, later = 0] = [-weeks, 0, weeks].map((shift) =>
+      other.tally.between(from + shift, to + shift),
+    );
+    if (Math.max(usual, later) < least) continue;
+    if (thresholds.alikeFactor * now < Math.max(usual, later)) away.add(other.subject);
+    // A scheduled job may know no holidays.
+    else if (rests(other, context) && overdueAfter(other, thresholds) === Infinity)
+      atWork.add(other.subject);
+  }
+  return (
+    away.size >= atWork.size && (away.size > 0 || overdueAfter(activity, thresholds) === Infinity)
+  );
+}
+
+/**
+ * Whether a pause in a schedule's first week comes again a week later, as a weekend does.
+ * @param slack how early or late a run may be, in µs
+ */
+export function isFirstRest({ tally }: Activity, { from, to }: Stretch, slack: number): boolean {
+  const isComparable = from - week < tally.first && to - from < week && to + week <= tally.last;
+  return isComparable && tally.between(from + week + slack, to + week - slack) === 0;
+}
+
+/** Whether a short pause is like many others, as the breaks of a shift are. */
+export function isBreak(
+  { times }: Activity,
+  { from, to }: Stretch,
+  { thresholds }: AuditContext,
+): boolean {
+  const length = to - from;
+  if (length >= thresholds.occasionPause) return false;
+  let alike = 0;
+  for (let at = 1; (times[at] ?? Infinity) <= from && alike < thresholds.pastDays; at++) {
+    const pause = (times[at] ?? 0) - (times[at - 1] ?? 0);
+    if (thresholds.alikeFactor * pause > length && pause < thresholds.alikeFactor * length) alike++;
+  }
+  return alike >= thresholds.pastDays;
+}
+
+/** Whether some day of the week usually has far less than the others. */
+function rests({ tally }: Activity, { thresholds }: AuditContext): boolean {
+  const counts = Array.from({ length: 7 }, () => 0);
+  for (const one of tally.perDay)
+    counts[dayOf(one.day) % 7] = (counts[dayOf(one.day) % 7] ?? 0) + one.count;
+  return thresholds.alikeFactor * Math.min(...counts) < median(counts);
+}

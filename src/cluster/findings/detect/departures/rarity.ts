@@ -1,0 +1,44 @@
+import * as l10n from '@vscode/l10n';
+import type { Activity } from '../../activity/activity';
+import { formatActivity, formatSubject } from '../../activity/activityWords';
+import type { AuditContext } from '../../activity/auditContext';
+import { formatUsualRate } from '../../activity/rates';
+import { weightOf } from '../../activity/stakes';
+import { formatLength } from '../../phrases';
+import { daysOf } from '../../series';
+
+/** Says in numbers how rare an occasion of so many acts is, and what its subject does otherwise. */
+export function formatRarity(
+  activity: Activity,
+  count: number,
+  context: AuditContext,
+): string | undefined {
+  if (context.facts.isPart || context.isHabit(activity)) return undefined;
+  const length = formatLength(context.length);
+  if (context.isTooShort) {
+    const needed = formatLength(context.thresholds.routineSpan);
+    return l10n.t(
+      'Nothing shows that this is routine: that takes {0}, and the log covers {1}.',
+      needed,
+      length,
+    );
+  }
+  const days = daysOf(activity.times);
+  const did = `${formatSubject(activity)} ${formatActivity(activity, 'past')}`;
+  const rarity =
+    count === activity.tally.count
+      ? l10n.t('In {0} of log, this is the only time that {1}.', length, did)
+      : days === 1
+        ? l10n.t('In {0} of log, this is the only day on which {1}.', length, did)
+        : l10n.t('In {0} of log, {1} on only {2} days.', length, did, days);
+  const own = context
+    .activitiesOf(activity.subject)
+    .filter((one) => one.subject !== undefined && one.object.endsWith('keys'))
+    .filter(
+      (one) => context.isHabit(context.usualOf(one)) && daysOf(context.usualTimes(one), 2) > 1,
+    )
+    .sort((one, other) => weightOf(one) - weightOf(other));
+  const usual = own.find(({ verb }) => verb === activity.verb) ?? own[0];
+  if (usual === undefined || activity.object !== 'persistent keys') return rarity;
+  return `${rarity} ${l10n.t('It normally {0}, {1}.', formatActivity(usual), formatUsualRate(usual, context))}`;
+}

@@ -1,0 +1,313 @@
+/** Is there nothing, where the same stretch of other days always had work? */
+import * as l10n from '@vscode/l10n';
+import { inBatches } from '../../../../log/batches';
+import { atOnce, type Steps } from '../../../../log/slices';
+import type { Activity } from '../../activity/activity';
+import { formatActivity, formatSubject } from '../../activity/activityWords';
+import type { AuditContext } from '../../activity/auditContext';
+import { formatUsualRate } from '../../activity/rates';
+import { settled } from '../../activity/recordFacts';
+import { formatLength, formatTimes } from '../../phrases';
+import { day, daysOf, distinct } from '../../series';
+import type { Detector, Facts, Measure, Search } from '../detector';
+import { absence } from '../events/missing';
+import { refusalSeries } from '../events/refusals';
+import {
+  deletionOf,
+  isBreak,
+  isExplained,
+  isFirstRest,
+  isHandover,
+  mayBeHoliday,
+  unseenTimes,
+} from './quietTimes';
+import { shortestSpan } from './surges';
+import { overdueAfter, usualWork, type Stretch } from './usualWork';
+
+interface Silence extends Facts {
+  readonly activity: Activity;
+  readonly stretch: Stretch;
+  readonly isOpen: boolean;
+  readonly measure: Measure;
+  /** The length of the periods that it was compared with, in µs. */
+  readonly compared?: number | undefined;
+  /** Whether it is about being logged in, and not about logging in. */
+  readonly isAbsence?: boolean;
+}
+
+/** A pause that may be a silence. */
+interface Pause extends Stretch {
+  /** The act before it. */
+  readonly index: number;
+  /** The longest pause before it, in µs. */
+  readonly longest: number;
+}
+
+export const stopped: Detector<Silence> = {
+  rules: ['routine-stopped'],
+  needs: ['whole log', 'separate HSMs', ({ pastDays }) => pastDays * day],
+  isCircumstantial: true,
+  *find(context) {
+    const { pastDays } = context.thresholds;
+    for (const activity of context.activities) {
+      // Copies only follow new keys, and end when the cluster has one HSM.
+      const isWork = activity.verb !== 'fail' && activity.verb !== 'copy';
+      if (isWork && daysOf(activity.times, pastDays) >= pastDays)
+        yield* silencesOf(activity, context);
+      if (activity.verb === 'login') yield* absencesOf(activity, context);
+    }
+  },
+  tell({ activity, stretch, isOpen, isAbsence, began = stretch.from }, _rows, context) {
+    const { from, to } = stretch;
+    const [who, length] = [formatSubject(activity, true), formatLength(to - from)];
+    if (isAbsence === true) {
+      const headline = isOpen
+        ? l10n.t('{0} has not been logged in for {1}', who, length)
+        : l10n.t('{0} was not logged in for {1}', who, length);
+      return { headline, sentence: l10n.t('{0}, after its last connection ended.', headline) };
+    }
+    const what = formatActivity(activity, 'gerund');
+    const headline = isOpen
+      ? l10n.t('{0} has stopped {1}', who, what)
+      : l10n.t('{0} stopped {1} for {2}', who, what, length);
+    const due = formatLength(began - from);
+    const when =
+      began === from
+        ? l10n.t('This was the last time')
+        : l10n.t('It was due at about this time, {0} after the last', due);
+    const sentence = isOpen
+      ? l10n.t('{0}. {1}, and the pause has lasted {2}.', headline, when, length)
+      : `${headline}. ${when}.`;
+    const refused = refusalsIn(stretch, activity, context);
+    if (refused === 0) return { headline, sentence };
+    return {
+      headline,
+      sentence: l10n.t(
+        '{0} Its login was refused {1} in that time.',
+        sentence,
+        formatTimes(refused),
+      ),
+    };
+  },
+  why({ activity, measure: { usual = 0, days = 0 }, compared, isAbsence, stretch }, context) {
+    if (isAbsence === true)
+      return usual === 0
+        ? l10n.t('In the {0} days before, it was always logged in.', days)
+        : l10n.t(
+            'In the {0} days before, it was never away for more than {1}.',
+            days,
+            formatLength(usual),
+          );
+    if (compared === undefined)
+      return l10n.t(
+        'Its rate until then was {0}.',
+        formatUsualRate(activity, context, stretch.from + 1),
+      );
+    return l10n.t(
+      'In a comparable period of {0}, it usually did so {1}.',
+      formatLength(compared),
+      formatTimes(usual),
+    );
+  },
+};
+
+/** How often an account was refused while it was silent. A slow job is refused too rarely for a finding. */
+function refusalsIn({ from, to }: Stretch, { user }: Activity, context: AuditContext): number {
+  const series = atOnce(context.shared(refusalSeries)).get(user ?? '') ?? [];
+  return series.flatMap(({ rows }) => rows.filter(({ time }) => time > from && time <= to)).length;
+}
+
+function silenceOf(
+  activity: Activity,
+  { from, to, index }: Pause,
+  due: number,
+  context: AuditContext,
+): Omit<Silence, 'measure'> {
+  const { facts, horizon, thresholds } = context;
+  const { tally, verb, user } = activity;
+  const isOpen = to >= horizon;
+  // The service backs up a cluster every day, whatever the team does.
+  const limit = verb === 'backup' ? Infinity : due + thresholds.ongoingLimit;
+  const last = isOpen ? Math.min(horizon, limit) : to;
+  const next = isOpen ? undefined : tally.places.at(tally.indexAt(to));
+  const failure = context
+    .activitiesOf(activity.subject)
+    .find((one) => one.verb === 'fail' && one.tally.between(from, to) > 0);
+  const hsms = facts.membersAt(from).map(({ name }) => name);
+  const row = absence({ time: from, last, by: user ?? activity.rowAt(index).by, hsms }, [
+    tally.places.at(index),
+    next,
+  ]);
+  return {
+    ...{
+      rule: 'routine-stopped',
+      activity,
+      question: 'stopped',
+      joins: 'start',
+      cause: failure?.detail ?? 'silence',
+      alsoExcusedBy: undefined,
+    },
+    ...{ rows: [row], stretch: { from, to }, began: due, habit: activity, size: to - from },
+    ...{
+      isOpen,
+      isOngoing: isOpen && horizon <= limit && deletionOf(activity, from, context) === Infinity,
+    },
+  };
+}
+
+function* silencesOf(activity: Activity, context: AuditContext): Search<Silence> {
+  const { thresholds, horizon } = context;
+  const {
+    stopLength,
+    stopCount,
+    stopMargin,
+    stopRuns,
+    pauseFactor,
+    rhythmDays,
+    ongoingLimit,
+    overdueCount,
+  } = thresholds;
+  const { times } = activity;
+  const missed = overdueAfter(activity, thresholds);
+  const dense = Math.max(stopLength, shortestSpan(times, stopCount));
+  const excluded: Stretch[] = [];
+  // Every HSM records a login, but any other command may be on an HSM whose log is silent.
+  const unseen = activity.verb === 'login' ? [] : yield* context.shared(unseenTimes);
+  for (const pause of yield* pausesOf(times, horizon, Math.min(dense, missed), context)) {
+    const length = pause.to - pause.from;
+    if (isExplained(activity, pause, unseen, context)) continue;
+    const isOverdue =
+      length >= pauseFactor * Math.max(pause.longest, stopLength) &&
+      daysOf(times.subarray(0, pause.index + 1), rhythmDays) >= rhythmDays;
+    // The work before and after it may be early or late.
+    const margin = Math.min(Math.min(length, day) / stopCount, missed / (2 * stopRuns + 1));
+    const compared = Math.min(length, Math.max(ongoingLimit, missed === Infinity ? 0 : missed));
+    const isMissed = length >= missed && !isFirstRest(activity, pause, missed / (2 * stopRuns + 1));
+    // An account that is deleted is missed only if it was busy until then.
+    const isDeleted = deletionOf(activity, pause.from, context) <= pause.to;
+    if (isDeleted && activity.tally.between(pause.from - day, pause.from) < overdueCount) continue;
+    const limit = isDeleted
+      ? stopCount
+      : isMissed
+        ? stopRuns
+        : isOverdue
+          ? overdueCount
+          : stopCount;
+    const comparison = {
+      grain: Math.min(stopLength, length / stopRuns / stopCount),
+      least: Math.ceil(limit / stopMargin),
+      most: stopCount,
+      isEarly: context.isEarly(pause.from),
+      excluded,
+    };
+    // A silence that has outgrown the past is compared by its first day.
+    const [usual] = distinct([compared, Math.min(compared, day)]).flatMap((part) => {
+      const stretch = {
+        from: pause.from + margin,
+        to: Math.min(pause.to - margin, pause.from + part),
+      };
+      const work = usualWork(times, stretch, comparison, thresholds);
+      return work !== undefined && work.moments >= limit
+        ? { ...work, length: stretch.to - stretch.from }
+        : [];
+    });
+    yield;
+    if (usual !== undefined && (isMissed || !isBreak(activity, pause, context))) {
+      excluded.push(pause);
+      const isHoliday = pause.to < horizon && mayBeHoliday(activity, pause, context);
+      const measure = {
+        unit: 'commands',
+        measured: 0,
+        usual: usual.count,
+        limit,
+        days: usual.days,
+      } as const;
+      yield {
+        ...silenceOf(activity, pause, usual.due, context),
+        measure,
+        compared: usual.length,
+        lowered: [isHoliday && 'holiday', isHandover(activity, pause, context) && 'handover'],
+      };
+    } else if (isOverdue && pause.to >= horizon && !isDeleted && length > pauseFactor * day) {
+      const measure = { unit: 'µs', measured: length, usual: pause.longest } as const;
+      const isBackup = activity.verb === 'backup';
+      const silence = silenceOf(activity, pause, pause.from, context);
+      yield { ...silence, measure, isOngoing: isBackup, lowered: [!isBackup && 'thin-past'] };
+    }
+  }
+}
+
+/** The pauses of at least some length, and those that are far longer than any before. */
+function* pausesOf(
+  times: Float64Array,
+  horizon: number,
+  least: number,
+  { thresholds }: AuditContext,
+): Steps<readonly Pause[]> {
+  const pauses: Pause[] = [];
+  let longest = 0;
+  yield* inBatches(0, times.length, (first, end) => {
+    for (let index = first; index < end; index++) {
+      const [from = 0, to = horizon] = [times[index], times[index + 1]];
+      if (
+        to - from >=
+        Math.max(thresholds.stopLength, Math.min(least, thresholds.pauseFactor * longest))
+      )
+        pauses.push({ from, to, index, longest });
+      longest = Math.max(longest, to - from);
+    }
+  });
+  return pauses;
+}
+
+/** The times in which an account that is always logged in somewhere was not. */
+function* absencesOf(logins: Activity, context: AuditContext): Search<Silence> {
+  const { facts, thresholds, horizon } = context;
+  const { occasionPause, longLoginFactor, pastDays } = thresholds;
+  const { times, tally } = logins;
+  const pauses: Pause[] = [];
+  /** Until when it was certainly logged in, and until when it may have been. */
+  let [left, until, longest] = [-Infinity, -Infinity, 0];
+  yield* inBatches(
+    0,
+    times.length,
+    (first, end) => {
+      for (let index = first; index < end && longest < thresholds.stopLength; index++) {
+        const login = logins.loginOf(index);
+        left = Math.max(left, login.left ?? login.known);
+        until = Math.max(until, login.left ?? login.until ?? Infinity);
+        const to = times[index + 1] ?? horizon;
+        const isLong = to - until >= Math.max(occasionPause, longLoginFactor * longest);
+        if (isLong && left === until && left - tally.first >= pastDays * day)
+          pauses.push({ from: left, to, index, longest });
+        else if (!context.isSetUp(to))
+          longest = Math.max(longest, to - (facts.isJoinTime(to, occasionPause) ? until : left));
+      }
+    },
+    4096,
+  );
+  for (const pause of pauses) {
+    const { from, to } = pause;
+    const hasWork = context
+      .activitiesOf(logins.subject)
+      .some((one) => one.verb !== 'fail' && one.tally.between(from + settled, to) > 0);
+    if (
+      hasWork ||
+      deletionOf(logins, from, context) <= to ||
+      isExplained(logins, pause, [], context)
+    )
+      continue;
+    const measure = {
+      unit: 'µs',
+      measured: to - from,
+      usual: pause.longest,
+      days: Math.floor((from - tally.first) / day),
+    } as const;
+    yield {
+      ...silenceOf(logins, pause, from, context),
+      measure,
+      isAbsence: true,
+      lowered: [isHandover(logins, pause, context) && 'handover'],
+    };
+  }
+}

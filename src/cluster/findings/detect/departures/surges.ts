@@ -1,0 +1,185 @@
+import { inBatches } from '../../../../log/batches';
+import type { Steps } from '../../../../log/slices';
+import type { Range } from '../../activity/activity';
+import type { AuditContext } from '../../activity/auditContext';
+import { day, dayOf, daysOf } from '../../series';
+
+/** Far more within a window of time than in any earlier one. */
+export interface Surge extends Range {
+  /** The most within one window, during the surge and before it. */
+  readonly size: number;
+  readonly peak: number;
+  readonly limit: number;
+  /** On how many later days it reached half that size, if that made it routine; otherwise 0. */
+  readonly laterDays: number;
+}
+
+export interface SurgeLimits {
+  /** In µs. */
+  readonly window: number;
+  readonly least: number;
+  /** How many times the earlier peak it takes. */
+  readonly factor: number;
+  /** Until this time there is no past, so a window is compared with those after it. Unix µs. */
+  readonly pastFrom?: number | undefined;
+}
+
+/** For the window that ends at each item: its first item, and its size. */
+interface Windows {
+  readonly starts: Uint32Array;
+  readonly sizes: Uint32Array;
+}
+
+/**
+ * Compares each window with the earlier ones. An earlier surge does not count among them unless it
+ * became routine, so that a second theft is found like the first.
+ * @param times ascending
+ * @param values items with equal values count once within a window, unless the value is negative
+ */
+export function* surgesOf(
+  times: Float64Array,
+  values: Int32Array | undefined,
+  { window, least, factor, pastFrom = -Infinity }: SurgeLimits,
+  context: AuditContext,
+): Steps<readonly Surge[]> {
+  if (times.length < least || shortestSpan(times, least) >= window) return [];
+  const windows = yield* windowsOf(times, values, window);
+  const { starts, sizes } = windows;
+  const timeAt = (index: number): number => times[index] ?? Infinity;
+  const later = largest(
+    sizes,
+    times.findIndex((time) => time >= pastFrom + window),
+  );
+  /** The sizes of the windows that count as the past. */
+  const past = sizes.slice();
+  const surges: Surge[] = [];
+  let [peak, passed, done] = [0, 0, 0];
+  const visit = (at: number): number => {
+    const start = Math.max(starts[at] ?? 0, done);
+    for (; passed < start; passed++) peak = Math.max(peak, past[passed] ?? 0);
+    const usual = Math.max(peak, timeAt(at) < pastFrom ? later : 0);
+    const limit = Math.max(least, factor * usual);
+    if ((sizes[at] ?? 0) < limit || at + 1 - start < least) return at;
+    // A surge that goes on for as long as a routine is the new normal.
+    const latest = timeAt(at) + context.thresholds.routineSpan;
+    let last = at;
+    for (let next = at + 1; timeAt(next) <= Math.min(latest, timeAt(last) + window); next++)
+      if ((sizes[next] ?? 0) >= limit) last = next;
+    done = last + 1;
+    const size = largest(sizes.subarray(0, done), at);
+    const range = trimmed(times, { from: start, to: done }, size, usual, window, least);
+    const laterDays = laterDaysOf(times, windows, range.from, done, size, context);
+    if (laterDays === 0)
+      for (let own = range.from; own < past.length && (starts[own] ?? 0) < range.to; own++)
+        past[own] = 0;
+    surges.push({ ...range, size, peak: usual, limit, laterDays });
+    return last;
+  };
+  let next = 0;
+  yield* inBatches(
+    0,
+    times.length,
+    (_, to) => {
+      // The peak only grows, so most windows can be passed over at a glance.
+      for (let floor = Math.max(least, factor * peak); next < to; next++) {
+        if ((sizes[next] ?? 0) < floor) continue;
+        next = visit(next);
+        floor = Math.max(least, factor * peak);
+      }
+    },
+    32_768,
+  );
+  return surges;
+}
+
+/** The least time that so many items in a row have taken. */
+export function shortestSpan(times: Float64Array, count: number): number {
+  let shortest = Infinity;
+  for (let at = count - 1; at < times.length; at++)
+    shortest = Math.min(shortest, (times[at] ?? 0) - (times[at - count + 1] ?? 0));
+  return shortest;
+}
+
+/** @param from -1 for none */
+function largest(sizes: Uint32Array, from: number): number {
+  let most = 0;
+  for (let at = from; at >= 0 && at < sizes.length; at++) most = Math.max(most, sizes[at] ?? 0);
+  return most;
+}
+
+function* windowsOf(
+  times: Float64Array,
+  values: Int32Array | undefined,
+  window: number,
+): Steps<Windows> {
+  const [starts, sizes] = [new Uint32Array(times.length), new Uint32Array(times.length)];
+  /** The last index of each value in the window. */
+  const latest = new Map<number, number>();
+  const valueAt = (at: number): number => {
+    const value = values?.[at] ?? -1;
+    return value < 0 ? ~at : value;
+  };
+  let start = 0;
+  const measure = (from: number, to: number): void => {
+    for (let at = from; at < to; at++) {
+      if (values !== undefined) latest.set(valueAt(at), at);
+      for (; start < at && (times[start] ?? 0) <= (times[at] ?? 0) - window; start++) {
+        if (values !== undefined && latest.get(valueAt(start)) === start)
+          latest.delete(valueAt(start));
+      }
+      starts[at] = start;
+      sizes[at] = values === undefined ? at + 1 - start : latest.size;
+    }
+  };
+  yield* inBatches(0, times.length, measure, values === undefined ? undefined : 4096);
+  return { starts, sizes };
+}
+
+function laterDaysOf(
+  times: Float64Array,
+  { starts, sizes }: Windows,
+  first: number,
+  done: number,
+  size: number,
+  context: AuditContext,
+): number {
+  const alike = [times[first] ?? 0];
+  let next = -Infinity;
+  for (let at = done; at < times.length; at++) {
+    const time = times[at] ?? 0;
+    if (
+      context.thresholds.alikeFactor * (sizes[at] ?? 0) < size ||
+      (starts[at] ?? 0) < done ||
+      time < next
+    )
+      continue;
+    alike.push(time);
+    next = (dayOf(time) + 1) * day;
+  }
+  return context.isRoutine(alike) ? Math.max(1, daysOf(alike) - 1) : 0;
+}
+
+/**
+ * Leaves out the ordinary work that shares a window with a surge. What remains is the stretch that
+ * the surge's pace explains best, against the pace before it.
+ */
+function trimmed(
+  times: Float64Array,
+  whole: Range,
+  size: number,
+  peak: number,
+  window: number,
+  least: number,
+): Range {
+  const usual = Math.min(Math.max(peak, 1), size / 2);
+  /** A pause of this length is as likely at either pace. */
+  const even = (window * Math.log(size / usual)) / (size - usual);
+  let [best, most, from, gain] = [whole, -Infinity, whole.from, 0];
+  for (let at = whole.from + 1; at < whole.to; at++) {
+    gain += even - ((times[at] ?? 0) - (times[at - 1] ?? 0));
+    if (gain < 0) [from, gain] = [at, 0];
+    else if (gain > most) [best, most] = [{ from, to: at + 1 }, gain];
+  }
+  // A surge of a few batches is all of them.
+  return best.to - best.from >= Math.max(least, size - 2 * usual) ? best : whole;
+}

@@ -1,0 +1,158 @@
+/** Finds users that existed only briefly, and logins that an account's own story makes suspect. */
+import * as l10n from '@vscode/l10n';
+import { formatUtc } from '../../../../log/time/moments';
+import type { Change } from '../../../record/tables/presence';
+import { tellClause } from '../../activity/activityWords';
+import { settled } from '../../activity/recordFacts';
+import { ActionRow } from '../../activity/tables/actionTable';
+import type { LoginRow } from '../../activity/tables/loginTable';
+import { formatLength, formatName, formatSender } from '../../phrases';
+import { byTime, distinct, groupedBy } from '../../series';
+import type { Detector, Facts } from '../detector';
+
+interface ShortLife extends Facts<ActionRow> {
+  readonly name: string;
+  readonly creation: ActionRow;
+  readonly deletion: ActionRow;
+}
+
+export const shortLivedUsers: Detector<ShortLife> = {
+  rules: ['short-lived-user'],
+  needs: [],
+  *find(context) {
+    const { facts, thresholds } = context;
+    for (const [at, { name, made, ended, isFirst }] of facts.record.users.entries()) {
+      if (at % 1024 === 0) yield;
+      if (made === undefined || ended === undefined || isFirst || ended.time >= facts.to) continue;
+      const measured = ended.time - made.time;
+      if (measured >= thresholds.shortLife) continue;
+      const creation = new ActionRow(facts, made.event, made.time);
+      const deletion = new ActionRow(facts, ended.event, ended.time);
+      const subject = context.subjectOf(name);
+      yield {
+        ...{
+          rule: 'short-lived-user',
+          name,
+          creation,
+          deletion,
+          rows: [deletion],
+          evidence: [creation],
+          began: made.time,
+        },
+        measure: { unit: 'µs', measured, limit: thresholds.shortLife },
+        habit: typeof subject === 'object' ? subject : String(creation.by),
+        lowered: [context.isSetUp(ended.time) && 'set-up'],
+      };
+    }
+  },
+  tell({ name, creation, deletion }) {
+    const [user, life] = [formatName(name), formatLength(deletion.time - creation.time)];
+    const [creator, deleter] = [formatSender(creation.by), formatSender(deletion.by)];
+    return {
+      headline: l10n.t('{0} existed for only {1}', user, life),
+      sentence:
+        creation.by !== undefined && creation.by === deletion.by
+          ? l10n.t('{0} created {1} and deleted it {2} later.', creator, user, life)
+          : l10n.t('{0} created {1}, and {2} deleted it {3} later.', creator, user, deleter, life),
+      events: distinct([...creation.events, ...deletion.events]),
+      steps: [creation, deletion].map(({ time, sentence, events, event, sure }) => ({
+        time,
+        sentence,
+        events,
+        event,
+        sure,
+      })),
+    };
+  },
+  why: ({ name, creation, deletion }) =>
+    l10n.t(
+      '{0} was deleted {1} later. A temporary account can hide who did something.',
+      formatName(name),
+      formatLength(deletion.time - creation.time),
+    ),
+};
+
+export const deletedUserLogins: Detector<
+  Facts<LoginRow> & { readonly login: LoginRow; readonly ended: Change }
+> = {
+  rules: ['deleted-user-login'],
+  needs: ['separate HSMs', 'whole log'],
+  *find({ facts, history }) {
+    for (const [user, logins] of history.logins) {
+      const lives = facts.usersNamed(user);
+      // Users of different types can share a name.
+      if (distinct(lives.map(({ type }) => type)).length > 1) continue;
+      const creations = lives.flatMap(({ made }) => made?.time ?? []);
+      let next = 0;
+      for (const { ended } of lives) {
+        if (ended === undefined || ended.time < facts.wholeSince) continue;
+        while ((creations[next] ?? Infinity) < ended.time) next++;
+        const login = logins.loginAfter(ended.time + settled);
+        if (login !== undefined && login.time + settled < (creations[next] ?? Infinity))
+          yield { rule: 'deleted-user-login', rows: [login], login, ended };
+      }
+      yield;
+    }
+  },
+  tell: ({ login: { user, time, event }, ended }) => ({
+    ...tellClause(
+      l10n.t(
+        '{0} logged in {1} after it was deleted',
+        formatName(user),
+        formatLength(time - ended.time),
+      ),
+    ),
+    events: [ended.event, event],
+  }),
+  why: ({ ended }) =>
+    l10n.t(
+      'The user was deleted at {0} UTC, and no event created it again.',
+      formatUtc(ended.time),
+    ),
+};
+
+interface Borrowing extends Facts<LoginRow> {
+  readonly login: LoginRow;
+  readonly first: ActionRow;
+  readonly second: ActionRow;
+}
+
+/**
+ * The logins between two resets of a user's password in quick succession. That is how an admin can
+ * use a crypto user's keys and then let its application carry on.
+ */
+export const borrowedAccounts: Detector<Borrowing> = {
+  rules: ['unusual-login'],
+  needs: ['whole log'],
+  *find(context) {
+    const { thresholds, history } = context;
+    const all = history.activities
+      .filter(
+        ({ verb, object, user }) =>
+          verb === 'resetPassword' && object !== 'own password' && user !== undefined,
+      )
+      .flatMap((activity) => activity.rows())
+      .sort(byTime);
+    for (const [user = '', resets] of groupedBy(all, (row) => row.user)) {
+      const logins = history.logins.get(user);
+      for (const [at, second] of resets.entries()) {
+        const first = resets[at - 1];
+        if (first === undefined || second.time - first.time > thresholds.occasionPause) continue;
+        const login = logins?.loginAfter(first.time);
+        if (login !== undefined && login.time < second.time && !context.isSetUp(second.time))
+          yield { rule: 'unusual-login', rows: [login], login, first, second, habit: user };
+      }
+      yield;
+    }
+  },
+  tell: ({ login: { user, event }, first, second }) => ({
+    ...tellClause(l10n.t('{0} logged in between two resets of its password', formatName(user))),
+    briefHeadline: l10n.t('{0} logged in before the password was reset again', formatName(user)),
+    events: [first.event, event, second.event],
+  }),
+  why: ({ first, second }) =>
+    l10n.t(
+      'The password was reset twice in {0}. An admin may have borrowed the account.',
+      formatLength(second.time - first.time),
+    ),
+};

@@ -1,0 +1,30 @@
+import type { Activity } from '../../activity/activity';
+import { tellActions } from '../../activity/activityWords';
+import type { AuditContext } from '../../activity/auditContext';
+import { ruleOf } from '../../activity/stakes';
+import type { ActionRow } from '../../activity/tables/actionTable';
+import { formatRarity } from '../departures/rarity';
+import type { Detector, Facts } from '../detector';
+
+/** Changes to admins and to the quorum are findings however regular they are. */
+export const changesOfControl: Detector<Facts<ActionRow> & { readonly activity: Activity }> = {
+  rules: ['admin-changed', 'quorum-changed', 'user-changed'],
+  needs: [],
+  *find(context) {
+    for (const activity of context.activities) {
+      const rule = ruleOf(activity);
+      if (rule === undefined || !isAlwaysTold(activity, context)) continue;
+      for (const range of activity.runs(context.thresholds.occasionPause))
+        yield { rule, activity, rows: activity.rows(range) };
+    }
+  },
+  tell: (_, rows) => tellActions(rows),
+  why: ({ activity, rows }, context) => formatRarity(activity, rows.length, context),
+};
+
+/** So are changes to other users, if the rules file gives them a level. */
+export function isAlwaysTold(activity: Activity, context: AuditContext): boolean {
+  const rule = ruleOf(activity);
+  if (rule === 'user-changed') return context.rule(rule)?.isLevelSet === true;
+  return rule === 'admin-changed' || rule === 'quorum-changed';
+}

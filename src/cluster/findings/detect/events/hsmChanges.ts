@@ -1,0 +1,211 @@
+/** Finds what happens to the HSMs themselves. */
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../../log/text/quantities';
+import type { ClusterCall } from '../../../names/clusterCalls';
+import type { Hsm, Turn } from '../../../record/tables/hsms';
+import { tellClause } from '../../activity/activityWords';
+import type { AuditContext } from '../../activity/auditContext';
+import type { FactRow } from '../../activity/tables/factTable';
+import { formatLength, formatName, formatTimes } from '../../phrases';
+import { byTime, day, lengthOf } from '../../series';
+import { formatCaller } from '../calls/callWords';
+import { unmarkedEnd } from '../calls/unmarkedEnd';
+import type { Detector, Facts } from '../detector';
+import { absence } from './missing';
+
+type TurnRow = FactRow & { readonly turn: Turn };
+
+interface Turns extends Facts<TurnRow> {
+  readonly hsm: string;
+  readonly isJoining?: boolean;
+  /** For a new HSM that was soon deleted again: how long it existed, in µs. */
+  readonly life?: number | undefined;
+}
+
+function rowOf(turn: Turn, { name: hsm }: Hsm, last = turn.time): TurnRow {
+  const { time, place, before } = turn;
+  return {
+    ...absence({ time, last, hsm }, [before?.place, place]),
+    event: place,
+    sure: 'recorded',
+    turn,
+  };
+}
+
+export const hsmTurns: Detector<Turns> = {
+  rules: ['hsm-restarted', 'hsm-restored'],
+  needs: ['separate HSMs'],
+  isCircumstantial: true,
+  *find(context) {
+    const { facts, thresholds } = context;
+    const { occasionPause } = thresholds;
+    const isBrief = ({ first, ended = Infinity }: Hsm): boolean =>
+      ended < facts.to && ended - first < thresholds.shortLife;
+    const brief = facts.record.hsms.filter(isBrief).map(({ first }) => first);
+    const isUsual = context.isEarly(brief[0] ?? 0) && context.isRoutine(brief);
+    for (const hsm of facts.record.hsms) {
+      const occasions = (
+        what: Turn['what'],
+        isKept: (turn: Turn) => boolean = () => true,
+      ): TurnRow[][] => {
+        const turns = hsm.turns.filter(
+          (one) => one.what === what && one.time < facts.to && isKept(one),
+        );
+        return context.occasionsOf(turns.sort(byTime).map((turn) => rowOf(turn, hsm)));
+      };
+      const isCut =
+        !facts.isPart && facts.record.gaps.some((gap) => gap.isBeginning && gap.hsm === hsm.name);
+      const isJoining = ({ time }: Pick<Turn, 'time'>): boolean => time - hsm.first < occasionPause;
+      const about = { hsm: hsm.name, joins: 'hsm', habit: hsm.name } as const;
+      for (const rows of occasions('restart'))
+        yield {
+          ...about,
+          rule: 'hsm-restarted',
+          rows,
+          lowered: [!isCut && rows.every(isJoining) && 'new-hsm'],
+        };
+      for (const rows of occasions('restore', ({ time }) => !context.isSetUp(time))) {
+        if (!rows.every(isJoining)) yield { ...about, rule: 'hsm-restored', rows };
+        else {
+          const life =
+            isBrief(hsm) && !isUsual && !facts.isPart ? (hsm.ended ?? 0) - hsm.first : undefined;
+          const lowered = [life === undefined ? 'new-hsm' : 'harmless'] as const;
+          yield {
+            hsm: hsm.name,
+            rule: 'hsm-restored',
+            rows,
+            isJoining: true,
+            life,
+            habit: '',
+            lowered,
+          };
+        }
+      }
+    }
+  },
+  tell({ rule, hsm, isJoining, life }, rows) {
+    const name = formatName(hsm);
+    if (life !== undefined)
+      return tellClause(
+        l10n.t('{0} was restored from a backup and existed for only {1}', name, formatLength(life)),
+      );
+    if (isJoining === true)
+      return tellClause(l10n.t('{0} joined the cluster, restored from a backup', name));
+    const clause =
+      rule === 'hsm-restarted'
+        ? l10n.t('{0} restarted', name)
+        : l10n.t('{0} was restored from a backup', name);
+    if (rows.length === 1) return tellClause(clause);
+    return tellClause(
+      l10n.t('{0} {1} in {2}', clause, formatTimes(rows.length), formatLength(lengthOf(rows))),
+    );
+  },
+  why({ isJoining, life }) {
+    if (life !== undefined) return l10n.t('A temporary HSM has all keys and users of the backup.');
+    return isJoining === true
+      ? l10n.t('Every new HSM starts from a backup of the cluster.')
+      : undefined;
+  },
+};
+
+interface Shortage extends Facts<TurnRow> {
+  readonly hsm: string;
+  readonly left: number;
+  /** In µs. */
+  readonly size: number;
+  readonly isOpen: boolean;
+  /** The most HSMs that the cluster had at once before. */
+  readonly most: number;
+  readonly deletion: ClusterCall | undefined;
+}
+
+/** The times with no HSM, with one for longer than a replacement takes, or with fewer than usual for a day. */
+export const fewHsms: Detector<Shortage> = {
+  rules: ['few-hsms'],
+  needs: ['whole log', 'named HSMs', 'two HSMs'],
+  isCircumstantial: true,
+  *find(context) {
+    const { facts, horizon, thresholds } = context;
+    const changes = changesOf(context);
+    let [left, most, longest] = [0, 0, 0];
+    for (const [at, { hsm, turn }] of changes.entries()) {
+      left += turn === undefined ? 1 : -1;
+      most = Math.max(most, left);
+      if (turn === undefined) continue;
+      const next = changes[at + 1];
+      const until = next?.time ?? horizon;
+      const size = until - turn.time;
+      if (left === 1 && size < thresholds.occasionPause) continue;
+      // An HSM that was added for a few days is not missed.
+      if (
+        left > 1 &&
+        (size < day ||
+          facts.membersAt(Math.max(facts.first + day, turn.time - thresholds.routineSpan)).length <=
+            left)
+      )
+        continue;
+      // With one HSM's log at a time, the others may only be missing.
+      if (most === 1 && facts.lacksOtherHsms(turn.time - 1)) continue;
+      yield {
+        ...{ rule: 'few-hsms', joins: 'hsm', habit: '', hsm: hsm.name, left, most, size },
+        deletion: facts.record.names.calls?.on(hsm, 'DeleteHsm'),
+        rows: [
+          {
+            ...rowOf(turn, hsm, until),
+            involved: {
+              hsms: facts
+                .membersAt(turn.time - thresholds.occasionPause)
+                .map(({ name }) => name)
+                .concat(hsm.name),
+            },
+          },
+        ],
+        measure: { unit: 'HSMs', measured: left, usual: most },
+        isOpen: next === undefined,
+        // A cluster that is emptied every night is not failing until it stays empty for longer.
+        isOngoing: next === undefined && left === 0 && size >= longest,
+        lowered: [left > 0 && 'some-left'],
+      };
+      if (left === 0) longest = Math.max(longest, size);
+    }
+  },
+  tell({ hsm, left, size, isOpen, deletion }) {
+    const amount =
+      [l10n.t('no HSM'), l10n.t('only one HSM')][left] ?? l10n.t('only {0} HSMs', left);
+    const headline = isOpen
+      ? l10n.t('The cluster has {0} left', amount)
+      : l10n.t('The cluster had {0} for {1}', amount, formatLength(size));
+    const sentence =
+      deletion === undefined
+        ? l10n.t('{0}, after {1} ended.', headline, formatName(hsm))
+        : l10n.t('{0}, after {1} deleted {2}.', headline, formatCaller(deletion), formatName(hsm));
+    return { headline, sentence };
+  },
+  why: ({ most, left }) =>
+    [
+      most > 1 && l10n.t('Before that, the logs show {0} HSMs at once.', formatInteger(most)),
+      left === 0 && l10n.t('Without an HSM, no key can be used.'),
+      left === 1 && l10n.t('With only one, a single failure stops all work.'),
+    ]
+      .filter(Boolean)
+      .join(' '),
+};
+
+/** When each HSM joined, and when it ended. One whose first events have expired was always there. */
+function changesOf({
+  facts,
+}: AuditContext): readonly { readonly hsm: Hsm; readonly time: number; readonly turn?: Turn }[] {
+  const cut = new Set(
+    facts.record.gaps.flatMap(({ isBeginning, hsm }) => (isBeginning ? hsm : [])),
+  );
+  return facts.record.hsms
+    .flatMap((hsm) => {
+      const turn =
+        hsm.turns.findLast(({ what, time }) => what === 'end' && time === hsm.ended) ??
+        unmarkedEnd(facts, hsm);
+      const joined = { hsm, time: cut.has(hsm.name) ? -1 : hsm.first };
+      return turn === undefined ? [joined] : [joined, { hsm, time: turn.time, turn }];
+    })
+    .filter(({ time }) => time < facts.to)
+    .sort(byTime);
+}

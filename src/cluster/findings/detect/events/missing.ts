@@ -1,0 +1,110 @@
+import * as l10n from '@vscode/l10n';
+import { formatHex } from '../../../../log/text/exactNumber';
+import { formatInteger } from '../../../../log/text/quantities';
+import type { Place } from '../../../record/recordLog';
+import { missingEvents, type Gap } from '../../../record/tables/hsms';
+import type { FactRow } from '../../activity/tables/factTable';
+import { formatLength, formatNames } from '../../phrases';
+import { byTime, distinct, groupedBy, lengthOf } from '../../series';
+import type { Detector, Facts } from '../detector';
+import type { Telling } from '../match';
+
+/** A stretch of time in which something is missing, with the events on either side. */
+export function absence(
+  {
+    time,
+    last,
+    hsm,
+    hsms = distinct([hsm]),
+    by,
+  }: {
+    readonly time: number;
+    readonly last: number;
+    readonly hsm?: string;
+    readonly hsms?: readonly string[];
+    readonly by?: string | undefined;
+  },
+  events: readonly (Place | undefined)[],
+): FactRow {
+  const known = distinct(events);
+  const value = (column: string): string | undefined =>
+    column === 'hsm' ? hsm : column === 'by' ? by : undefined;
+  const involved = { users: [by], hsms };
+  return {
+    time,
+    last,
+    event: known[0],
+    events: known,
+    involved,
+    value,
+    sure: 'inferred',
+    gaps: [],
+    sentence: '',
+  };
+}
+
+type GapRow = FactRow & { readonly gap: Gap };
+
+export const gapsInLogs: Detector<Facts<GapRow>> = {
+  rules: ['events-missing'],
+  needs: ['whole log', 'separate HSMs'],
+  *find(context) {
+    const { record, to: end } = context.facts;
+    const expired = record.logs.flatMap((log) => log.expired ?? []);
+    const hasExpired = (gap: Gap): boolean =>
+      gap.isBeginning ||
+      expired.some(({ hsm, time }) => hsm === gap.hsm && gap.from <= time && time <= gap.to);
+    const gaps = record.gaps.filter((gap) => !hasExpired(gap) && gap.to < end);
+    for (const [hsm, own] of groupedBy(gaps, (gap) => gap.hsm)) {
+      const all = own.map((gap): GapRow => {
+        const time = Number.isFinite(gap.from) ? Math.min(gap.from, gap.to) : gap.to;
+        return {
+          ...absence({ time, last: gap.to, hsm }, [gap.after, gap.before]),
+          sure: 'recorded',
+          amounts: { missing: Number(missingEvents([gap])) },
+          gap,
+        };
+      });
+      for (const rows of context.occasionsOf(all.sort(byTime))) {
+        const size = Number(missingEvents(rows.map(({ gap }) => gap)));
+        const measure = { unit: 'commands', measured: size } as const;
+        yield {
+          rule: 'events-missing',
+          rows,
+          measure,
+          size,
+          habit: hsm,
+          joins: 'hsm',
+          deed: 'gaps',
+        };
+      }
+    }
+  },
+  tell: (_, rows) =>
+    tellGaps(
+      rows.map(({ gap }) => gap),
+      lengthOf(rows),
+    ),
+};
+
+function tellGaps(gaps: readonly Gap[], length: number): Telling {
+  const count = missingEvents(gaps);
+  const hsms = distinct(gaps.map(({ hsm }) => hsm));
+  const logs =
+    hsms.length === 1
+      ? l10n.t('the log of {0}', formatNames(hsms))
+      : l10n.t('the logs of {0} HSMs', hsms.length);
+  const headline =
+    count === 1n
+      ? l10n.t('1 event is missing from {0}', logs)
+      : l10n.t('{0} events are missing from {1}', formatInteger(Number(count)), logs);
+  const numbers = distinct([gaps[0]?.first, gaps[0]?.last].map(formatHex)).join('–');
+  const where =
+    gaps.length === 1
+      ? l10n.t('sequence {0}', numbers)
+      : l10n.t('{0} gaps', formatInteger(gaps.length));
+  return {
+    headline,
+    sentence: l10n.t('{0} ({1}), within {2}.', headline, where, formatLength(length)),
+  };
+}

@@ -1,0 +1,114 @@
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../../log/text/quantities';
+import type { RecordFacts } from '../../activity/recordFacts';
+import type { FactRow } from '../../activity/tables/factTable';
+import type { LoginRow } from '../../activity/tables/loginTable';
+import { formatLength, formatName, formatNames, formatSender, formatTimes } from '../../phrases';
+import { distinct, endOf, lengthOf, startOf } from '../../series';
+import { deletedAccount } from '../../words/background';
+import type { Guidance } from '../detector';
+import type { Telling } from '../match';
+import type { Refusal } from './refusals';
+
+/** Limits the evidence for a login to the first refusal and the most recent ones. */
+const maxEvents = 20;
+
+/** `on hsm-a`, `on all 3 HSMs`; undefined where the cluster has one HSM. */
+export function formatRefusers(rows: readonly FactRow[], facts: RecordFacts): string | undefined {
+  const hsms = distinct(rows.flatMap(({ event = 0 }) => facts.refusersOf(event)));
+  const all = distinct([...facts.membersAt(endOf(rows)).map(({ name }) => name), ...hsms]);
+  if (all.length < 2) return undefined;
+  if (hsms.length < all.length) return l10n.t('on {0}', formatNames(hsms.sort()));
+  return all.length === 2 ? l10n.t('on both HSMs') : l10n.t('on all {0} HSMs', all.length);
+}
+
+export function tellRefusals(rows: readonly Refusal[], facts: RecordFacts): Telling {
+  const user = formatName(rows[0]?.user ?? '');
+  const times = formatTimes(rows.length);
+  const headline =
+    rows.length === 1
+      ? l10n.t('{0} was refused {1}', user, times)
+      : l10n.t('{0} was refused {1} in {2}', user, times, formatLength(lengthOf(rows)));
+  const isPassword = rows.every(({ isWrongPassword }) => isWrongPassword);
+  const clause = isPassword ? l10n.t('{0} for a wrong password', headline) : headline;
+  return { headline, sentence: `${distinct([clause, formatRefusers(rows, facts)]).join(', ')}.` };
+}
+
+export function tellLogin(
+  login: LoginRow,
+  refusals: readonly Refusal[],
+  facts: RecordFacts,
+): Telling {
+  const { time, event } = login;
+  const user = formatName(login.user);
+  const count = formatInteger(refusals.length);
+  const tried = distinct([refusals[0], ...refusals.slice(1 - maxEvents)]).map((one) => one.event);
+  const pause = formatLength(time - (refusals.at(-1)?.time ?? time));
+  const sure = 'recorded';
+  return {
+    headline: l10n.t('{0} logged in after {1} refusals', user, count),
+    sentence: l10n.t(
+      '{0} was refused {1} in {2}, and logged in {3} later.',
+      user,
+      formatTimes(refusals.length),
+      formatLength(lengthOf(refusals)),
+      pause,
+    ),
+    events: [...tried, event],
+    steps: [
+      {
+        time: startOf(refusals),
+        sentence: tellRefusals(refusals, facts).sentence,
+        events: tried,
+        event: tried[0] ?? event,
+        sure,
+      },
+      {
+        time,
+        sentence: l10n.t('{0} logged in {1} after the last refusal.', user, pause),
+        events: [event],
+        event,
+        sure,
+      },
+    ],
+  };
+}
+
+export function tellSpray(rows: readonly Refusal[], facts: RecordFacts): Telling {
+  const names = distinct(rows.map(({ user }) => user));
+  if (names.length === 1) return tellRefusals(rows, facts);
+  const headline = l10n.t(
+    '{0} user names were refused in {1}',
+    formatInteger(names.length),
+    formatLength(lengthOf(rows)),
+  );
+  return { headline, sentence: `${headline}: ${formatNames(names)}.` };
+}
+
+/** Why no password could work for the one account that was refused, if that is so. */
+export function formatAbsence(rows: readonly Refusal[], facts: RecordFacts): string | undefined {
+  const [{ user, time } = { user: '', time: 0 }] = rows;
+  if (rows.some((row) => row.user !== user)) return undefined;
+  const ended = deletedAccount(user, time, facts);
+  if (ended !== undefined)
+    return l10n.t(
+      '{0} had deleted this user {1} earlier.',
+      formatSender(facts.record.actor(ended.event).name),
+      formatLength(time - ended.time),
+    );
+  const isUnknown = facts.isWhole && facts.usersNamed(user).length === 0;
+  return isUnknown ? l10n.t('The cluster has never had a user of this name.') : undefined;
+}
+
+export function refusalGuidance(
+  rows: readonly Refusal[],
+  facts: RecordFacts,
+): Guidance | undefined {
+  if (formatAbsence(rows, facts) === undefined) return undefined;
+  return {
+    advice: l10n.t(
+      'Look for the client in VPC Flow Logs, and find out who runs it. Do not create the user for it until you know.',
+    ),
+    innocent: l10n.t('A forgotten job, or a client that is set up for another cluster.'),
+  };
+}

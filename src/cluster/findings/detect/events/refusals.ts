@@ -1,0 +1,100 @@
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../../log/slices';
+import { roleOf } from '../../../record/clusterState';
+import { rowOf, type Place } from '../../../record/recordLog';
+import type { AuditContext } from '../../activity/auditContext';
+import { settled, type RecordFacts } from '../../activity/recordFacts';
+import type { FactRow, Involved } from '../../activity/tables/factTable';
+import type { LoginRow } from '../../activity/tables/loginTable';
+import { wrongPassword } from '../../activity/wrongPasswords';
+import { formatName } from '../../phrases';
+import type { Value } from '../../rules/values';
+import { addTo, eachInSteps, endOf, startOf } from '../../series';
+import { isStillGoing } from '../departures/failing';
+
+/** A refused login, with the columns of the `logins` table that exceptions can test. */
+export class Refusal implements FactRow {
+  readonly sure = 'recorded';
+  readonly gaps = [];
+
+  constructor(
+    private readonly facts: RecordFacts,
+    readonly event: Place,
+    readonly time: number,
+    readonly user: string,
+  ) {}
+
+  get isWrongPassword(): boolean {
+    return this.facts.record.tableOf(this.event).responseCode(rowOf(this.event)) === wrongPassword;
+  }
+
+  get amounts(): FactRow['amounts'] {
+    return { refusals: 1 };
+  }
+
+  get events(): readonly Place[] {
+    return [this.event];
+  }
+
+  get involved(): Involved {
+    return { users: [this.user], hsms: [this.facts.hsmOf(this.event)] };
+  }
+
+  get sentence(): string {
+    return l10n.t('{0} was refused.', formatName(this.user));
+  }
+
+  value(column: string): Value {
+    const { facts, event } = this;
+    if (column === 'user') return this.user;
+    if (column === 'hsm') return facts.hsmOf(event);
+    if (column !== 'role') return undefined;
+    return roleOf(facts.record.tableOf(event).userType(rowOf(event))) ?? undefined;
+  }
+}
+
+/** One user's refusals without a long pause. Logins in between end no series. */
+export interface Series {
+  readonly user: string;
+  readonly rows: readonly Refusal[];
+  /** The times of the first and last refusal, Unix µs. */
+  readonly time: number;
+  readonly last: number;
+  /** The user's first login after the last refusal, however late. */
+  readonly nextLogin: LoginRow | undefined;
+  /** Whether more refusals were to be expected at the end of the period. */
+  readonly isOngoing: boolean;
+}
+
+/** All series of refused logins, by user and in time order. */
+export function* refusalSeries(
+  context: AuditContext,
+): Steps<ReadonlyMap<string, readonly Series[]>> {
+  const { facts } = context;
+  const { logins } = context.history;
+  const { places, times } = yield* facts.scan.refusedLogins();
+  const byUser = new Map<string, Refusal[]>();
+  yield* eachInSteps(places.length, (at) => {
+    const [event = 0, time = 0] = [places[at], times[at]];
+    const name = facts.record.tableOf(event).user(rowOf(event));
+    if (name === undefined) return;
+    const user = facts.record.userName(name);
+    const refusal = new Refusal(facts, event, time, user);
+    // An HSM that lacks a user refuses a login that the others accept.
+    const isAccepted = (): boolean =>
+      (logins.get(user)?.loginAfter(time - settled)?.time ?? Infinity) < time + settled;
+    if (refusal.isWrongPassword || !isAccepted()) addTo(byUser, user.toLowerCase(), refusal);
+  });
+  const all = new Map<string, readonly Series[]>();
+  for (const [name, refusals] of byUser) {
+    const user = refusals[0]?.user ?? name;
+    const seriesOf = (rows: readonly Refusal[]): Series => {
+      const nextLogin = logins.get(user)?.loginAfter(endOf(rows));
+      const isOngoing = isStillGoing(rows, nextLogin !== undefined, context);
+      return { user, rows, time: startOf(rows), last: endOf(rows), nextLogin, isOngoing };
+    };
+    all.set(user, context.occasionsOf(refusals).map(seriesOf));
+    if (all.size % 256 === 0) yield;
+  }
+  return all;
+}

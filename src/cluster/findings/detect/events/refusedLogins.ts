@@ -1,0 +1,386 @@
+/** Finds guessed, outdated and sprayed passwords. */
+import * as l10n from '@vscode/l10n';
+import { lastNotAbove } from '../../../../log/ordering/binarySearch';
+import type { Steps } from '../../../../log/slices';
+import { formatInteger } from '../../../../log/text/quantities';
+import type { Change } from '../../../record/tables/presence';
+import type { AuditContext } from '../../activity/auditContext';
+import type { LoginRow } from '../../activity/tables/loginTable';
+import { formatLength, formatName, formatSender, formatTimes } from '../../phrases';
+import {
+  byTime,
+  distinct,
+  endOf,
+  groupedBy,
+  lengthOf,
+  runsOf,
+  startOf,
+  timesOf,
+} from '../../series';
+import { isStillGoing } from '../departures/failing';
+import { surgesOf } from '../departures/surges';
+import type { Detector, Facts } from '../detector';
+import { formatAbsence, refusalGuidance, tellLogin, tellRefusals, tellSpray } from './refusalWords';
+import { refusalSeries, type Refusal, type Series } from './refusals';
+
+interface Refusals extends Facts<Refusal | LoginRow> {
+  readonly refusals: readonly Refusal[];
+  /** The change of the password that may explain them. */
+  readonly change?: Change | undefined;
+  /** The login that followed. */
+  readonly login?: LoginRow | undefined;
+  /** Whether the password was changed between the refusals and that login. */
+  readonly wasReset?: boolean;
+}
+
+/** Each series has one cause: an old password, a spray, or else a guess. */
+interface Causes {
+  readonly found: readonly Refusals[];
+  /** By user, the series that are too short to be a finding by themselves. */
+  readonly untold: readonly (readonly Series[])[];
+  /** The number of all refusals. */
+  readonly total: number;
+}
+
+function* causesOf(context: AuditContext): Steps<Causes> {
+  const all = [...(yield* context.shared(refusalSeries)).values()];
+  const told = new Set<Series>();
+  const found: Refusals[] = [];
+  for (const own of all) {
+    for (const one of oldPasswords(own, told, context)) found.push(one);
+    yield;
+  }
+  const fresh = all.map((own) => own.filter((one) => !told.has(one)));
+  for (const one of sprays(fresh.flat(), told, context)) found.push(one);
+  for (const own of fresh) {
+    for (const series of own) found.push(...guesses(series, told, context));
+    yield;
+  }
+  const total = all.flat().reduce((sum, { rows }) => sum + rows.length, 0);
+  return { found, untold: fresh.map((own) => own.filter((one) => !told.has(one))), total };
+}
+
+export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
+  rules: ['old-password', 'password-spray', 'login-after-failures', 'refused-logins'],
+  needs: [],
+  *find(context) {
+    const { found, total } = yield* context.shared(causesOf);
+    for (const one of found) yield { ...one, total };
+  },
+  tell({ rule, refusals, login }, some, { facts }) {
+    if (rule === 'login-after-failures' && login !== undefined)
+      return tellLogin(login, refusals, facts);
+    const rows = some as readonly Refusal[];
+    if (rule !== 'old-password')
+      return rule === 'password-spray' ? tellSpray(rows, facts) : tellRefusals(rows, facts);
+    const [user, times] = [formatName(rows[0]?.user ?? ''), formatTimes(rows.length)];
+    const outcome =
+      login === undefined
+        ? l10n.t('It has not logged in since.')
+        : l10n.t(
+            'A login succeeded {0} after the last.',
+            formatLength(login.time - (refusals.at(-1)?.time ?? 0)),
+          );
+    return {
+      headline: l10n.t('{0} was refused {1} after a password change', user, times),
+      briefHeadline: l10n.t('{0} was refused {1}', user, times),
+      sentence: `${tellRefusals(rows, facts).sentence} ${outcome}`,
+    };
+  },
+  why({ rule, refusals, change, wasReset, total }, context) {
+    const [own, length] = [formatInteger(refusals.length), formatLength(context.length)];
+    const share =
+      refusals.length === total
+        ? l10n.t('These {0} are the only refused logins in {1}.', own, length)
+        : l10n.t(
+            'These are {0} of the {1} refused logins in {2}.',
+            own,
+            formatInteger(total),
+            length,
+          );
+    const changed =
+      change &&
+      l10n.t(
+        '{0} changed the password {1} before the first refusal.',
+        formatSender(context.facts.record.actor(change.event).name),
+        formatLength(startOf(refusals) - change.time),
+      );
+    const reset = wasReset === true && l10n.t('The password was changed before that login.');
+    const absent = formatAbsence(refusals, context.facts);
+    const logins =
+      rule === 'login-after-failures'
+        ? context.history.logins.get(refusals[0]?.user ?? '')
+        : undefined;
+    const count = logins?.tally.between(startOf(refusals), endOf(refusals)) ?? 0;
+    const between = count > 0 && l10n.t('It also logged in {0} between them.', formatTimes(count));
+    return (
+      rule === 'old-password' ? [absent, changed, share] : [absent, share, between, changed, reset]
+    )
+      .filter(Boolean)
+      .join(' ');
+  },
+  guidance: ({ rule, refusals }, { facts }) =>
+    rule === 'login-after-failures' ? undefined : refusalGuidance(refusals, facts),
+};
+
+function claim(series: readonly Series[], told: Set<Series>): readonly Refusal[] {
+  for (const one of series) told.add(one);
+  return series.flatMap(({ rows }) => rows).sort(byTime);
+}
+
+function failingOf(
+  refusals: readonly Refusal[],
+  limit: number,
+): Pick<Refusals, 'rows' | 'refusals' | 'question' | 'measure' | 'size'> {
+  const size = refusals.length;
+  return {
+    rows: refusals,
+    refusals,
+    size,
+    question: 'failing',
+    measure: { unit: 'logins', measured: size, limit },
+  };
+}
+
+/** The last change of a user's password before a time. */
+function changeBefore(user: string, time: number, { facts }: AuditContext): Change | undefined {
+  const { passwords = [], activated } = facts.userAt(user, time) ?? {};
+  const change = passwords[lastNotAbove(passwords.length, (at) => passwords[at]?.time ?? 0, time)];
+  // No client has a password from before the cluster's activation.
+  return change === activated ? undefined : change;
+}
+
+function oldPasswords(
+  all: readonly Series[],
+  told: Set<Series>,
+  context: AuditContext,
+): readonly Refusals[] {
+  const {
+    oldPasswordWindow,
+    refusalsBeforeLogin,
+    refusalsWithoutLogin,
+    manyFailures,
+    occasionPause,
+  } = context.thresholds;
+  const outages: { readonly change: Change; readonly series: Series[] }[] = [];
+  for (const [at, one] of all.entries()) {
+    const outage = outages.at(-1);
+    const before = all[at - 1];
+    const change = changeBefore(one.user, one.time, context);
+    // A job that runs every few hours is still down if it has not logged in since.
+    const goesOn =
+      outage?.series.at(-1) === before && (before?.nextLogin?.time ?? Infinity) > one.time;
+    if (outage !== undefined && goesOn && outage.change === change) outage.series.push(one);
+    else if (change !== undefined && one.time - change.time <= oldPasswordWindow)
+      outages.push({ change, series: [one] });
+  }
+  return outages.flatMap(({ change, series }): Refusals | [] => {
+    const rows = claim(series, told);
+    const last = series.at(-1);
+    if (last === undefined || rows.length < refusalsBeforeLogin) return [];
+    const { isOngoing, nextLogin: login, user } = last;
+    // An application that has given up is still down.
+    const isLockedOut = login === undefined && rows.length >= refusalsWithoutLogin;
+    // Between the stragglers of a rotation, other clients log in.
+    const isDown =
+      (context.history.logins.get(user)?.tally.between(startOf(rows), last.last) ?? 0) === 0;
+    const isLoss =
+      isLockedOut ||
+      rows.length >= manyFailures * (isDown ? 1 : 2) ||
+      lengthOf(rows) > occasionPause;
+    return {
+      ...failingOf(rows, refusalsBeforeLogin),
+      ...{
+        rule: 'old-password',
+        change,
+        login,
+        isOngoing,
+        habit: user,
+        alsoExcusedBy: 'login-after-failures',
+      },
+      lowered: isOngoing ? [] : ['over', !isLoss && 'few'],
+    };
+  });
+}
+
+function sprays(
+  all: readonly Series[],
+  told: Set<Series>,
+  context: AuditContext,
+): readonly Refusals[] {
+  const { sprayNames, sprayPause, occasionPause } = context.thresholds;
+  if (context.rule('password-spray') === undefined) return [];
+  // A client that is refused all day must not join mistakes that are hours apart.
+  const spans = all
+    .filter((one) => typeof context.subjectOf(one.user) === 'string' || !endsInLogin(one, context))
+    .map((one) => ({
+      one,
+      time: one.time,
+      last: runsOf(one.rows, sprayPause, occasionPause)[0]?.at(-1)?.time,
+    }))
+    .sort(byTime);
+  return runsOf(spans, sprayPause).flatMap((run): Refusals | [] => {
+    const series = run.map(({ one }) => one);
+    const measured = new Set(series.map(({ user }) => user)).size;
+    if (measured < sprayNames) return [];
+    return {
+      ...failingOf(claim(series, told), sprayNames),
+      ...{ rule: 'password-spray', habit: '', isOngoing: series.some((one) => one.isOngoing) },
+      measure: { unit: 'users', measured, limit: sprayNames },
+    };
+  });
+}
+
+function endsInLogin({ nextLogin, last }: Series, { thresholds }: AuditContext): boolean {
+  return (nextLogin?.time ?? Infinity) - last <= thresholds.occasionPause;
+}
+
+function guesses(series: Series, told: Set<Series>, context: AuditContext): readonly Refusals[] {
+  const { refusalsBeforeLogin: least, refusalsWithoutLogin } = context.thresholds;
+  const { rows, isOngoing, user, time } = series;
+  if (rows.length < Math.min(least, refusalsWithoutLogin)) return [];
+  const isSprayed = told.has(series);
+  const latest = changeBefore(user, time, context);
+  const isUnused =
+    latest && (context.history.logins.get(user)?.loginAfter(latest.time)?.time ?? Infinity) > time;
+  const change = isUnused === true ? latest : undefined;
+  const found: Refusals[] = [];
+  const { login, refusals = [] } = loginAfter(series, context) ?? {};
+  if (login !== undefined && context.rule('login-after-failures') !== undefined) {
+    found.push({
+      ...failingOf(refusals, least),
+      ...{
+        rule: 'login-after-failures',
+        rows: [login],
+        evidence: refusals,
+        began: startOf(refusals),
+        login,
+        change,
+        habit: user,
+      },
+      wasReset: (changeBefore(user, login.time, context)?.time ?? -Infinity) > time,
+      // People mistype, so each further refusal raises the level.
+      lowered: [refusals.length === least && 'few', refusals.length === least + 1 && 'several'],
+    });
+    if (refusals.length > least) told.add(series);
+  }
+  if (!isSprayed && !endsInLogin(series, context) && rows.length >= refusalsWithoutLogin) {
+    const failing = failingOf(claim([series], told), refusalsWithoutLogin);
+    found.push({
+      ...failing,
+      rule: 'refused-logins',
+      deed: `refusals ${user}`,
+      change,
+      isOngoing,
+      habit: user,
+      alsoExcusedBy: 'login-after-failures',
+    });
+  }
+  return found;
+}
+
+/** The login that ends a series, or else the one within it that follows the most refusals in a row. */
+function loginAfter(
+  series: Series,
+  context: AuditContext,
+): { readonly login: LoginRow; readonly refusals: readonly Refusal[] } | undefined {
+  const { rows, nextLogin, user } = series;
+  const least = context.thresholds.refusalsBeforeLogin;
+  if (rows.length < least) return undefined;
+  if (nextLogin !== undefined && endsInLogin(series, context))
+    return { login: nextLogin, refusals: rows };
+  const logins = context.history.logins.get(user);
+  const runs = groupedBy(rows, ({ time }) => logins?.loginAfter(time)?.time);
+  runs.delete(nextLogin?.time);
+  const [refusals = []] = [...runs.values()].sort((one, other) => other.length - one.length);
+  const login = logins?.loginAfter(startOf(refusals));
+  return login !== undefined && refusals.length >= least ? { login, refusals } : undefined;
+}
+
+/** A few guesses every few hours, at one name or at many, stay below the limit of any one series. */
+export const slowRefusals: Detector<Facts<Refusal>> = {
+  rules: ['password-spray', 'refused-logins'],
+  needs: ['whole log'],
+  *find(context) {
+    const {
+      sprayNames,
+      spreeOccasions,
+      spreeWindow: window,
+      spreeFactor: factor,
+    } = context.thresholds;
+    const { untold } = yield* context.shared(causesOf);
+    const surges = function* (
+      times: readonly number[],
+      values: Int32Array | undefined,
+      least: number,
+    ) {
+      const all = yield* surgesOf(
+        Float64Array.from(times),
+        values,
+        { window, least, factor },
+        context,
+      );
+      return all.filter(
+        ({ laterDays, from }) => laterDays === 0 || !context.isEarly(times[from] ?? 0),
+      );
+    };
+    const told = new Set<Series>();
+    if (context.rule('password-spray') !== undefined) {
+      const failed = untold
+        .flatMap((own, user) =>
+          own.flatMap((one) => (endsInLogin(one, context) ? [] : { one, user, time: one.time })),
+        )
+        .sort(byTime);
+      for (const { from, to, size, peak, limit } of yield* surges(
+        timesOf(failed),
+        Int32Array.from(failed, ({ user }) => user),
+        sprayNames,
+      )) {
+        const rows = claim(
+          failed.slice(from, to).map(({ one }) => one),
+          told,
+        );
+        const measure = { unit: 'users', measured: size, usual: peak, limit } as const;
+        yield { rule: 'password-spray', question: 'more', rows, measure, lowered: ['several'] };
+      }
+    }
+    for (const own of untold) {
+      const all = own.flatMap((one) => (told.has(one) ? [] : one.rows));
+      for (const { from, to, size, peak, limit } of yield* surges(
+        timesOf(all),
+        undefined,
+        spreeOccasions,
+      )) {
+        const rows = all.slice(from, to);
+        const measure = { unit: 'logins', measured: size, usual: peak, limit } as const;
+        const hasSucceeded =
+          context.history.logins.get(rows[0]?.user ?? '')?.loginAfter(startOf(rows)) !== undefined;
+        const isOngoing = !hasSucceeded && isStillGoing(rows, false, context);
+        yield {
+          rule: 'refused-logins',
+          question: 'more',
+          rows,
+          measure,
+          isOngoing,
+          alsoExcusedBy: 'login-after-failures',
+        };
+      }
+    }
+  },
+  tell: ({ rule }, rows, { facts }) =>
+    rule === 'password-spray' ? tellSpray(rows, facts) : tellRefusals(rows, facts),
+  why({ rule, rows, measure: { measured = 0, usual = 0 } = {} }, { facts, thresholds }) {
+    const length = formatLength(thresholds.spreeWindow);
+    const amount =
+      rule === 'password-spray'
+        ? l10n.t('That is {0} names within {1}. The usual peak is {2}.', measured, length, usual)
+        : l10n.t(
+            'That is {0} refusals within {1}. Its usual peak is {2}.',
+            measured,
+            length,
+            usual,
+          );
+    return distinct([formatAbsence(rows, facts), amount]).join(' ');
+  },
+  guidance: ({ rows }, { facts }) => refusalGuidance(rows, facts),
+};

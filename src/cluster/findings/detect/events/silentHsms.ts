@@ -1,0 +1,164 @@
+import * as l10n from '@vscode/l10n';
+import { firstAtLeast } from '../../../../log/ordering/binarySearch';
+import type { TablePiece } from '../../../../log/scan/tablePiece';
+import type { Steps } from '../../../../log/slices';
+import { formatInteger } from '../../../../log/text/quantities';
+import { placeOf, type Place, type RecordLog, type TimedEvent } from '../../../record/recordLog';
+import { hsmOf } from '../../../record/replay/startEvents';
+import type { AuditContext } from '../../activity/auditContext';
+import { settled, type RecordFacts } from '../../activity/recordFacts';
+import type { FactRow } from '../../activity/tables/factTable';
+import { formatLength, formatName } from '../../phrases';
+import { addTo, byTime, lengthOf } from '../../series';
+import type { Detector, Facts } from '../detector';
+import { absence } from './missing';
+
+/** A stretch of an HSM's log without a long pause. */
+interface Spell {
+  first: TimedEvent;
+  readonly last: { time: number; place: Place };
+}
+
+function* spellsOf(
+  { record, to }: RecordFacts,
+  pause: number,
+): Steps<ReadonlyMap<string, Spell[]>> {
+  const spells = new Map<string, Spell[]>();
+  for (const [number, log] of record.logs.entries()) {
+    let first = 0;
+    for (const { piece, rows } of log.table.parts()) {
+      addSpells(spells, { log, number, piece, first, rows }, pause, to);
+      first += rows;
+      yield;
+    }
+  }
+  return spells;
+}
+
+interface LogPiece {
+  readonly log: RecordLog;
+  readonly number: number;
+  readonly piece: TablePiece;
+  /** Its first row in the log, and how many it has. */
+  readonly first: number;
+  readonly rows: number;
+}
+
+function addSpells(
+  spells: Map<string, Spell[]>,
+  { log, number, piece, first, rows }: LogPiece,
+  pause: number,
+  to: number,
+): void {
+  let hsm: string | undefined;
+  let spell: Spell | undefined;
+  let start: number | undefined;
+  for (let at = 0; at < rows; at++) {
+    const time = piece.times[at] ?? NaN;
+    if (!(time < to)) continue;
+    if (hsm === undefined || log.streamOf !== undefined || piece.reboots[at] !== start) {
+      const own = hsmOf(log, first + at);
+      if (own !== hsm) spell = spells.get(own)?.at(-1);
+      hsm = own;
+      start = piece.reboots[at];
+    }
+    const place = placeOf(number, first + at);
+    if (spell === undefined || time > spell.last.time + pause || time < spell.first.time - pause)
+      addTo(spells, hsm, (spell = { first: { time, place }, last: { time, place } }));
+    else if (time >= spell.last.time) {
+      spell.last.time = time;
+      spell.last.place = place;
+    } else if (time < spell.first.time) spell.first = { time, place };
+  }
+}
+
+type SilenceRow = FactRow & { readonly logins: number; readonly isOpen: boolean };
+
+interface Silence extends Facts<SilenceRow> {
+  readonly hsm: string;
+}
+
+const words: Pick<Detector<Silence>, 'tell' | 'why'> = {
+  tell({ hsm, isOngoing }, rows) {
+    const [name, length] = [formatName(hsm), formatLength(lengthOf(rows))];
+    const headline =
+      isOngoing === true
+        ? l10n.t('{0} has been silent for {1}', name, length)
+        : l10n.t('{0} was silent for {1}', name, length);
+    return { headline, sentence: l10n.t('{0}, while the other HSMs kept logging.', headline) };
+  },
+  why: ({ measure }) =>
+    l10n.t(
+      'The other HSMs logged {0} logins in that time, and no end marker says that this one was deleted.',
+      formatInteger(measure?.measured ?? 0),
+    ),
+};
+
+/** Clients log in to every HSM, so the logins on the others show what a silent one has missed. */
+export const silentHsms: Detector<Silence> = {
+  rules: ['hsm-silent'],
+  needs: ['named HSMs', 'two HSMs'],
+  *find(context) {
+    for (const one of yield* context.shared(silencesOf)) if (one.isOngoing !== true) yield one;
+  },
+  ...words,
+};
+
+/** An HSM that is still silent cannot be told from a log that is not loaded. */
+export const stillSilentHsms: Detector<Silence> = {
+  ...silentHsms,
+  needs: ['named HSMs', 'two HSMs', 'whole log'],
+  *find(context) {
+    for (const one of yield* context.shared(silencesOf)) if (one.isOngoing === true) yield one;
+  },
+};
+
+export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
+  const { facts, thresholds } = context;
+  const { loginTimes } = context.history;
+  const { record, end, isPart } = facts;
+  const found: Silence[] = [];
+  const spells = yield* spellsOf(facts, thresholds.silenceLength);
+  for (const member of record.hsms) {
+    const { name: hsm, ended, restarts } = member;
+    const rows: SilenceRow[] = [];
+    const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
+      const [time, last] = [before.time, after?.time ?? end];
+      const from = firstAtLeast(loginTimes, time + settled);
+      const to = after === undefined ? loginTimes.length : firstAtLeast(loginTimes, last - settled);
+      const length = (loginTimes[to - 1] ?? 0) - (loginTimes[from] ?? 0);
+      if (to - from < thresholds.silenceLogins || length <= thresholds.silenceLength) return;
+      if (facts.gapsBetween(time + 1, last - 1, hsm).length > 0) return;
+      // Only unbroken sequence numbers prove that nothing was left unloaded.
+      if (isPart && (after === undefined || restarts.some((at) => at > time && at <= last))) return;
+      rows.push({
+        ...absence({ time, last, hsm }, [before.place, after?.place]),
+        logins: to - from,
+        isOpen: after === undefined,
+      });
+    };
+    let latest: TimedEvent | undefined;
+    for (const { first, last } of (spells.get(hsm) ?? []).sort((one, other) =>
+      byTime(one.first, other.first),
+    )) {
+      if (latest !== undefined) test(latest, first);
+      if (latest === undefined || last.time > latest.time) latest = last;
+    }
+    const gone = facts.endOf(member);
+    if (latest !== undefined && gone >= facts.to) test(latest, undefined);
+    // CloudTrail explains its silence only from the deletion on.
+    else if (latest !== undefined && ended === undefined && !isPart)
+      test(latest, { ...latest, time: Math.min(gone, end) });
+    for (const own of context.occasionsOf(rows)) {
+      const measured = own.reduce((sum, row) => sum + row.logins, 0);
+      found.push({
+        ...{ rule: 'hsm-silent', question: 'stopped', hsm, rows: own, joins: 'hsm', habit: hsm },
+        measure: { unit: 'logins', measured, limit: thresholds.silenceLogins },
+        size: lengthOf(own),
+        isOngoing: own.at(-1)?.isOpen,
+      });
+    }
+    yield;
+  }
+  return found;
+}

@@ -1,0 +1,120 @@
+/** Finds commands that no other rule can judge. They need no past to be a finding. */
+import * as l10n from '@vscode/l10n';
+import { commandOf } from '../../../record/commands';
+import type { Hsm } from '../../../record/tables/hsms';
+import { formatSenders } from '../../activity/actionWords';
+import type { Activity } from '../../activity/activity';
+import { tellActs, tellClause } from '../../activity/activityWords';
+import type { AuditContext } from '../../activity/auditContext';
+import { settled } from '../../activity/recordFacts';
+import type { ActionRow } from '../../activity/tables/actionTable';
+import { formatKeys } from '../../keyWords';
+import type { RuleId } from '../../rules/rule';
+import { day, daysOf } from '../../series';
+import { extractionTimes, isNear, isUnknownOpcode } from '../assumptions/measures';
+import type { Detector, Facts, Search } from '../detector';
+
+interface Strange extends Facts<ActionRow> {
+  readonly activity: Activity;
+}
+
+/** Whether one of the detectors here tells of an activity. */
+export function isStrange({ verb, detail = '' }: Activity): boolean {
+  return verb === 'run' && (isUnknownOpcode(detail) || isInsertion(detail));
+}
+
+function isInsertion(opcode: string | undefined): boolean {
+  return commandOf({ opcode }) === 'insert-key';
+}
+
+/** The replay pairs only commands that it knows. Another HSM records the same within a second. */
+export function withoutCopies(activity: Activity): Activity {
+  let first = { time: -Infinity, hsms: new Set<string>() };
+  return activity.filtered((at) => {
+    const { time, hsm } = activity.rowAt(at);
+    if (time - first.time <= 1e6 && first.hsms.size < first.hsms.add(hsm).size) return false;
+    first = { time, hsms: new Set([hsm]) };
+    return true;
+  });
+}
+
+/** Medium when it is new for its sender, and low as a routine. */
+function* occasionsOf(rule: RuleId, activity: Activity, context: AuditContext): Search<Strange> {
+  const isRoutine = context.isHabit(activity);
+  const [first, ...later] = activity.runs(context.thresholds.occasionPause, undefined, day);
+  if (first === undefined) return;
+  const found = { rule, activity, question: 'new', alsoExcusedBy: 'unusual-command' } as const;
+  const isOld = isRoutine && context.isEarly(activity.tally.first);
+  const rest = (): readonly ActionRow[] =>
+    activity.rows({ from: first.to, to: activity.tally.count });
+  yield {
+    ...found,
+    rows: activity.rows(first),
+    ...(isRoutine && { occasions: () => later.length + 1, repeats: rest }),
+    lowered: [isOld && 'from-the-start'],
+  };
+  // A further key from elsewhere is as much news as the first.
+  if (!isRoutine)
+    for (const range of later)
+      yield {
+        ...found,
+        rows: activity.rows(range),
+        lowered: [rule === 'unknown-command' && 'repeat'],
+      };
+}
+
+/** AWS publishes no opcode for changes to mTLS or MFA, for example. */
+export const unknownCommands: Detector<Strange> = {
+  rules: ['unknown-command'],
+  needs: [],
+  *find(context) {
+    for (const activity of context.activities)
+      if (isStrange(activity) && !isInsertion(activity.detail))
+        yield* occasionsOf('unknown-command', withoutCopies(activity), context);
+  },
+  tell: ({ activity }, rows) => tellActs(activity, rows),
+};
+
+/** Insertions are acts of their own only if they are no copy of an extraction. */
+export const insertedKeys: Detector<Strange> = {
+  rules: ['key-inserted'],
+  needs: ['whole log', 'named HSMs'],
+  *find(context) {
+    const { facts } = context;
+    const unseen = facts.unseenCopies;
+    const extractions = yield* context.shared(extractionTimes);
+    // Such copies on one day may be one incident.
+    const explained = new Set(daysOf(unseen, 2) > 1 ? unseen : []);
+    for (const activity of context.activities.filter(({ detail }) => isInsertion(detail))) {
+      const foreign = activity.filtered((at) => {
+        const { time, key, hsm: own } = activity.rowAt(at);
+        // An HSM's first copy of a key that another HSM made is not from outside, whatever the clocks say.
+        const received = key?.made && key.marks.find(({ hsm }) => hsm.name === own)?.time;
+        const isKnown =
+          key === undefined ? isNear(extractions, time) : time - (received ?? -Infinity) < settled;
+        // An HSM that has fallen silent may have made the key.
+        const isHeard = (hsm: Hsm): boolean =>
+          facts.wroteAfter(hsm, time) || facts.end - hsm.last < context.thresholds.silenceLength;
+        return (
+          !isKnown &&
+          facts.gapsBetween(time - settled, time).length === 0 &&
+          facts.membersAt(time).every(isHeard)
+        );
+      });
+      for (const found of occasionsOf('key-inserted', foreign, context)) {
+        const isCopy = found?.rows.every(({ time }) => explained.has(time)) === true;
+        yield found && { ...found, lowered: [...(found.lowered ?? []), isCopy && 'unseen-hsm'] };
+      }
+    }
+  },
+  tell(_, rows) {
+    const keys = rows.flatMap(({ labelledKeys }) => labelledKeys);
+    const clause = (isShort: boolean): string =>
+      l10n.t(
+        '{0} inserted {1} from outside these HSMs',
+        formatSenders(rows),
+        formatKeys(keys, isShort),
+      );
+    return { ...tellClause(clause(false)), headline: clause(true) };
+  },
+};

@@ -1,0 +1,213 @@
+/** Where lists of keys and the log disagree. Session keys never count. */
+import * as l10n from '@vscode/l10n';
+import { isSameUser } from '../../../../log/event/who';
+import type { ListedKey } from '../../../../log/listings/listing';
+import type { ExactNumber } from '../../../../log/text/exactNumber';
+import { formatUtc } from '../../../../log/time/moments';
+import type { ComparedListing, KeyList } from '../../../names/comparedListings';
+import {
+  compareKey,
+  creatorOf,
+  endsEarly,
+  firstSeen,
+  type ComparedKey,
+} from '../../../names/listedLives';
+import { documentedName } from '../../../record/commands';
+import { rowOf } from '../../../record/recordLog';
+import type { KeyLife } from '../../../record/tables/keys';
+import { initialisation } from '../../activity/auditContext';
+import type { RecordFacts } from '../../activity/recordFacts';
+import { addTo, day, dayOf } from '../../series';
+import { mixedReason, oneHsmReason, partReason } from '../notTested';
+import { mayBeFiltered } from './filteredLists';
+
+/** A cluster is busy if keys were created on this many of the log's last seven days. */
+const busyDays = 4;
+
+export interface Difference {
+  readonly handle: ExactNumber;
+  readonly life: KeyLife | undefined;
+  readonly listing: ComparedListing;
+  /** What is likely to explain it, if anything is. */
+  readonly doubt: string | undefined;
+}
+
+/** A difference, or why the listing or one of its keys could not be compared. */
+export type Compared = Difference | string;
+
+/** The listed keys that the log never created. */
+export function notLogged(facts: RecordFacts, listing: ComparedListing): readonly Compared[] {
+  const { record } = facts;
+  const isWhole = record.isFromStart && initialisation(facts) > -Infinity;
+  const reason = isWhole
+    ? (blindSpot(facts, -Infinity, listing) ?? earlyEnd(facts, listing))
+    : l10n.t('It needs the complete log from the cluster’s first day.');
+  if (reason !== undefined) return [reason];
+  // A handle that the log gives out later may mean that the listing is newer than its date.
+  const isUncreated = ({ life, to }: ComparedKey): boolean =>
+    life === undefined ? to === Infinity : life.made === undefined && !wasCopiedIn(facts, life);
+  const doubt = laterWork(facts, listing);
+  return persistent(listing)
+    .filter(isUncreated)
+    .map(({ handle, life }) => ({ handle, life, listing, doubt }));
+}
+
+/** The listed keys that the log had deleted. */
+export function undeleted(facts: RecordFacts, listing: ComparedListing): readonly Compared[] {
+  if (listing.time.source === 'assumed')
+    return [l10n.t('It needs the time of the list: a date in the file name, or --listed-at.')];
+  const doubt = endsEarly(facts.record, listing.time)
+    ? l10n.t('The log ends before the list, and a new key may have been given the handle since.')
+    : laterWork(facts, listing);
+  return persistent(listing).flatMap(({ handle, life, inLog }) => {
+    if (inLog !== 'deleted' || life?.ended === undefined || life.kind === 'session') return [];
+    // A new key may have been given the handle.
+    return blindSpot(facts, life.ended.time, listing) ?? { handle, life, listing, doubt };
+  });
+}
+
+/**
+ * The log's living keys that their owner's list lacks.
+ * @param all the listings that may have those keys instead
+ */
+export function gone(
+  facts: RecordFacts,
+  listing: ComparedListing,
+  all: readonly ComparedListing[],
+): readonly Compared[] {
+  const { record } = facts;
+  const { from, at } = listing.time;
+  const later = all.filter(({ time }) => time.at >= from).flatMap(({ lists }) => lists);
+  const whole = all
+    .filter(({ time }) => time.at === at)
+    .flatMap(({ lists }) => lists.filter(({ isWhole }) => isWhole));
+  const tooEarly = earlyEnd(facts, listing);
+  const reasons = new Set<string>();
+  const missing = new Map<KeyList, KeyLife[]>();
+  for (const life of listing.unlisted) {
+    const { handle, marks, ended } = life;
+    const seen = marks.at(-1)?.time ?? -Infinity;
+    // It may be newer than the listing, or it was still there afterwards.
+    if (ended !== undefined || (life.made?.time ?? -Infinity) >= from || seen > at) continue;
+    const kind = record.names.kindOf(life);
+    if (kind === 'session' || later.some(({ keys }) => keys.has(handle))) continue;
+    const owner = creatorOf(record, life) ?? record.names.keyOf(life)?.owner;
+    const list = whole.find(({ owners }) => owners.some((name) => isSameUser(name, owner)));
+    const reason =
+      kind === undefined ? unknownKindReason() : (tooEarly ?? blindSpot(facts, seen, listing));
+    if (list === undefined) reasons.add(noOwnersListReason());
+    else if (reason !== undefined) reasons.add(reason);
+    else addTo(missing, list, life);
+  }
+  const differences = [...missing].flatMap(([list, lives]): readonly Compared[] => {
+    const lifeOf = (key: ListedKey) => compareKey(record, key, listing.time).life;
+    if (mayBeFiltered(record, list, lives, lifeOf)) return [filterReason()];
+    const { size } = list.keys;
+    const doubtOn = doubtOnMissing(facts, listing, size === 1 || lives.length > size);
+    return lives.map((life) => ({ handle: life.handle, life, listing, doubt: doubtOn(life) }));
+  });
+  return [...reasons, ...differences];
+}
+
+/** The keys on which the HSMs disagree, unless a later list or a deletion has settled that. */
+export function inconsistent(
+  listing: ComparedListing,
+  all: readonly ComparedListing[],
+): readonly Compared[] {
+  const later = all.filter(({ time }) => time.at > listing.time.at).flatMap(({ lists }) => lists);
+  return persistent(listing).flatMap(({ handle, life, facts }) => {
+    if (facts.inconsistent === undefined) return l10n.t('It needs a list made with --verbose.');
+    const isSettled =
+      (life?.ended?.time ?? -Infinity) > listing.time.from ||
+      later.some(({ keys }) => keys.get(handle)?.facts.inconsistent !== undefined);
+    return isSettled || facts.inconsistent.length === 0
+      ? []
+      : { handle, life, listing, doubt: undefined };
+  });
+}
+
+function noOwnersListReason(): string {
+  return l10n.t(
+    'Some current keys are not listed. It needs the complete, unfiltered list of their owner.',
+  );
+}
+
+function filterReason(): string {
+  return l10n.t(
+    'Some current keys are not listed, but the listed keys have one class, type or label, as after --filter. It needs an unfiltered list.',
+  );
+}
+
+/** A session key ends without an event. */
+function unknownKindReason(): string {
+  return l10n.t('Some keys of unknown kind are not listed. They may have been session keys.');
+}
+
+function doubtOnMissing(
+  facts: RecordFacts,
+  listing: ComparedListing,
+  areFewListed: boolean,
+): (life: KeyLife) => string | undefined {
+  const newest = listing.keys.reduce(
+    (most, { life }) => Math.max(most, life ? firstSeen(life) : most),
+    -Infinity,
+  );
+  const doubt = areFewListed
+    ? l10n.t('The list has so few of the keys that it may have been made with --filter.')
+    : laterWork(facts, listing);
+  return (life) =>
+    listing.time.source === 'assumed' && firstSeen(life) > newest
+      ? l10n.t(
+          'The list has no date, and may be older than the key. Put its date in the file name, or use --listed-at.',
+        )
+      : doubt;
+}
+
+/** Where persistent keys come and go every day, some do so between the end of the log and a listing. */
+function laterWork({ record }: RecordFacts, { time }: ComparedListing): string | undefined {
+  if (time.source !== 'assumed' && record.last >= time.at) return undefined;
+  const days = new Set<number>();
+  for (let at = record.keys.length - 1; at >= 0 && days.size < busyDays; at--) {
+    const life = record.keys.at(at);
+    if (firstSeen(life) < record.last - 7 * day) break;
+    if (life.made !== undefined && life.kind !== 'session') days.add(dayOf(life.made.time));
+  }
+  return days.size < busyDays
+    ? undefined
+    : l10n.t(
+        'Keys are created on most days, and the list may be newer than the log. Read a later log, or give the exact time with --listed-at.',
+      );
+}
+
+function persistent({ keys }: ComparedListing): readonly ComparedKey[] {
+  return keys.filter(({ source, facts }) => source === 'list' && facts.isToken !== false);
+}
+
+/** The log shows how such a key arrived, as from a cloned cluster. */
+function wasCopiedIn({ record }: RecordFacts, { appeared }: KeyLife): boolean {
+  const opcode = appeared && record.tableOf(appeared.event).opcode(rowOf(appeared.event));
+  return documentedName(opcode ?? '') === 'CN_INSERT_MASKED_OBJECT_USER';
+}
+
+/** Why an event between a time and the listing may be missing from the logs. */
+function blindSpot(
+  facts: RecordFacts,
+  from: number,
+  { time }: ComparedListing,
+): string | undefined {
+  if (facts.isPart) return partReason();
+  if (facts.record.isMixed) return mixedReason();
+  if (facts.lacksOtherHsms(time.at)) return oneHsmReason();
+  return facts.gapsBetween(from, time.at).length > 0
+    ? l10n.t('Events are missing from the log, and could explain a difference from the list.')
+    : undefined;
+}
+
+export function earlyEnd({ record }: RecordFacts, { time }: ComparedListing): string | undefined {
+  if (!endsEarly(record, time)) return undefined;
+  return l10n.t(
+    'It needs the log up to the list of {0}, and the log ends on {1}.',
+    formatUtc(time.at).slice(0, 10),
+    formatUtc(record.last).slice(0, 10),
+  );
+}

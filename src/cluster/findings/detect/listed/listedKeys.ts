@@ -1,0 +1,129 @@
+import * as l10n from '@vscode/l10n';
+import type { ComparedListing } from '../../../names/comparedListings';
+import type { RecordFacts } from '../../activity/recordFacts';
+import { formatKeys, type MentionedKey } from '../../keyWords';
+import { formatNames } from '../../phrases';
+import { distinct, groupedBy } from '../../series';
+import type { Telling } from '../match';
+import type { Member, ObservationGroup, Observed } from '../observations';
+import {
+  gone,
+  inconsistent,
+  notLogged,
+  undeleted,
+  type Compared,
+  type Difference,
+} from './keyComparison';
+import { cutReasons, formatListings, unmatchedReason } from './listingWords';
+
+const rules = ['key-not-logged', 'deleted-key-listed', 'key-gone', 'key-inconsistent'];
+
+interface KeyMember extends Member, Difference {
+  readonly named: MentionedKey;
+}
+
+/** One finding for each way in which the lists of keys differ from the log. What is in doubt is low. */
+export function observedKeys(facts: RecordFacts, listings: readonly ComparedListing[]): Observed {
+  const given = listings.filter(({ lists }) => lists.length > 0);
+  const usable = given
+    .filter(({ isApplied }) => isApplied)
+    .sort((one, other) => one.time.at - other.time.at);
+  const unusable = [
+    ...(given.length === 0 ? [l10n.t('It needs the output of “key list”.')] : []),
+    ...(given.length > usable.length ? [unmatchedReason()] : []),
+    ...cutReasons(listings.filter(({ lists, users }) => lists.length > 0 || users.length === 0)),
+  ];
+  const notTested: { rule: string; reason: string }[] = [];
+  const compare = (
+    rule: string,
+    find: (listing: ComparedListing) => readonly Compared[],
+    tell: (members: readonly KeyMember[]) => Telling,
+  ): readonly ObservationGroup<KeyMember>[] => {
+    const all = usable.flatMap(find);
+    const reasons = distinct([...unusable, ...all.filter((one) => typeof one === 'string')]);
+    if (reasons.length > 0) notTested.push({ rule, reason: reasons.slice(0, 3).join(' ') });
+    const differences = all.filter((one) => typeof one !== 'string');
+    const byDoubt = groupedBy(membersOf(facts, differences), ({ doubt }) => doubt);
+    return Array.from(byDoubt, ([why, members]) => {
+      const level = why === undefined ? undefined : 'low';
+      return { rule, members, sure: 'inferred', level, why, tell };
+    });
+  };
+  const groups = [
+    ...compare('key-not-logged', (listing) => notLogged(facts, listing), tellNotLogged),
+    ...compare('deleted-key-listed', (listing) => undeleted(facts, listing), tellUndeleted),
+    ...compare('key-gone', (listing) => gone(facts, listing, usable), tellGone),
+    ...compare('key-inconsistent', (listing) => inconsistent(listing, usable), tellInconsistent),
+  ];
+  return { rules, observations: [], groups: () => groups, notTested };
+}
+
+/** Each handle once, by the first listing that shows the difference, and beyond doubt if any does. */
+function membersOf(facts: RecordFacts, differences: readonly Difference[]): readonly KeyMember[] {
+  const members = new Map<string, KeyMember>();
+  for (const { handle, life, listing, doubt } of differences) {
+    const named = facts.labelled(handle, listing.time.at);
+    const { event } = life?.ended ?? life?.made ?? life?.appeared ?? {};
+    const [key, events] = [named.handle, event === undefined ? [] : [event]];
+    const known = members.get(key);
+    if (known === undefined || (known.doubt !== undefined && doubt === undefined))
+      members.set(key, { handle, life, listing, doubt, named, subject: key, key, events });
+  }
+  return [...members.values()];
+}
+
+function keysOf(members: readonly KeyMember[], isShort = false): string {
+  return formatKeys(
+    members.map(({ named }) => named),
+    isShort,
+  );
+}
+
+function tellNotLogged(members: readonly KeyMember[]): Telling {
+  return {
+    headline: l10n.t('The cluster has {0}, which the log never created', keysOf(members, true)),
+    sentence: l10n.t(
+      'The log never created {0}, found in {1}.',
+      keysOf(members),
+      formatListings(members),
+    ),
+  };
+}
+
+function tellUndeleted(members: readonly KeyMember[]): Telling {
+  return {
+    headline: l10n.t('The cluster still has {0}, which the log deleted', keysOf(members, true)),
+    sentence: l10n.t(
+      'The log deleted {0}, found later in {1}.',
+      keysOf(members),
+      formatListings(members),
+    ),
+  };
+}
+
+function tellGone(members: readonly KeyMember[]): Telling {
+  return {
+    headline: l10n.t('The cluster lacks {0}, which the log never deleted', keysOf(members, true)),
+    sentence: l10n.t(
+      'The log never deleted {0}, missing from {1}.',
+      keysOf(members),
+      formatListings(members),
+    ),
+  };
+}
+
+function tellInconsistent(members: readonly KeyMember[]): Telling {
+  const own = new Set(members.map(({ handle }) => handle));
+  const what = distinct(members.map(({ listing }) => listing))
+    .flatMap(({ keys }) => keys)
+    .flatMap(({ handle, facts }) => (own.has(handle) ? (facts.inconsistent ?? []) : []));
+  return {
+    headline: l10n.t('The HSMs disagree on {0}', keysOf(members, true)),
+    sentence: l10n.t(
+      'The HSMs disagree on {0} for {1}, according to {2}.',
+      formatNames(distinct(what)),
+      keysOf(members),
+      formatListings(members),
+    ),
+  };
+}

@@ -1,0 +1,209 @@
+import * as l10n from '@vscode/l10n';
+import { userKey } from '../../../../log/event/who';
+import type { ListedUser } from '../../../../log/listings/listing';
+import type { ComparedListing } from '../../../names/comparedListings';
+import { formatUsers } from '../../activity/actionWords';
+import type { RecordFacts } from '../../activity/recordFacts';
+import { formatNames } from '../../phrases';
+import { distinct } from '../../series';
+import { isSerious, type Finding } from '../finding';
+import { mixedReason, partReason } from '../notTested';
+import type { Member, ObservationGroup, Observed } from '../observations';
+import { earlyEnd } from './keyComparison';
+import { cutReasons, formatListings, unmatchedReason } from './listingWords';
+
+const rules = ['admin-without-mfa', 'user-locked', 'user-inconsistent', 'user-not-logged'];
+const refusalRules = new Set(['old-password', 'refused-logins', 'password-spray']);
+
+interface UserMember extends Member, ListedUser {
+  readonly listing: ComparedListing;
+  readonly user: string;
+}
+
+/** What the newest list of users shows. */
+export function observedUsers(facts: RecordFacts, listings: readonly ComparedListing[]): Observed {
+  const given = listings.filter(({ users }) => users.length > 0);
+  const usable = given.filter(({ keys, isApplied }) => isApplied || keys.length === 0);
+  if (usable.length === 0) {
+    const reason = listings.some(
+      (one) => one.hasForeignUsers === true || one.otherCluster !== undefined,
+    )
+      ? l10n.t('A list seems to be of another cluster, so it is not used.')
+      : given.length > 0
+        ? unmatchedReason()
+        : l10n.t('It needs the output of “user list”.');
+    return { rules, observations: [], notTested: rules.map((rule) => ({ rule, reason })) };
+  }
+  const users = newestUsers(facts, usable);
+  const comparable = usable.filter((listing) => blindSpot(facts, listing) === undefined);
+  const groups = (found: readonly Finding[]): readonly ObservationGroup<UserMember>[] => [
+    {
+      rule: 'admin-without-mfa',
+      members: users.filter(({ role, hasMfa }) => role === 'admin' && hasMfa === false),
+      sure: 'recorded',
+      tell: (own) =>
+        telling(own, (who) =>
+          own.length === 1
+            ? l10n.t('{0} is an admin without MFA', who)
+            : l10n.t('{0} are admins without MFA', who),
+        ),
+    },
+    ...locks(facts, users, found),
+    {
+      rule: 'user-inconsistent',
+      members: users.filter(({ inconsistent }) => inconsistent.length > 0),
+      sure: 'recorded',
+      tell(own) {
+        const what = formatNames(distinct(own.flatMap(({ inconsistent }) => inconsistent)));
+        return telling(own, (who) => l10n.t('The HSMs disagree on {0} for {1}', what, who));
+      },
+    },
+    ...notLogged(facts, comparable),
+  ];
+  // The pages that a list of keys lacks hold no users.
+  const cut = cutReasons(
+    listings.flatMap((one) =>
+      one.users.length > 0 || one.lists.length === 0 ? { ...one, lists: [] } : [],
+    ),
+  );
+  const notTested = rules.flatMap((rule) => {
+    const blind = rule === 'user-not-logged' ? usable.map((one) => blindSpot(facts, one)) : [];
+    const reasons = distinct([...cut, ...blind]);
+    return reasons.length === 0 ? [] : { rule, reason: reasons.join(' ') };
+  });
+  return { rules, observations: [], groups, notTested };
+}
+
+/** Why the log may lack the creation of a listed user. Every HSM records those. */
+function blindSpot(facts: RecordFacts, listing: ComparedListing): string | undefined {
+  if (facts.isPart) return partReason();
+  if (facts.record.isMixed) return mixedReason();
+  return facts.isWhole
+    ? earlyEnd(facts, listing)
+    : l10n.t('It needs the complete log from the cluster’s first day.');
+}
+
+/** The listed users whom the log never created, and those whom it had deleted. */
+function notLogged(
+  facts: RecordFacts,
+  listings: readonly ComparedListing[],
+): readonly ObservationGroup<UserMember>[] {
+  const [uncreated, deleted] = [new Map<string, UserMember>(), new Map<string, UserMember>()];
+  for (const listing of listings) {
+    // AWS's own user comes with the HSM.
+    for (const listed of listing.users.filter(({ name }) => userKey(name) !== 'app_user')) {
+      const [subject, user] = [userKey(listed.name), facts.record.userName(listed.name)];
+      const lives = facts
+        .usersNamed(user)
+        .filter(({ made, isFirst }) => made !== undefined || isFirst);
+      const { ended } = lives.at(-1) ?? {};
+      const member = { ...listed, listing, subject, user, events: ended ? [ended.event] : [] };
+      if (lives.length === 0) uncreated.set(subject, member);
+      else if (
+        listing.time.source !== 'assumed' &&
+        ended !== undefined &&
+        ended.time < listing.time.from
+      )
+        deleted.set(subject, member);
+    }
+  }
+  const group = { rule: 'user-not-logged', sure: 'inferred' } as const;
+  return [
+    {
+      ...group,
+      members: [...uncreated.values()],
+      tell: (own) =>
+        telling(own, (who) => l10n.t('The cluster has {0}, whom the log never created', who)),
+    },
+    {
+      ...group,
+      members: [...deleted.values()],
+      tell: (own) =>
+        telling(own, (who) => l10n.t('The cluster still has {0}, whom the log deleted', who)),
+    },
+  ];
+}
+
+/** A lock is only a change if an incident already tells of the refused logins that led to it. */
+function locks(
+  facts: RecordFacts,
+  users: readonly UserMember[],
+  found: readonly Finding[],
+): readonly ObservationGroup<UserMember>[] {
+  const refusals = found.filter(
+    ({ rule, level, exception, last }) =>
+      refusalRules.has(rule.id) &&
+      isSerious(level) &&
+      exception === undefined &&
+      last >= facts.from,
+  );
+  const isExplained = ({ user, listing }: UserMember): boolean => {
+    const { event } = facts.lastLoginOf(user) ?? {};
+    const login = event === undefined ? -Infinity : facts.timeOf(event);
+    return refusals.some(
+      (one) => one.users.includes(user) && one.last > login && one.time <= listing.time.at,
+    );
+  };
+  const locked = users
+    .filter((one) => one.isLocked === true && !hasLoggedInSince(facts, one))
+    .map((one) => ({ ...one, since: lastUnlocked(facts, one) }));
+  const tell = (own: readonly UserMember[]) =>
+    telling(own, (who) =>
+      own.length === 1 ? l10n.t('{0} is locked', who) : l10n.t('{0} are locked', who),
+    );
+  const group = { rule: 'user-locked', sure: 'recorded', tell } as const;
+  return [
+    { ...group, members: locked.filter((one) => !isExplained(one)) },
+    {
+      ...group,
+      members: locked.filter(isExplained),
+      level: 'low',
+      why: l10n.t('The refused logins that led to this are an incident of their own.'),
+    },
+  ];
+}
+
+/** When a user last logged in, or was given a new password, which ends a lockout. Unix µs. */
+function lastUnlocked(facts: RecordFacts, { user, listing, events = [] }: UserMember): number {
+  const { passwords = [] } = facts.userAt(user, listing.time.at) ?? {};
+  const reset = passwords.findLast(({ time }) => time < listing.time.from)?.time ?? -Infinity;
+  return Math.max(reset, ...events.map((event) => facts.timeOf(event)));
+}
+
+function telling(members: readonly UserMember[], clause: (who: string) => string) {
+  const names = members.map(({ user }) => user);
+  return {
+    headline: clause(formatUsers(names, true)),
+    sentence: l10n.t(
+      '{0}, according to {1}.',
+      clause(formatUsers(names, false)),
+      formatListings(members),
+    ),
+  };
+}
+
+/** Leaves out those whom the log has deleted since. */
+function newestUsers(
+  facts: RecordFacts,
+  listings: readonly ComparedListing[],
+): readonly UserMember[] {
+  const newest = listings.reduce((most, { time }) => Math.max(most, time.at), -Infinity);
+  const members = new Map<string, UserMember>();
+  for (const listing of listings.filter(({ time }) => time.at === newest)) {
+    for (const listed of listing.users) {
+      const [subject, user] = [userKey(listed.name), facts.record.userName(listed.name)];
+      const { made, ended } = facts.userAt(user, newest) ?? {};
+      if (ended !== undefined && ended.time > listing.time.from) continue;
+      // What led to a lockout follows the last login.
+      const event = facts.lastLoginOf(user)?.event ?? made?.event;
+      const events = event === undefined ? [] : [event];
+      members.set(subject, { ...listed, listing, subject, user, events });
+    }
+  }
+  return [...members.values()];
+}
+
+function hasLoggedInSince(facts: RecordFacts, { user, listing }: UserMember): boolean {
+  const { event } = facts.lastLoginOf(user) ?? {};
+  return event !== undefined && facts.timeOf(event) > listing.time.at;
+}

@@ -1,0 +1,25 @@
+import * as l10n from '@vscode/l10n';
+import { formatUtc } from '../../../../log/time/moments';
+import type { ComparedListing } from '../../../names/comparedListings';
+
+/** `the listing of 2026-04-17`, for inside a sentence. */
+export function formatListings(members: readonly { readonly listing: ComparedListing }[]): string {
+  const times = [...new Set(members.map(({ listing }) => listing.time))];
+  if (times.some(({ source }) => source === 'assumed')) return l10n.t('the list');
+  const days = [...new Set(times.map(({ at }) => formatUtc(at).slice(0, 10)))].sort();
+  return days.length === 1
+    ? l10n.t('the list of {0}', days[0] ?? '')
+    : l10n.t('the lists of {0} to {1}', days[0] ?? '', days.at(-1) ?? '');
+}
+
+export function unmatchedReason(): string {
+  return l10n.t('A list does not match the current keys in the log, so it is not used.');
+}
+
+/** What was read of such a list still makes findings. */
+export function cutReasons(listings: readonly ComparedListing[]): readonly string[] {
+  const isCut = listings.some(
+    ({ isCut, lists }) => isCut === true || lists.some(({ keys, total = 0 }) => keys.size < total),
+  );
+  return isCut ? [l10n.t('A list is incomplete, or was not read whole.')] : [];
+}

@@ -1,0 +1,65 @@
+import * as l10n from '@vscode/l10n';
+import { shownLabel } from '../../../../log/listings/keyLabel';
+import { formatInteger } from '../../../../log/text/quantities';
+import type { KeyStore } from '../../../names/keyStore';
+import type { RecordFacts } from '../../activity/recordFacts';
+import { formatSome } from '../../phrases';
+import { dayOf, groupedBy } from '../../series';
+import type { Telling } from '../match';
+import type { Member, ObservationGroup, Observed } from '../observations';
+
+const rule = 'kms-material-left';
+
+/** The KMS keys that were deleted without their material: one finding for each day. */
+export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeyStore): Observed {
+  const { calls, keys, isAmbiguous, listing } = keyStore;
+  const failures = calls.filter(({ isMaterialLeft }) => isMaterialLeft);
+  const listed = new Map(
+    record.names.listings.flatMap((one) =>
+      failures.length > 0 && one.isApplied
+        ? one.keys.map((key) => [key.facts.label, key] as const)
+        : [],
+    ),
+  );
+  const members = failures.map(({ arn, time, handle }) => {
+    const { made, handle: paired } = keys.get(arn) ?? {};
+    const key = (listed.get(arn)?.handle ?? paired ?? handle)?.toString();
+    return { subject: arn, time, key, events: made && [made.event] };
+  });
+  const groups = Array.from(
+    groupedBy(members, ({ time }) => dayOf(time)).values(),
+    (own): ObservationGroup => ({ rule, members: own, sure: 'recorded', tell }),
+  );
+  const reasons = [
+    isAmbiguous
+      ? l10n.t('The CloudTrail events are of several clusters, and the logs do not name theirs.')
+      : [],
+    listing.lookUp?.unread ?? [],
+    listing.lookUp !== undefined && Math.max(from, record.first) < listing.lookUp.from
+      ? l10n.t(
+          'CloudTrail’s event history has only the last 90 days. For older events, add the files of a trail.',
+        )
+      : [],
+  ].flat();
+  const notTested = reasons.length === 0 ? [] : [{ rule, reason: reasons.join(' ') }];
+  // A file has its note among those on the input.
+  const notes =
+    listing.lookUp === undefined || calls.length === 0
+      ? []
+      : [`CloudTrail: ${keyStore.note.sentence}`];
+  return { rules: [rule], observations: [], groups: () => groups, notTested, notes };
+}
+
+function tell(members: readonly Member[]): Telling {
+  const keys = formatSome(members, ({ subject, key }) =>
+    key === undefined
+      ? shownLabel(subject)
+      : l10n.t('{0} (inferred to be key {1})', shownLabel(subject), key),
+  );
+  const count = l10n.t('{0} KMS keys', formatInteger(members.length));
+  const clause = (what: string): string =>
+    l10n.t('AWS KMS could not delete the material of {0}', what);
+  return members.length === 1
+    ? { headline: clause(keys), sentence: `${clause(keys)}.` }
+    : { headline: clause(count), sentence: `${clause(count)}: ${keys}.` };
+}

@@ -1,0 +1,169 @@
+/** Findings that come from outside the events, such as a checkpoint or a log group's settings. */
+import type { Place } from '../../record/recordLog';
+import type { AuditContext } from '../activity/auditContext';
+import type { Routine } from '../activity/routine';
+import type { FactRow, FactTable } from '../activity/tables/factTable';
+import type { Level, Rule } from '../rules/rule';
+import { hashOf } from '../series';
+import type { NotTested } from '../verdict';
+import type { Finding } from './finding';
+import type { Match, Telling } from './match';
+
+/** Something that a rule of the method `observation` reports. Its sentences must be printable. */
+export interface Observation {
+  /** The id of the rule. */
+  readonly rule: string;
+  /**
+   * What it is about, in the same words on every run. Observations with the same rule and subject
+   * are one incident, whose id follows from the two. An exception can name it as `subject`.
+   */
+  readonly subject: string;
+  /** Without a full stop. */
+  readonly headline: string;
+  readonly sentence: string;
+  /** By default the rule's description. */
+  readonly why?: string | undefined;
+  /** By default the rule's level. A level in the rules file outranks both. */
+  readonly level?: Level | undefined;
+  /**
+   * When it happened, Unix µs; it is left out of an audit of another period. Without a time it is
+   * about how things stand, and belongs to every period.
+   */
+  readonly time?: number | undefined;
+  readonly user?: string | undefined;
+  /** A key handle in decimal. */
+  readonly key?: string | undefined;
+  readonly hsm?: string | undefined;
+  /** Events that bear on it, in time order. */
+  readonly events?: readonly Place[] | undefined;
+  /** For how things stand: a time before which they did not, Unix µs. An older review has not seen it. */
+  readonly since?: number | undefined;
+  readonly amounts?: FactRow['amounts'];
+}
+
+/** One of the keys or users that a group is about. */
+export interface Member extends Pick<
+  Observation,
+  'time' | 'user' | 'key' | 'events' | 'since' | 'amounts'
+> {
+  /** Tells it from the others, in the same words on every run. */
+  readonly subject: string;
+}
+
+/**
+ * Many alike observations as one finding. An exception covers them one by one. The incident stays
+ * the same while the members do.
+ */
+export interface ObservationGroup<Item extends Member = Member> extends Pick<
+  Observation,
+  'rule' | 'why' | 'level'
+> {
+  /** In time order, if they have times. Without members there is no finding. */
+  readonly members: readonly Item[];
+  readonly sure: FactRow['sure'];
+  tell(members: readonly Item[]): Telling;
+}
+
+/** What one look outside the events has shown. */
+export interface Observed {
+  /** The ids of the rules that it is for. A rule that no look names is not part of the verdict. */
+  readonly rules: readonly string[];
+  readonly observations: readonly Observation[];
+  /** @param found the findings in the events, which may explain what was observed */
+  groups?(found: readonly Finding[], context: AuditContext): readonly ObservationGroup[];
+  /** Regular work that it has shown, which is no finding. */
+  routine?(context: AuditContext): readonly Routine[];
+  /** The cause is `log` by default, which does not fail a gate. */
+  readonly notTested?: readonly {
+    readonly rule: string;
+    readonly reason: string;
+    readonly cause?: NotTested['cause'];
+  }[];
+  /** Sentences for the verdict as a whole. */
+  readonly notes?: readonly string[];
+}
+
+const columns = {
+  subject: ['text', 'What the finding is about.'],
+  user: ['user', 'The user that it concerns.'],
+  key: ['key', 'The key that it concerns.'],
+  hsm: ['hsm', 'The HSM that it concerns.'],
+} as const;
+type Column = keyof typeof columns;
+
+/** Gives exceptions their columns. The record has no such rows, so no rule can query it. */
+export const observationTable: FactTable<Column> = {
+  row: 'something that was seen outside the events. Only exceptions can use these columns',
+  columns,
+  subject: ['subject', 'user', 'key'],
+  rows: () => [],
+};
+
+/** @param rules the active rules; what a disabled rule observed is dropped */
+export function observedMatches(
+  observed: readonly Observed[],
+  rules: readonly Rule[],
+  context: AuditContext,
+  to: number,
+  found: readonly Finding[],
+): readonly Match[] {
+  const rowOf = (
+    one: Member & Pick<Observation, 'hsm'>,
+    sure: FactRow['sure'],
+  ): FactRow<Column> => ({
+    time: one.time ?? context.facts.end,
+    since: one.since,
+    amounts: one.amounts,
+    involved: { users: [one.user], keys: [one.key], hsms: one.hsm === undefined ? [] : [one.hsm] },
+    value: (column) => one[column],
+    events: one.events ?? [],
+    sure,
+    gaps: [],
+    sentence: '',
+  });
+  const all = observed.flatMap((one) => [
+    ...one.observations.map(groupOfOne),
+    ...(one.groups?.(found, context) ?? []),
+  ]);
+  return all.flatMap((group): Match | [] => {
+    const rule = observingRule(rules, group.rule);
+    const members = group.members.filter(({ time = -Infinity }) => time < to);
+    const [first] = members;
+    if (rule === undefined || first === undefined) return [];
+    const byRow = new Map<FactRow, Member>(members.map((one) => [rowOf(one, group.sure), one]));
+    const subjects = members.map(({ subject }) => subject).sort();
+    const subject = members.length === 1 ? first.subject : hashOf(subjects.join('\n'));
+    return {
+      rule,
+      level: group.level ?? rule.level,
+      rows: [...byRow.keys()],
+      tell: (rows) => group.tell(rows.flatMap((row) => byRow.get(row) ?? [])),
+      lowered: [],
+      why: () => group.why,
+      joins: 'none',
+      identity: { subject, isDated: first.time !== undefined },
+    };
+  });
+}
+
+function groupOfOne(observation: Observation): ObservationGroup {
+  const { rule, why, level, headline, sentence } = observation;
+  const tell = () => ({ headline, sentence });
+  return { rule, why, level, members: [observation], sure: 'recorded', tell };
+}
+
+export function observedNotTested(
+  observed: readonly Observed[],
+  rules: readonly Rule[],
+): readonly NotTested[] {
+  return observed
+    .flatMap(({ notTested = [] }) => notTested)
+    .flatMap(({ rule: id, reason, cause = 'log' }) => {
+      const rule = observingRule(rules, id);
+      return rule === undefined ? [] : { rule, cause, reason };
+    });
+}
+
+function observingRule(rules: readonly Rule[], id: string): Rule | undefined {
+  return rules.find((rule) => rule.id === id && rule.method === 'observation');
+}

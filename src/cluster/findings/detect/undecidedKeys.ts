@@ -1,0 +1,97 @@
+/** Says for which keys a rule on `currentKeys` can be neither met nor ruled out. */
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../log/slices';
+import type { ComparedListing } from '../../names/comparedListings';
+import type { Inventory } from '../../names/inventory';
+import { listCommand } from '../../names/listingNotes';
+import type { RecordFacts } from '../activity/recordFacts';
+import { currentKeys, type CurrentKeyRow } from '../activity/tables/currentKeyTable';
+import { formatKeys } from '../keyWords';
+import type { Rule, Where } from '../rules/rule';
+import { mayTest, rowTest, testOf, type Value } from '../rules/values';
+import { visitInSteps } from '../series';
+import type { NotTested } from '../verdict';
+
+export function* undecidedKeys(
+  { where, raise }: Rule,
+  facts: RecordFacts,
+): Steps<Pick<NotTested, 'cause' | 'reason'> | undefined> {
+  const [openIn, openInRaise] = [openColumns(where), openColumns(raise?.where ?? {})];
+  const isMet = rowTest(where);
+  const keys: CurrentKeyRow[] = [];
+  const open = new Set<string>();
+  yield* visitInSteps(
+    yield* currentKeys(facts),
+    (key) => {
+      const own = isMet(key) ? openInRaise(key) : openIn(key);
+      if (own.length > 0) keys.push(key);
+      for (const column of own) open.add(column);
+    },
+    256,
+  );
+  const { listings } = facts.record.names;
+  const lists = listings.filter((one) => one.isApplied && one.keys.length > 0);
+  const unseen = { least: 0, most: oldestUnseen(facts) };
+  const mayLackKeys =
+    unseen.most >= 0 &&
+    (where.age === undefined || mayTest(where.age)(unseen)) &&
+    !hasAllLists(lists, yield* facts.inventory(), where, facts);
+  const lacksList = [...open].some(isListed);
+  const sentences = [
+    keys.length > 0 &&
+      l10n.t('It cannot be decided for {0}.', formatKeys(keys.map(({ mention }) => mention))),
+    open.has('age') &&
+      l10n.t('Without its creation in the log, only the least age of a key is known.'),
+    open.has('lastExport') && l10n.t('Events that are not in the log may include an export.'),
+    mayLackKeys && l10n.t('The cluster may have keys that no event in the log names.'),
+    (lacksList || mayLackKeys) &&
+      l10n.t('It needs the output of “{0}” from each crypto user.', listCommand()),
+  ].filter((sentence) => sentence !== false);
+  if (sentences.length === 0) return undefined;
+  const needsList = lacksList || (mayLackKeys && Object.keys(where).some(isListed));
+  return { cause: needsList && lists.length === 0 ? 'input' : 'log', reason: sentences.join(' ') };
+}
+
+/** Whether a column needs a key list, at least for a key whose creation is not in the log. */
+function isListed(column: string): boolean {
+  return !['key', 'age', 'lastExport'].includes(column);
+}
+
+/** Whether each crypto user that a rule is about has a whole list that is not older than the log. */
+function hasAllLists(
+  listings: readonly ComparedListing[],
+  { users }: Inventory,
+  { owner = '*' }: Where,
+  { first }: RecordFacts,
+): boolean {
+  const lists = listings.flatMap(({ time, lists: own }) => (time.at >= first ? own : []));
+  const listed = new Set(lists.flatMap(({ isWhole, owners }) => (isWhole ? owners : [])));
+  const isWanted = testOf(owner);
+  return (
+    listed.size > 0 &&
+    users.every(({ name, role }) => role !== 'crypto user' || listed.has(name) || !isWanted(name))
+  );
+}
+
+/** How old a key can be that no event names, in µs; negative if there can be none. */
+function oldestUnseen(facts: RecordFacts): number {
+  const { record, end } = facts;
+  if (!record.isFromStart || facts.isPart || record.isMixed || facts.lacksOtherHsms(end))
+    return Infinity;
+  return facts
+    .gapsBetween(-Infinity, end)
+    .reduce((most, gap) => Math.max(most, end - gap.from), -1);
+}
+
+/** Returns a function that gives the conditions that a row leaves open, unless it fails another. */
+function openColumns(where: Where): (row: { value(column: string): Value }) => readonly string[] {
+  const tests = Object.entries(where).map(([column, condition]) => ({
+    column,
+    isMet: rowTest({ [column]: condition }),
+    mayBeMet: mayTest(condition),
+  }));
+  return (row) =>
+    tests.every(({ column, mayBeMet }) => mayBeMet(row.value(column)))
+      ? tests.filter(({ isMet }) => !isMet(row)).map(({ column }) => column)
+      : [];
+}

@@ -1,0 +1,246 @@
+/** What a review or a baseline has seen of some findings, and what has come since. */
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../log/text/quantities';
+import { formatUsers, verbOf } from '../activity/actionWords';
+import type { AuditContext } from '../activity/auditContext';
+import { isOnOwnNewKeys } from '../activity/stakes';
+import { ActionRow } from '../activity/tables/actionTable';
+import type { FactRow } from '../activity/tables/factTable';
+import type { Finding } from '../detect/finding';
+import { formatKeys } from '../keyWords';
+import { formatNames } from '../phrases';
+import { isRule, type Covers } from '../rules/rule';
+import { byTime, distinct, endOf, timesOf } from '../series';
+
+export interface Seen {
+  /** The end of the time that was seen, Unix µs, exclusive. */
+  readonly through: number;
+  /** How much there was. It shows what has arrived late, or has no time. */
+  readonly covers?: Covers | undefined;
+  /** Whether `through` is only the start of the last occasion, as version 0.1.0 wrote it. */
+  readonly isStart?: boolean | undefined;
+}
+
+/** Something that a row touches. A further one is news. */
+type Kind = 'keys' | 'wrappingKeys' | 'users' | 'hsms' | 'roles' | 'quorum';
+type Marks = Record<Kind, Set<string>>;
+
+function noMarks(): Marks {
+  const none = (): Set<string> => new Set();
+  return {
+    keys: none(),
+    wrappingKeys: none(),
+    users: none(),
+    hsms: none(),
+    roles: none(),
+    quorum: none(),
+  };
+}
+
+/** Stands for any key that its user has just made. */
+const ownKey = 'own';
+
+/** @param isHabit whether the row repeats a habit, in which one new key is like another */
+function mark(
+  marks: Marks,
+  { rule, isCircumstantial, acts, isAboutHsm }: Finding,
+  row: FactRow,
+  isHabit: boolean,
+  context: AuditContext,
+): void {
+  const { facts, thresholds } = context;
+  const add = (kind: Kind, values: readonly (string | undefined)[] = []): void => {
+    for (const value of distinct(values)) marks[kind].add(value);
+  };
+  const subjectOf = (name: string | undefined): string | undefined => {
+    const subject = context.subjectOf(name);
+    return typeof subject === 'object' ? subject.label : subject;
+  };
+  if (isAboutHsm) {
+    const hsm = row.value('hsm');
+    if (typeof hsm === 'string') marks.hsms.add(hsm);
+    return;
+  }
+  if (!(row instanceof ActionRow && acts.length > 0)) {
+    const { users = [], keys, hsms } = row.involved;
+    if (!isCircumstantial) add('users', users.map(subjectOf));
+    if (row.event !== undefined) return;
+    add('keys', keys);
+    add('hsms', hsms);
+    return;
+  }
+  const verb = isRule(rule, 'masked-copy-out') ? 'export' : verbOf(row.opcode);
+  // New keys are harmless, unless the rules file asks for each.
+  if (verb === undefined || (verb === 'create' && rule.isLevelSet !== true)) return;
+  add('users', [subjectOf(row.by), subjectOf(row.user)]);
+  if (row.opcode === 'CN_CREATE_CO') add('roles', ['admin']);
+  const { wrappingKey, time, user } = row;
+  // The log does not show the new value, so no change is like another.
+  if (verb === 'changeQuorum') add('quorum', [String(time)]);
+  if (wrappingKey !== undefined) {
+    const { origin, made } = facts.record.keys.withHandleAt(wrappingKey, time) ?? {};
+    const isOwn = origin === 'generated' && time - (made?.time ?? 0) < thresholds.newKeyAge;
+    const isFamily = typeof context.subjectOf(row.by) === 'object';
+    add('wrappingKeys', [isFamily && isOwn ? ownKey : String(wrappingKey)]);
+  }
+  if (user !== undefined || verb === 'changeQuorum' || row.keyKind === 'session') return;
+  // The event of a share may name no key.
+  const [key = isHabit ? ownKey : `at ${time}`] = row.handles;
+  add('keys', [isHabit && isOnOwnNewKeys([row], context) ? ownKey : key]);
+}
+
+/** What a row adds to the sums. A command that failed counts as a refusal. */
+function amountsOf({ basis }: Finding, row: FactRow): NonNullable<FactRow['amounts']> {
+  return (
+    row.amounts ?? (basis.question === 'failing' && row instanceof ActionRow ? { refusals: 1 } : {})
+  );
+}
+
+/** Whether a finding consists of refusals, which are news by their number and not by their occasions. */
+export function isOfRefusals(finding: Finding): boolean {
+  const [first] = finding.allRows;
+  return first !== undefined && amountsOf(finding, first).refusals !== undefined;
+}
+
+/** How much there is of some findings, with the repeats of their habits. */
+export function coversOf(findings: readonly Finding[], context: AuditContext): Covers {
+  const marks = noMarks();
+  const covers = { refusals: 0, missing: 0, retentionDays: 0 };
+  for (const finding of findings) {
+    for (const row of finding.allRows) mark(marks, finding, row, false, context);
+    for (const row of [...finding.allRows, ...finding.laterRows]) {
+      const { refusals = 0, missing = 0, retentionDays } = amountsOf(finding, row);
+      covers.refusals += refusals;
+      covers.missing += missing;
+      covers.retentionDays = retentionDays ?? covers.retentionDays;
+    }
+  }
+  const { keys, users, hsms } = marks;
+  const all = { keys: keys.size, users: users.size, hsms: hsms.size, ...covers };
+  return Object.fromEntries(Object.entries(all).filter(([, count]) => count > 0));
+}
+
+/** The time of the last event of some findings, with the repeats of their habits. Unix µs. */
+export function lastOf(findings: readonly Finding[]): number {
+  return findings.reduce(
+    (most, { isState, last, laterRows }) =>
+      Math.max(most, isState ? -Infinity : last, endOf(laterRows) || -Infinity),
+    -Infinity,
+  );
+}
+
+/** What some findings have that was not seen, in phrases such as `keys 7 and 8`. */
+export function newsSince(
+  seen: Seen,
+  findings: readonly Finding[],
+  context: AuditContext,
+): readonly string[] {
+  const [before, after] = [noMarks(), noMarks()];
+  const sums = { refusals: 0, missing: 0 };
+  const seenSums = { ...sums };
+  const lockouts: (string | undefined)[] = [];
+  for (const finding of findings) {
+    const through =
+      seen.isStart === true ? endOfOneGo(finding, seen.through, context) : seen.through;
+    const isSeen = ({ event, since = -Infinity, time }: FactRow): boolean =>
+      (event === undefined ? since : time) < through;
+    const { allRows, laterRows, rule } = finding;
+    const count = (row: FactRow, name: keyof typeof sums, isKnown: boolean): void => {
+      const amount = amountsOf(finding, row)[name] ?? 0;
+      sums[name] += amount;
+      if (isKnown) seenSums[name] += amount;
+    };
+    for (const row of allRows) {
+      const isKnown = isSeen(row) && !isWiderGap(row, seen, context);
+      mark(isKnown ? before : after, finding, row, false, context);
+      if (isKnown && laterRows.length > 0) mark(before, finding, row, true, context);
+      if (!isKnown && isRule(rule, 'user-locked')) lockouts.push(row.involved.users?.[0]);
+      count(row, 'refusals', isKnown);
+      count(row, 'missing', isKnown);
+    }
+    if (laterRows.length === 0) continue;
+    // In a routine that was seen, or may have been, one HSM is like another. So is a key that stays in.
+    const wasRoutine =
+      seen.isStart === true ||
+      context.isRoutine(timesOf([...allRows, ...laterRows].filter(isSeen).sort(byTime)));
+    const isExport = finding.acts[0]?.opcode === 'CN_WRAP_KEY' || isRule(rule, 'masked-copy-out');
+    const spare = noMarks();
+    const ignored = wasRoutine && { hsms: spare.hsms, ...(!isExport && { keys: spare.keys }) };
+    for (const row of laterRows) {
+      mark(isSeen(row) ? before : { ...after, ...ignored }, finding, row, true, context);
+      count(row, 'missing', isSeen(row));
+      if (seen.isStart !== true) count(row, 'refusals', isSeen(row));
+    }
+  }
+  const { covers } = seen;
+  const now = covers && coversOf(findings, context);
+  const further = (kind: Kind): readonly string[] =>
+    [...after[kind]].filter((value) => !before[kind].has(value));
+  /** Names what came later, or else counts what arrived late. */
+  const phrase = (
+    kind: 'keys' | 'users' | 'hsms',
+    name: (values: readonly string[]) => string,
+    count: (more: string) => string,
+  ): string | false => {
+    const [values, more] = [further(kind), (now?.[kind] ?? 0) - (covers?.[kind] ?? 0)];
+    return values.length > 0 ? name(values) : more > 0 && count(formatInteger(more));
+  };
+  const nameKeys = (values: readonly string[]): string => {
+    const handles = values.filter((value) => /^\d+$/.test(value));
+    return handles.length === 0
+      ? l10n.t('further keys')
+      : formatKeys(handles.map((handle) => ({ handle, label: undefined })));
+  };
+  const [refusals, missing] = [
+    covers?.refusals ?? seenSums.refusals,
+    sums.missing - (covers === undefined ? seenSums.missing : (covers.missing ?? 0)),
+  ];
+  const [days = Infinity, daysBefore = 0] = [now?.retentionDays, covers?.retentionDays];
+  return [
+    phrase('keys', nameKeys, (more) => l10n.t('further keys ({0})', more)),
+    further('wrappingKeys').length > 0 &&
+      l10n.t('wrapping with {0}', nameKeys(further('wrappingKeys'))),
+    lockouts.length > 0
+      ? l10n.t('another lockout of {0}', formatUsers(distinct(lockouts), false))
+      : phrase(
+          'users',
+          (names) =>
+            names.length === 1 ? l10n.t('user {0}', formatNames(names)) : formatUsers(names, false),
+          (more) => l10n.t('further users ({0})', more),
+        ),
+    further('roles').length > 0 && l10n.t('the admin role'),
+    further('quorum').length > 0 && l10n.t('another change of the quorum'),
+    missing === 1 && l10n.t('1 more missing event'),
+    missing > 1 && l10n.t('{0} more missing events', formatInteger(missing)),
+    missing <= 0 && phrase('hsms', formatNames, (more) => l10n.t('further HSMs ({0})', more)),
+    refusals > 0 &&
+      sums.refusals >= context.thresholds.reopenFactor * refusals &&
+      l10n.t('{0} more refusals', formatInteger(sums.refusals - refusals)),
+    days < daysBefore && l10n.t('a retention of {0} days instead of {1}', days, daysBefore),
+  ].filter((one) => one !== false);
+}
+
+/**
+ * A review of version 0.1.0 gives only the start of its last occasion. It has seen what followed in
+ * one go: without a pause that is long in itself, and far longer than those before it.
+ */
+function endOfOneGo({ allRows }: Finding, through: number, { thresholds }: AuditContext): number {
+  let [end, longest] = [-Infinity, 0];
+  for (const { time } of allRows) {
+    const limit = Math.max(thresholds.oneGoPause, thresholds.pauseFactor * longest);
+    if (time >= through && time - Math.max(end, through - 1e6) > limit) break;
+    const pause = time - end;
+    [end, longest] = [time, pause > thresholds.occasionPause ? 0 : Math.max(longest, pause)];
+  }
+  return Math.max(through, end + 1);
+}
+
+/** Whether a gap has grown past what was seen. Without a count, only a long one can tell. */
+function isWiderGap(
+  { amounts, last = -Infinity }: FactRow,
+  { through, covers, isStart }: Seen,
+  { thresholds }: AuditContext,
+): boolean {
+  if (covers !== undefined || (amounts?.missing ?? 0) <= 1) return false;
+  return last >= through + (isStart === true ? thresholds.reviewedGap : 0);
+}

@@ -1,0 +1,324 @@
+import * as l10n from '@vscode/l10n';
+import { applyEdits, findNodeAtLocation, modify, parseTree, type Node } from 'jsonc-parser';
+import { quoted } from '../../../log/text/printable';
+import { formatUtc } from '../../../log/time/moments';
+import { factTables } from '../activity/tables/factTables';
+import { writtenReview, type Incident } from '../words/incident';
+import {
+  bundledRules,
+  bundledThresholds,
+  coverNames,
+  levels,
+  type Condition,
+  type Exception,
+  type Review,
+  type Rule,
+  type RuleSet,
+  type Thresholds,
+} from './rule';
+import { RuleReader } from './ruleReader';
+import { amount, type ColumnKind } from './values';
+
+const ruleMembers = [
+  'id',
+  'level',
+  'title',
+  'description',
+  'falsepositives',
+  'advice',
+  'references',
+  'table',
+  'where',
+  'raise',
+] as const;
+
+/** The level that disables a rule. */
+const off = 'off';
+
+/**
+ * Parses a rules file. Its rules are added to the bundled ones, replacing any with the same id.
+ * @throws RulesError if the file is invalid
+ */
+export function readRules(text: string): RuleSet {
+  const reader = new RuleReader(text);
+  const root = reader.members(reader.root(), [
+    '$schema',
+    'rules',
+    'levels',
+    'thresholds',
+    'exceptions',
+    'reviews',
+  ]);
+  const rules = new Map(bundledRules.map((rule) => [rule.id, rule]));
+  const own = new Set<string>();
+  for (const node of reader.items(root.get('rules'))) {
+    const rule = ruleOf(reader, node);
+    if (own.has(rule.id)) reader.fail(node, l10n.t('two rules have the id {0}', quoted(rule.id)));
+    own.add(rule.id);
+    rules.set(rule.id, rule);
+  }
+  const ids = [...rules.keys()];
+  // Parsed before the levels, so that exceptions to a disabled rule stay valid.
+  const exceptions = reader
+    .items(root.get('exceptions'))
+    .map((node) => exceptionOf(reader, node, ids, rules));
+  const given = root.get('levels');
+  for (const [id, node] of given === undefined ? [] : reader.members(given, ids)) {
+    const rule = rules.get(id);
+    const level = reader.word(node, [...levels, off]);
+    if (level === off || rule === undefined) rules.delete(id);
+    else rules.set(id, { ...rule, level, raise: undefined, isLevelSet: true });
+  }
+  const reviews = reader.items(root.get('reviews')).map((node) => reviewOf(reader, node));
+  const thresholds = thresholdsOf(reader, root.get('thresholds'));
+  return { rules: [...rules.values()], exceptions, reviews, thresholds };
+}
+
+function thresholdsOf(reader: RuleReader, node: Node | undefined): Partial<Thresholds> {
+  const thresholds: Partial<Record<keyof Thresholds, number>> = {};
+  const members = node === undefined ? [] : reader.members(node, Object.keys(bundledThresholds));
+  for (const [key, value] of members) {
+    const name = key as keyof Thresholds;
+    const kind = typeof bundledThresholds[name].default === 'string' ? 'length' : 'number';
+    const number = amount(valueOf(reader, value, kind) as string | number);
+    if (kind === 'number' && number < 1) reader.fail(value, l10n.t('expected 1 or more'));
+    if (kind === 'number' && !name.endsWith('Factor')) reader.count(value);
+    thresholds[name] = number;
+  }
+  return thresholds;
+}
+
+function reviewOf(reader: RuleReader, node: Node): Review {
+  const members = reader.members(
+    node,
+    ['incident', 'findings', 'through', 'covers', 'reason', 'by', 'date'],
+    ['incident', 'reason'],
+  );
+  const [findings, through, by, date] = ['findings', 'through', 'by', 'date'].map((name) =>
+    members.get(name),
+  );
+  const reasonNode = members.get('reason') ?? node;
+  const reason = reader.string(reasonNode);
+  if (reason.trim() === '') reader.fail(reasonNode, l10n.t('a review needs a reason'));
+  if (findings === undefined && through === undefined) {
+    const sentence = l10n.t(
+      'a review needs "findings", the number of findings that the incident has, so that a new one reopens it',
+    );
+    reader.fail(node, sentence);
+  }
+  const time = through && dayOf(reader, through);
+  const covers = members.get('covers');
+  const counts = covers && [...reader.members(covers, coverNames)];
+  return {
+    incident: reader.string(members.get('incident')),
+    reason,
+    by: by && reader.string(by),
+    ...(date && { date: formatUtc(dayOf(reader, date).from).slice(0, 10) }),
+    findings: findings && reader.count(findings),
+    // A time includes its whole second, because that is how times are printed.
+    through: time && Math.max(time.to, time.from + 1e6),
+    ...(counts && {
+      covers: Object.fromEntries(counts.map(([name, count]) => [name, reader.count(count)])),
+    }),
+  };
+}
+
+function ruleOf(reader: RuleReader, node: Node): Rule {
+  const members = reader.members(node, ruleMembers, ['id', 'level', 'title', 'table', 'where']);
+  const member = (name: (typeof ruleMembers)[number]): Node => members.get(name) ?? node;
+  const id = reader.string(member('id'));
+  if (!/^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(id)) {
+    const sentence = l10n.t(
+      'an id must use lowercase letters, digits and single hyphens, as in own-rule',
+    );
+    reader.fail(member('id'), sentence);
+  }
+  const tables = Object.keys(factTables).filter((name) => name !== 'observations');
+  const table = reader.word(member('table'), tables);
+  const raise = members.get('raise');
+  const raised = raise && reader.members(raise, ['level', 'where'], ['level', 'where']);
+  return {
+    id,
+    level: reader.word(member('level'), levels),
+    title: reader.string(member('title')),
+    description: reader.string(members.get('description')),
+    falsepositives: reader.strings(members.get('falsepositives')),
+    ...(members.has('advice') && { advice: reader.string(members.get('advice')) }),
+    references: reader.strings(members.get('references')),
+    table,
+    where: whereOf(reader, member('where'), table),
+    ...(raised && {
+      raise: {
+        level: reader.word(raised.get('level') ?? node, levels),
+        where: whereOf(reader, raised.get('where') ?? node, table),
+      },
+    }),
+  };
+}
+
+function exceptionOf(
+  reader: RuleReader,
+  node: Node,
+  ids: readonly string[],
+  rules: ReadonlyMap<string, Rule>,
+): Exception {
+  const members = reader.members(
+    node,
+    ['rule', 'where', 'reason', 'since', 'until'],
+    ['rule', 'reason', 'until'],
+  );
+  const rule = reader.word(members.get('rule') ?? node, ids);
+  const reasonNode = members.get('reason') ?? node;
+  const reason = reader.string(reasonNode);
+  if (reason.trim() === '') reader.fail(reasonNode, l10n.t('an exception needs a reason'));
+  const where = members.get('where');
+  const since = members.get('since');
+  return {
+    rule,
+    where: where === undefined ? {} : whereOf(reader, where, rules.get(rule)?.table ?? 'actions'),
+    reason,
+    until: dayOf(reader, members.get('until') ?? node).to,
+    ...(since !== undefined && { since: dayOf(reader, since).from }),
+  };
+}
+
+const day = /^\d{4}-\d\d-\d\d$/;
+const moment = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
+
+/** Parses a UTC date, or a time with its zone, to a range in Unix µs. A date spans the whole day. */
+function dayOf(reader: RuleReader, node: Node): { readonly from: number; readonly to: number } {
+  const text = reader.string(node);
+  const from =
+    day.test(text) || moment.test(text) ? Date.parse(text.replace(' ', 'T')) * 1000 : NaN;
+  const date = text.slice(0, 10);
+  // `Date` takes 30 February for a day in March.
+  if (Number.isNaN(from) || !formatUtc(Date.parse(date) * 1000).startsWith(date)) {
+    const sentence = l10n.t(
+      '{0} is not a valid time: use 2026-12-31 or 2026-12-31T18:00Z',
+      quoted(text),
+    );
+    reader.fail(node, sentence);
+  }
+  return { from, to: day.test(text) ? from + 86_400e6 : from };
+}
+
+function whereOf(reader: RuleReader, node: Node, table: string): Rule['where'] {
+  const columns = factTables[table]?.columns ?? {};
+  const where: Record<string, Condition> = {};
+  for (const [name, value] of reader.members(node, Object.keys(columns))) {
+    where[name] = conditionOf(reader, value, columns[name]?.[0] ?? 'user');
+  }
+  return where;
+}
+
+const comparisons: Partial<Record<ColumnKind, readonly string[]>> = {
+  number: ['not', 'atLeast', 'lessThan'],
+  length: ['atLeast', 'lessThan'],
+  age: ['atLeast', 'lessThan'],
+  times: ['atLeast', 'lessThan', 'within'],
+};
+
+function conditionOf(reader: RuleReader, node: Node, kind: ColumnKind): Condition {
+  // No key is ever exactly so old, so the rule would pass in silence.
+  if (kind === 'age' && node.type !== 'object')
+    reader.fail(node, l10n.t('expected a comparison such as {0}', '{ "atLeast": "90d" }'));
+  if (node.type === 'array') {
+    if (node.children?.length === 0) reader.fail(node, l10n.t('expected at least one value'));
+    return reader.items(node).map((item) => valueOf(reader, item, kind) as string | number);
+  }
+  if (node.type !== 'object') return valueOf(reader, node, kind);
+  const names = comparisons[kind] ?? ['not'];
+  const condition: Record<string, Condition> = {};
+  for (const [name, value] of reader.members(node, names)) {
+    if (name === 'not' && value.type === 'array') condition.not = conditionOf(reader, value, kind);
+    else condition[name] = valueOf(reader, value, name === 'within' ? 'length' : kind);
+  }
+  return condition;
+}
+
+function valueOf(reader: RuleReader, node: Node, kind: ColumnKind): string | number | boolean {
+  const value: unknown = node.value;
+  switch (kind) {
+    case 'flag':
+      if (typeof value === 'boolean') return value;
+      return reader.fail(node, l10n.t('expected true or false'));
+    case 'length':
+    case 'age':
+      if (typeof value === 'string' && !Number.isNaN(amount(value))) return value;
+      return reader.fail(node, l10n.t('expected a duration such as "10m" or "90d"'));
+    case 'number':
+    case 'times':
+      if (typeof value === 'number') return value;
+      return reader.fail(node, l10n.t('expected a number'));
+    case 'key':
+    case 'opcode':
+      return Number.isSafeInteger(value) ? String(value) : reader.string(node);
+    default:
+      return reader.string(node);
+  }
+}
+
+/** An exception as written in a rules file, with dates such as `2026-03-12`. */
+interface WrittenException extends Pick<Exception, 'rule' | 'where' | 'reason'> {
+  readonly since: string;
+  readonly until: string;
+}
+
+/**
+ * Appends an exception to a rules file, preserving comments and indentation.
+ * @throws RulesError if the file or the result is invalid
+ */
+export function withException(text: string, exception: WrittenException): string {
+  return withItem(text, 'exceptions', exception);
+}
+
+/**
+ * Appends a review that closes an incident as it stands, preserving comments and indentation.
+ * @throws RulesError if the file or the result is invalid
+ */
+export function withReview(
+  text: string,
+  incident: Incident,
+  reason: string,
+  signed: Pick<Review, 'by' | 'date'> = {},
+): string {
+  return withItem(text, 'reviews', { ...writtenReview(incident, reason), ...signed });
+}
+
+/**
+ * Removes all reviews of an incident, which reopens it.
+ * @throws RulesError if the file is invalid
+ */
+export function withoutReviews(
+  text: string,
+  { id, formerIds }: Pick<Incident, 'id' | 'formerIds'>,
+): string {
+  const { reviews = [] } = readRules(text);
+  return reviews.reduceRight(
+    (rest, { incident }, at) =>
+      incident === id || formerIds.includes(incident) ? withoutReview(rest, at) : rest,
+    text,
+  );
+}
+
+/** `modify` breaks a list on one line if it removes the last item. */
+function withoutReview(text: string, at: number): string {
+  const root = parseTree(text);
+  const list = root && findNodeAtLocation(root, ['reviews']);
+  const [before, own, after] = [at - 1, at, at + 1].map((place) => list?.children?.[place]);
+  if (list === undefined || own === undefined) return text;
+  const endOf = ({ offset, length }: Node): number => offset + length;
+  if (after !== undefined) return text.slice(0, own.offset) + text.slice(after.offset);
+  if (before !== undefined) return text.slice(0, endOf(before)) + text.slice(endOf(own));
+  return `${text.slice(0, list.offset)}[]${text.slice(endOf(list))}`;
+}
+
+function withItem(text: string, list: string, item: object): string {
+  const before = text.trim() === '' ? '{}\n' : text;
+  readRules(before);
+  const indent = /^[ \t]+(?=")/m.exec(before)?.[0] ?? '  ';
+  const formattingOptions = { insertSpaces: !indent.includes('\t'), tabSize: indent.length };
+  const after = applyEdits(before, modify(before, [list, -1], item, { formattingOptions }));
+  readRules(after);
+  return after;
+}

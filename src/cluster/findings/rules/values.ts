@@ -1,0 +1,118 @@
+import { wildcardTest, type TextTest } from '../../../log/text/wildcard';
+import { parseDuration } from '../../../log/time/duration';
+import type { Condition, Where } from './rule';
+
+/**
+ * A column's type. `length` is a duration in µs, `age` is one within `Bounds`, and `times` counts
+ * earlier events. A rule may write a `TextKind` in several ways: see `ruleValues.ts`.
+ */
+export type ColumnKind = 'number' | 'flag' | 'length' | 'age' | 'times' | 'text' | TextKind;
+export type TextKind = 'user' | 'opcode' | 'key' | 'hsm' | 'role' | 'keyKind' | 'origin';
+
+/** Counts some events before a row: those within a duration in µs, or else all. */
+export type EarlierEvents = (within?: number) => number;
+
+/** A duration that the log shows only to lie between two limits, in µs. */
+export interface Bounds {
+  readonly least: number;
+  readonly most: number;
+}
+
+/** Undefined if the log does not say. */
+export type Value = string | number | boolean | Bounds | EarlierEvents | undefined;
+
+export function isList(condition: Condition): condition is readonly (string | number)[] {
+  return Array.isArray(condition);
+}
+
+type Test = (value: Value) => boolean;
+
+/**
+ * Compiles a condition. An unknown value never matches, so missing events cannot cause a finding.
+ */
+export function testOf(condition: Condition): Test {
+  if (typeof condition !== 'object') return oneOf([condition]);
+  if (isList(condition)) return oneOf(condition);
+  const isExcluded = condition.not === undefined ? undefined : testOf(condition.not);
+  const [atLeast, lessThan, within] = [condition.atLeast, condition.lessThan, condition.within].map(
+    (one) => (one === undefined ? undefined : amount(one)),
+  );
+  return (value) => {
+    if (value === undefined || isExcluded?.(value) === true) return false;
+    const number = typeof value === 'function' ? value(within) : value;
+    const least = typeof number === 'object' ? number.least : Number(number);
+    const most = typeof number === 'object' ? number.most : least;
+    return (
+      (atLeast === undefined || least >= atLeast) && (lessThan === undefined || most < lessThan)
+    );
+  };
+}
+
+/** Like `testOf`, but whatever could meet the condition matches. */
+export function mayTest(condition: Condition): Test {
+  const test = testOf(condition);
+  return (value) =>
+    value === undefined ||
+    test(typeof value === 'object' ? { least: value.most, most: value.least } : value);
+}
+
+/** Compiles the conditions of a rule or an exception. */
+export function rowTest(where: Where): (row: { value(column: string): Value }) => boolean {
+  const tests = Object.entries(where).map(([column, condition]) => ({
+    column,
+    test: testOf(condition),
+  }));
+  return (row) => {
+    for (const { column, test } of tests) if (!test(row.value(column))) return false;
+    return true;
+  };
+}
+
+/** Text is compared without case. In it, `*` is a wildcard and `\*` a literal asterisk. */
+function oneOf(wanted: readonly (string | number | boolean)[]): Test {
+  const all = wanted.map((one) => String(one).toLowerCase());
+  const texts = new Set(all.filter((text) => !text.includes('*')));
+  const patterns = all.filter((text) => text.includes('*')).map(patternTest);
+  const amounts = wanted.map((one) => (typeof one === 'string' ? amount(one) : one));
+  return (value) => {
+    if (typeof value === 'string') {
+      const text = value.toLowerCase();
+      return texts.has(text) || patterns.some((isLike) => isLike(text));
+    }
+    if (typeof value === 'function') return wanted.includes(value());
+    return amounts.some((one) => one === value);
+  };
+}
+
+/** Every value that meets a condition, as {@link exactForm} has it. Undefined for a range or a pattern. */
+export function exactValues(condition: Condition): readonly unknown[] | undefined {
+  if (typeof condition === 'object' && !isList(condition)) return undefined;
+  const wanted = [condition].flat();
+  if (wanted.some((one) => String(one).includes('*'))) return undefined;
+  const amounts = wanted.map((one) => (typeof one === 'string' ? amount(one) : one));
+  return [...wanted.map((one) => String(one).toLowerCase()), ...amounts];
+}
+
+export function exactForm(value: Value): unknown {
+  return typeof value === 'string'
+    ? value.toLowerCase()
+    : typeof value === 'function'
+      ? value()
+      : value;
+}
+
+/** Escapes wildcards. */
+export function literal(text: string): string {
+  return text.replaceAll('*', '\\*');
+}
+
+function patternTest(pattern: string): TextTest {
+  return wildcardTest(pattern.split(/(?<!\\)\*/).map((part) => part.replaceAll('\\*', '*')));
+}
+
+/** Parses a duration such as `90d` to µs, or NaN. Numbers pass through. */
+export function amount(wanted: number | string): number {
+  if (typeof wanted === 'number') return wanted;
+  const length = parseDuration(wanted);
+  return length === undefined || length.months > 0 ? NaN : length.usecs;
+}

@@ -1,0 +1,135 @@
+/** What to do about an incident follows from what was done in it, whichever rule found that. */
+import * as l10n from '@vscode/l10n';
+import { formatList } from '../../../log/text/lists';
+import { formatInteger } from '../../../log/text/quantities';
+import { formatUtc } from '../../../log/time/moments';
+import { formatUsers, verbOf } from '../activity/actionWords';
+import { objectOf } from '../activity/history';
+import type { RecordFacts } from '../activity/recordFacts';
+import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
+import { isSerious, type Finding } from '../detect/finding';
+import { formatKeys } from '../keyWords';
+import { isRule } from '../rules/rule';
+import { byTime, distinct, groupedBy, startOf } from '../series';
+import { deletedAccount } from './background';
+import type { Deed } from './story';
+
+/** What can be put right, in the order in which to do it. */
+const remedies = {
+  reset: () => undefined,
+  // Admins own no keys. They come back first, because the intruder may be the only admin left.
+  deleteAdmin: (rows) => l10n.t('create {0} again', usersOf(rows)),
+  admin(rows, _, facts) {
+    const left = rows.filter(
+      ({ user = '' }) => deletedAccount(user, facts.end + 1, facts) === undefined,
+    );
+    return left.length === 0 ? undefined : l10n.t('delete {0}', usersOf(left));
+  },
+  delete(rows, began) {
+    // No one misses a key that was made for the occasion.
+    const older = rows.filter(({ key }) => (key?.made?.time ?? -Infinity) < began);
+    if (older.length === 0) return undefined;
+    const keys = keysOf(older, older.length < rows.length);
+    return l10n.t('restore {0} from a backup made before {1}', keys, timeOf(older));
+  },
+  deleteUser: (rows) =>
+    l10n.t('restore the keys of {0} from a backup made before {1}', usersOf(rows), timeOf(rows)),
+  export: (rows) => l10n.t('replace {0}', keysOf(rows)),
+} satisfies Record<
+  string,
+  (rows: readonly ActionRow[], began: number, facts: RecordFacts) => string | undefined
+>;
+
+type Harm = keyof typeof remedies;
+
+function harmOf(
+  { rule, level, acts: [first] }: Finding,
+  lead: Finding,
+  facts: RecordFacts,
+): Harm | undefined {
+  if (first === undefined || first.keyKind === 'session' || !isSerious(level)) return undefined;
+  if (isRule(rule, 'masked-copy-out')) return 'export';
+  // That rule's own advice says what to do about the user.
+  if (first.opcode === 'CN_CREATE_CO')
+    return isRule(lead.rule, 'user-on-some-hsms') ? undefined : 'admin';
+  const verb = verbOf(first.opcode);
+  if (verb === 'export' || verb === 'delete') return verb;
+  if (!isRule(rule, 'burst', 'spree')) return undefined;
+  if (verb !== 'deleteUser') return verb === 'resetPassword' ? 'reset' : undefined;
+  return objectOf(first, verb, facts) === 'admins' ? 'deleteAdmin' : verb;
+}
+
+/** A team's own rule keeps its own advice. */
+export function adviceOn(deeds: readonly Deed[], facts: RecordFacts): string {
+  const lead = deeds[0]?.whole;
+  if (lead?.rule.method === undefined) return lead?.advice ?? '';
+  const builtIn = deeds.filter(({ whole }) => whole.rule.method !== undefined);
+  const harms = builtIn.flatMap(({ whole, parts }) => {
+    const harm = harmOf(whole, lead, facts);
+    // What a habit has exported since is gone too.
+    const later = harm === 'export' ? actionsIn(parts.flatMap((one) => one.laterRows)) : [];
+    return harm === undefined ? [] : { harm, whole, rows: [...whole.acts, ...later] };
+  });
+  const byHarm = groupedBy(harms, ({ harm }) => harm);
+  const added = new Set(byHarm.get('admin')?.flatMap(({ rows }) => rows.map(({ user }) => user)));
+  const exposed = distinct([
+    ...harms.flatMap(({ whole }) => whole.acts.map(({ by }) => by)),
+    ...builtIn.flatMap(({ whole }) => exposedBy(whole)),
+  ]).filter((user) => !added.has(user) && deletedAccount(user, facts.end, facts) === undefined);
+  const began = deeds.reduce((least, { whole }) => Math.min(least, whole.time), Infinity);
+  const steps = distinct([
+    ...passwordSteps(exposed),
+    ...Object.entries(remedies).map(([harm, remedy]) => {
+      const rows = byHarm.get(harm as Harm)?.flatMap((one) => one.rows);
+      return rows && remedy(rows.sort(byTime), began, facts);
+    }),
+  ]);
+  if (harms.length === 0 || steps.length === 0) return lead.advice;
+  return harms[0]?.whole === lead && !isRule(lead.rule, 'masked-copy-out')
+    ? l10n.t('Find out whether this was planned. If it was not, {0}.', formatList(steps))
+    : l10n.t('{0} If this was not planned, {1}.', lead.advice, formatList(steps));
+}
+
+/** The accounts whose passwords someone may have guessed or set, and those that set them. */
+function exposedBy({ rule, level, users, acts }: Finding): readonly (string | undefined)[] {
+  if (isRule(rule, 'login-after-failures')) return isSerious(level) ? users : [];
+  return acts.flatMap(({ opcode, by, user }) => (opcode === 'CN_CHANGE_PSWD' ? [by, user] : []));
+}
+
+/** AWS KMS changes the password of `kmsuser` when it connects. Source: its guide, keystore-concepts. */
+function passwordSteps(users: readonly string[]): readonly (string | undefined)[] {
+  const others = users.filter((user) => user !== 'kmsuser');
+  return [
+    others.length === 1 ? l10n.t('change the password of {0}', formatAll(others)) : undefined,
+    others.length > 1 ? l10n.t('change the passwords of {0}', formatAll(others)) : undefined,
+    others.length < users.length
+      ? l10n.t('reconnect the key store so that AWS KMS changes the password of kmsuser')
+      : undefined,
+  ];
+}
+
+/** The most that advice names. */
+const maxNamed = 4;
+
+function formatAll(names: readonly string[]): string {
+  return names.length > maxNamed
+    ? l10n.t('the {0} users', formatInteger(names.length))
+    : formatList(names.map((name) => formatUsers([name], true)));
+}
+
+function usersOf(rows: readonly ActionRow[]): string {
+  return formatAll(distinct(rows.map(({ user }) => user)));
+}
+
+/** `key 7`, `the 141 keys`, `the oldest 71 keys` */
+function keysOf(rows: readonly ActionRow[], areOldest = false): string {
+  const keys = rows.flatMap(({ labelledKeys }) => labelledKeys);
+  if (keys.length === 0) return l10n.t('the keys');
+  const named = formatKeys(keys, true);
+  if (!/^\d/.test(named)) return named;
+  return areOldest ? l10n.t('the oldest {0}', named) : l10n.t('the {0}', named);
+}
+
+function timeOf(rows: readonly ActionRow[]): string {
+  return l10n.t('{0} UTC', formatUtc(startOf(rows)).slice(0, 16));
+}

@@ -1,0 +1,63 @@
+/** Says what has become of incidents that an earlier audit reported and this one does not. */
+import * as l10n from '@vscode/l10n';
+import type { Activity } from '../activity/activity';
+import { formatActivity, formatSubject } from '../activity/activityWords';
+import { ruleOf, weightOf } from '../activity/stakes';
+import { isNamedAfter, timeOfId } from '../incidents/reviews';
+import { formatSome } from '../phrases';
+import type { RuleId } from '../rules/rule';
+import { distinct, groupedBy } from '../series';
+import type { Verdict } from '../verdict';
+
+/** Bounds the acts of a routine that are asked whether an incident was named after them. */
+const maxTried = 16;
+
+/** @param ids of earlier incidents; those that it still has, or that are outside its time, are skipped */
+export function formerIncidentNotes(
+  {
+    incidents,
+    context,
+    from,
+    isPart,
+    notTested,
+  }: Pick<Verdict, 'incidents' | 'context' | 'from' | 'isPart' | 'notTested'>,
+  ids: readonly string[],
+): readonly string[] {
+  const { facts, thresholds } = context;
+  const own = new Set(incidents.flatMap(({ id, formerIds }) => [id, ...formerIds]));
+  const isInTime = (time: number): boolean =>
+    time + 1e6 > Math.max(from, facts.first) && time <= facts.end;
+  // An observation is gone only if its rule has looked again.
+  const isTested = (id: string): boolean => {
+    const rule = context.rule(id.replace(/-[\da-f]{8}$/, '') as RuleId);
+    return rule !== undefined && notTested.every((one) => one.rule.id !== rule.id);
+  };
+  const absent = distinct(ids).filter(
+    (id) => !own.has(id) && (isInTime(timeOfId(id)) || isTested(id)),
+  );
+  if (isPart || absent.length === 0) return [];
+  const names = new Set(incidents.flatMap((incident) => incident.names()));
+  const work = context.routines
+    .filter((activity) => ruleOf(activity) !== undefined)
+    .sort((one, other) => weightOf(one) - weightOf(other));
+  const routineAt = (id: string): string | undefined => {
+    const time = timeOfId(id);
+    // On a busy cluster, other routines have work at that time too.
+    const hasBegun = (activity: Activity): boolean => {
+      const from = activity.tally.indexAt(time);
+      const to = Math.min(from + maxTried, activity.tally.indexAt(time + thresholds.occasionPause));
+      return activity
+        .rows({ from, to })
+        .some((row) => isNamedAfter(id, row.time) || isNamedAfter(id, row.login?.time ?? row.time));
+    };
+    const first = Number.isNaN(time) ? undefined : work.find(hasBegun);
+    return first && `${formatSubject(first)} ${formatActivity(first)}`;
+  };
+  const gone = absent.filter((id) => !names.has(id));
+  return Array.from(groupedBy(gone, routineAt), ([routine, some]) => {
+    const listed = formatSome(some, (id) => id);
+    return routine === undefined
+      ? l10n.t('Reported earlier, and no longer an incident: {0}.', listed)
+      : l10n.t('Reported earlier, and now part of the routine that {0}: {1}.', routine, listed);
+  });
+}

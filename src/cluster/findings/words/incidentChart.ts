@@ -1,0 +1,152 @@
+import * as l10n from '@vscode/l10n';
+import { median } from '../../../log/ordering/median';
+import { formatInteger } from '../../../log/text/quantities';
+import { formatUtc } from '../../../log/time/moments';
+import type { Activity } from '../activity/activity';
+import { formatActivity, formatSubject } from '../activity/activityWords';
+import { MatchFinding } from '../detect/match';
+import { isRule } from '../rules/rule';
+import { day } from '../series';
+import type { Verdict } from '../verdict';
+import type { Incident } from './incident';
+
+/** The series that an incident departs from. Its text contains names from the log, made printable. */
+export interface IncidentChart {
+  /** `How often tenant_svc exported persistent keys` */
+  readonly title: string;
+  /** `per day, up to 141` */
+  readonly scale: string;
+  /** Counts over equal stretches of time. */
+  readonly bars: readonly number[];
+  /** The bars of the incident, each with its share of the count: 0 where it is about what did not happen. */
+  readonly marked: readonly { readonly bar: number; readonly count: number }[];
+  /** The first and the last moment of the axis, Unix µs. */
+  readonly from: number;
+  readonly to: number;
+  /** Whether a bar is an hour, so that the ends need a time of day. */
+  readonly isHourly: boolean;
+  /** The chart in words. */
+  readonly text: string;
+}
+
+/** A stretch of time, Unix µs, inclusive. */
+interface Stretch {
+  readonly from: number;
+  readonly to: number;
+}
+
+const hour = day / 24;
+const maxBars = 120;
+/** An hourly chart shows this much before the incident, and at most half as much after it. */
+const hourlyPast = 2 * day;
+/** Fewer bars than this, besides the incident's, are no series. */
+const leastBars = 3;
+
+/** Undefined if the incident is not about how often or when, or if there is nothing to compare it with. */
+export function incidentChart(
+  { lead }: Pick<Incident, 'lead'>,
+  verdict: Pick<Verdict, 'facts' | 'history' | 'isPart'>,
+): IncidentChart | undefined {
+  // What was not loaded would look like a silence.
+  if (!(lead instanceof MatchFinding) || verdict.isPart) return undefined;
+  const { activity, own, stretch } = seriesOf(lead, verdict) ?? {};
+  if (activity === undefined || own === undefined || stretch === undefined) return undefined;
+  const { tally } = activity;
+  const log = { from: verdict.facts.first, to: verdict.facts.end };
+  const { from, to, width } = axisOf(activity, stretch, log, lead.basis.question === 'off-hours');
+  const barOf = (time: number): number => Math.floor((time - from) / width);
+  const bars = Array.from({ length: barOf(to) + 1 }, (_, bar) =>
+    tally.between(from + bar * width, from + (bar + 1) * width),
+  );
+  const shares = new Map<number, number>();
+  for (const time of own) shares.set(barOf(time), (shares.get(barOf(time)) ?? 0) + 1);
+  if (own.length === 0)
+    for (let bar = barOf(stretch.from); bar <= barOf(stretch.to); bar++) shares.set(bar, 0);
+  const marked = Array.from(shares, ([bar, count]) => ({ bar, count })).filter(
+    ({ bar }) => bar in bars,
+  );
+  const others = bars.filter((count, bar) => count > 0 && !shares.has(bar));
+  const during = marked.map(({ bar }) => bars[bar] ?? 0);
+  if (others.length < leastBars || marked.length === 0) return undefined;
+  // An absence that the bars do not show is better left to the words.
+  if (own.length === 0 && Math.min(...during) >= median(others) / 2) return undefined;
+
+  const title = l10n.t(
+    'How often {0} {1}',
+    formatSubject(activity),
+    formatActivity(activity, 'past'),
+  );
+  const unit = formatUnit(width);
+  const ends = [from, to].map((time) => formatUtc(time).slice(0, width === hour ? 16 : 10));
+  return {
+    ...{ title, bars, marked, from, to, isHourly: width === hour },
+    scale: l10n.t('{0}, up to {1}', unit, formatInteger(Math.max(...bars))),
+    text: l10n.t(
+      '{0}, {1}, from {2} to {3} UTC: {4} during the incident, and up to {5} at other times.',
+      title,
+      unit,
+      ...ends,
+      formatRange(during),
+      formatInteger(Math.max(...others)),
+    ),
+  };
+}
+
+interface Series {
+  readonly activity: Activity | undefined;
+  /** The times of the incident's acts in it; none if it is about their absence. */
+  readonly own: readonly number[];
+  readonly stretch: Stretch;
+}
+
+function seriesOf(
+  { match, rows, rule, users, time, last, isOngoing }: MatchFinding,
+  { history, facts }: Pick<Verdict, 'facts' | 'history'>,
+): Series | undefined {
+  const { activity, question } = match;
+  const stretch = { from: time, to: isOngoing ? facts.end : last };
+  if (isRule(rule, 'old-password', 'refused-logins', 'login-after-failures'))
+    return { activity: history.logins.get(users[0] ?? ''), own: [], stretch };
+  if (question === 'stopped') return { activity, own: [], stretch };
+  if (question === 'longer' || question === 'differing') return undefined;
+  return { activity, own: rows.map((row) => row.time), stretch: { from: time, to: last } };
+}
+
+/**
+ * Hours if the incident is short and the days before it are busy, or if its hour is the point.
+ * Otherwise days, with more of the past than of what followed.
+ */
+function axisOf(
+  { tally }: Activity,
+  own: Stretch,
+  log: Stretch,
+  isAboutHour: boolean,
+): Stretch & { readonly width: number } {
+  const around = (width: number, before: number, after: number) => ({
+    from: Math.floor(Math.max(log.from, own.from - before) / width) * width,
+    to: Math.min(log.to, own.to + after),
+    width,
+  });
+  const hours = around(hour, isAboutHour ? 2 * hourlyPast : hourlyPast, hourlyPast / 2);
+  let [past, busy] = [0, 0];
+  for (let start = hours.from; start + hour <= own.from; start += hour, past++)
+    busy += Number(tally.between(start, start + hour) > 0);
+  const isBusy = isAboutHour ? busy >= leastBars : busy > past / 3;
+  const fits = own.to - own.from <= hourlyPast;
+  if (fits && (isBusy || log.to - log.from <= 2 * hourlyPast)) return hours;
+  const reach = maxBars * day;
+  const { from, to } = around(day, 0.75 * reach, Math.max(0.25 * reach, log.from + reach - own.to));
+  return { from, to, width: Math.max(1, Math.round((to - from) / day / maxBars)) * day };
+}
+
+function formatUnit(width: number): string {
+  if (width === hour) return l10n.t('per hour');
+  return width === day ? l10n.t('per day') : l10n.t('per {0} days', width / day);
+}
+
+function formatRange(counts: readonly number[]): string {
+  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  return least === most
+    ? formatInteger(most)
+    : l10n.t('{0} to {1}', formatInteger(least), formatInteger(most));
+}
