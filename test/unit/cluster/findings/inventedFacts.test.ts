@@ -37,7 +37,10 @@ describe('what the audit does not claim', () => {
   it('does not compare HSMs that are only guessed from one file, but reports their gaps', () => {
     const { events, now } = play((cluster) =>
       daily(cluster, 3, () => {
-        for (let hour = 0; hour < 4; hour++, cluster.pass(anHour)) visit(cluster, 'signing_app');
+        for (let hour = 0; hour < 4; hour++) {
+          visit(cluster, 'signing_app');
+          cluster.pass(anHour);
+        }
       }),
     );
     const end = now - BigInt(2 * aDay * 1e6);
