@@ -9,7 +9,6 @@ import { keysOf } from '../../record/commands';
 import { logOf, rowOf, type Place } from '../../record/recordLog';
 import { hsmOf } from '../../record/replay/startEvents';
 import { IntegerList, RowViews } from '../../record/tables/columns';
-import { copyDelay } from '../../record/tables/copies';
 import type { Gap, Hsm } from '../../record/tables/hsms';
 import type { KeyLife } from '../../record/tables/keys';
 import type { Login } from '../../record/tables/loginColumns';
@@ -25,7 +24,7 @@ const copyIn = 'CN_INSERT_MASKED_OBJECT_USER';
 const copyOut = 'CN_EXTRACT_MASKED_OBJECT_USER';
 
 /** The time for all HSMs to execute and log a command, in µs. */
-export const settled = copyDelay;
+export const settled = 5_000_000;
 
 /** Gaps in the order of their ends. */
 interface GapList {

@@ -1,7 +1,7 @@
 import { median } from '../../../log/ordering/median';
 import type { Steps } from '../../../log/slices';
 import type { RecordLog } from '../recordLog';
-import { slowDelay } from '../tables/logins';
+import { copyDelay } from '../tables/copies';
 import { startId, type StartEvents } from './startEvents';
 import { StartLogins } from './startLogins';
 
@@ -114,7 +114,7 @@ function* estimates(
 /** Whether a login's nearest copy is late, even with the clocks aligned. */
 function isSlow(pairs: readonly Pair[], offset = 0): boolean {
   const delay = Math.min(...pairs.map(({ difference }) => Math.abs(difference - offset)));
-  return delay > longDelay && delay <= slowDelay;
+  return delay > longDelay && delay <= copyDelay;
 }
 
 /** How far one clock is ahead of another; undefined if the logins do not show it. */

@@ -44,9 +44,9 @@ type Subject = string | ExactNumber | undefined;
 
 /**
  * How far apart two HSMs may record one command, in either order, in µs. It allows for an error in
- * the estimate of their clocks.
+ * the estimate of their clocks, which can be as large as a login is slow.
  */
-export const copyDelay = 5_000_000;
+export const copyDelay = 10_000_000;
 /** A client that is refused may try again on another HSM, so the copy of a failure must be closer. */
 const failureDelay = 1_000_000;
 /** Above this size, expired commands are evicted. */

@@ -1,5 +1,6 @@
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { Connection, type LoginStart } from './connections';
+import { copyDelay } from './copies';
 import { LoginColumns, HsmLoginColumns } from './loginColumns';
 import { IntegerList, none } from './columns';
 import type { Place, TimedEvent } from '../recordLog';
@@ -10,8 +11,6 @@ export type OnConnectionLost = (connection: Connection, end: TimedEvent) => void
 
 /** The maximum delay before another HSM records the same login, in µs. */
 const maxDelay = 1_000_000;
-/** The same, in a cluster where some HSM is slow to log in. */
-export const slowDelay = 10_000_000;
 /** Two logins of one user are twins if they begin within this many µs. */
 const twinDelay = 250_000;
 /** Limits the search through a burst of logins by one user. */
@@ -41,7 +40,7 @@ export class Logins {
   constructor(private readonly onConnectionLost: OnConnectionLost) {}
 
   private get delay(): number {
-    return this.areSlow ? slowDelay : maxDelay;
+    return this.areSlow ? copyDelay : maxDelay;
   }
 
   connection(start: LoginStart, number: ExactNumber): Connection {

@@ -71,6 +71,13 @@ describe('the audit of clusters that are composed of innocent parts @slow', () =
     );
   });
 
+  for (const [what, seed] of [
+    ['slow logins spoil the estimate of the clocks', 1_018_400_526],
+    ['running clients log in to a new HSM only', 1596],
+    ['a key is created while an HSM is joining', 3149],
+  ] as const)
+    it(`states nothing false if ${what}`, () => assert.deepEqual(falseStatements(seed), []));
+
   it('does report a user that one HSM lacks', () => {
     const found = Array.from({ length: 20 }, (_, seed) => innocentCluster(seed)).flatMap(
       ({ logs, lacking }) =>

@@ -49,6 +49,9 @@ interface Copying {
   readonly all: number;
 }
 
+/** How long after its restore begins clients may still not have found an HSM, in µs. */
+const joinTime = 600e6;
+
 /** The HSMs on which a new key was never seen; undefined if their logs are inconclusive. */
 function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm[] | undefined {
   const done = made.time + settled;
@@ -65,7 +68,8 @@ function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm
   const { marks } = key;
   const unseen = members.filter(
     (hsm) =>
-      !marks.some((mark) => mark.hsm === hsm) && !hsm.restores.some(({ at }) => at > made.time),
+      !marks.some((mark) => mark.hsm === hsm) &&
+      !hsm.restores.some(({ at }) => at + joinTime > made.time),
   );
   const missing = unseen.filter(
     (hsm) =>

@@ -5,8 +5,9 @@ import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { placeOf, type Place, type RecordLog, type TimedEvent } from '../../../record/recordLog';
 import { hsmOf } from '../../../record/replay/startEvents';
+import { copyDelay } from '../../../record/tables/copies';
 import type { AuditContext } from '../../activity/auditContext';
-import { settled, type RecordFacts } from '../../activity/recordFacts';
+import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factTable';
 import { formatLength, formatName } from '../../phrases';
 import { addTo, byTime, lengthOf } from '../../series';
@@ -124,10 +125,16 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
     const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const [time, last] = [before.time, after?.time ?? end];
-      const from = firstAtLeast(loginTimes, time + settled);
-      const to = after === undefined ? loginTimes.length : firstAtLeast(loginTimes, last - settled);
-      const length = (loginTimes[to - 1] ?? 0) - (loginTimes[from] ?? 0);
-      if (to - from < thresholds.silenceLogins || length <= thresholds.silenceLength) return;
+      const from = firstAtLeast(loginTimes, time + copyDelay);
+      const to =
+        after === undefined ? loginTimes.length : firstAtLeast(loginTimes, last - copyDelay);
+      if (to - from < thresholds.silenceLogins) return;
+      // Running clients log in to an HSM that has just joined, and to no other.
+      const missed = loginTimes
+        .subarray(from, to)
+        .filter((login) => !facts.isJoinTime(login, thresholds.graceTime));
+      const length = (missed.at(-1) ?? 0) - (missed[0] ?? 0);
+      if (missed.length < thresholds.silenceLogins || length <= thresholds.silenceLength) return;
       if (facts.gapsBetween(time + 1, last - 1, hsm).length > 0) return;
       // Only unbroken sequence numbers prove that nothing was left unloaded.
       if (isPart && (after === undefined || restarts.some((at) => at > time && at <= last))) return;
