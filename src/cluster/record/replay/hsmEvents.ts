@@ -156,6 +156,9 @@ export class HsmEvents {
     if (facts.ended === OutcomeCode.failure) return;
     const { life } = start;
     switch (command) {
+      case 'login':
+        if (time < life.firstLogin) life.firstLogin = time;
+        return;
       case 'backup-begin':
         life.backupBegan = time;
         return;

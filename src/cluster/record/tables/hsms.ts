@@ -7,6 +7,8 @@ export interface Hsm {
   /** The times of its first and last events, Unix µs; NaN if no event has a time. */
   readonly first: number;
   readonly last: number;
+  /** The time of its first successful login, Unix µs; Infinity if it has none. */
+  readonly firstLogin: number;
   /** When it restarted, Unix µs. */
   readonly restarts: readonly number[];
   /** The time of its end marker, Unix µs. */
@@ -49,6 +51,7 @@ export class HsmLife implements Hsm {
   index = -1;
   first = NaN;
   last = NaN;
+  firstLogin = Infinity;
   readonly restarts: number[] = [];
   ended: number | undefined;
   replaces: string | undefined;

@@ -49,7 +49,7 @@ interface Copying {
   readonly all: number;
 }
 
-/** How long after its restore begins clients may still not have found an HSM, in µs. */
+/** How long a running client may take to find a new HSM, in µs. */
 const joinTime = 600e6;
 
 /** The HSMs on which a new key was never seen; undefined if their logs are inconclusive. */
@@ -66,10 +66,16 @@ function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm
   if (listed?.isToken === true && listed.inconsistent?.includes('cluster-coverage') !== true)
     return [];
   const { marks } = key;
+  const isJoining = ({ first, firstLogin }: Hsm): boolean => {
+    if (made.time - first >= joinTime) return false;
+    const login = facts.record.hsmLoginOf(made.event)?.login.known ?? Infinity;
+    return first > facts.first + settled && login + settled < firstLogin;
+  };
   const unseen = members.filter(
     (hsm) =>
       !marks.some((mark) => mark.hsm === hsm) &&
-      !hsm.restores.some(({ at }) => at + joinTime > made.time),
+      !hsm.restores.some(({ at }) => at > made.time) &&
+      !isJoining(hsm),
   );
   const missing = unseen.filter(
     (hsm) =>
