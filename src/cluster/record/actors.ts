@@ -41,7 +41,7 @@ function recordedActor(
   const printed = event.facts.namesSender ? event.user : undefined;
   if (printed !== undefined || start === undefined) return printed;
   // The service's own commands carry a user id too, such as those of an HSM that is starting up.
-  const id = event.sequence < start.firstLogin ? undefined : printedId(event);
+  const id = event.sequence < start.firstPossibleLogin ? undefined : printedId(event);
   return id === undefined ? undefined : userIds.nameOf(start.hsmNumber, id, event.time);
 }
 

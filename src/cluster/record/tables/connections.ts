@@ -87,7 +87,7 @@ export class LoginStart {
    */
   ahead = 0;
   /** Its first login or gap, by sequence number. Before that, nobody can have been logged in. */
-  firstLogin = Infinity;
+  firstPossibleLogin = Infinity;
   /** The last sequence number so far. */
   sequence = -1;
   /** The first sequence number after the last gap, or -1, and its time. */
@@ -109,7 +109,7 @@ export class LoginStart {
 
   /** @param isDoubtful whether the gap could hide a login */
   addGap(end: number, from: number, time: number, isDoubtful: boolean): void {
-    this.firstLogin = Math.min(this.firstLogin, end);
+    this.firstPossibleLogin = Math.min(this.firstPossibleLogin, end);
     this.gapEnd = end;
     this.gapStartTime = from;
     this.gapEndTime = time;

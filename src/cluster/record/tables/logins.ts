@@ -76,7 +76,7 @@ export class Logins {
   ): Place | undefined {
     const { all } = this;
     const { start } = connection;
-    start.firstLogin = Math.min(start.firstLogin, start.sequence);
+    start.firstPossibleLogin = Math.min(start.firstPossibleLogin, start.sequence);
     this.replace(connection, event);
     const account = this.account(user, userType);
     const latest = this.latest.at(account);

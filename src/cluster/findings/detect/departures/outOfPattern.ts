@@ -17,7 +17,7 @@ import { newValuesOf, type NewValue } from './newValues';
 interface Odd extends Facts<ActionRow> {
   readonly activity: Activity;
   readonly trait: 'wrapping key' | 'key' | 'age';
-  readonly novelty?: NewValue;
+  readonly newValue?: NewValue;
   /** The wrapping key of each export of the activity. */
   readonly values?: Int32Array;
 }
@@ -43,9 +43,9 @@ export const outOfPattern: Detector<Odd> = {
     }
   },
   tell: ({ activity }, rows) => tellActs(activity, rows),
-  why({ activity, trait, novelty, measure, lowered, values, rows }) {
-    const usual = novelty?.usual().map((index) => activity.rowAt(index)) ?? [];
-    const earlier = formatInteger(novelty?.earlier ?? 0);
+  why({ activity, trait, newValue, measure, lowered, values, rows }) {
+    const usual = newValue?.usual().map((index) => activity.rowAt(index)) ?? [];
+    const earlier = formatInteger(newValue?.earlier ?? 0);
     if (trait === 'age')
       return l10n.t(
         'The key was at least {0} old. None of the earlier keys in this routine was older than {1}.',
@@ -60,9 +60,9 @@ export const outOfPattern: Detector<Odd> = {
         earlier,
         formatKeys(usual.flatMap(({ labelledKeys }) => labelledKeys)),
       );
-    if (novelty?.pause !== undefined)
-      return l10n.t('This wrapping key had not been used for {0}.', formatLength(novelty.pause));
-    const before = values?.subarray(0, novelty?.earlier) ?? [];
+    if (newValue?.pause !== undefined)
+      return l10n.t('This wrapping key had not been used for {0}.', formatLength(newValue.pause));
+    const before = values?.subarray(0, newValue?.earlier) ?? [];
     const named = before.filter((value) => value !== none && value !== unnamed).length;
     if (named === 0)
       return l10n.t('The log names no wrapping key for the earlier exports, {0} in all.', earlier);
@@ -80,10 +80,10 @@ export const outOfPattern: Detector<Odd> = {
   },
 };
 
-function oddOf(activity: Activity, trait: Odd['trait'], novelty: NewValue): Odd {
-  const { indexes, pause, days } = novelty;
+function oddOf(activity: Activity, trait: Odd['trait'], newValue: NewValue): Odd {
+  const { indexes, pause, days } = newValue;
   return {
-    ...{ activity, trait, novelty },
+    ...{ activity, trait, newValue },
     rule: ruleOf(activity) ?? 'unusual-command',
     question: pause === undefined ? 'new' : 'back',
     rows: indexes.map((index) => activity.rowAt(index)),
@@ -129,8 +129,8 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
     512,
   );
   let adopted = 0;
-  for (const novelty of yield* newValuesOf(activity, values, false, context)) {
-    const [first = 0] = novelty.indexes;
+  for (const newValue of yield* newValuesOf(activity, values, false, context)) {
+    const [first = 0] = newValue.indexes;
     const key = values[first] ?? none;
     // Unknown senders may be several applications.
     if (activity.object === 'session keys' && activity.rowAt(first).by === undefined) continue;
@@ -139,9 +139,9 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
       activity.object === 'session keys'
         ? key === unnamed ||
           (key < generated && isOwnNew(key, activity.times[first] ?? 0, thresholds.routineSpan))
-        : novelty.isAdopted && adopted++ > 0;
+        : newValue.isAdopted && adopted++ > 0;
     yield {
-      ...oddOf(activity, 'wrapping key', novelty),
+      ...oddOf(activity, 'wrapping key', newValue),
       values,
       lowered: [isRotation && 'rotation'],
     };
@@ -154,12 +154,12 @@ function* otherKeys(activity: Activity, context: AuditContext): Search<Odd> {
   const found = yield* newValuesOf(activity, keys, true, context);
   const added = found.length === 0 ? new Set() : yield* additions(activity, keys, context);
   let adopted = 0;
-  for (const novelty of found) {
-    if (novelty.pause !== undefined) continue;
-    const isAddition = novelty.indexes.every((index) => added.has(index));
-    const isRotation = novelty.isAdopted && adopted++ > 0;
+  for (const newValue of found) {
+    if (newValue.pause !== undefined) continue;
+    const isAddition = newValue.indexes.every((index) => added.has(index));
+    const isRotation = newValue.isAdopted && adopted++ > 0;
     yield {
-      ...oddOf(activity, 'key', novelty),
+      ...oddOf(activity, 'key', newValue),
       lowered: [isAddition && 'addition', isRotation && 'rotation'],
     };
   }
