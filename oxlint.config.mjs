@@ -51,7 +51,8 @@ const reserved = {
   answers: [],
 };
 
-export const layerRules = Object.entries(layers).map(([layer, { imports, vscode, node }]) => {
+function restrictionsOf(layer) {
+  const { imports, vscode, node } = layers[layer];
   const forbidden = Object.keys(layers)
     .filter((other) => other !== layer && !imports.includes(other))
     .map((other) => (vscode ? other.replace('vscode/', '(vscode/)?') : other));
@@ -74,11 +75,33 @@ export const layerRules = Object.entries(layers).map(([layer, { imports, vscode,
       message: 'Only src/sources/ speaks to AWS: everything else goes through LogSource.',
     });
   }
-  return {
-    files: [`src/${layer}/**/*.ts`],
-    rules: { 'no-restricted-imports': ['error', { patterns }] },
-  };
+  return patterns;
+}
+
+/** The stages of src/cluster/findings/, in order. A stage imports only earlier ones. */
+export const stages = ['rules', 'activity', 'detect', 'reduce', 'incidents', 'words'];
+
+const restricted = (folder, patterns) => ({
+  files: [`src/${folder}/**/*.ts`],
+  rules: { 'no-restricted-imports': ['error', { patterns }] },
 });
+
+export const layerRules = [
+  ...Object.keys(layers).map((layer) => restricted(layer, restrictionsOf(layer))),
+  ...stages.map((stage, at) =>
+    restricted(`cluster/findings/${stage}`, [
+      ...restrictionsOf('cluster'),
+      {
+        regex: `^(\\.\\./)+((${[...stages.slice(at + 1), 'findings'].join('|')})/|(verdict|findings)$)`,
+        message: `${stage}/ may import only earlier stages (ARCHITECTURE.md, From a record to a verdict).`,
+      },
+    ]),
+  ),
+  {
+    files: ['src/cluster/findings/**/*.ts'],
+    rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
+  },
+];
 
 const errors = (rules) => Object.fromEntries(rules.map((rule) => [rule, 'error']));
 
@@ -169,13 +192,16 @@ const typed = [
 export default defineConfig({
   // assembly/ is AssemblyScript: its compiler knows its types.
   ignorePatterns: ['assembly/'],
-  plugins: ['typescript'],
+  plugins: ['typescript', 'import'],
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   categories: { correctness: 'error' },
   rules: {
     ...errors(general),
     // It takes `??=` for a write alone. The compiler reports unused members.
     'no-unused-private-class-members': 'off',
+    // The compiler checks what a module exports.
+    'import/default': 'off',
+    'import/namespace': 'off',
     // The tests sort texts that may be undefined, which needs no comparison.
     'typescript/require-array-sort-compare': 'off',
   },

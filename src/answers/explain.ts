@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { describeOpcode } from '../cluster/describe/describeName';
-import { describeRule } from '../cluster/findings/rules/describeRule';
+import { describeRule } from '../cluster/findings/rules/ruleWords';
 import { ClientFailures } from '../log/client/clientFailures';
 import { clientOutcome } from '../log/client/lineRoles';
 import {

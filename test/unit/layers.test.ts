@@ -12,6 +12,7 @@ interface LayerConfig {
       { readonly imports: readonly string[]; readonly vscode: boolean; readonly node: boolean }
     >
   >;
+  readonly stages: readonly string[];
   readonly layerRules: readonly unknown[];
 }
 
@@ -23,33 +24,49 @@ interface LintReport {
 }
 
 /**
- * Lints a file in each layer that imports all the modules, with the layer rules alone.
- * @returns the modules that a layer is refused
+ * Lints some files with the layer rules alone.
+ * @param files the modules that each file imports, by its path
+ * @returns the modules that a file is refused
  */
-async function refusals(
-  { layers, layerRules }: LayerConfig,
-  modules: readonly string[],
-): Promise<(layer: string) => (string | undefined)[]> {
+async function refusalsOf(
+  { layerRules }: LayerConfig,
+  files: Readonly<Record<string, readonly string[]>>,
+): Promise<(file: string) => (string | undefined)[]> {
   const folder = await temporaryFolder('cloudhsm-layers');
   try {
-    const config = { categories: { correctness: 'off' }, overrides: layerRules };
+    const config = {
+      plugins: ['import'],
+      categories: { correctness: 'off' },
+      overrides: layerRules,
+    };
     writeFileSync(path.join(folder.path, '.oxlintrc.json'), JSON.stringify(config));
-    const text = modules.map((name, line) => `import x${line} from '${name}';\n`).join('');
-    for (const layer of Object.keys(layers)) {
-      const deep = path.join(folder.path, 'src', layer, 'deep');
-      mkdirSync(deep, { recursive: true });
-      writeFileSync(path.join(deep, 'file.ts'), text);
+    for (const [file, modules] of Object.entries(files)) {
+      const kind = file.includes('findings') ? 'import type' : 'import';
+      const imports = modules.map((name, line) => `${kind} { x as x${line} } from '${name}';\n`);
+      mkdirSync(path.join(folder.path, path.dirname(file)), { recursive: true });
+      writeFileSync(path.join(folder.path, file), `${imports.join('')}export const x = 0;\n`);
     }
     const oxlint = [path.resolve('node_modules/oxlint/bin/oxlint'), '--format', 'json'];
     const { stdout } = spawnSync(process.execPath, oxlint, { cwd: folder.path, encoding: 'utf8' });
     const { diagnostics } = JSON.parse(stdout) as LintReport;
-    return (layer) =>
+    return (file) =>
       diagnostics
-        .filter(({ filename }) => filename === `src/${layer}/deep/file.ts`)
-        .map(({ labels: [{ span }] }) => modules[span.line - 1]);
+        .filter(({ filename }) => filename === file)
+        .map(({ labels: [{ span }] }) => files[file]?.[span.line - 1]);
   } finally {
     await folder.remove();
   }
+}
+
+/** Which of some modules each layer is refused. */
+async function refusals(
+  config: LayerConfig,
+  modules: readonly string[],
+): Promise<(layer: string) => (string | undefined)[]> {
+  const fileOf = (layer: string): string => `src/${layer}/deep/file.ts`;
+  const files = Object.keys(config.layers).map((layer) => [fileOf(layer), modules] as const);
+  const refused = await refusalsOf(config, Object.fromEntries(files));
+  return (layer) => refused(fileOf(layer));
 }
 
 describe('the layer rule', () => {
@@ -101,6 +118,27 @@ describe('the layer rule', () => {
     assert.deepEqual(refused('answers'), []);
     for (const layer of Object.keys(config.layers).filter((name) => /^(cli|vscode)/.test(name)))
       assert.deepEqual(refused(layer), modules, layer);
+  });
+
+  it('lets a stage of the findings import only earlier stages, types included @slow', async () => {
+    const { stages } = config;
+    const folders = readdirSync('src/cluster/findings').filter((name) => !name.includes('.'));
+    assert.deepEqual(folders, stages.toSorted());
+    const fileOf = (stage: string): string => `src/cluster/findings/${stage}/file.ts`;
+    const modules = [...stages.map((stage) => `../${stage}/x`), '../verdict', '../../../cli/x'];
+    const files = stages.map((stage) => [fileOf(stage), ['../series', ...modules]] as const);
+    const refused = await refusalsOf(config, Object.fromEntries(files));
+    for (const [at, stage] of stages.entries())
+      assert.deepEqual(refused(fileOf(stage)), modules.slice(at + 1), stage);
+  });
+
+  it('refuses a circle of imports in the findings, even if it has only types @slow', async () => {
+    const [one, other] = [
+      'src/cluster/findings/detect/one.ts',
+      'src/cluster/findings/detect/other.ts',
+    ];
+    const refused = await refusalsOf(config, { [one]: ['./other'], [other]: ['./one'] });
+    assert.deepEqual([refused(one), refused(other)], [['./other'], ['./one']]);
   });
 
   it('keeps VS Code, Node and AWS out of the layers that run without them @slow', async () => {

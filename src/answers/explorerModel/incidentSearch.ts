@@ -18,7 +18,7 @@ export function incidentWith(
   const all = [...incidents, ...reviewed];
   return (
     all.find(({ incident }) => incident.id === id) ??
-    all.find(({ incident }) => incident.names().includes(id))
+    all.find(({ incident }) => incident.record.possibleIds().includes(id))
   );
 }
 

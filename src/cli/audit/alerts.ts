@@ -1,17 +1,17 @@
 /** Compares a verdict with a baseline. */
 import * as l10n from '@vscode/l10n';
-import { isOpen, type Finding } from '../../cluster/findings/detect/finding';
+import { isOpen } from '../../cluster/findings/detect/finding';
 import { coversOf, newsSince } from '../../cluster/findings/incidents/coverage';
 import {
   isCovered,
   noveltyOf,
-  withoutReported,
   type Novelty,
   type Reported,
 } from '../../cluster/findings/incidents/reported';
 import { formatNames } from '../../cluster/findings/phrases';
 import { distinct, groupedBy } from '../../cluster/findings/series';
-import type { Verdict } from '../../cluster/findings/verdict';
+import { withoutReported, type Verdict } from '../../cluster/findings/verdict';
+import type { DescribedFinding } from '../../cluster/findings/words/describedFinding';
 import { formerIncidentNotes } from '../../cluster/findings/words/formerIncidents';
 import { formatNews } from '../../cluster/findings/words/incidentFrame';
 import { fingerprinter } from '../sarif/sarifLog';
@@ -19,7 +19,7 @@ import type { Audited, Baseline } from './sarifBaseline';
 
 /** An open finding, with what recognises it in a later run. */
 export interface Alert {
-  readonly finding: Finding;
+  readonly finding: DescribedFinding;
   readonly fingerprint: string;
   readonly reported: Reported;
   /** Undefined without a baseline. */
@@ -85,14 +85,16 @@ export function alertsOf(
   const known = new Map(
     (byIncident.size === 0 ? [] : incidents).map((incident) => [
       incident.id,
-      distinct([incident.id, ...incident.names()]).flatMap((id) => byIncident.get(id) ?? []),
+      distinct([incident.id, ...incident.record.possibleIds()]).flatMap(
+        (id) => byIncident.get(id) ?? [],
+      ),
     ]),
   );
   return open.map((finding, at): Alert => {
     const { otherIdentities, level, last, isState, incident } = finding;
     const fingerprint = fingerprints[at] ?? '';
     const through = isState ? undefined : byId.get(incident ?? '')?.extent.latest;
-    const reported = { level, last, through, incident, covers: coversOf([finding], context) };
+    const reported = { level, last, through, incident, covers: coversOf([finding.plain], context) };
     const alert = { finding, fingerprint, reported, news: [] };
     if (baseline === undefined) return { ...alert, novelty: undefined };
     // Another rule may have told the same commands.
@@ -102,12 +104,12 @@ export function alertsOf(
         .find((one) => one !== undefined) ??
       (isState || finding.rule.method === undefined ? undefined : unclaimed.get(endOf(reported)));
     if (before === undefined) {
-      const isKnown = isCovered(finding, known.get(incident ?? '') ?? []);
+      const isKnown = isCovered(finding.plain, known.get(incident ?? '') ?? []);
       return { ...alert, novelty: isKnown ? 'unchanged' : 'new' };
     }
     const seen = { through: baseline.endUsecs + 1, covers: before.covers };
-    const news = newsSince(seen, [finding], context);
-    const novelty = news.length > 0 ? 'updated' : noveltyOf(finding, reported, before);
+    const news = newsSince(seen, [finding.plain], context);
+    const novelty = news.length > 0 ? 'updated' : noveltyOf(finding.plain, reported, before);
     // Refusals are compared with their number when they were last news, or they could creep up for ever.
     const { refusals } = before.covers ?? {};
     if (novelty === 'unchanged' && refusals !== undefined)

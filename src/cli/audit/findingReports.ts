@@ -1,18 +1,16 @@
 import * as l10n from '@vscode/l10n';
 import { rulesHashOf } from '../../answers/questions/rulesHash';
-import { formatAssumptions } from '../../cluster/findings/detect/assumptions/assumptions';
-import {
-  findingTotals,
-  formatLevel,
-  type IncidentStep,
-} from '../../cluster/findings/detect/finding';
-import { formatReview, frameOf } from '../../cluster/findings/words/incidentFrame';
-import { writtenReview, type Incident } from '../../cluster/findings/words/incident';
 import type { Routine } from '../../cluster/findings/activity/routine';
+import type { IncidentStep } from '../../cluster/findings/activity/wording';
+import { formatAssumptions } from '../../cluster/findings/detect/assumptions/assumptions';
+import { writtenReview } from '../../cluster/findings/incidents/reviews';
 import { rankOf } from '../../cluster/findings/rules/rule';
+import { formatLevel } from '../../cluster/findings/rules/ruleWords';
 import { distinct, groupedBy } from '../../cluster/findings/series';
-import { latestChanges } from '../../cluster/findings/summaries';
-import type { Verdict } from '../../cluster/findings/verdict';
+import { latestChanges, type Verdict } from '../../cluster/findings/verdict';
+import { findingTotals } from '../../cluster/findings/words/describedFinding';
+import type { Incident } from '../../cluster/findings/words/incident';
+import { formatReview, frameOf } from '../../cluster/findings/words/incidentFrame';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { missingEvents } from '../../cluster/record/tables/hsms';
 import { missingTotal } from '../../cluster/report/periodFacts';

@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
-import { byLevel, type Finding } from '../../cluster/findings/detect/finding';
-import { guidanceOf, ruleText } from '../../cluster/findings/detect/match';
-import type { Level, Rule } from '../../cluster/findings/rules/rule';
+import { byLevel, type Level, type Rule } from '../../cluster/findings/rules/rule';
+import { guidanceOf, ruleText } from '../../cluster/findings/rules/ruleWords';
 import { groupedBy } from '../../cluster/findings/series';
 import type { Verdict } from '../../cluster/findings/verdict';
+import type { DescribedFinding } from '../../cluster/findings/words/describedFinding';
 import type { Place } from '../../cluster/record/recordLog';
 import { formatInteger } from '../../log/text/quantities';
 import type { SarifLevel, SarifResult, SarifRule, SarifRun } from '../sarif/sarifLog';
@@ -45,7 +45,7 @@ const maxRoutine = 50;
 export function sarifFindings(verdict: Verdict, alerts: readonly Alert[]): SarifFindings {
   const { rules, notTested, notes, incidents } = verdict;
   const headlines = new Map(incidents.map(({ id, headline }) => [id, headline]));
-  const messageOf = ({ sentence, why, incident }: Finding): string => {
+  const messageOf = ({ sentence, why, incident }: DescribedFinding): string => {
     const headline = headlines.get(incident ?? '');
     const part =
       headline === undefined ? '' : l10n.t('Incident {0}: {1}.', incident ?? '', headline);

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSet } from '../../answers/logSet';
 import { eventName } from '../../answers/questions/events';
-import type { IncidentStep } from '../../cluster/findings/detect/finding';
+import type { IncidentStep } from '../../cluster/findings/activity/wording';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { lazyList, type LazyList } from '../../log/lazyList';
 import { HumanError } from '../../sources/humanError';

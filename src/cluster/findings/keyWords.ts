@@ -8,6 +8,7 @@ import {
 } from '../../log/listings/keyLabel';
 import { formatInteger } from '../../log/text/quantities';
 import { formatSome } from './phrases';
+import { firstOfEach } from './series';
 
 /** A key as a sentence names it. */
 export interface MentionedKey {
@@ -38,17 +39,19 @@ function formatKey(key: MentionedKey): string {
   return isKmsKey(key) ? nameOf(key) : l10n.t('key {0}', nameOf(key));
 }
 
+/** A short phrase only counts more keys than this. */
+export const maxNamedKeys = 2;
+
 /**
  * `key tls-root 7`, `keys 7 and 8`, `12 keys (7, 8, …)`. A handle counts once.
  * @param isShort whether more than two keys are only counted
  */
 export function formatKeys(all: readonly MentionedKey[], isShort = false): string {
-  const handles = new Set<string>();
-  const keys = all.filter(({ handle }) => handles.size < handles.add(handle).size);
+  const keys = firstOfEach(all, ({ handle }) => handle);
   const [first, second] = keys;
   if (first === undefined) return l10n.t('a key');
   if (second === undefined) return formatKey(first);
-  if (keys.length === 2)
+  if (keys.length === maxNamedKeys)
     return keys.some(isKmsKey)
       ? l10n.t('{0} and {1}', formatKey(first), formatKey(second))
       : l10n.t('keys {0} and {1}', nameOf(first), nameOf(second));

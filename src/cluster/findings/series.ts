@@ -35,6 +35,27 @@ export function visitInSteps<Item>(
   return eachInSteps(items.length, (index) => visit(items[index] as Item, index), size);
 }
 
+/** Like `flatMap`, in steps of about a millisecond. */
+export function* flatMapInSteps<Item, Result>(
+  items: readonly Item[],
+  map: (item: Item) => readonly Result[],
+): Steps<Result[]> {
+  const results: Result[] = [];
+  yield* visitInSteps(items, (item) => map(item).forEach((one) => results.push(one)), 64);
+  return results;
+}
+
+/** Computes a value the first time it is asked for. */
+export function once<Value>(compute: () => Value): () => Value {
+  let known: { readonly value: Value } | undefined;
+  return () => (known ??= { value: compute() }).value;
+}
+
+/** The first item with each key. */
+export function firstOfEach<Item>(items: Iterable<Item>, keyOf: (item: Item) => unknown): Item[] {
+  return [...groupedBy(items, keyOf).values()].flatMap((group) => group.slice(0, 1));
+}
+
 export function addTo<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
   const group = groups.get(key);
   if (group === undefined) groups.set(key, [item]);

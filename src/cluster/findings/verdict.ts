@@ -1,13 +1,20 @@
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../log/text/quantities';
 import type { Place } from '../record/recordLog';
 import type { AuditContext } from './activity/auditContext';
 import type { History } from './activity/history';
 import type { RecordFacts } from './activity/recordFacts';
 import type { Routine } from './activity/routine';
 import type { Assumption } from './detect/assumptions/assumptions';
-import { byLevel, isOpen, isSerious, type Finding } from './detect/finding';
+import { isOpen } from './detect/finding';
+import type { NotTested } from './detect/needs';
 import type { Observed } from './detect/observations';
-import { rankOf, type Level, type Rule, type RuleSet } from './rules/rule';
-import { byRank, FindingsIncident, type Incident, type IncidentFacts } from './words/incident';
+import type { IncidentRecord } from './incidents/grouping';
+import { byRankKeys, rankKeysOf } from './incidents/rank';
+import { byLevel, isSerious, rankOf, type Level, type Rule, type RuleSet } from './rules/rule';
+import { groupedBy } from './series';
+import type { DescribedFinding } from './words/describedFinding';
+import { Incident } from './words/incident';
 
 /** What a verdict covers. */
 export interface VerdictScope {
@@ -24,19 +31,6 @@ export interface VerdictScope {
   readonly observed?: readonly Observed[] | undefined;
 }
 
-/** A rule that could not be applied, wholly or in part. */
-export interface NotTested {
-  readonly rule: Rule;
-  /**
-   * - `rule`: the rules file must be corrected
-   * - `input`: what was given for this test could not be used
-   * - `log`: the log cannot decide
-   */
-  readonly cause: 'rule' | 'input' | 'log';
-  /** Whole sentences, made printable. */
-  readonly reason: string;
-}
-
 /** What the rules say about a cluster's record. Every front end presents this and nothing else. */
 export interface Verdict {
   /** The audited period [from, to), Unix µs; infinite where it is unbounded. */
@@ -51,9 +45,9 @@ export interface Verdict {
   /** In rank order, reviewed ones last. Each has a finding of level medium or higher. */
   readonly incidents: readonly Incident[];
   /** The open findings that belong to no incident, newest first. */
-  readonly changes: readonly Finding[];
+  readonly changes: readonly DescribedFinding[];
   /** All findings: open ones first, by level, then in the order of their incidents. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly DescribedFinding[];
   /** Work on persistent keys and users first. */
   readonly routine: readonly Routine[];
   readonly notTested: readonly NotTested[];
@@ -70,20 +64,29 @@ export interface Verdict {
 
 /** Ranks findings, and the incidents that they belong to. */
 export function ranked(
-  all: readonly Finding[],
-  incidentFacts: readonly IncidentFacts[],
+  all: readonly DescribedFinding[],
+  records: readonly IncidentRecord[],
+  context: AuditContext,
 ): Pick<Verdict, 'incidents' | 'changes' | 'findings'> {
-  const members = new Map(incidentFacts.map(({ id }): [string, Finding[]] => [id, []]));
-  for (const finding of all) members.get(finding.incident ?? '')?.push(finding);
-  const incidents = incidentFacts
-    .map((facts) => new FindingsIncident(facts, members.get(facts.id) ?? []))
+  const members = groupedBy(all, ({ incident }) => incident);
+  const incidents = records
+    .map((record) => new Incident(record, members.get(record.id) ?? [], context))
     .filter(({ level }) => isSerious(level))
-    .sort(byRank);
+    .map((incident) => ({
+      incident,
+      keys: rankKeysOf(
+        incident.findings.map(({ plain }) => plain),
+        incident.review,
+      ),
+    }))
+    .sort((one, other) => byRankKeys(one.keys, other.keys))
+    .map(({ incident }) => incident);
   const ids = new Set<string | undefined>(incidents.map(({ id }) => id));
   const others = all
     .filter(({ incident }) => !ids.has(incident))
     .sort((one, other) => other.time - one.time);
-  const standing = (finding: Finding): number => (isOpen(finding) ? 0 : finding.review ? 1 : 2);
+  const standing = (finding: DescribedFinding): number =>
+    isOpen(finding) ? 0 : finding.review ? 1 : 2;
   const findings = [...incidents.flatMap((incident) => incident.findings), ...others].sort(
     (one, other) => standing(one) - standing(other) || byLevel(one, other),
   );
@@ -99,11 +102,9 @@ export function narrowed(verdict: Verdict, hasEvent: (place: Place) => boolean):
   const findings = verdict.findings.filter(({ event, users, keys, allEvents }) =>
     event === undefined ? users.length + keys.length === 0 : allEvents.some(has),
   );
-  const facts = verdict.incidents.flatMap((one) =>
-    one instanceof FindingsIncident ? one.facts : [],
-  );
+  const records = verdict.incidents.map(({ record }) => record);
   const routine = verdict.routine.filter(({ events }) => events.some(has));
-  return { ...verdict, ...ranked(findings, facts), routine };
+  return { ...verdict, ...ranked(findings, records, verdict.context), routine };
 }
 
 /**
@@ -112,7 +113,51 @@ export function narrowed(verdict: Verdict, hasEvent: (place: Place) => boolean):
  */
 export function gate(verdict: Verdict, level: Level): 'pass' | 'fail' | 'untested' {
   if (verdict.notTested.some(({ cause }) => cause !== 'log')) return 'untested';
-  const fails = (finding: Finding): boolean =>
+  const fails = (finding: DescribedFinding): boolean =>
     isOpen(finding) && rankOf(finding.level) >= rankOf(level);
   return verdict.findings.some(fails) ? 'fail' : 'pass';
+}
+
+/** Leaves out findings that were reported before. An incident with any other finding stays whole. */
+export function withoutReported(
+  verdict: Verdict,
+  reported: ReadonlySet<DescribedFinding>,
+): Verdict {
+  if (reported.size === 0) return verdict;
+  const isNews = (finding: DescribedFinding): boolean => !reported.has(finding);
+  const note = l10n.t(
+    'Findings that the baseline has already reported, and that do not count here: {0}.',
+    formatInteger(reported.size),
+  );
+  return {
+    ...verdict,
+    isNews: true,
+    incidents: verdict.incidents.filter(({ findings }) => findings.some(isNews)),
+    changes: verdict.changes.filter(isNews),
+    findings: verdict.findings.filter(isNews),
+    notes: [...verdict.notes, note],
+  };
+}
+
+/** With more changes than this, each rule gets one line. */
+const maxChanges = 8;
+
+/**
+ * Each change if there are few, otherwise the latest of each rule and how many it stands for.
+ * @param changes newest first
+ */
+export function latestChanges(
+  changes: readonly DescribedFinding[],
+): readonly { readonly latest: DescribedFinding; readonly count: number }[] {
+  const groupOf = (finding: DescribedFinding): unknown =>
+    changes.length > maxChanges ? finding.rule.id : finding;
+  return [...groupedBy(changes, groupOf).values()].flatMap((group) =>
+    group.slice(0, 1).map((latest) => ({ latest, count: group.length })),
+  );
+}
+
+/** The rules that were tested and found nothing. */
+export function silentRules({ rules, findings, notTested }: Verdict): readonly Rule[] {
+  const others = new Set([...findings, ...notTested].map(({ rule }) => rule.id));
+  return rules.rules.filter(({ id }) => !others.has(id));
 }

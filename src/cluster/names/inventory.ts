@@ -2,13 +2,18 @@
 import type { Steps } from '../../log/slices';
 import { exactOf, type ExactNumber } from '../../log/text/exactNumber';
 import { verbOf } from '../findings/activity/actionWords';
-import { lockoutsAt } from '../findings/activity/lockouts';
 import type { RecordFacts } from '../findings/activity/recordFacts';
 import { eachInSteps, visitInSteps } from '../findings/series';
 import type { Place, TimedEvent } from '../record/recordLog';
 import type { NamedKey } from './clusterNames';
 import { firstSeen } from './listedLives';
-import type { NamedKeyState, NamedState, NamedUserState } from './namedState';
+import { lockoutsAt } from './lockedUsers';
+import {
+  namedStateAt,
+  type NamedKeyState,
+  type NamedState,
+  type NamedUserState,
+} from './namedState';
 
 /* Unknown values are null, and times are Unix µs. Nothing here reads the record later. */
 
@@ -88,6 +93,15 @@ export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inven
     } as const);
   });
   return { ...state, keys, users, completeSince };
+}
+
+/** The users and keys at the end of the audited period. */
+export function inventoryAtEnd(facts: RecordFacts): Steps<Inventory> {
+  return facts.shared(readInventoryAtEnd, facts);
+}
+
+function readInventoryAtEnd(facts: RecordFacts): Steps<Inventory> {
+  return inventoryOf(facts, namedStateAt(facts.record, facts.end));
 }
 
 /** The start of the stretch of log without missing events that ends at a time; Infinity if there is none. */

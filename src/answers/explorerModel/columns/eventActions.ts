@@ -1,5 +1,5 @@
 import { connectionOf } from '../../../log/event/sessionHandle';
-import { Lockouts } from '../../../cluster/findings/activity/lockouts';
+import { Lockouts } from '../../../cluster/record/lockouts';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import type { Command } from '../../../cluster/record/commands';
 import {

@@ -1,6 +1,6 @@
 /** What the Findings view says above its incidents. */
 import * as l10n from '@vscode/l10n';
-import { levelCounts } from '../../../cluster/findings/detect/finding';
+import { levelCounts } from '../../../cluster/findings/rules/ruleWords';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
 import { ReadAction, remark, warning } from '../../reading/readableLogs';

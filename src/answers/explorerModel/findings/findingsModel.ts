@@ -1,9 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { formatAssumptions } from '../../../cluster/findings/detect/assumptions/assumptions';
-import type { Finding } from '../../../cluster/findings/detect/finding';
-import { ruleText } from '../../../cluster/findings/detect/match';
-import { latestChanges, silentRules } from '../../../cluster/findings/summaries';
-import type { Verdict } from '../../../cluster/findings/verdict';
+import { ruleText } from '../../../cluster/findings/rules/ruleWords';
+import { latestChanges, silentRules, type Verdict } from '../../../cluster/findings/verdict';
+import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import { isEmptySearch, searchedIncident } from '../../../log/search/search';
 import type { Steps } from '../../../log/slices';
 import { clientFindings } from '../client/clientFindings';
@@ -191,7 +190,7 @@ function moreOf(total: number, length: number, clock: Clock): Listed<unknown>['m
 
 /** Begins as `audit` does, with the latest change of each rule. */
 function changeList(
-  changes: readonly Finding[],
+  changes: readonly DescribedFinding[],
   length: number | undefined,
   clock: Clock,
 ): ShownVerdict['changes'] {

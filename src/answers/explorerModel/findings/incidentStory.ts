@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { formatLevel } from '../../../cluster/findings/detect/finding';
-import { incidentChart } from '../../../cluster/findings/words/incidentChart';
-import { formatReview, frameOf } from '../../../cluster/findings/words/incidentFrame';
-import type { Incident } from '../../../cluster/findings/words/incident';
+import { formatLevel } from '../../../cluster/findings/rules/ruleWords';
 import { distinct } from '../../../cluster/findings/series';
 import type { Verdict } from '../../../cluster/findings/verdict';
+import type { Incident } from '../../../cluster/findings/words/incident';
+import { incidentChart } from '../../../cluster/findings/words/incidentChart';
+import { formatReview, frameOf } from '../../../cluster/findings/words/incidentFrame';
 import { capitalised } from '../../../log/text/printable';
 import type { ClientFinding } from '../client/clientFindings';
 import type { Clock } from '../clock';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../cluster/findings/detect/finding';
 import { formatName } from '../../../cluster/findings/phrases';
+import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import { termOf } from '../../../log/search/searchTerms';
 import type { Part, Words } from '../shown';
 
@@ -32,7 +32,10 @@ export function linker({
   users,
   keys,
   hsms,
-}: Pick<Finding, 'users' | 'keys' | 'hsms'>): (sentence: string, isInferred?: boolean) => Words {
+}: Pick<DescribedFinding, 'users' | 'keys' | 'hsms'>): (
+  sentence: string,
+  isInferred?: boolean,
+) => Words {
   const named = new Map<string, Subject>([
     ...hsms.map((name) => [formatName(name), { field: 'hsm', name }] as const),
     ...keys.map((name) => [name, { field: 'key', name }] as const),

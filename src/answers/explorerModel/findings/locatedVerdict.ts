@@ -1,7 +1,7 @@
-import type { Finding } from '../../../cluster/findings/detect/finding';
 import type { Routine } from '../../../cluster/findings/activity/routine';
 import { visitInSteps } from '../../../cluster/findings/series';
 import type { Verdict } from '../../../cluster/findings/verdict';
+import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import { logOf, rowOf, type Place } from '../../../cluster/record/recordLog';
 import { inBatches } from '../../../log/batches';
 import { isEmptySearch } from '../../../log/search/search';
@@ -15,8 +15,8 @@ import type { Selection } from '../selection';
 export interface SearchedVerdict {
   readonly open: readonly OpenIncident[];
   readonly reviewed: readonly OpenIncident[];
-  readonly changes: readonly Finding[];
-  readonly excepted: readonly Finding[];
+  readonly changes: readonly DescribedFinding[];
+  readonly excepted: readonly DescribedFinding[];
   readonly routine: readonly Routine[];
 }
 
@@ -28,7 +28,7 @@ const eventsPerStep = 2048;
  * review closes all of it. Looks up the events of each finding once for all searches.
  */
 export class LocatedVerdict {
-  private readonly places = new Map<Finding | Routine, readonly number[]>();
+  private readonly places = new Map<DescribedFinding | Routine, readonly number[]>();
 
   constructor(
     private readonly verdict: Verdict,
@@ -47,14 +47,14 @@ export class LocatedVerdict {
     if (isEmptySearch(search)) return whole;
     const needsEvents = search.terms.length > 0;
     if (needsEvents) {
-      const locate = (finding: Finding): void => {
+      const locate = (finding: DescribedFinding): void => {
         if (!this.places.has(finding)) this.places.set(finding, this.placesOf(finding.allEvents));
       };
       yield* visitInSteps([...whole.changes, ...whole.excepted], locate, 256);
     }
     for (const routine of whole.routine) yield* this.locateRoutine(routine);
     const isTouched = (one: OpenIncident): boolean => touches(search, found, one);
-    const isFound = (finding: Finding): boolean =>
+    const isFound = (finding: DescribedFinding): boolean =>
       touches(search, found, {
         incident: finding,
         places: this.places.get(finding) ?? [],

@@ -1,15 +1,15 @@
 /** The rows of the sections below the incidents. */
 import * as l10n from '@vscode/l10n';
 import { capitalised } from '../../../log/text/printable';
-import {
-  type Assumption,
-  formatCounts,
-} from '../../../cluster/findings/detect/assumptions/assumptions';
-import type { Finding } from '../../../cluster/findings/detect/finding';
-import { ruleText } from '../../../cluster/findings/detect/match';
 import type { Routine } from '../../../cluster/findings/activity/routine';
+import {
+  formatCounts,
+  type Assumption,
+} from '../../../cluster/findings/detect/assumptions/assumptions';
+import type { NotTested } from '../../../cluster/findings/detect/needs';
+import { ruleText } from '../../../cluster/findings/rules/ruleWords';
 import { dayOf, groupedBy } from '../../../cluster/findings/series';
-import type { NotTested } from '../../../cluster/findings/verdict';
+import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import { termOf } from '../../../log/search/searchTerms';
 import { timeTerms } from '../../../log/search/searchText';
 import type { Clock } from '../clock';
@@ -20,7 +20,7 @@ import type { ShownChange, ShownRoutine, ShownUntested } from './shownFindings';
 const maxBars = 120;
 
 /** @param count how many changes of its rule it stands for */
-export function changeRow(finding: Finding, count: number, clock: Clock): ShownChange {
+export function changeRow(finding: DescribedFinding, count: number, clock: Clock): ShownChange {
   const { time, last, sentence, sure, exception, events } = finding;
   const remark =
     exception === undefined

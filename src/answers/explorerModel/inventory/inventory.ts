@@ -1,9 +1,10 @@
 /** What the Users and Keys views have in common: items, their columns and their groups. */
 import * as l10n from '@vscode/l10n';
 import type { History } from '../../../cluster/findings/activity/history';
-import { type Finding, formatLevel } from '../../../cluster/findings/detect/finding';
 import type { RecordFacts } from '../../../cluster/findings/activity/recordFacts';
+import { formatLevel } from '../../../cluster/findings/rules/ruleWords';
 import type { Verdict } from '../../../cluster/findings/verdict';
+import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import type { Inventory as State } from '../../../cluster/names/inventory';
 import {
   type InventoryColumns,
@@ -41,7 +42,7 @@ export interface Involvement {
   /** The incident's place in the verdict. */
   readonly rank: number;
   readonly label: string;
-  readonly finding: Finding;
+  readonly finding: DescribedFinding;
 }
 
 export interface Item extends Subject {

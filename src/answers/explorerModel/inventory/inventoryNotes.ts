@@ -1,7 +1,7 @@
 /** What the Users and Keys views say above their tables. */
 import { basename, isAbsolute } from 'node:path';
 import * as l10n from '@vscode/l10n';
-import { oneHsmReason } from '../../../cluster/findings/detect/notTested';
+import { oneHsmReason } from '../../../cluster/findings/detect/needs';
 import type { ComparedListing } from '../../../cluster/names/comparedListings';
 import { listCommand } from '../../../cluster/names/listingNotes';
 import { userKey } from '../../../log/event/who';

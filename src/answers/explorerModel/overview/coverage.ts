@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
-import type { NotTested, Verdict } from '../../../cluster/findings/verdict';
+import type { NotTested } from '../../../cluster/findings/detect/needs';
+import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
 import { clockNotes } from '../client/clientFindings';
 import type { Clock } from '../clock';

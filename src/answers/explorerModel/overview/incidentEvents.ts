@@ -1,7 +1,6 @@
-import type { Incident } from '../../../cluster/findings/words/incident';
-import { MatchFinding } from '../../../cluster/findings/detect/match';
-import { distinct, visitInSteps } from '../../../cluster/findings/series';
 import { actionsIn } from '../../../cluster/findings/activity/tables/actionTable';
+import { distinct, visitInSteps } from '../../../cluster/findings/series';
+import type { Incident } from '../../../cluster/findings/words/incident';
 import { logOf, rowOf, type Place } from '../../../cluster/record/recordLog';
 import type { Steps } from '../../../log/slices';
 import type { EventColumns } from '../columns/eventColumns';
@@ -37,8 +36,8 @@ export function* incidentEvents(
   /** The events on either side of a gap or a silence, whose copies say nothing about it. */
   const edges = new Set<number>();
   for (const finding of findings) {
-    const { match, rows = [] } = finding instanceof MatchFinding ? finding : {};
-    const kept = match?.joins === 'hsm' ? edges : own;
+    const { joins, rows } = finding.plain;
+    const kept = joins === 'hsm' ? edges : own;
     const cite = (event: Place | undefined): void => {
       const place = placeOf(event);
       if (place === undefined) return;

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { formatLevel } from '../../../cluster/findings/detect/finding';
+import { formatLevel } from '../../../cluster/findings/rules/ruleWords';
 import { searchedIncident } from '../../../log/search/search';
 import { clientFindings, type ClientFinding } from '../client/clientFindings';
 import type { Clock } from '../clock';

@@ -13,7 +13,7 @@ import { isSameUser } from '../../../log/event/who';
 import { outcomeOf } from '../../../log/event/outcome';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import type { Verdict } from '../../../cluster/findings/verdict';
-import { wrongPassword } from '../../../cluster/findings/activity/wrongPasswords';
+import { wrongPassword } from '../../../cluster/record/lockouts';
 import { roleOf } from '../../../cluster/record/clusterState';
 import { logOf, rowOf } from '../../../cluster/record/recordLog';
 import {

@@ -1,9 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
-import { formatKeys } from '../keyWords';
-import { formatLength, formatName, formatNames, formatSender, formatTimes } from '../phrases';
-import { distinct, lengthOf } from '../series';
-import type { ActionRow } from './tables/actionTable';
+import { commandOf } from '../../record/commands';
+import { formatKeys, type MentionedKey } from '../keyWords';
+import { formatLength, formatName, formatNames, formatTimes } from '../phrases';
+import { distinct, lengthOf, type Timed } from '../series';
+import { describeClause, type Doer, type Wording } from './wording';
 
 /** Describes a run of commands of one kind. Names from the log are quoted where needed. */
 
@@ -34,25 +35,45 @@ export function verbOf(opcode: string): Verb | undefined {
   return verbsByOpcode.get(opcode);
 }
 
-/** The most that a headline names. */
+/** What these sentences need to know about a command. */
+export interface Action extends Timed {
+  readonly opcode: string;
+  readonly hsm: string;
+  readonly by: string | undefined;
+  readonly user: string | undefined;
+  readonly isOwnAccount: boolean | undefined;
+  readonly handles: readonly string[];
+  readonly labelledKeys: readonly MentionedKey[];
+  readonly labelledWrappingKey: MentionedKey | undefined;
+}
+
+/** The most users that a headline names. */
 const maxInHeadline = 2;
 
-/** `escrow exported 12 keys` */
-export function actionHeadline(rows: readonly ActionRow[]): string {
-  const clause = clauseOf(rows, true);
-  return isOnUnnamedKeys(rows) ? `${clause} ${formatTimes(rows.length)}` : clause;
+/** The headline `escrow exported 12 keys`, and a sentence with the details. */
+export function describeActions(rows: readonly Action[]): Wording {
+  const did = predicateOf(rows, true);
+  const counted = isOnUnnamedKeys(rows) ? `${did} ${formatTimes(rows.length)}` : did;
+  const [handle, ...others] = distinct(rows.flatMap(({ handles }) => handles));
+  const endsWithKey =
+    handle !== undefined && others.length === 0 && verbOf(rows[0]?.opcode ?? '') !== undefined;
+  return {
+    ...describeClause(subjectOf(rows), counted),
+    key: endsWithKey ? { handle, didToIt: predicateOf(rows, true, true) } : undefined,
+    sentence: actionSentence(rows),
+  };
 }
 
 /** Whether there are several commands on keys, and none of their events names the key. */
-function isOnUnnamedKeys(rows: readonly ActionRow[]): boolean {
+function isOnUnnamedKeys(rows: readonly Action[]): boolean {
   const verb = verbOf(rows[0]?.opcode ?? '');
   const isOnKeys = verb !== undefined && verb !== 'changeQuorum' && rows[0]?.user === undefined;
   return isOnKeys && rows.length > 1 && rows.every(({ handles }) => handles.length === 0);
 }
 
 /** `escrow exported 12 keys (7, 8, 9, 10, 11 and 7 more) in 4 minutes, wrapped with key 6.` */
-export function actionSentence(rows: readonly ActionRow[]): string {
-  let clause = clauseOf(rows, false);
+export function actionSentence(rows: readonly Action[]): string {
+  let clause = describeClause(subjectOf(rows), predicateOf(rows, false)).headline;
   if (rows.length > 1) {
     const objects = new Set(rows.map((row) => row.handles[0] ?? row.user)).size;
     const length = formatLength(lengthOf(rows));
@@ -67,7 +88,7 @@ export function actionSentence(rows: readonly ActionRow[]): string {
 }
 
 /** Ends a sentence about commands with the wrapping keys that the log shows. */
-export function withWrapping(clause: string, rows: readonly ActionRow[]): string {
+export function withWrapping(clause: string, rows: readonly Action[]): string {
   const wrapping = rows.flatMap(({ labelledWrappingKey }) => labelledWrappingKey ?? []);
   if (wrapping.length === 0) return `${clause}.`;
   if (wrapping.length === rows.length)
@@ -90,62 +111,86 @@ export function formatUsers(names: readonly string[], isShort: boolean): string 
 }
 
 /** Who sent some commands. Names are given only if they are known for every command. */
-export function formatSenders(rows: readonly ActionRow[]): string {
+export function sendersOf(rows: readonly Action[]): Doer {
   const names = rows.map(({ by }) => by);
-  return names.includes(undefined) ? formatSender(undefined) : formatUsers(distinct(names), true);
+  return names.includes(undefined)
+    ? { phrase: l10n.t('someone') }
+    : formatUsers(distinct(names), true);
 }
 
-function clauseOf(rows: readonly ActionRow[], isShort: boolean): string {
+/** `sendersOf` in the middle of a sentence. */
+export function formatSenders(rows: readonly Action[]): string {
+  const senders = sendersOf(rows);
+  return typeof senders === 'string' ? senders : senders.phrase;
+}
+
+/** An HSM is the subject of its own initialisation or erasure, which no user sends. */
+function subjectOf(rows: readonly Action[]): Doer {
+  const command = commandOf(rows[0] ?? {});
+  return command === 'zeroize' || command === 'initialise' ? formatHsms(rows) : sendersOf(rows);
+}
+
+function formatHsms(rows: readonly Action[]): string {
+  const hsms = distinct(rows.map(({ hsm }) => hsm));
+  return hsms.length === 1 ? formatNames(hsms) : l10n.t('{0} HSMs', hsms.length);
+}
+
+/**
+ * What was done, without the subject: `exported 12 keys`.
+ * @param isKeyKnown whether the sentence has already named the one key
+ */
+function predicateOf(rows: readonly Action[], isShort: boolean, isKeyKnown = false): string {
   const [first] = rows;
   if (first === undefined) return '';
-  const { opcode } = first;
-  const by = formatSenders(rows);
   const named = rows.flatMap(({ labelledKeys }) => labelledKeys);
-  const keys = isOnUnnamedKeys(rows) ? l10n.t('keys') : formatKeys(named, isShort);
+  const keys = isKeyKnown
+    ? l10n.t('it')
+    : isOnUnnamedKeys(rows)
+      ? l10n.t('keys')
+      : formatKeys(named, isShort);
   const whom = formatUsers(distinct(rows.map(({ user }) => user)), isShort);
-  const hsms = distinct(rows.map((row) => row.hsm));
-  const hsm = hsms.length === 1 ? formatName(first.hsm) : l10n.t('{0} HSMs', hsms.length);
-  switch (verbOf(opcode) ?? opcode) {
+  const isOneHsm = rows.every(({ hsm }) => hsm === first.hsm);
+  switch (verbOf(first.opcode) ?? commandOf(first)) {
     case 'create':
-      return l10n.t('{0} created {1}', by, keys);
+      return l10n.t('created {0}', keys);
     case 'import':
-      return l10n.t('{0} imported {1}', by, keys);
+      return l10n.t('imported {0}', keys);
     case 'export':
-      return l10n.t('{0} exported {1}', by, keys);
+      return l10n.t('exported {0}', keys);
     case 'share':
       return isShort
-        ? l10n.t('{0} changed who can use {1}', by, keys)
-        : l10n.t('{0} shared or unshared {1}', by, keys);
+        ? l10n.t('changed who can use {0}', keys)
+        : l10n.t('shared or unshared {0}', keys);
     case 'modify':
-      return l10n.t('{0} changed the attributes of {1}', by, keys);
+      return isKeyKnown
+        ? l10n.t('changed its attributes')
+        : l10n.t('changed the attributes of {0}', keys);
     case 'delete':
-      return l10n.t('{0} deleted {1}', by, keys);
+      return l10n.t('deleted {0}', keys);
     case 'createUser':
       return rows.every((row) => row.opcode === 'CN_CREATE_CO')
-        ? l10n.t('{0} created {1} with the admin role', by, whom)
-        : l10n.t('{0} created {1}', by, whom);
+        ? l10n.t('created {0} with the admin role', whom)
+        : l10n.t('created {0}', whom);
     case 'deleteUser':
-      return l10n.t('{0} deleted {1}', by, whom);
+      return l10n.t('deleted {0}', whom);
     case 'resetPassword':
       if (first.isOwnAccount === true)
         return rows.every((row) => row.by === first.by)
-          ? l10n.t('{0} changed its own password', by)
-          : l10n.t('{0} changed their own passwords', by);
-      if (first.by === undefined) return l10n.t('{0} changed the password of {1}', by, whom);
+          ? l10n.t('changed its own password')
+          : l10n.t('changed their own passwords');
+      if (first.by === undefined) return l10n.t('changed the password of {0}', whom);
       return rows.every(({ user }) => user === first.user)
-        ? l10n.t('{0} reset the password of {1}', by, whom)
-        : l10n.t('{0} reset the passwords of {1}', by, whom);
+        ? l10n.t('reset the password of {0}', whom)
+        : l10n.t('reset the passwords of {0}', whom);
     case 'changeQuorum':
-      return l10n.t('{0} changed the quorum', by);
-    case 'CN_EXTRACT_MASKED_OBJECT_USER':
-      return l10n.t('{0} copied {1} out of {2}', by, keys, hsm);
-    case 'CN_ZEROIZE':
-      return hsms.length === 1 ? l10n.t('{0} was erased', hsm) : l10n.t('{0} were erased', hsm);
-    case 'CN_INIT_TOKEN':
-      return hsms.length === 1
-        ? l10n.t('{0} was initialised', hsm)
-        : l10n.t('{0} were initialised', hsm);
+      return l10n.t('changed the quorum');
+    case 'extract-key':
+      return l10n.t('copied {0} out of {1}', keys, formatHsms(rows));
+    case 'zeroize':
+      return isOneHsm ? l10n.t('was erased') : l10n.t('were erased');
+    case 'initialise':
+      return isOneHsm ? l10n.t('was initialised') : l10n.t('were initialised');
     default:
-      return l10n.t('{0} ran {1} on {2}', by, formatName(opcode), hsm);
+      return l10n.t('ran {0} on {1}', formatName(first.opcode), formatHsms(rows));
   }
 }

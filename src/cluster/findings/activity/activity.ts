@@ -33,8 +33,10 @@ export interface Act {
 
 /** Accounts that a job creates over and over. */
 export interface Family {
-  /** Printable: `ci_*`. */
+  /** Printable: `ci_*`, or `a temporary account of alice`. */
   readonly label: string;
+  /** Whether the label is a pattern of names, and not a phrase. */
+  readonly isNamed: boolean;
   /** Whether its accounts are deleted again within `shortLife`. */
   readonly isShortLived: boolean;
 }

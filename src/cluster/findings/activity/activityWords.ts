@@ -1,32 +1,41 @@
 import * as l10n from '@vscode/l10n';
 import { capitalised } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
-import type { Telling } from '../detect/match';
-import { formatKeys } from '../keyWords';
 import { formatLength, formatName, formatTimes } from '../phrases';
 import { distinct, lengthOf } from '../series';
-import { actionHeadline, actionSentence, formatSenders, withWrapping } from './actionWords';
+import { describeActions, sendersOf, withWrapping } from './actionWords';
 import type { Act, Activity } from './activity';
 import { settled } from './recordFacts';
 import type { ActionRow } from './tables/actionTable';
+import { describeClause, type Doer, type Wording } from './wording';
 
-/** @param isFirst whether it begins a sentence */
-export function formatSubject({ subject, verb }: Activity, isFirst = false): string {
+/** Whose activity it is, as the subject of a clause. */
+export function doerOf({ subject, verb }: Activity): Doer {
   if (typeof subject === 'string') return formatName(subject);
   if (verb === 'backup') return l10n.t('AWS');
-  const label = subject?.label ?? l10n.t('an unknown user');
-  return isFirst && label.includes(' ') ? capitalised(label) : label;
+  if (subject === undefined) return { phrase: l10n.t('an unknown user') };
+  return subject.isNamed ? subject.label : { phrase: subject.label };
+}
+
+/** @param isFirst whether it begins a sentence */
+export function formatSubject(activity: Activity, isFirst = false): string {
+  const doer = doerOf(activity);
+  return typeof doer === 'string' ? doer : isFirst ? capitalised(doer.phrase) : doer.phrase;
 }
 
 type Tense = 'present' | 'past' | 'gerund';
 
-/** `exports session keys`, `exported session keys`, `exporting session keys` */
+/**
+ * `exports session keys`, `exported session keys`, `exporting session keys`
+ * @param counted replaces the kind of keys: `12 session keys`
+ */
 export function formatActivity(
   { verb, object, detail = '', isKindUnknown }: Act,
   tense: Tense = 'present',
+  counted?: string,
 ): string {
   const lasting = isKindUnknown ? l10n.t('keys that may be persistent') : l10n.t('persistent keys');
-  const keys = object === 'session keys' ? l10n.t('session keys') : lasting;
+  const keys = counted ?? (object === 'session keys' ? l10n.t('session keys') : lasting);
   const users = object === 'admins' ? l10n.t('admins') : l10n.t('users');
   const of = (what: string, present: string, past: string, gerund: string): string =>
     l10n.t({ present, past, gerund }[tense], what);
@@ -70,33 +79,23 @@ function formatChanging(what: string, tense: Tense): string {
   );
 }
 
-/** A telling whose sentence is its headline. */
-export function tellClause(headline: string): Telling {
-  return { headline, sentence: `${headline}.` };
-}
-
-export function tellActions(rows: readonly ActionRow[]): Telling {
-  const keys = rows[0]?.labelledKeys.slice(0, 1) ?? [];
-  const keyPhrase = keys.length === 0 ? undefined : formatKeys(keys);
-  return { headline: actionHeadline(rows), keyPhrase, sentence: actionSentence(rows) };
-}
-
-/** Tells some acts of an activity. Persistent keys and users are named, and the rest is counted. */
-export function tellActs(activity: Activity, rows: readonly ActionRow[]): Telling {
+/** Describes some acts of an activity. Persistent keys and users are named, and the rest is counted. */
+export function describeActs(activity: Activity, rows: readonly ActionRow[]): Wording {
   const { verb, object } = activity;
-  if (object !== 'session keys' && object !== 'cluster') return tellActions(rows);
-  const who = verb === 'backup' ? formatSubject(activity) : formatSenders(rows);
-  const did = `${who} ${formatCounted(activity, rows)}`;
-  const headline =
-    rows.length === 1 ? did : l10n.t('{0} in {1}', did, formatLength(lengthOf(rows)));
-  return { headline, sentence: withWrapping(headline, rows) };
+  if (object !== 'session keys' && object !== 'cluster') return describeActions(rows);
+  const did = formatCounted(activity, rows);
+  const wording = describeClause(
+    verb === 'backup' ? doerOf(activity) : sendersOf(rows),
+    rows.length === 1 ? did : l10n.t('{0} in {1}', did, formatLength(lengthOf(rows))),
+  );
+  return { ...wording, sentence: withWrapping(wording.headline, rows) };
 }
 
 /** `imported 200 session keys`, `logged in 150 times` */
 function formatCounted(activity: Activity, rows: readonly ActionRow[]): string {
   const { verb, object } = activity;
-  const did = formatActivity(activity, 'past');
-  if (object !== 'session keys' && verb !== 'copy') return `${did} ${formatTimes(rows.length)}`;
+  if (object !== 'session keys' && verb !== 'copy')
+    return `${formatActivity(activity, 'past')} ${formatTimes(rows.length)}`;
   // A handle is given out again once its key is gone.
   const count = distinct(rows.map((row) => row.key?.made?.event ?? row.handles[0] ?? row)).length;
   if (verb === 'copy' && count > 1 && rows.every(({ keyAge = Infinity }) => keyAge < settled))
@@ -107,5 +106,5 @@ function formatCounted(activity: Activity, rows: readonly ActionRow[]): string {
       : l10n.t('copied {0} persistent keys out of an HSM', formatInteger(count));
   const keys =
     count === 1 ? l10n.t('a session key') : l10n.t('{0} session keys', formatInteger(count));
-  return did.replace(l10n.t('session keys'), keys);
+  return formatActivity(activity, 'past', keys);
 }

@@ -1,14 +1,6 @@
 import type { Steps } from '../../../log/slices';
 import { rowOf } from '../../record/recordLog';
-import type { Facts } from '../detect/detector';
-import {
-  bundledThresholds,
-  type Rule,
-  type RuleId,
-  type RuleSet,
-  type Thresholds,
-} from '../rules/rule';
-import { amount } from '../rules/values';
+import { thresholdsOf, type Rule, type RuleId, type RuleSet, type Thresholds } from '../rules/rule';
 import {
   addTo,
   day,
@@ -21,83 +13,76 @@ import {
   type Timed,
 } from '../series';
 import type { Activity, Family, Subject } from './activity';
-import { familiesOf } from './families';
-import { readOtherActivities, type History } from './history';
+import type { History } from './history';
 import type { RecordFacts } from './recordFacts';
-import { bySubject, mended } from './subjects';
 import { ActionRow } from './tables/actionTable';
+import type { FactRow } from './tables/factRow';
 
-type Departure = Pick<Facts, 'activity' | 'rows' | 'evidence'>;
+/** What an audit is given. */
+export interface AuditInput {
+  readonly facts: RecordFacts;
+  readonly history: History;
+  readonly rules: RuleSet;
+  /** The family of each account that belongs to one. */
+  readonly families: ReadonlyMap<string, Family>;
+  /** When a log group was read, Unix µs. */
+  readonly readAt: number | undefined;
+}
+
+/** The part of a finding that says which acts belong to an incident. */
+interface Departure {
+  readonly activity?: Activity | undefined;
+  readonly rows: readonly FactRow[];
+  readonly evidence?: readonly FactRow[] | undefined;
+}
 
 /** What the detectors work on: the activities, the rules that are on, and their thresholds. */
 export class AuditContext {
+  readonly facts: RecordFacts;
+  readonly history: History;
   readonly thresholds: Thresholds;
-  /** Each subject's activities of every kind, logins and failures included. */
-  activities: readonly Activity[] = [];
-  /** Those that are listed as routine. */
-  routines: readonly Activity[] = [];
-  private bySubject: ReadonlyMap<Subject, readonly Activity[]> = new Map();
-  private families: ReadonlyMap<string, Family> = new Map();
+  private readonly bySubject: ReadonlyMap<Subject, readonly Activity[]>;
   private readonly rules: ReadonlyMap<string, Rule>;
   /** The end of the cluster's set-up, Unix µs; -Infinity if the log does not show it. */
   private readonly setUpEnd: number;
-  private readonly known = new Map<unknown, unknown>();
+  private readonly usual = new Map<Activity, Activity>();
   private departures: ReadonlyMap<Subject, readonly Departure[]> = new Map();
   /** For each subject, its logins that were made for an incident, up to the incident's last act. */
   private readonly visits = new Map<Subject, Timed[]>();
 
-  private constructor(
-    readonly facts: RecordFacts,
-    readonly history: History,
-    private readonly given: RuleSet,
-    private readonly readAt: number | undefined,
+  /**
+   * @param activities those of every subject and kind, logins and failures included
+   * @param routines the activities that are listed as routine
+   */
+  constructor(
+    private readonly input: AuditInput,
+    readonly activities: readonly Activity[] = [],
+    readonly routines: readonly Activity[] = [],
   ) {
-    const bundled = Object.entries(bundledThresholds).map(([name, one]) => [
-      name,
-      amount(one.default),
-    ]);
-    this.thresholds = { ...(Object.fromEntries(bundled) as Thresholds), ...given.thresholds };
-    this.rules = new Map(given.rules.filter(({ method }) => method).map((rule) => [rule.id, rule]));
+    const { facts, history, rules } = input;
+    [this.facts, this.history, this.thresholds] = [facts, history, thresholdsOf(rules)];
+    this.rules = new Map(rules.rules.filter(({ method }) => method).map((rule) => [rule.id, rule]));
     this.setUpEnd = initialisation(facts) + this.thresholds.setUpPeriod;
-  }
-
-  /** @param readAt when a log group was read, Unix µs */
-  static *of(
-    facts: RecordFacts,
-    history: History,
-    rules: RuleSet,
-    readAt?: number,
-  ): Steps<AuditContext> {
-    const context = new AuditContext(facts, history, rules, readAt);
-    context.families = yield* familiesOf(facts, history, context.thresholds);
-    const work = yield* bySubject(history.activities, context);
-    const logins = yield* bySubject([...history.logins.values()], context);
-    const others = yield* bySubject(yield* readOtherActivities(facts), context);
-    const listed = [...work, ...logins, history.backups];
-    context.routines = listed.filter((activity) => context.isHabit(activity));
-    context.activities = yield* mended([...listed, ...others], context);
-    context.bySubject = groupedBy(context.activities, ({ subject }) => subject);
-    return context;
+    this.bySubject = groupedBy(activities, ({ subject }) => subject);
   }
 
   /** A built-in rule; undefined if it is off, or if a team's rule has replaced it. */
-  rule(id: RuleId): Rule | undefined {
-    return this.rules.get(id);
+  rule(id: RuleId | undefined): Rule | undefined {
+    return id && this.rules.get(id);
   }
 
   /** Whether the rules file sets any of these thresholds. */
   isSet(...names: readonly (keyof Thresholds)[]): boolean {
-    return names.some((name) => this.given.thresholds?.[name] !== undefined);
+    return names.some((name) => this.input.rules.thresholds?.[name] !== undefined);
   }
 
   /** Computes something that several detectors need, once. */
-  *shared<Value>(compute: (context: AuditContext) => Steps<Value>): Steps<Value> {
-    if (!this.known.has(compute)) this.known.set(compute, yield* compute(this));
-    return this.known.get(compute) as Value;
+  shared<Value>(compute: (context: AuditContext) => Steps<Value>): Steps<Value> {
+    return this.facts.shared(compute, this);
   }
 
   subjectOf(user: string | undefined): Subject {
-    return this.families.get(user ?? '') ?? user;
+    return this.input.families.get(user ?? '') ?? user;
   }
 
   activitiesOf(subject: Subject): readonly Activity[] {
@@ -108,14 +93,14 @@ export class AuditContext {
    * Whether something happened on enough days, over a long enough time, to be routine.
    * @param times ascending
    */
-  isRoutine(times: ArrayLike<number>, days = this.thresholds.routineDays): boolean {
+  isRegular(times: ArrayLike<number>, days = this.thresholds.routineDays): boolean {
     const span = (dayOf(times[times.length - 1] ?? NaN) - dayOf(times[0] ?? NaN)) * day;
     return span >= this.thresholds.routineSpan && daysOf(times, days) >= days;
   }
 
   /** Whether an activity is routine, or is what the accounts of a family keep doing. */
-  isHabit(activity: Activity): boolean {
-    if (this.isRoutine(activity.times)) return true;
+  isRoutine(activity: Activity): boolean {
+    if (this.isRegular(activity.times)) return true;
     const { occasionPause, habitOccasions } = this.thresholds;
     const isFamily = typeof activity.subject === 'object';
     return isFamily && [...activity.runs(occasionPause)].length > habitOccasions;
@@ -135,14 +120,14 @@ export class AuditContext {
 
   /** An activity without its acts in incidents. For words only: no detector knows those yet. */
   usualOf(activity: Activity): Activity {
-    let usual = this.known.get(activity) as Activity | undefined;
+    let usual = this.usual.get(activity);
     if (usual !== undefined) return usual;
     const { subject, kind, tally } = activity;
     const own = this.departures.get(subject)?.filter((one) => one.activity?.kind === kind) ?? [];
     const apart = new Set(own.flatMap(({ rows }) => rows.map(({ event }) => event)));
     usual =
       apart.size === 0 ? activity : activity.filtered((at) => !apart.has(tally.places.at(at)));
-    this.known.set(activity, usual);
+    this.usual.set(activity, usual);
     return usual;
   }
 
@@ -188,7 +173,8 @@ export class AuditContext {
    * event. A log group also shows that nothing has been delivered since.
    */
   get horizon(): number {
-    const { facts, readAt = -Infinity, thresholds } = this;
+    const { facts, thresholds } = this;
+    const { readAt = -Infinity } = this.input;
     return Math.max(facts.end, Math.min(facts.to - 1, readAt - thresholds.deliveryDelay));
   }
 

@@ -46,18 +46,18 @@ export function* familiesOf(
     Math.min(user.ended?.time ?? Infinity, facts.end) - time < shortLife;
   const isUsedLate = ({ user, time }: Made): boolean =>
     (logins.get(user.name)?.tally.last ?? time) - time >= shortLife;
-  const add = (all: Made[], label: string): void => {
+  const add = (all: Made[], label: string, isNamed: boolean): void => {
     if (runsOf(all.sort(byTime), occasionPause).length <= habitOccasions) return;
     const isShortLived = 100 * all.filter(isBrief).length >= usualPercent * all.length;
-    const family = { label, isShortLived };
+    const family = { label, isNamed, isShortLived };
     for (const one of all)
       if (!(isShortLived && isUsedLate(one))) families.set(one.user.name, family);
   };
   for (const [creator, all] of byCreator) {
     for (const [stem, own] of groupedBy(all, ({ user }) => user.name.replace(serial, '')))
-      if (stem !== '') add(own, `${formatName(stem)}*`);
+      if (stem !== '') add(own, `${formatName(stem)}*`, true);
     const others = all.filter((one) => !families.has(one.user.name) && isBrief(one));
-    add(others, l10n.t('a temporary account of {0}', formatName(creator)));
+    add(others, l10n.t('a temporary account of {0}', formatName(creator)), false);
     yield;
   }
   return families;

@@ -10,6 +10,7 @@ import { Activity, type Act, type ObjectClass } from './activity';
 import { busyResponses, type TimedEvents } from './eventScan';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
+import { copiesOfUnseenHsms } from './unseenHsms';
 
 /** What each account did, up to the end of the audited period. */
 export interface History {
@@ -21,6 +22,8 @@ export interface History {
   /** Those that were completed. */
   readonly backups: Activity;
   readonly restores: Activity;
+  /** When keys were copied to or from an HSM whose log is absent, Unix µs. */
+  readonly unseenCopies: readonly number[];
 }
 
 export function* readHistory(facts: RecordFacts): Steps<History> {
@@ -38,7 +41,15 @@ export function* readHistory(facts: RecordFacts): Steps<History> {
   const backups = yield* ofService('CN_BACKUP_END', facts);
   const restores = yield* ofService('CN_RESTORE_END', facts);
   const activities = yield* readWork(facts);
-  return { activities, logins, loginTimes: loginTimes.values().sort(), backups, restores };
+  const unseenCopies = yield* copiesOfUnseenHsms(facts);
+  return {
+    activities,
+    logins,
+    loginTimes: loginTimes.values().sort(),
+    backups,
+    restores,
+    unseenCopies,
+  };
 }
 
 function* ofService(wanted: string, facts: RecordFacts): Steps<Activity> {

@@ -2,8 +2,6 @@ import { inBatches } from '../../../log/batches';
 import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { inventoryOf, type Inventory } from '../../names/inventory';
-import { namedStateAt } from '../../names/namedState';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { keysOf } from '../../record/commands';
 import { logOf, rowOf, type Place } from '../../record/recordLog';
@@ -12,11 +10,11 @@ import { IntegerList, RowViews } from '../../record/tables/columns';
 import type { Gap, Hsm } from '../../record/tables/hsms';
 import type { KeyLife } from '../../record/tables/keys';
 import type { Login } from '../../record/tables/loginColumns';
+import type { Change } from '../../record/tables/presence';
 import type { UserLife } from '../../record/tables/users';
 import type { MentionedKey } from '../keyWords';
 import { distinct, eachInSteps, groupedBy } from '../series';
 import { EventScan } from './eventScan';
-import { copiesOfUnseenHsms } from './unseenHsms';
 import { WrongPasswords } from './wrongPasswords';
 
 const officerType = 'CN_CRYPTO_OFFICER';
@@ -44,11 +42,9 @@ export class RecordFacts {
   /** The time of the last event before each restart. */
   private readonly lastEvents = new Map<string, number>();
   /** The extractions that another HSM received. */
-  private readonly takenIn = new Set<Place>();
+  readonly takenIn = new Set<Place>();
   /** Whether some HSMs' logs are evidently missing. */
   private areOthersUnseen = false;
-  /** When keys were copied to or from an HSM whose log is absent, Unix µs. */
-  unseenCopies: readonly number[] = [];
   private readonly gapLists = new Map<string | undefined, GapList>();
   private lives: ReadonlyMap<string, readonly UserLife[]> | undefined;
   /** The last moment of the audited period, at which state is evaluated. */
@@ -63,7 +59,7 @@ export class RecordFacts {
   readonly firstQuorum: number;
   private failedCopies: ReadonlyMap<Place, readonly Place[]> | undefined;
   private wholeFrom: number | undefined;
-  private atEnd: Inventory | undefined;
+  private readonly results = new Map<unknown, unknown>();
   private officers: readonly UserLife[] | undefined;
   private lastLogins: ReadonlyMap<string, Login> | undefined;
 
@@ -95,7 +91,6 @@ export class RecordFacts {
     const wrongPasswords = yield* WrongPasswords.read(record, scan);
     const facts = new RecordFacts(record, from, to, scan, isPart, wrongPasswords);
     yield* facts.readCopies();
-    facts.unseenCopies = yield* copiesOfUnseenHsms(facts, facts.takenIn, settled);
     yield* inBatches(0, record.keys.length, (first, end) => facts.readKeys(first, end), 4096);
     return facts;
   }
@@ -132,9 +127,10 @@ export class RecordFacts {
     });
   }
 
-  /** The users and keys at the end of the audited period. */
-  *inventory(): Steps<Inventory> {
-    return (this.atEnd ??= yield* inventoryOf(this, namedStateAt(this.record, this.end)));
+  /** Computes something that several parts of an audit need, once. */
+  *shared<Input, Value>(compute: (input: Input) => Steps<Value>, input: Input): Steps<Value> {
+    if (!this.results.has(compute)) this.results.set(compute, yield* compute(input));
+    return this.results.get(compute) as Value;
   }
 
   /** Whether it is certain which HSM wrote each event, so that one HSM can be compared with another. */
@@ -280,6 +276,12 @@ export class RecordFacts {
     const begin = (at: number): number =>
       (users[at]?.made ?? users[at]?.appeared)?.time ?? -Infinity;
     return users[Math.max(0, lastNotAbove(users.length, begin, time))];
+  }
+
+  /** The deletion of the user that last had a name, if no user has that name at the given time. */
+  deletionOf(name: string, time: number): Change | undefined {
+    const { ended } = this.userAt(name, time) ?? {};
+    return ended !== undefined && ended.time < time ? ended : undefined;
   }
 
   /** Counts the known crypto officers at a time, optionally excluding one. */

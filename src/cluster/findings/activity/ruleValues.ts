@@ -6,11 +6,17 @@ import { editDistance } from '../../../log/text/editDistance';
 import { quoted } from '../../../log/text/printable';
 import { roleOf } from '../../record/clusterState';
 import { documentedName } from '../../record/commands';
-import type { Condition, Where } from '../rules/rule';
-import { isList, literal, testOf, type ColumnKind } from '../rules/values';
+import { tableSchemas } from '../rules/tableSchemas';
+import {
+  isList,
+  literal,
+  testOf,
+  type ColumnKind,
+  type Condition,
+  type Where,
+} from '../rules/values';
 import { distinct } from '../series';
 import type { RecordFacts } from './recordFacts';
-import { factTables } from './tables/factTables';
 
 /** Conditions in the spelling of the tables, and a sentence for each value that cannot occur. */
 export interface ResolvedWhere {
@@ -25,7 +31,7 @@ export function resolveWhere(written: Where, table: string, facts: RecordFacts):
   const mistakes: string[] = [];
   const where: Record<string, Condition> = {};
   for (const [column, condition] of Object.entries(written)) {
-    const kind = factTables[table]?.columns[column]?.[0];
+    const kind = tableSchemas[table]?.columns[column]?.[0];
     const resolve = (typed: Typed): readonly Typed[] => {
       const values = spellings(String(typed), kind, facts);
       const mistake = values && mistakeIn(String(typed), values, kind, facts);

@@ -45,7 +45,7 @@ export function isHarmful(act: Act): boolean {
 }
 
 /** The same for work on keys or users that is told as one. Keys that are lost are counted whoever took them. */
-export function deedOf(activity: Activity): string | undefined {
+export function mergeKeyOf(activity: Activity): string | undefined {
   const { object, kind, subject } = activity;
   if (object === 'cluster') return undefined;
   if (object === 'persistent keys' && isHarmful(activity)) return kind;

@@ -1,13 +1,35 @@
 /** Turns what each account did into what each subject did. */
 import type { Steps } from '../../../log/slices';
+import { thresholdsOf, type RuleSet } from '../rules/rule';
 import { day, groupedBy, longestPause } from '../series';
 import { Activity } from './activity';
-import type { AuditContext } from './auditContext';
+import { AuditContext } from './auditContext';
+import { familiesOf } from './families';
+import { readHistory, readOtherActivities } from './history';
+import type { RecordFacts } from './recordFacts';
 import { isOnOwnNewKeys } from './stakes';
 import type { ActionRow } from './tables/actionTable';
 
+/** @param readAt when a log group was read, Unix µs */
+export function* readContext(
+  facts: RecordFacts,
+  rules: RuleSet,
+  readAt?: number,
+): Steps<AuditContext> {
+  const history = yield* readHistory(facts);
+  const families = yield* familiesOf(facts, history, thresholdsOf(rules));
+  const input = { facts, history, rules, families, readAt };
+  const context = new AuditContext(input);
+  const work = yield* bySubject(history.activities, context);
+  const logins = yield* bySubject([...history.logins.values()], context);
+  const others = yield* bySubject(yield* readOtherActivities(facts), context);
+  const listed = [...work, ...logins, history.backups];
+  const routines = listed.filter((activity) => context.isRoutine(activity));
+  return new AuditContext(input, yield* mended([...listed, ...others], context), routines);
+}
+
 /** Joins the activities of each family's accounts. */
-export function* bySubject(
+function* bySubject(
   activities: readonly Activity[],
   context: AuditContext,
 ): Steps<readonly Activity[]> {
@@ -20,7 +42,7 @@ export function* bySubject(
 }
 
 /** Mends what the start of a log or a gap does to activities, so that it does not look like a change. */
-export function* mended(
+function* mended(
   activities: readonly Activity[],
   context: AuditContext,
 ): Steps<readonly Activity[]> {
@@ -72,12 +94,12 @@ function* withUnknownSender(alike: Activity[], context: AuditContext): Steps<Act
   if (unknown === undefined || unknown.verb === 'fail') return alike;
   const { first, last } = unknown.tally;
   const pause = Math.max(day, context.thresholds.alikeFactor * longestPause(unknown.times));
-  const isRoutine = context.isRoutine(unknown.times);
+  const isRoutine = context.isRegular(unknown.times);
   const continues = ({ subject, tally, times }: Activity): boolean => {
     if (subject === undefined) return false;
-    if (tally.first <= first) return context.isRoutine(times);
+    if (tally.first <= first) return context.isRegular(times);
     const takesOver = Math.abs(tally.first - last) <= pause;
-    return takesOver && (isRoutine || (context.isEarly(first) && context.isRoutine(times)));
+    return takesOver && (isRoutine || (context.isEarly(first) && context.isRegular(times)));
   };
   const [host] = alike.filter(continues).sort((one, other) => other.tally.count - one.tally.count);
   if (host === undefined) return alike;

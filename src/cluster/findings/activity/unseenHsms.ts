@@ -4,18 +4,10 @@ import type { Steps } from '../../../log/slices';
 import { formatUtc } from '../../../log/time/moments';
 import type { Place } from '../../record/recordLog';
 import { eachInSteps } from '../series';
-import type { RecordFacts } from './recordFacts';
+import { settled, type RecordFacts } from './recordFacts';
 
-/**
- * @param takenIn the original of each insertion, which is an extraction if the logs have one
- * @param within how long a copy takes, in µs
- * @returns the times of such copies, ascending, in Unix µs
- */
-export function* copiesOfUnseenHsms(
-  facts: RecordFacts,
-  takenIn: ReadonlySet<Place>,
-  within: number,
-): Steps<readonly number[]> {
+/** The times of such copies, ascending, in Unix µs. */
+export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]> {
   const { record, scan } = facts;
   if (facts.isPart || !facts.canCompareHsms) return [];
   const madeAt = (event: Place): number | undefined => {
@@ -27,12 +19,12 @@ export function* copiesOfUnseenHsms(
   const each = (events: ArrayLike<Place>, visit: (event: Place) => unknown): Steps<void> =>
     eachInSteps(events.length, (at) => visit(events[at] ?? 0));
   const found: Place[] = [];
-  const inserted = new Set(takenIn);
+  const inserted = new Set(facts.takenIn);
   yield* each(scan.unordered('CN_EXTRACT_MASKED_OBJECT_USER'), (event) => {
     if (inserted.delete(event)) return;
     // Clients copy a new key only if the cluster has other HSMs.
     const time = facts.timeOf(event);
-    if (time - (madeAt(event) ?? -Infinity) < within && facts.membersAt(time).length === 1)
+    if (time - (madeAt(event) ?? -Infinity) < settled && facts.membersAt(time).length === 1)
       found.push(event);
   });
   // Only a client's own HSM records its logout. If that is here, the key is from another cluster.
@@ -45,11 +37,11 @@ export function* copiesOfUnseenHsms(
   });
   return found
     .map((event) => facts.timeOf(event))
-    .filter((time) => facts.gapsBetween(time - within, time + within).length === 0)
+    .filter((time) => facts.gapsBetween(time - settled, time + settled).length === 0)
     .sort((one, other) => one - other);
 }
 
-export function unseenHsmNotes({ unseenCopies: times }: RecordFacts): readonly string[] {
+export function unseenHsmNotes(times: readonly number[]): readonly string[] {
   const [first, last] = [times[0], times.at(-1)];
   if (first === undefined || last === undefined) return [];
   const [from = '', to = ''] = [first, last].map((time) => formatUtc(time).slice(0, 10));

@@ -1,13 +1,12 @@
 import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
 import type { ClusterRecord } from '../../record/clusterRecord';
+import { wrongPassword } from '../../record/lockouts';
 import { rowOf, type Place, type TimedEvent } from '../../record/recordLog';
 import type { NumberList } from '../../record/tables/columns';
 import type { EarlierEvents } from '../rules/values';
 import { addTo, eachInSteps } from '../series';
 import type { EventScan } from './eventScan';
-
-export const wrongPassword = 163;
 
 /** Limits the evidence to the most recent attempts. */
 const maxEvents = 20;

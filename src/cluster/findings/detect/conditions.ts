@@ -1,52 +1,102 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
-import { verbOf } from '../activity/actionWords';
-import { tellActions } from '../activity/activityWords';
+import { describeActions, verbOf } from '../activity/actionWords';
 import type { AuditContext } from '../activity/auditContext';
+import type { RecordFacts } from '../activity/recordFacts';
+import { resolveWhere } from '../activity/ruleValues';
 import { ActionRow, actionsIn } from '../activity/tables/actionTable';
-import type { FactRow } from '../activity/tables/factTable';
+import type { FactRow } from '../activity/tables/factRow';
 import { factTables } from '../activity/tables/factTables';
-import { formatLength, formatTimes } from '../phrases';
+import { LoginRow } from '../activity/tables/loginTable';
+import { describeClause, type Wording } from '../activity/wording';
+import { formatLength, formatName, formatTimes } from '../phrases';
 import { gradeOf } from '../rules/levels';
-import { isRule, type Rule } from '../rules/rule';
+import { isRule, usesCondition, type Rule } from '../rules/rule';
+import { ruleText } from '../rules/ruleWords';
 import { rowTest } from '../rules/values';
-import { addTo, byTime, endOf, lengthOf } from '../series';
+import { addTo, byTime, endOf, lengthOf, visitInSteps } from '../series';
 import type { Search } from './detector';
-import { ruleText, type Match, type Telling } from './match';
+import type { Finding, Reasons } from './finding';
+import type { NotTested } from './needs';
+import { undecided } from './notTested';
 
 const rowsPerStep = 256;
 
-/** Finds the rows of a rule's table that meet its conditions. */
-export function* conditionMatches(rule: Rule, context: AuditContext): Search<Match> {
-  const rows = yield* matchingRows(rule, context);
-  const tell = (own: readonly FactRow[]): Telling => tellRows(rule, own);
-  if (rule.method === undefined) {
-    const { raise, level } = rule;
-    const isRaised = rowTest(raise?.where ?? {});
-    for (const row of rows) {
-      const identity = row.subject && { subject: row.subject.id, isDated: false };
-      const grade = gradeOf(raise && isRaised(row) ? raise.level : level);
-      yield { rule, ...grade, rows: [row], tell, identity };
+/** Applies the rules that are a `where`, and says which rules of any kind the log cannot decide. */
+export function* applyConditions(
+  rules: readonly Rule[],
+  context: AuditContext,
+): Steps<{ readonly findings: readonly Finding[]; readonly notTested: readonly NotTested[] }> {
+  const [findings, notTested] = [[] as Finding[], [] as NotTested[]];
+  for (const written of rules) {
+    const { rule, mistakes } = resolveRule(written, context.facts);
+    if (mistakes.length > 0) {
+      notTested.push({ rule: written, cause: 'rule', reason: mistakes.join(' ') });
+      continue;
     }
-    return;
+    const reason = yield* undecided(rule, context);
+    if (reason !== undefined) notTested.push({ rule: written, ...reason });
+    // A team's rule may still match on what the log does show.
+    if (!usesCondition(rule) || (reason !== undefined && rule.method !== undefined)) continue;
+    const rows = yield* matchingRows(rule, context);
+    const search = rule.method === undefined ? byRow(rule, rows) : byOccasion(rule, rows, context);
+    for (const finding of search)
+      if (finding === undefined || findings.push(finding) % 1024 === 0) yield;
   }
-  const subjects = new Map<string, FactRow[]>();
+  return { findings, notTested };
+}
+
+/** Built-in rules are written in the spelling of the tables already. */
+function resolveRule(
+  rule: Rule,
+  facts: RecordFacts,
+): { readonly rule: Rule; readonly mistakes: readonly string[] } {
+  if (rule.method !== undefined) return { rule, mistakes: [] };
+  const own = resolveWhere(rule.where, rule.table, facts);
+  const raised = resolveWhere(rule.raise?.where ?? {}, rule.table, facts);
+  const raise = rule.raise && { ...rule.raise, where: raised.where };
+  return {
+    rule: { ...rule, where: own.where, raise },
+    mistakes: [...own.mistakes, ...raised.mistakes],
+  };
+}
+
+/** A team's rule has one finding for each row. */
+function* byRow(rule: Rule, rows: readonly FactRow[]): Search<Finding> {
+  const isRaised = rowTest(rule.raise?.where ?? {});
+  const describe = ([row]: readonly FactRow[]): Wording => {
+    const title = ruleText(rule.title);
+    const headline = row?.subject ? l10n.t('{0}: {1}', title, row.subject.name) : title;
+    return { headline, sentence: row?.sentence ?? '' };
+  };
   for (const row of rows) {
-    addTo(subjects, subjectOf(row), row);
-    yield;
+    const anchor = row.subject && { subject: row.subject.id, isDated: false };
+    const grade = gradeOf(rule, [], isRaised(row) ? rule.raise?.level : undefined);
+    yield { ...grade, rows: [row], isByCondition: true, anchor, describe };
   }
-  const why = (): string | undefined =>
+}
+
+/** A built-in rule has one finding for each occasion of each subject. */
+function* byOccasion(rule: Rule, rows: readonly FactRow[], context: AuditContext): Search<Finding> {
+  const subjects = new Map<string, FactRow[]>();
+  yield* visitInSteps(rows, (row) => addTo(subjects, subjectOf(row), row), rowsPerStep);
+  const why = (): Reasons =>
     rule.method === 'both' ? l10n.t('The rules file asks for every such finding.') : undefined;
-  // These cannot be avoided while a cluster is being set up.
-  const isPartOfSetUp = isRule(rule, 'shared-account', 'key-store-reset');
+  const describe = (own: readonly FactRow[]): Wording => describeRows(rule, own);
   for (const [subject, own] of subjects) {
     for (const occasion of context.occasionsOf(own.sort(byTime))) {
-      const isSetUp = isPartOfSetUp && context.isSetUp(endOf(occasion));
-      const grade = gradeOf(rule.level, [isSetUp && 'set-up']);
-      const habit = isSetUp ? undefined : subject;
+      const isSetUp = rule.isNormalInSetUp === true && context.isSetUp(endOf(occasion));
       const [first] = occasion;
-      const deed = first instanceof ActionRow ? `${rule.id} ${kindOf(first)}` : undefined;
-      yield { rule, ...grade, rows: occasion, began: first?.since, habit, deed, why, tell };
+      yield {
+        ...gradeOf(rule, [isSetUp && 'set-up']),
+        rows: occasion,
+        began: first?.since,
+        isByCondition: true,
+        repeatKey: isSetUp ? undefined : subject,
+        mergeKey: first instanceof ActionRow ? `${rule.id} ${kindOf(first)}` : undefined,
+        why,
+        describe,
+      };
     }
   }
 }
@@ -55,7 +105,7 @@ function* matchingRows({ table, where }: Rule, { facts }: AuditContext): Steps<r
   const isFound = rowTest(where);
   const rows: FactRow[] = [];
   let tested = 0;
-  for (const row of factTables[table]?.rows(facts, where) ?? []) {
+  for (const row of factTables[table]?.(facts, where) ?? []) {
     if (row === undefined || ++tested % rowsPerStep === 0) yield;
     if (row !== undefined && isFound(row)) rows.push(row.shownFor?.(where) ?? row);
   }
@@ -72,25 +122,27 @@ function kindOf({ opcode, keyKind }: ActionRow): string {
   return `${verbOf(opcode) ?? opcode} ${keyKind === 'session'}`;
 }
 
-function tellRows(rule: Rule, rows: readonly FactRow[]): Telling {
+function describeRows(rule: Rule, rows: readonly FactRow[]): Wording {
   const [first] = rows;
-  const title = ruleText(rule.title);
-  if (rule.method === undefined) {
-    const headline = first?.subject ? l10n.t('{0}: {1}', title, first.subject.name) : title;
-    return { headline, sentence: first?.sentence ?? '' };
-  }
   if (first instanceof ActionRow) {
-    const told = tellActions(actionsIn(rows));
-    if (!isRule(rule, 'user-without-quorum')) return told;
-    return { ...told, headline: l10n.t('{0} without quorum approval', told.headline) };
+    const wording = describeActions(actionsIn(rows));
+    if (!isRule(rule, 'user-without-quorum')) return wording;
+    const did = l10n.t('{0} without quorum approval', wording.did ?? '');
+    return { ...wording, did, headline: `${wording.who ?? ''} ${did}` };
   }
-  const sentence = first?.sentence ?? '';
-  const headline = rule.table === 'users' ? sentence.replace(/\.$/, '') : title;
-  if (rows.length === 1) return { headline, sentence };
+  const { clause, sentence = '' } = first ?? {};
+  // A title describes the account instead of naming it, but what follows can still leave it out.
+  const wording = clause
+    ? describeClause(clause.who, clause.did)
+    : {
+        headline: ruleText(rule.title),
+        ...(first instanceof LoginRow && { who: formatName(first.user) }),
+      };
+  if (rows.length === 1) return { ...wording, sentence };
   const repeats = l10n.t(
     'This happened {0} in {1}.',
     formatTimes(rows.length),
     formatLength(lengthOf(rows)),
   );
-  return { headline, sentence: `${sentence} ${repeats}` };
+  return { ...wording, sentence: `${sentence} ${repeats}` };
 }

@@ -1,156 +1,175 @@
-import * as l10n from '@vscode/l10n';
-import { formatInteger } from '../../../log/text/quantities';
 import type { Place } from '../../record/recordLog';
-import type { Gap } from '../../record/tables/hsms';
-import type { ActionRow } from '../activity/tables/actionTable';
-import type { FactRow, LoginEvent } from '../activity/tables/factTable';
-import type { Lowering } from '../rules/levels';
-import {
-  levels,
-  rankOf,
-  type Exception,
-  type Level,
-  type Review,
-  type Rule,
-  type Where,
-} from '../rules/rule';
-import type { Measure, Question } from './detector';
+import type { Activity } from '../activity/activity';
+import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
+import type { FactRow, LoginEvent } from '../activity/tables/factRow';
+import type { Wording } from '../activity/wording';
+import type { Grade } from '../rules/levels';
+import { isSerious, type Exception, type Level, type Review, type RuleId } from '../rules/rule';
+import { ruleText, type Guidance } from '../rules/ruleWords';
+import { distinct, startOf } from '../series';
 
-/** One line in the story of an incident. */
-export interface IncidentStep {
-  /** Unix µs. */
-  readonly time: number;
-  readonly sentence: string;
-  /** In an incident: why this step stands out, and what led up to it. */
-  readonly why?: string | undefined;
-  /** The evidence, in time order. */
-  readonly events: readonly Place[];
-  /** The event that it is about. What was observed outside the events may have none. */
-  readonly event: Place | undefined;
-  readonly sure: 'recorded' | 'inferred';
+/** The general questions, which are asked of every activity. */
+export type Question =
+  | 'new'
+  | 'more'
+  | 'stopped'
+  | 'off-hours'
+  | 'back'
+  | 'longer'
+  | 'failing'
+  | 'differing';
+
+/** The numbers that a finding rests on. A reader can count them again. */
+export interface Measure {
+  readonly unit: 'commands' | 'keys' | 'users' | 'occasions' | 'logins' | 'HSMs' | 'µs';
+  readonly measured: number;
+  /** What the past shows: its peak, its longest pause, or what comparable periods had. */
+  readonly usual?: number | undefined;
+  /** What it took to become a finding. */
+  readonly limit?: number | undefined;
+  /** How many days of history it was compared with. */
+  readonly days?: number | undefined;
 }
 
-/** Why something is a finding, and why at its level. */
-export interface Basis {
+/** Sentences that say why a finding stands out. A story leaves out any that it has already given. */
+export type Reasons = string | readonly (string | false | undefined)[] | undefined;
+
+/** What a rule found on one occasion. No stage changes a finding: each returns new ones. */
+export interface Finding<Row extends FactRow = FactRow> extends Grade {
+  /** In time order, at least one. Exceptions and the audited period apply row by row. */
+  readonly rows: readonly Row[];
+  /** Further rows that its sentences count. */
+  readonly evidence?: readonly FactRow[] | undefined;
+  /** Whose acts the rows are. */
+  readonly activity?: Activity | undefined;
   /** Undefined for a rule that states a fact. */
-  readonly question: Question | undefined;
-  readonly measure: Measure | undefined;
-  readonly lowered: readonly Lowering[];
+  readonly question?: Question | undefined;
+  readonly measure?: Measure | undefined;
+  /** When it began, if that is not the time of the first row. Unix µs. */
+  readonly began?: number | undefined;
+  /** Whether it was still failing at the end of the period, which makes it high. */
+  readonly isOngoing?: boolean | undefined;
+  /** For an ongoing finding: the level that it keeps once it is over. */
+  readonly lastingLevel?: Level | undefined;
+  /** Whether it describes the circumstances of an incident, rather than what was done to keys and users. */
+  readonly isCircumstantial?: boolean | undefined;
+  /** Whether the `where` of its rule found it, rather than a detector. */
+  readonly isByCondition?: boolean;
+  /** Whether it is routine work, which is shown only as a step of an incident. */
+  readonly isContext?: boolean;
+  /** The other rules that found its first act. */
+  readonly otherRules?: readonly string[] | undefined;
+  /** A rule on the same table whose exceptions also cover this finding. */
+  readonly alsoExcusedBy?: RuleId | undefined;
+
+  /** Findings with the same rule, level and key are a habit if they keep coming back. */
+  readonly repeatKey?: unknown;
+  /** What makes one occasion of a habit larger than another; by default the number of rows. */
+  readonly size?: number | undefined;
+  /** For a repeat: the `repeatKey` of the habit's first finding. */
+  readonly repeatOf?: unknown;
+  /** For the first finding of a habit or a routine: how often that has happened, and the later rows. */
+  readonly occasions?: (() => number) | undefined;
+  readonly laterRows?: (() => readonly Row[]) | undefined;
+
+  /**
+   * How it is linked to other findings, if not by its logins, users and keys alone.
+   * - `hsm`: it is about an HSM as a whole, and joins what happened on that HSM.
+   * - `start`: it lasts, and joins only what happened as it began.
+   * - `none`: it covers too long a time to join others.
+   */
+  readonly joins?: 'hsm' | 'start' | 'none' | undefined;
+  /** Findings of different subjects with the same cause are one incident if they coincide. */
+  readonly cause?: string | undefined;
+  /** For a finding whose incident is named after a subject, not a time: that subject, and whether it has a time. */
+  readonly anchor?: { readonly subject: string; readonly isDated: boolean } | undefined;
+  /** The findings of an incident that have the same key are described as one. */
+  readonly mergeKey?: string | undefined;
+
+  /** The exception that suppresses it. */
+  readonly exception?: Exception | undefined;
+  /** The id of its incident, and the review that has closed that incident. */
+  readonly incident?: string | undefined;
+  readonly review?: Review | undefined;
+  /** If it began before the audited period: the finding with the earlier rows. */
+  readonly whole?: Finding | undefined;
+
+  /** Words some of its rows. Text is generated only on demand. */
+  describe(rows: readonly Row[]): Wording;
+  /** By default, the description of its rule. */
+  why?(rows: readonly Row[]): Reasons;
+  /** Replaces the advice or the innocent explanation of its rule. */
+  guidance?(): Guidance | undefined;
 }
 
-/** What a rule found on one occasion. Its sentences contain names from the log, made printable. */
-export interface Finding extends IncidentStep {
-  readonly rule: Rule;
-  readonly level: Level;
-  /** The level that it keeps when it is no longer ongoing. */
-  readonly lastingLevel: Level;
-  readonly basis: Basis;
-  /** Whether it describes the circumstances of an incident, rather than what was done. */
-  readonly isCircumstantial: boolean;
-  /** Tells it from other findings. Stays the same as the log grows, and whatever the period. */
-  readonly identity: string;
-  /** Its identity under each of the other rules that found the same. */
-  readonly otherIdentities: readonly string[];
-  /** A short form of the sentence, without a full stop. */
-  readonly headline: string;
-  /** The headline for use after that of the change to a user that led up to it. */
-  readonly briefHeadline: string;
-  /** How the headline names its keys, if it does: `key tls-root 7`. */
-  readonly keyPhrase?: string | undefined;
-  /** Why it stands out, in numbers where there are any. */
-  readonly why: string;
-  /** What to do, and what else could explain it; empty if its rule does not say. */
-  readonly advice: string;
-  readonly innocent: string;
-  /** Findings with the same value here can be told as one. */
-  readonly deed: string | undefined;
-  /** For a habit that it tells once: how often that has happened. Otherwise 1. */
-  readonly occasions: number;
-  /** Whether it is about an HSM as a whole. */
-  readonly isAboutHsm: boolean;
-  /** The time of its first event, Unix µs. For a state without a known start, the end of the period. */
-  readonly time: number;
-  readonly last: number;
-  /** How many commands, logins or gaps it covers. */
-  readonly count: number;
-  /** Whether it is about how things stand at the end of the period. */
-  readonly isState: boolean;
-  /** Whether it was still going on at the end of the period. */
-  readonly isOngoing: boolean;
-  /** The evidence for its first and last command, in time order. */
-  readonly events: readonly Place[];
-  /** The evidence, and every command in between. */
-  readonly allEvents: readonly Place[];
-  /** Its successful commands. */
-  readonly acts: readonly ActionRow[];
-  /** Its rows, with those before the audited period. */
-  readonly allRows: readonly FactRow[];
-  /** For a habit that it tells once: the later rows that no other incident or exception has. */
-  readonly laterRows: readonly FactRow[];
-  readonly logins: readonly LoginEvent[];
+/** A finding with only some of its rows. What was true only of its first or last row is dropped with that row. */
+export function withRows(finding: Finding, rows: readonly FactRow[]): Finding {
+  const { lastingLevel: level = finding.level } = finding;
+  return {
+    ...finding,
+    rows,
+    ...(rows[0] !== finding.rows[0] && { began: undefined, occasions: undefined }),
+    ...(rows.at(-1) !== finding.rows.at(-1) && { isOngoing: false, level }),
+  };
+}
+
+/** When a finding began, Unix µs. For a state without a known start, the end of the period. */
+export function timeOf({ began, rows }: Finding): number {
+  return began ?? startOf(rows);
+}
+
+/** Whether a finding is about how things stand at the end of the period, rather than about events. */
+export function isState({ rows }: Finding): boolean {
+  return rows[0]?.event === undefined;
+}
+
+/** Whether a finding still calls for attention. */
+export function isOpen({ exception, review }: Pick<Finding, 'exception' | 'review'>): boolean {
+  return exception === undefined && review === undefined;
+}
+
+/** Whether the commands in a finding's rows succeeded, and are its own. Those that some HSMs lack are in other findings too. */
+export function hasActs({ activity, question }: Pick<Finding, 'activity' | 'question'>): boolean {
+  return activity?.verb !== 'fail' && activity?.verb !== 'login' && question !== 'differing';
+}
+
+/** The successful commands of a finding. */
+export function actsOf(finding: Finding): readonly ActionRow[] {
+  return hasActs(finding) ? actionsIn(finding.rows) : [];
+}
+
+/** The rows of the later occasions that a serious finding stands for. */
+export function laterRowsOf(finding: Finding): readonly FactRow[] {
+  const { level, laterRows } = finding.whole ?? finding;
+  return (isSerious(level) ? laterRows?.() : undefined) ?? [];
+}
+
+/** The evidence for the first and the last row of a finding, in time order. */
+export function evidenceOf({ rows }: Finding): readonly Place[] {
+  return distinct(distinct([rows[0], rows.at(-1)]).flatMap(({ events }) => events));
+}
+
+export function reasonsOf(finding: Finding, rows = finding.rows): readonly string[] {
+  const reasons = [finding.why?.(rows) ?? ruleText(finding.rule.description)].flat();
+  return reasons.flatMap((one) => (typeof one === 'string' && one !== '' ? one : []));
+}
+
+/** Who and what a finding is about. */
+export interface Involvement {
   readonly users: readonly string[];
   /** Key handles in decimal, wrapping keys included. */
   readonly keys: readonly string[];
   readonly hsms: readonly string[];
-  /** Gaps that could change the result. */
-  readonly gaps: readonly Gap[];
-  /** Its subject, as conditions for an exception. */
-  readonly subject: Where;
-  /** The exception that suppresses it, if any. */
-  readonly exception: Exception | undefined;
-  /** The id of its incident; undefined for a mere change or a known exception. */
-  readonly incident: string | undefined;
-  /** The review that has closed its incident, if any. */
-  readonly review: Review | undefined;
-  /** What it adds to the story of an incident. */
-  readonly steps: readonly IncidentStep[];
-  /** Itself with the rows of other findings of the same deed. */
-  including(others: readonly Finding[]): Finding;
+  readonly logins: readonly LoginEvent[];
 }
 
-/** Whether findings of a level make an incident. Lower ones alone are only changes. */
-export function isSerious(level: Level): boolean {
-  return rankOf(level) >= rankOf('medium');
-}
-
-/** Highest first. */
-export function byLevel(one: { readonly level: Level }, other: { readonly level: Level }): number {
-  return rankOf(other.level) - rankOf(one.level);
-}
-
-/** Whether a finding still calls for attention. */
-export function isOpen({ exception, review }: Finding): boolean {
-  return exception === undefined && review === undefined;
-}
-
-export function formatLevel(level: Level): string {
+export function involvedIn({ rows }: Pick<Finding, 'rows'>): Involvement {
+  const all = rows.map(({ involved }) => involved);
+  const logins = new Map(all.map(({ login }) => [login?.event, login]));
   return {
-    informational: l10n.t('informational'),
-    low: l10n.t('low'),
-    medium: l10n.t('medium'),
-    high: l10n.t('high'),
-    critical: l10n.t('critical'),
-  }[level];
-}
-
-/** Counts the open findings, and the others if there are any. */
-export function findingTotals(findings: readonly Finding[]): readonly string[] {
-  const known = findings.filter(({ exception }) => exception !== undefined).length;
-  const reviewed = findings.filter(({ review }) => review !== undefined).length;
-  return [
-    l10n.t('Findings: {0}.', levelCounts(findings.filter(isOpen))),
-    ...(reviewed > 0 ? [l10n.t('Reviewed findings: {0}.', formatInteger(reviewed))] : []),
-    ...(known > 0
-      ? [l10n.t('Findings that are known exceptions: {0}.', formatInteger(known))]
-      : []),
-  ];
-}
-
-/** `2 high, 1 low` */
-export function levelCounts(all: readonly { readonly level: Level }[]): string {
-  const counts = levels.toReversed().flatMap((level) => {
-    const { length } = all.filter((one) => one.level === level);
-    return length === 0 ? [] : `${formatInteger(length)} ${formatLevel(level)}`;
-  });
-  return counts.length === 0 ? l10n.t('none') : counts.join(', ');
+    users: distinct(all.flatMap(({ users = [] }) => users)),
+    keys: distinct(all.flatMap(({ keys = [] }) => keys)),
+    hsms: distinct(all.flatMap(({ hsms = [] }) => hsms)),
+    logins: distinct(logins.values()),
+  };
 }

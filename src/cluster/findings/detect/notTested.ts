@@ -9,8 +9,15 @@ import { formatLength, formatNames } from '../phrases';
 import { usesCondition, type Rule } from '../rules/rule';
 import { amount, isList } from '../rules/values';
 import { distinct } from '../series';
-import type { NotTested } from '../verdict';
-import type { Detector, Need } from './detector';
+import {
+  aloneReason,
+  lengthReason,
+  mixedReason,
+  oneHsmReason,
+  partReason,
+  unmetNeed,
+  type NotTested,
+} from './needs';
 import { detectors } from './registry';
 import { undecidedKeys } from './undecidedKeys';
 
@@ -31,7 +38,7 @@ function lackOfLog(rule: Rule, context: AuditContext): string | undefined {
     ? Object.keys(rule.where).map((column) => undecidedColumn(rule, column, context))
     : detectors
         .filter(({ rules }) => rules.some((id) => id === rule.id))
-        .map((detector) => unmetNeed(detector, context));
+        .map(({ needs }) => unmetNeed(needs, context));
   const reason = reasons.find((one) => one !== undefined);
   if (reason !== partReason() || usesCondition(rule)) return reason;
   const { facts, history } = context;
@@ -43,49 +50,6 @@ function lackOfLog(rule: Rule, context: AuditContext): string | undefined {
     'Only the whole log can show whether this is routine. Such commands in the loaded part: {0}.',
     formatInteger(commands),
   );
-}
-
-/** Why a detector cannot run; undefined if it can. */
-export function unmetNeed(
-  { needs }: Pick<Detector, 'needs'>,
-  context: AuditContext,
-): string | undefined {
-  const { facts, thresholds, length } = context;
-  const reasonOf = (need: Need): string | undefined => {
-    switch (need) {
-      case 'whole log':
-        return facts.isPart ? partReason() : undefined;
-      case 'separate HSMs':
-        return facts.record.isMixed ? mixedReason() : undefined;
-      case 'named HSMs':
-        return facts.canCompareHsms ? undefined : mixedReason();
-      case 'two HSMs':
-        return facts.record.hsms.length < 2 ? aloneReason() : undefined;
-      default:
-        return lengthReason(need(thresholds), length);
-    }
-  };
-  return needs.map(reasonOf).find((reason) => reason !== undefined);
-}
-
-export const partReason = (): string =>
-  l10n.t('It needs the whole log, and only a part is loaded.');
-export const mixedReason = (): string => l10n.t('The logs do not say which HSM wrote each event.');
-/** A copy does not prove that the cluster has another HSM: it may be from or for another cluster. */
-export const oneHsmReason = (): string =>
-  l10n.t('The logs show only one HSM at that time, but keys were copied, so there may be others.');
-const aloneReason = (): string => l10n.t('It needs the logs of at least two HSMs.');
-
-function lengthReason(needed: number, length: number): string | undefined {
-  if (length >= needed) return undefined;
-  const [least, most] = [formatLength(needed), formatLength(length)];
-  return least === most
-    ? l10n.t(
-        'It needs {0} of log without a gap, and the log is {1} short.',
-        least,
-        formatLength(needed - length),
-      )
-    : l10n.t('It needs {0} of log without a gap, and the log has {1}.', least, most);
 }
 
 function undecidedColumn(
@@ -147,7 +111,7 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
   const expired = distinct(
     facts.record.gaps.map(({ isBeginning, hsm }) => (isBeginning ? hsm : undefined)),
   );
-  const notes = [...unseenHsmNotes(facts)];
+  const notes = [...unseenHsmNotes(context.history.unseenCopies)];
   if (facts.isPart)
     notes.push(
       l10n.t(

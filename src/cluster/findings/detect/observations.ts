@@ -2,12 +2,14 @@
 import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import type { Routine } from '../activity/routine';
-import type { FactRow, FactTable } from '../activity/tables/factTable';
+import type { FactRow } from '../activity/tables/factRow';
+import type { Wording } from '../activity/wording';
+import { gradeOf } from '../rules/levels';
 import type { Level, Rule } from '../rules/rule';
+import type { ColumnOf } from '../rules/tableSchemas';
 import { hashOf } from '../series';
-import type { NotTested } from '../verdict';
 import type { Finding } from './finding';
-import type { Match, Telling } from './match';
+import type { NotTested } from './needs';
 
 /** Something that a rule of the method `observation` reports. Its sentences must be printable. */
 export interface Observation {
@@ -61,7 +63,7 @@ export interface ObservationGroup<Item extends Member = Member> extends Pick<
   /** In time order, if they have times. Without members there is no finding. */
   readonly members: readonly Item[];
   readonly sure: FactRow['sure'];
-  tell(members: readonly Item[]): Telling;
+  describe(members: readonly Item[]): Wording;
 }
 
 /** What one look outside the events has shown. */
@@ -83,30 +85,15 @@ export interface Observed {
   readonly notes?: readonly string[];
 }
 
-const columns = {
-  subject: ['text', 'What the finding is about.'],
-  user: ['user', 'The user that it concerns.'],
-  key: ['key', 'The key that it concerns.'],
-  hsm: ['hsm', 'The HSM that it concerns.'],
-} as const;
-type Column = keyof typeof columns;
-
-/** Gives exceptions their columns. The record has no such rows, so no rule can query it. */
-export const observationTable: FactTable<Column> = {
-  row: 'something that was seen outside the events. Only exceptions can use these columns',
-  columns,
-  subject: ['subject', 'user', 'key'],
-  rows: () => [],
-};
+type Column = ColumnOf<'observations'>;
 
 /** @param rules the active rules; what a disabled rule observed is dropped */
-export function observedMatches(
+export function observedFindings(
   observed: readonly Observed[],
   rules: readonly Rule[],
   context: AuditContext,
-  to: number,
   found: readonly Finding[],
-): readonly Match[] {
+): readonly Finding[] {
   const rowOf = (
     one: Member & Pick<Observation, 'hsm'>,
     sure: FactRow['sure'],
@@ -119,37 +106,34 @@ export function observedMatches(
     events: one.events ?? [],
     sure,
     gaps: [],
-    sentence: '',
   });
   const all = observed.flatMap((one) => [
     ...one.observations.map(groupOfOne),
     ...(one.groups?.(found, context) ?? []),
   ]);
-  return all.flatMap((group): Match | [] => {
+  return all.flatMap((group): Finding | [] => {
     const rule = observingRule(rules, group.rule);
-    const members = group.members.filter(({ time = -Infinity }) => time < to);
+    const members = group.members.filter(({ time = -Infinity }) => time < context.facts.to);
     const [first] = members;
     if (rule === undefined || first === undefined) return [];
     const byRow = new Map<FactRow, Member>(members.map((one) => [rowOf(one, group.sure), one]));
     const subjects = members.map(({ subject }) => subject).sort();
     const subject = members.length === 1 ? first.subject : hashOf(subjects.join('\n'));
     return {
-      rule,
-      level: group.level ?? rule.level,
+      ...gradeOf(rule, [], group.level),
       rows: [...byRow.keys()],
-      tell: (rows) => group.tell(rows.flatMap((row) => byRow.get(row) ?? [])),
-      lowered: [],
+      describe: (rows) => group.describe(rows.flatMap((row) => byRow.get(row) ?? [])),
       why: () => group.why,
       joins: 'none',
-      identity: { subject, isDated: first.time !== undefined },
+      anchor: { subject, isDated: first.time !== undefined },
     };
   });
 }
 
 function groupOfOne(observation: Observation): ObservationGroup {
   const { rule, why, level, headline, sentence } = observation;
-  const tell = () => ({ headline, sentence });
-  return { rule, why, level, members: [observation], sure: 'recorded', tell };
+  const describe = () => ({ headline, sentence });
+  return { rule, why, level, members: [observation], sure: 'recorded', describe };
 }
 
 export function observedNotTested(

@@ -2,15 +2,15 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import type { ComparedListing } from '../../names/comparedListings';
-import type { Inventory } from '../../names/inventory';
+import { inventoryAtEnd, type Inventory } from '../../names/inventory';
 import { listCommand } from '../../names/listingNotes';
 import type { RecordFacts } from '../activity/recordFacts';
 import { currentKeys, type CurrentKeyRow } from '../activity/tables/currentKeyTable';
 import { formatKeys } from '../keyWords';
-import type { Rule, Where } from '../rules/rule';
-import { mayTest, rowTest, testOf, type Value } from '../rules/values';
+import type { Rule } from '../rules/rule';
+import { mayTest, rowTest, testOf, type Value, type Where } from '../rules/values';
 import { visitInSteps } from '../series';
-import type { NotTested } from '../verdict';
+import type { NotTested } from './needs';
 
 export function* undecidedKeys(
   { where, raise }: Rule,
@@ -35,7 +35,7 @@ export function* undecidedKeys(
   const mayLackKeys =
     unseen.most >= 0 &&
     (where.age === undefined || mayTest(where.age)(unseen)) &&
-    !hasAllLists(lists, yield* facts.inventory(), where, facts);
+    !hasAllLists(lists, yield* inventoryAtEnd(facts), where, facts);
   const lacksList = [...open].some(isListed);
   const sentences = [
     keys.length > 0 &&

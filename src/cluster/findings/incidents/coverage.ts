@@ -5,8 +5,8 @@ import { formatUsers, verbOf } from '../activity/actionWords';
 import type { AuditContext } from '../activity/auditContext';
 import { isOnOwnNewKeys } from '../activity/stakes';
 import { ActionRow } from '../activity/tables/actionTable';
-import type { FactRow } from '../activity/tables/factTable';
-import type { Finding } from '../detect/finding';
+import type { FactRow } from '../activity/tables/factRow';
+import { actsOf, hasActs, isState, laterRowsOf, type Finding } from '../detect/finding';
 import { formatKeys } from '../keyWords';
 import { formatNames } from '../phrases';
 import { isRule, type Covers } from '../rules/rule';
@@ -43,7 +43,7 @@ const ownKey = 'own';
 /** @param isHabit whether the row repeats a habit, in which one new key is like another */
 function mark(
   marks: Marks,
-  { rule, isCircumstantial, acts, isAboutHsm }: Finding,
+  { rule, isCircumstantial, joins, activity, question }: Finding,
   row: FactRow,
   isHabit: boolean,
   context: AuditContext,
@@ -56,20 +56,20 @@ function mark(
     const subject = context.subjectOf(name);
     return typeof subject === 'object' ? subject.label : subject;
   };
-  if (isAboutHsm) {
+  if (joins === 'hsm') {
     const hsm = row.value('hsm');
     if (typeof hsm === 'string') marks.hsms.add(hsm);
     return;
   }
-  if (!(row instanceof ActionRow && acts.length > 0)) {
+  if (!(row instanceof ActionRow && hasActs({ activity, question }))) {
     const { users = [], keys, hsms } = row.involved;
-    if (!isCircumstantial) add('users', users.map(subjectOf));
+    if (isCircumstantial !== true) add('users', users.map(subjectOf));
     if (row.event !== undefined) return;
     add('keys', keys);
     add('hsms', hsms);
     return;
   }
-  const verb = isRule(rule, 'masked-copy-out') ? 'export' : verbOf(row.opcode);
+  const verb = rule.verb ?? verbOf(row.opcode);
   // New keys are harmless, unless the rules file asks for each.
   if (verb === undefined || (verb === 'create' && rule.isLevelSet !== true)) return;
   add('users', [subjectOf(row.by), subjectOf(row.user)]);
@@ -89,16 +89,19 @@ function mark(
   add('keys', [isHabit && isOnOwnNewKeys([row], context) ? ownKey : key]);
 }
 
+/** The rows of a finding, with those before the audited period. */
+function allRowsOf(finding: Finding): readonly FactRow[] {
+  return (finding.whole ?? finding).rows;
+}
+
 /** What a row adds to the sums. A command that failed counts as a refusal. */
-function amountsOf({ basis }: Finding, row: FactRow): NonNullable<FactRow['amounts']> {
-  return (
-    row.amounts ?? (basis.question === 'failing' && row instanceof ActionRow ? { refusals: 1 } : {})
-  );
+function amountsOf({ question }: Finding, row: FactRow): NonNullable<FactRow['amounts']> {
+  return row.amounts ?? (question === 'failing' && row instanceof ActionRow ? { refusals: 1 } : {});
 }
 
 /** Whether a finding consists of refusals, which are news by their number and not by their occasions. */
 export function isOfRefusals(finding: Finding): boolean {
-  const [first] = finding.allRows;
+  const [first] = allRowsOf(finding);
   return first !== undefined && amountsOf(finding, first).refusals !== undefined;
 }
 
@@ -107,8 +110,8 @@ export function coversOf(findings: readonly Finding[], context: AuditContext): C
   const marks = noMarks();
   const covers = { refusals: 0, missing: 0, retentionDays: 0 };
   for (const finding of findings) {
-    for (const row of finding.allRows) mark(marks, finding, row, false, context);
-    for (const row of [...finding.allRows, ...finding.laterRows]) {
+    for (const row of allRowsOf(finding)) mark(marks, finding, row, false, context);
+    for (const row of [...allRowsOf(finding), ...laterRowsOf(finding)]) {
       const { refusals = 0, missing = 0, retentionDays } = amountsOf(finding, row);
       covers.refusals += refusals;
       covers.missing += missing;
@@ -123,8 +126,12 @@ export function coversOf(findings: readonly Finding[], context: AuditContext): C
 /** The time of the last event of some findings, with the repeats of their habits. Unix µs. */
 export function lastOf(findings: readonly Finding[]): number {
   return findings.reduce(
-    (most, { isState, last, laterRows }) =>
-      Math.max(most, isState ? -Infinity : last, endOf(laterRows) || -Infinity),
+    (most, one) =>
+      Math.max(
+        most,
+        isState(one) ? -Infinity : endOf(one.rows),
+        endOf(laterRowsOf(one)) || -Infinity,
+      ),
     -Infinity,
   );
 }
@@ -141,10 +148,11 @@ export function newsSince(
   const lockouts: (string | undefined)[] = [];
   for (const finding of findings) {
     const through =
-      seen.isStart === true ? endOfOneGo(finding, seen.through, context) : seen.through;
+      seen.isStart === true ? endOfLegacyReview(finding, seen.through, context) : seen.through;
     const isSeen = ({ event, since = -Infinity, time }: FactRow): boolean =>
       (event === undefined ? since : time) < through;
-    const { allRows, laterRows, rule } = finding;
+    const { rule } = finding;
+    const [allRows, laterRows] = [allRowsOf(finding), laterRowsOf(finding)];
     const count = (row: FactRow, name: keyof typeof sums, isKnown: boolean): void => {
       const amount = amountsOf(finding, row)[name] ?? 0;
       sums[name] += amount;
@@ -162,8 +170,8 @@ export function newsSince(
     // In a routine that was seen, or may have been, one HSM is like another. So is a key that stays in.
     const wasRoutine =
       seen.isStart === true ||
-      context.isRoutine(timesOf([...allRows, ...laterRows].filter(isSeen).sort(byTime)));
-    const isExport = finding.acts[0]?.opcode === 'CN_WRAP_KEY' || isRule(rule, 'masked-copy-out');
+      context.isRegular(timesOf([...allRows, ...laterRows].filter(isSeen).sort(byTime)));
+    const isExport = (rule.verb ?? verbOf(actsOf(finding)[0]?.opcode ?? '')) === 'export';
     const spare = noMarks();
     const ignored = wasRoutine && { hsms: spare.hsms, ...(!isExport && { keys: spare.keys }) };
     for (const row of laterRows) {
@@ -224,9 +232,13 @@ export function newsSince(
  * A review of version 0.1.0 gives only the start of its last occasion. It has seen what followed in
  * one go: without a pause that is long in itself, and far longer than those before it.
  */
-function endOfOneGo({ allRows }: Finding, through: number, { thresholds }: AuditContext): number {
+function endOfLegacyReview(
+  finding: Finding,
+  through: number,
+  { thresholds }: AuditContext,
+): number {
   let [end, longest] = [-Infinity, 0];
-  for (const { time } of allRows) {
+  for (const { time } of allRowsOf(finding)) {
     const limit = Math.max(thresholds.oneGoPause, thresholds.pauseFactor * longest);
     if (time >= through && time - Math.max(end, through - 1e6) > limit) break;
     const pause = time - end;

@@ -1,8 +1,6 @@
-import * as l10n from '@vscode/l10n';
-import { formatInteger } from '../../../log/text/quantities';
-import type { Finding } from '../detect/finding';
+import { timeOf, type Finding } from '../detect/finding';
 import { rankOf, type Covers, type Level } from '../rules/rule';
-import type { Verdict } from '../verdict';
+import { endOf } from '../series';
 import { isOfRefusals } from './coverage';
 
 /** How far a finding had come when it was reported. */
@@ -31,7 +29,7 @@ export function noveltyOf(finding: Finding, now: Reported, before: Reported): No
   const hasRecurred =
     hasGrown && !isOfRefusals(finding) && (now.through ?? 0) > (before.through ?? Infinity);
   const isRegraded = before.isOfFirstVersion === true && finding.rule.isLevelSet !== true;
-  const level = isRegraded ? finding.lastingLevel : now.level;
+  const level = isRegraded ? (finding.lastingLevel ?? now.level) : now.level;
   const hasRisen = rankOf(level) > rankOf(before.level) && (hasGrown || !isRegraded);
   return hasRecurred || hasRisen ? 'updated' : 'unchanged';
 }
@@ -43,24 +41,6 @@ export function noveltyOf(finding: Finding, now: Reported, before: Reported): No
  */
 export function isCovered(finding: Finding, reported: readonly Reported[]): boolean {
   const last = reported.reduce((most, one) => Math.max(most, one.last), -Infinity);
-  if (finding.isCircumstantial) return finding.time <= last;
-  return finding.basis.question === 'more' && finding.last <= last;
-}
-
-/** Leaves out findings that were reported before. An incident with any other finding stays whole. */
-export function withoutReported(verdict: Verdict, reported: ReadonlySet<Finding>): Verdict {
-  if (reported.size === 0) return verdict;
-  const isNews = (finding: Finding): boolean => !reported.has(finding);
-  const note = l10n.t(
-    'Findings that the baseline has already reported, and that do not count here: {0}.',
-    formatInteger(reported.size),
-  );
-  return {
-    ...verdict,
-    isNews: true,
-    incidents: verdict.incidents.filter(({ findings }) => findings.some(isNews)),
-    changes: verdict.changes.filter(isNews),
-    findings: verdict.findings.filter(isNews),
-    notes: [...verdict.notes, note],
-  };
+  if (finding.isCircumstantial === true) return timeOf(finding) <= last;
+  return finding.question === 'more' && endOf(finding.rows) <= last;
 }

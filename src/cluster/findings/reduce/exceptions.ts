@@ -1,11 +1,39 @@
 import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../log/slices';
+import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { resolveWhere } from '../activity/ruleValues';
-import type { FactRow } from '../activity/tables/factTable';
-import type { Match } from '../detect/match';
+import type { FactRow } from '../activity/tables/factRow';
+import { isOpen, laterRowsOf, withRows, type Finding } from '../detect/finding';
 import type { Exception, RuleSet } from '../rules/rule';
 import { exactForm, exactValues, rowTest } from '../rules/values';
-import { addTo } from '../series';
+import { addTo, day, flatMapInSteps, groupedBy, once, runsOf } from '../series';
+
+/** Finds the exception that covers one row of a finding. */
+export type ExceptionLookup = (finding: Finding, row: FactRow) => Exception | undefined;
+
+/** Splits each finding into the rows that each exception covers, and the rest. */
+export function applyExceptions(
+  findings: readonly Finding[],
+  exceptionOf: ExceptionLookup,
+  { thresholds }: AuditContext,
+): Steps<readonly Finding[]> {
+  return flatMapInSteps(findings, (finding) => {
+    const isOpenRow = (row: FactRow): boolean => exceptionOf(finding, row) === undefined;
+    const laterRows = finding.laterRows && once(() => laterRowsOf(finding).filter(isOpenRow));
+    const parts = Array.from(
+      groupedBy(finding.rows, (row) => exceptionOf(finding, row)),
+      ([exception, rows]): Finding => ({ ...withRows(finding, rows), exception, laterRows }),
+    );
+    if (parts.some(isOpen)) return parts;
+    // If the start of a routine is excused, its first occasion that is not takes its place.
+    const [rows, ...later] = runsOf(laterRows?.() ?? [], thresholds.occasionPause, day);
+    if (rows === undefined) return parts;
+    const why = (): string => l10n.t('An exception covers how this routine began, but not this.');
+    const rest = { rows, why, occasions: () => later.length + 1, laterRows: () => later.flat() };
+    return [...parts, { ...finding, ...rest, otherRules: undefined }];
+  });
+}
 
 interface Excuse {
   /** Its position in the rules. The first exception that covers a row is the one that is named. */
@@ -18,15 +46,15 @@ interface Excuse {
 type Index = Map<string | undefined, Map<unknown, Excuse[]>>;
 
 /**
- * Returns a function that finds the exception for one row of a match. A rules file can have an
- * exception for each of thousands of keys, so a row is tested only by those that name a value of it.
+ * Indexes the exceptions. A rules file can have one for each of thousands of keys, so a row is tested
+ * only against those that name one of its values.
  * @param notes gets a sentence for each value that can never match
  */
-export function excuser(
+export function exceptionLookup(
   { rules, exceptions }: RuleSet,
   facts: RecordFacts,
   notes: string[],
-): (match: Match, row: FactRow) => Exception | undefined {
+): ExceptionLookup {
   const indexes = new Map<string | undefined, Index>();
   for (const [position, exception] of exceptions.entries()) {
     const { rule, since = -Infinity, until } = exception;

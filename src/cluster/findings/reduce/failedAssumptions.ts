@@ -1,53 +1,57 @@
-/** Where an assumption fails, the findings that rest on it are one, which gives both readings. */
+/** Replaces the findings that a failed assumption explains with one finding about that assumption. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
 import type { AuditContext } from '../activity/auditContext';
-import type { FactRow } from '../activity/tables/factTable';
+import type { FactRow } from '../activity/tables/factRow';
 import { formatCounts, type Assumption } from '../detect/assumptions/assumptions';
-import { byLevel } from '../detect/finding';
-import type { Match, MatchFinding } from '../detect/match';
+import { involvedIn, type Finding } from '../detect/finding';
 import { formatNames } from '../phrases';
-import { atLeast, isRule, type Rule } from '../rules/rule';
-import { byTime, distinct, groupedBy } from '../series';
+import { gradeOf } from '../rules/levels';
+import { atLeast, byLevel, isRule, type Rule } from '../rules/rule';
+import { byTime, distinct, endOf, firstOfEach, groupedBy } from '../series';
+import type { ExceptionLookup } from './exceptions';
 
 /**
- * Replaces the findings that a failed assumption explains. They keep their level in the one that
- * replaces them, so that whoever makes an assumption fail gains nothing.
+ * The new finding has the highest level of those that it replaces, so that an attacker gains nothing
+ * by making an assumption fail.
+ * @param rule the rule for a failed assumption; undefined if it is off
  */
-export function withFailuresFolded(
-  findings: readonly MatchFinding[],
+export function foldFailedAssumptions(
+  findings: readonly Finding[],
   assumptions: readonly Assumption[],
+  rule: Rule | undefined,
+  exceptionOf: ExceptionLookup,
   context: AuditContext,
-  findingsOf: (match: Match) => readonly MatchFinding[],
-): readonly MatchFinding[] {
-  const rule = context.rule('assumption-fails');
+): readonly Finding[] {
   const failing = assumptions.filter(({ result }) => result === 'fails');
   if (rule === undefined || failing.length === 0) return findings;
-  const causeOf = (finding: MatchFinding): Assumption | undefined =>
+  const causeOf = (finding: Finding): Assumption | undefined =>
     finding.exception === undefined && finding.rule.method !== undefined
       ? failing.find((one) => isRule(finding.rule, ...one.rules) && one.explains(finding, context))
       : undefined;
   const byCause = groupedBy(findings, causeOf);
-  // Those with the same readings have the same cause.
-  const told = [...groupedBy(failing, ({ readings }) => readings).values()];
-  const folds = told.flatMap(([first]) =>
-    first === undefined ? [] : findingsOf(matchOf(rule, first, byCause.get(first) ?? [], context)),
-  );
-  return [...(byCause.get(undefined) ?? []), ...folds];
+  // Assumptions that have the same explanations fail for the same reason.
+  const failures = firstOfEach(failing, ({ readings }) => readings).flatMap((assumption) => {
+    const explained = (byCause.get(assumption) ?? []).filter(
+      ({ rows }) => endOf(rows) >= context.facts.from,
+    );
+    const failure = failureOf(rule, assumption, explained, context);
+    return failure.rows.map((row) => ({ ...failure, exception: exceptionOf(failure, row) }));
+  });
+  return [...(byCause.get(undefined) ?? []), ...failures];
 }
 
-function matchOf(
+function failureOf(
   rule: Rule,
   assumption: Assumption,
-  all: readonly MatchFinding[],
+  folded: readonly Finding[],
   { facts }: AuditContext,
-): Match {
+): Finding {
   const { id, claim, failure: headline, readings, isMild } = assumption;
-  const folded = all.filter(({ last }) => last >= facts.from);
   const least = isMild ? 'low' : rule.level;
   const level = atLeast(folded.toSorted(byLevel)[0]?.level ?? least, least);
   const rules = distinct(folded.map((one) => one.rule.id)).join(', ');
-  const hsms = distinct(folded.flatMap((one) => (one.isAboutHsm ? one.hsms : [])));
+  const hsms = distinct(folded.flatMap((one) => (one.joins === 'hsm' ? involvedIn(one).hsms : [])));
   const rows = folded.flatMap((one) => one.rows).sort(byTime);
   const missing = rows.reduce((sum, { amounts }) => sum + (amounts?.missing ?? 0), 0);
   const sentence = [
@@ -69,19 +73,20 @@ function matchOf(
   const row: FactRow = {
     time: facts.end,
     events: distinct(rows.map(({ event, events }) => event ?? events.at(-1))).slice(-maxEvents),
-    involved: { hsms, keys: distinct(folded.flatMap(({ keys }) => keys)) },
+    involved: { hsms, keys: distinct(folded.flatMap((one) => involvedIn(one).keys)) },
     value: (column) => (column === 'subject' ? id : undefined),
     amounts: { missing },
     sure: 'recorded',
     gaps: [],
-    sentence,
   };
   return {
-    ...{ rule, level, rows: [row], lowered: [], joins: 'none' },
+    ...gradeOf(rule, [], level),
+    rows: [row],
+    joins: 'none',
     evidence: rows,
-    identity: { subject: id, isDated: false },
+    anchor: { subject: id, isDated: false },
     measure: { unit: 'occasions', measured: assumption.held, usual: assumption.occasions },
-    tell: () => ({ headline, sentence }),
+    describe: () => ({ headline, sentence }),
     why: () => readings,
   };
 }

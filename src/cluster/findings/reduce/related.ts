@@ -1,37 +1,52 @@
-/** Whoever takes keys in one login takes them all, also those with which nothing stands out. */
+/** Adds the routine work that belongs to the story of a serious finding. It is shown only in an incident. */
+import type { Steps } from '../../../log/slices';
 import { rowOf, type Place } from '../../record/recordLog';
+import { describeActions } from '../activity/actionWords';
 import type { Activity } from '../activity/activity';
-import { tellActs } from '../activity/activityWords';
+import { describeActs } from '../activity/activityWords';
 import type { AuditContext } from '../activity/auditContext';
-import { isHarmful, ruleOf } from '../activity/stakes';
+import { isHarmful, mergeKeyOf, ruleOf } from '../activity/stakes';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
-import { isSerious } from '../detect/finding';
-import type { Match } from '../detect/match';
+import type { FactRow } from '../activity/tables/factRow';
+import type { Wording } from '../activity/wording';
+import { isState, timeOf, type Finding } from '../detect/finding';
 import { gradeOf } from '../rules/levels';
-import type { Rule } from '../rules/rule';
-import { distinct, endOf, groupedBy, startOf } from '../series';
+import { isSerious, type Rule } from '../rules/rule';
+import { day, dayOf, distinct, endOf, groupedBy, startOf } from '../series';
 
-/** The routine acts on persistent keys, and the few failures, in the same login as a serious finding. */
-export function restOfLogins(found: readonly Match[], context: AuditContext): readonly Match[] {
+export function* addRelatedWork(
+  findings: readonly Finding[],
+  context: AuditContext,
+): Steps<readonly Finding[]> {
+  return [
+    ...findings,
+    ...sameLoginWork(findings, context),
+    ...(yield* backgroundWork(findings, context)),
+  ];
+}
+
+/** Someone who takes or deletes keys in one login may include some that look like routine work. */
+function sameLoginWork(findings: readonly Finding[], context: AuditContext): readonly Finding[] {
   const failures = new Set(
-    found.flatMap(({ activity, rows }) =>
+    findings.flatMap(({ activity, rows }) =>
       activity?.verb === 'fail' ? rows.map(({ event }) => event) : [],
     ),
   );
-  return [...groupedBy(found, ({ activity }) => activity)].flatMap(([activity, own]) => {
+  return [...groupedBy(findings, ({ activity }) => activity)].flatMap(([activity, own]) => {
     if (activity?.verb === 'fail') return otherFailures(activity, own, failures, context);
     if (activity?.object !== 'persistent keys' || !isHarmful(activity)) return [];
-    const rule = context.rule(ruleOf(activity) ?? 'burst');
+    const rule = context.rule(ruleOf(activity));
     if (rule === undefined || rule.isLevelSet === true) return [];
     const acts = own.filter(({ question }) => question !== 'stopped');
-    const told = new Set(acts.flatMap(({ rows }) => rows.map(({ event }) => event)));
-    return acts.flatMap((match): Match | [] => {
-      const rows = isSerious(match.level) ? around(activity, match, told, context) : [];
+    const reported = new Set(acts.flatMap(({ rows }) => rows.map(({ event }) => event)));
+    return acts.flatMap((finding): Finding | [] => {
+      const rows = isSerious(finding.level) ? actsAround(activity, finding, reported, context) : [];
       if (rows.length === 0) return [];
       return {
-        ...stepOf(rule, rows, activity),
-        deed: match.deed,
-        tell: (some) => tellActs(activity, actionsIn(some)),
+        ...gradeOf(rule, ['same-login']),
+        ...{ rows, activity, mergeKey: finding.mergeKey, isContext: true, isCircumstantial: true },
+        describe: (some) => describeActs(activity, actionsIn(some)),
+        why: () => [],
       };
     });
   });
@@ -40,10 +55,10 @@ export function restOfLogins(found: readonly Match[], context: AuditContext): re
 /** Other commands that were refused for the same reason, too few for a finding of their own. */
 function otherFailures(
   failing: Activity,
-  found: readonly Match[],
+  found: readonly Finding[],
   told: Set<Place | undefined>,
   context: AuditContext,
-): readonly Match[] {
+): readonly Finding[] {
   const { record } = context.facts;
   const responseOf = ({ tally: { places } }: Activity): unknown =>
     record.tableOf(places.at(0)).responseCode(rowOf(places.at(0)));
@@ -56,25 +71,32 @@ function otherFailures(
     .activitiesOf(failing.subject)
     .filter((one) => one.verb === 'fail' && responseOf(one) === responseOf(failing));
   return serious.flatMap((match) =>
-    others.flatMap((activity): Match | [] => {
-      const rows = activity === failing ? [] : around(activity, match, told, context);
+    others.flatMap((activity): Finding | [] => {
+      const rows = activity === failing ? [] : actsAround(activity, match, told, context);
       if (rows.length === 0) return [];
-      const { rule, deed } = match;
-      return { ...stepOf(rule, rows, activity), deed, tell: (some) => match.tell(some) };
+      const { rule, mergeKey } = match;
+      return {
+        ...gradeOf(rule, ['same-login']),
+        rows,
+        activity,
+        isContext: true,
+        isCircumstantial: true,
+        why: () => [],
+        mergeKey,
+        describe: (some) => match.describe(some),
+      };
     }),
   );
 }
 
-function stepOf(rule: Rule, rows: readonly ActionRow[], activity: Activity): Omit<Match, 'tell'> {
-  const grade = gradeOf(rule.level, ['same-login']);
-  return { rule, rows, activity, ...grade, isContext: true, isCircumstantial: true, why: () => '' };
-}
-
-/** @param told the acts that are in a finding; those that are returned are added */
-function around(
+/**
+ * The other acts of an activity in the logins of a finding.
+ * @param reported the acts that are in some finding; those that are returned are added to it
+ */
+function actsAround(
   activity: Activity,
-  { rows }: Match,
-  told: Set<Place | undefined>,
+  { rows }: Finding,
+  reported: Set<Place | undefined>,
   { thresholds: { occasionPause } }: AuditContext,
 ): readonly ActionRow[] {
   const { tally } = activity;
@@ -83,15 +105,54 @@ function around(
   const rest: ActionRow[] = [];
   const last = tally.indexAt(end + occasionPause);
   for (let at = tally.indexAt(start - occasionPause); at < last; at++) {
-    if (told.has(tally.places.at(at))) continue;
+    if (reported.has(tally.places.at(at))) continue;
     const row = activity.rowAt(at);
     const { login, time } = row;
     if (login === undefined || !logins.has(login.event)) continue;
-    // In an application's login of days, other work goes on as usual.
+    // If an application has been logged in for days, its usual work goes on in the same login.
     const isFresh = start - login.time <= occasionPause;
     const mayBeAlike = activity.verb === 'export' && time >= start && time <= end;
     if (isFresh || (mayBeAlike && row.wrappingKey === undefined)) rest.push(row);
   }
-  for (const { event } of rest) told.add(event);
+  for (const { event } of rest) reported.add(event);
   return rest;
+}
+
+/**
+ * The routine commands of a background rule, on the days around a serious finding. However often an
+ * admin resets passwords, the reset before an export is part of that story.
+ */
+function* backgroundWork(
+  findings: readonly Finding[],
+  context: AuditContext,
+): Steps<readonly Finding[]> {
+  const backgroundRuleOf = (activity: Activity | undefined): Rule | undefined => {
+    const rule = activity && context.rule(ruleOf(activity));
+    return rule?.isBackground === true ? rule : undefined;
+  };
+  const days = new Set<number>();
+  const reported = new Set<Place | undefined>();
+  for (const finding of findings) {
+    const { level, rows, activity, joins } = finding;
+    if (joins !== 'start' && backgroundRuleOf(activity) !== undefined)
+      for (const { event } of rows) reported.add(event);
+    if (joins === 'none' || !isSerious(level)) continue;
+    const start = timeOf(finding);
+    const end = joins === 'start' || isState(finding) ? start : endOf(rows);
+    for (let at = dayOf(start - day); at <= dayOf(end + day); at++) days.add(at);
+  }
+  const related: Finding[] = [];
+  const describe = (rows: readonly FactRow[]): Wording => describeActions(actionsIn(rows));
+  for (const activity of context.activities) {
+    const rule = backgroundRuleOf(activity);
+    if (rule === undefined) continue;
+    const isNear = (index: number): boolean => days.has(dayOf(activity.times[index] ?? 0));
+    const step = { ...gradeOf(rule), isContext: true, mergeKey: mergeKeyOf(activity), describe };
+    for (const range of activity.runs(context.thresholds.occasionPause)) {
+      if (!isNear(range.from) && !isNear(range.to - 1)) continue;
+      const rows = activity.rows(range).filter(({ event }) => !reported.has(event));
+      if (rows.length > 0 && related.push({ ...step, rows }) % 64 === 0) yield;
+    }
+  }
+  return related;
 }

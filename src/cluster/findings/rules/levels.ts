@@ -1,4 +1,4 @@
-import { atMost, rankOf, type Level } from './rule';
+import { atMost, rankOf, type Level, type Rule } from './rule';
 
 /** Every reason for a level below that of the rule, with the highest level that it allows. */
 const lowerings = {
@@ -44,16 +44,26 @@ export type Lowering = keyof typeof lowerings;
 
 export const loweringNames = Object.keys(lowerings) as readonly Lowering[];
 
-/** A level, with the reasons that made it lower than what is at stake. */
+/** A rule, the level of one of its findings, and the reasons why that is lower than the rule's. */
 export interface Grade {
+  readonly rule: Rule;
   readonly level: Level;
   readonly lowered: readonly Lowering[];
 }
 
-/** @param stake the level of the rule */
-export function gradeOf(stake: Level, reasons: readonly (Lowering | false)[] = []): Grade {
+/**
+ * A level that the rules file sets applies to every finding of that rule, and is never lowered.
+ * @param start the level before any lowering
+ */
+export function gradeOf(
+  rule: Rule,
+  reasons: readonly (Lowering | false)[] = [],
+  start = rule.level,
+): Grade {
+  if (rule.isLevelSet === true) return { rule, level: rule.level, lowered: [] };
   const lowered = loweringNames.filter(
-    (name) => reasons.includes(name) && rankOf(lowerings[name]) < rankOf(stake),
+    (name) => reasons.includes(name) && rankOf(lowerings[name]) < rankOf(start),
   );
-  return { level: lowered.reduce((level, name) => atMost(level, lowerings[name]), stake), lowered };
+  const level = lowered.reduce((most, name) => atMost(most, lowerings[name]), start);
+  return { rule, level, lowered };
 }

@@ -1,15 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { applyEdits, findNodeAtLocation, modify, parseTree, type Node } from 'jsonc-parser';
+import type { Node } from 'jsonc-parser';
 import { quoted } from '../../../log/text/printable';
 import { formatUtc } from '../../../log/time/moments';
-import { factTables } from '../activity/tables/factTables';
-import { writtenReview, type Incident } from '../words/incident';
 import {
   bundledRules,
   bundledThresholds,
   coverNames,
   levels,
-  type Condition,
   type Exception,
   type Review,
   type Rule,
@@ -17,7 +14,8 @@ import {
   type Thresholds,
 } from './rule';
 import { RuleReader } from './ruleReader';
-import { amount, type ColumnKind } from './values';
+import { tableSchemas } from './tableSchemas';
+import { amount, type ColumnKind, type Condition } from './values';
 
 const ruleMembers = [
   'id',
@@ -70,11 +68,11 @@ export function readRules(text: string): RuleSet {
     else rules.set(id, { ...rule, level, raise: undefined, isLevelSet: true });
   }
   const reviews = reader.items(root.get('reviews')).map((node) => reviewOf(reader, node));
-  const thresholds = thresholdsOf(reader, root.get('thresholds'));
+  const thresholds = readThresholds(reader, root.get('thresholds'));
   return { rules: [...rules.values()], exceptions, reviews, thresholds };
 }
 
-function thresholdsOf(reader: RuleReader, node: Node | undefined): Partial<Thresholds> {
+function readThresholds(reader: RuleReader, node: Node | undefined): Partial<Thresholds> {
   const thresholds: Partial<Record<keyof Thresholds, number>> = {};
   const members = node === undefined ? [] : reader.members(node, Object.keys(bundledThresholds));
   for (const [key, value] of members) {
@@ -133,7 +131,7 @@ function ruleOf(reader: RuleReader, node: Node): Rule {
     );
     reader.fail(member('id'), sentence);
   }
-  const tables = Object.keys(factTables).filter((name) => name !== 'observations');
+  const tables = Object.keys(tableSchemas).filter((name) => name !== 'observations');
   const table = reader.word(member('table'), tables);
   const raise = members.get('raise');
   const raised = raise && reader.members(raise, ['level', 'where'], ['level', 'where']);
@@ -203,7 +201,7 @@ function dayOf(reader: RuleReader, node: Node): { readonly from: number; readonl
 }
 
 function whereOf(reader: RuleReader, node: Node, table: string): Rule['where'] {
-  const columns = factTables[table]?.columns ?? {};
+  const columns = tableSchemas[table]?.columns ?? {};
   const where: Record<string, Condition> = {};
   for (const [name, value] of reader.members(node, Object.keys(columns))) {
     where[name] = conditionOf(reader, value, columns[name]?.[0] ?? 'user');
@@ -256,69 +254,4 @@ function valueOf(reader: RuleReader, node: Node, kind: ColumnKind): string | num
     default:
       return reader.string(node);
   }
-}
-
-/** An exception as written in a rules file, with dates such as `2026-03-12`. */
-interface WrittenException extends Pick<Exception, 'rule' | 'where' | 'reason'> {
-  readonly since: string;
-  readonly until: string;
-}
-
-/**
- * Appends an exception to a rules file, preserving comments and indentation.
- * @throws RulesError if the file or the result is invalid
- */
-export function withException(text: string, exception: WrittenException): string {
-  return withItem(text, 'exceptions', exception);
-}
-
-/**
- * Appends a review that closes an incident as it stands, preserving comments and indentation.
- * @throws RulesError if the file or the result is invalid
- */
-export function withReview(
-  text: string,
-  incident: Incident,
-  reason: string,
-  signed: Pick<Review, 'by' | 'date'> = {},
-): string {
-  return withItem(text, 'reviews', { ...writtenReview(incident, reason), ...signed });
-}
-
-/**
- * Removes all reviews of an incident, which reopens it.
- * @throws RulesError if the file is invalid
- */
-export function withoutReviews(
-  text: string,
-  { id, formerIds }: Pick<Incident, 'id' | 'formerIds'>,
-): string {
-  const { reviews = [] } = readRules(text);
-  return reviews.reduceRight(
-    (rest, { incident }, at) =>
-      incident === id || formerIds.includes(incident) ? withoutReview(rest, at) : rest,
-    text,
-  );
-}
-
-/** `modify` breaks a list on one line if it removes the last item. */
-function withoutReview(text: string, at: number): string {
-  const root = parseTree(text);
-  const list = root && findNodeAtLocation(root, ['reviews']);
-  const [before, own, after] = [at - 1, at, at + 1].map((place) => list?.children?.[place]);
-  if (list === undefined || own === undefined) return text;
-  const endOf = ({ offset, length }: Node): number => offset + length;
-  if (after !== undefined) return text.slice(0, own.offset) + text.slice(after.offset);
-  if (before !== undefined) return text.slice(0, endOf(before)) + text.slice(endOf(own));
-  return `${text.slice(0, list.offset)}[]${text.slice(endOf(list))}`;
-}
-
-function withItem(text: string, list: string, item: object): string {
-  const before = text.trim() === '' ? '{}\n' : text;
-  readRules(before);
-  const indent = /^[ \t]+(?=")/m.exec(before)?.[0] ?? '  ';
-  const formattingOptions = { insertSpaces: !indent.includes('\t'), tabSize: indent.length };
-  const after = applyEdits(before, modify(before, [list, -1], item, { formattingOptions }));
-  readRules(after);
-  return after;
 }

@@ -1,3 +1,5 @@
+import { amount, type Where } from './values';
+
 import rules from './rules.json';
 import thresholds from './thresholds.json';
 
@@ -21,23 +23,15 @@ export function atLeast(level: Level, limit: Level): Level {
   return rankOf(level) < rankOf(limit) ? limit : level;
 }
 
-/** A condition on a column: a value, a list of alternatives, or a comparison. */
-export type Condition =
-  | string
-  | number
-  | boolean
-  | readonly (string | number)[]
-  | {
-      readonly not?: string | number | readonly (string | number)[];
-      /** A number, or a duration such as `90d`. */
-      readonly atLeast?: number | string;
-      readonly lessThan?: number | string;
-      /** Counts only the earlier events within this duration, such as `10m`. */
-      readonly within?: string;
-    };
+/** Whether findings of a level make an incident. Lower ones alone are only changes. */
+export function isSerious(level: Level): boolean {
+  return rankOf(level) >= rankOf('medium');
+}
 
-/** Conditions by column, all of which must hold. An unknown value never matches. */
-export type Where = Readonly<Record<string, Condition>>;
+/** Highest first. */
+export function byLevel(one: { readonly level: Level }, other: { readonly level: Level }): number {
+  return rankOf(other.level) - rankOf(one.level);
+}
 
 /** A detection rule. Its field names follow Sigma. */
 export interface Rule {
@@ -50,7 +44,7 @@ export interface Rule {
   /** What to do about a finding. */
   readonly advice?: string | undefined;
   readonly references: readonly string[];
-  /** A key of `factTables`. */
+  /** A key of `tableSchemas`. */
   readonly table: string;
   readonly where: Where;
   /** Overrides the level if these conditions also hold. */
@@ -65,6 +59,14 @@ export interface Rule {
   readonly method?: 'condition' | 'detector' | 'both' | 'observation' | undefined;
   /** Whether the rules file sets the level, which then applies to every finding. */
   readonly isLevelSet?: boolean | undefined;
+  /** Whether it applies to any command, so that a more specific finding replaces its own. */
+  readonly isFallback?: boolean;
+  /** Whether even its routine commands are shown as steps of a nearby incident. */
+  readonly isBackground?: boolean;
+  /** Whether its findings cannot be avoided while a cluster is being set up. */
+  readonly isNormalInSetUp?: boolean;
+  /** What its commands amount to, if that is not the verb of their opcode. */
+  readonly verb?: 'export';
 }
 
 /** Whether a rule finds the rows that match its `where`. */
@@ -149,3 +151,12 @@ export const defaultRules: LoadedRules = {
   rules: { rules: bundledRules, exceptions: [] },
   rulesFile: undefined,
 };
+
+/** The thresholds in effect. */
+export function thresholdsOf({ thresholds: own }: RuleSet): Thresholds {
+  const defaults = Object.entries(bundledThresholds).map(([name, one]) => [
+    name,
+    amount(one.default),
+  ]);
+  return { ...(Object.fromEntries(defaults) as Thresholds), ...own };
+}

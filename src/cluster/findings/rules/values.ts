@@ -1,6 +1,5 @@
 import { wildcardTest, type TextTest } from '../../../log/text/wildcard';
 import { parseDuration } from '../../../log/time/duration';
-import type { Condition, Where } from './rule';
 
 /**
  * A column's type. `length` is a duration in µs, `age` is one within `Bounds`, and `times` counts
@@ -20,6 +19,24 @@ export interface Bounds {
 
 /** Undefined if the log does not say. */
 export type Value = string | number | boolean | Bounds | EarlierEvents | undefined;
+
+/** A condition on a column: a value, a list of alternatives, or a comparison. */
+export type Condition =
+  | string
+  | number
+  | boolean
+  | readonly (string | number)[]
+  | {
+      readonly not?: string | number | readonly (string | number)[];
+      /** A number, or a duration such as `90d`. */
+      readonly atLeast?: number | string;
+      readonly lessThan?: number | string;
+      /** Counts only the earlier events within this duration, such as `10m`. */
+      readonly within?: string;
+    };
+
+/** Conditions by column, all of which must hold. An unknown value never matches. */
+export type Where = Readonly<Record<string, Condition>>;
 
 export function isList(condition: Condition): condition is readonly (string | number)[] {
   return Array.isArray(condition);

@@ -7,12 +7,12 @@ import { formatUsers, verbOf } from '../activity/actionWords';
 import { objectOf } from '../activity/history';
 import type { RecordFacts } from '../activity/recordFacts';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
-import { isSerious, type Finding } from '../detect/finding';
-import { formatKeys } from '../keyWords';
-import { isRule } from '../rules/rule';
+import { actsOf, laterRowsOf } from '../detect/finding';
+import { formatKeys, maxNamedKeys } from '../keyWords';
+import { isRule, isSerious } from '../rules/rule';
 import { byTime, distinct, groupedBy, startOf } from '../series';
-import { deletedAccount } from './background';
-import type { Deed } from './story';
+import type { DescribedFinding } from './describedFinding';
+import type { Topic } from './topics';
 
 /** What can be put right, in the order in which to do it. */
 const remedies = {
@@ -21,7 +21,7 @@ const remedies = {
   deleteAdmin: (rows) => l10n.t('create {0} again', usersOf(rows)),
   admin(rows, _, facts) {
     const left = rows.filter(
-      ({ user = '' }) => deletedAccount(user, facts.end + 1, facts) === undefined,
+      ({ user = '' }) => facts.deletionOf(user, facts.end + 1) === undefined,
     );
     return left.length === 0 ? undefined : l10n.t('delete {0}', usersOf(left));
   },
@@ -43,16 +43,16 @@ const remedies = {
 type Harm = keyof typeof remedies;
 
 function harmOf(
-  { rule, level, acts: [first] }: Finding,
-  lead: Finding,
+  { rule, level, plain }: DescribedFinding,
+  lead: DescribedFinding,
   facts: RecordFacts,
 ): Harm | undefined {
+  const [first] = actsOf(plain);
   if (first === undefined || first.keyKind === 'session' || !isSerious(level)) return undefined;
-  if (isRule(rule, 'masked-copy-out')) return 'export';
   // That rule's own advice says what to do about the user.
   if (first.opcode === 'CN_CREATE_CO')
     return isRule(lead.rule, 'user-on-some-hsms') ? undefined : 'admin';
-  const verb = verbOf(first.opcode);
+  const verb = rule.verb ?? verbOf(first.opcode);
   if (verb === 'export' || verb === 'delete') return verb;
   if (!isRule(rule, 'burst', 'spree')) return undefined;
   if (verb !== 'deleteUser') return verb === 'resetPassword' ? 'reset' : undefined;
@@ -60,23 +60,24 @@ function harmOf(
 }
 
 /** A team's own rule keeps its own advice. */
-export function adviceOn(deeds: readonly Deed[], facts: RecordFacts): string {
-  const lead = deeds[0]?.whole;
+export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
+  const lead = topics[0]?.merged;
   if (lead?.rule.method === undefined) return lead?.advice ?? '';
-  const builtIn = deeds.filter(({ whole }) => whole.rule.method !== undefined);
-  const harms = builtIn.flatMap(({ whole, parts }) => {
-    const harm = harmOf(whole, lead, facts);
+  const builtIn = topics.filter(({ merged }) => merged.rule.method !== undefined);
+  const harms = builtIn.flatMap(({ merged, parts }) => {
+    const harm = harmOf(merged, lead, facts);
     // What a habit has exported since is gone too.
-    const later = harm === 'export' ? actionsIn(parts.flatMap((one) => one.laterRows)) : [];
-    return harm === undefined ? [] : { harm, whole, rows: [...whole.acts, ...later] };
+    const later =
+      harm === 'export' ? actionsIn(parts.flatMap((one) => laterRowsOf(one.plain))) : [];
+    return harm === undefined ? [] : { harm, merged, rows: [...actsOf(merged.plain), ...later] };
   });
   const byHarm = groupedBy(harms, ({ harm }) => harm);
   const added = new Set(byHarm.get('admin')?.flatMap(({ rows }) => rows.map(({ user }) => user)));
   const exposed = distinct([
-    ...harms.flatMap(({ whole }) => whole.acts.map(({ by }) => by)),
-    ...builtIn.flatMap(({ whole }) => exposedBy(whole)),
-  ]).filter((user) => !added.has(user) && deletedAccount(user, facts.end, facts) === undefined);
-  const began = deeds.reduce((least, { whole }) => Math.min(least, whole.time), Infinity);
+    ...harms.flatMap(({ merged }) => actsOf(merged.plain).map(({ by }) => by)),
+    ...builtIn.flatMap(({ merged }) => exposedBy(merged)),
+  ]).filter((user) => !added.has(user) && facts.deletionOf(user, facts.end) === undefined);
+  const began = topics.reduce((least, { merged }) => Math.min(least, merged.time), Infinity);
   const steps = distinct([
     ...passwordSteps(exposed),
     ...Object.entries(remedies).map(([harm, remedy]) => {
@@ -85,15 +86,22 @@ export function adviceOn(deeds: readonly Deed[], facts: RecordFacts): string {
     }),
   ]);
   if (harms.length === 0 || steps.length === 0) return lead.advice;
-  return harms[0]?.whole === lead && !isRule(lead.rule, 'masked-copy-out')
+  return harms[0]?.merged === lead && lead.rule.verb === undefined
     ? l10n.t('Find out whether this was planned. If it was not, {0}.', formatList(steps))
     : l10n.t('{0} If this was not planned, {1}.', lead.advice, formatList(steps));
 }
 
 /** The accounts whose passwords someone may have guessed or set, and those that set them. */
-function exposedBy({ rule, level, users, acts }: Finding): readonly (string | undefined)[] {
+function exposedBy({
+  rule,
+  level,
+  users,
+  plain,
+}: DescribedFinding): readonly (string | undefined)[] {
   if (isRule(rule, 'login-after-failures')) return isSerious(level) ? users : [];
-  return acts.flatMap(({ opcode, by, user }) => (opcode === 'CN_CHANGE_PSWD' ? [by, user] : []));
+  return actsOf(plain).flatMap(({ opcode, by, user }) =>
+    opcode === 'CN_CHANGE_PSWD' ? [by, user] : [],
+  );
 }
 
 /** AWS KMS changes the password of `kmsuser` when it connects. Source: its guide, keystore-concepts. */
@@ -126,7 +134,7 @@ function keysOf(rows: readonly ActionRow[], areOldest = false): string {
   const keys = rows.flatMap(({ labelledKeys }) => labelledKeys);
   if (keys.length === 0) return l10n.t('the keys');
   const named = formatKeys(keys, true);
-  if (!/^\d/.test(named)) return named;
+  if (distinct(keys.map(({ handle }) => handle)).length <= maxNamedKeys) return named;
   return areOldest ? l10n.t('the oldest {0}', named) : l10n.t('the {0}', named);
 }
 

@@ -1,43 +1,32 @@
 /** What led up to a finding and is no finding itself: the past of its account and wrapping key. */
 import * as l10n from '@vscode/l10n';
 import { capitalised } from '../../../log/text/printable';
-import type { UserLife } from '../../record/tables/users';
 import type { AuditContext } from '../activity/auditContext';
-import type { RecordFacts } from '../activity/recordFacts';
-import type { LoginEvent } from '../activity/tables/factTable';
-import type { Finding } from '../detect/finding';
+import type { LoginEvent } from '../activity/tables/factRow';
+import { actsOf } from '../detect/finding';
 import { formatKeys } from '../keyWords';
 import { formatLength, formatName } from '../phrases';
-import { groupedBy } from '../series';
+import { firstOfEach } from '../series';
+import type { DescribedFinding } from './describedFinding';
 
-/** @param isReturnTold whether another step says that the account had been silent */
+/** @param hasReturn whether another step says that the account had been silent */
 export function backgroundOf(
-  finding: Finding,
-  isReturnTold: boolean,
+  finding: DescribedFinding,
+  hasReturn: boolean,
   context: AuditContext,
 ): readonly string[] {
-  const [login] = finding.logins;
+  const [login] = finding.involvement.logins;
   return [
     login && remaking(login, context),
-    login && !isReturnTold ? silence(login, context) : undefined,
+    login && !hasReturn ? silence(login, context) : undefined,
     ...wrappingKeys(finding, context),
   ].filter((sentence) => sentence !== undefined);
-}
-
-/** The account that had a name until some time ago, if no account has it now. */
-export function deletedAccount(
-  name: string,
-  time: number,
-  facts: RecordFacts,
-): Required<UserLife>['ended'] {
-  const { ended } = facts.userAt(name, time) ?? {};
-  return ended !== undefined && ended.time < time ? ended : undefined;
 }
 
 function remaking({ user, time }: LoginEvent, context: AuditContext): string | undefined {
   const { facts, thresholds } = context;
   const { made } = facts.userAt(user, time) ?? {};
-  const ended = made && deletedAccount(user, made.time - 1, facts);
+  const ended = made && facts.deletionOf(user, made.time - 1);
   if (made === undefined || ended === undefined || typeof context.subjectOf(user) === 'object')
     return undefined;
   if (time - made.time > thresholds.retiredAfter) return undefined;
@@ -67,11 +56,13 @@ function silence({ user, time }: LoginEvent, context: AuditContext): string | un
 
 const maxWrappingKeys = 2;
 
-function wrappingKeys({ acts }: Finding, { facts, thresholds }: AuditContext): readonly string[] {
-  const exports = acts.filter(({ opcode }) => opcode === 'CN_WRAP_KEY');
-  const firsts = [...groupedBy(exports, ({ wrappingKey }) => wrappingKey).values()];
-  return firsts.slice(0, maxWrappingKeys).flatMap(([first]) => {
-    const { wrappingKey, labelledWrappingKey, time = 0 } = first ?? {};
+function wrappingKeys(
+  { plain }: DescribedFinding,
+  { facts, thresholds }: AuditContext,
+): readonly string[] {
+  const exports = actsOf(plain).filter(({ opcode }) => opcode === 'CN_WRAP_KEY');
+  const firsts = firstOfEach(exports, ({ wrappingKey }) => wrappingKey);
+  return firsts.slice(0, maxWrappingKeys).flatMap(({ wrappingKey, labelledWrappingKey, time }) => {
     if (wrappingKey === undefined || labelledWrappingKey === undefined) return [];
     const { made, origin } = facts.record.keys.withHandleAt(wrappingKey, time) ?? {};
     if (made === undefined || time - made.time >= thresholds.newKeyAge) return [];

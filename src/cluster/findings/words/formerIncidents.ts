@@ -2,12 +2,14 @@
 import * as l10n from '@vscode/l10n';
 import type { Activity } from '../activity/activity';
 import { formatActivity, formatSubject } from '../activity/activityWords';
+import type { AuditContext } from '../activity/auditContext';
 import { ruleOf, weightOf } from '../activity/stakes';
-import { isNamedAfter, timeOfId } from '../incidents/reviews';
+import type { NotTested } from '../detect/needs';
+import { idAt, timeOfId } from '../incidents/incidentIds';
 import { formatSome } from '../phrases';
 import type { RuleId } from '../rules/rule';
 import { distinct, groupedBy } from '../series';
-import type { Verdict } from '../verdict';
+import type { Incident } from './incident';
 
 /** Bounds the acts of a routine that are asked whether an incident was named after them. */
 const maxTried = 16;
@@ -17,13 +19,16 @@ export function formerIncidentNotes(
   {
     incidents,
     context,
-    from,
-    isPart,
     notTested,
-  }: Pick<Verdict, 'incidents' | 'context' | 'from' | 'isPart' | 'notTested'>,
+  }: {
+    readonly incidents: readonly Incident[];
+    readonly context: AuditContext;
+    readonly notTested: readonly NotTested[];
+  },
   ids: readonly string[],
 ): readonly string[] {
   const { facts, thresholds } = context;
+  const { from, isPart } = facts;
   const own = new Set(incidents.flatMap(({ id, formerIds }) => [id, ...formerIds]));
   const isInTime = (time: number): boolean =>
     time + 1e6 > Math.max(from, facts.first) && time <= facts.end;
@@ -36,7 +41,7 @@ export function formerIncidentNotes(
     (id) => !own.has(id) && (isInTime(timeOfId(id)) || isTested(id)),
   );
   if (isPart || absent.length === 0) return [];
-  const names = new Set(incidents.flatMap((incident) => incident.names()));
+  const names = new Set(incidents.flatMap((incident) => incident.record.possibleIds()));
   const work = context.routines
     .filter((activity) => ruleOf(activity) !== undefined)
     .sort((one, other) => weightOf(one) - weightOf(other));
@@ -48,7 +53,7 @@ export function formerIncidentNotes(
       const to = Math.min(from + maxTried, activity.tally.indexAt(time + thresholds.occasionPause));
       return activity
         .rows({ from, to })
-        .some((row) => isNamedAfter(id, row.time) || isNamedAfter(id, row.login?.time ?? row.time));
+        .some((row) => [row, row.login ?? row].some((one) => id.startsWith(idAt(one.time))));
     };
     const first = Number.isNaN(time) ? undefined : work.find(hasBegun);
     return first && `${formatSubject(first)} ${formatActivity(first)}`;

@@ -4,10 +4,10 @@ import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import type { Activity } from '../activity/activity';
 import { formatActivity, formatSubject } from '../activity/activityWords';
-import { MatchFinding } from '../detect/match';
+import type { AuditContext } from '../activity/auditContext';
 import { isRule } from '../rules/rule';
-import { day } from '../series';
-import type { Verdict } from '../verdict';
+import { day, hour } from '../series';
+import type { DescribedFinding } from './describedFinding';
 import type { Incident } from './incident';
 
 /** The series that an incident departs from. Its text contains names from the log, made printable. */
@@ -35,7 +35,6 @@ interface Stretch {
   readonly to: number;
 }
 
-const hour = day / 24;
 const maxBars = 120;
 /** An hourly chart shows this much before the incident, and at most half as much after it. */
 const hourlyPast = 2 * day;
@@ -45,14 +44,14 @@ const leastBars = 3;
 /** Undefined if the incident is not about how often or when, or if there is nothing to compare it with. */
 export function incidentChart(
   { lead }: Pick<Incident, 'lead'>,
-  verdict: Pick<Verdict, 'facts' | 'history' | 'isPart'>,
+  { context, isPart }: { readonly context: AuditContext; readonly isPart: boolean },
 ): IncidentChart | undefined {
   // What was not loaded would look like a silence.
-  if (!(lead instanceof MatchFinding) || verdict.isPart) return undefined;
-  const { activity, own, stretch } = seriesOf(lead, verdict) ?? {};
+  if (lead === undefined || isPart) return undefined;
+  const { activity, own, stretch } = seriesOf(lead, context) ?? {};
   if (activity === undefined || own === undefined || stretch === undefined) return undefined;
   const { tally } = activity;
-  const log = { from: verdict.facts.first, to: verdict.facts.end };
+  const log = { from: context.facts.first, to: context.facts.end };
   const { from, to, width } = axisOf(activity, stretch, log, lead.basis.question === 'off-hours');
   const barOf = (time: number): number => Math.floor((time - from) / width);
   const bars = Array.from({ length: barOf(to) + 1 }, (_, bar) =>
@@ -100,10 +99,10 @@ interface Series {
 }
 
 function seriesOf(
-  { match, rows, rule, users, time, last, isOngoing }: MatchFinding,
-  { history, facts }: Pick<Verdict, 'facts' | 'history'>,
+  { plain, rule, users, time, last, isOngoing }: DescribedFinding,
+  { history, facts }: AuditContext,
 ): Series | undefined {
-  const { activity, question } = match;
+  const { activity, question, rows } = plain;
   const stretch = { from: time, to: isOngoing ? facts.end : last };
   if (isRule(rule, 'old-password', 'refused-logins', 'login-after-failures'))
     return { activity: history.logins.get(users[0] ?? ''), own: [], stretch };

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
-import { ruleText } from '../detect/match';
 import type { Review } from '../rules/rule';
+import { ruleText } from '../rules/ruleWords';
 import type { Incident } from './incident';
 
 /** What stands below the steps of an incident, on every surface. */

@@ -1,6 +1,7 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { hsmLoginOf } from '../actors';
+import { wrongPassword } from '../lockouts';
 import { documentedName } from '../commands';
 import type { Place } from '../recordLog';
 import type { TokenHolder } from '../tables/approvals';
@@ -10,7 +11,6 @@ import type { Change } from '../tables/presence';
 import type { ReplayEvent, RecordTables } from '../tables/recordTables';
 
 const unknownUser: ReadonlySet<number | undefined> = new Set([157, 206]);
-const wrongPassword = 163;
 /** Only the text of this response is public, not its number. */
 const userExists = /already (?:created|exists)/i;
 

@@ -3,10 +3,10 @@ import * as l10n from '@vscode/l10n';
 import { capitalised } from '../../../log/text/printable';
 import { shortHsm } from '../../../log/event/hsmId';
 import { formatInteger } from '../../../log/text/quantities';
-import type { Finding } from '../../findings/detect/finding';
 import type { Routine } from '../../findings/activity/routine';
 import { dayOf, groupedBy } from '../../findings/series';
 import type { Verdict } from '../../findings/verdict';
+import type { DescribedFinding } from '../../findings/words/describedFinding';
 import type { Place } from '../../record/recordLog';
 import { hsmsOf } from '../periodFacts';
 import { type Inline, inlinesOf, type Section, type Text } from './document';
@@ -77,7 +77,7 @@ interface Change {
 
 export function changesSection(known: DocumentFacts): Section {
   const { verdict, calendar, evidence } = known;
-  const groupOf = (finding: Finding): unknown =>
+  const groupOf = (finding: DescribedFinding): unknown =>
     verdict.changes.length > maxSingleChanges
       ? `${finding.rule.id} ${finding.users[0] ?? ''}`
       : finding;
@@ -103,7 +103,7 @@ export function changesSection(known: DocumentFacts): Section {
 
 /** @param findings newest first */
 function latestOf(
-  [latest, ...earlier]: readonly Finding[],
+  [latest, ...earlier]: readonly DescribedFinding[],
   { facts }: DocumentFacts,
 ): readonly Change[] {
   if (latest === undefined) return [];

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../../log/event/hsmId';
 import { printable } from '../../../log/text/printable';
-import type { IncidentStep } from '../../findings/detect/finding';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
+import type { IncidentStep } from '../../findings/activity/wording';
 import { distinct } from '../../findings/series';
 import type { Inventory } from '../../names/inventory';
 import type { Place } from '../../record/recordLog';

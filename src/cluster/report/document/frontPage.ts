@@ -2,12 +2,11 @@ import * as l10n from '@vscode/l10n';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
+import type { Routine } from '../../findings/activity/routine';
 import { isUnknownOpcode } from '../../findings/detect/assumptions/measures';
 import { withoutCopies } from '../../findings/detect/events/strangeCommands';
-import { isSerious } from '../../findings/detect/finding';
 import { formatLength, formatNames } from '../../findings/phrases';
-import type { Routine } from '../../findings/activity/routine';
-import { rankOf } from '../../findings/rules/rule';
+import { isSerious, rankOf } from '../../findings/rules/rule';
 import { day, distinct } from '../../findings/series';
 import type { Life } from '../../record/tables/presence';
 import { routineInPeriod } from './activity';
@@ -152,7 +151,7 @@ function inventorySentence(known: DocumentFacts): Text {
     facts.gapsBetween(-Infinity, facts.end).length === 0 &&
     !isPartlyRead(known) &&
     !isOneOfSeveral(known) &&
-    facts.unseenCopies.length === 0;
+    known.verdict.history.unseenCopies.length === 0;
   const held = formatList([users(state.users.length), keys]);
   let lead = l10n.t('The log shows {0}, and there may be more:', held);
   if (isAll) {

@@ -140,7 +140,7 @@ function lackingLogs(known: DocumentFacts): Fault | undefined {
   const doubt = l10n.t('The log may be incomplete:');
   if (isOneOfSeveral(known))
     return [doubt, l10n.t('it is that of one HSM, but keys were copied to or from others')];
-  const unseen = facts.unseenCopies.filter((time) => facts.isInTime(time));
+  const unseen = known.verdict.history.unseenCopies.filter((time) => facts.isInTime(time));
   if (unseen.length > 0) {
     const days = calendar.days(unseen[0] ?? 0, unseen.at(-1) ?? 0);
     return [

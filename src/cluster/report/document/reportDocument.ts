@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
-import { inventoryOf, isLasting } from '../../names/inventory';
+import { inventoryAtEnd, inventoryOf, isLasting } from '../../names/inventory';
 import { namedStateAt } from '../../names/namedState';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
 import { accessOf, beginOf } from '../periodFacts';
@@ -21,7 +21,7 @@ export function* reportDocument(request: ReportRequest): Steps<ReportDocument> {
   const { verdict, subject, version, rulesHash } = request;
   const { facts } = verdict;
   const begin = beginOf(facts);
-  const [atEnd, at] = [yield* facts.inventory(), lastMomentWithHsm(facts)];
+  const [atEnd, at] = [yield* inventoryAtEnd(facts), lastMomentWithHsm(facts)];
   const all = at === atEnd.at ? atEnd : yield* inventoryOf(facts, namedStateAt(facts.record, at));
   // Where HSMs cannot be told apart, each one's copy of a user looks like another user.
   const users = [...new Map(all.users.map((user) => [user.name, user])).values()];

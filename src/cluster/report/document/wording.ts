@@ -3,8 +3,8 @@ import * as l10n from '@vscode/l10n';
 import { capitalised } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
-import { formatLevel } from '../../findings/detect/finding';
 import type { Level } from '../../findings/rules/rule';
+import { formatLevel } from '../../findings/rules/ruleWords';
 import type { Block, Column, Inline, Text } from './document';
 
 /** Not from `Intl`, whose names differ between versions of Node.js. */

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatHex } from '../../../log/text/exactNumber';
-import type { Finding } from '../../findings/detect/finding';
 import { groupedBy } from '../../findings/series';
+import type { DescribedFinding } from '../../findings/words/describedFinding';
 import type { Gap } from '../../record/tables/hsms';
 import type { Members, RecordRow } from '../recordTable';
 import { forms, type ReportTable, type TableFacts } from './tableFacts';
@@ -73,7 +73,7 @@ function reviewTable({ verdict: { rules, incidents } }: TableFacts): ReportTable
 /** Per finding. Further gaps are only counted. */
 const maxGaps = 5;
 
-function findingTable({ citations }: TableFacts, found: readonly Finding[]): ReportTable {
+function findingTable({ citations }: TableFacts, found: readonly DescribedFinding[]): ReportTable {
   const added = ['last', 'count', 'why', 'users', 'keys', 'hsms', 'incident', 'review'];
   return {
     name: 'findings',
@@ -103,7 +103,7 @@ function findingTable({ citations }: TableFacts, found: readonly Finding[]): Rep
   };
 }
 
-function basisOf({ basis: { question, measure, lowered }, isOngoing }: Finding): Members {
+function basisOf({ basis: { question, measure, lowered }, isOngoing }: DescribedFinding): Members {
   const isLength = measure?.unit === 'µs';
   const amount = (value: number | undefined): number | null =>
     value === undefined ? null : isLength ? value / 1e6 : value;
@@ -172,7 +172,10 @@ function assumptionTable({ verdict }: TableFacts): ReportTable {
   };
 }
 
-function exceptionTable({ verdict }: TableFacts, excepted: readonly Finding[]): ReportTable {
+function exceptionTable(
+  { verdict }: TableFacts,
+  excepted: readonly DescribedFinding[],
+): ReportTable {
   const covered = groupedBy(excepted, ({ exception }) => exception);
   return {
     name: 'exceptions',

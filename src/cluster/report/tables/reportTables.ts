@@ -1,5 +1,5 @@
 import type { Steps } from '../../../log/slices';
-import { inventoryOf } from '../../names/inventory';
+import { inventoryAtEnd, inventoryOf } from '../../names/inventory';
 import { namedStateAt } from '../../names/namedState';
 import { changesBetween } from '../../record/stateChanges';
 import { controls } from '../controls';
@@ -36,7 +36,7 @@ export function* reportTables(request: ReportRequest): Steps<ReportTables> {
   const { record, end } = facts;
   const start = namedStateAt(record, Math.max(facts.from - 1, record.first));
   const before = yield* inventoryOf(facts, start);
-  const after = yield* facts.inventory();
+  const after = yield* inventoryAtEnd(facts);
   const changes = changesBetween(record, before.at, end);
   yield;
   const known = { ...request, facts, before, after, changes, citations: new Citations() };

@@ -1,11 +1,8 @@
 import * as vscode from 'vscode';
-import type { Incident } from '../../../cluster/findings/words/incident';
-import {
-  withException,
-  withoutReviews,
-  withReview,
-} from '../../../cluster/findings/rules/readRules';
+import { withReview } from '../../../cluster/findings/incidents/reviews';
+import { withException, withoutReviews } from '../../../cluster/findings/rules/editRules';
 import { RulesError } from '../../../cluster/findings/rules/ruleReader';
+import type { Incident } from '../../../cluster/findings/words/incident';
 import { formatUtc } from '../../../log/time/moments';
 import type { FindingCase } from '../../editor/problems/findingDiagnostic';
 import { HumanError } from '../../../sources/humanError';

@@ -1,9 +1,11 @@
 import * as vscode from 'vscode';
 import { callRules } from '../../../cluster/findings/detect/calls/callRules';
-import { type Finding, formatLevel } from '../../../cluster/findings/detect/finding';
-import type { Incident } from '../../../cluster/findings/words/incident';
-import { isRule, type Where } from '../../../cluster/findings/rules/rule';
+import { isRule } from '../../../cluster/findings/rules/rule';
+import { formatLevel } from '../../../cluster/findings/rules/ruleWords';
+import type { Where } from '../../../cluster/findings/rules/values';
 import type { Verdict } from '../../../cluster/findings/verdict';
+import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
+import type { Incident } from '../../../cluster/findings/words/incident';
 import { logOf, placeOf, rowOf } from '../../../cluster/record/recordLog';
 import { firstLine } from '../../../cluster/subjects/subjectPlaces';
 import type { ViewedLog } from '../decoded/decodedViews';
@@ -34,7 +36,7 @@ export class FindingDiagnostic extends vscode.Diagnostic {
   /** Undefined for a mere change. */
   readonly incident: Incident | undefined;
 
-  constructor(range: vscode.Range, finding: Finding, ranked: RankedIncident | undefined) {
+  constructor(range: vscode.Range, finding: DescribedFinding, ranked: RankedIncident | undefined) {
     const { Warning, Information } = vscode.DiagnosticSeverity;
     const { rule, gaps, subject, time } = finding;
     const { level } = ranked?.incident ?? finding;
@@ -52,14 +54,17 @@ export class FindingDiagnostic extends vscode.Diagnostic {
   }
 }
 
-function changeMessage({ rule, level, sentence, sure }: Finding): string {
+function changeMessage({ rule, level, sentence, sure }: DescribedFinding): string {
   return sure === 'inferred'
     ? vscode.l10n.t('{0} ({1}, inferred): {2}', rule.title, formatLevel(level), sentence)
     : vscode.l10n.t('{0} ({1}): {2}', rule.title, formatLevel(level), sentence);
 }
 
 /** Problems sorts by severity and position, so the message carries the rank. */
-function incidentMessage({ sentence, sure }: Finding, { incident, rank }: RankedIncident): string {
+function incidentMessage(
+  { sentence, sure }: DescribedFinding,
+  { incident, rank }: RankedIncident,
+): string {
   const { id, headline, findings, isOngoing } = incident;
   const marks = [
     formatLevel(incident.level),
@@ -97,7 +102,7 @@ export function* verdictProblems(
       .map((incident, index) => [incident.findings, { incident, rank: index + 1 }] as const),
     [changes, undefined] as const,
   ];
-  const listed: (readonly [Finding, number, RankedIncident | undefined])[] = [];
+  const listed: (readonly [DescribedFinding, number, RankedIncident | undefined])[] = [];
   for (const [own, ranked] of groups) {
     for (const finding of own) {
       // An incident in CloudTrail has no event here, so it goes at the top of the first log.
@@ -121,7 +126,7 @@ export function* verdictProblems(
 
 /** Only the first and last supporting events, since each takes a row in Problems. */
 function evidenceOf(
-  { events, event }: Finding,
+  { events, event }: DescribedFinding,
   group: readonly ViewedLog[],
 ): vscode.DiagnosticRelatedInformation[] {
   const others = events.filter((place) => place !== event);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { AssumptionId } from '../../../../src/cluster/findings/detect/assumptions/assumptions';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
-import { writtenReview } from '../../../../src/cluster/findings/words/incident';
+import { writtenReview } from '../../../../src/cluster/findings/incidents/reviews';
 import { readRules } from '../../../../src/cluster/findings/rules/readRules';
 import { gate, type Verdict } from '../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';

@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { loweringNames } from '../../../../src/cluster/findings/rules/levels';
 import { detectors } from '../../../../src/cluster/findings/detect/registry';
+import { loweringNames } from '../../../../src/cluster/findings/rules/levels';
 import { bundledRules } from '../../../../src/cluster/findings/rules/rule';
-import { silentRules } from '../../../../src/cluster/findings/summaries';
-import type { Verdict } from '../../../../src/cluster/findings/verdict';
+import { silentRules, type Verdict } from '../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { opcodes, userTypes } from '../../../fixtures/sample/codes';
 import { projectRoot } from '../../../host/projectPaths';

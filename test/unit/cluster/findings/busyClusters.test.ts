@@ -38,7 +38,11 @@ function released(file: string, version = '0.1.0'): Buffer {
 
 /** Whether it is a habit that has exported other keys since its first occasion was reviewed. */
 function exportsFurtherKeys({ lead, news }: Incident): boolean {
-  return lead?.rule.id === 'key-exported' && lead.occasions > 1 && /^\d+ keys/.test(news.join());
+  return (
+    lead?.rule.id === 'key-exported' &&
+    lead.plain.occasions !== undefined &&
+    /^\d+ keys/.test(news.join())
+  );
 }
 
 /** One cluster gets a new HSM every day. In the other, a burst turns out to begin a routine. */
@@ -143,7 +147,7 @@ for (const [what, recipes, planted, least] of sets) {
         const renamed = incidents.filter(
           ({ review, lapsedReview, findings }) =>
             (review ?? lapsedReview) === undefined &&
-            findings.some((one) => one.level !== 'low' && !one.isCircumstantial),
+            findings.some((one) => one.level !== 'low' && !one.plain.isCircumstantial),
         );
         assert.deepEqual(
           renamed.map(({ headline }) => headline),

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
 import { readRules } from '../../../../src/cluster/findings/rules/readRules';
 import { bundledRules } from '../../../../src/cluster/findings/rules/rule';
+import type { DescribedFinding } from '../../../../src/cluster/findings/words/describedFinding';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/slices';
 import { seededRandom } from '../../../fixtures/sample/random';
@@ -18,12 +18,12 @@ function found(
   rules = bundled,
   from?: number,
   to?: number,
-): readonly Finding[] {
+): readonly DescribedFinding[] {
   return atOnce(verdictInSteps(new ClusterRecord(recordLogs(events)), rules, { from, to }))
     .findings;
 }
 
-const idsOf = (findings: readonly Finding[]): readonly string[] =>
+const idsOf = (findings: readonly DescribedFinding[]): readonly string[] =>
   findings.filter(({ level }) => level !== 'low').map(({ rule }) => rule.id);
 
 /** A rule's sentences for a scenario. */
@@ -149,7 +149,7 @@ describe('findings', () => {
     }
     const [first = [], ...others] = cluster.events;
     const cut = first.toSpliced(-4, 1);
-    const isDormant = ({ rule }: Finding): boolean => rule.id === 'dormant-user';
+    const isDormant = ({ rule }: DescribedFinding): boolean => rule.id === 'dormant-user';
     assert.ok(found([cut, ...others]).some(isDormant));
     assert.ok(!found([cut]).some(isDormant));
   });
@@ -177,7 +177,7 @@ describe('findings', () => {
   });
 
   it('of any part of the log of one HSM are findings of the whole cluster', () => {
-    const key = ({ rule, subject }: Finding): readonly string[] =>
+    const key = ({ rule, subject }: DescribedFinding): readonly string[] =>
       [subject.key ?? subject.user ?? ''].flat().map((one) => `${rule.id} ${JSON.stringify(one)}`);
     const whole = new Set(found(story.events).flatMap(key));
     const ofParts = story.events.flatMap((own) =>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { withReview } from '../../../../src/cluster/findings/rules/readRules';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
+import { withReview } from '../../../../src/cluster/findings/incidents/reviews';
 import { defaultRules } from '../../../../src/cluster/findings/rules/rule';
 import { gate, narrowed, type Verdict } from '../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import type { RuleId } from '../../../../src/cluster/findings/rules/rule';
+import type { DescribedFinding } from '../../../../src/cluster/findings/words/describedFinding';
 import { logOf, rowOf, type Place } from '../../../../src/cluster/record/recordLog';
 import { innocentCluster, repairedUser } from '../../../fixtures/cluster/innocentCluster';
 import { testEnvironment } from '../../../host/testEnvironment';
@@ -25,7 +25,7 @@ const factRules: ReadonlySet<string> = new Set<RuleId>([
 ]);
 
 /** Whether a finding says that the HSM which did lack the repaired user lacked it. */
-function isAboutRepairedUser({ sentence }: Finding, lacking: string | undefined): boolean {
+function isAboutRepairedUser({ sentence }: DescribedFinding, lacking: string | undefined): boolean {
   const [, named] = /(?:but not on|refused .* by) (hsm-\w+)(?:\.| and let in)/.exec(sentence) ?? [];
   return sentence.includes(repairedUser) && lacking !== undefined && named === lacking;
 }

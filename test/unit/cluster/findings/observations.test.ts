@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { writtenReview } from '../../../../src/cluster/findings/words/incident';
 import type { Observation, Observed } from '../../../../src/cluster/findings/detect/observations';
+import { writtenReview } from '../../../../src/cluster/findings/incidents/reviews';
 import { gate, narrowed, type VerdictScope } from '../../../../src/cluster/findings/verdict';
 import { aDay, alarms, judge } from './scenarios';
 

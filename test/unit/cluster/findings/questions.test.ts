@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { withReview } from '../../../../src/cluster/findings/rules/readRules';
+import { withReview } from '../../../../src/cluster/findings/incidents/reviews';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../fixtures/sample/codes';

@@ -1,16 +1,13 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { levels, bundledRules } from '../../../../src/cluster/findings/rules/rule';
-import {
-  readRules,
-  withException,
-  withoutReviews,
-} from '../../../../src/cluster/findings/rules/readRules';
-import { formatReview } from '../../../../src/cluster/findings/words/incidentFrame';
+import { withException, withoutReviews } from '../../../../src/cluster/findings/rules/editRules';
+import { readRules } from '../../../../src/cluster/findings/rules/readRules';
+import { bundledRules, levels } from '../../../../src/cluster/findings/rules/rule';
 import { RulesError } from '../../../../src/cluster/findings/rules/ruleReader';
-import { factTables } from '../../../../src/cluster/findings/activity/tables/factTables';
+import { tableSchemas } from '../../../../src/cluster/findings/rules/tableSchemas';
 import { literal, testOf } from '../../../../src/cluster/findings/rules/values';
+import { formatReview } from '../../../../src/cluster/findings/words/incidentFrame';
 import { projectRoot } from '../../../host/projectPaths';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 
@@ -43,7 +40,7 @@ describe('a rules file', () => {
     const { definitions } = JSON.parse(
       readFileSync(path.join(projectRoot, 'schemas/rules-1.schema.json'), 'utf8'),
     ) as { definitions: Record<string, { properties: Record<string, unknown>; enum: unknown }> };
-    for (const [name, { columns }] of Object.entries(factTables)) {
+    for (const [name, { columns }] of Object.entries(tableSchemas)) {
       assert.deepEqual(Object.keys(definitions[name]?.properties ?? {}), Object.keys(columns));
     }
     assert.deepEqual(definitions.level?.enum, levels);

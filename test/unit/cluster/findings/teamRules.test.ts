@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { gate, type Verdict } from '../../../../src/cluster/findings/verdict';
+import type { DescribedFinding } from '../../../../src/cluster/findings/words/describedFinding';
 import { projectRoot } from '../../../host/projectPaths';
 import {
   alarms,
@@ -22,9 +22,9 @@ describe('a rules file of the released version', () => {
     'utf8',
   );
   let verdict: Verdict;
-  const of = (id: string): readonly Finding[] =>
+  const of = (id: string): readonly DescribedFinding[] =>
     verdict.findings.filter(({ rule }) => rule.id === id);
-  const commands = (findings: readonly Finding[]): number =>
+  const commands = (findings: readonly DescribedFinding[]): number =>
     findings.reduce((sum, { count }) => sum + count, 0);
 
   before(() => {

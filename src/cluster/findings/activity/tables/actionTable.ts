@@ -7,44 +7,20 @@ import { logOf, rowOf, type Place } from '../../../record/recordLog';
 import type { KeyLife } from '../../../record/tables/keys';
 import { wrappingKeyOf } from '../../../record/wrappingKeys';
 import type { MentionedKey } from '../../keyWords';
-import { testOf, type Value } from '../../rules/values';
+import type { ColumnOf } from '../../rules/tableSchemas';
+import { testOf, type Value, type Where } from '../../rules/values';
 import { distinct } from '../../series';
 import { actionSentence } from '../actionWords';
 import type { RecordFacts } from '../recordFacts';
 import { noFailures, type Failures } from '../wrongPasswords';
-import type { FactRow, FactTable, Involved, LoginEvent } from './factTable';
+import type { FactRow, Involved, LoginEvent, TableRows } from './factRow';
 
-const columns = {
-  opcode: ['opcode', 'The command, by name or number: `CN_DELETE_USER`, `delete_user`, `"0x1a"`.'],
-  by: ['user', 'Who sent the command.'],
-  hsm: ['hsm', 'The HSM that executed it, by its log stream.'],
-  hsmAge: ['length', 'How long the log of the HSM had gone on.'],
-  user: ['user', 'Whom the command names.'],
-  ownAccount: ['flag', 'Whether the command is about the user who sent it.'],
-  approvals: ['number', '1 if the command had an approved quorum token, and 0 if it had none.'],
-  quorumAge: ['length', 'How long before a quorum was first set.'],
-  key: ['key', 'The key handle: `262152` or `"0x40008"`.'],
-  keyKind: ['keyKind', '`persistent` (or `token`), or `session`.'],
-  keyAge: ['length', 'How old the key was.'],
-  wrappingKey: ['key', 'The handle of the key that wrapped an exported key.'],
-  takenIn: ['flag', 'Whether another HSM received the masked copy of a key.'],
-  failuresBeforeLogin: [
-    'times',
-    'Refused passwords before the login in which the command was sent.',
-  ],
-} as const;
+type Columns = ColumnOf<'actions'>;
 
-type Columns = keyof typeof columns;
-
-export const actionTable: FactTable<Columns> = {
-  row: 'a successful command of a client, once for all HSMs',
-  columns,
-  subject: ['by', 'user', 'key'],
-  *rows(facts, { opcode = '*' }) {
-    const { places, times } = yield* facts.scan.commands(testOf(opcode));
-    for (const [at, event] of places.entries()) yield new ActionRow(facts, event, times[at] ?? NaN);
-  },
-};
+export function* actionRows(facts: RecordFacts, { opcode = '*' }: Where): TableRows {
+  const { places, times } = yield* facts.scan.commands(testOf(opcode));
+  for (const [at, event] of places.entries()) yield new ActionRow(facts, event, times[at] ?? NaN);
+}
 
 /** One command. */
 export class ActionRow implements FactRow<Columns> {

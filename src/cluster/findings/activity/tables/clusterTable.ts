@@ -1,25 +1,16 @@
 import * as l10n from '@vscode/l10n';
 import type { Place } from '../../../record/recordLog';
 import type { Gap } from '../../../record/tables/hsms';
+import type { ColumnOf } from '../../rules/tableSchemas';
 import type { Value } from '../../rules/values';
 import type { RecordFacts } from '../recordFacts';
-import type { FactRow, FactTable } from './factTable';
+import type { FactRow, TableRows } from './factRow';
 
-const columns = {
-  officers: ['number', 'How many admins there are.'],
-  hsms: ['number', 'How many HSMs there are.'],
-} as const;
+type Columns = ColumnOf<'cluster'>;
 
-type Columns = keyof typeof columns;
-
-export const clusterTable: FactTable<Columns> = {
-  row: 'the cluster at the end of the period',
-  columns,
-  subject: [],
-  *rows(facts) {
-    if (facts.record.first <= facts.end) yield new ClusterRow(facts);
-  },
-};
+export function* clusterRows(facts: RecordFacts): TableRows {
+  if (facts.record.first <= facts.end) yield new ClusterRow(facts);
+}
 
 class ClusterRow implements FactRow<Columns> {
   readonly sure = 'inferred';

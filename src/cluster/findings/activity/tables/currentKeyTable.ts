@@ -3,42 +3,26 @@ import type { Steps } from '../../../../log/slices';
 import { exactOf, type ExactNumber } from '../../../../log/text/exactNumber';
 import { capitalised } from '../../../../log/text/printable';
 import type { NamedKey } from '../../../names/clusterNames';
-import { isLasting, type InventoryKey } from '../../../names/inventory';
+import { inventoryAtEnd, isLasting, type InventoryKey } from '../../../names/inventory';
 import { keyColumns, readingOf } from '../../../names/inventoryColumns';
 import { endsEarly, firstSeen } from '../../../names/listedLives';
 import type { Place } from '../../../record/recordLog';
 import { formatKeys, type MentionedKey } from '../../keyWords';
 import { formatLength } from '../../phrases';
-import type { Where } from '../../rules/rule';
-import type { Bounds, Value } from '../../rules/values';
+import type { ColumnOf } from '../../rules/tableSchemas';
+import type { Bounds, Value, Where } from '../../rules/values';
 import { day, distinct, hour } from '../../series';
 import type { RecordFacts } from '../recordFacts';
-import type { FactRow, FactTable, Involved } from './factTable';
+import type { FactRow, Involved, TableRows } from './factRow';
 
-const columns = {
-  key: ['key', 'The key handle: `262152` or `"0x40008"`.'],
-  label: ['text', 'Its label, from a key list.'],
-  age: ['age', 'How old it is. Of a key that is older than the log, only the least age is known.'],
-  type: ['text', 'From a verbose key list: `AES-256`, `RSA-2048 private`, `EC public`.'],
-  owner: ['user', 'Its owner in a verbose key list, or else its creator.'],
-  extractable: ['flag', 'From a verbose key list, or else true if the key was exported.'],
-  neverExtractable: ['flag', 'From a verbose key list, or else false if the key was exported.'],
-  lastExport: ['age', 'How long ago it was last exported. Never is longer than any duration.'],
-} as const;
+export type CurrentKeyColumn = ColumnOf<'currentKeys'>;
 
-export type CurrentKeyColumn = keyof typeof columns;
-
-export const currentKeyTable: FactTable<CurrentKeyColumn> = {
-  row: 'a persistent key that exists at the end of the period',
-  columns,
-  subject: ['key'],
-  *rows(facts) {
-    yield* yield* currentKeys(facts);
-  },
-};
+export function* currentKeyRows(facts: RecordFacts): TableRows {
+  yield* yield* currentKeys(facts);
+}
 
 export function* currentKeys(facts: RecordFacts): Steps<readonly CurrentKeyRow[]> {
-  const { keys, completeSince } = yield* facts.inventory();
+  const { keys, completeSince } = yield* inventoryAtEnd(facts);
   const table = { facts, completeSince, shown: keyColumns() };
   return keys.filter(isLasting).map((key) => new CurrentKeyRow(table, key));
 }

@@ -1,19 +1,20 @@
-import { observationTable } from '../../detect/observations';
-import { actionTable } from './actionTable';
-import { clusterTable } from './clusterTable';
-import { currentKeyTable } from './currentKeyTable';
-import type { FactTable } from './factTable';
-import { keyTable } from './keyTable';
-import { loginTable } from './loginTable';
-import { userTable } from './userTable';
+import type { Where } from '../../rules/values';
+import type { RecordFacts } from '../recordFacts';
+import { actionRows } from './actionTable';
+import { clusterRows } from './clusterTable';
+import { currentKeyRows } from './currentKeyTable';
+import type { TableRows } from './factRow';
+import { keyRows } from './keyTable';
+import { loginRows } from './loginTable';
+import { userRows } from './userTable';
 
-/** The tables that rules can query. Table and column names are public API. */
-export const factTables: Readonly<Record<string, FactTable>> = {
-  logins: loginTable,
-  actions: actionTable,
-  users: userTable,
-  keys: keyTable,
-  cluster: clusterTable,
-  currentKeys: currentKeyTable,
-  observations: observationTable,
-};
+/** Reads each table of `tableSchemas` from a record. A table may skip the rows that cannot match `where`. */
+export const factTables: Readonly<Record<string, (facts: RecordFacts, where: Where) => TableRows>> =
+  {
+    logins: loginRows,
+    actions: actionRows,
+    users: userRows,
+    keys: keyRows,
+    cluster: clusterRows,
+    currentKeys: currentKeyRows,
+  };

@@ -5,43 +5,31 @@ import type { KeyLife } from '../../../record/tables/keys';
 import type { Change } from '../../../record/tables/presence';
 import { formatKeys } from '../../keyWords';
 import { formatNames, formatSender } from '../../phrases';
-import { testOf, type Value } from '../../rules/values';
+import type { ColumnOf } from '../../rules/tableSchemas';
+import { testOf, type Value, type Where } from '../../rules/values';
 import { eachInSteps } from '../../series';
 import { settled, type RecordFacts } from '../recordFacts';
-import type { FactRow, FactTable, Involved } from './factTable';
+import type { FactRow, Involved, TableRows } from './factRow';
 
-const columns = {
-  key: ['key', 'The key handle: `262152` or `"0x40008"`.'],
-  kind: ['keyKind', '`persistent` (or `token`), or `session`.'],
-  origin: ['origin', '`generated`, `imported` or `derived`.'],
-  by: ['user', 'Who made the key.'],
-  missingOn: ['number', 'On how many HSMs the key was not seen.'],
-} as const;
+type Columns = ColumnOf<'keys'>;
 
-type Columns = keyof typeof columns;
-
-export const keyTable: FactTable<Columns> = {
-  row: 'a key that was created in the period',
-  columns,
-  subject: ['key'],
-  *rows(facts, where) {
-    const wantsSessionKeys = testOf(where.kind ?? '*')('session');
-    const keys = wantsSessionKeys ? facts.record.keys : facts.lastingKeys;
-    const rows: KeyRow[] = [];
-    // Newer clients copy a key to one other HSM, and the service does the rest without an event.
-    const copying = { everywhere: 0, all: 0 };
-    yield* eachInSteps(keys.length, (index) => {
-      const key = keys.at(index);
-      const { kind, made } = key;
-      if (made === undefined || made.time >= facts.to) return;
-      rows.push(new KeyRow(facts, key, made, copying));
-      const missing = kind === 'token' ? missingOn(facts, key, made) : undefined;
-      if (missing !== undefined) copying.all++;
-      if (missing?.length === 0) copying.everywhere++;
-    });
-    yield* rows;
-  },
-};
+export function* keyRows(facts: RecordFacts, where: Where): TableRows {
+  const wantsSessionKeys = testOf(where.kind ?? '*')('session');
+  const keys = wantsSessionKeys ? facts.record.keys : facts.lastingKeys;
+  const rows: KeyRow[] = [];
+  // Newer clients copy a key to one other HSM, and the service does the rest without an event.
+  const copying = { everywhere: 0, all: 0 };
+  yield* eachInSteps(keys.length, (index) => {
+    const key = keys.at(index);
+    const { kind, made } = key;
+    if (made === undefined || made.time >= facts.to) return;
+    rows.push(new KeyRow(facts, key, made, copying));
+    const missing = kind === 'token' ? missingOn(facts, key, made) : undefined;
+    if (missing !== undefined) copying.all++;
+    if (missing?.length === 0) copying.everywhere++;
+  });
+  yield* rows;
+}
 
 /** How many token keys reached every HSM. A missing copy means something only if most did. */
 interface Copying {

@@ -4,36 +4,24 @@ import { roleOf } from '../../../record/clusterState';
 import type { Place } from '../../../record/recordLog';
 import type { Login } from '../../../record/tables/loginColumns';
 import { formatLength, formatName } from '../../phrases';
-import { testOf, type Value } from '../../rules/values';
+import type { ColumnOf } from '../../rules/tableSchemas';
+import { testOf, type Value, type Where } from '../../rules/values';
 import type { RecordFacts } from '../recordFacts';
 import type { Failures } from '../wrongPasswords';
-import type { FactRow, FactTable, Involved } from './factTable';
+import type { FactRow, Involved, TableRows } from './factRow';
 
-const columns = {
-  user: ['user', 'Who logged in.'],
-  role: ['role', '`crypto officer` (or `admin`), or `crypto user`.'],
-  hsm: ['hsm', 'The HSM that executed it, by its log stream.'],
-  failuresBefore: ['times', 'Refused passwords of the same user since the login before.'],
-  otherOfficers: ['number', 'How many other admins there were.'],
-} as const;
+type Columns = ColumnOf<'logins'>;
 
-type Columns = keyof typeof columns;
-
-export const loginTable: FactTable<Columns> = {
-  row: 'a successful login, once for all HSMs',
-  columns,
-  subject: ['user'],
-  *rows(facts, { user = '*' }) {
-    const isWanted = testOf(user);
-    const names = new Map<string, boolean>();
-    let seen = 0;
-    for (const login of facts.record.logins) {
-      if (!names.has(login.user)) names.set(login.user, isWanted(login.user));
-      if (names.get(login.user) === true) yield loginRow(facts, login);
-      else if (++seen % 16 === 0) yield undefined;
-    }
-  },
-};
+export function* loginRows(facts: RecordFacts, { user = '*' }: Where): TableRows {
+  const isWanted = testOf(user);
+  const names = new Map<string, boolean>();
+  let seen = 0;
+  for (const login of facts.record.logins) {
+    if (!names.has(login.user)) names.set(login.user, isWanted(login.user));
+    if (names.get(login.user) === true) yield loginRow(facts, login);
+    else if (++seen % 16 === 0) yield undefined;
+  }
+}
 
 /** Undefined if the log has only the logout, or if the login is after the audited period. */
 export function loginRow(facts: RecordFacts, login: Login): LoginRow | undefined {

@@ -12,33 +12,22 @@ import {
 } from '../../../record/tables/presence';
 import type { UserLife } from '../../../record/tables/users';
 import { formatName, formatNames } from '../../phrases';
-import type { Where } from '../../rules/rule';
-import type { Value } from '../../rules/values';
+import type { ColumnOf } from '../../rules/tableSchemas';
+import type { Value, Where } from '../../rules/values';
 import { settled, type RecordFacts } from '../recordFacts';
-import type { FactRow, FactTable, Involved } from './factTable';
+import { describeClause } from '../wording';
+import type { FactRow, Involved, TableRows } from './factRow';
 
-const columns = {
-  user: ['user', 'The name of the user.'],
-  role: ['role', '`crypto officer` (or `admin`), or `crypto user`.'],
-  missingOn: ['number', 'How many HSMs surely lack the user.'],
-  silence: ['length', 'How long the user has not been logged in.'],
-} as const;
+type Columns = ColumnOf<'users'>;
 
-type Columns = keyof typeof columns;
-
-export const userTable: FactTable<Columns> = {
-  row: 'a user who exists at the end of the period',
-  columns,
-  subject: ['user'],
-  *rows(facts) {
-    const { record, end } = facts;
-    for (const user of record.users) {
-      const on = hsmsHolding(user, record.hsms, end);
-      if (on === undefined || on.length === 0) continue;
-      yield new UserRow(facts, user, on);
-    }
-  },
-};
+export function* userRows(facts: RecordFacts): TableRows {
+  const { record, end } = facts;
+  for (const user of record.users) {
+    const on = hsmsHolding(user, record.hsms, end);
+    if (on === undefined || on.length === 0) continue;
+    yield new UserRow(facts, user, on);
+  }
+}
 
 class UserRow implements FactRow<Columns> {
   readonly sure = 'inferred';
@@ -155,18 +144,22 @@ class UserRow implements FactRow<Columns> {
     return this.facts.gapsBetween(since, this.time);
   }
 
-  get sentence(): string {
-    const { user, on, missingOn } = this;
-    const name = formatName(user.name);
-    if (missingOn.length > 0) {
-      const [there, missing] = [on, missingOn].map((hsms) =>
-        formatNames(hsms.map((hsm) => hsm.name)),
-      );
-      return this.deletion === undefined
-        ? l10n.t('{0} exists on {1}, but not on {2}.', name, there ?? '', missing ?? '')
-        : l10n.t('{0} was deleted, but still exists on {1}.', name, there ?? '');
+  get clause(): { readonly who: string; readonly did: string } {
+    const who = formatName(this.user.name);
+    const [there = '', missing = ''] = [this.on, this.missingOn].map((hsms) =>
+      formatNames(hsms.map(({ name }) => name)),
+    );
+    if (missing === '') {
+      const silence = formatDuration(BigInt(Math.round(this.silence)));
+      return { who, did: l10n.t('has not logged in for {0}', silence) };
     }
-    const silence = formatDuration(BigInt(Math.round(this.silence)));
-    return l10n.t('{0} has not logged in for {1}.', name, silence);
+    return this.deletion === undefined
+      ? { who, did: l10n.t('exists on {0}, but not on {1}', there, missing) }
+      : { who, did: l10n.t('was deleted, but still exists on {0}', there) };
+  }
+
+  get sentence(): string {
+    const { who, did } = this.clause;
+    return describeClause(who, did).sentence;
   }
 }

@@ -118,7 +118,7 @@ const definitions = {
     readings:
       'Either these HSMs were deleted and write no marker, or they are cut off or the ends of their logs were removed. CloudTrail shows each DeleteHsm.',
     rules: ['hsm-silent'],
-    explains: ({ isOngoing }) => isOngoing,
+    explains: ({ isOngoing }) => isOngoing === true,
     measure: measures.endMarkers,
   },
   'rare-gaps': {

@@ -3,32 +3,36 @@ import type { AuditContext } from '../../activity/auditContext';
 import { keyRules } from '../../activity/stakes';
 import { isRule } from '../../rules/rule';
 import { distinct } from '../../series';
-import type { MatchFinding } from '../match';
+import { involvedIn, type Finding } from '../finding';
 
-export type Test = (finding: MatchFinding, context: AuditContext) => boolean;
+export type Test = (finding: Finding, context: AuditContext) => boolean;
 
 export const isSmallGap: Test = ({ rows }, { thresholds }) =>
   rows.every(({ amounts }) => (amounts?.missing ?? 0) <= thresholds.smallGap);
 
 /** A command that only a few send is theirs to explain. */
-export const isWidelySent: Test = ({ match }, { activities, thresholds }) => {
+export const isWidelySent: Test = ({ activity }, { activities, thresholds }) => {
   let senders = 0;
   return activities.some(
-    ({ kind }) => kind === match.activity?.kind && ++senders > thresholds.habitOccasions,
+    ({ kind }) => kind === activity?.kind && ++senders > thresholds.habitOccasions,
   );
 };
 
 /** HSMs can also differ in their users and logins, which key handles do not explain. */
-export const isOnKeys: Test = ({ rule, rows, keys, basis }) => {
+export const isOnKeys: Test = ({ rule, rows, measure }) => {
   const isOnUsers = rows.some(({ involved }) => distinct(involved.users ?? []).length > 1);
-  const isOnLogins = basis.measure?.unit === 'logins';
-  return !isRule(rule, 'hsms-differ') || keys.length > 0 || !(isOnUsers || isOnLogins);
+  const isOnLogins = measure?.unit === 'logins';
+  return (
+    !isRule(rule, 'hsms-differ') ||
+    involvedIn({ rows }).keys.length > 0 ||
+    !(isOnUsers || isOnLogins)
+  );
 };
 
 /** Without handles, work on session keys passes for work on persistent keys. */
 export const mayBeOnSessionKeys: Test = (finding, context) => {
   if (!isRule(finding.rule, ...Object.values(keyRules))) return isOnKeys(finding, context);
-  const { activity } = finding.match;
+  const { activity } = finding;
   const own = context.activitiesOf(activity?.subject);
-  return own.some((one) => one.verb === activity?.verb && context.isHabit(one));
+  return own.some((one) => one.verb === activity?.verb && context.isRoutine(one));
 };

@@ -7,11 +7,12 @@ import { formatRate } from '../../activity/rates';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Routine } from '../../activity/routine';
 import { formatNames, formatSender } from '../../phrases';
+import { isSerious } from '../../rules/rule';
 import { day, dayOf, endOf, groupedBy, longestPause, runsOf, startOf, timesOf } from '../../series';
-import { isOpen, isSerious, type Finding } from '../finding';
+import { isOpen, timeOf, type Finding } from '../finding';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import { callRules, ruledCalls, uncountedHsms, type RuledCall } from './callRules';
-import { tellCalls } from './callWords';
+import { describeCalls } from './callWords';
 
 export function observedCalls(facts: RecordFacts): readonly Observed[] {
   const { calls } = facts.record.names;
@@ -71,9 +72,9 @@ function callerOf({ event: { identity, who } }: RuledCall): string | undefined {
 
 function habitOf(call: RuledCall): string {
   const { rule, name, level, why, recipients, retentionDays, event } = call;
-  const deed = rule === 'backup-shared' ? rule : name;
+  const action = rule === 'backup-shared' ? rule : name;
   const caller = [event.identity.account, event.identity.type, callerOf(call)];
-  return JSON.stringify([rule, deed, level, why, caller, recipients, retentionDays]);
+  return JSON.stringify([rule, action, level, why, caller, recipients, retentionDays]);
 }
 
 /** Alike calls of one identity: the occasions to tell, and the calls that are routine. */
@@ -86,7 +87,7 @@ function judged(own: readonly RuledCall[], calls: ClusterCalls, context: AuditCo
   const { facts, thresholds } = context;
   const occasions = runsOf(own, thresholds.occasionPause, day);
   const dated = own.filter(({ time }) => time > 0);
-  const isRoutine = context.isRoutine(timesOf(dated));
+  const isRoutine = context.isRegular(timesOf(dated));
   const rule = own[0]?.rule;
   const isUpkeep = rule === 'backup-copied' || rule === 'backup-deleted';
   const known = calls.sources.reduce((least, one) => Math.min(least, one.calls.from), Infinity);
@@ -96,18 +97,19 @@ function judged(own: readonly RuledCall[], calls: ClusterCalls, context: AuditCo
   const limit = thresholds.surgeFactor * (sizes[sizes.length >> 1] ?? 0);
   const [told, usual]: [(readonly RuledCall[])[], RuledCall[][]] = [[], []];
   for (const [at, occasion] of occasions.entries()) {
-    const tell = (how: Partial<RuledCall>) =>
+    const describe = (how: Partial<RuledCall>) =>
       told.push(occasion.map((one) => ({ ...one, ...how })));
     const isRepeat = isRoutine && at > 0;
-    if (!(startOf(occasion) > 0)) tell({});
+    if (!(startOf(occasion) > 0)) describe({});
     else if (isRoutine && occasion.length > limit)
-      tell({ why: l10n.t('That is far more than this identity usually does at once.') });
+      describe({ why: l10n.t('That is far more than this identity usually does at once.') });
     else if (isUpkeep && (wasRunning || isRepeat)) usual.push(occasion);
     else if (occasion[0]?.isKnownRegion === true)
-      tell({ level: 'low', why: l10n.t('Backups have been copied to this region before.') });
-    else if (isRepeat) tell({ level: 'low', why: l10n.t('This identity does that regularly.') });
+      describe({ level: 'low', why: l10n.t('Backups have been copied to this region before.') });
+    else if (isRepeat)
+      describe({ level: 'low', why: l10n.t('This identity does that regularly.') });
     // The oldest call in CloudTrail's history is another one every night.
-    else tell({ isStanding: wasRunning && known > facts.first && rule !== 'hsm-changed' });
+    else describe({ isStanding: wasRunning && known > facts.first && rule !== 'hsm-changed' });
   }
   return { told, usual: usual.flat() };
 }
@@ -120,10 +122,10 @@ function groupOf(calls: readonly RuledCall[], found: readonly Finding[]): Observ
     found.some(
       (one) =>
         one.rule.id === 'few-hsms' &&
-        one.basis.measure?.measured === 0 &&
+        one.measure?.measured === 0 &&
         isOpen(one) &&
         isSerious(one.level) &&
-        Math.abs(one.time - time) < day / 24,
+        Math.abs(timeOf(one) - time) < day / 24,
     );
   const members = calls.map((call) => {
     const { event, name, recipients } = call;
@@ -135,12 +137,12 @@ function groupOf(calls: readonly RuledCall[], found: readonly Finding[]): Observ
           call,
         };
   });
-  const tell = (some: readonly (Member & { readonly call: RuledCall })[]) =>
-    tellCalls(
+  const describe = (some: readonly (Member & { readonly call: RuledCall })[]) =>
+    describeCalls(
       some.map(({ call }) => call),
       rule === 'last-hsm-deleted',
     );
-  return { rule, level: isTold ? 'low' : level, why, members, sure: 'recorded', tell };
+  return { rule, level: isTold ? 'low' : level, why, members, sure: 'recorded', describe };
 }
 
 function routineOf(all: readonly RuledCall[], { facts }: AuditContext): readonly Routine[] {

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { hsmId, type ClusterCall, type ClusterCalls } from '../../../names/clusterCalls';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Level, RuleId } from '../../rules/rule';
-import { partReason } from '../notTested';
+import { partReason } from '../needs';
 
 export const callRules: readonly RuleId[] = [
   'backup-shared',

@@ -3,9 +3,9 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../../../log/text/printable';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { ClusterCall } from '../../../names/clusterCalls';
+import type { Wording } from '../../activity/wording';
 import { formatName, formatNames, formatSender, formatSome } from '../../phrases';
 import { distinct } from '../../series';
-import type { Telling } from '../match';
 
 /** Who called, and from where: `alice from 192.0.2.1`. */
 export function formatCaller({ event: { who, address } }: ClusterCall): string {
@@ -14,11 +14,11 @@ export function formatCaller({ event: { who, address } }: ClusterCall): string {
 }
 
 /** @param calls alike calls of one identity, not empty */
-export function tellCalls(calls: readonly ClusterCall[], isLastHsm: boolean): Telling {
+export function describeCalls(calls: readonly ClusterCall[], isLastHsm: boolean): Wording {
   const [first] = calls;
   if (first === undefined) return { headline: '', sentence: '' };
   const { who, rejection } = first.event;
-  const [done, attempt] = deedOf(first, calls, isLastHsm);
+  const [done, attempt] = phrasesOf(first, calls, isLastHsm);
   const headline =
     rejection === undefined
       ? `${formatSender(who)} ${done}`
@@ -34,7 +34,7 @@ export function tellCalls(calls: readonly ClusterCall[], isLastHsm: boolean): Te
 }
 
 /** What was done, and the same after “tried to”. */
-function deedOf(
+function phrasesOf(
   { name, recipients, cluster, retentionDays: days, event }: ClusterCall,
   calls: readonly ClusterCall[],
   isLastHsm: boolean,
@@ -67,8 +67,8 @@ function deedOf(
         ids.length > 0 ? l10n.t('create a cluster from {0}', backup) : l10n.t('create a cluster'),
       ];
     case 'ModifyCluster': {
-      const deed = l10n.t('set the retention of backups to {0} days', days ?? '');
-      return [deed, days === undefined ? l10n.t('modify {0}', named) : deed];
+      const change = l10n.t('set the retention of backups to {0} days', days ?? '');
+      return [change, days === undefined ? l10n.t('modify {0}', named) : change];
     }
     case 'DeleteCluster':
       return [l10n.t('deleted {0}', named), l10n.t('delete {0}', named)];

@@ -2,16 +2,17 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import type { Activity } from '../../activity/activity';
-import { tellClause } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
+import { describeClause } from '../../activity/wording';
 import { formatLength, formatName } from '../../phrases';
 import { dayOf, daysOf, eachInSteps, longestPause } from '../../series';
-import type { Detector, Facts, Measure, Search } from '../detector';
+import type { Detection, Detector, Search } from '../detector';
+import type { Measure } from '../finding';
 import { adminLogins, isAdmin, isReconnection, loginsOfClients, UsualHours } from './offHours';
 import { olderLogins } from './olderLogins';
 
-interface Return extends Facts<LoginRow> {
+interface Return extends Detection<LoginRow> {
   readonly measure: Measure;
 }
 
@@ -22,12 +23,13 @@ export const returningAccounts: Detector<Return> = {
   *find(context) {
     for (const logins of loginsOfClients(context)) yield* returnsOf(logins, context);
   },
-  tell({ measure: { measured, days } }, [login]) {
-    const [user, length] = [formatName(login?.user ?? ''), formatLength(measured)];
-    return tellClause(
+  describe({ measure: { measured, days } }, [login]) {
+    const length = formatLength(measured);
+    return describeClause(
+      formatName(login?.user ?? ''),
       days === 0
-        ? l10n.t('{0} logged in for the first time in at least {1}', user, length)
-        : l10n.t('{0} logged in after {1} of silence', user, length),
+        ? l10n.t('logged in for the first time in at least {0}', length)
+        : l10n.t('logged in after {0} of silence', length),
     );
   },
   why({ measure: { usual = 0, days = 0 } }) {

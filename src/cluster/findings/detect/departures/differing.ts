@@ -6,13 +6,13 @@ import { formatInteger } from '../../../../log/text/quantities';
 import { logOf, rowOf, type Place } from '../../../record/recordLog';
 import type { Hsm } from '../../../record/tables/hsms';
 import { isOn, lastMark } from '../../../record/tables/presence';
-import { actionHeadline, formatSenders } from '../../activity/actionWords';
+import { describeActions, formatSenders, sendersOf } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
-import { tellClause } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { settled, type RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
-import type { Involved } from '../../activity/tables/factTable';
+import type { Involved } from '../../activity/tables/factRow';
+import { describeClause } from '../../activity/wording';
 import { formatLength, formatNames, formatTimes } from '../../phrases';
 import {
   addTo,
@@ -27,9 +27,9 @@ import {
   runsOf,
   startOf,
 } from '../../series';
-import type { Detector, Facts, Search } from '../detector';
+import type { Detection, Detector, Search } from '../detector';
+import { isStillGoing } from '../events/refusals';
 import { silencesOf } from '../events/silentHsms';
-import { isStillGoing } from './failing';
 
 /** An act that some HSMs certainly lack. */
 class PartialRow extends ActionRow {
@@ -50,7 +50,7 @@ class PartialRow extends ActionRow {
   }
 }
 
-export const differing: Detector<Facts<PartialRow>> = {
+export const differing: Detector<Detection<PartialRow>> = {
   rules: ['hsms-differ'],
   needs: ['whole log', 'named HSMs', 'two HSMs'],
   isCircumstantial: true,
@@ -72,7 +72,7 @@ export const differing: Detector<Facts<PartialRow>> = {
         if (!isUsual) for (const row of rows) if (!row.isRefused) unanswered.push(row);
       } else if (activity.verb !== 'delete' || !isUsual) {
         for (const own of context.occasionsOf(rows))
-          yield { ...factsOf(own, 'commands'), habit: activity };
+          yield { ...factsOf(own, 'commands'), repeatKey: activity };
       }
     }
     // An HSM that logs nothing at all is a finding of its own.
@@ -85,31 +85,32 @@ export const differing: Detector<Facts<PartialRow>> = {
     for (const [hsms, rows] of groupedBy(others.sort(byTime), ({ missing }) => missing.join())) {
       for (const own of runsOf(rows, day)) {
         if (own.length >= context.thresholds.differingLogins)
-          yield { ...factsOf(own, 'logins'), habit: hsms, joins: 'hsm' };
+          yield { ...factsOf(own, 'logins'), repeatKey: hsms, joins: 'hsm' };
       }
     }
   },
-  tell(_, rows) {
+  describe(_, rows) {
     const hsms = formatNames(distinct(rows.flatMap(({ missing }) => missing)));
-    const [who, length] = [formatSenders(rows), formatLength(lengthOf(rows))];
-    if (rows[0]?.activity.verb !== 'login')
-      return tellClause(l10n.t('{0}, but not on {1}', actionHeadline(rows), hsms));
-    const headline = rows[0].isRefused
-      ? l10n.t(
-          '{0} was refused {1} by {2} and let in by another HSM',
-          who,
-          formatTimes(rows.length),
-          hsms,
+    if (rows[0]?.activity.verb !== 'login') {
+      const { did = '' } = describeActions(rows);
+      return describeClause(sendersOf(rows), l10n.t('{0}, but not on {1}', did, hsms));
+    }
+    const wording = rows[0].isRefused
+      ? describeClause(
+          sendersOf(rows),
+          l10n.t(
+            'was refused {0} by {1} and let in by another HSM',
+            formatTimes(rows.length),
+            hsms,
+          ),
         )
-      : l10n.t(
-          '{0} logins of {1} have no matching event on {2}',
-          formatInteger(rows.length),
-          who,
-          hsms,
+      : describeClause(
+          l10n.t('{0} logins of {1}', formatInteger(rows.length), formatSenders(rows)),
+          l10n.t('have no matching event on {0}', hsms),
         );
-    return rows.length === 1
-      ? tellClause(headline)
-      : { headline, sentence: l10n.t('{0}, within {1}.', headline, length) };
+    if (rows.length === 1) return wording;
+    const length = formatLength(lengthOf(rows));
+    return { ...wording, sentence: l10n.t('{0}, within {1}.', wording.headline, length) };
   },
   why: ({ rows: [first] }) =>
     first?.isRefused === true
@@ -117,7 +118,7 @@ export const differing: Detector<Facts<PartialRow>> = {
       : undefined,
 };
 
-function factsOf(rows: readonly PartialRow[], unit: 'commands' | 'logins'): Facts<PartialRow> {
+function factsOf(rows: readonly PartialRow[], unit: 'commands' | 'logins'): Detection<PartialRow> {
   return {
     rule: 'hsms-differ',
     question: 'differing',
@@ -130,7 +131,7 @@ function factsOf(rows: readonly PartialRow[], unit: 'commands' | 'logins'): Fact
 function* refusedBySome(
   rows: readonly PartialRow[],
   context: AuditContext,
-): Search<Facts<PartialRow>> {
+): Search<Detection<PartialRow>> {
   const runs: PartialRow[][] = [];
   for (const run of runsOf(rows, context.thresholds.occasionPause)) {
     const before = runs.at(-1);
@@ -141,7 +142,7 @@ function* refusedBySome(
   for (const own of runs) {
     const { activity, index = 0 } = own.at(-1) ?? {};
     const isOngoing = isStillGoing(own, index + 1 !== activity?.tally.count, context);
-    yield { ...factsOf(own, 'logins'), isOngoing, habit: activity };
+    yield { ...factsOf(own, 'logins'), isOngoing, repeatKey: activity };
   }
 }
 

@@ -11,19 +11,20 @@ import { rowOf } from '../../../record/recordLog';
 import { formatSenders } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import { formatSubject } from '../../activity/activityWords';
-import type { AuditContext } from '../../activity/auditContext';
 import { isAttempt } from '../../activity/history';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { ActionRow } from '../../activity/tables/actionTable';
+import type { Wording } from '../../activity/wording';
 import { formatKeys } from '../../keyWords';
 import { formatLength, formatNames, formatTimes } from '../../phrases';
-import { daysOf, distinct, endOf, lengthOf, type Timed } from '../../series';
-import type { Detector, Facts, Guidance } from '../detector';
+import type { Guidance } from '../../rules/ruleWords';
+import { daysOf, distinct, lengthOf } from '../../series';
+import type { Detection, Detector } from '../detector';
 import { formatRefusers } from '../events/refusalWords';
-import type { Telling } from '../match';
+import { isStillGoing } from '../events/refusals';
 
 /** Refused attempts to take, change or delete something are serious, as are many new failures. */
-export const failing: Detector<Facts<ActionRow> & { readonly activity: Activity }> = {
+export const failing: Detector<Detection<ActionRow> & { readonly activity: Activity }> = {
   rules: ['failed-commands'],
   needs: [],
   *find(context) {
@@ -32,7 +33,7 @@ export const failing: Detector<Facts<ActionRow> & { readonly activity: Activity 
       if (activity.verb !== 'fail') continue;
       const first = activity.rowAt(0);
       const isTried = isAttempt(first.opcode, responseOf(first, context.facts).responseCode);
-      const isUsual = context.isHabit(activity);
+      const isUsual = context.isRoutine(activity);
       const isOld = isUsual && context.isEarly(first.time);
       let peak = 0;
       for (const range of activity.runs(occasionPause)) {
@@ -50,7 +51,7 @@ export const failing: Detector<Facts<ActionRow> & { readonly activity: Activity 
         const cause = isFew || isTried ? undefined : activity.detail;
         yield {
           cause,
-          deed: activity.kind,
+          mergeKey: activity.kind,
           rule: 'failed-commands',
           activity,
           question: 'failing',
@@ -58,13 +59,13 @@ export const failing: Detector<Facts<ActionRow> & { readonly activity: Activity 
           measure,
           isOngoing,
           lowered,
-          habit: `${activity.kind} ${formatSubject(activity)}`,
+          repeatKey: `${activity.kind} ${formatSubject(activity)}`,
         };
       }
       yield;
     }
   },
-  tell: (_, rows, { facts }) => tellFailures(rows, facts),
+  describe: (_, rows, { facts }) => describeFailures(rows, facts),
   guidance: ({ rows }, { facts }) => failureGuidance(rows, facts),
   why({ activity }, context) {
     const [length, days] = [formatLength(context.length), daysOf(activity.times)];
@@ -73,22 +74,6 @@ export const failing: Detector<Facts<ActionRow> & { readonly activity: Activity 
       : l10n.t('In {0}, this failure occurred on {1} days.', length, days);
   },
 };
-
-/**
- * Whether the next failure of a series is not yet overdue at the end of the period.
- * @param hasSucceeded whether a success has followed, which may be that of another client
- */
-export function isStillGoing(
-  rows: readonly Timed[],
-  hasSucceeded: boolean,
-  { horizon, thresholds }: AuditContext,
-): boolean {
-  const lastPause = lengthOf(rows.slice(-2));
-  const due =
-    thresholds.alikeFactor * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));
-  const patience = hasSucceeded ? due : Math.max(due, thresholds.graceTime);
-  return horizon - endOf(rows) <= Math.min(thresholds.occasionPause, patience);
-}
 
 function responseOf(
   row: ActionRow | undefined,
@@ -104,7 +89,7 @@ function knownResponse(rows: readonly ActionRow[], facts: RecordFacts): HsmRespo
   );
 }
 
-export function tellFailures(rows: readonly ActionRow[], facts: RecordFacts): Telling {
+export function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wording {
   const { responseText = '' } = responseOf(rows[0], facts);
   const response = knownResponse(rows, facts);
   const reason =

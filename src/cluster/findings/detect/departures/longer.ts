@@ -1,15 +1,16 @@
 /** Does a login last far longer than any before? */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
-import { tellClause } from '../../activity/activityWords';
 import type { LoginRow } from '../../activity/tables/loginTable';
+import { describeClause } from '../../activity/wording';
 import { formatLength, formatName } from '../../phrases';
 import { daysOf, eachInSteps } from '../../series';
-import type { Detector, Facts, Measure } from '../detector';
+import type { Detection, Detector } from '../detector';
+import type { Measure } from '../finding';
 import { loginsOfClients } from './offHours';
 import { olderLogins } from './olderLogins';
 
-interface LongLogin extends Facts<LoginRow> {
+interface LongLogin extends Detection<LoginRow> {
   readonly measure: Measure;
   readonly earlier: number;
   readonly isOpen: boolean;
@@ -50,7 +51,7 @@ export const longLogins: Detector<LongLogin> = {
               rule: 'long-login',
               activity: logins,
               question: 'longer',
-              habit: logins,
+              repeatKey: logins,
               size: measured,
             },
             ...{ rows: [login], earlier: ended, isOpen: (left ?? Infinity) > facts.end },
@@ -63,12 +64,13 @@ export const longLogins: Detector<LongLogin> = {
       yield* found;
     }
   },
-  tell({ measure, isOpen }, [login]) {
-    const [user, length] = [formatName(login?.user ?? ''), formatLength(measure.measured)];
-    return tellClause(
+  describe({ measure, isOpen }, [login]) {
+    const length = formatLength(measure.measured);
+    return describeClause(
+      formatName(login?.user ?? ''),
       isOpen
-        ? l10n.t('{0} has been logged in for {1}', user, length)
-        : l10n.t('{0} stayed logged in for {1}', user, length),
+        ? l10n.t('has been logged in for {0}', length)
+        : l10n.t('stayed logged in for {0}', length),
     );
   },
   why: ({ earlier, measure }) =>

@@ -3,18 +3,19 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Activity } from '../../activity/activity';
-import { formatSubject, tellActs } from '../../activity/activityWords';
+import { describeActs, formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
-import { deedOf, isHarmful, isOnOwnNewKeys } from '../../activity/stakes';
+import { isHarmful, isOnOwnNewKeys, mergeKeyOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength } from '../../phrases';
 import type { RuleId } from '../../rules/rule';
 import { day, lengthOf, startOf } from '../../series';
-import type { Detector, Facts, Measure, Search } from '../detector';
+import type { Detection, Detector, Search } from '../detector';
+import type { Measure } from '../finding';
 import { formatRarity } from './rarity';
 import { surgesOf, type Surge, type SurgeLimits } from './surges';
 
-interface More extends Facts<ActionRow> {
+interface More extends Detection<ActionRow> {
   readonly activity: Activity;
   readonly measure: Measure;
   readonly surge: Surge;
@@ -22,8 +23,8 @@ interface More extends Facts<ActionRow> {
   readonly window: number;
 }
 
-const words: Pick<Detector<More>, 'tell' | 'why'> = {
-  tell: ({ activity }, rows) => tellActs(activity, rows),
+const words: Pick<Detector<More>, 'describe' | 'why'> = {
+  describe: ({ activity }, rows) => describeActs(activity, rows),
   why(
     { activity, rule, rows, measure: { unit }, surge: { size, peak, laterDays }, window },
     context,
@@ -46,20 +47,15 @@ const words: Pick<Detector<More>, 'tell' | 'why'> = {
         : rule === 'burst'
           ? formatRarity(activity, rows.length, context)
           : l10n.t('This is new for {0}.', who);
-    return [
+    const [rarity, usualWork] = [before].flat();
+    const scale =
       lengthOf(rows) > window
         ? l10n.t('It peaked at {0} within {1}.', amount, formatLength(window))
-        : l10n.t('That is {0} within {1}.', amount, formatLength(window)),
-      before,
-      laterDays > 0 &&
-        l10n.t(
-          'It reached {0} or more on {1} later days.',
-          formatInteger(Math.ceil(size / context.thresholds.alikeFactor)),
-          laterDays,
-        ),
-    ]
-      .filter(Boolean)
-      .join(' ');
+        : l10n.t('That is {0} within {1}.', amount, formatLength(window));
+    const half = formatInteger(Math.ceil(size / context.thresholds.alikeFactor));
+    const later =
+      laterDays > 0 && l10n.t('It reached {0} or more on {1} later days.', half, laterDays);
+    return [[scale, rarity, later].filter(Boolean).join(' '), usualWork];
   },
 };
 
@@ -163,7 +159,8 @@ export const sprees: Detector<More> = {
           to: occasions[surge.to - 1]?.to ?? 0,
         };
         // Exports that are not routine are no less serious for being many.
-        const stake = verb === 'export' && !context.isHabit(activity) ? 'key-exported' : undefined;
+        const stake =
+          verb === 'export' && !context.isRoutine(activity) ? 'key-exported' : undefined;
         yield {
           ...moreOf('spree', activity, { ...surge, ...acts }, 'occasions', window, context),
           stake,
@@ -241,8 +238,8 @@ function* beyondPast(
     const unit = verb === 'login' ? 'logins' : 'commands';
     yield {
       ...moreOf(rule, activity, surge, unit, limits.window, context),
-      habit: activity,
-      deed: deedOf(activity) ?? JSON.stringify([activity.kind, subject]),
+      repeatKey: activity,
+      mergeKey: mergeKeyOf(activity) ?? JSON.stringify([activity.kind, subject]),
     };
   }
 }

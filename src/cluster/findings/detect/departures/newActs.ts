@@ -3,28 +3,23 @@ import * as l10n from '@vscode/l10n';
 import { median } from '../../../../log/ordering/median';
 import { atOnce, type Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
-import { formatSenders, verbOf } from '../../activity/actionWords';
+import { describeActions, sendersOf, verbOf } from '../../activity/actionWords';
 import type { Activity, Range } from '../../activity/activity';
-import {
-  formatActivity,
-  formatSubject,
-  tellActions,
-  tellActs,
-  tellClause,
-} from '../../activity/activityWords';
+import { describeActs, formatActivity, formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { isOnOwnNewKeys, keyRules, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
+import { describeClause } from '../../activity/wording';
 import { formatTimes } from '../../phrases';
-import { day, daysOf, eachInSteps, endOf, groupedBy, isMost, startOf } from '../../series';
-import type { Detector, Facts } from '../detector';
+import { day, daysOf, eachInSteps, endOf, groupedBy, isMost, once, startOf } from '../../series';
+import type { Detection, Detector } from '../detector';
 import { isAlwaysTold } from '../events/changesOfControl';
 import { isStrange } from '../events/strangeCommands';
-import { failureGuidance, tellFailures } from './failing';
+import { describeFailures, failureGuidance } from './failing';
 import { formatRarity } from './rarity';
 
-interface NewAct extends Facts<ActionRow> {
+interface NewAct extends Detection<ActionRow> {
   readonly activity: Activity;
   /** For a routine of exports: whether it keeps reaching for further keys. */
   readonly isDraining?: boolean;
@@ -60,7 +55,7 @@ export const firstOccasions: Detector<NewAct> = {
     for (const work of workOf(context)) {
       const { activity } = work;
       const { verb, tally } = activity;
-      const isRoutine = context.isHabit(activity);
+      const isRoutine = context.isRoutine(activity);
       const [first] = activity.runs(occasionPause, undefined, isRoutine ? day : Infinity);
       if (first === undefined) continue;
       const found = { ...work, ...measured(activity, first, context) };
@@ -80,13 +75,13 @@ export const firstOccasions: Detector<NewAct> = {
         ...found,
         isDraining,
         occasions: () => [...context.usualOf(activity).runs(occasionPause, undefined, day)].length,
-        repeats: isOld || verb === 'create' ? undefined : later,
+        laterRows: isOld || verb === 'create' ? undefined : once(later),
         lowered: [isEarly && (isOld ? 'from-the-start' : 'early')],
       };
     }
   },
-  tell({ occasions, rows: own }, rows) {
-    const told = tellActions(rows);
+  describe({ occasions, rows: own }, rows) {
+    const told = describeActions(rows);
     const since = (occasions?.() ?? 0) - 1;
     if (since < 1 || startOf(rows) > endOf(own)) return told;
     const routine = l10n.t(
@@ -137,7 +132,7 @@ export const laterOccasions: Detector<NewAct> = {
     for (const work of workOf(context)) {
       const { activity } = work;
       const { verb, times } = activity;
-      if (context.isHabit(activity)) continue;
+      if (context.isRoutine(activity)) continue;
       for (const run of activity.runs(routineSpan)) {
         const occasions = [...activity.runs(occasionPause, run)];
         const rest = occasions.splice(toldOccasions);
@@ -158,7 +153,7 @@ export const laterOccasions: Detector<NewAct> = {
       }
     }
   },
-  tell: (_, rows) => tellActions(rows),
+  describe: (_, rows) => describeActions(rows),
   why: ({ activity, rows }, context) => formatRarity(activity, rows.length, context),
 };
 
@@ -187,7 +182,7 @@ export const newCommands: Detector<NewAct> = {
           ? first.to < failedCommands && isRefusedControl(activity.rowAt(0))
           : (verb === 'run' && !isStrange(activity)) ||
             (object === 'session keys' && (verb === 'export' || verb === 'import'));
-      if (!isAsked || (context.isEarly(tally.first) && context.isRoutine(times))) continue;
+      if (!isAsked || (context.isEarly(tally.first) && context.isRegular(times))) continue;
       const alsoExcusedBy = verb === 'fail' ? 'failed-commands' : 'session-keys';
       // People try things on their own keys.
       const isFew = verb === 'fail' && first.to === 1 && activity.rowAt(0).handles.length > 0;
@@ -201,8 +196,8 @@ export const newCommands: Detector<NewAct> = {
       };
     }
   },
-  tell: ({ activity }, rows, { facts }) =>
-    activity.verb === 'fail' ? tellFailures(rows, facts) : tellActs(activity, rows),
+  describe: ({ activity }, rows, { facts }) =>
+    activity.verb === 'fail' ? describeFailures(rows, facts) : describeActs(activity, rows),
   guidance: ({ activity, rows }, { facts }) =>
     activity.verb === 'fail' ? failureGuidance(rows, facts) : undefined,
   why({ activity, measure }) {
@@ -247,7 +242,7 @@ function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {
   // A lone HSM copies no key.
   const hadOthers = facts.membersAt(time - thresholds.pastDays * day).length > 1;
   if (days < thresholds.pastDays || !hadOthers || !isOnOwnNewKeys(rows, context)) return undefined;
-  if (context.isEarly(time) && context.isRoutine(copies.times.subarray(from))) return undefined;
+  if (context.isEarly(time) && context.isRegular(copies.times.subarray(from))) return undefined;
   const measure = {
     unit: 'keys',
     measured: rows.length,
@@ -268,7 +263,7 @@ function isRefusedControl({ opcode, handles, key, time }: ActionRow): boolean {
 }
 
 /** A subject's first work with session keys. */
-export const sessionKeys: Detector<Facts<ActionRow>> = {
+export const sessionKeys: Detector<Detection<ActionRow>> = {
   rules: ['session-keys'],
   needs: ['whole log'],
   *find(context) {
@@ -276,5 +271,5 @@ export const sessionKeys: Detector<Facts<ActionRow>> = {
     for (const [first] of groupedBy(all, ({ user }) => context.subjectOf(user)).values())
       yield first && { rule: 'session-keys', question: 'new', rows: [first.rowAt(0)] };
   },
-  tell: (_, rows) => tellClause(l10n.t('{0} began to work with session keys', formatSenders(rows))),
+  describe: (_, rows) => describeClause(sendersOf(rows), l10n.t('began to work with session keys')),
 };

@@ -5,19 +5,18 @@ import type { Steps } from '../../../../log/slices';
 import { formatUtc } from '../../../../log/time/moments';
 import { formatUsers } from '../../activity/actionWords';
 import { Activity, type Range } from '../../activity/activity';
-import { formatActivity, formatSubject, tellActs, tellClause } from '../../activity/activityWords';
+import { describeActs, formatActivity, formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
-import type { FactRow } from '../../activity/tables/factTable';
+import type { FactRow } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
+import { describeClause, type IncidentStep, type Wording } from '../../activity/wording';
 import { formatLength } from '../../phrases';
-import { day, dayOf, distinct, groupedBy, hour, startOf } from '../../series';
-import type { Detector, Facts } from '../detector';
-import type { IncidentStep } from '../finding';
-import type { Telling } from '../match';
+import { day, dayOf, distinct, firstOfEach, hour, startOf } from '../../series';
+import type { Detection, Detector } from '../detector';
 
-interface OddHour<Row extends FactRow> extends Facts<Row> {
+interface OddHour<Row extends FactRow> extends Detection<Row> {
   readonly activity: Activity;
   readonly isWeekend: boolean;
 }
@@ -94,7 +93,7 @@ function* oddOccasions(
   context: AuditContext,
 ): Steps<
   readonly (Range &
-    Pick<OddHour<FactRow>, 'activity' | 'question' | 'isWeekend' | 'measure' | 'habit'>)[]
+    Pick<OddHour<FactRow>, 'activity' | 'question' | 'isWeekend' | 'measure' | 'repeatKey'>)[]
 > {
   const { occasionPause, hourDays, weekendDays, habitOccasions } = context.thresholds;
   const { times } = activity;
@@ -128,7 +127,7 @@ function* oddOccasions(
   );
   const unit = activity.verb === 'login' ? 'logins' : 'commands';
   return odd.map(({ from, to, isWeekend, days }) => ({
-    ...{ from, to, isWeekend, activity, question: 'off-hours', habit: activity },
+    ...{ from, to, isWeekend, activity, question: 'off-hours', repeatKey: activity },
     measure: { unit, measured: to - from, usual: 0, days },
   }));
 }
@@ -204,22 +203,21 @@ export const oddLogins: Detector<OddHour<LoginRow>> = {
       }
     }
   },
-  tell({ isWeekend }, rows) {
-    const tell = (own: readonly LoginRow[]): Telling => {
+  describe({ isWeekend }, rows) {
+    const describe = (own: readonly LoginRow[]): Wording => {
       const who = formatUsers(distinct(own.map(({ user }) => user)), false);
-      return tellClause(
-        isWeekend
-          ? l10n.t('{0} logged in on a weekend', who)
-          : l10n.t('{0} logged in at an unusual hour', who),
+      return describeClause(
+        who,
+        isWeekend ? l10n.t('logged in on a weekend') : l10n.t('logged in at an unusual hour'),
       );
     };
-    const firsts = [...groupedBy(rows, ({ user }) => user).values()].flatMap(([one]) => one ?? []);
-    if (firsts.length === 1) return tell(rows);
+    const firsts = firstOfEach(rows, ({ user }) => user);
+    if (firsts.length === 1) return describe(rows);
     const steps = firsts.map((one): IncidentStep => {
       const { time, events, event, sure } = one;
-      return { time, events, event, sure, sentence: tell([one]).sentence };
+      return { time, events, event, sure, sentence: describe([one]).sentence };
     });
-    return { ...tell(rows), steps };
+    return { ...describe(rows), steps };
   },
   why: formatOddness,
 };
@@ -231,7 +229,7 @@ function commandsAtOddHours(
     isCircumstantial: true,
     *find(context) {
       for (const activity of context.activities) {
-        if (!isAsked(activity) || !context.isHabit(activity)) continue;
+        if (!isAsked(activity) || !context.isRoutine(activity)) continue;
         const rule = ruleOf(activity) ?? 'unusual-command';
         for (const { from, to, ...odd } of yield* oddOccasions(activity, context)) {
           const isFew = rule === 'unusual-command' && to - from < context.thresholds.burstKeys;
@@ -244,7 +242,7 @@ function commandsAtOddHours(
         }
       }
     },
-    tell: ({ activity }, rows) => tellActs(activity, rows),
+    describe: ({ activity }, rows) => describeActs(activity, rows),
     why: formatOddness,
   };
 }

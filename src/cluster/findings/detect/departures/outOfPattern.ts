@@ -4,17 +4,17 @@ import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { none } from '../../../record/tables/columns';
 import type { Activity } from '../../activity/activity';
-import { tellActs } from '../../activity/activityWords';
+import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { keyRules, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatKeys } from '../../keyWords';
 import { formatLength } from '../../phrases';
 import { dayOf, eachInSteps, isMost, startOf, timesOf, visitInSteps } from '../../series';
-import type { Detector, Facts, Search } from '../detector';
+import type { Detection, Detector, Search } from '../detector';
 import { newValuesOf, type NewValue } from './newValues';
 
-interface Odd extends Facts<ActionRow> {
+interface Odd extends Detection<ActionRow> {
   readonly activity: Activity;
   readonly trait: 'wrapping key' | 'key' | 'age';
   readonly newValue?: NewValue;
@@ -35,14 +35,14 @@ export const outOfPattern: Detector<Odd> = {
   *find(context) {
     for (const activity of context.activities) {
       const { verb, object } = activity;
-      if (!(verb in keyRules) || verb === 'create' || !context.isHabit(activity)) continue;
+      if (!(verb in keyRules) || verb === 'create' || !context.isRoutine(activity)) continue;
       if (verb === 'export') yield* wrappingKeys(activity, context);
       if (object === 'session keys') continue;
       if (verb !== 'import' && verb !== 'delete') yield* otherKeys(activity, context);
       yield* olderKeys(activity, context);
     }
   },
-  tell: ({ activity }, rows) => tellActs(activity, rows),
+  describe: ({ activity }, rows) => describeActs(activity, rows),
   why({ activity, trait, newValue, measure, lowered, values, rows }) {
     const usual = newValue?.usual().map((index) => activity.rowAt(index)) ?? [];
     const earlier = formatInteger(newValue?.earlier ?? 0);
@@ -223,7 +223,7 @@ function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
     if (dayOf(time) !== today) [days, today] = [days + 1, dayOf(time)];
   });
   const odd = [...measures.keys()];
-  const isUsual = context.isRoutine(timesOf(odd));
+  const isUsual = context.isRegular(timesOf(odd));
   for (const rows of context.occasionsOf(odd).slice(0, isUsual ? 1 : Infinity)) {
     yield {
       ...{ activity, rows, trait: 'age', question: 'new' },

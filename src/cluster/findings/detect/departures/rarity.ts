@@ -6,14 +6,11 @@ import { formatUsualRate } from '../../activity/rates';
 import { weightOf } from '../../activity/stakes';
 import { formatLength } from '../../phrases';
 import { daysOf } from '../../series';
+import type { Reasons } from '../finding';
 
 /** Says in numbers how rare an occasion of so many acts is, and what its subject does otherwise. */
-export function formatRarity(
-  activity: Activity,
-  count: number,
-  context: AuditContext,
-): string | undefined {
-  if (context.facts.isPart || context.isHabit(activity)) return undefined;
+export function formatRarity(activity: Activity, count: number, context: AuditContext): Reasons {
+  if (context.facts.isPart || context.isRoutine(activity)) return undefined;
   const length = formatLength(context.length);
   if (context.isTooShort) {
     const needed = formatLength(context.thresholds.routineSpan);
@@ -35,10 +32,13 @@ export function formatRarity(
     .activitiesOf(activity.subject)
     .filter((one) => one.subject !== undefined && one.object.endsWith('keys'))
     .filter(
-      (one) => context.isHabit(context.usualOf(one)) && daysOf(context.usualTimes(one), 2) > 1,
+      (one) => context.isRoutine(context.usualOf(one)) && daysOf(context.usualTimes(one), 2) > 1,
     )
     .sort((one, other) => weightOf(one) - weightOf(other));
   const usual = own.find(({ verb }) => verb === activity.verb) ?? own[0];
   if (usual === undefined || activity.object !== 'persistent keys') return rarity;
-  return `${rarity} ${l10n.t('It normally {0}, {1}.', formatActivity(usual), formatUsualRate(usual, context))}`;
+  return [
+    rarity,
+    l10n.t('It normally {0}, {1}.', formatActivity(usual), formatUsualRate(usual, context)),
+  ];
 }

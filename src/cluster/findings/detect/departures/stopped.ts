@@ -3,15 +3,17 @@ import * as l10n from '@vscode/l10n';
 import { inBatches } from '../../../../log/batches';
 import { atOnce, type Steps } from '../../../../log/slices';
 import type { Activity } from '../../activity/activity';
-import { formatActivity, formatSubject } from '../../activity/activityWords';
+import { doerOf, formatActivity } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { settled } from '../../activity/recordFacts';
+import { describeClause } from '../../activity/wording';
 import { formatLength, formatTimes } from '../../phrases';
 import { day, daysOf, distinct } from '../../series';
-import type { Detector, Facts, Measure, Search } from '../detector';
+import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
 import { refusalSeries } from '../events/refusals';
+import type { Measure } from '../finding';
 import {
   deletionOf,
   isBreak,
@@ -24,7 +26,7 @@ import {
 import { shortestSpan } from './surges';
 import { overdueAfter, usualWork, type Stretch } from './usualWork';
 
-interface Silence extends Facts {
+interface Silence extends Detection {
   readonly activity: Activity;
   readonly stretch: Stretch;
   readonly isOpen: boolean;
@@ -57,37 +59,37 @@ export const stopped: Detector<Silence> = {
       if (activity.verb === 'login') yield* absencesOf(activity, context);
     }
   },
-  tell({ activity, stretch, isOpen, isAbsence, began = stretch.from }, _rows, context) {
+  describe({ activity, stretch, isOpen, isAbsence, began = stretch.from }, _rows, context) {
     const { from, to } = stretch;
-    const [who, length] = [formatSubject(activity, true), formatLength(to - from)];
+    const [who, length] = [doerOf(activity), formatLength(to - from)];
     if (isAbsence === true) {
-      const headline = isOpen
-        ? l10n.t('{0} has not been logged in for {1}', who, length)
-        : l10n.t('{0} was not logged in for {1}', who, length);
-      return { headline, sentence: l10n.t('{0}, after its last connection ended.', headline) };
+      const wording = describeClause(
+        who,
+        isOpen
+          ? l10n.t('has not been logged in for {0}', length)
+          : l10n.t('was not logged in for {0}', length),
+      );
+      return {
+        ...wording,
+        sentence: l10n.t('{0}, after its last connection ended.', wording.headline),
+      };
     }
     const what = formatActivity(activity, 'gerund');
-    const headline = isOpen
-      ? l10n.t('{0} has stopped {1}', who, what)
-      : l10n.t('{0} stopped {1} for {2}', who, what, length);
-    const due = formatLength(began - from);
+    const wording = describeClause(
+      who,
+      isOpen ? l10n.t('has stopped {0}', what) : l10n.t('stopped {0} for {1}', what, length),
+    );
     const when =
       began === from
         ? l10n.t('This was the last time')
-        : l10n.t('It was due at about this time, {0} after the last', due);
-    const sentence = isOpen
-      ? l10n.t('{0}. {1}, and the pause has lasted {2}.', headline, when, length)
-      : `${headline}. ${when}.`;
+        : l10n.t('It was due at about this time, {0} after the last', formatLength(began - from));
     const refused = refusalsIn(stretch, activity, context);
-    if (refused === 0) return { headline, sentence };
-    return {
-      headline,
-      sentence: l10n.t(
-        '{0} Its login was refused {1} in that time.',
-        sentence,
-        formatTimes(refused),
-      ),
-    };
+    const sentences = [
+      wording.sentence,
+      isOpen ? l10n.t('{0}, and the pause has lasted {1}.', when, length) : `${when}.`,
+      refused > 0 && l10n.t('Its login was refused {0} in that time.', formatTimes(refused)),
+    ];
+    return { ...wording, sentence: sentences.filter(Boolean).join(' ') };
   },
   why({ activity, measure: { usual = 0, days = 0 }, compared, isAbsence, stretch }, context) {
     if (isAbsence === true)
@@ -147,7 +149,7 @@ function silenceOf(
       cause: failure?.detail ?? 'silence',
       alsoExcusedBy: undefined,
     },
-    ...{ rows: [row], stretch: { from, to }, began: due, habit: activity, size: to - from },
+    ...{ rows: [row], stretch: { from, to }, began: due, repeatKey: activity, size: to - from },
     ...{
       isOpen,
       isOngoing: isOpen && horizon <= limit && deletionOf(activity, from, context) === Infinity,

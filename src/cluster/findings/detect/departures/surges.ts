@@ -156,7 +156,7 @@ function laterDaysOf(
     alike.push(time);
     next = (dayOf(time) + 1) * day;
   }
-  return context.isRoutine(alike) ? Math.max(1, daysOf(alike) - 1) : 0;
+  return context.isRegular(alike) ? Math.max(1, daysOf(alike) - 1) : 0;
 }
 
 /**

@@ -2,15 +2,15 @@
 import * as l10n from '@vscode/l10n';
 import { formatUtc } from '../../../../log/time/moments';
 import type { Change } from '../../../record/tables/presence';
-import { tellClause } from '../../activity/activityWords';
 import { settled } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
 import type { LoginRow } from '../../activity/tables/loginTable';
+import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatSender } from '../../phrases';
 import { byTime, distinct, groupedBy } from '../../series';
-import type { Detector, Facts } from '../detector';
+import type { Detection, Detector } from '../detector';
 
-interface ShortLife extends Facts<ActionRow> {
+interface ShortLife extends Detection<ActionRow> {
   readonly name: string;
   readonly creation: ActionRow;
   readonly deletion: ActionRow;
@@ -40,16 +40,16 @@ export const shortLivedUsers: Detector<ShortLife> = {
           began: made.time,
         },
         measure: { unit: 'µs', measured, limit: thresholds.shortLife },
-        habit: typeof subject === 'object' ? subject : String(creation.by),
+        repeatKey: typeof subject === 'object' ? subject : String(creation.by),
         lowered: [context.isSetUp(ended.time) && 'set-up'],
       };
     }
   },
-  tell({ name, creation, deletion }) {
+  describe({ name, creation, deletion }) {
     const [user, life] = [formatName(name), formatLength(deletion.time - creation.time)];
     const [creator, deleter] = [formatSender(creation.by), formatSender(deletion.by)];
     return {
-      headline: l10n.t('{0} existed for only {1}', user, life),
+      ...describeClause(user, l10n.t('existed for only {0}', life)),
       sentence:
         creation.by !== undefined && creation.by === deletion.by
           ? l10n.t('{0} created {1} and deleted it {2} later.', creator, user, life)
@@ -73,7 +73,7 @@ export const shortLivedUsers: Detector<ShortLife> = {
 };
 
 export const deletedUserLogins: Detector<
-  Facts<LoginRow> & { readonly login: LoginRow; readonly ended: Change }
+  Detection<LoginRow> & { readonly login: LoginRow; readonly ended: Change }
 > = {
   rules: ['deleted-user-login'],
   needs: ['separate HSMs', 'whole log'],
@@ -94,13 +94,10 @@ export const deletedUserLogins: Detector<
       yield;
     }
   },
-  tell: ({ login: { user, time, event }, ended }) => ({
-    ...tellClause(
-      l10n.t(
-        '{0} logged in {1} after it was deleted',
-        formatName(user),
-        formatLength(time - ended.time),
-      ),
+  describe: ({ login: { user, time, event }, ended }) => ({
+    ...describeClause(
+      formatName(user),
+      l10n.t('logged in {0} after it was deleted', formatLength(time - ended.time)),
     ),
     events: [ended.event, event],
   }),
@@ -111,7 +108,7 @@ export const deletedUserLogins: Detector<
     ),
 };
 
-interface Borrowing extends Facts<LoginRow> {
+interface Borrowing extends Detection<LoginRow> {
   readonly login: LoginRow;
   readonly first: ActionRow;
   readonly second: ActionRow;
@@ -140,14 +137,14 @@ export const borrowedAccounts: Detector<Borrowing> = {
         if (first === undefined || second.time - first.time > thresholds.occasionPause) continue;
         const login = logins?.loginAfter(first.time);
         if (login !== undefined && login.time < second.time && !context.isSetUp(second.time))
-          yield { rule: 'unusual-login', rows: [login], login, first, second, habit: user };
+          yield { rule: 'unusual-login', rows: [login], login, first, second, repeatKey: user };
       }
       yield;
     }
   },
-  tell: ({ login: { user, event }, first, second }) => ({
-    ...tellClause(l10n.t('{0} logged in between two resets of its password', formatName(user))),
-    briefHeadline: l10n.t('{0} logged in before the password was reset again', formatName(user)),
+  describe: ({ login: { user, event }, first, second }) => ({
+    ...describeClause(formatName(user), l10n.t('logged in between two resets of its password')),
+    didAfterChange: l10n.t('logged in before the password was reset again'),
     events: [first.event, event, second.event],
   }),
   why: ({ first, second }) =>

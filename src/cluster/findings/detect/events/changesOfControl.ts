@@ -1,13 +1,13 @@
+import { describeActions } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
-import { tellActions } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatRarity } from '../departures/rarity';
-import type { Detector, Facts } from '../detector';
+import type { Detection, Detector } from '../detector';
 
 /** Changes to admins and to the quorum are findings however regular they are. */
-export const changesOfControl: Detector<Facts<ActionRow> & { readonly activity: Activity }> = {
+export const changesOfControl: Detector<Detection<ActionRow> & { readonly activity: Activity }> = {
   rules: ['admin-changed', 'quorum-changed', 'user-changed'],
   needs: [],
   *find(context) {
@@ -18,7 +18,7 @@ export const changesOfControl: Detector<Facts<ActionRow> & { readonly activity: 
         yield { rule, activity, rows: activity.rows(range) };
     }
   },
-  tell: (_, rows) => tellActions(rows),
+  describe: (_, rows) => describeActions(rows),
   why: ({ activity, rows }, context) => formatRarity(activity, rows.length, context),
 };
 

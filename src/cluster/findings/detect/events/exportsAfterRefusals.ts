@@ -1,18 +1,18 @@
 import * as l10n from '@vscode/l10n';
 import { lastNotAbove } from '../../../../log/ordering/binarySearch';
 import { formatInteger } from '../../../../log/text/quantities';
+import { describeActions } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
-import { tellActions } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength } from '../../phrases';
 import { day, eachInSteps, startOf } from '../../series';
-import type { Detector, Facts, Search } from '../detector';
+import type { Detection, Detector, Search } from '../detector';
 import { refusalSeries, type Series } from './refusals';
 
 /** An export in a login that followed several refusals is a finding, routine or not. */
-export const exportsAfterRefusals: Detector<Facts<ActionRow>> = {
+export const exportsAfterRefusals: Detector<Detection<ActionRow>> = {
   rules: ['key-exported'],
   needs: [],
   *find(context) {
@@ -21,7 +21,7 @@ export const exportsAfterRefusals: Detector<Facts<ActionRow>> = {
       if (series.size > 0 && ruleOf(activity) === 'key-exported')
         yield* suspectExports(activity, series, context);
   },
-  tell: (_, rows) => tellActions(rows),
+  describe: (_, rows) => describeActions(rows),
   why: ({ measure }, { thresholds }) =>
     l10n.t(
       'Its login came within {0} of {1} refused logins.',
@@ -34,7 +34,7 @@ function* suspectExports(
   activity: Activity,
   series: ReadonlyMap<string, readonly Series[]>,
   context: AuditContext,
-): Search<Facts<ActionRow>> {
+): Search<Detection<ActionRow>> {
   const { refusalsBeforeLogin: limit, occasionPause } = context.thresholds;
   const refusalsBefore = (row: ActionRow | undefined): number => {
     const all = series.get(row?.by ?? '');
@@ -60,7 +60,7 @@ function* suspectExports(
       series.get(rows[0]?.by ?? '')?.filter(({ last }) => last < startOf(rows) - day) ?? [];
     const isSlip =
       measured === limit &&
-      context.isHabit(activity) &&
+      context.isRoutine(activity) &&
       slips.length >= context.thresholds.routineDays;
     yield {
       rule: 'key-exported',

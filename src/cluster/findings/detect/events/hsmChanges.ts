@@ -3,19 +3,19 @@ import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { ClusterCall } from '../../../names/clusterCalls';
 import type { Hsm, Turn } from '../../../record/tables/hsms';
-import { tellClause } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
-import type { FactRow } from '../../activity/tables/factTable';
+import type { FactRow } from '../../activity/tables/factRow';
+import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatTimes } from '../../phrases';
 import { byTime, day, lengthOf } from '../../series';
 import { formatCaller } from '../calls/callWords';
 import { unmarkedEnd } from '../calls/unmarkedEnd';
-import type { Detector, Facts } from '../detector';
+import type { Detection, Detector } from '../detector';
 import { absence } from './missing';
 
 type TurnRow = FactRow & { readonly turn: Turn };
 
-interface Turns extends Facts<TurnRow> {
+interface Turns extends Detection<TurnRow> {
   readonly hsm: string;
   readonly isJoining?: boolean;
   /** For a new HSM that was soon deleted again: how long it existed, in µs. */
@@ -42,7 +42,7 @@ export const hsmTurns: Detector<Turns> = {
     const isBrief = ({ first, ended = Infinity }: Hsm): boolean =>
       ended < facts.to && ended - first < thresholds.shortLife;
     const brief = facts.record.hsms.filter(isBrief).map(({ first }) => first);
-    const isUsual = context.isEarly(brief[0] ?? 0) && context.isRoutine(brief);
+    const isUsual = context.isEarly(brief[0] ?? 0) && context.isRegular(brief);
     for (const hsm of facts.record.hsms) {
       const occasions = (
         what: Turn['what'],
@@ -56,7 +56,7 @@ export const hsmTurns: Detector<Turns> = {
       const isCut =
         !facts.isPart && facts.record.gaps.some((gap) => gap.isBeginning && gap.hsm === hsm.name);
       const isJoining = ({ time }: Pick<Turn, 'time'>): boolean => time - hsm.first < occasionPause;
-      const about = { hsm: hsm.name, joins: 'hsm', habit: hsm.name } as const;
+      const about = { hsm: hsm.name, joins: 'hsm', repeatKey: hsm.name } as const;
       for (const rows of occasions('restart'))
         yield {
           ...about,
@@ -76,28 +76,28 @@ export const hsmTurns: Detector<Turns> = {
             rows,
             isJoining: true,
             life,
-            habit: '',
+            repeatKey: '',
             lowered,
           };
         }
       }
     }
   },
-  tell({ rule, hsm, isJoining, life }, rows) {
+  describe({ rule, hsm, isJoining, life }, rows) {
     const name = formatName(hsm);
     if (life !== undefined)
-      return tellClause(
-        l10n.t('{0} was restored from a backup and existed for only {1}', name, formatLength(life)),
+      return describeClause(
+        name,
+        l10n.t('was restored from a backup and existed for only {0}', formatLength(life)),
       );
     if (isJoining === true)
-      return tellClause(l10n.t('{0} joined the cluster, restored from a backup', name));
-    const clause =
-      rule === 'hsm-restarted'
-        ? l10n.t('{0} restarted', name)
-        : l10n.t('{0} was restored from a backup', name);
-    if (rows.length === 1) return tellClause(clause);
-    return tellClause(
-      l10n.t('{0} {1} in {2}', clause, formatTimes(rows.length), formatLength(lengthOf(rows))),
+      return describeClause(name, l10n.t('joined the cluster, restored from a backup'));
+    const did =
+      rule === 'hsm-restarted' ? l10n.t('restarted') : l10n.t('was restored from a backup');
+    const [count, length] = [formatTimes(rows.length), formatLength(lengthOf(rows))];
+    return describeClause(
+      name,
+      rows.length === 1 ? did : l10n.t('{0} {1} in {2}', did, count, length),
     );
   },
   why({ isJoining, life }) {
@@ -108,7 +108,7 @@ export const hsmTurns: Detector<Turns> = {
   },
 };
 
-interface Shortage extends Facts<TurnRow> {
+interface Shortage extends Detection<TurnRow> {
   readonly hsm: string;
   readonly left: number;
   /** In µs. */
@@ -147,7 +147,7 @@ export const fewHsms: Detector<Shortage> = {
       // With one HSM's log at a time, the others may only be missing.
       if (most === 1 && facts.lacksOtherHsms(turn.time - 1)) continue;
       yield {
-        ...{ rule: 'few-hsms', joins: 'hsm', habit: '', hsm: hsm.name, left, most, size },
+        ...{ rule: 'few-hsms', joins: 'hsm', repeatKey: '', hsm: hsm.name, left, most, size },
         deletion: facts.record.names.calls?.on(hsm, 'DeleteHsm'),
         rows: [
           {
@@ -169,17 +169,21 @@ export const fewHsms: Detector<Shortage> = {
       if (left === 0) longest = Math.max(longest, size);
     }
   },
-  tell({ hsm, left, size, isOpen, deletion }) {
+  describe({ hsm, left, size, isOpen, deletion }) {
     const amount =
       [l10n.t('no HSM'), l10n.t('only one HSM')][left] ?? l10n.t('only {0} HSMs', left);
-    const headline = isOpen
-      ? l10n.t('The cluster has {0} left', amount)
-      : l10n.t('The cluster had {0} for {1}', amount, formatLength(size));
+    const wording = describeClause(
+      { phrase: l10n.t('the cluster') },
+      isOpen
+        ? l10n.t('has {0} left', amount)
+        : l10n.t('had {0} for {1}', amount, formatLength(size)),
+    );
+    const { headline } = wording;
     const sentence =
       deletion === undefined
         ? l10n.t('{0}, after {1} ended.', headline, formatName(hsm))
         : l10n.t('{0}, after {1} deleted {2}.', headline, formatCaller(deletion), formatName(hsm));
-    return { headline, sentence };
+    return { ...wording, sentence };
   },
   why: ({ most, left }) =>
     [

@@ -5,18 +5,18 @@
  */
 import * as l10n from '@vscode/l10n';
 import type { Hsm } from '../../../record/tables/hsms';
-import { tellClause } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
-import type { FactRow } from '../../activity/tables/factTable';
+import type { FactRow } from '../../activity/tables/factRow';
+import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatTimes } from '../../phrases';
 import { byTime, lengthOf } from '../../series';
-import type { Detector, Facts } from '../detector';
+import type { Detection, Detector } from '../detector';
 import { absence } from './missing';
 
 /** `size` is how far the time went back, in µs. */
 type Setback = FactRow & { readonly size: number };
 
-export const jumpingClocks: Detector<Facts<Setback> & { readonly hsm: string }> = {
+export const jumpingClocks: Detector<Detection<Setback> & { readonly hsm: string }> = {
   rules: ['clock-jumped'],
   needs: ['separate HSMs'],
   isCircumstantial: true,
@@ -25,21 +25,19 @@ export const jumpingClocks: Detector<Facts<Setback> & { readonly hsm: string }> 
       for (const rows of context.occasionsOf(setbacksOf(hsm, context))) {
         const measured = largest(rows);
         yield {
-          ...{ rule: 'clock-jumped', hsm: hsm.name, joins: 'hsm', habit: hsm.name, rows },
+          ...{ rule: 'clock-jumped', hsm: hsm.name, joins: 'hsm', repeatKey: hsm.name, rows },
           size: measured,
           measure: { unit: 'µs', measured, limit: context.thresholds.clockJump },
         };
       }
     }
   },
-  tell({ hsm }, rows) {
-    const [name, size] = [formatName(hsm), formatLength(largest(rows))];
-    if (rows.length === 1)
-      return tellClause(l10n.t('The clock of {0} went back by {1}', name, size));
+  describe({ hsm }, rows) {
+    const clock = { phrase: l10n.t('the clock of {0}', formatName(hsm)) };
+    const size = formatLength(largest(rows));
+    if (rows.length === 1) return describeClause(clock, l10n.t('went back by {0}', size));
     const [count, length] = [formatTimes(rows.length), formatLength(lengthOf(rows))];
-    return tellClause(
-      l10n.t('The clock of {0} went back by up to {1}, {2} in {3}', name, size, count, length),
-    );
+    return describeClause(clock, l10n.t('went back by up to {0}, {1} in {2}', size, count, length));
   },
 };
 

@@ -3,11 +3,11 @@ import { formatHex } from '../../../../log/text/exactNumber';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Place } from '../../../record/recordLog';
 import { missingEvents, type Gap } from '../../../record/tables/hsms';
-import type { FactRow } from '../../activity/tables/factTable';
+import type { FactRow } from '../../activity/tables/factRow';
+import type { Wording } from '../../activity/wording';
 import { formatLength, formatNames } from '../../phrases';
 import { byTime, distinct, groupedBy, lengthOf } from '../../series';
-import type { Detector, Facts } from '../detector';
-import type { Telling } from '../match';
+import type { Detection, Detector } from '../detector';
 
 /** A stretch of time in which something is missing, with the events on either side. */
 export function absence(
@@ -39,13 +39,12 @@ export function absence(
     value,
     sure: 'inferred',
     gaps: [],
-    sentence: '',
   };
 }
 
 type GapRow = FactRow & { readonly gap: Gap };
 
-export const gapsInLogs: Detector<Facts<GapRow>> = {
+export const gapsInLogs: Detector<Detection<GapRow>> = {
   rules: ['events-missing'],
   needs: ['whole log', 'separate HSMs'],
   *find(context) {
@@ -73,21 +72,21 @@ export const gapsInLogs: Detector<Facts<GapRow>> = {
           rows,
           measure,
           size,
-          habit: hsm,
+          repeatKey: hsm,
           joins: 'hsm',
-          deed: 'gaps',
+          mergeKey: 'gaps',
         };
       }
     }
   },
-  tell: (_, rows) =>
-    tellGaps(
+  describe: (_, rows) =>
+    describeGaps(
       rows.map(({ gap }) => gap),
       lengthOf(rows),
     ),
 };
 
-function tellGaps(gaps: readonly Gap[], length: number): Telling {
+function describeGaps(gaps: readonly Gap[], length: number): Wording {
   const count = missingEvents(gaps);
   const hsms = distinct(gaps.map(({ hsm }) => hsm));
   const logs =

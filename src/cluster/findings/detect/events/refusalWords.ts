@@ -1,13 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { RecordFacts } from '../../activity/recordFacts';
-import type { FactRow } from '../../activity/tables/factTable';
+import type { FactRow } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
+import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName, formatNames, formatSender, formatTimes } from '../../phrases';
+import type { Guidance } from '../../rules/ruleWords';
 import { distinct, endOf, lengthOf, startOf } from '../../series';
-import { deletedAccount } from '../../words/background';
-import type { Guidance } from '../detector';
-import type { Telling } from '../match';
 import type { Refusal } from './refusals';
 
 /** Limits the evidence for a login to the first refusal and the most recent ones. */
@@ -22,23 +21,26 @@ export function formatRefusers(rows: readonly FactRow[], facts: RecordFacts): st
   return all.length === 2 ? l10n.t('on both HSMs') : l10n.t('on all {0} HSMs', all.length);
 }
 
-export function tellRefusals(rows: readonly Refusal[], facts: RecordFacts): Telling {
+export function describeRefusals(rows: readonly Refusal[], facts: RecordFacts): Wording {
   const user = formatName(rows[0]?.user ?? '');
   const times = formatTimes(rows.length);
-  const headline =
+  const wording = describeClause(
+    user,
     rows.length === 1
-      ? l10n.t('{0} was refused {1}', user, times)
-      : l10n.t('{0} was refused {1} in {2}', user, times, formatLength(lengthOf(rows)));
+      ? l10n.t('was refused {0}', times)
+      : l10n.t('was refused {0} in {1}', times, formatLength(lengthOf(rows))),
+  );
+  const { headline } = wording;
   const isPassword = rows.every(({ isWrongPassword }) => isWrongPassword);
   const clause = isPassword ? l10n.t('{0} for a wrong password', headline) : headline;
-  return { headline, sentence: `${distinct([clause, formatRefusers(rows, facts)]).join(', ')}.` };
+  return { ...wording, sentence: `${distinct([clause, formatRefusers(rows, facts)]).join(', ')}.` };
 }
 
-export function tellLogin(
+export function describeLogin(
   login: LoginRow,
   refusals: readonly Refusal[],
   facts: RecordFacts,
-): Telling {
+): Wording {
   const { time, event } = login;
   const user = formatName(login.user);
   const count = formatInteger(refusals.length);
@@ -46,7 +48,7 @@ export function tellLogin(
   const pause = formatLength(time - (refusals.at(-1)?.time ?? time));
   const sure = 'recorded';
   return {
-    headline: l10n.t('{0} logged in after {1} refusals', user, count),
+    ...describeClause(user, l10n.t('logged in after {0} refusals', count)),
     sentence: l10n.t(
       '{0} was refused {1} in {2}, and logged in {3} later.',
       user,
@@ -58,7 +60,7 @@ export function tellLogin(
     steps: [
       {
         time: startOf(refusals),
-        sentence: tellRefusals(refusals, facts).sentence,
+        sentence: describeRefusals(refusals, facts).sentence,
         events: tried,
         event: tried[0] ?? event,
         sure,
@@ -74,9 +76,9 @@ export function tellLogin(
   };
 }
 
-export function tellSpray(rows: readonly Refusal[], facts: RecordFacts): Telling {
+export function describeSpray(rows: readonly Refusal[], facts: RecordFacts): Wording {
   const names = distinct(rows.map(({ user }) => user));
-  if (names.length === 1) return tellRefusals(rows, facts);
+  if (names.length === 1) return describeRefusals(rows, facts);
   const headline = l10n.t(
     '{0} user names were refused in {1}',
     formatInteger(names.length),
@@ -89,7 +91,7 @@ export function tellSpray(rows: readonly Refusal[], facts: RecordFacts): Telling
 export function formatAbsence(rows: readonly Refusal[], facts: RecordFacts): string | undefined {
   const [{ user, time } = { user: '', time: 0 }] = rows;
   if (rows.some((row) => row.user !== user)) return undefined;
-  const ended = deletedAccount(user, time, facts);
+  const ended = facts.deletionOf(user, time);
   if (ended !== undefined)
     return l10n.t(
       '{0} had deleted this user {1} earlier.',

@@ -1,16 +1,13 @@
-import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import { roleOf } from '../../../record/clusterState';
+import { wrongPassword } from '../../../record/lockouts';
 import { rowOf, type Place } from '../../../record/recordLog';
 import type { AuditContext } from '../../activity/auditContext';
 import { settled, type RecordFacts } from '../../activity/recordFacts';
-import type { FactRow, Involved } from '../../activity/tables/factTable';
+import type { FactRow, Involved } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
-import { wrongPassword } from '../../activity/wrongPasswords';
-import { formatName } from '../../phrases';
 import type { Value } from '../../rules/values';
-import { addTo, eachInSteps, endOf, startOf } from '../../series';
-import { isStillGoing } from '../departures/failing';
+import { addTo, eachInSteps, endOf, lengthOf, startOf, type Timed } from '../../series';
 
 /** A refused login, with the columns of the `logins` table that exceptions can test. */
 export class Refusal implements FactRow {
@@ -38,10 +35,6 @@ export class Refusal implements FactRow {
 
   get involved(): Involved {
     return { users: [this.user], hsms: [this.facts.hsmOf(this.event)] };
-  }
-
-  get sentence(): string {
-    return l10n.t('{0} was refused.', formatName(this.user));
   }
 
   value(column: string): Value {
@@ -97,4 +90,20 @@ export function* refusalSeries(
     if (all.size % 256 === 0) yield;
   }
   return all;
+}
+
+/**
+ * Whether the next failure of a series is not yet overdue at the end of the period.
+ * @param hasSucceeded whether a success has followed, which may be that of another client
+ */
+export function isStillGoing(
+  rows: readonly Timed[],
+  hasSucceeded: boolean,
+  { horizon, thresholds }: AuditContext,
+): boolean {
+  const lastPause = lengthOf(rows.slice(-2));
+  const due =
+    thresholds.alikeFactor * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));
+  const patience = hasSucceeded ? due : Math.max(due, thresholds.graceTime);
+  return horizon - endOf(rows) <= Math.min(thresholds.occasionPause, patience);
 }

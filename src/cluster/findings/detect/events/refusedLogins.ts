@@ -6,6 +6,7 @@ import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
+import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatSender, formatTimes } from '../../phrases';
 import {
   byTime,
@@ -17,13 +18,18 @@ import {
   startOf,
   timesOf,
 } from '../../series';
-import { isStillGoing } from '../departures/failing';
 import { surgesOf } from '../departures/surges';
-import type { Detector, Facts } from '../detector';
-import { formatAbsence, refusalGuidance, tellLogin, tellRefusals, tellSpray } from './refusalWords';
-import { refusalSeries, type Refusal, type Series } from './refusals';
+import type { Detection, Detector } from '../detector';
+import {
+  describeLogin,
+  describeRefusals,
+  describeSpray,
+  formatAbsence,
+  refusalGuidance,
+} from './refusalWords';
+import { isStillGoing, refusalSeries, type Refusal, type Series } from './refusals';
 
-interface Refusals extends Facts<Refusal | LoginRow> {
+interface Refusals extends Detection<Refusal | LoginRow> {
   readonly refusals: readonly Refusal[];
   /** The change of the password that may explain them. */
   readonly change?: Change | undefined;
@@ -67,12 +73,12 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
     const { found, total } = yield* context.shared(causesOf);
     for (const one of found) yield { ...one, total };
   },
-  tell({ rule, refusals, login }, some, { facts }) {
+  describe({ rule, refusals, login }, some, { facts }) {
     if (rule === 'login-after-failures' && login !== undefined)
-      return tellLogin(login, refusals, facts);
+      return describeLogin(login, refusals, facts);
     const rows = some as readonly Refusal[];
     if (rule !== 'old-password')
-      return rule === 'password-spray' ? tellSpray(rows, facts) : tellRefusals(rows, facts);
+      return rule === 'password-spray' ? describeSpray(rows, facts) : describeRefusals(rows, facts);
     const [user, times] = [formatName(rows[0]?.user ?? ''), formatTimes(rows.length)];
     const outcome =
       login === undefined
@@ -82,9 +88,9 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
             formatLength(login.time - (refusals.at(-1)?.time ?? 0)),
           );
     return {
-      headline: l10n.t('{0} was refused {1} after a password change', user, times),
-      briefHeadline: l10n.t('{0} was refused {1}', user, times),
-      sentence: `${tellRefusals(rows, facts).sentence} ${outcome}`,
+      ...describeClause(user, l10n.t('was refused {0} after a password change', times)),
+      didAfterChange: l10n.t('was refused {0}', times),
+      sentence: `${describeRefusals(rows, facts).sentence} ${outcome}`,
     };
   },
   why({ rule, refusals, change, wasReset, total }, context) {
@@ -195,7 +201,7 @@ function oldPasswords(
         change,
         login,
         isOngoing,
-        habit: user,
+        repeatKey: user,
         alsoExcusedBy: 'login-after-failures',
       },
       lowered: isOngoing ? [] : ['over', !isLoss && 'few'],
@@ -225,7 +231,7 @@ function sprays(
     if (measured < sprayNames) return [];
     return {
       ...failingOf(claim(series, told), sprayNames),
-      ...{ rule: 'password-spray', habit: '', isOngoing: series.some((one) => one.isOngoing) },
+      ...{ rule: 'password-spray', repeatKey: '', isOngoing: series.some((one) => one.isOngoing) },
       measure: { unit: 'users', measured, limit: sprayNames },
     };
   });
@@ -256,7 +262,7 @@ function guesses(series: Series, told: Set<Series>, context: AuditContext): read
         began: startOf(refusals),
         login,
         change,
-        habit: user,
+        repeatKey: user,
       },
       wasReset: (changeBefore(user, login.time, context)?.time ?? -Infinity) > time,
       // People mistype, so each further refusal raises the level.
@@ -269,10 +275,10 @@ function guesses(series: Series, told: Set<Series>, context: AuditContext): read
     found.push({
       ...failing,
       rule: 'refused-logins',
-      deed: `refusals ${user}`,
+      mergeKey: `refusals ${user}`,
       change,
       isOngoing,
-      habit: user,
+      repeatKey: user,
       alsoExcusedBy: 'login-after-failures',
     });
   }
@@ -298,7 +304,7 @@ function loginAfter(
 }
 
 /** A few guesses every few hours, at one name or at many, stay below the limit of any one series. */
-export const slowRefusals: Detector<Facts<Refusal>> = {
+export const slowRefusals: Detector<Detection<Refusal>> = {
   rules: ['password-spray', 'refused-logins'],
   needs: ['whole log'],
   *find(context) {
@@ -367,8 +373,8 @@ export const slowRefusals: Detector<Facts<Refusal>> = {
       }
     }
   },
-  tell: ({ rule }, rows, { facts }) =>
-    rule === 'password-spray' ? tellSpray(rows, facts) : tellRefusals(rows, facts),
+  describe: ({ rule }, rows, { facts }) =>
+    rule === 'password-spray' ? describeSpray(rows, facts) : describeRefusals(rows, facts),
   why({ rule, rows, measure: { measured = 0, usual = 0 } = {} }, { facts, thresholds }) {
     const length = formatLength(thresholds.spreeWindow);
     const amount =

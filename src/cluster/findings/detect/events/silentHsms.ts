@@ -8,10 +8,10 @@ import { hsmOf } from '../../../record/replay/startEvents';
 import { copyDelay } from '../../../record/tables/copies';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
-import type { FactRow } from '../../activity/tables/factTable';
+import type { FactRow } from '../../activity/tables/factRow';
 import { formatLength, formatName } from '../../phrases';
 import { addTo, byTime, lengthOf } from '../../series';
-import type { Detector, Facts } from '../detector';
+import type { Detection, Detector } from '../detector';
 import { absence } from './missing';
 
 /** A stretch of an HSM's log without a long pause. */
@@ -75,12 +75,12 @@ function addSpells(
 
 type SilenceRow = FactRow & { readonly logins: number; readonly isOpen: boolean };
 
-interface Silence extends Facts<SilenceRow> {
+interface Silence extends Detection<SilenceRow> {
   readonly hsm: string;
 }
 
-const words: Pick<Detector<Silence>, 'tell' | 'why'> = {
-  tell({ hsm, isOngoing }, rows) {
+const words: Pick<Detector<Silence>, 'describe' | 'why'> = {
+  describe({ hsm, isOngoing }, rows) {
     const [name, length] = [formatName(hsm), formatLength(lengthOf(rows))];
     const headline =
       isOngoing === true
@@ -159,7 +159,14 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
     for (const own of context.occasionsOf(rows)) {
       const measured = own.reduce((sum, row) => sum + row.logins, 0);
       found.push({
-        ...{ rule: 'hsm-silent', question: 'stopped', hsm, rows: own, joins: 'hsm', habit: hsm },
+        ...{
+          rule: 'hsm-silent',
+          question: 'stopped',
+          hsm,
+          rows: own,
+          joins: 'hsm',
+          repeatKey: hsm,
+        },
         measure: { unit: 'logins', measured, limit: thresholds.silenceLogins },
         size: lengthOf(own),
         isOngoing: own.at(-1)?.isOpen,

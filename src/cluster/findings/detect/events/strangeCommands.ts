@@ -2,19 +2,20 @@
 import * as l10n from '@vscode/l10n';
 import { commandOf } from '../../../record/commands';
 import type { Hsm } from '../../../record/tables/hsms';
-import { formatSenders } from '../../activity/actionWords';
+import { sendersOf } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
-import { tellActs, tellClause } from '../../activity/activityWords';
+import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { settled } from '../../activity/recordFacts';
 import type { ActionRow } from '../../activity/tables/actionTable';
+import { describeClause, type Wording } from '../../activity/wording';
 import { formatKeys } from '../../keyWords';
 import type { RuleId } from '../../rules/rule';
-import { day, daysOf } from '../../series';
+import { day, daysOf, once } from '../../series';
 import { extractionTimes, isNear, isUnknownOpcode } from '../assumptions/measures';
-import type { Detector, Facts, Search } from '../detector';
+import type { Detection, Detector, Search } from '../detector';
 
-interface Strange extends Facts<ActionRow> {
+interface Strange extends Detection<ActionRow> {
   readonly activity: Activity;
 }
 
@@ -40,7 +41,7 @@ export function withoutCopies(activity: Activity): Activity {
 
 /** Medium when it is new for its sender, and low as a routine. */
 function* occasionsOf(rule: RuleId, activity: Activity, context: AuditContext): Search<Strange> {
-  const isRoutine = context.isHabit(activity);
+  const isRoutine = context.isRoutine(activity);
   const [first, ...later] = activity.runs(context.thresholds.occasionPause, undefined, day);
   if (first === undefined) return;
   const found = { rule, activity, question: 'new', alsoExcusedBy: 'unusual-command' } as const;
@@ -50,7 +51,7 @@ function* occasionsOf(rule: RuleId, activity: Activity, context: AuditContext): 
   yield {
     ...found,
     rows: activity.rows(first),
-    ...(isRoutine && { occasions: () => later.length + 1, repeats: rest }),
+    ...(isRoutine && { occasions: () => later.length + 1, laterRows: once(rest) }),
     lowered: [isOld && 'from-the-start'],
   };
   // A further key from elsewhere is as much news as the first.
@@ -72,7 +73,7 @@ export const unknownCommands: Detector<Strange> = {
       if (isStrange(activity) && !isInsertion(activity.detail))
         yield* occasionsOf('unknown-command', withoutCopies(activity), context);
   },
-  tell: ({ activity }, rows) => tellActs(activity, rows),
+  describe: ({ activity }, rows) => describeActs(activity, rows),
 };
 
 /** Insertions are acts of their own only if they are no copy of an extraction. */
@@ -81,7 +82,7 @@ export const insertedKeys: Detector<Strange> = {
   needs: ['whole log', 'named HSMs'],
   *find(context) {
     const { facts } = context;
-    const unseen = facts.unseenCopies;
+    const unseen = context.history.unseenCopies;
     const extractions = yield* context.shared(extractionTimes);
     // Such copies on one day may be one incident.
     const explained = new Set(daysOf(unseen, 2) > 1 ? unseen : []);
@@ -107,14 +108,13 @@ export const insertedKeys: Detector<Strange> = {
       }
     }
   },
-  tell(_, rows) {
+  describe(_, rows) {
     const keys = rows.flatMap(({ labelledKeys }) => labelledKeys);
-    const clause = (isShort: boolean): string =>
-      l10n.t(
-        '{0} inserted {1} from outside these HSMs',
-        formatSenders(rows),
-        formatKeys(keys, isShort),
+    const wording = (isShort: boolean): Wording =>
+      describeClause(
+        sendersOf(rows),
+        l10n.t('inserted {0} from outside these HSMs', formatKeys(keys, isShort)),
       );
-    return { ...tellClause(clause(false)), headline: clause(true) };
+    return { ...wording(true), sentence: wording(false).sentence };
   },
 };

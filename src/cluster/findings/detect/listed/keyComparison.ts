@@ -18,7 +18,7 @@ import type { KeyLife } from '../../../record/tables/keys';
 import { initialisation } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { addTo, day, dayOf } from '../../series';
-import { mixedReason, oneHsmReason, partReason } from '../notTested';
+import { mixedReason, oneHsmReason, partReason } from '../needs';
 import { mayBeFiltered } from './filteredLists';
 
 /** A cluster is busy if keys were created on this many of the log's last seven days. */

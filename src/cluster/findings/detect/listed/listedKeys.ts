@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import type { ComparedListing } from '../../../names/comparedListings';
 import type { RecordFacts } from '../../activity/recordFacts';
+import type { Wording } from '../../activity/wording';
 import { formatKeys, type MentionedKey } from '../../keyWords';
 import { formatNames } from '../../phrases';
 import { distinct, groupedBy } from '../../series';
-import type { Telling } from '../match';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import {
   gone,
@@ -37,7 +37,7 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
   const compare = (
     rule: string,
     find: (listing: ComparedListing) => readonly Compared[],
-    tell: (members: readonly KeyMember[]) => Telling,
+    describe: (members: readonly KeyMember[]) => Wording,
   ): readonly ObservationGroup<KeyMember>[] => {
     const all = usable.flatMap(find);
     const reasons = distinct([...unusable, ...all.filter((one) => typeof one === 'string')]);
@@ -46,14 +46,18 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
     const byDoubt = groupedBy(membersOf(facts, differences), ({ doubt }) => doubt);
     return Array.from(byDoubt, ([why, members]) => {
       const level = why === undefined ? undefined : 'low';
-      return { rule, members, sure: 'inferred', level, why, tell };
+      return { rule, members, sure: 'inferred', level, why, describe };
     });
   };
   const groups = [
-    ...compare('key-not-logged', (listing) => notLogged(facts, listing), tellNotLogged),
-    ...compare('deleted-key-listed', (listing) => undeleted(facts, listing), tellUndeleted),
-    ...compare('key-gone', (listing) => gone(facts, listing, usable), tellGone),
-    ...compare('key-inconsistent', (listing) => inconsistent(listing, usable), tellInconsistent),
+    ...compare('key-not-logged', (listing) => notLogged(facts, listing), describeNotLogged),
+    ...compare('deleted-key-listed', (listing) => undeleted(facts, listing), describeUndeleted),
+    ...compare('key-gone', (listing) => gone(facts, listing, usable), describeGone),
+    ...compare(
+      'key-inconsistent',
+      (listing) => inconsistent(listing, usable),
+      describeInconsistent,
+    ),
   ];
   return { rules, observations: [], groups: () => groups, notTested };
 }
@@ -79,7 +83,7 @@ function keysOf(members: readonly KeyMember[], isShort = false): string {
   );
 }
 
-function tellNotLogged(members: readonly KeyMember[]): Telling {
+function describeNotLogged(members: readonly KeyMember[]): Wording {
   return {
     headline: l10n.t('The cluster has {0}, which the log never created', keysOf(members, true)),
     sentence: l10n.t(
@@ -90,7 +94,7 @@ function tellNotLogged(members: readonly KeyMember[]): Telling {
   };
 }
 
-function tellUndeleted(members: readonly KeyMember[]): Telling {
+function describeUndeleted(members: readonly KeyMember[]): Wording {
   return {
     headline: l10n.t('The cluster still has {0}, which the log deleted', keysOf(members, true)),
     sentence: l10n.t(
@@ -101,7 +105,7 @@ function tellUndeleted(members: readonly KeyMember[]): Telling {
   };
 }
 
-function tellGone(members: readonly KeyMember[]): Telling {
+function describeGone(members: readonly KeyMember[]): Wording {
   return {
     headline: l10n.t('The cluster lacks {0}, which the log never deleted', keysOf(members, true)),
     sentence: l10n.t(
@@ -112,7 +116,7 @@ function tellGone(members: readonly KeyMember[]): Telling {
   };
 }
 
-function tellInconsistent(members: readonly KeyMember[]): Telling {
+function describeInconsistent(members: readonly KeyMember[]): Wording {
   const own = new Set(members.map(({ handle }) => handle));
   const what = distinct(members.map(({ listing }) => listing))
     .flatMap(({ keys }) => keys)

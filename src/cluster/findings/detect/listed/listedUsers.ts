@@ -5,9 +5,10 @@ import type { ComparedListing } from '../../../names/comparedListings';
 import { formatUsers } from '../../activity/actionWords';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { formatNames } from '../../phrases';
-import { distinct } from '../../series';
-import { isSerious, type Finding } from '../finding';
-import { mixedReason, partReason } from '../notTested';
+import { isSerious } from '../../rules/rule';
+import { distinct, endOf } from '../../series';
+import { involvedIn, timeOf, type Finding } from '../finding';
+import { mixedReason, partReason } from '../needs';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import { earlyEnd } from './keyComparison';
 import { cutReasons, formatListings, unmatchedReason } from './listingWords';
@@ -41,8 +42,8 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
       rule: 'admin-without-mfa',
       members: users.filter(({ role, hasMfa }) => role === 'admin' && hasMfa === false),
       sure: 'recorded',
-      tell: (own) =>
-        telling(own, (who) =>
+      describe: (own) =>
+        describeUsers(own, (who) =>
           own.length === 1
             ? l10n.t('{0} is an admin without MFA', who)
             : l10n.t('{0} are admins without MFA', who),
@@ -53,9 +54,9 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
       rule: 'user-inconsistent',
       members: users.filter(({ inconsistent }) => inconsistent.length > 0),
       sure: 'recorded',
-      tell(own) {
+      describe(own) {
         const what = formatNames(distinct(own.flatMap(({ inconsistent }) => inconsistent)));
-        return telling(own, (who) => l10n.t('The HSMs disagree on {0} for {1}', what, who));
+        return describeUsers(own, (who) => l10n.t('The HSMs disagree on {0} for {1}', what, who));
       },
     },
     ...notLogged(facts, comparable),
@@ -112,14 +113,14 @@ function notLogged(
     {
       ...group,
       members: [...uncreated.values()],
-      tell: (own) =>
-        telling(own, (who) => l10n.t('The cluster has {0}, whom the log never created', who)),
+      describe: (own) =>
+        describeUsers(own, (who) => l10n.t('The cluster has {0}, whom the log never created', who)),
     },
     {
       ...group,
       members: [...deleted.values()],
-      tell: (own) =>
-        telling(own, (who) => l10n.t('The cluster still has {0}, whom the log deleted', who)),
+      describe: (own) =>
+        describeUsers(own, (who) => l10n.t('The cluster still has {0}, whom the log deleted', who)),
     },
   ];
 }
@@ -130,13 +131,15 @@ function locks(
   users: readonly UserMember[],
   found: readonly Finding[],
 ): readonly ObservationGroup<UserMember>[] {
-  const refusals = found.filter(
-    ({ rule, level, exception, last }) =>
-      refusalRules.has(rule.id) &&
-      isSerious(level) &&
-      exception === undefined &&
-      last >= facts.from,
-  );
+  const refusals = found
+    .filter(
+      ({ rule, level, exception, rows }) =>
+        refusalRules.has(rule.id) &&
+        isSerious(level) &&
+        exception === undefined &&
+        endOf(rows) >= facts.from,
+    )
+    .map((one) => ({ users: involvedIn(one).users, time: timeOf(one), last: endOf(one.rows) }));
   const isExplained = ({ user, listing }: UserMember): boolean => {
     const { event } = facts.lastLoginOf(user) ?? {};
     const login = event === undefined ? -Infinity : facts.timeOf(event);
@@ -147,11 +150,11 @@ function locks(
   const locked = users
     .filter((one) => one.isLocked === true && !hasLoggedInSince(facts, one))
     .map((one) => ({ ...one, since: lastUnlocked(facts, one) }));
-  const tell = (own: readonly UserMember[]) =>
-    telling(own, (who) =>
+  const describe = (own: readonly UserMember[]) =>
+    describeUsers(own, (who) =>
       own.length === 1 ? l10n.t('{0} is locked', who) : l10n.t('{0} are locked', who),
     );
-  const group = { rule: 'user-locked', sure: 'recorded', tell } as const;
+  const group = { rule: 'user-locked', sure: 'recorded', describe } as const;
   return [
     { ...group, members: locked.filter((one) => !isExplained(one)) },
     {
@@ -170,7 +173,7 @@ function lastUnlocked(facts: RecordFacts, { user, listing, events = [] }: UserMe
   return Math.max(reset, ...events.map((event) => facts.timeOf(event)));
 }
 
-function telling(members: readonly UserMember[], clause: (who: string) => string) {
+function describeUsers(members: readonly UserMember[], clause: (who: string) => string) {
   const names = members.map(({ user }) => user);
   return {
     headline: clause(formatUsers(names, true)),

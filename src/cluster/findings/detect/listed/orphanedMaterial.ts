@@ -3,9 +3,9 @@ import { shownLabel } from '../../../../log/listings/keyLabel';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { KeyStore } from '../../../names/keyStore';
 import type { RecordFacts } from '../../activity/recordFacts';
+import type { Wording } from '../../activity/wording';
 import { formatSome } from '../../phrases';
 import { dayOf, groupedBy } from '../../series';
-import type { Telling } from '../match';
 import type { Member, ObservationGroup, Observed } from '../observations';
 
 const rule = 'kms-material-left';
@@ -28,7 +28,7 @@ export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeySto
   });
   const groups = Array.from(
     groupedBy(members, ({ time }) => dayOf(time)).values(),
-    (own): ObservationGroup => ({ rule, members: own, sure: 'recorded', tell }),
+    (own): ObservationGroup => ({ rule, members: own, sure: 'recorded', describe }),
   );
   const reasons = [
     isAmbiguous
@@ -50,7 +50,7 @@ export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeySto
   return { rules: [rule], observations: [], groups: () => groups, notTested, notes };
 }
 
-function tell(members: readonly Member[]): Telling {
+function describe(members: readonly Member[]): Wording {
   const keys = formatSome(members, ({ subject, key }) =>
     key === undefined
       ? shownLabel(subject)

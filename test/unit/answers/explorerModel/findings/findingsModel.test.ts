@@ -11,14 +11,12 @@ import { LogSet } from '../../../../../src/answers/logSet';
 import type { NamedLog } from '../../../../../src/answers/namedLog';
 import { verdictOf, type AuditOptions } from '../../../../../src/answers/questions/audit';
 import { ReadAction } from '../../../../../src/answers/reading/readableLogs';
-import { frameOf } from '../../../../../src/cluster/findings/words/incidentFrame';
 import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
+import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import { withException } from '../../../../../src/cluster/findings/rules/editRules';
+import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
+import { frameOf } from '../../../../../src/cluster/findings/words/incidentFrame';
 import { locateIncidents } from '../../../../../src/answers/explorerModel/overview/openIncidents';
-import {
-  readRules,
-  withException,
-  withReview,
-} from '../../../../../src/cluster/findings/rules/readRules';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { smallCluster } from '../../../../fixtures/cluster/clusterStory';

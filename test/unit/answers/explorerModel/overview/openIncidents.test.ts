@@ -5,11 +5,9 @@ import type { Overview } from '../../../../../src/answers/explorerModel/shown';
 import { LogSet } from '../../../../../src/answers/logSet';
 import type { NamedLog } from '../../../../../src/answers/namedLog';
 import { verdictOf } from '../../../../../src/answers/questions/audit';
-import {
-  readRules,
-  withException,
-  withReview,
-} from '../../../../../src/cluster/findings/rules/readRules';
+import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import { withException } from '../../../../../src/cluster/findings/rules/editRules';
+import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { logOf, rowOf } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';

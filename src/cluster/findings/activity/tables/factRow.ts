@@ -1,8 +1,7 @@
 import type { Place } from '../../../record/recordLog';
 import type { Gap } from '../../../record/tables/hsms';
-import type { Covers, Where } from '../../rules/rule';
-import type { ColumnKind, Value } from '../../rules/values';
-import type { RecordFacts } from '../recordFacts';
+import type { Covers } from '../../rules/rule';
+import type { Value, Where } from '../../rules/values';
 
 /** A login, by the event that recorded it first. */
 export interface LoginEvent {
@@ -42,21 +41,13 @@ export interface FactRow<Column extends string = string> {
   readonly sure: 'recorded' | 'inferred';
   /** Gaps that could change the result. */
   readonly gaps: readonly Gap[];
-  readonly sentence: string;
+  /** Only the rows of tables have one. Detectors describe their own rows. */
+  readonly sentence?: string;
+  /** The sentence in parts, if it is short enough for a headline. */
+  readonly clause?: { readonly who: string; readonly did: string };
   /** Adapts the sentence and evidence to a rule's conditions. */
   shownFor?(where: Where): FactRow<Column>;
 }
 
-/** A table that rules can query. Its columns hold facts derived from several events. */
-export interface FactTable<Column extends string = string> {
-  /** What one row is. It goes into the rules' schema, as do the columns' descriptions. */
-  readonly row: string;
-  readonly columns: Readonly<Record<Column, readonly [kind: ColumnKind, description: string]>>;
-  /** The columns that identify a row's subject, used to write an exception for a finding. */
-  readonly subject: readonly Column[];
-  /**
-   * The rows up to the end of the audited period, in time order, with undefined between steps.
-   * @param where allows leaving out rows that cannot match
-   */
-  rows(facts: RecordFacts, where: Where): Iterable<FactRow<Column> | undefined>;
-}
+/** The rows of a table up to the end of the audited period, in time order, with undefined between steps. */
+export type TableRows = Iterable<FactRow | undefined>;

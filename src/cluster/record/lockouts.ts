@@ -1,15 +1,14 @@
 /** Infers lockouts from wrong passwords. The log prints the same failure before and after one. */
-import { OutcomeCode } from '../../../log/event/outcome';
-import { userKey } from '../../../log/event/who';
-import type { ShapeFacts } from '../../../log/scan/shape';
-import type { Command } from '../../record/commands';
-import type { Place, TimedEvent } from '../../record/recordLog';
-import { addTo } from '../series';
-import type { RecordFacts } from './recordFacts';
-import { wrongPassword } from './wrongPasswords';
+import { OutcomeCode } from '../../log/event/outcome';
+import { userKey } from '../../log/event/who';
+import type { ShapeFacts } from '../../log/scan/shape';
+import type { Command } from './commands';
+
+/** The response to a wrong password. */
+export const wrongPassword = 163;
 
 /** This many wrong passwords in a row lock a user, unless the cluster predates February 2018. */
-const lockoutThreshold = 5;
+export const lockoutThreshold = 5;
 
 interface Attempts {
   /** By HSM, the wrong passwords in a row. */
@@ -67,34 +66,4 @@ export class Lockouts {
     attempts.locks.push(place);
     this.locked.add(place);
   }
-}
-
-/** The users who are most likely locked at a time, each with the time of the lockout. Unix µs. */
-export function lockoutsAt(facts: RecordFacts, at: number): ReadonlyMap<string, number> {
-  const runs = facts.wrongPasswords.sinceLastLogin(at).flatMap(({ user, attempts, nextLogin }) => {
-    const { made, passwords = [], ended } = facts.userAt(user, at) ?? {};
-    const resets = [made, ...passwords, ended].flatMap((change) => change?.time ?? []);
-    const since = resets.findLast((time) => time <= at) ?? -Infinity;
-    const isRefuted = nextLogin < (resets.find((time) => time > at) ?? Infinity);
-    const own = isRefuted ? [] : attempts.filter(({ time }) => time > since);
-    return own.length < lockoutThreshold ? [] : { user, own };
-  });
-  const copies = new Map<Place, Place[]>();
-  const places = new Set(runs.flatMap(({ own }) => own.map(({ place }) => place)));
-  if (places.size > 0)
-    facts.record.visitCopies((copy, place) => places.has(place) && addTo(copies, place, copy));
-  const found = new Map<string, number>();
-  for (const { user, own } of runs) {
-    const lockouts = new Lockouts();
-    const locks = ({ place, time }: TimedEvent, index: number): boolean => {
-      for (const gap of facts.gapsBetween((own[index - 1]?.time ?? time) + 1, time))
-        if (gap.to <= time) lockouts.afterGap(gap.hsm);
-      for (const event of [place, ...(copies.get(place) ?? [])])
-        lockouts.refused(place, user, facts.hsmOf(event));
-      return lockouts.locked.size > 0;
-    };
-    const lock = own.find(locks);
-    if (lock !== undefined) found.set(user, lock.time);
-  }
-  return found;
 }

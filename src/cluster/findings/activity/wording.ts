@@ -1,0 +1,46 @@
+import { capitalised } from '../../../log/text/printable';
+import type { Place } from '../../record/recordLog';
+
+/** One line in the story of an incident. */
+export interface IncidentStep {
+  /** Unix µs. */
+  readonly time: number;
+  readonly sentence: string;
+  /** Why this step stands out, and what led up to it. */
+  readonly why?: string | undefined;
+  /** The evidence, in time order. */
+  readonly events: readonly Place[];
+  /** The event that it is about. Something that was observed outside the events may have none. */
+  readonly event: Place | undefined;
+  readonly sure: 'recorded' | 'inferred';
+}
+
+/** How a finding reads. The optional parts let two headlines be joined without cutting either. */
+export interface Wording {
+  /** Without a full stop. */
+  readonly headline: string;
+  readonly sentence: string;
+  /** The subject of the headline, and the rest of it: `alice` and `exported key 7`. */
+  readonly who?: string;
+  readonly did?: string;
+  /** `who` in the middle of a sentence, if that differs: `someone`. */
+  readonly laterWho?: string;
+  /** A shorter `did`, for use after the change to the user that led up to it. */
+  readonly didAfterChange?: string;
+  /** If `did` ends with one key: its handle, and `did` with a pronoun instead (`exported it`). */
+  readonly key?: { readonly handle: string; readonly didToIt: string } | undefined;
+  /** By default, the evidence of the first and the last row. */
+  readonly events?: readonly Place[];
+  /** By default, one step with the sentence. */
+  readonly steps?: readonly IncidentStep[];
+}
+
+/** Someone or something as the subject of a clause. A plain string is a name, whose case never changes. */
+export type Doer = string | { readonly phrase: string };
+
+/** Words a finding whose sentence is its headline. */
+export function describeClause(doer: Doer, did: string): Wording {
+  const [who, laterWho] =
+    typeof doer === 'string' ? [doer, doer] : [capitalised(doer.phrase), doer.phrase];
+  return { who, laterWho, did, headline: `${who} ${did}`, sentence: `${who} ${did}.` };
+}

@@ -1,0 +1,32 @@
+/** Guesses the ids that an incident had in earlier audits, which found less or drew its start elsewhere. */
+import type { AuditContext } from '../activity/auditContext';
+import { involvedIn, timeOf, type Finding } from '../detect/finding';
+import { distinct, startOf, timesOf } from '../series';
+import { idAfter, idAt } from './incidentIds';
+
+/** Limits the logins, and the acts on either side of the start of a surge, that are tried. */
+const maxNeighbours = 256;
+
+/** The ids of an incident that began with any of these findings, their logins, or an act near the start of a surge. */
+export function possibleIdsOf(
+  findings: readonly Finding[],
+  context: AuditContext,
+): readonly string[] {
+  const { burstWindow, spreeWindow } = context.thresholds;
+  const idsOf = (finding: Finding): readonly string[] => {
+    const { activity, question, rows, measure } = finding;
+    const times = [startOf(rows), ...timesOf(involvedIn(finding).logins.slice(0, maxNeighbours))];
+    if (question === 'more' && activity !== undefined) {
+      const start = timeOf(finding);
+      const at = activity.tally.indexAt(start);
+      const reach = measure?.unit === 'occasions' ? spreeWindow : burstWindow;
+      for (let near = Math.max(0, at - maxNeighbours); near < at + maxNeighbours; near++) {
+        const time = activity.times[near] ?? Infinity;
+        if (Math.abs(time - start) <= reach)
+          times.push(time, activity.rowAt(near).login?.time ?? time);
+      }
+    }
+    return [idAfter(finding, context), ...times.map((time) => idAt(time))];
+  };
+  return distinct(findings.flatMap(idsOf));
+}

@@ -1,0 +1,70 @@
+import type { Steps } from '../../../log/slices';
+import { evidenceOf, involvedIn, isState, timeOf, type Finding } from '../detect/finding';
+import type { Thresholds } from '../rules/rule';
+import { addTo, endOf, visitInSteps } from '../series';
+
+/**
+ * Links findings that share a login, or a user or key within `pause`. Every finding happens on some
+ * HSM, so an HSM links two only if one of them is about that HSM.
+ * @param findings in time order
+ */
+export function* linkFindings(
+  findings: readonly Finding[],
+  { occasionPause: pause, startPeriod }: Thresholds,
+): Steps<Finding[][]> {
+  const parents = findings.map((_, index) => index);
+  const rootOf = (index: number): number => {
+    let at = index;
+    while (parents[at] !== at) at = parents[at] = parents[parents[at] ?? 0] ?? 0;
+    return at;
+  };
+  /** By subject, the findings that a later one would join, each with the time until which it can. */
+  const waiting = new Map<string, { readonly index: number; readonly until: number }[]>();
+  const firstObserved = new Map<string, number>();
+  const link = (finding: Finding, index: number): void => {
+    const { anchor, joins, cause, began, rows } = finding;
+    const time = timeOf(finding);
+    if (anchor !== undefined) {
+      const subject = `${finding.rule.id} ${anchor.subject}`;
+      parents[index] = firstObserved.get(subject) ?? index;
+      if (!firstObserved.has(subject)) firstObserved.set(subject, index);
+    }
+    if (joins === 'none' || (isState(finding) && began === undefined)) return;
+    const last = isState(finding) || joins === 'start' ? time : endOf(rows);
+    const join = (subject: string): void => {
+      const near = waiting.get(subject)?.filter(({ until }) => until >= time) ?? [];
+      for (const other of near) parents[rootOf(other.index)] = rootOf(index);
+      // They are one group now, so the one that waits longest stands for all.
+      if (near.length > 0)
+        waiting.set(subject, [
+          near.reduce((one, other) => (other.until > one.until ? other : one)),
+        ]);
+      else waiting.delete(subject);
+    };
+    const share = (subject: string, until = last + pause): void => {
+      join(subject);
+      addTo(waiting, subject, { index, until });
+    };
+    const { logins, users, keys, hsms } = involvedIn(finding);
+    for (const { event } of logins) share(`login ${event}`, Infinity);
+    for (const user of users) share(`user ${user.toLowerCase()}`);
+    for (const key of keys) share(`key ${key}`);
+    for (const hsm of hsms) {
+      if (joins === 'hsm') {
+        join(`on ${hsm}`);
+        share(`hsm ${hsm}`);
+      } else {
+        join(`hsm ${hsm}`);
+        addTo(waiting, `on ${hsm}`, { index, until: last + pause });
+      }
+    }
+    if (cause !== undefined)
+      share(`cause ${cause}`, Math.min(endOf(rows), last + startPeriod) + pause);
+    if (joins !== 'hsm' && joins !== 'start')
+      share(`event ${rows[0]?.event ?? evidenceOf(finding).at(-1)}`);
+  };
+  yield* visitInSteps(findings, link, 64);
+  const groups = new Map<number, Finding[]>();
+  yield* visitInSteps(findings, (finding, index) => addTo(groups, rootOf(index), finding));
+  return [...groups.values()];
+}

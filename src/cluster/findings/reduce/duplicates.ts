@@ -1,0 +1,103 @@
+/** Keeps one finding where several report the same thing. */
+import type { Steps } from '../../../log/slices';
+import type { Place } from '../../record/recordLog';
+import type { AuditContext } from '../activity/auditContext';
+import { ruleOf, weightOf } from '../activity/stakes';
+import type { FactRow } from '../activity/tables/factRow';
+import { reasonsOf, type Finding, type Question } from '../detect/finding';
+import { byLevel, usesCondition, type Rule } from '../rules/rule';
+import { addTo, endOf, flatMapInSteps, groupedBy, startOf } from '../series';
+
+export function* dropDuplicates(
+  findings: readonly Finding[],
+  context: AuditContext,
+): Steps<readonly Finding[]> {
+  // The sort is stable, so the order of the detectors decides between equal levels.
+  const distinctActs = yield* dedupeByAct(findings.toSorted(byLevel));
+  return dedupeByCondition(dropFallbacks(distinctActs, context.thresholds.occasionPause));
+}
+
+/** Gives each act to the first finding that has it. Later findings keep only their other acts. */
+function dedupeByAct(findings: readonly Finding[]): Steps<Finding[]> {
+  /** By rule and event: the `otherRules` of the finding that begins with that event. */
+  const taken = new Map<string, Map<Place | undefined, string[] | undefined>>();
+  return flatMapInSteps(findings, (finding) => {
+    const { activity, question, rule } = finding;
+    if (activity === undefined || question === 'stopped') return [finding];
+    // A login can be both late and one of a flood, but an export is one step of a story.
+    const scope = ruleOf(activity) ?? rule.id;
+    const events = taken.get(scope) ?? new Map<Place | undefined, string[] | undefined>();
+    taken.set(scope, events);
+    events.get(finding.rows[0]?.event)?.push(rule.id);
+    const rows = finding.rows.filter(({ event }) => !events.has(event));
+    // What is left of a large number may be an ordinary one.
+    const isSpoiled =
+      rule.isFallback === true && question === 'more' && rows.length < finding.rows.length;
+    if (rows.length === 0 || isSpoiled) return [];
+    const otherRules: string[] = [];
+    for (const [at, { event }] of rows.entries())
+      events.set(event, at === 0 ? otherRules : undefined);
+    return [{ ...finding, rows, otherRules }];
+  });
+}
+
+/**
+ * One change shows in many activities: an application that stops no longer logs in, creates keys or
+ * deletes them. A finding of a fallback rule is dropped if a better one answers the same question
+ * about the same subject and time.
+ * @param pause how far apart two findings may be, in µs
+ */
+function dropFallbacks(findings: readonly Finding[], pause: number): readonly Finding[] {
+  const isFallback = ({ rule }: Finding): boolean => rule.isFallback === true;
+  // That a client has stopped logging in explains why its other work has stopped.
+  const weight = ({ activity, question }: Finding): number =>
+    activity === undefined || (question === 'stopped' && activity.verb === 'login')
+      ? -100
+      : weightOf(activity);
+  const dropped = new Set<Finding>();
+  for (const [subject, own] of groupedBy(findings, ({ activity }) => activity?.subject)) {
+    if (subject === undefined || !own.some(isFallback)) continue;
+    own.sort(
+      (one, other) =>
+        byLevel(one, other) ||
+        Number(isFallback(one)) - Number(isFallback(other)) ||
+        weight(one) - weight(other),
+    );
+    const kept = new Map<Question | undefined, Finding[]>();
+    for (const finding of own) {
+      const { rows, question } = finding;
+      const topic = question === 'new' ? 'more' : question;
+      const overlaps = (other: Finding): boolean =>
+        startOf(other.rows) <= endOf(rows) + pause && endOf(other.rows) >= startOf(rows) - pause;
+      if (isFallback(finding) && kept.get(topic)?.some(overlaps) === true) dropped.add(finding);
+      else addTo(kept, topic, finding);
+    }
+  }
+  return findings.filter((finding) => !dropped.has(finding));
+}
+
+/**
+ * Where a rules file asks for every match of a rule, its detector finds some of them again. The
+ * match is kept, and gets the detector's reason.
+ */
+function dedupeByCondition(findings: readonly Finding[]): readonly Finding[] {
+  const keyOf = ({ id }: Rule, { event }: FactRow): string => `${id} ${event}`;
+  const isAffected = ({ rule }: Finding): boolean => rule.method === 'both' && usesCondition(rule);
+  const matches = new Map<string, Finding>();
+  for (const one of findings.filter(isAffected))
+    if (one.isByCondition === true)
+      for (const row of one.rows) matches.set(keyOf(one.rule, row), one);
+  const detected = new Map<Finding | undefined, Finding>();
+  const rest = findings.flatMap((finding) => {
+    if (!isAffected(finding) || finding.isByCondition === true) return finding;
+    const matchOf = (row: FactRow): Finding | undefined => matches.get(keyOf(finding.rule, row));
+    for (const match of finding.rows.map(matchOf))
+      if (!detected.has(match)) detected.set(match, finding);
+    const rows = finding.rows.filter((row) => matchOf(row) === undefined);
+    return rows.length === 0 ? [] : { ...finding, rows };
+  });
+  return rest.map((finding) => {
+    const same = detected.get(finding);
+    return same === undefined ? finding : { ...finding, why: () => reasonsOf(same) };
+  });
+}

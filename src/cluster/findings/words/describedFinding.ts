@@ -1,0 +1,204 @@
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../log/text/quantities';
+import { placeOf, type Place } from '../../record/recordLog';
+import type { Gap } from '../../record/tables/hsms';
+import type { FactRow } from '../activity/tables/factRow';
+import type { IncidentStep, Wording } from '../activity/wording';
+import {
+  evidenceOf,
+  involvedIn,
+  isOpen,
+  isState,
+  reasonsOf,
+  timeOf,
+  type Finding,
+  type Involvement,
+} from '../detect/finding';
+import type { Exception, Level, Review, Rule } from '../rules/rule';
+import { guidanceOf, levelCounts } from '../rules/ruleWords';
+import { tableSchemas } from '../rules/tableSchemas';
+import { literal, type Where } from '../rules/values';
+import { distinct, endOf } from '../series';
+
+/** Why something is a finding, and why at its level. */
+export type Basis = Pick<Finding, 'question' | 'measure' | 'lowered'>;
+
+/** The most values that a proposed exception lists for one column. */
+const maxSubjects = 20;
+
+/**
+ * A finding as front ends show it. Its sentences contain names from the log, made printable. Text and
+ * details are computed on demand, because a team's rule can match very often.
+ */
+export class DescribedFinding implements IncidentStep {
+  readonly rule: Rule;
+  readonly level: Level;
+  /** The times of its first and last event, Unix µs. */
+  readonly time: number;
+  readonly last: number;
+  readonly exception: Exception | undefined;
+  /** The id of its incident; undefined for a minor change or a known exception. */
+  readonly incident: string | undefined;
+  readonly review: Review | undefined;
+  private knownWording: Wording | undefined;
+  private knownInvolvement: Involvement | undefined;
+
+  constructor(readonly plain: Finding) {
+    [this.rule, this.level, this.time, this.last] = [
+      plain.rule,
+      plain.level,
+      timeOf(plain),
+      endOf(plain.rows),
+    ];
+    [this.exception, this.incident, this.review] = [plain.exception, plain.incident, plain.review];
+  }
+
+  get basis(): Basis {
+    const { question, measure, lowered } = this.plain;
+    return { question, measure, lowered };
+  }
+
+  get isState(): boolean {
+    return isState(this.plain);
+  }
+
+  get isOngoing(): boolean {
+    return this.plain.isOngoing === true;
+  }
+
+  /** How many commands, logins or gaps it covers. */
+  get count(): number {
+    return this.plain.rows.length;
+  }
+
+  /**
+   * Distinguishes it from other findings, as the log grows and whatever the period. If it has an event,
+   * names are left out, because later events can reveal them.
+   */
+  get identity(): string {
+    const finding = this.plain.whole ?? this.plain;
+    const { anchor, rows, rule } = finding;
+    const own = isState(finding) ? subjectOf(finding) : undefined;
+    // The members of a large group are not listed as its subject.
+    const subject = anchor !== undefined && rows.length > 1 ? [anchor.subject, own] : own;
+    const isDated = anchor?.isDated ?? !isState(finding);
+    return JSON.stringify([rule.id, isDated ? rows[0]?.time : undefined, subject]);
+  }
+
+  /** Its identity under each of the other rules that found the same. */
+  get otherIdentities(): readonly string[] {
+    const { otherRules = [], rows } = this.plain;
+    return otherRules.map((id) => JSON.stringify([id, rows[0]?.time, undefined]));
+  }
+
+  /** Whom or what it is about, as the conditions of an exception. */
+  get subject(): Where {
+    return subjectOf(this.plain);
+  }
+
+  get wording(): Wording {
+    return (this.knownWording ??= this.plain.describe(this.plain.rows));
+  }
+
+  /** A short form of the sentence, without a full stop. */
+  get headline(): string {
+    return this.wording.headline;
+  }
+
+  get sentence(): string {
+    return this.wording.sentence;
+  }
+
+  /** Why it stands out, in numbers where there are any. */
+  get reasons(): readonly string[] {
+    return reasonsOf(this.plain.whole ?? this.plain);
+  }
+
+  get why(): string {
+    return this.reasons.join(' ');
+  }
+
+  /** What to do, and what else could explain it; empty if its rule does not say. */
+  get advice(): string {
+    return this.plain.guidance?.()?.advice ?? guidanceOf(this.rule).advice;
+  }
+
+  get innocent(): string {
+    return this.plain.guidance?.()?.innocent ?? guidanceOf(this.rule).innocent;
+  }
+
+  private get ends(): readonly FactRow[] {
+    return distinct([this.plain.rows[0], this.plain.rows.at(-1)]);
+  }
+
+  get sure(): 'recorded' | 'inferred' {
+    return this.ends.some(({ sure }) => sure === 'inferred') ? 'inferred' : 'recorded';
+  }
+
+  /** The gaps in the logs that could change the result. */
+  get gaps(): readonly Gap[] {
+    return distinct(this.ends.flatMap(({ gaps }) => gaps));
+  }
+
+  /** The evidence for its first and last command, in time order. */
+  get events(): readonly Place[] {
+    return this.wording.events ?? evidenceOf(this.plain);
+  }
+
+  /** That evidence, and every command in between. */
+  get allEvents(): readonly Place[] {
+    const { evidence = [], rows } = this.plain;
+    return distinct([...this.events, ...[...evidence, ...rows].map(({ event }) => event)]);
+  }
+
+  /** The event at which it is shown. */
+  get event(): Place | undefined {
+    const event = this.plain.rows[0]?.event ?? this.events.at(-1);
+    return event ?? (this.plain.anchor === undefined ? placeOf(0, 0) : undefined);
+  }
+
+  /** What it adds to the story of an incident. */
+  get steps(): readonly IncidentStep[] {
+    const { time, sentence, events, event, sure } = this;
+    return this.wording.steps ?? [{ time, sentence, events, event, sure }];
+  }
+
+  get involvement(): Involvement {
+    return (this.knownInvolvement ??= involvedIn(this.plain));
+  }
+
+  get users(): readonly string[] {
+    return this.involvement.users;
+  }
+
+  get keys(): readonly string[] {
+    return this.involvement.keys;
+  }
+
+  get hsms(): readonly string[] {
+    return this.involvement.hsms;
+  }
+}
+
+function subjectOf({ joins, rule, rows }: Finding): Where {
+  const where: Record<string, string | readonly string[]> = {};
+  for (const column of joins === 'hsm' ? ['hsm'] : (tableSchemas[rule.table]?.subject ?? [])) {
+    const values = [...new Set(rows.map((row) => row.value(column)))];
+    if (values.length > maxSubjects || !values.every((one) => typeof one === 'string')) continue;
+    where[column] = values.length === 1 ? literal(values.join()) : values.map(literal);
+  }
+  return where;
+}
+
+/** Counts the open findings, and the others if there are any. */
+export function findingTotals(findings: readonly DescribedFinding[]): readonly string[] {
+  const known = findings.filter(({ exception }) => exception !== undefined).length;
+  const reviewed = findings.filter(({ review }) => review !== undefined).length;
+  return [
+    l10n.t('Findings: {0}.', levelCounts(findings.filter(isOpen))),
+    ...(reviewed > 0 ? [l10n.t('Reviewed findings: {0}.', formatInteger(reviewed))] : []),
+    ...(known > 0
+      ? [l10n.t('Findings that are known exceptions: {0}.', formatInteger(known))]
+      : []),
+  ];
+}
