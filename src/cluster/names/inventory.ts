@@ -1,9 +1,9 @@
 /** The users and keys at a time, with what their exports, refused logins and HSMs say about them. */
 import type { Steps } from '../../log/slices';
 import { exactOf, type ExactNumber } from '../../log/text/exactNumber';
-import { verbOf } from '../findings/activity/actionWords';
 import type { RecordFacts } from '../findings/activity/recordFacts';
 import { eachInSteps, visitInSteps } from '../findings/series';
+import { verbOf } from '../record/commands';
 import type { Place, TimedEvent } from '../record/recordLog';
 import type { NamedKey } from './clusterNames';
 import { firstSeen } from './listedLives';

@@ -1,81 +1,11 @@
 import { namesSender } from '../../log/event/who';
-import { opcodeByName } from '../../log/reference/opcodes';
+import type { Command, Opcode, Verb } from '../../log/reference/opcode';
+import { opcodeByName, opcodes } from '../../log/reference/opcodes';
+import { indexBy } from '../../log/reference/table';
 import { userTypeByName } from '../../log/reference/userTypes';
 import { Has, type Shape, type ShapeFacts } from '../../log/scan/shape';
 import type { EventTable } from '../../log/table/eventTable';
 import type { ExactNumber } from '../../log/text/exactNumber';
-
-/** The commands that affect the record. For `other`, only the sender matters. */
-export type Command =
-  | 'login'
-  | 'logout'
-  | 'finalize'
-  | 'close-session'
-  | 'connect'
-  | 'create-user'
-  | 'delete-user'
-  | 'change-password'
-  | 'set-quorum'
-  | 'get-token'
-  | 'approve-token'
-  | 'delete-token'
-  | 'generate-key'
-  | 'import-key'
-  | 'derive-key'
-  | 'extract-key'
-  | 'insert-key'
-  | 'destroy-key'
-  | 'tombstone-key'
-  | 'change-key'
-  | 'use-key'
-  | 'backup-begin'
-  | 'backup-end'
-  | 'restore-begin'
-  | 'restore-end'
-  | 'initialise'
-  | 'zeroize'
-  | 'end'
-  | 'other';
-
-const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
-  ['CN_LOGIN', 'login'],
-  ['CN_LOGOUT', 'logout'],
-  ['CN_APP_FINALIZE', 'finalize'],
-  ['CN_CLOSE_SESSION', 'close-session'],
-  // The user guide has this spelling too.
-  ['CN_SESSION_CLOSE', 'close-session'],
-  ['CN_ENCRYPT_SESSION', 'connect'],
-  ['CN_CREATE_USER', 'create-user'],
-  ['CN_CREATE_CO', 'create-user'],
-  ['CN_CREATE_APPLIANCE_USER', 'create-user'],
-  ['CN_DELETE_USER', 'delete-user'],
-  ['CN_CHANGE_PSWD', 'change-password'],
-  ['CN_SET_M_VALUE', 'set-quorum'],
-  ['CN_GET_TOKEN', 'get-token'],
-  ['CN_APPROVE_TOKEN', 'approve-token'],
-  ['CN_DELETE_TOKEN', 'delete-token'],
-  ['CN_GENERATE_KEY', 'generate-key'],
-  ['CN_GENERATE_KEY_PAIR', 'generate-key'],
-  ['CN_UNWRAP_KEY', 'import-key'],
-  ['CN_CREATE_OBJECT', 'import-key'],
-  ['CN_DERIVE_KEY', 'derive-key'],
-  ['CN_EXTRACT_MASKED_OBJECT_USER', 'extract-key'],
-  ['CN_INSERT_MASKED_OBJECT_USER', 'insert-key'],
-  ['CN_DESTROY_OBJECT', 'destroy-key'],
-  ['CN_TOMBSTONE_OBJECT', 'tombstone-key'],
-  ['CN_WRAP_KEY', 'use-key'],
-  ['CN_NIST_AES_WRAP', 'use-key'],
-  ['CN_NIST_AES_WRAP_UNWRAP', 'use-key'],
-  ['CN_MODIFY_OBJECT', 'change-key'],
-  ['CN_SHARE_OBJECT', 'change-key'],
-  ['CN_BACKUP_BEGIN', 'backup-begin'],
-  ['CN_BACKUP_END', 'backup-end'],
-  ['CN_RESTORE_BEGIN', 'restore-begin'],
-  ['CN_RESTORE_END', 'restore-end'],
-  ['CN_INIT_TOKEN', 'initialise'],
-  ['CN_ZEROIZE', 'zeroize'],
-  ['END_MARKER_OPCODE', 'end'],
-]);
 
 /**
  * Newer firmware adds a version suffix to some opcodes: `CN_WRAP_KEY2`, `CN_ENCRYPT_SESSION_V2`.
@@ -88,8 +18,26 @@ export function documentedName(opcode: string): string {
   return endsInLetter || opcode.startsWith('0x') ? opcode : opcode.replace(variant, '');
 }
 
+const byDocumentedName = indexBy(opcodes, ({ name }) => documentedName(name));
+
+function rowOf(opcode: string): Opcode | undefined {
+  // The user guide has this spelling too.
+  return byDocumentedName.get(
+    opcode === 'CN_SESSION_CLOSE' ? 'CN_CLOSE_SESSION' : documentedName(opcode),
+  );
+}
+
 export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command {
-  return commands.get(opcode) ?? commands.get(documentedName(opcode)) ?? 'other';
+  return rowOf(opcode)?.command ?? 'other';
+}
+
+export function verbOf(opcode: string): Verb | undefined {
+  return rowOf(opcode)?.verb;
+}
+
+/** The documented names of the opcodes that have one of these verbs. */
+export function opcodesWith(verbs: readonly Verb[]): readonly string[] {
+  return [...byDocumentedName.keys()].filter((name) => verbs.some((verb) => verb === verbOf(name)));
 }
 
 /** The service sends these, whatever connection number they have. */

@@ -2,7 +2,7 @@
 import { OutcomeCode } from '../../log/event/outcome';
 import { userKey } from '../../log/event/who';
 import type { ShapeFacts } from '../../log/scan/shape';
-import type { Command } from './commands';
+import type { Command } from '../../log/reference/opcode';
 
 /** The response to a wrong password. */
 export const wrongPassword = 163;

@@ -1,13 +1,11 @@
 import { OutcomeCode } from '../../log/event/outcome';
 import type { EventTable } from '../../log/table/eventTable';
 import type { ExactNumber } from '../../log/text/exactNumber';
-import { documentedName, keysOf } from './commands';
+import { documentedName, keysOf, verbOf } from './commands';
 
 /** The two events of an export or import are at most this far apart: in µs, and in rows. */
 const maxDelay = 2_000_000;
 const maxDistance = 128;
-
-const [wrap, unwrap] = ['CN_WRAP_KEY', 'CN_UNWRAP_KEY'];
 
 /**
  * The wrapping key of a successful export or import, if the log shows it. The same session records
@@ -27,16 +25,20 @@ export function exportOfStep(table: EventTable, row: number): number | undefined
 
 /** The row that records the wrapping key of an export or import. */
 export function wrappingStepOf(table: EventTable, row: number): number | undefined {
-  const opcode = successfulOpcode(table, row);
-  if (opcode !== wrap && opcode !== unwrap) return undefined;
-  const step = opcode === wrap ? 1 : -1;
+  const step = directionOf(successfulOpcode(table, row));
+  if (step === undefined) return undefined;
   const partner = neighbourInSession(table, row, step);
   if (partner === undefined || !isWrappingStep(successfulOpcode(table, partner))) return undefined;
   // Between an export and an import, it could belong to either.
   const rival = neighbourInSession(table, partner, step);
-  if (rival !== undefined && successfulOpcode(table, rival) === (opcode === wrap ? unwrap : wrap))
+  if (rival !== undefined && directionOf(successfulOpcode(table, rival)) === -step)
     return undefined;
   return partner;
+}
+
+/** Whether the wrapping key is recorded after (1) or before (-1) a command. */
+function directionOf(opcode: string): 1 | -1 | undefined {
+  return verbOf(opcode) === 'export' ? 1 : opcode === 'CN_UNWRAP_KEY' ? -1 : undefined;
 }
 
 export function isWrappingStep(opcode: string): boolean {

@@ -2,6 +2,7 @@ import { OutcomeCode } from '../../log/event/outcome';
 import { isSameUser } from '../../log/event/who';
 import type { AuditLog } from '../../log/table/auditLog';
 import { opcodeByName } from '../../log/reference/opcodes';
+import { opcodesWith } from '../record/commands';
 import { loginOfSession, sessionOf } from './relations';
 import type { Subject } from './subject';
 import { partitionPoint } from '../../log/ordering/binarySearch';
@@ -22,7 +23,7 @@ export function rowsOf(log: AuditLog, subject: Subject): readonly number[] {
 }
 
 /** Opcodes that create a key, other than by import. */
-const making = ['CN_GENERATE_KEY', 'CN_GENERATE_KEY_PAIR', 'CN_DERIVE_KEY'];
+const making = opcodesWith(['create']);
 /** Receives a key that was created on another HSM in the cluster. */
 const copyingIn = 'CN_INSERT_MASKED_OBJECT_USER';
 

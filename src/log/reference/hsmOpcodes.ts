@@ -59,6 +59,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
   {
     name: 'CN_BACKUP_BEGIN',
     category: 'backup',
+    command: 'backup-begin',
     short: 'Backup start',
     done: 'Backup started',
     meaning: 'Starts a backup of the HSM.',
@@ -70,6 +71,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
   {
     name: 'CN_BACKUP_END',
     category: 'backup',
+    command: 'backup-end',
     short: 'Backup end',
     done: 'Backup finished',
     meaning: 'Ends a backup of the HSM.',
@@ -80,6 +82,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
   {
     name: 'CN_RESTORE_BEGIN',
     category: 'restore',
+    command: 'restore-begin',
     short: 'Restore start',
     done: 'Restore from a backup started',
     meaning: 'Starts restoring the HSM from a backup.',
@@ -93,6 +96,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
   {
     name: 'CN_RESTORE_END',
     category: 'restore',
+    command: 'restore-end',
     short: 'Restore end',
     done: 'Restore from a backup finished',
     meaning: 'Finishes restoring the HSM from a backup.',
@@ -149,6 +153,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     name: 'CN_INIT_TOKEN',
     code: 0x1n,
     category: 'initialisation',
+    command: 'initialise',
     short: 'Initialisation start',
     done: 'Initialisation started',
     meaning: 'Starts the initialisation of the HSM.',
@@ -233,6 +238,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
   {
     name: 'CN_ZEROIZE',
     category: 'hsm',
+    command: 'zeroize',
     short: 'Zeroize HSM',
     done: 'Erased the HSM',
     meaning: 'Zeroizes the HSM, which erases its contents.',
@@ -257,6 +263,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     name: 'END_MARKER_OPCODE',
     code: 0xffffn,
     category: 'marker',
+    command: 'end',
     short: 'End of log',
     done: "End of the HSM's log",
     meaning: 'Marks the end of the audit log: the HSM accepts no more commands that it would log.',

@@ -21,6 +21,51 @@ export type OpcodeCategory =
   | 'marker'
   | 'read';
 
+/** What the replay of a cluster does with an opcode. For `other`, only the sender matters. */
+export type Command =
+  | 'login'
+  | 'logout'
+  | 'finalize'
+  | 'close-session'
+  | 'connect'
+  | 'create-user'
+  | 'delete-user'
+  | 'change-password'
+  | 'set-quorum'
+  | 'get-token'
+  | 'approve-token'
+  | 'delete-token'
+  | 'generate-key'
+  | 'import-key'
+  | 'derive-key'
+  | 'extract-key'
+  | 'insert-key'
+  | 'destroy-key'
+  | 'tombstone-key'
+  | 'change-key'
+  | 'use-key'
+  | 'backup-begin'
+  | 'backup-end'
+  | 'restore-begin'
+  | 'restore-end'
+  | 'initialise'
+  | 'zeroize'
+  | 'end'
+  | 'other';
+
+/** What a successful command does to keys or users. Findings go by this, never by the opcode's name. */
+export type Verb =
+  | 'create'
+  | 'import'
+  | 'export'
+  | 'share'
+  | 'modify'
+  | 'delete'
+  | 'createUser'
+  | 'deleteUser'
+  | 'resetPassword'
+  | 'changeQuorum';
+
 export type Tool = 'CloudHSM CLI' | 'key_mgmt_util' | 'cloudhsm_mgmt_util';
 
 /** The tool commands documented to cause an operation. A command may log other events too. */
@@ -38,6 +83,10 @@ export interface Opcode extends Fact {
   /** Printed in hexadecimal. Undefined if no source gives the number. */
   readonly code?: bigint;
   readonly category: OpcodeCategory;
+  /** By default `other`. */
+  readonly command?: Command;
+  /** Required for an opcode that creates, moves, changes or deletes a key or a user. */
+  readonly verb?: Verb;
   /** Two to five words for a one-line view. */
   readonly short: string;
   /** Its `short` in released versions. Saved searches still find it by these words. */

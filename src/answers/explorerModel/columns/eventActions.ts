@@ -1,7 +1,7 @@
 import { connectionOf } from '../../../log/event/sessionHandle';
 import { Lockouts } from '../../../cluster/record/lockouts';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
-import type { Command } from '../../../cluster/record/commands';
+import type { Command } from '../../../log/reference/opcode';
 import {
   logOf,
   placeOf,

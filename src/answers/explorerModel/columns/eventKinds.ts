@@ -1,6 +1,7 @@
 import type { Actor } from '../../../cluster/record/actors';
 import { printedActor } from '../../../log/event/who';
-import { commandOf, type Command } from '../../../cluster/record/commands';
+import type { Command } from '../../../log/reference/opcode';
+import { commandOf } from '../../../cluster/record/commands';
 import { hsmOf } from '../../../cluster/record/replay/startEvents';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { TablePiece } from '../../../log/scan/tablePiece';

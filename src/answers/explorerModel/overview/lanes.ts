@@ -8,7 +8,7 @@ import type { Clock } from '../clock';
 import type { MissingEvents } from '../missingEvents';
 import type { SearchedTime } from '../../../log/search/searchTimes';
 import { type Chart, textOf } from '../shown';
-import type { Command } from '../../../cluster/record/commands';
+import type { Command } from '../../../log/reference/opcode';
 import type { Hsm } from '../../../cluster/record/tables/hsms';
 import { isOn, type Life } from '../../../cluster/record/tables/presence';
 import { categoryOf } from '../../../log/event/category';

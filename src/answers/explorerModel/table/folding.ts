@@ -1,5 +1,5 @@
 import { OutcomeCode } from '../../../log/event/outcome';
-import type { Command } from '../../../cluster/record/commands';
+import type { Command } from '../../../log/reference/opcode';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
 import type { MovedEvents } from './gatheredLines';

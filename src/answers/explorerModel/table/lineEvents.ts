@@ -1,4 +1,4 @@
-import type { Command } from '../../../cluster/record/commands';
+import type { Command } from '../../../log/reference/opcode';
 import { isWrappingStep } from '../../../cluster/record/wrappingKeys';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';

@@ -1,39 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
-import { commandOf } from '../../record/commands';
+import { commandOf, verbOf } from '../../record/commands';
 import { formatKeys, type MentionedKey } from '../keyWords';
 import { formatLength, formatName, formatNames, formatTimes } from '../phrases';
 import { distinct, lengthOf, type Timed } from '../series';
 import { describeClause, type Doer, type Wording } from './wording';
 
 /** Describes a run of commands of one kind. Names from the log are quoted where needed. */
-
-const verbs = {
-  CN_GENERATE_KEY: 'create',
-  CN_GENERATE_KEY_PAIR: 'create',
-  CN_DERIVE_KEY: 'create',
-  CN_UNWRAP_KEY: 'import',
-  CN_CREATE_OBJECT: 'import',
-  CN_WRAP_KEY: 'export',
-  CN_SHARE_OBJECT: 'share',
-  CN_MODIFY_OBJECT: 'modify',
-  CN_TOMBSTONE_OBJECT: 'delete',
-  CN_DESTROY_OBJECT: 'delete',
-  CN_CREATE_USER: 'createUser',
-  CN_CREATE_CO: 'createUser',
-  CN_DELETE_USER: 'deleteUser',
-  CN_CHANGE_PSWD: 'resetPassword',
-  CN_SET_M_VALUE: 'changeQuorum',
-} as const;
-
-export type Verb = (typeof verbs)[keyof typeof verbs];
-
-const verbsByOpcode: ReadonlyMap<string, Verb> = new Map(Object.entries(verbs));
-
-/** What a command does to keys or users, by the documented name of its opcode. */
-export function verbOf(opcode: string): Verb | undefined {
-  return verbsByOpcode.get(opcode);
-}
 
 /** What these sentences need to know about a command. */
 export interface Action extends Timed {

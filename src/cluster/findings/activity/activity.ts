@@ -1,10 +1,10 @@
 import { inBatches } from '../../../log/batches';
 import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
+import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { Place } from '../../record/recordLog';
 import { IntegerList, none } from '../../record/tables/columns';
 import type { Login } from '../../record/tables/loginColumns';
-import type { Verb } from './actionWords';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
 import { loginRow, type LoginRow } from './tables/loginTable';

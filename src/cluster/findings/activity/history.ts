@@ -1,11 +1,11 @@
 import { inBatches } from '../../../log/batches';
+import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { commandOf, documentedName } from '../../record/commands';
+import { commandOf, documentedName, verbOf } from '../../record/commands';
 import { logOf, rowOf, type Place } from '../../record/recordLog';
 import { NumberList } from '../../record/tables/columns';
 import { distinct, eachInSteps } from '../series';
-import { verbOf, type Verb } from './actionWords';
 import { Activity, type Act, type ObjectClass } from './activity';
 import { busyResponses, type TimedEvents } from './eventScan';
 import type { RecordFacts } from './recordFacts';

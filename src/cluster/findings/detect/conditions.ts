@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
-import { describeActions, verbOf } from '../activity/actionWords';
+import { describeActions } from '../activity/actionWords';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { resolveWhere } from '../activity/ruleValues';
@@ -115,11 +115,11 @@ function* matchingRows({ table, where }: Rule, { facts }: AuditContext): Steps<r
 /** Rows with the same subject can be one occasion. */
 function subjectOf(row: FactRow): string {
   if (!(row instanceof ActionRow)) return row.involved.users?.[0] ?? '';
-  return JSON.stringify([row.by, kindOf(row), verbOf(row.opcode) ?? row.hsm]);
+  return JSON.stringify([row.by, kindOf(row), row.verb ?? row.hsm]);
 }
 
-function kindOf({ opcode, keyKind }: ActionRow): string {
-  return `${verbOf(opcode) ?? opcode} ${keyKind === 'session'}`;
+function kindOf({ verb, opcode, keyKind }: ActionRow): string {
+  return `${verb ?? opcode} ${keyKind === 'session'}`;
 }
 
 function describeRows(rule: Rule, rows: readonly FactRow[]): Wording {

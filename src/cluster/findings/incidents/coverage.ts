@@ -1,7 +1,7 @@
 /** What a review or a baseline has seen of some findings, and what has come since. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
-import { formatUsers, verbOf } from '../activity/actionWords';
+import { formatUsers } from '../activity/actionWords';
 import type { AuditContext } from '../activity/auditContext';
 import { isOnOwnNewKeys } from '../activity/stakes';
 import { ActionRow } from '../activity/tables/actionTable';
@@ -69,7 +69,7 @@ function mark(
     add('hsms', hsms);
     return;
   }
-  const verb = rule.verb ?? verbOf(row.opcode);
+  const verb = rule.amountsTo ?? row.verb;
   // New keys are harmless, unless the rules file asks for each.
   if (verb === undefined || (verb === 'create' && rule.isLevelSet !== true)) return;
   add('users', [subjectOf(row.by), subjectOf(row.user)]);
@@ -171,7 +171,7 @@ export function newsSince(
     const wasRoutine =
       seen.isStart === true ||
       context.isRegular(timesOf([...allRows, ...laterRows].filter(isSeen).sort(byTime)));
-    const isExport = (rule.verb ?? verbOf(actsOf(finding)[0]?.opcode ?? '')) === 'export';
+    const isExport = (rule.amountsTo ?? actsOf(finding)[0]?.verb) === 'export';
     const spare = noMarks();
     const ignored = wasRoutine && { hsms: spare.hsms, ...(!isExport && { keys: spare.keys }) };
     for (const row of laterRows) {

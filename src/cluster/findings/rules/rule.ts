@@ -1,3 +1,5 @@
+import type { Verb } from '../../../log/reference/opcode';
+import { opcodesWith } from '../../record/commands';
 import { amount, type Where } from './values';
 
 import rules from './rules.json';
@@ -66,7 +68,7 @@ export interface Rule {
   /** Whether its findings cannot be avoided while a cluster is being set up. */
   readonly isNormalInSetUp?: boolean;
   /** What its commands amount to, if that is not the verb of their opcode. */
-  readonly verb?: 'export';
+  readonly amountsTo?: Verb;
 }
 
 /** Whether a rule finds the rows that match its `where`. */
@@ -135,11 +137,17 @@ export interface LoadedRules {
   readonly rulesFile: { readonly name: string; readonly sha256: string } | undefined;
 }
 
+/** A rule in `rules.json`. It names verbs instead of opcodes, so that a new opcode needs no change there. */
+type BundledRule = Omit<Rule, 'id'> & { readonly verbs?: readonly Verb[] };
+
 /** The built-in rules. */
-export const bundledRules = Object.entries(rules).map(([id, rule]) => ({
-  id,
-  ...rule,
-})) as unknown as readonly Rule[];
+export const bundledRules = Object.entries(rules as unknown as Record<RuleId, BundledRule>).map(
+  ([id, { verbs, ...rule }]): Rule => ({
+    id,
+    ...rule,
+    where: { ...(verbs && { opcode: opcodesWith(verbs) }), ...rule.where },
+  }),
+);
 
 /** Whether a rule has one of these built-in ids. */
 export function isRule({ id }: Pick<Rule, 'id'>, ...ids: readonly RuleId[]): boolean {

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { formatList } from '../../../log/text/lists';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
-import { formatUsers, verbOf } from '../activity/actionWords';
+import { formatUsers } from '../activity/actionWords';
 import { objectOf } from '../activity/history';
 import type { RecordFacts } from '../activity/recordFacts';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
@@ -52,7 +52,7 @@ function harmOf(
   // That rule's own advice says what to do about the user.
   if (first.opcode === 'CN_CREATE_CO')
     return isRule(lead.rule, 'user-on-some-hsms') ? undefined : 'admin';
-  const verb = rule.verb ?? verbOf(first.opcode);
+  const verb = rule.amountsTo ?? first.verb;
   if (verb === 'export' || verb === 'delete') return verb;
   if (!isRule(rule, 'burst', 'spree')) return undefined;
   if (verb !== 'deleteUser') return verb === 'resetPassword' ? 'reset' : undefined;
@@ -86,7 +86,7 @@ export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
     }),
   ]);
   if (harms.length === 0 || steps.length === 0) return lead.advice;
-  return harms[0]?.merged === lead && lead.rule.verb === undefined
+  return harms[0]?.merged === lead && lead.rule.amountsTo === undefined
     ? l10n.t('Find out whether this was planned. If it was not, {0}.', formatList(steps))
     : l10n.t('{0} If this was not planned, {1}.', lead.advice, formatList(steps));
 }
@@ -99,8 +99,8 @@ function exposedBy({
   plain,
 }: DescribedFinding): readonly (string | undefined)[] {
   if (isRule(rule, 'login-after-failures')) return isSerious(level) ? users : [];
-  return actsOf(plain).flatMap(({ opcode, by, user }) =>
-    opcode === 'CN_CHANGE_PSWD' ? [by, user] : [],
+  return actsOf(plain).flatMap(({ verb, by, user }) =>
+    verb === 'resetPassword' ? [by, user] : [],
   );
 }
 

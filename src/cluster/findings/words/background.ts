@@ -60,7 +60,7 @@ function wrappingKeys(
   { plain }: DescribedFinding,
   { facts, thresholds }: AuditContext,
 ): readonly string[] {
-  const exports = actsOf(plain).filter(({ opcode }) => opcode === 'CN_WRAP_KEY');
+  const exports = actsOf(plain).filter(({ verb }) => verb === 'export');
   const firsts = firstOfEach(exports, ({ wrappingKey }) => wrappingKey);
   return firsts.slice(0, maxWrappingKeys).flatMap(({ wrappingKey, labelledWrappingKey, time }) => {
     if (wrappingKey === undefined || labelledWrappingKey === undefined) return [];

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
+import type { Verb } from '../../../log/reference/opcode';
 import { formatInteger } from '../../../log/text/quantities';
-import { verbOf, type Verb } from '../activity/actionWords';
 import { actsOf } from '../detect/finding';
 import { formatName, formatTimes } from '../phrases';
 import { isSerious } from '../rules/rule';
@@ -34,8 +34,7 @@ export function headlineOf([main, ...others]: readonly DescribedFinding[]): stri
 
 /** One rule may cover several acts, such as creating an admin and resetting its password. */
 function isAlike(one: DescribedFinding, other: DescribedFinding): boolean {
-  const verb = ({ plain }: DescribedFinding): Verb | undefined =>
-    verbOf(actsOf(plain)[0]?.opcode ?? '');
+  const verb = ({ plain }: DescribedFinding): Verb | undefined => actsOf(plain)[0]?.verb;
   return one.rule === other.rule && (one.rule.method === undefined || verb(one) === verb(other));
 }
 

@@ -2,7 +2,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { hsmLoginOf } from '../actors';
 import { wrongPassword } from '../lockouts';
-import { documentedName } from '../commands';
+import { opcodesWith, documentedName } from '../commands';
 import type { Place } from '../recordLog';
 import type { TokenHolder } from '../tables/approvals';
 import { none } from '../tables/columns';
@@ -23,10 +23,8 @@ const madeTypes: Readonly<Record<string, string>> = {
 
 /** The key commands that can require a quorum of crypto users. Signing can too, but is not logged. */
 const keyQuorumOpcodes: ReadonlySet<string> = new Set([
-  'CN_WRAP_KEY',
+  ...opcodesWith(['export', 'share', 'modify']),
   'CN_UNWRAP_KEY',
-  'CN_SHARE_OBJECT',
-  'CN_MODIFY_OBJECT',
 ]);
 
 /** Applies client commands to the user, quorum and key tables. */

@@ -2,7 +2,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { sessionInConnection } from '../../../log/event/sessionHandle';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { actorOf, printedId } from '../actors';
-import type { Command } from '../commands';
+import type { Command } from '../../../log/reference/opcode';
 import type { Connection } from '../tables/connections';
 import type { ReplayEvent, RecordTables } from '../tables/recordTables';
 

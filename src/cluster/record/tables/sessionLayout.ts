@@ -1,4 +1,4 @@
-import type { Command } from '../commands';
+import type { Command } from '../../../log/reference/opcode';
 import type { Connection } from './connections';
 import { Occasions } from './occasions';
 

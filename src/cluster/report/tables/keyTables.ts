@@ -1,8 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
-import { verbOf, type Verb } from '../../findings/activity/actionWords';
-import { eachInSteps } from '../../findings/series';
+import type { Verb } from '../../../log/reference/opcode';
 import { ActionRow } from '../../findings/activity/tables/actionTable';
+import { eachInSteps } from '../../findings/series';
+import { verbOf } from '../../record/commands';
 import { isLasting } from '../../names/inventory';
 import type { RecordRow } from '../recordTable';
 import { changeTable, endTables, forms, type ReportTable, type TableFacts } from './tableFacts';

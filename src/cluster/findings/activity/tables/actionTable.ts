@@ -1,8 +1,9 @@
 import * as l10n from '@vscode/l10n';
+import type { Verb } from '../../../../log/reference/opcode';
 import type { ExactNumber } from '../../../../log/text/exactNumber';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Actor } from '../../../record/actors';
-import { documentedName } from '../../../record/commands';
+import { documentedName, verbOf } from '../../../record/commands';
 import { logOf, rowOf, type Place } from '../../../record/recordLog';
 import type { KeyLife } from '../../../record/tables/keys';
 import { wrappingKeyOf } from '../../../record/wrappingKeys';
@@ -37,6 +38,10 @@ export class ActionRow implements FactRow<Columns> {
   /** The documented name. */
   get opcode(): string {
     return documentedName(this.facts.record.tableOf(this.event).opcode(rowOf(this.event)) ?? '');
+  }
+
+  get verb(): Verb | undefined {
+    return verbOf(this.opcode);
   }
 
   private get actor(): Actor {
@@ -103,7 +108,7 @@ export class ActionRow implements FactRow<Columns> {
   get wrappingKey(): ExactNumber | undefined {
     if (this.wrapping !== null) return this.wrapping;
     const { event, facts } = this;
-    const isExport = this.opcode === 'CN_WRAP_KEY';
+    const isExport = this.verb === 'export';
     return (this.wrapping = isExport
       ? wrappingKeyOf(facts.record.tableOf(event), rowOf(event))
       : undefined);
@@ -130,7 +135,7 @@ export class ActionRow implements FactRow<Columns> {
 
   /** Only a password change can target the sender's own account. */
   get isOwnAccount(): boolean | undefined {
-    if (this.opcode !== 'CN_CHANGE_PSWD') return false;
+    if (this.verb !== 'resetPassword') return false;
     return this.by === undefined ? undefined : this.by === this.user;
   }
 

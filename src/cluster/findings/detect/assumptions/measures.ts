@@ -1,9 +1,10 @@
 /** Counts on a log what the replay takes for granted. Only events up to the end of the period count. */
 import { partitionOf } from '../../../../log/event/sessionHandle';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
+import type { Command } from '../../../../log/reference/opcode';
 import { opcodeByName } from '../../../../log/reference/opcodes';
 import type { Steps } from '../../../../log/slices';
-import { commandOf, type Command } from '../../../record/commands';
+import { commandOf } from '../../../record/commands';
 import { logOf, rowOf, type Place } from '../../../record/recordLog';
 import { NumberList } from '../../../record/tables/columns';
 import { Occasions } from '../../../record/tables/occasions';

@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
+import { commandOf } from '../../../record/commands';
 import { logOf, rowOf, type Place } from '../../../record/recordLog';
 import type { Hsm } from '../../../record/tables/hsms';
 import { isOn, lastMark } from '../../../record/tables/presence';
@@ -169,7 +170,7 @@ function* partialRows(
       if ((copies[logOf(place)]?.[rowOf(place)] ?? 0) + 1 >= serving) return;
       const row = new PartialRow(facts, activity, at);
       // Only the command for persistent keys is sent to every HSM.
-      if (activity.verb !== 'delete' || row.opcode === 'CN_TOMBSTONE_OBJECT')
+      if (activity.verb !== 'delete' || commandOf(row) === 'tombstone-key')
         suspects.set(place, { row, on: [row.hsm] });
     });
   }
