@@ -57,7 +57,7 @@ export function formatKeys(all: readonly MentionedKey[], isShort = false): strin
       : l10n.t('keys {0} and {1}', nameOf(first), nameOf(second));
   const count = l10n.t('{0} keys', formatInteger(keys.length));
   if (isShort) return count;
-  // Those with a label say more.
+  // Keys with a label come first, because only some are named.
   const named = keys.sort(
     (one, other) => Number(one.label === undefined) - Number(other.label === undefined),
   );

@@ -2,7 +2,7 @@ import { inBatches } from '../../log/batches';
 import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { Steps } from '../../log/slices';
 
-/** Plain counting over things in time order. Times and durations are in µs. */
+/** Helpers for lists in time order. Times and durations are in µs. */
 
 export const hour = 3600e6;
 export const day = 24 * hour;

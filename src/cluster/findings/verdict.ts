@@ -25,7 +25,7 @@ export interface VerdictScope {
   readonly isPart?: boolean | undefined;
   /** The number of duplicates that differ from their first copy. */
   readonly differingCopies?: number | undefined;
-  /** For a log group: when it was read, Unix µs. That nothing has arrived since is a fact too. */
+  /** For a log group: when it was read, Unix µs. Silences are measured up to then. */
   readonly readAt?: number | undefined;
   /** What was seen outside the events. */
   readonly observed?: readonly Observed[] | undefined;

@@ -20,14 +20,14 @@ export type ObjectClass =
   | 'quorum'
   | 'cluster';
 
-/** What an activity consists of. */
+/** The kind of act that an activity consists of. */
 export interface Act {
   /** `copy` takes a masked key out of an HSM, `run` is any other command, and `fail` is a failure. */
   readonly verb: Verb | 'login' | 'backup' | 'copy' | 'run' | 'fail';
   readonly object: ObjectClass;
-  /** Tells apart the acts that share a verb: the opcode of `run`, and the failure of `fail`. */
+  /** Distinguishes acts with the same verb: the opcode for `run`, and the response for `fail`. */
   readonly detail?: string | undefined;
-  /** Whether its keys only count as persistent, because the log does not show their kind. */
+  /** Whether its keys are only assumed to be persistent, because the log does not show their kind. */
   readonly isKindUnknown?: boolean;
 }
 
@@ -44,10 +44,10 @@ export interface Family {
 /** An account by its name, or a family. Undefined for the service and for unknown senders. */
 export type Subject = string | Family | undefined;
 
-/** How many acts are asked about the kind of their keys. */
+/** How many acts are sampled to find the kind of their keys. */
 const maxSample = 64;
 
-/** Some acts of an activity, [from, to). */
+/** A range of an activity's acts by index, [from, to). */
 export interface Range {
   readonly from: number;
   readonly to: number;
@@ -74,7 +74,7 @@ export class Activity implements Act {
     [this.verb, this.object, this.detail] = [verb, object, detail];
   }
 
-  /** The acts of several activities of one kind, as those of one subject. */
+  /** Merges activities of one kind into one activity of the given subject. */
   static *merged(first: Activity, rest: readonly Activity[], subject: Subject): Steps<Activity> {
     const middle = rest.length >> 1;
     const second = rest[middle];
@@ -121,7 +121,7 @@ export class Activity implements Act {
     return typeof this.subject === 'string' ? this.subject : undefined;
   }
 
-  /** The same for all activities with the same act. */
+  /** A key that is equal for all activities with the same kind of act. */
   get kind(): string {
     return `${this.verb} ${this.object} ${this.detail ?? ''}`;
   }
@@ -133,7 +133,7 @@ export class Activity implements Act {
     const sample = Array.from({ length }, (_, at) =>
       this.rowAt(Math.floor((at * tally.count) / length)),
     );
-    // A key that is older than the log has outlasted its connection.
+    // A key that is older than the log must be persistent, so only newer keys can be in doubt.
     const unknown = sample.filter(({ key, keyKind }) => key?.made && keyKind === undefined);
     return 10 * unknown.length > length;
   }
@@ -185,7 +185,7 @@ export class Activity implements Act {
     return (this.knownKeys = keys);
   }
 
-  /** For logins only, as are the next two. */
+  /** This method and the next two are only for an activity of logins. */
   loginOf(index: number): Login {
     return this.facts.record.logins.at(this.logins.at(index));
   }

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { capitalised } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
+import { copyDelay } from '../../record/tables/copies';
 import { formatLength, formatName, formatTimes } from '../phrases';
 import { distinct, lengthOf } from '../series';
 import { describeActions, sendersOf, withWrapping } from './actionWords';
 import type { Act, Activity } from './activity';
-import { settled } from './recordFacts';
 import type { ActionRow } from './tables/actionTable';
 import { describeClause, type Doer, type Wording } from './wording';
 
@@ -98,7 +98,7 @@ function formatCounted(activity: Activity, rows: readonly ActionRow[]): string {
     return `${formatActivity(activity, 'past')} ${formatTimes(rows.length)}`;
   // A handle is given out again once its key is gone.
   const count = distinct(rows.map((row) => row.key?.made?.event ?? row.handles[0] ?? row)).length;
-  if (verb === 'copy' && count > 1 && rows.every(({ keyAge = Infinity }) => keyAge < settled))
+  if (verb === 'copy' && count > 1 && rows.every(({ keyAge = Infinity }) => keyAge < copyDelay))
     return l10n.t('created {0} persistent keys', formatInteger(count));
   if (verb === 'copy')
     return count === 1

@@ -47,7 +47,7 @@ export class AuditContext {
   private readonly setUpEnd: number;
   private readonly usual = new Map<Activity, Activity>();
   private departures: ReadonlyMap<Subject, readonly Departure[]> = new Map();
-  /** For each subject, its logins that were made for an incident, up to the incident's last act. */
+  /** For each subject, the time from each login that was made for an incident to the incident's last act. */
   private readonly visits = new Map<Subject, Timed[]>();
 
   /**
@@ -90,15 +90,19 @@ export class AuditContext {
   }
 
   /**
-   * Whether something happened on enough days, over a long enough time, to be routine.
+   * Whether something happened on enough days, over a long enough time, to count as routine.
    * @param times ascending
    */
-  isRegular(times: ArrayLike<number>, days = this.thresholds.routineDays): boolean {
+  isRegular(times: ArrayLike<number>): boolean {
+    const { routineDays, routineSpan } = this.thresholds;
     const span = (dayOf(times[times.length - 1] ?? NaN) - dayOf(times[0] ?? NaN)) * day;
-    return span >= this.thresholds.routineSpan && daysOf(times, days) >= days;
+    return span >= routineSpan && daysOf(times, routineDays) >= routineDays;
   }
 
-  /** Whether an activity is routine, or is what the accounts of a family keep doing. */
+  /**
+   * Whether an activity is routine. That of a family needs only a few occasions, because its accounts
+   * are short-lived.
+   */
   isRoutine(activity: Activity): boolean {
     if (this.isRegular(activity.times)) return true;
     const { occasionPause, habitOccasions } = this.thresholds;
@@ -106,7 +110,7 @@ export class AuditContext {
     return isFamily && [...activity.runs(occasionPause)].length > habitOccasions;
   }
 
-  /** Marks the acts of incidents, once all are found. */
+  /** Records which acts belong to incidents, so that descriptions of usual work can leave them out. */
   setApart(departures: readonly Departure[]): void {
     this.departures = groupedBy(departures, ({ activity }) => activity?.subject);
     for (const { rows, evidence = [] } of departures)
@@ -118,7 +122,10 @@ export class AuditContext {
       }
   }
 
-  /** An activity without its acts in incidents. For words only: no detector knows those yet. */
+  /**
+   * An activity without the acts that belong to incidents. Detectors cannot use this: they run before
+   * `setApart`.
+   */
   usualOf(activity: Activity): Activity {
     let usual = this.usual.get(activity);
     if (usual !== undefined) return usual;
@@ -154,7 +161,7 @@ export class AuditContext {
     );
   }
 
-  /** Whether a time is so early in the log that what begins then may be older than the log. */
+  /** Whether a time is so early in the log that work which seems to begin then may be older than the log. */
   isEarly(time: number): boolean {
     return time - this.facts.first < this.thresholds.learningPeriod;
   }
@@ -169,8 +176,8 @@ export class AuditContext {
   }
 
   /**
-   * Until when the absence of events means that nothing happened, Unix µs. A file ends with its last
-   * event. A log group also shows that nothing has been delivered since.
+   * The time up to which the absence of events means that nothing happened, Unix µs. A file ends with
+   * its last event. A log group also shows that nothing has been delivered since.
    */
   get horizon(): number {
     const { facts, thresholds } = this;

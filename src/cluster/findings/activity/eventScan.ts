@@ -96,8 +96,8 @@ export class EventScan {
   }
 
   /**
-   * Frees all but the events that have been put in order, because a verdict may be kept for long.
-   * Other opcodes have no events from then on.
+   * Frees the events that nothing has asked for, because a verdict may be kept for a long time. Their
+   * opcodes have no events afterwards.
    */
   release(): void {
     for (const [opcode, { ordered }] of this.succeeded) {

@@ -14,7 +14,7 @@ interface Made {
   readonly time: number;
 }
 
-/** What varies in a generated name: all from its first number or hexadecimal word on. */
+/** The part of a generated name that varies: everything from its first number or hexadecimal word. */
 const serial = /(?<![a-z\d])[\da-f]{4,}(?![a-z\d]).*|\d.*/is;
 
 /**

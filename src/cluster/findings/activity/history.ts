@@ -2,7 +2,7 @@ import { inBatches } from '../../../log/batches';
 import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { commandOf, documentedName, verbOf } from '../../record/commands';
+import { commandOf, verbOf } from '../../record/commands';
 import { logOf, rowOf, type Place } from '../../record/recordLog';
 import { NumberList } from '../../record/tables/columns';
 import { distinct, eachInSteps } from '../series';
@@ -62,7 +62,7 @@ function* ofService(wanted: string, facts: RecordFacts): Steps<Activity> {
 function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
   const { scan, record } = facts;
   const activities: Activity[][] = [];
-  // For most handles, all keys that have had them are of one kind.
+  // Handles are reused, but most are only ever given to one kind of key. Those need no look-up for each command.
   const lasting = new Map<ExactNumber, number>();
   const { lastingKeys } = facts;
   yield* eachInSteps(lastingKeys.length, (at) => {
@@ -102,8 +102,8 @@ export function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): Object
 }
 
 /**
- * The activities that `History` has no verb for: copies of keys, every other command whether it is
- * known or not, and failures. What is only a part of another act, such as a logout, is left out.
+ * The activities that are not in `History`: copies of keys, failures, and all other commands, known or
+ * not. Commands that are only a part of another act, such as a logout, are left out.
  */
 export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activity[]> {
   const { scan, record } = facts;
@@ -124,13 +124,8 @@ export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activit
     const shape = record.tableOf(place).facts(rowOf(place));
     let act = byShape.get(shape);
     if (act !== undefined) return act;
-    const { opcode = '', responseCode, responseText } = shape ?? {};
-    const name = documentedName(opcode);
-    // Someone who is turned down tries something else, so attempts are one activity.
-    const detail = JSON.stringify([
-      isAttempt(name, responseCode) || name,
-      responseCode ?? responseText,
-    ]);
+    // Whatever the command, failures with the same response have one cause.
+    const detail = String(shape?.responseCode ?? shape?.responseText);
     byDetail.set(
       detail,
       (act = byDetail.get(detail) ?? { verb: 'fail', object: 'cluster', detail }),

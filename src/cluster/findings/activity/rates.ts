@@ -5,14 +5,14 @@ import { dayOf, daysOf } from '../series';
 import type { Activity } from './activity';
 import type { AuditContext } from './auditContext';
 
-/** How far from the truth a rounded rate may be, as a share of it. */
+/** The largest relative error that a rounded rate may have. */
 const tolerance = 0.18;
-/** Work that nearly always comes within a period is told by that period. */
+/** Work counts as daily, weekly and so on if its interval is at most this many times that period. */
 const slack = 1.2;
 
 /**
- * Says how often something happens, by the shortest period that has it as a rule:
- * `about 195 a day`, `about 9 on working days`, `about 6 a month`.
+ * Says how often something happens, per the shortest period in which it usually does: `about 195 a day`,
+ * `about 9 on working days`, `about 6 a month`.
  * @param times ascending, Unix µs
  */
 export function formatRate(times: Float64Array): string {

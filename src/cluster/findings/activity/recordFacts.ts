@@ -7,6 +7,7 @@ import { keysOf } from '../../record/commands';
 import { logOf, rowOf, type Place } from '../../record/recordLog';
 import { hsmOf } from '../../record/replay/startEvents';
 import { IntegerList, RowViews } from '../../record/tables/columns';
+import { copyDelay } from '../../record/tables/copies';
 import type { Gap, Hsm } from '../../record/tables/hsms';
 import type { KeyLife } from '../../record/tables/keys';
 import type { Login } from '../../record/tables/loginColumns';
@@ -20,9 +21,6 @@ import { WrongPasswords } from './wrongPasswords';
 const officerType = 'CN_CRYPTO_OFFICER';
 const copyIn = 'CN_INSERT_MASKED_OBJECT_USER';
 const copyOut = 'CN_EXTRACT_MASKED_OBJECT_USER';
-
-/** The time for all HSMs to execute and log a command, in µs. */
-export const settled = 5_000_000;
 
 /** Gaps in the order of their ends. */
 interface GapList {
@@ -123,7 +121,7 @@ export class RecordFacts {
       const [handle] = this.keysOf(places[at] ?? 0);
       const time = times[at] ?? 0;
       const made = handle === undefined ? undefined : record.keys.withHandleAt(handle, time)?.made;
-      this.areOthersUnseen = made !== undefined && time - made.time < settled;
+      this.areOthersUnseen = made !== undefined && time - made.time < copyDelay;
     });
   }
 
@@ -187,14 +185,14 @@ export class RecordFacts {
    */
   wroteAfter(hsm: Hsm, time: number): boolean {
     const restart = hsm.restarts.find((one) => one > time);
-    if (restart === undefined) return hsm.last > time + settled;
+    if (restart === undefined) return hsm.last > time + copyDelay;
     const id = `${restart} ${hsm.name}`;
     let last = this.lastEvents.get(id);
     if (last === undefined) {
       last = this.record.lastEventOf(hsm, restart - 1) ?? -Infinity;
       this.lastEvents.set(id, last);
     }
-    return last > time + settled;
+    return last > time + copyDelay;
   }
 
   /** Whether the logs have every event of an inclusive time range, from every HSM. */
@@ -251,7 +249,7 @@ export class RecordFacts {
       record.hsms.some(
         (hsm) =>
           hsm.first <= Math.max(from, this.first) &&
-          hsm.last + settled >= to &&
+          hsm.last + copyDelay >= to &&
           this.gapsBetween(from, Math.min(to, end), hsm.name).length === 0,
       );
     const last = record.gaps.findLast((gap) => gap.from <= end && !isCovered(gap));
@@ -325,7 +323,7 @@ export class RecordFacts {
     const own = this.hsmOf(copy);
     // A new key that another HSM has was received, whatever that HSM's clock says.
     const key = record.keys.withHandleAt(this.keysOf(copy)[0] ?? 0, time);
-    const isNew = time - (key?.made?.time ?? -Infinity) < settled;
+    const isNew = time - (key?.made?.time ?? -Infinity) < copyDelay;
     if (isNew && key?.marks.some(({ hsm }) => hsm.name !== own) === true) return true;
     const others = this.membersAt(time).filter(({ name }) => name !== own);
     const isSeen = others.every((hsm) => this.wroteAfter(hsm, time));
@@ -333,7 +331,7 @@ export class RecordFacts {
       !isSeen ||
       this.isPart ||
       !this.canCompareHsms ||
-      this.gapsBetween(time, time + settled).length > 0
+      this.gapsBetween(time, time + copyDelay).length > 0
     ) {
       return undefined;
     }

@@ -28,7 +28,7 @@ export interface Routine {
   readonly events: Float64Array;
 }
 
-/** What a reviewer should read first. */
+/** The order of the routines, the most sensitive first. */
 const objectOrder: readonly Routine['object'][] = [
   'quorum',
   'admins',

@@ -18,7 +18,7 @@ import {
 import { distinct } from '../series';
 import type { RecordFacts } from './recordFacts';
 
-/** Conditions in the spelling of the tables, and a sentence for each value that cannot occur. */
+/** Conditions with their values as the tables have them, and a sentence for each value that cannot occur. */
 export interface ResolvedWhere {
   readonly where: Where;
   readonly mistakes: readonly string[];
@@ -26,7 +26,7 @@ export interface ResolvedWhere {
 
 type Typed = string | number;
 
-/** Takes the values of a rules file as a search does: `cn_wrap_key`, `0x1a`, `crypto-user`, `0x40008`. */
+/** Accepts the same spellings as a search: `cn_wrap_key`, `0x1a`, `crypto-user`, `0x40008`. */
 export function resolveWhere(written: Where, table: string, facts: RecordFacts): ResolvedWhere {
   const mistakes: string[] = [];
   const where: Record<string, Condition> = {};

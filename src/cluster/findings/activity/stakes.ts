@@ -1,4 +1,4 @@
-/** What is at stake in an act: which rule it falls under, and so at which level. */
+/** Maps an act to the rule that covers it, and says how much it matters. */
 import type { RuleId } from '../rules/rule';
 import type { Act, Activity } from './activity';
 import type { AuditContext } from './auditContext';
@@ -44,7 +44,10 @@ export function isHarmful(act: Act): boolean {
   return harmful.has(act.verb) && act.object !== 'session keys';
 }
 
-/** The same for work on keys or users that is told as one. Keys that are lost are counted whoever took them. */
+/**
+ * The `mergeKey` for work on keys or users. Exported, shared or deleted keys are counted together,
+ * whoever sent the commands.
+ */
 export function mergeKeyOf(activity: Activity): string | undefined {
   const { object, kind, subject } = activity;
   if (object === 'cluster') return undefined;
@@ -52,16 +55,16 @@ export function mergeKeyOf(activity: Activity): string | undefined {
   return JSON.stringify([kind, subject]);
 }
 
-/** One change often shows in several activities of a subject. The first of these tells it best. */
-const byTelling: readonly Act['verb'][] = ['export', 'import', 'create', 'copy', 'login', 'delete'];
+/** One change often shows in several activities of a subject. An earlier verb in this list describes it better. */
+const verbOrder: readonly Act['verb'][] = ['export', 'import', 'create', 'copy', 'login', 'delete'];
 
-/** Lower for the act that says more. */
+/** The order in which acts describe a change best; lower is better. */
 export function weightOf({ verb, object }: Act): number {
-  const place = byTelling.indexOf(verb);
+  const place = verbOrder.indexOf(verb);
   return object === 'persistent keys'
-    ? place - byTelling.length
+    ? place - verbOrder.length
     : place < 0
-      ? byTelling.length
+      ? verbOrder.length
       : place;
 }
 

@@ -1,4 +1,4 @@
-/** Turns what each account did into what each subject did. */
+/** Joins what each account did into what each subject did, and builds the context of an audit from that. */
 import type { Steps } from '../../../log/slices';
 import { thresholdsOf, type RuleSet } from '../rules/rule';
 import { day, groupedBy, longestPause } from '../series';
@@ -25,7 +25,11 @@ export function* readContext(
   const others = yield* bySubject(yield* readOtherActivities(facts), context);
   const listed = [...work, ...logins, history.backups];
   const routines = listed.filter((activity) => context.isRoutine(activity));
-  return new AuditContext(input, yield* mended([...listed, ...others], context), routines);
+  return new AuditContext(
+    input,
+    yield* withoutLogEffects([...listed, ...others], context),
+    routines,
+  );
 }
 
 /** Joins the activities of each family's accounts. */
@@ -41,8 +45,11 @@ function* bySubject(
   return joined.sort((one, other) => one.tally.first - other.tally.first);
 }
 
-/** Mends what the start of a log or a gap does to activities, so that it does not look like a change. */
-function* mended(
+/**
+ * Corrects for what the start of a log or a gap hides, so that missing events do not look like a change
+ * in behaviour.
+ */
+function* withoutLogEffects(
   activities: readonly Activity[],
   context: AuditContext,
 ): Steps<readonly Activity[]> {
@@ -52,7 +59,7 @@ function* mended(
     const { object, subject, verb } = activity;
     const hasSessions = subject === undefined ? sessionUsers.size > 0 : sessionUsers.has(subject);
     if (object !== 'persistent keys' || verb === 'create' || !hasSessions) return activity;
-    // An account of a family makes too few keys for the record to tell their kind.
+    // One account of a family creates too few keys for the record to infer their kind.
     const isOfFamily =
       typeof subject === 'object' &&
       subject.isShortLived &&
@@ -84,9 +91,9 @@ function isStraySessionKey(row: ActionRow, { facts, thresholds }: AuditContext):
 }
 
 /**
- * A login that is older than the log, or hidden by a gap, leaves an application's commands without
- * a sender for a while. They are judged with the named routine that they continue, so that neither
- * half looks new. No finding names that user for them.
+ * If an application's login is older than the log or lost in a gap, its commands have no sender for a
+ * while. They are counted with the named routine that they continue, so that neither half looks new. No
+ * finding attributes them to that user.
  * @param alike activities of one kind
  */
 function* withUnknownSender(alike: Activity[], context: AuditContext): Steps<Activity[]> {

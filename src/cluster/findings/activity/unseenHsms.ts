@@ -3,8 +3,9 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import { formatUtc } from '../../../log/time/moments';
 import type { Place } from '../../record/recordLog';
+import { copyDelay } from '../../record/tables/copies';
 import { eachInSteps } from '../series';
-import { settled, type RecordFacts } from './recordFacts';
+import type { RecordFacts } from './recordFacts';
 
 /** The times of such copies, ascending, in Unix µs. */
 export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]> {
@@ -24,10 +25,11 @@ export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]
     if (inserted.delete(event)) return;
     // Clients copy a new key only if the cluster has other HSMs.
     const time = facts.timeOf(event);
-    if (time - (madeAt(event) ?? -Infinity) < settled && facts.membersAt(time).length === 1)
+    if (time - (madeAt(event) ?? -Infinity) < copyDelay && facts.membersAt(time).length === 1)
       found.push(event);
   });
-  // Only a client's own HSM records its logout. If that is here, the key is from another cluster.
+  // Only the HSM that executes a client's commands logs its logout. If these logs have it, no HSM is missing, and
+  // the key is from another cluster.
   const ended = new Set<Place | undefined>();
   if (inserted.size > 0)
     yield* each(scan.unordered('CN_LOGOUT'), (event) => ended.add(loginOf(event)));
@@ -37,7 +39,7 @@ export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]
   });
   return found
     .map((event) => facts.timeOf(event))
-    .filter((time) => facts.gapsBetween(time - settled, time + settled).length === 0)
+    .filter((time) => facts.gapsBetween(time - copyDelay, time + copyDelay).length === 0)
     .sort((one, other) => one - other);
 }
 

@@ -46,7 +46,7 @@ export function* applyConditions(
   return { findings, notTested };
 }
 
-/** Built-in rules are written in the spelling of the tables already. */
+/** Converts the values in a team's rule to those of the tables. Built-in rules need no conversion. */
 function resolveRule(
   rule: Rule,
   facts: RecordFacts,

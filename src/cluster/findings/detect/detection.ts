@@ -35,12 +35,12 @@ function findingOf(
 ): Finding | undefined {
   const rule = context.rule(found.rule);
   if (rule === undefined) return undefined;
-  const { activity, stake, lowered = [], isOngoing = false } = found;
+  const { activity, lowered = [], isOngoing = false } = found;
   const ruleOfAct = activity && ruleOf(activity);
   const isExport = ruleOfAct === 'key-exported';
   const isSetUp =
     activity !== undefined && !isExport && !isOngoing && context.isSetUp(endOf(found.rows));
-  const grade = gradeOf(rule, [...lowered, isSetUp && 'set-up'], context.rule(stake)?.level);
+  const grade = gradeOf(rule, [...lowered, isSetUp && 'set-up']);
   const isRaised = isOngoing && rule.isLevelSet !== true;
   return {
     alsoExcusedBy: ruleOfAct,

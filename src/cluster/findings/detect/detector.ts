@@ -15,8 +15,6 @@ export interface Detection<Row extends FactRow = FactRow> extends Omit<
   readonly rule: RuleId;
   /** The reasons for a lower level that apply. */
   readonly lowered?: readonly (Lowering | false)[] | undefined;
-  /** Another rule whose level says what is at stake. */
-  readonly stake?: RuleId | undefined;
 }
 
 /** Yields what it finds, with undefined between steps of about a millisecond. */

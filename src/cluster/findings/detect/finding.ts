@@ -8,7 +8,7 @@ import { isSerious, type Exception, type Level, type Review, type RuleId } from 
 import { ruleText, type Guidance } from '../rules/ruleWords';
 import { distinct, startOf } from '../series';
 
-/** The general questions, which are asked of every activity. */
+/** The ways in which an activity can depart from its past. */
 export type Question =
   | 'new'
   | 'more'
@@ -25,7 +25,7 @@ export interface Measure {
   readonly measured: number;
   /** What the past shows: its peak, its longest pause, or what comparable periods had. */
   readonly usual?: number | undefined;
-  /** What it took to become a finding. */
+  /** The threshold that it had to reach. */
   readonly limit?: number | undefined;
   /** How many days of history it was compared with. */
   readonly days?: number | undefined;

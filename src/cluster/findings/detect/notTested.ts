@@ -6,7 +6,7 @@ import type { AuditContext } from '../activity/auditContext';
 import { ruleOf } from '../activity/stakes';
 import { unseenHsmNotes } from '../activity/unseenHsms';
 import { formatLength, formatNames } from '../phrases';
-import { usesCondition, type Rule } from '../rules/rule';
+import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
 import { amount, isList } from '../rules/values';
 import { distinct } from '../series';
 import {
@@ -112,6 +112,11 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
     facts.record.gaps.map(({ isBeginning, hsm }) => (isBeginning ? hsm : undefined)),
   );
   const notes = [...unseenHsmNotes(context.history.unseenCopies)];
+  const retired = Object.entries(bundledThresholds).flatMap(([name, { status }]) =>
+    status === 'retired' && context.isSet(name as keyof Thresholds) ? name : [],
+  );
+  if (retired.length > 0)
+    notes.push(l10n.t('These thresholds no longer have an effect: {0}.', retired.join(', ')));
   if (facts.isPart)
     notes.push(
       l10n.t(

@@ -38,7 +38,10 @@ export interface Observation {
   readonly hsm?: string | undefined;
   /** Events that bear on it, in time order. */
   readonly events?: readonly Place[] | undefined;
-  /** For how things stand: a time before which they did not, Unix µs. An older review has not seen it. */
+  /**
+   * For a state: a time at which it did not yet hold, Unix µs. A review from before that time does not
+   * cover it.
+   */
   readonly since?: number | undefined;
   readonly amounts?: FactRow['amounts'];
 }
@@ -48,13 +51,13 @@ export interface Member extends Pick<
   Observation,
   'time' | 'user' | 'key' | 'events' | 'since' | 'amounts'
 > {
-  /** Tells it from the others, in the same words on every run. */
+  /** Identifies it within its group, and is the same on every run. */
   readonly subject: string;
 }
 
 /**
- * Many alike observations as one finding. An exception covers them one by one. The incident stays
- * the same while the members do.
+ * Many similar observations as one finding. Exceptions apply to each member. The incident keeps its id
+ * as long as the members stay the same.
  */
 export interface ObservationGroup<Item extends Member = Member> extends Pick<
   Observation,
@@ -66,9 +69,9 @@ export interface ObservationGroup<Item extends Member = Member> extends Pick<
   describe(members: readonly Item[]): Wording;
 }
 
-/** What one look outside the events has shown. */
+/** The result of checking one source outside the events, such as CloudTrail. */
 export interface Observed {
-  /** The ids of the rules that it is for. A rule that no look names is not part of the verdict. */
+  /** The ids of the rules that it tests. A rule that no source tests is not part of the verdict. */
   readonly rules: readonly string[];
   readonly observations: readonly Observation[];
   /** @param found the findings in the events, which may explain what was observed */

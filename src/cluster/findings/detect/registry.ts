@@ -4,7 +4,7 @@ import { failing } from './departures/failing';
 import { longLogins } from './departures/longer';
 import { bursts, floods, sprees } from './departures/more';
 import { firstOccasions, laterOccasions, newCommands, sessionKeys } from './departures/newActs';
-import { oddCommands, oddKeyWork, oddLogins } from './departures/offHours';
+import { unusualHours } from './departures/offHours';
 import { outOfPattern } from './departures/outOfPattern';
 import { stopped } from './departures/stopped';
 import type { Detector } from './detector';
@@ -19,27 +19,26 @@ import { silentHsms, stillSilentHsms } from './events/silentHsms';
 import { insertedKeys, unknownCommands } from './events/strangeCommands';
 
 /**
- * Every detector. They are independent: where several find the same act, the highest level tells
- * it, and among equals the one that stands first here, because it says the most.
+ * Every detector. They are independent of one another. If several find the same act, the finding with
+ * the highest level is kept. Among equals, the first in this list is kept, so the more specific
+ * detectors come first.
  */
 export const detectors: readonly Detector[] = [
   bursts,
   exportsAfterRefusals,
   outOfPattern,
-  oddKeyWork,
   changesOfControl,
   firstOccasions,
   sprees,
   laterOccasions,
   returningAccounts,
-  oddLogins,
+  unusualHours,
   longLogins,
   failing,
   floods,
   unknownCommands,
   insertedKeys,
   newCommands,
-  oddCommands,
   sessionKeys,
   stopped,
   differing,

@@ -1,4 +1,4 @@
-/** Says for which keys a rule on `currentKeys` can be neither met nor ruled out. */
+/** Says for which keys the log and the lists cannot decide a rule on `currentKeys`. */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import type { ComparedListing } from '../../names/comparedListings';
@@ -83,7 +83,10 @@ function oldestUnseen(facts: RecordFacts): number {
     .reduce((most, gap) => Math.max(most, end - gap.from), -1);
 }
 
-/** Returns a function that gives the conditions that a row leaves open, unless it fails another. */
+/**
+ * Returns a function that lists the conditions that cannot be decided for a row. The list is empty if
+ * the row certainly fails one.
+ */
 function openColumns(where: Where): (row: { value(column: string): Value }) => readonly string[] {
   const tests = Object.entries(where).map(([column, condition]) => ({
     column,

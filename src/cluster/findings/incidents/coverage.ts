@@ -1,4 +1,4 @@
-/** What a review or a baseline has seen of some findings, and what has come since. */
+/** Compares findings with what a review or a baseline has seen of them. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUsers } from '../activity/actionWords';
@@ -15,13 +15,13 @@ import { byTime, distinct, endOf, timesOf } from '../series';
 export interface Seen {
   /** The end of the time that was seen, Unix µs, exclusive. */
   readonly through: number;
-  /** How much there was. It shows what has arrived late, or has no time. */
+  /** The counts at that time. They reveal events that arrived late, and findings without a time. */
   readonly covers?: Covers | undefined;
   /** Whether `through` is only the start of the last occasion, as version 0.1.0 wrote it. */
   readonly isStart?: boolean | undefined;
 }
 
-/** Something that a row touches. A further one is news. */
+/** The kinds of things that a row involves. A further one reopens an incident. */
 type Kind = 'keys' | 'wrappingKeys' | 'users' | 'hsms' | 'roles' | 'quorum';
 type Marks = Record<Kind, Set<string>>;
 
@@ -37,10 +37,10 @@ function noMarks(): Marks {
   };
 }
 
-/** Stands for any key that its user has just made. */
+/** A stand-in for any key that its user has just created. */
 const ownKey = 'own';
 
-/** @param isHabit whether the row repeats a habit, in which one new key is like another */
+/** @param isHabit whether the row repeats a habit, for which all of the sender's new keys count as one */
 function mark(
   marks: Marks,
   { rule, isCircumstantial, joins, activity, question }: Finding,
@@ -75,7 +75,7 @@ function mark(
   add('users', [subjectOf(row.by), subjectOf(row.user)]);
   if (row.opcode === 'CN_CREATE_CO') add('roles', ['admin']);
   const { wrappingKey, time, user } = row;
-  // The log does not show the new value, so no change is like another.
+  // The log does not show the new value, so every change of the quorum is new.
   if (verb === 'changeQuorum') add('quorum', [String(time)]);
   if (wrappingKey !== undefined) {
     const { origin, made } = facts.record.keys.withHandleAt(wrappingKey, time) ?? {};
@@ -99,13 +99,13 @@ function amountsOf({ question }: Finding, row: FactRow): NonNullable<FactRow['am
   return row.amounts ?? (question === 'failing' && row instanceof ActionRow ? { refusals: 1 } : {});
 }
 
-/** Whether a finding consists of refusals, which are news by their number and not by their occasions. */
+/** Whether a finding consists of refusals. Those reopen an incident by their number, not by their occasions. */
 export function isOfRefusals(finding: Finding): boolean {
   const [first] = allRowsOf(finding);
   return first !== undefined && amountsOf(finding, first).refusals !== undefined;
 }
 
-/** How much there is of some findings, with the repeats of their habits. */
+/** The counts that a review records for some findings, including the repeats of their habits. */
 export function coversOf(findings: readonly Finding[], context: AuditContext): Covers {
   const marks = noMarks();
   const covers = { refusals: 0, missing: 0, retentionDays: 0 };
@@ -136,7 +136,7 @@ export function lastOf(findings: readonly Finding[]): number {
   );
 }
 
-/** What some findings have that was not seen, in phrases such as `keys 7 and 8`. */
+/** What is new in some findings since they were seen, in phrases such as `keys 7 and 8`. */
 export function newsSince(
   seen: Seen,
   findings: readonly Finding[],
@@ -167,7 +167,7 @@ export function newsSince(
       count(row, 'missing', isKnown);
     }
     if (laterRows.length === 0) continue;
-    // In a routine that was seen, or may have been, one HSM is like another. So is a key that stays in.
+    // For a reviewed routine, ignore new HSMs, and new keys unless they were exported.
     const wasRoutine =
       seen.isStart === true ||
       context.isRegular(timesOf([...allRows, ...laterRows].filter(isSeen).sort(byTime)));
@@ -184,7 +184,7 @@ export function newsSince(
   const now = covers && coversOf(findings, context);
   const further = (kind: Kind): readonly string[] =>
     [...after[kind]].filter((value) => !before[kind].has(value));
-  /** Names what came later, or else counts what arrived late. */
+  /** Names the values that came after the review. If there are none, counts those that arrived late. */
   const phrase = (
     kind: 'keys' | 'users' | 'hsms',
     name: (values: readonly string[]) => string,
@@ -229,8 +229,8 @@ export function newsSince(
 }
 
 /**
- * A review of version 0.1.0 gives only the start of its last occasion. It has seen what followed in
- * one go: without a pause that is long in itself, and far longer than those before it.
+ * A review of version 0.1.0 gives only the start of its last occasion. It is taken to cover what
+ * followed, up to the first pause that is long both in itself and compared with those before it.
  */
 function endOfLegacyReview(
   finding: Finding,
@@ -247,7 +247,7 @@ function endOfLegacyReview(
   return Math.max(through, end + 1);
 }
 
-/** Whether a gap has grown past what was seen. Without a count, only a long one can tell. */
+/** Whether a gap has grown since it was seen. A review without a count can show that only for a long gap. */
 function isWiderGap(
   { amounts, last = -Infinity }: FactRow,
   { through, covers, isStart }: Seen,

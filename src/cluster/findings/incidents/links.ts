@@ -1,5 +1,5 @@
 import type { Steps } from '../../../log/slices';
-import { evidenceOf, involvedIn, isState, timeOf, type Finding } from '../detect/finding';
+import { involvedIn, isState, timeOf, type Finding } from '../detect/finding';
 import type { Thresholds } from '../rules/rule';
 import { addTo, endOf, visitInSteps } from '../series';
 
@@ -18,7 +18,7 @@ export function* linkFindings(
     while (parents[at] !== at) at = parents[at] = parents[parents[at] ?? 0] ?? 0;
     return at;
   };
-  /** By subject, the findings that a later one would join, each with the time until which it can. */
+  /** By login, user, key, HSM or cause: the findings that a later one would join, and until when. */
   const waiting = new Map<string, { readonly index: number; readonly until: number }[]>();
   const firstObserved = new Map<string, number>();
   const link = (finding: Finding, index: number): void => {
@@ -34,7 +34,7 @@ export function* linkFindings(
     const join = (subject: string): void => {
       const near = waiting.get(subject)?.filter(({ until }) => until >= time) ?? [];
       for (const other of near) parents[rootOf(other.index)] = rootOf(index);
-      // They are one group now, so the one that waits longest stands for all.
+      // They are one group now, so only the one that can be joined longest is kept.
       if (near.length > 0)
         waiting.set(subject, [
           near.reduce((one, other) => (other.until > one.until ? other : one)),
@@ -60,8 +60,6 @@ export function* linkFindings(
     }
     if (cause !== undefined)
       share(`cause ${cause}`, Math.min(endOf(rows), last + startPeriod) + pause);
-    if (joins !== 'hsm' && joins !== 'start')
-      share(`event ${rows[0]?.event ?? evidenceOf(finding).at(-1)}`);
   };
   yield* visitInSteps(findings, link, 64);
   const groups = new Map<number, Finding[]>();

@@ -1,6 +1,6 @@
 import { timeOf, type Finding } from '../detect/finding';
 import { isRule, isSerious, rankOf, type Review } from '../rules/rule';
-import { firstOfEach } from '../series';
+import { distinct } from '../series';
 
 /**
  * What ranks an incident, the most important first; a larger number ranks higher. Open incidents come
@@ -12,22 +12,14 @@ export function rankKeysOf(
   findings: readonly Finding[],
   review: Review | undefined,
 ): readonly number[] {
-  const leading = firstOfEach(findings, ({ rule }) => rule.id);
-  const serious = leading.filter(({ level }) => isSerious(level));
+  const serious = findings.filter(({ level }) => isSerious(level));
   return [
     Number(review === undefined),
     serious.some(({ rule }) => isRule(rule, 'log-changed'))
       ? 2
-      : Number(findings.some(({ level, isOngoing }) => isOngoing === true && isSerious(level))),
+      : Number(serious.some(({ isOngoing }) => isOngoing === true)),
     rankOf(findings[0]?.level ?? 'informational'),
-    serious.length,
-    Number(
-      serious.some(({ rule }) =>
-        isRule(rule, 'key-exported', 'key-deleted', 'admin-changed', 'quorum-changed'),
-      ),
-    ),
-    leading.length,
-    serious.reduce((most, { measure }) => Math.max(most, measure?.days ?? 0), 0),
+    distinct(serious.map(({ rule }) => rule.id)).length,
     findings.reduce((least, one) => Math.min(least, timeOf(one)), Infinity),
   ];
 }

@@ -3,7 +3,7 @@ import { rankOf, type Covers, type Level } from '../rules/rule';
 import { endOf } from '../series';
 import { isOfRefusals } from './coverage';
 
-/** How far a finding had come when it was reported. */
+/** The state of a finding when a baseline reported it. */
 export interface Reported {
   readonly level: Level;
   /** The time of its last event, Unix µs. */
@@ -12,17 +12,17 @@ export interface Reported {
   readonly through: number | undefined;
   /** The id of its incident, if any. */
   readonly incident: string | undefined;
-  /** How much there was of it; undefined in the first version. */
+  /** Its counts; undefined in a baseline of version 0.1.0. */
   readonly covers: Covers | undefined;
-  /** Whether it is from a version that asked no general questions and graded differently. */
+  /** Whether it is from version 0.1.0, which had fewer detectors and other levels. */
   readonly isOfFirstVersion?: boolean;
 }
 
 export type Novelty = 'new' | 'updated' | 'unchanged';
 
 /**
- * Compares a finding that touches nothing further with an earlier report of it. As after a review,
- * it takes a further occasion, or else a higher level, to call for attention again.
+ * Compares a finding with an earlier report of it, given that it involves no further key, user or HSM.
+ * As after a review, it counts as updated only with a further occasion or a higher level.
  */
 export function noveltyOf(finding: Finding, now: Reported, before: Reported): Novelty {
   const hasGrown = now.last > before.last;
@@ -35,8 +35,8 @@ export function noveltyOf(finding: Finding, now: Reported, before: Reported): No
 }
 
 /**
- * Whether the first version has reported all that a finding is about, under other names: it is a
- * circumstance of a reported incident, or a surge whose start is now drawn elsewhere.
+ * Whether a baseline of version 0.1.0 covers a finding that it does not have. That is so for a
+ * circumstance of a reported incident, and for a surge whose start is now drawn elsewhere.
  * @param reported what it has reported of that incident
  */
 export function isCovered(finding: Finding, reported: readonly Reported[]): boolean {

@@ -1,6 +1,6 @@
 /** Adds the routine work that belongs to the story of a serious finding. It is shown only in an incident. */
 import type { Steps } from '../../../log/slices';
-import { rowOf, type Place } from '../../record/recordLog';
+import type { Place } from '../../record/recordLog';
 import { describeActions } from '../activity/actionWords';
 import type { Activity } from '../activity/activity';
 import { describeActs } from '../activity/activityWords';
@@ -27,13 +27,7 @@ export function* addRelatedWork(
 
 /** Someone who takes or deletes keys in one login may include some that look like routine work. */
 function sameLoginWork(findings: readonly Finding[], context: AuditContext): readonly Finding[] {
-  const failures = new Set(
-    findings.flatMap(({ activity, rows }) =>
-      activity?.verb === 'fail' ? rows.map(({ event }) => event) : [],
-    ),
-  );
   return [...groupedBy(findings, ({ activity }) => activity)].flatMap(([activity, own]) => {
-    if (activity?.verb === 'fail') return otherFailures(activity, own, failures, context);
     if (activity?.object !== 'persistent keys' || !isHarmful(activity)) return [];
     const rule = context.rule(ruleOf(activity));
     if (rule === undefined || rule.isLevelSet === true) return [];
@@ -50,43 +44,6 @@ function sameLoginWork(findings: readonly Finding[], context: AuditContext): rea
       };
     });
   });
-}
-
-/** Other commands that were refused for the same reason, too few for a finding of their own. */
-function otherFailures(
-  failing: Activity,
-  found: readonly Finding[],
-  told: Set<Place | undefined>,
-  context: AuditContext,
-): readonly Finding[] {
-  const { record } = context.facts;
-  const responseOf = ({ tally: { places } }: Activity): unknown =>
-    record.tableOf(places.at(0)).responseCode(rowOf(places.at(0)));
-  const serious = found.filter(
-    ({ level, rule, question }) =>
-      isSerious(level) && question === 'failing' && rule.isLevelSet !== true,
-  );
-  if (serious.length === 0) return [];
-  const others = context
-    .activitiesOf(failing.subject)
-    .filter((one) => one.verb === 'fail' && responseOf(one) === responseOf(failing));
-  return serious.flatMap((match) =>
-    others.flatMap((activity): Finding | [] => {
-      const rows = activity === failing ? [] : actsAround(activity, match, told, context);
-      if (rows.length === 0) return [];
-      const { rule, mergeKey } = match;
-      return {
-        ...gradeOf(rule, ['same-login']),
-        rows,
-        activity,
-        isContext: true,
-        isCircumstantial: true,
-        why: () => [],
-        mergeKey,
-        describe: (some) => match.describe(some),
-      };
-    }),
-  );
 }
 
 /**

@@ -6,7 +6,6 @@ import type { FactRow } from '../activity/tables/factRow';
 import { reasonsOf, type Finding, type Reasons } from '../detect/finding';
 import { formatTimes } from '../phrases';
 import { gradeOf } from '../rules/levels';
-import { rankOf } from '../rules/rule';
 import { byTime, daysOf, groupedBy, once, startOf } from '../series';
 import type { ExceptionLookup } from './exceptions';
 
@@ -41,13 +40,12 @@ export function foldRepeats(
 function foldHabit(findings: readonly Finding[], context: AuditContext): readonly Finding[] {
   const [first, ...later] = findings;
   if (first === undefined || first.rule.isLevelSet === true) return findings;
-  const { routineDays, habitDays, habitOccasions, burstFactor, alikeFactor } = context.thresholds;
+  const { habitOccasions, burstFactor, alikeFactor } = context.thresholds;
   const starts = findings.map(({ rows }) => startOf(rows));
-  const isHigh = rankOf(first.lastingLevel ?? first.level) >= rankOf('high');
   const isOften =
     starts.length > habitOccasions &&
     (first.isCircumstantial === true || typeof first.repeatKey === 'object');
-  if (!isOften && !context.isRegular(starts, isHigh ? habitDays : routineDays)) return findings;
+  if (!isOften && !context.isRegular(starts)) return findings;
 
   const sizeOf = ({ size, rows }: Finding): number => size ?? rows.length;
   // The first days of a log have no past, so they are compared with the days after them.

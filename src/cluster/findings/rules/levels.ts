@@ -6,33 +6,27 @@ const lowerings = {
   'set-up': 'low',
   /** The routine began so early in the log that it may be older than the log. */
   'from-the-start': 'low',
-  /** An earlier finding tells of the same. */
+  /** An earlier finding reports the same thing. */
   repeat: 'low',
   /** It is routine by itself, and was done in the login of another finding. */
   'same-login': 'low',
   /** A routine moved on to a new key, as it does from time to time. */
   rotation: 'low',
-  /** A full run of a routine took in keys that were created since the last one. */
-  addition: 'low',
   /** The pause looks like a holiday of a routine that rests on weekends. */
   holiday: 'low',
   /** Another account took over the work. */
   handover: 'low',
-  /** The past is too thin to show that it is unusual. */
+  /** There is too little history to show that it is unusual. */
   'thin-past': 'low',
-  /** There were too few commands, failures or refusals to mean harm. */
+  /** There were too few commands, failures or refusals to matter. */
   few: 'low',
   /** It is part of how a new HSM joins the cluster. */
   'new-hsm': 'low',
   /** The key may be a copy from an HSM whose log is absent. */
   'unseen-hsm': 'low',
-  /** It began early in the log, but keeps reaching for other keys. */
-  early: 'medium',
   /** No key left or was destroyed, and no one lost control. */
   harmless: 'medium',
-  /** Only its time is unusual. */
-  'only-the-hour': 'medium',
-  /** The refusals were spread out, or one short of the highest level. */
+  /** The refusals were spread out, or there was one too few for the highest level. */
   several: 'medium',
   /** The failure has ended. */
   over: 'medium',

@@ -217,7 +217,7 @@ const comparisons: Partial<Record<ColumnKind, readonly string[]>> = {
 };
 
 function conditionOf(reader: RuleReader, node: Node, kind: ColumnKind): Condition {
-  // No key is ever exactly so old, so the rule would pass in silence.
+  // No key has exactly a given age, so the rule would never match and never say why.
   if (kind === 'age' && node.type !== 'object')
     reader.fail(node, l10n.t('expected a comparison such as {0}', '{ "atLeast": "90d" }'));
   if (node.type === 'array') {

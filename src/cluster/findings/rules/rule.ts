@@ -98,7 +98,7 @@ export const coverNames = [
   'retentionDays',
 ] as const;
 
-/** How much there was of an incident when it was reviewed. What is left out is 0. */
+/** The size of an incident when it was reviewed. A missing member means 0. */
 export type Covers = Readonly<Partial<Record<(typeof coverNames)[number], number>>>;
 
 /** Closes one incident, for as long as it does not grow. At least one limit is given. */
@@ -117,8 +117,16 @@ export interface Review {
   readonly covers?: Covers | undefined;
 }
 
-/** Every number and duration that the detectors use, with its default as a rules file writes it. */
-export const bundledThresholds = thresholds;
+export interface Threshold {
+  /** As a rules file writes it. */
+  readonly default: string | number;
+  readonly description: string;
+  /** `offered` ones are in the manual and the completions. `retired` ones are accepted and have no effect. */
+  readonly status?: string;
+}
+
+/** Every number and duration that the detectors use. */
+export const bundledThresholds: Readonly<Record<keyof typeof thresholds, Threshold>> = thresholds;
 
 /** Durations are in µs. */
 export type Thresholds = Readonly<Record<keyof typeof bundledThresholds, number>>;

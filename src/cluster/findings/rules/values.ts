@@ -65,7 +65,7 @@ export function testOf(condition: Condition): Test {
   };
 }
 
-/** Like `testOf`, but whatever could meet the condition matches. */
+/** Like `testOf`, but a value matches if it could meet the condition. */
 export function mayTest(condition: Condition): Test {
   const test = testOf(condition);
   return (value) =>

@@ -1,4 +1,4 @@
-/** What to do about an incident follows from what was done in it, whichever rule found that. */
+/** Builds the advice for an incident from what was done in it, whichever rule found that. */
 import * as l10n from '@vscode/l10n';
 import { formatList } from '../../../log/text/lists';
 import { formatInteger } from '../../../log/text/quantities';
@@ -26,7 +26,7 @@ const remedies = {
     return left.length === 0 ? undefined : l10n.t('delete {0}', usersOf(left));
   },
   delete(rows, began) {
-    // No one misses a key that was made for the occasion.
+    // Keys that were created during the incident need not be restored.
     const older = rows.filter(({ key }) => (key?.made?.time ?? -Infinity) < began);
     if (older.length === 0) return undefined;
     const keys = keysOf(older, older.length < rows.length);
@@ -66,7 +66,7 @@ export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
   const builtIn = topics.filter(({ merged }) => merged.rule.method !== undefined);
   const harms = builtIn.flatMap(({ merged, parts }) => {
     const harm = harmOf(merged, lead, facts);
-    // What a habit has exported since is gone too.
+    // The keys that a habit has exported since must be replaced too.
     const later =
       harm === 'export' ? actionsIn(parts.flatMap((one) => laterRowsOf(one.plain))) : [];
     return harm === undefined ? [] : { harm, merged, rows: [...actsOf(merged.plain), ...later] };

@@ -11,7 +11,7 @@ import type { RuleId } from '../rules/rule';
 import { distinct, groupedBy } from '../series';
 import type { Incident } from './incident';
 
-/** Bounds the acts of a routine that are asked whether an incident was named after them. */
+/** How many acts of a routine are tried as the source of an earlier incident's id. */
 const maxTried = 16;
 
 /** @param ids of earlier incidents; those that it still has, or that are outside its time, are skipped */

@@ -10,7 +10,10 @@ import { day, hour } from '../series';
 import type { DescribedFinding } from './describedFinding';
 import type { Incident } from './incident';
 
-/** The series that an incident departs from. Its text contains names from the log, made printable. */
+/**
+ * The usual activity that an incident departs from, as a bar chart. Its text contains names from the
+ * log, made printable.
+ */
 export interface IncidentChart {
   /** `How often tenant_svc exported persistent keys` */
   readonly title: string;
@@ -38,7 +41,7 @@ interface Stretch {
 const maxBars = 120;
 /** An hourly chart shows this much before the incident, and at most half as much after it. */
 const hourlyPast = 2 * day;
-/** Fewer bars than this, besides the incident's, are no series. */
+/** A chart needs at least this many bars besides those of the incident. */
 const leastBars = 3;
 
 /** Undefined if the incident is not about how often or when, or if there is nothing to compare it with. */
@@ -67,7 +70,7 @@ export function incidentChart(
   const others = bars.filter((count, bar) => count > 0 && !shares.has(bar));
   const during = marked.map(({ bar }) => bars[bar] ?? 0);
   if (others.length < leastBars || marked.length === 0) return undefined;
-  // An absence that the bars do not show is better left to the words.
+  // If the bars do not show the silence clearly, there is no chart.
   if (own.length === 0 && Math.min(...during) >= median(others) / 2) return undefined;
 
   const title = l10n.t(

@@ -4,14 +4,14 @@ import type { Review } from '../rules/rule';
 import { ruleText } from '../rules/ruleWords';
 import type { Incident } from './incident';
 
-/** What stands below the steps of an incident, on every surface. */
+/** The text below the steps of an incident, which is the same in every front end. */
 export interface Frame {
   /** What the steps leave out, or what could change them. */
   readonly remarks: readonly string[];
   readonly explanations: readonly { readonly label: string; readonly text: string }[];
 }
 
-/** Of an incident with very many findings, only this many are asked about gaps. */
+/** Only this many findings of an incident are checked for gaps. */
 const maxAsked = 20;
 
 export function frameOf(incident: Incident): Frame {

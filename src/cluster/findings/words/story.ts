@@ -55,9 +55,9 @@ export function storyOf(topics: readonly Topic[], context: AuditContext): Story 
       steps.set(key, { count: kept.count, step: { ...kept.step, why: why || undefined } });
     }
   }
-  const told = Array.from(steps.values(), ({ step }) => step);
+  const ofFindings = Array.from(steps.values(), ({ step }) => step);
   const moreFindings = all.slice(maxShown).reduce((sum, { parts }) => sum + parts.length, 0);
-  return { steps: [...told, ...loginSteps(shown, told)].sort(byTime), moreFindings };
+  return { steps: [...ofFindings, ...loginSteps(shown, ofFindings)].sort(byTime), moreFindings };
 }
 
 /** Whether a finding is about a login after a long silence. */

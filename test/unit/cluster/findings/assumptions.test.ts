@@ -91,7 +91,7 @@ function approvedChanges(days: number): Logs {
 }
 
 describe('the assumptions about a log', () => {
-  it('fold the silences of HSMs that end without a marker, and stay high', () => {
+  it('merge the silences of HSMs that end without a marker into one high finding', () => {
     const logs = replacements(4);
     assert.equal(resultOf(audit(logs), 'end-markers'), 'holds');
     const verdict = audit(logs, otherHardware.noEndMarkers);
@@ -107,7 +107,7 @@ describe('the assumptions about a log', () => {
     assert.deepEqual(alarms(verdict), ['high hsm-silent']);
   });
 
-  it('accuse no admin where no approval is ever logged, and still do not pass', () => {
+  it('accuse no admin if approvals are never logged, but still fail the gate', () => {
     const logs = approvedChanges(4);
     assert.equal(resultOf(audit(logs), 'approval-tokens'), 'holds');
     const verdict = audit(logs, otherHardware.noTokens);
@@ -164,7 +164,7 @@ describe('the assumptions about a log', () => {
     assert.deepEqual(told(verdict), told(audit(keyWork)));
   });
 
-  it('take insertions for copies where no extraction is ever logged', () => {
+  it('treat insertions as copies if extractions are never logged', () => {
     const verdict = audit(
       keyWork,
       neverWritten((event) => event.includes('CN_EXTRACT')),
@@ -175,7 +175,7 @@ describe('the assumptions about a log', () => {
     );
   });
 
-  it('leave a large gap apart from the small ones, and reopen for more of those', () => {
+  it('report a large gap separately, and reopen a review when small gaps increase', () => {
     const lossy =
       (every: number): Rewrite =>
       (events, hsm) =>

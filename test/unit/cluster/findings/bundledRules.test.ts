@@ -3,10 +3,11 @@ import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { detectors } from '../../../../src/cluster/findings/detect/registry';
 import { loweringNames } from '../../../../src/cluster/findings/rules/levels';
-import { bundledRules } from '../../../../src/cluster/findings/rules/rule';
+import { bundledRules, bundledThresholds } from '../../../../src/cluster/findings/rules/rule';
 import { silentRules, type Verdict } from '../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { opcodes, userTypes } from '../../../fixtures/sample/codes';
+import { schemaFaults } from '../../../fixtures/reportSchema';
 import { projectRoot } from '../../../host/projectPaths';
 import {
   aDay,
@@ -334,7 +335,7 @@ describe('the built-in rules', () => {
     'the log of one HSM': ({ events }) => verdictOn(events.slice(0, 1)),
   };
   for (const [what, audit] of Object.entries(damages)) {
-    it(`find their case in ${what}, or else are not tested @slow`, () => {
+    it(`find their test case in ${what}, or else are not tested @slow`, () => {
       const silent = Object.entries(cases).flatMap(([id, [happens]]) =>
         silentRules(audit(play(happens))).some((rule) => rule.id === id) ? id : [],
       );
@@ -381,6 +382,23 @@ describe('the built-in rules', () => {
       ),
     );
     assert.equal(found.filter((one) => one.startsWith('medium')).length, 9);
+  });
+
+  it('have at most 25 thresholds in the manual, and accept all 72 @slow', () => {
+    const manual = readFileSync(path.join(projectRoot, 'docs/findings.md'), 'utf8');
+    const all = Object.entries(bundledThresholds);
+    const offered = all.filter(([, { status }]) => status === 'offered');
+    assert.deepEqual(
+      all.filter(([name]) => manual.includes(`\`${name}\``)),
+      offered,
+    );
+    assert.ok(offered.length <= 25);
+    assert.equal(all.length, 72);
+    const thresholds = Object.fromEntries(all.map(([name, one]) => [name, one.default]));
+    assert.deepEqual(schemaFaults('rules', JSON.stringify({ thresholds })), []);
+    assert.deepEqual(judge(() => undefined, { thresholds }).notes.slice(0, 1), [
+      'These thresholds no longer have an effect: habitDays, toldOccasions, weekendDays, weekendHours, clockLogins.',
+    ]);
   });
 
   it('are in the manual, with the reasons for a lower level', () => {

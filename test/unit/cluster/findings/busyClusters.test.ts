@@ -87,7 +87,7 @@ for (const [what, recipes, planted, least] of sets) {
       for (const { name, verdict } of audits) assertStoredVerdict(name, verdict);
     });
 
-    it('says only what a recount from the simulator’s truth confirms', () => {
+    it('gives only numbers that a recount of the simulated events confirms', () => {
       const recounts = audits.map(({ name, events, verdict }) => recount(name, events, verdict));
       assert.deepEqual(
         recounts.flatMap(({ faults }) => faults),
@@ -112,7 +112,7 @@ for (const [what, recipes, planted, least] of sets) {
       }
     });
 
-    it('fails no night for what it has reported under another rule, or for each HSM of a habit', () => {
+    it('does not fail a nightly run again for a finding that changed its rule, or for each HSM of a habit', () => {
       for (const { name, record, verdict } of audits.filter((one) => one.name in earlierNights)) {
         const to = Date.parse(earlierNights[name] ?? '') * 1000;
         const earlier = atOnce(verdictInSteps(record, defaultRules.rules, { to }));
@@ -132,7 +132,7 @@ for (const [what, recipes, planted, least] of sets) {
       }
     });
 
-    it('keeps closed what was reviewed in version 0.1.0, also where it now finds more', () => {
+    it('keeps incidents closed that were reviewed in version 0.1.0, even if they now have more findings', () => {
       let grown = 0;
       for (const { name, record } of audits) {
         const rules = readRules(released(`${name}.json`).toString());
@@ -172,7 +172,7 @@ for (const [what, recipes, planted, least] of sets) {
       }
     });
 
-    it('calls nothing serious new that a baseline of version 0.2.0 has seen', () => {
+    it('reports no serious finding as new against a baseline of version 0.2.0', () => {
       for (const { name, verdict } of audits) {
         const baseline = baselineOf(gunzipSync(released(`${name}.sarif.gz`, '0.2.0')).toString());
         const news = alertsOf(verdict, baseline).filter(
@@ -186,7 +186,7 @@ for (const [what, recipes, planted, least] of sets) {
       }
     });
 
-    it('calls nothing new in an incident that a baseline of version 0.1.0 has', () => {
+    it('reports no finding as new in an incident that a baseline of version 0.1.0 has', () => {
       for (const { name, record, verdict } of audits) {
         const baseline = baselineOf(gunzipSync(released(`${name}.sarif.gz`)).toString());
         const rules = readRules(released(`${name}.json`).toString());

@@ -108,7 +108,7 @@ describe('a rule on the current keys', () => {
     assert.ok(!notTested.some(({ rule }) => rule.id === 'own'));
   });
 
-  it('tests the attributes of a list, and tells those that it asked for', () => {
+  it('tests the attributes in a key list, and mentions those that the rule names', () => {
     assert.deepEqual(listed({ type: 'aes-128', owner: 'BOB', extractable: true }).said, [
       'Key payments-new 8 is 10 days old. Type: AES-128. Owner: bob. Extractable: Yes.',
     ]);
@@ -120,7 +120,7 @@ describe('a rule on the current keys', () => {
     assert.deepEqual(unlisted({ extractable: true, neverExtractable: false }).keys, ['7']);
   });
 
-  it('tests the time since the last export, which events before the log leave open', () => {
+  it('tests the time since the last export, and is undecided if that may predate the log', () => {
     const recent = listed({ lastExport: { lessThan: '7d' } });
     assert.deepEqual(
       [recent.said, recent.reason],
@@ -136,7 +136,7 @@ describe('a rule on the current keys', () => {
     assert.deepEqual(keys, ['5', '6', '7']);
   });
 
-  it('is not tested where only the raised level is open', () => {
+  it('is not tested if only the condition for the raised level is undecided', () => {
     const raise = { level: 'critical', where: olderThan('90d') };
     const { found, reason } = judged(
       lines,

@@ -97,7 +97,7 @@ describe('an ordinary month', () => {
 describe('findings', () => {
   const story = clusterStory();
 
-  it('say that a user is on some HSMs only where that is true, also where a gap hides a backup @slow', () => {
+  it('report a user as missing from an HSM only if that is true, even if a gap hides a backup @slow', () => {
     for (const seed of [1, 2, 3, 4, 5, 6]) {
       const { events, states, members } = clusterStory(seed);
       const [first = []] = events;
@@ -113,7 +113,7 @@ describe('findings', () => {
     }
   });
 
-  it('are those of the time that is looked at, with what happened before in mind', () => {
+  it('cover only the audited period, but take earlier events into account', () => {
     const all = found(story.events);
     const login = all.find(({ rule }) => rule.id === 'login-after-failures') ?? assert.fail();
     const part = found(story.events, bundled, login.last, login.last + 1);
@@ -121,7 +121,7 @@ describe('findings', () => {
     assert.ok(part.every(({ last }) => last === login.last));
   });
 
-  it('of an earlier time stay when the user is deleted later, each in the words of its rule', () => {
+  it('of an earlier period do not change when the user is deleted later', () => {
     const cluster = smallCluster(1, false);
     const admin = cluster.connect(cluster.hsms[0]).logIn('admin');
     admin.lose(cluster.hsms[2]!);
@@ -161,11 +161,12 @@ describe('findings', () => {
     client.makeTokenKey();
     client.lose(cluster.hsms[2]!);
     client.makeTokenKey();
+    cluster.pass(15);
     cluster.backUp(cluster.hsms[2]!);
     assert.deepEqual(idsOf(found(cluster.events)), ['key-not-copied']);
   });
 
-  it('take an approved token for one command only', () => {
+  it('count an approved token for one command only', () => {
     const said = sentences('user-without-quorum', (cluster) => {
       const admin = cluster.connect().logIn('admin');
       admin.setQuorum();
@@ -195,7 +196,7 @@ describe('findings', () => {
     );
   });
 
-  it('rest on events, the one that shows them last', () => {
+  it('list their evidence in order, ending with their own event', () => {
     const record = new ClusterRecord(recordLogs(story.events));
     const login = atOnce(verdictInSteps(record, bundled)).findings.find(
       ({ rule }) => rule.id === 'login-after-failures',
@@ -208,7 +209,7 @@ describe('findings', () => {
     assert.deepEqual(events, [...Array<string>(5).fill('CN_LOGIN 163 admin'), 'CN_LOGIN 0 admin']);
   });
 
-  it('say why they alarm nobody where an exception knows them, up to its end', () => {
+  it('name the exception that suppresses them, until it expires', () => {
     const rules = readRules(`{
       "exceptions": [
         {

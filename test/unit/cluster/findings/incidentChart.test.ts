@@ -37,7 +37,7 @@ function hourly(cluster: SimulatedCluster, hours: number, work: () => unknown): 
 }
 
 describe('the chart of an incident', () => {
-  it('sets a burst against the other days, in words and in the HTML report too @slow', async () => {
+  it('compares a burst with the other days, also in its text and in the HTML report @slow', async () => {
     const cluster = play(theft);
     const verdict = verdictOn(cluster.events);
     const { bars, marked, scale, text, title } = chartOf(verdict, 'burst')!;
@@ -90,7 +90,7 @@ describe('the chart of an incident', () => {
     assert.equal(marked.at(-1)?.bar, bars.length - 1);
   });
 
-  it('is left out where there is no series to depart from', () => {
+  it('is left out if there is no earlier activity to compare with', () => {
     const verdict = judge((cluster) => {
       const [wrapping = 0, ...keys] = makeKeys(cluster, 2);
       exportKeys(cluster, keys, wrapping);

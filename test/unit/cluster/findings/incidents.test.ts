@@ -36,7 +36,7 @@ const headlines = ({ incidents }: Verdict): readonly string[] =>
   incidents.map(({ headline }) => headline);
 
 describe('an incident', () => {
-  it('tells a reset, a login and an export as one story', () => {
+  it('combines a reset, a login and an export', () => {
     const { incidents } = judge(theft);
     const [incident = assert.fail()] = incidents;
     assert.deepEqual(headlines(judge(theft)), [
@@ -77,7 +77,7 @@ describe('an incident', () => {
     ]);
   });
 
-  it('begins its headline with more than a change of one’s own password, and repeats no reason', () => {
+  it('does not begin its headline with a user’s own password change, and repeats no reason', () => {
     const { incidents } = judge((cluster) => {
       daily(cluster, 9, () => visit(cluster, 'payments_app', (client) => client.makeTokenKey()));
       visit(cluster, 'payments_app', (client) => {
@@ -90,7 +90,7 @@ describe('an incident', () => {
     assert.equal(incidents[0].why.match(/It normally/g)?.length, 1);
   });
 
-  it('does not say “then” of what happened meanwhile', () => {
+  it('joins overlapping findings with “and”, not “then”', () => {
     const verdict = judge((cluster) =>
       visit(cluster, 'payments_app', (client) => {
         client.exportKey(7, 77);
@@ -101,7 +101,7 @@ describe('an incident', () => {
     assert.deepEqual(headlines(verdict), ['payments_app exported keys 7 and 9, and deleted key 8']);
   });
 
-  it('is made of two resets of a password only if the user logged in between them', () => {
+  it('reports two resets of a password only if the user logged in between them', () => {
     const twice = (hasLogin: boolean): Verdict =>
       judge((cluster) => {
         reset(cluster);
@@ -131,7 +131,7 @@ describe('an incident', () => {
     );
   });
 
-  it('joins what shares a login however late, but not what only shares an HSM', () => {
+  it('links findings that share a login however far apart, but not those that share only an HSM', () => {
     const inOneLogin = judge((cluster) =>
       visit(cluster, 'payments_app', (client) => {
         client.exportKey(7, 77);
@@ -146,9 +146,12 @@ describe('an incident', () => {
     assert.deepEqual([inOneLogin.incidents.length, apart.incidents.length], [1, 2]);
   });
 
-  it('is ranked ongoing first, then by level, then by its kinds, then newest first', () => {
+  it('ranks by ongoing, then level, then the number of rules that agree, then newest', () => {
     const steps: readonly Scenario[] = [
-      theft,
+      (cluster) => {
+        guess(cluster, 'payments_app', 4);
+        exportKeys(cluster, [7], 77);
+      },
       (cluster) => exportKeys(cluster, [8], 77),
       (cluster) => exportKeys(cluster, [9], 77),
       (cluster) => visit(cluster, 'archive_app', (client) => client.deleteKey(10)),
@@ -236,7 +239,7 @@ describe('a review', () => {
 });
 
 describe('a verdict', () => {
-  it('is narrowed by any command of a finding, not only by its evidence', () => {
+  it('matches a search by any command of a finding, not only by its evidence', () => {
     const verdict = judge((cluster) => exportKeys(cluster, [7, 8, 9], 77));
     const [{ events, allEvents } = assert.fail()] = verdict.findings;
     const middle = allEvents.find((event) => !events.includes(event));

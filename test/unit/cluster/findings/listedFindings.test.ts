@@ -78,7 +78,7 @@ describe('a list of keys, held against the log', () => {
     );
   });
 
-  it('tells 500 keys as one finding, which an exception covers key by key', () => {
+  it('reports 500 keys as one finding, and applies exceptions to each key', () => {
     const text = keyList(own(kept, second, ...times(500, (at) => at + 1)));
     const exceptions = [
       { rule: 'key-not-logged', where: { key: '1' }, reason: 'Known', until: '2099-01-01' },
@@ -224,7 +224,7 @@ describe('a list of keys, held against the log', () => {
     assert.match(reason(verdict, 'key-gone'), /Some current keys are not listed/);
   });
 
-  it('takes a list without owners for that of the user who created its keys', () => {
+  it('attributes a list without owners to the user who created its keys', () => {
     const plain = keyList([kept, late].map((handle) => plainKey(handle, `k${handle}`)));
     assert.match(
       told(judgeListed(cluster, { plain })).join(),
@@ -270,7 +270,7 @@ describe('a list that may have been filtered or split', () => {
     });
   }
 
-  it('is told from one that lacks a key like those that it has', () => {
+  it('is not assumed if the missing key is like the listed ones', () => {
     assert.match(told(judged(keyList(allButOne))).join(), /^medium: The log never deleted/);
   });
 });
@@ -341,7 +341,7 @@ describe('a list of users', () => {
       assert.match(reason(judgeListed(cluster, { users }), id), /not read whole/);
   });
 
-  it('makes no second incident of a lock that refused logins explain', () => {
+  it('does not report a locked user twice if refused logins explain the lock', () => {
     const refused = play((own) => {
       visit(own, 'payments_app');
       guess(own, 'payments_app', 30);

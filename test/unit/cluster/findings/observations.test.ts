@@ -17,7 +17,7 @@ function scopeOf(observations: Observation[], more: Partial<Observed> = {}): Ver
 const quiet = (): undefined => undefined;
 
 describe('findings from outside the events', () => {
-  it('leave their rule out of a verdict that did not look for them', () => {
+  it('leave their rule out of the verdict if their source was not read', () => {
     const has = (scope?: VerdictScope): boolean =>
       judge(quiet, {}, scope).rules.rules.some(({ id }) => id === rule);
     assert.deepEqual([has(), has(scopeOf([]))], [false, true]);

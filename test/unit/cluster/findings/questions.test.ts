@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { withReview } from '../../../../src/cluster/findings/incidents/reviews';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
+import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../fixtures/sample/codes';
 import {
@@ -57,7 +58,7 @@ describe('work that stops', () => {
     cluster.pass(11 * anHour);
   };
 
-  it('is medium once it is over, with what was usual', () => {
+  it('is medium once it is over, and says how much work was usual', () => {
     const { findings } = judge((cluster) => {
       outage(cluster);
       hourly(cluster, 5);
@@ -118,6 +119,23 @@ describe('work that stops', () => {
     assert.deepEqual(alarms(later), []);
   });
 
+  it('includes backups, even if they have no steady schedule', () => {
+    const headlinesAfter = (days: number): readonly string[] => {
+      const cluster = smallCluster(1, false);
+      for (const hours of [5, 22, 9, 23, 3, 14, 21, 6, 23, 11, 20, 4, 22, 16, 8, 23]) {
+        cluster.pass(hours * anHour);
+        cluster.backUp(cluster.hsms[0]!);
+      }
+      cluster.pass(days * aDay);
+      visit(cluster, 'signing_app');
+      return verdictOn(cluster.events).incidents.map(
+        ({ level, headline }) => `${level}: ${headline}`,
+      );
+    };
+    assert.deepEqual(headlinesAfter(2), []);
+    assert.deepEqual(headlinesAfter(4), ['high: AWS has stopped backing up the cluster']);
+  });
+
   it('is one incident for applications that stop together', () => {
     const verdict = judge((cluster) => {
       times(6 * 24, () => {
@@ -129,7 +147,7 @@ describe('work that stops', () => {
     assert.deepEqual([verdict.incidents.length, alarms(verdict).length], [1, 2]);
   });
 
-  it('is no alarm on a holiday, but is if the work is cut off or colleagues carry on @slow', () => {
+  it('is low on a holiday, but medium if it stops abruptly or other accounts keep working @slow', () => {
     const both = ['signing_app', 'archive_app'];
     const week = (onDay18: (cluster: SimulatedCluster) => void): readonly string[] =>
       alarms(
@@ -154,7 +172,7 @@ describe('work that stops', () => {
     );
   });
 
-  it('is found for an application that is always logged in, and then is not', () => {
+  it('is found when an application that is always logged in disconnects', () => {
     const verdict = judge((cluster) => {
       for (const pause of [5, 5, 5, 7 * anHour, 0]) {
         visit(cluster, 'signing_app', () => cluster.pass(2 * aDay));
@@ -171,7 +189,7 @@ describe('more than ever before', () => {
     exportSessionKeys(cluster, 40, 77);
   };
 
-  it('is told once, by the act that says the most', () => {
+  it('is reported once, for the most significant kind of command', () => {
     const { findings } = judge(surge);
     const serious = findings.filter(({ level }) => level !== 'low');
     assert.match(
@@ -189,7 +207,7 @@ describe('more than ever before', () => {
     assert.deepEqual(alarms(verdict), ['medium flood']);
   });
 
-  it('is left to a rule that the rules file has tuned or turned off', () => {
+  it('is not reported for commands whose own rule is tuned or turned off', () => {
     const logins: Scenario = (cluster) => {
       daily(cluster, 6, () => visit(cluster, 'signing_app'));
       times(30, () => visit(cluster, 'signing_app'));
@@ -256,7 +274,7 @@ describe('something new', () => {
 });
 
 describe('an account that returns', () => {
-  it('is medium after a month without any login, and a step for an admin', () => {
+  it('is medium after a month without any login, and low for an admin', () => {
     const after = (days: number, user: string): readonly string[] =>
       alarms(
         judge((cluster) => {
@@ -346,7 +364,7 @@ describe('a theft that is repeated until it looks like a habit', () => {
   });
   const lastDays = { from: Number(now) - 3 * aDay * 1e6 };
 
-  it('is one incident at its first level, with its number', () => {
+  it('is one incident at its first level, and gives the number of occasions', () => {
     const verdict = verdictOn(events);
     assert.deepEqual(alarms(verdict), ['high key-exported']);
     assert.match(verdict.findings[0]?.sentence ?? '', /has happened 11 times since\.$/);
@@ -374,7 +392,7 @@ describe('what happens to the HSMs', () => {
     );
   });
 
-  it('is only a change where AWS replaces one', () => {
+  it('is only a low finding if AWS replaces an HSM', () => {
     const verdict = judge((cluster) => {
       cluster.backUp(cluster.hsms[0]!);
       cluster.fail(cluster.hsms[1]!);
@@ -458,7 +476,7 @@ describe('a review of an incident', () => {
   };
   const without = { levels: { 'unusual-login': 'off' } };
 
-  it('still holds, under its id, where another question adds an earlier step', () => {
+  it('still holds, under its id, if another detector adds an earlier step', () => {
     const [before = assert.fail()] = judge(theft, without).incidents;
     const [unreviewed] = judge(theft).incidents;
     const [now] = judge(theft, withReview('', before, 'Planned')).incidents;

@@ -24,7 +24,7 @@ function ruleFile(rule: object, more: object = {}): string {
 }
 
 describe('a rules file', () => {
-  it('adds rules, takes the place of some, and turns others off', () => {
+  it('adds rules, replaces some, and turns others off', () => {
     const text = ruleFile({}, { levels: { 'key-deleted': 'high', 'dormant-user': 'off' } });
     const { rules } = readRules(`\ufeff// of the security team\n${text}`);
     assert.deepEqual(schemaFaults('rules', text), []);
@@ -109,13 +109,13 @@ describe('a rules file', () => {
 });
 
 describe('a condition', () => {
-  it('is never met by what is not known', () => {
+  it('never matches an unknown value', () => {
     for (const condition of ['x', 0, false, { not: 'x' }, { lessThan: 5 }, { atLeast: '0s' }]) {
       assert.equal(testOf(condition)(undefined), false);
     }
   });
 
-  it('takes * for any characters', () => {
+  it('treats * as a wildcard', () => {
     assert.equal(testOf('archive_*')('archive_app_2'), true);
     assert.equal(testOf('*app*2')('archive_app_2'), true);
     assert.equal(testOf('ab*b')('ab'), false);
@@ -123,7 +123,7 @@ describe('a condition', () => {
     assert.equal(testOf('.')('.*'), false);
   });
 
-  it('counts what happened shortly before', () => {
+  it('counts only the earlier events within a given time', () => {
     const minutes = (within = Infinity): number =>
       [50, 9, 3, 1].filter((one) => one * 60e6 <= within).length;
     assert.equal(testOf({ atLeast: 3, within: '10m' })(minutes), true);
@@ -151,7 +151,7 @@ describe('an exception that is added to a rules file', () => {
     );
   });
 
-  it('covers nobody else where a name has an asterisk', () => {
+  it('escapes an asterisk in a name, so that it covers no other user', () => {
     const condition = readRules(withException('', exception)).exceptions[0]?.where.role ?? '';
     assert.deepEqual([testOf(condition)('a*'), testOf(condition)('admin')], [true, false]);
   });

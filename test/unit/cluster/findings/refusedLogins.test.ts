@@ -39,10 +39,11 @@ describe('refused logins', () => {
     ]);
   });
 
-  it('are one series across the logins of a busy user, and in any case', () => {
+  it('are one series across the logins of a busy user, whatever the letter case of the name', () => {
     const happens: Scenario = (cluster) => {
       times(5, (index) => {
         visit(cluster, user);
+        cluster.pass(15);
         guess(cluster, index % 2 === 0 ? user : user.toUpperCase(), 1);
         cluster.pass(600);
       });

@@ -114,6 +114,16 @@ for (const version of ['today', '0.1.0'] as const) {
       assert.deepEqual(after(oneExport, more), ['wrapping with key 78']);
     });
 
+    it('does not cover a deleted admin who is created again', () => {
+      const deletion: Scenario = (cluster) => {
+        createAdmin(cluster, 'bob');
+        cluster.pass(2 * aDay);
+        visit(cluster, 'security_officer', (client) => client.deleteUser('bob'));
+      };
+      const again: Scenario = (cluster) => slowly(cluster, 1, () => createAdmin(cluster, 'bob'));
+      assert.deepEqual(after(deletion, again), ['the admin role']);
+    });
+
     it('does not cover a further admin', () => {
       const bob: Scenario = (cluster) => createAdmin(cluster, 'bob');
       const mallory: Scenario = (cluster) =>
@@ -248,7 +258,7 @@ describe('a review', () => {
     assert.deepEqual(explanations[0], { label: 'New since review', text: 'key 8.' });
   });
 
-  it('without a time covers what its number of findings does', () => {
+  it('without a time covers the given number of findings', () => {
     const [{ id } = assert.fail()] = judge(oneExport).incidents;
     const reviews = [{ incident: id, findings: 1, reason: 'Planned' }];
     const verdict = judge(
@@ -286,7 +296,7 @@ describe('a review', () => {
     );
   });
 
-  it('is told when its incident has become routine', () => {
+  it('gets a note when its incident has become routine', () => {
     const verdict = afterReview('today', oneExport, (cluster) =>
       daily(cluster, 10, () => oneExport(cluster)),
     );
@@ -297,7 +307,7 @@ describe('a review', () => {
     );
   });
 
-  it('is not told that its incident has become a routine that only had work at that time', () => {
+  it('gets no note about an unrelated routine that ran at the same time', () => {
     const routine: Scenario = (cluster) => daily(cluster, 10, () => makeKeys(cluster, 1));
     const guessing: Scenario = (cluster) => guess(cluster, 'signing_app', 6);
     const happens = inTurn(routine, guessing, routine);
@@ -308,7 +318,7 @@ describe('a review', () => {
     );
   });
 
-  it('is told when a list no longer shows what it is about, but not when there is no list', () => {
+  it('gets a note when a newer list no longer shows the problem, but not when there is no list', () => {
     const cluster = play(days(1));
     const listed = (locked: string) => ({ users: userList({ username: 'payments_app', locked }) });
     const rules = reviewsOf(judgeListed(cluster, listed('true')), 'today');

@@ -80,7 +80,7 @@ describe('routine', () => {
     );
   });
 
-  it('is told once when it begins: low early in the log, and at its level later', () => {
+  it('is reported once when it begins: low early in the log, and at the rule’s level later', () => {
     assert.deepEqual(alarms(judge(escrow)), []);
     const late = judge((cluster) => {
       cluster.pass(15 * aDay);
@@ -97,13 +97,6 @@ describe('routine', () => {
     assert.ok(findings.some(({ sentence }) => sentence.endsWith('has happened 8 times since.')));
   });
 
-  it('is medium from the start if it keeps exporting different keys', () => {
-    const verdict = judge((cluster) =>
-      daily(cluster, 9, (day) => exportKeys(cluster, [100 + day], 77)),
-    );
-    assert.deepEqual(alarms(verdict), ['medium key-exported']);
-  });
-
   it('is learned from before the period, and never from after it', () => {
     const { events, now } = play(escrow);
     const daysAgo = (days: number): number => Number(now) - days * aDay * 1e6;
@@ -113,7 +106,7 @@ describe('routine', () => {
     assert.match(early.notes.join(), /nothing on persistent keys counts as routine/);
   });
 
-  it('goes on under a name after a login that is older than the log', () => {
+  it('continues when commands without a known sender get one', () => {
     const { events } = play((cluster) => {
       const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
       daily(cluster, 20, () => client.deleteKey(client.makeTokenKey()));
@@ -131,7 +124,7 @@ describe('routine', () => {
   });
 
   it('can be measured with other thresholds', () => {
-    assert.equal(alarms(judge(escrow, { thresholds: { routineSpan: '30d' } })).length, 6);
+    assert.equal(alarms(judge(escrow, { thresholds: { routineSpan: '30d' } })).length, 9);
     const burst = (cluster: SimulatedCluster): void =>
       exportKeys(cluster, makeKeys(cluster, 10), 77);
     assert.deepEqual(alarms(judge(burst, { thresholds: { burstKeys: 11 } })), [
@@ -198,6 +191,16 @@ describe('a departure from routine', () => {
       /^That is 33 keys within 1 hour\. Its usual peak is 11\.$/,
     ],
     [
+      'three password resets within an hour',
+      (cluster) =>
+        visit(cluster, 'security_officer', (client) => {
+          for (const user of ['payments_app', 'signing_app', 'archive_app'])
+            client.changePassword(user);
+        }),
+      'high burst',
+      /^That is 3 users within 1 hour\./,
+    ],
+    [
       'an hour at which the user never logs in',
       (cluster) => {
         daily(cluster, 21, () => visit(cluster, 'signing_app'));
@@ -224,19 +227,14 @@ describe('a departure from routine', () => {
     assert.deepEqual(alarms(verdict), []);
   });
 
-  it('is not found where a full run takes in new keys, but is for a key that it passed over', () => {
-    const weekly = (isLate: boolean): readonly string[] =>
-      alarms(
-        judge((cluster) => {
-          const keys = [...makeKeys(cluster, 3)];
-          daily(cluster, 29, (day) => {
-            if (day === (isLate ? 17 : 24)) keys.push(...makeKeys(cluster, 1));
-            if (day % 7 === 0) exportKeys(cluster, day === 28 ? keys : keys.slice(0, 3), 77);
-          });
-        }),
-      );
-    assert.deepEqual(weekly(false), []);
-    assert.deepEqual(weekly(true), ['high key-exported']);
+  it('is found for a key that a weekly job has never exported before', () => {
+    const verdict = judge((cluster) => {
+      const keys = makeKeys(cluster, 4);
+      daily(cluster, 29, (day) => {
+        if (day % 7 === 0) exportKeys(cluster, day === 28 ? keys : keys.slice(0, 3), 77);
+      });
+    });
+    assert.deepEqual(alarms(verdict), ['high key-exported']);
   });
 
   it('is found once where a user keeps removing keys that it has just made', () => {

@@ -33,7 +33,7 @@ function oldKeys(cluster: SimulatedCluster, count: number): readonly number[] {
 }
 
 describe('the headline of an incident', () => {
-  it('counts the keys that left through several HSMs as one deed', () => {
+  it('counts together the keys that were exported through several HSMs', () => {
     const { headline, steps, advice } = first((cluster) => {
       const keys = oldKeys(cluster, 6);
       for (const [at, hsm] of cluster.members.entries()) {
@@ -152,7 +152,7 @@ describe('the steps of an incident', () => {
     assert.doesNotMatch(incident.advice, /restore/);
   });
 
-  it('do not take a wrapping key that the log lacks for another one', () => {
+  it('do not claim another wrapping key if the log shows none', () => {
     const incident = first((cluster) => {
       const [key = 0, wrapping = 0] = makeKeys(cluster, 2);
       daily(cluster, 12, () => exportKeys(cluster, [key], wrapping));
@@ -168,7 +168,7 @@ describe('the steps of an incident', () => {
     assert.match(reasons(incident), /^The log does not show its wrapping key/);
   });
 
-  it('name the want of a quorum, which no busy HSM explains', () => {
+  it('name a missing quorum, and do not blame a busy HSM', () => {
     const { headline, innocent } = first((cluster) => {
       const hsm = cluster.hsms[0]!;
       times(4, () => {
@@ -233,7 +233,7 @@ describe('the advice on an incident', () => {
     assert.doesNotMatch(withEve([]), /delete eve/);
   });
 
-  it('is that of the rule where the sender of a failure is to be found', () => {
+  it('is to find the sender if a command was refused', () => {
     const { advice } = first((cluster) =>
       times(3, (at) => command(cluster, opcodes.wrapKey, at + 7, 199)),
     );
@@ -265,7 +265,7 @@ describe('the routine of a verdict', () => {
     assert.equal(routine[0]?.what, 'creates keys that may be persistent');
   });
 
-  it('takes no weekend at the start of a log for a job that has stopped', () => {
+  it('does not report the first weekend of a log as a stopped job', () => {
     const { incidents } = judge((cluster) =>
       onDays(cluster, 19, (at, isWeekend) => {
         if (at < 2 || isWeekend) return;
@@ -289,7 +289,7 @@ describe('the routine of a verdict', () => {
     ['about 20 a month', (at) => (at % 30 === 0 ? 20 : 0)],
     ['about once a quarter', (at) => Number(at % 90 === 0)],
   ] as const satisfies readonly (readonly [string, (day: number) => number])[])
-    it(`reads as people speak: ${expected}`, () => {
+    it(`words a rate naturally: ${expected}`, () => {
       const all = times(181, (at) => times(countOn(at), (act) => monday + at * day + act)).flat();
       assert.equal(formatRate(Float64Array.from(all)), expected);
     });

@@ -87,7 +87,7 @@ describe('a rules file of the released version', () => {
     );
   });
 
-  it('excuses a burst of what it excuses one by one', () => {
+  it('excuses a burst of commands that it excuses individually', () => {
     assert.deepEqual(
       [...of('key-deleted'), ...of('burst')].map(({ count, exception }) => [
         count,
@@ -122,7 +122,7 @@ describe('the values of a rule', () => {
     ['users', { role: 'admin', user: 'admin' }],
   ];
   for (const [table, where] of spellings) {
-    it(`are taken as a search takes them: ${JSON.stringify(where)}`, () => {
+    it(`accept the same spellings as a search: ${JSON.stringify(where)}`, () => {
       assert.equal(alarms(judged(table, where)).filter((one) => one === 'critical own').length, 1);
     });
   }

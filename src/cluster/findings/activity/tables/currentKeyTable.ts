@@ -38,11 +38,11 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
   readonly sure = 'inferred';
   readonly gaps = [];
 
-  /** @param told the columns that its sentence tells */
+  /** @param mentioned the columns that its sentence mentions */
   constructor(
     private readonly table: Table,
     private readonly key: InventoryKey,
-    private readonly told: readonly string[] = [],
+    private readonly mentioned: readonly string[] = [],
   ) {}
 
   get time(): number {
@@ -53,7 +53,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
     return { keys: [this.key.handle] };
   }
 
-  /** Handles are reused, so the time of its creation is a part of it. */
+  /** Handles are reused, so the id includes the time of the key's creation. */
   get subject(): { readonly id: string; readonly name: string } {
     return { id: `${this.key.handle} ${this.key.made}`, name: formatKeys([this.mention]) };
   }
@@ -132,16 +132,19 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
 
   get events(): readonly Place[] {
     const { event, exportEvent } = this.key;
-    const cited = distinct([event, this.told.includes('lastExport') ? exportEvent : undefined]);
+    const cited = distinct([
+      event,
+      this.mentioned.includes('lastExport') ? exportEvent : undefined,
+    ]);
     return distinct(cited.flatMap((one) => this.table.facts.evidenceOf(one)));
   }
 
   get sentence(): string {
-    const { key, told, age } = this;
+    const { key, mentioned, age } = this;
     const { shown } = this.table;
     const [name, least] = [capitalised(this.subject.name), formatAge(age.least)];
     const facts = (['type', 'owner', 'extractable', 'neverExtractable'] as const)
-      .filter((column) => told.includes(column))
+      .filter((column) => mentioned.includes(column))
       .map((column) =>
         l10n.t('{0}: {1}.', shown[column].title, readingOf(shown, column, key).text ?? ''),
       );
@@ -152,7 +155,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
           ? l10n.t('{0} is at least {1} old.', name, least)
           : l10n.t('{0} is of unknown age.', name),
       ...facts,
-      ...(told.includes('lastExport') ? [this.exportSentence] : []),
+      ...(mentioned.includes('lastExport') ? [this.exportSentence] : []),
       ...(key.kind === null ? [l10n.t('It may be a session key.')] : []),
     ].join(' ');
   }

@@ -33,7 +33,7 @@ export interface FactRow<Column extends string = string> {
   /** Undefined for a row about state. */
   readonly event?: Place | undefined;
   readonly involved: Involved;
-  /** For a row that is an incident by itself: what tells it from others on every run, and its name. */
+  /** For a row that is an incident by itself: an id that is the same on every run, and a name to show. */
   readonly subject?: { readonly id: string; readonly name: string };
   value(column: Column): Value;
   /** The evidence, in time order. A finding is shown at `event`, or else at the last of these. */

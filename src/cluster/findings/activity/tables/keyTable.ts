@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Place } from '../../../record/recordLog';
+import { copyDelay } from '../../../record/tables/copies';
 import type { Gap, Hsm } from '../../../record/tables/hsms';
 import type { KeyLife } from '../../../record/tables/keys';
 import type { Change } from '../../../record/tables/presence';
@@ -8,7 +9,7 @@ import { formatNames, formatSender } from '../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { testOf, type Value, type Where } from '../../rules/values';
 import { eachInSteps } from '../../series';
-import { settled, type RecordFacts } from '../recordFacts';
+import type { RecordFacts } from '../recordFacts';
 import type { FactRow, Involved, TableRows } from './factRow';
 
 type Columns = ColumnOf<'keys'>;
@@ -42,7 +43,7 @@ const joinTime = 600e6;
 
 /** The HSMs on which a new key was never seen; undefined if their logs are inconclusive. */
 function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm[] | undefined {
-  const done = made.time + settled;
+  const done = made.time + copyDelay;
   const members = facts.membersAt(made.time);
   const canTell =
     facts.canCompareHsms &&
@@ -57,7 +58,7 @@ function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm
   const isJoining = ({ first, firstLogin }: Hsm): boolean => {
     if (made.time - first >= joinTime) return false;
     const login = facts.record.hsmLoginOf(made.event)?.login.known ?? Infinity;
-    return first > facts.first + settled && login + settled < firstLogin;
+    return first > facts.first + copyDelay && login + copyDelay < firstLogin;
   };
   const unseen = members.filter(
     (hsm) =>

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { formatDuration } from '../../../../log/time/moments';
 import { roleOf } from '../../../record/clusterState';
 import type { Place } from '../../../record/recordLog';
+import { copyDelay } from '../../../record/tables/copies';
 import type { Gap, Hsm } from '../../../record/tables/hsms';
 import {
   hsmsHolding,
@@ -14,7 +15,7 @@ import type { UserLife } from '../../../record/tables/users';
 import { formatName, formatNames } from '../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { Value, Where } from '../../rules/values';
-import { settled, type RecordFacts } from '../recordFacts';
+import type { RecordFacts } from '../recordFacts';
 import { describeClause } from '../wording';
 import type { FactRow, Involved, TableRows } from './factRow';
 
@@ -83,7 +84,7 @@ class UserRow implements FactRow<Columns> {
   private isMissingOn(hsm: Hsm, time: number): boolean {
     const { facts, user } = this;
     const changedAt = Math.max(user.made?.time ?? -Infinity, this.deletion?.time ?? -Infinity);
-    if (isOn(user, hsm, time) || time <= changedAt + settled) return false;
+    if (isOn(user, hsm, time) || time <= changedAt + copyDelay) return false;
     const restore = lastRestore(hsm, time);
     const mark = lastMark(user.marks, hsm, time);
     if (mark?.isThere === false && mark.time >= (restore?.at ?? -Infinity)) return true;

@@ -1,6 +1,6 @@
 /**
- * What the replay takes for granted about a log, although AWS documents little of it. Each is
- * measured on every log, because the first live one will differ from the simulated ones.
+ * What the replay assumes about a log, where AWS does not document it. Each assumption is checked on
+ * every log, because a real cluster may differ from the simulated ones.
  */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
@@ -18,7 +18,7 @@ interface Definition {
   readonly claim: string;
   /** What the occasions are. */
   readonly unit: string;
-  /** If it fails: a headline, and the harmless reading with the other one. */
+  /** If it fails: a headline, and a sentence with the harmless and the harmful explanation. */
   readonly failure: string;
   readonly readings: string;
   /** The rules whose findings its failure would explain. */
@@ -135,7 +135,7 @@ const definitions = {
 
 export type AssumptionId = keyof typeof definitions;
 
-/** An assumption, as one log bears it out. */
+/** An assumption, with how well it holds in one log. */
 export interface Assumption extends Required<Omit<Definition, 'measure'>> {
   readonly id: AssumptionId;
   /** On how many occasions it could have held, on how many it did, and on how many days it did not. */

@@ -10,7 +10,7 @@ export type Test = (finding: Finding, context: AuditContext) => boolean;
 export const isSmallGap: Test = ({ rows }, { thresholds }) =>
   rows.every(({ amounts }) => (amounts?.missing ?? 0) <= thresholds.smallGap);
 
-/** A command that only a few send is theirs to explain. */
+/** If only a few users send an unknown command, it is not a trait of the HSMs, and stays a finding. */
 export const isWidelySent: Test = ({ activity }, { activities, thresholds }) => {
   let senders = 0;
   return activities.some(

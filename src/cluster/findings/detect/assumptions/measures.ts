@@ -1,4 +1,4 @@
-/** Counts on a log what the replay takes for granted. Only events up to the end of the period count. */
+/** Counts how often each assumption holds in a log, up to the end of the period. */
 import { partitionOf } from '../../../../log/event/sessionHandle';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Command } from '../../../../log/reference/opcode';
@@ -7,9 +7,10 @@ import type { Steps } from '../../../../log/slices';
 import { commandOf } from '../../../record/commands';
 import { logOf, rowOf, type Place } from '../../../record/recordLog';
 import { NumberList } from '../../../record/tables/columns';
+import { copyDelay } from '../../../record/tables/copies';
 import { Occasions } from '../../../record/tables/occasions';
 import type { AuditContext } from '../../activity/auditContext';
-import { settled, type RecordFacts } from '../../activity/recordFacts';
+import type { RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
 import { day, dayOf, eachInSteps, groupedBy, startOf, visitInSteps } from '../../series';
 import { silencesOf } from '../events/silentHsms';
@@ -113,9 +114,9 @@ export function* loggedCopies(context: AuditContext): Steps<Occasions> {
   return yield* counted(events, 0.5, facts, (event, time) => {
     const row = new ActionRow(facts, event, time);
     const { made } = row.key ?? {};
-    if (made === undefined || Math.abs(time - made.time) >= settled) return undefined;
+    if (made === undefined || Math.abs(time - made.time) >= copyDelay) return undefined;
     if (!facts.canCompareHsms || facts.membersAt(time).length < 2) return undefined;
-    if (!facts.isComplete(made.time, time + settled)) return undefined;
+    if (!facts.isComplete(made.time, time + copyDelay)) return undefined;
     return isNear(commandOf(row) === 'extract-key' ? insertions : extractions, time);
   });
 }
@@ -136,7 +137,7 @@ export function extractionTimes({ facts }: AuditContext): Steps<Float64Array> {
 
 /** @param times ascending */
 export function isNear(times: Float64Array, time: number): boolean {
-  return (times[firstAtLeast(times, time - settled)] ?? Infinity) <= time + settled;
+  return (times[firstAtLeast(times, time - copyDelay)] ?? Infinity) <= time + copyDelay;
 }
 
 /** HSMs whose logs end while the others go on. */

@@ -27,7 +27,7 @@ export function observedCalls(facts: RecordFacts): readonly Observed[] {
   const habits = (context: AuditContext): readonly Habit[] =>
     Array.from(groupedBy(ruled, habitOf).values(), (own) => judged(own, calls, context));
   const groups: Observed['groups'] = (found, context) =>
-    habits(context).flatMap(({ told }) => told.map((one) => groupOf(one, found)));
+    habits(context).flatMap(({ reported }) => reported.map((one) => groupOf(one, found)));
   const routine: Observed['routine'] = (context) =>
     habits(context).flatMap(({ usual }) => routineOf(usual, context));
   return [{ rules: callRules, observations: [], groups, routine, notTested }];
@@ -42,7 +42,7 @@ function unreadReason(facts: RecordFacts, { sources }: ClusterCalls): string | u
   for (const { from, to, isLookUp } of sources
     .map(({ calls }) => calls)
     .sort((one, other) => one.from - other.from)) {
-    // A file does not say what time was saved, so its events have to.
+    // A file does not say which period it covers, so that is taken from its events.
     if (covered >= facts.end || from > to) continue;
     if (isLookUp && from > covered)
       return l10n.t(
@@ -77,9 +77,9 @@ function habitOf(call: RuledCall): string {
   return JSON.stringify([rule, action, level, why, caller, recipients, retentionDays]);
 }
 
-/** Alike calls of one identity: the occasions to tell, and the calls that are routine. */
+/** Similar calls of one identity: the occasions to report, and the calls that are routine. */
 interface Habit {
-  readonly told: readonly (readonly RuledCall[])[];
+  readonly reported: readonly (readonly RuledCall[])[];
   readonly usual: readonly RuledCall[];
 }
 
@@ -95,29 +95,29 @@ function judged(own: readonly RuledCall[], calls: ClusterCalls, context: AuditCo
     isRoutine && startOf(dated) - Math.max(known, facts.first) <= 2 * longestPause(timesOf(dated));
   const sizes = occasions.map(({ length }) => length).sort((one, other) => one - other);
   const limit = thresholds.surgeFactor * (sizes[sizes.length >> 1] ?? 0);
-  const [told, usual]: [(readonly RuledCall[])[], RuledCall[][]] = [[], []];
+  const [reported, usual]: [(readonly RuledCall[])[], RuledCall[][]] = [[], []];
   for (const [at, occasion] of occasions.entries()) {
-    const describe = (how: Partial<RuledCall>) =>
-      told.push(occasion.map((one) => ({ ...one, ...how })));
+    const report = (how: Partial<RuledCall>) =>
+      reported.push(occasion.map((one) => ({ ...one, ...how })));
     const isRepeat = isRoutine && at > 0;
-    if (!(startOf(occasion) > 0)) describe({});
+    if (!(startOf(occasion) > 0)) report({});
     else if (isRoutine && occasion.length > limit)
-      describe({ why: l10n.t('That is far more than this identity usually does at once.') });
+      report({ why: l10n.t('That is far more than this identity usually does at once.') });
     else if (isUpkeep && (wasRunning || isRepeat)) usual.push(occasion);
     else if (occasion[0]?.isKnownRegion === true)
-      describe({ level: 'low', why: l10n.t('Backups have been copied to this region before.') });
-    else if (isRepeat)
-      describe({ level: 'low', why: l10n.t('This identity does that regularly.') });
-    // The oldest call in CloudTrail's history is another one every night.
-    else describe({ isStanding: wasRunning && known > facts.first && rule !== 'hsm-changed' });
+      report({ level: 'low', why: l10n.t('Backups have been copied to this region before.') });
+    else if (isRepeat) report({ level: 'low', why: l10n.t('This identity does that regularly.') });
+    // CloudTrail's history slides, so the oldest call differs every night. The incident is named after the habit
+    // instead.
+    else report({ isStanding: wasRunning && known > facts.first && rule !== 'hsm-changed' });
   }
-  return { told, usual: usual.flat() };
+  return { reported, usual: usual.flat() };
 }
 
 function groupOf(calls: readonly RuledCall[], found: readonly Finding[]): ObservationGroup {
   const { rule = 'call-refused', level, why, time = NaN } = calls[0] ?? {};
   // The log's own finding names the caller.
-  const isTold =
+  const isReported =
     rule === 'last-hsm-deleted' &&
     found.some(
       (one) =>
@@ -142,7 +142,7 @@ function groupOf(calls: readonly RuledCall[], found: readonly Finding[]): Observ
       some.map(({ call }) => call),
       rule === 'last-hsm-deleted',
     );
-  return { rule, level: isTold ? 'low' : level, why, members, sure: 'recorded', describe };
+  return { rule, level: isReported ? 'low' : level, why, members, sure: 'recorded', describe };
 }
 
 function routineOf(all: readonly RuledCall[], { facts }: AuditContext): readonly Routine[] {

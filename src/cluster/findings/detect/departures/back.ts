@@ -1,4 +1,4 @@
-/** Is an account back after a far longer pause than any before, or used for the first time in weeks? */
+/** Finds an account that logs in after a far longer pause than any before, or for the first time in weeks. */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import type { Activity } from '../../activity/activity';
@@ -56,7 +56,7 @@ function* returnsOf(logins: Activity, context: AuditContext): Search<Return> {
     (at) => {
       const time = times[at] ?? 0;
       const before = times[at - 1] ?? facts.first;
-      // The fewer days there are, the less their pauses say.
+      // With only a few days of history, the pause must be longer.
       const limit =
         days >= rhythmDays
           ? Math.max(retiredAfter, pauseFactor * longest)
@@ -114,9 +114,9 @@ function lastLogout(logins: Activity, index: number): number {
 }
 
 /**
- * Whether an account may simply be one that is seldom needed. It is not if it comes at an hour at
- * which neither it nor the admins work. Nor is an application that was regular or unused for long,
- * unless its later pauses are as long.
+ * Whether the account may simply be one that is seldom needed. That does not excuse a login at an hour
+ * at which neither it nor the admins work. An application is excused only if it has just been put to
+ * use, or if its later pauses are as long.
  */
 function* isRareVisit(
   logins: Activity,
@@ -133,7 +133,7 @@ function* isRareVisit(
     .filter((other) => other < time)
     .sort((a, b) => a - b))
     hours.add(one);
-  const isOdd = hours.days >= pastDays && hours.isTelling && hours.isOddHour(time);
+  const isOdd = hours.days >= pastDays && hours.isUnusual(time);
   if (isAdmin(logins)) return !isOdd;
   if (daysOf(later) >= routineDays && pauseFactor * longestPause(later) >= measured) return true;
   return !isOdd && days === 0 && measured < unusedAfter;

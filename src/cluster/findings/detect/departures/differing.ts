@@ -1,16 +1,17 @@
-/** Do some HSMs have or accept a command or a login, and others not? */
+/** Finds commands and logins that some HSMs logged or accepted, and others did not. */
 import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { commandOf } from '../../../record/commands';
 import { logOf, rowOf, type Place } from '../../../record/recordLog';
+import { copyDelay } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import { isOn, lastMark } from '../../../record/tables/presence';
 import { describeActions, formatSenders, sendersOf } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { settled, type RecordFacts } from '../../activity/recordFacts';
+import type { RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
 import type { Involved } from '../../activity/tables/factRow';
 import { describeClause } from '../../activity/wording';
@@ -63,7 +64,7 @@ export const differing: Detector<Detection<PartialRow>> = {
     const partial = yield* partialRows([...sentToAll, ...logins.values()], context);
     const unanswered: PartialRow[] = [];
     for (const [activity, rows] of groupedBy(partial, (row) => row.activity)) {
-      // What seldom reaches every HSM is sent that way on purpose.
+      // If most of these acts miss an HSM, the client is probably set up that way.
       const isUsual = isMost(rows.length, activity.tally.count);
       if (activity.verb === 'login') {
         yield* refusedBySome(
@@ -182,16 +183,16 @@ function* partialRows(
     const { time, activity } = row;
     const isRefusing = ({ name }: Hsm): boolean => {
       const times = activity.verb === 'login' ? (refusals.get(`${name} ${row.user}`) ?? []) : [];
-      return (times[firstAtLeast(times, time - settled)] ?? Infinity) <= time + settled;
+      return (times[firstAtLeast(times, time - copyDelay)] ?? Infinity) <= time + copyDelay;
     };
-    // A refusal is an answer, so the log need not go on after it.
+    // A refusal shows that the HSM was working, even if it is the last event of its log.
     const missing = record.hsms.filter(
       (hsm) =>
         !on.includes(hsm.name) &&
         !isAlreadyDone(row, hsm, facts) &&
         isServing(hsm, time, context) &&
         (facts.wroteAfter(hsm, time) || isRefusing(hsm)) &&
-        facts.gapsBetween(time - settled, time + settled, hsm.name).length === 0,
+        facts.gapsBetween(time - copyDelay, time + copyDelay, hsm.name).length === 0,
     );
     const refusing = missing.filter(isRefusing);
     row.isRefused = refusing.length > 0;
@@ -214,8 +215,8 @@ function isAlreadyDone(
   const { verb } = activity;
   const life = facts.userAt(user, time);
   if (life === undefined) return false;
-  if (verb === 'createUser') return isOn(life, hsm, time + settled);
-  return verb === 'deleteUser' && lastMark(life.marks, hsm, time + settled)?.isThere === false;
+  if (verb === 'createUser') return isOn(life, hsm, time + copyDelay);
+  return verb === 'deleteUser' && lastMark(life.marks, hsm, time + copyDelay)?.isThere === false;
 }
 
 /** Whether clients have had time to find an HSM, and it was not about to end or restart. */
@@ -229,7 +230,7 @@ function isServing(
     return false;
   return !turns.some(
     ({ what, before, time: at }) =>
-      what !== 'setback' && time >= (before?.time ?? at) - settled && time < at + graceTime,
+      what !== 'setback' && time >= (before?.time ?? at) - copyDelay && time < at + graceTime,
   );
 }
 

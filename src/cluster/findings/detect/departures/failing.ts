@@ -1,4 +1,4 @@
-/** Does a command keep failing? Refused logins have causes of their own: see `refusedLogins.ts`. */
+/** Finds commands that keep failing. Refused logins have their own detectors in `refusedLogins.ts`. */
 import * as l10n from '@vscode/l10n';
 import {
   responseByCode,
@@ -89,7 +89,7 @@ function knownResponse(rows: readonly ActionRow[], facts: RecordFacts): HsmRespo
   );
 }
 
-export function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wording {
+function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wording {
   const { responseText = '' } = responseOf(rows[0], facts);
   const response = knownResponse(rows, facts);
   const reason =
@@ -117,8 +117,8 @@ export function describeFailures(rows: readonly ActionRow[], facts: RecordFacts)
   return { headline, sentence: `${whole.join(', ')}. ${reason}` };
 }
 
-/** A response has its own causes. Where someone was turned down, the question is who that was. */
-export function failureGuidance(rows: readonly ActionRow[], facts: RecordFacts): Guidance {
+/** The advice comes from the response. For a refused attempt, what matters is who sent it. */
+function failureGuidance(rows: readonly ActionRow[], facts: RecordFacts): Guidance {
   const { usualCause, whatToDo } = knownResponse(rows, facts) ?? {};
   const [cause, remedy] = [usualCause, whatToDo].map((text) => text && l10n.t(text));
   if (!isAttempt(rows[0]?.opcode ?? '', responseOf(rows[0], facts).responseCode))

@@ -1,4 +1,4 @@
-/** Does a login last far longer than any before? */
+/** Finds a login that lasts far longer than any before. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { LoginRow } from '../../activity/tables/loginTable';
@@ -33,7 +33,7 @@ export const longLogins: Detector<LongLogin> = {
         const { left, until } = logins.loginOf(at);
         const measured = Math.min(left ?? Infinity, facts.end) - time;
         const limit = Math.max(longLoginLength, longLoginFactor * longest);
-        // A login without an end is still open only where the log would show that end.
+        // A login without a logout counts as still open only if the log is complete enough to show a logout.
         if (
           left === undefined &&
           (lost++ > 0 || until !== undefined || !facts.isComplete(time, time + limit))
@@ -57,7 +57,7 @@ export const longLogins: Detector<LongLogin> = {
             ...{ rows: [login], earlier: ended, isOpen: (left ?? Infinity) > facts.end },
             measure: { unit: 'µs', measured, usual: longest, limit, days },
           });
-        // An unusual login is no part of what is usual, until such logins are a habit.
+        // A long login does not raise the usual length until such logins have become a habit.
         if (left !== undefined && (login === undefined || found.length > thresholds.habitOccasions))
           [longest, ended] = [Math.max(longest, measured), ended + 1];
       });

@@ -1,11 +1,11 @@
-/** Is there far more of it within a window of time than ever before? */
+/** Finds far more acts within a window of time than ever before. */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Activity } from '../../activity/activity';
 import { describeActs, formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
-import { isHarmful, isOnOwnNewKeys, mergeKeyOf } from '../../activity/stakes';
+import { isHarmful, mergeKeyOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength } from '../../phrases';
 import type { RuleId } from '../../rules/rule';
@@ -73,7 +73,7 @@ function moreOf(
   return { rule, activity, question: 'more', rows, measure, surge, window, size: surge.size };
 }
 
-/** Many persistent keys or users within an hour. It needs no past. */
+/** Many acts on persistent keys or users within an hour. This needs no history. */
 export const bursts: Detector<More> = {
   rules: ['burst'],
   needs: ['whole log'],
@@ -97,20 +97,19 @@ export const bursts: Detector<More> = {
       let before = -Infinity;
       for (const surge of yield* surgesOf(times, targets, { window, least, factor }, context)) {
         const isUsual = surge.laterDays > 0;
-        // The first time is told as what it is: the start of a routine, or not routine.
+        // `firstOccasions` reports the first time, either as the start of a routine or as rare work.
         if (surge.peak === 0 && (isUsual || isMild)) continue;
         if (isUsual && (isMild || context.isEarly(times[surge.from] ?? 0))) continue;
         if (verb !== 'export' && context.isSetUp(times[surge.to - 1] ?? 0)) continue;
         const more = moreOf('burst', activity, surge, isOnKeys ? 'keys' : 'users', window, context);
-        const isOwn = verb === 'share' && isOnOwnNewKeys(more.rows, context);
-        // A migration goes on for days, and is news once.
+        // A migration goes on for days, so only its first day keeps its level.
         const isSequel =
           isOnKeys &&
           verb !== 'export' &&
           verb !== 'delete' &&
           startOf(more.rows) - before < routineSpan;
         before = startOf(more.rows);
-        yield { ...more, lowered: [isSequel && 'repeat', (isMild || isOwn) && 'harmless'] };
+        yield { ...more, lowered: [isSequel && 'repeat', isMild && 'harmless'] };
       }
     }
   },
@@ -158,20 +157,14 @@ export const sprees: Detector<More> = {
           from: occasions[surge.from]?.from ?? 0,
           to: occasions[surge.to - 1]?.to ?? 0,
         };
-        // Exports that are not routine are no less serious for being many.
-        const stake =
-          verb === 'export' && !context.isRoutine(activity) ? 'key-exported' : undefined;
-        yield {
-          ...moreOf('spree', activity, { ...surge, ...acts }, 'occasions', window, context),
-          stake,
-        };
+        yield moreOf('spree', activity, { ...surge, ...acts }, 'occasions', window, context);
       }
     }
   },
   ...words,
 };
 
-/** Work that is harmless in itself, on another scale than the subject's past. */
+/** Work that is harmless in itself, but far more of it than the subject has ever done. */
 export const floods: Detector<More> = {
   rules: ['flood', 'surge'],
   needs: ['whole log', ({ pastDays }) => pastDays * day],

@@ -1,9 +1,5 @@
-/** Is it new for its subject, or too rare to be routine? */
+/** Finds work that is new for its subject, or too rare to be routine. */
 import * as l10n from '@vscode/l10n';
-import { median } from '../../../../log/ordering/median';
-import { atOnce, type Steps } from '../../../../log/slices';
-import { formatInteger } from '../../../../log/text/quantities';
-import { verbOf } from '../../../record/commands';
 import { describeActions, sendersOf } from '../../activity/actionWords';
 import type { Activity, Range } from '../../activity/activity';
 import { describeActs, formatActivity, formatSubject } from '../../activity/activityWords';
@@ -13,26 +9,23 @@ import { isOnOwnNewKeys, keyRules, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause } from '../../activity/wording';
 import { formatTimes } from '../../phrases';
-import { day, daysOf, eachInSteps, endOf, groupedBy, isMost, once, startOf } from '../../series';
+import { day, daysOf, endOf, groupedBy, once, startOf } from '../../series';
 import type { Detection, Detector } from '../detector';
-import { isAlwaysTold } from '../events/changesOfControl';
+import { isAlwaysReported } from '../events/changesOfControl';
 import { isStrange } from '../events/strangeCommands';
-import { describeFailures, failureGuidance } from './failing';
 import { formatRarity } from './rarity';
 
 interface NewAct extends Detection<ActionRow> {
   readonly activity: Activity;
-  /** For a routine of exports: whether it keeps reaching for further keys. */
-  readonly isDraining?: boolean;
 }
 
 const rules = [...Object.values(keyRules), 'user-changed'] as const;
 
-/** The work on persistent keys and users, which needs no past to be a finding. */
+/** The work on persistent keys and users, which is a finding even without any history. */
 function* workOf(context: AuditContext): Generator<Pick<NewAct, 'rule' | 'activity' | 'question'>> {
   for (const activity of context.activities) {
     const rule = ruleOf(activity);
-    if (rule !== undefined && !isAlwaysTold(activity, context))
+    if (rule !== undefined && !isAlwaysReported(activity, context))
       yield { rule, activity, question: 'new' };
   }
 }
@@ -47,7 +40,10 @@ function measured(
   return { rows, measure: { unit: 'commands', measured: rows.length, usual: 0, days } };
 }
 
-/** The first time that a subject does such work. What follows never lowers it, except early in the log. */
+/**
+ * The first occasion of such work. That it later becomes routine lowers its level only if it began early
+ * in the log.
+ */
 export const firstOccasions: Detector<NewAct> = {
   rules,
   needs: ['whole log'],
@@ -64,9 +60,7 @@ export const firstOccasions: Detector<NewAct> = {
         yield found;
         continue;
       }
-      const isDraining = verb === 'export' && (yield* drains(activity, context));
-      const isEarly = context.isEarly(tally.first);
-      const isOld = isEarly && !isDraining;
+      const isOld = context.isEarly(tally.first);
       const later = (): readonly ActionRow[] => {
         const usual = context.usualOf(activity);
         const from = usual.tally.indexAt(endOf(found.rows) + 1);
@@ -74,75 +68,50 @@ export const firstOccasions: Detector<NewAct> = {
       };
       yield {
         ...found,
-        isDraining,
         occasions: () => [...context.usualOf(activity).runs(occasionPause, undefined, day)].length,
         laterRows: isOld || verb === 'create' ? undefined : once(later),
-        lowered: [isEarly && (isOld ? 'from-the-start' : 'early')],
+        lowered: [isOld && 'from-the-start'],
       };
     }
   },
   describe({ occasions, rows: own }, rows) {
-    const told = describeActions(rows);
+    const wording = describeActions(rows);
     const since = (occasions?.() ?? 0) - 1;
-    if (since < 1 || startOf(rows) > endOf(own)) return told;
+    if (since < 1 || startOf(rows) > endOf(own)) return wording;
     const routine = l10n.t(
       'It has become routine, and has happened {0} since.',
       formatTimes(since),
     );
-    return { ...told, sentence: `${told.sentence} ${routine}` };
+    return { ...wording, sentence: `${wording.sentence} ${routine}` };
   },
-  why({ activity, occasions, isDraining, rows }, context) {
+  why({ activity, occasions, rows }, context) {
     if (occasions === undefined) return formatRarity(activity, rows.length, context);
-    const why = l10n.t(
+    return l10n.t(
       'A routine begins here: {0} {1}, {2}.',
       formatSubject(activity),
       formatActivity(activity),
       formatUsualRate(activity, context),
     );
-    if (isDraining !== true) return why;
-    const { size } = new Set(atOnce(context.usualOf(activity).keys()));
-    return `${why} ${l10n.t('So far it has exported {0} different keys.', formatInteger(size))}`;
   },
 };
-
-/** Whether most acts of an activity, its bursts aside, reach a further key that it has not just made. */
-function* drains(activity: Activity, context: AuditContext): Steps<boolean> {
-  const { occasionPause, burstKeys, burstFactor } = context.thresholds;
-  const keys = yield* activity.keys();
-  const runs = [...activity.runs(occasionPause)];
-  const limit = Math.max(burstKeys, burstFactor * median(runs.map(({ from, to }) => to - from)));
-  const seen = new Set<number>();
-  let [older, count] = [0, 0];
-  for (const { from, to } of runs.filter((run, at) => at === 0 || run.to - run.from < limit)) {
-    const visit = (at: number): void => {
-      const isNew = seen.size < seen.add(keys[from + at] ?? 0).size;
-      if (isNew && !isOnOwnNewKeys([activity.rowAt(from + at)], context)) older++;
-    };
-    yield* eachInSteps(to - from, visit, 512);
-    count += to - from;
-  }
-  return isMost(older, count);
-}
 
 /** The further occasions of such work, as long as it is not routine. */
 export const laterOccasions: Detector<NewAct> = {
   rules,
   needs: ['whole log'],
   *find(context) {
-    const { occasionPause, routineSpan, toldOccasions, burstKeys } = context.thresholds;
+    const { occasionPause, routineSpan, burstKeys } = context.thresholds;
     for (const work of workOf(context)) {
       const { activity } = work;
       const { verb, times } = activity;
       if (context.isRoutine(activity)) continue;
       for (const run of activity.runs(routineSpan)) {
         const occasions = [...activity.runs(occasionPause, run)];
-        const rest = occasions.splice(toldOccasions);
-        if (rest[0] !== undefined) occasions.push({ from: rest[0].from, to: run.to });
         for (const [at, range] of occasions.entries()) {
           if (range.from === 0) continue;
           const found = { ...work, ...measured(activity, range, context) };
           const before = occasions[at - 1];
-          // A migration goes on for days, and is news once.
+          // A migration goes on for days, so only its first day keeps its level.
           const isSequel =
             before !== undefined &&
             !context.isSetUp(times[before.to - 1] ?? 0) &&
@@ -158,13 +127,13 @@ export const laterOccasions: Detector<NewAct> = {
   why: ({ activity, rows }, context) => formatRarity(activity, rows.length, context),
 };
 
-/** Any other command, or a refused attempt, that a subject with a steady past never sent before. */
+/** Any other command that a subject with a steady past has never sent before. */
 export const newCommands: Detector<NewAct> = {
   rules: ['unusual-command'],
   needs: ['whole log', ({ pastDays }) => pastDays * day],
   isCircumstantial: true,
   *find(context) {
-    const { occasionPause, pastDays, failedCommands } = context.thresholds;
+    const { occasionPause, pastDays } = context.thresholds;
     const unknown = new Map(
       context.activitiesOf(undefined).map((one) => [one.kind, one.tally.first]),
     );
@@ -179,28 +148,19 @@ export const newCommands: Detector<NewAct> = {
       )
         continue;
       const isAsked =
-        verb === 'fail'
-          ? first.to < failedCommands && isRefusedControl(activity.rowAt(0))
-          : (verb === 'run' && !isStrange(activity)) ||
-            (object === 'session keys' && (verb === 'export' || verb === 'import'));
+        (verb === 'run' && !isStrange(activity)) ||
+        (object === 'session keys' && (verb === 'export' || verb === 'import'));
       if (!isAsked || (context.isEarly(tally.first) && context.isRegular(times))) continue;
-      const alsoExcusedBy = verb === 'fail' ? 'failed-commands' : 'session-keys';
-      // People try things on their own keys.
-      const isFew = verb === 'fail' && first.to === 1 && activity.rowAt(0).handles.length > 0;
       yield {
         rule: 'unusual-command',
         activity,
         question: 'new',
-        alsoExcusedBy,
-        lowered: [isFew && 'few'],
+        alsoExcusedBy: 'session-keys',
         ...measured(activity, first, context),
       };
     }
   },
-  describe: ({ activity }, rows, { facts }) =>
-    activity.verb === 'fail' ? describeFailures(rows, facts) : describeActs(activity, rows),
-  guidance: ({ activity, rows }, { facts }) =>
-    activity.verb === 'fail' ? failureGuidance(rows, facts) : undefined,
+  describe: ({ activity }, rows) => describeActs(activity, rows),
   why({ activity, measure }) {
     const [days, who] = [measure?.days ?? 0, formatSubject(activity)];
     return activity.verb === 'copy'
@@ -218,7 +178,10 @@ export const newCommands: Detector<NewAct> = {
   },
 };
 
-/** The keys of a subject that has long made only session keys, once they begin to reach the other HSMs. */
+/**
+ * Finds a subject that used to create only session keys, and whose new keys now reach the other HSMs, as
+ * only persistent keys do.
+ */
 function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {
   const { facts, thresholds } = context;
   const { subject, tally } = copies;
@@ -252,15 +215,6 @@ function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {
     days,
   } as const;
   return { rule: 'unusual-command', activity: copies, question: 'new', rows, measure };
-}
-
-/** Whether a failed command tried to get a key out, or to change who controls something. */
-function isRefusedControl({ opcode, handles, key, time }: ActionRow): boolean {
-  const verb = verbOf(opcode);
-  // A handle that no key has is a typing error.
-  if (handles.length > 0 && (key === undefined || (key.ended?.time ?? Infinity) < time))
-    return false;
-  return verb !== undefined && verb !== 'create' && verb !== 'import' && verb !== 'delete';
 }
 
 /** A subject's first work with session keys. */

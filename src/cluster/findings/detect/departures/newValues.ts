@@ -26,12 +26,13 @@ interface Use {
   last: number;
   longestPause: number;
   days: number;
-  /** The acts of its current novelty, for as long as that lasts. */
+  /** The acts of the occasion on which it is new or back, until that occasion ends. */
   open: number[] | undefined;
 }
 
 /**
- * Where new values are normal, as with a key for each tenant, there is no novelty.
+ * Finds the new values of a routine. If new values are normal for it, as with a key for each tenant,
+ * there are none.
  * @param values for each act; negative if it is unknown
  * @param needsRepeat whether the routine must have kept to its values on at least one day
  */
@@ -96,7 +97,7 @@ export function* newValuesOf(
   const workDays = tally.perDay.map((one) => dayOf(one.day));
   const daysBefore = (time: number): number => firstAtLeast(workDays, dayOf(time));
   let [seen, today] = [0, NaN];
-  // Later novelties do not undo a pattern that had held until then.
+  // A value that broke the pattern at the time stays a finding, however many new values follow.
   const kept = novel.filter(({ time }) => {
     if (dayOf(time) !== today) [seen, today] = [seen + 1, dayOf(time)];
     return hasPattern || seen * patternFactor <= daysBefore(time) - seen;

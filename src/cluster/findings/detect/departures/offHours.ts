@@ -1,171 +1,110 @@
-/** Does it happen at a time of day, or on a weekend, that no earlier day shares? */
+/** Finds logins at a time of day that no earlier day shares. */
 import * as l10n from '@vscode/l10n';
-import { inBatches } from '../../../../log/batches';
 import type { Steps } from '../../../../log/slices';
 import { formatUtc } from '../../../../log/time/moments';
 import { formatUsers } from '../../activity/actionWords';
 import { Activity, type Range } from '../../activity/activity';
-import { describeActs, formatActivity, formatSubject } from '../../activity/activityWords';
+import { formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
-import { ruleOf } from '../../activity/stakes';
-import type { ActionRow } from '../../activity/tables/actionTable';
-import type { FactRow } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, type IncidentStep, type Wording } from '../../activity/wording';
 import { formatLength } from '../../phrases';
-import { day, dayOf, distinct, firstOfEach, hour, startOf } from '../../series';
+import type { Thresholds } from '../../rules/rule';
+import { day, dayOf, distinct, eachInSteps, firstOfEach, hour, startOf, week } from '../../series';
 import type { Detection, Detector } from '../detector';
 
-interface OddHour<Row extends FactRow> extends Detection<Row> {
-  readonly activity: Activity;
-  readonly isWeekend: boolean;
-}
-
-const hoursAWeek = 168;
-/** 1 January 1970 was a Thursday. */
-const firstSaturday = 2 * day;
-
-/** The UTC hour of the week, from Saturday on. */
+/** The UTC hour of the day. */
 function hourOf(time: number): number {
-  return ((Math.floor((time - firstSaturday) / hour) % hoursAWeek) + hoursAWeek) % hoursAWeek;
+  return Math.floor((time - dayOf(time) * day) / hour);
 }
 
-/** The hours at which something has happened, and those near them. */
+/** Whether a time is on a weekend in every time zone: from Saturday 08:00 to Sunday 16:00 UTC. */
+function isWeekend(time: number): boolean {
+  // 3 January 1970 was a Saturday.
+  const sinceSaturday = (time - 2 * day) % week;
+  return sinceSaturday >= 8 * hour && sinceSaturday < 40 * hour;
+}
+
+/** The hours of the day at which an account has logged in. */
 export class UsualHours {
   days = 0;
   private count = 0;
   private today = NaN;
-  private readonly seen = new Uint8Array(hoursAWeek);
-  private readonly ofDay = new Uint8Array(24);
-  private readonly ofWeek = new Uint8Array(hoursAWeek);
+  private hasWeekend = false;
+  private readonly hours = new Set<number>();
 
-  constructor(private readonly thresholds: AuditContext['thresholds']) {}
+  constructor(private readonly thresholds: Thresholds) {}
 
+  /** @param time not before any that was added */
   add(time: number): void {
     if (dayOf(time) !== this.today) [this.days, this.today] = [this.days + 1, dayOf(time)];
     this.count++;
+    this.hasWeekend ||= isWeekend(time);
+    this.hours.add(hourOf(time));
+  }
+
+  /** Whether a time is far from all those hours, and they show a pattern. */
+  isUnusual(time: number): boolean {
     const own = hourOf(time);
-    if (this.seen[own] === 1) return;
-    this.seen[own] = 1;
-    mark(this.ofDay, own, this.thresholds.unusualHours);
-    mark(this.ofWeek, own, this.thresholds.weekendHours);
+    if (this.hours.has(own)) return false;
+    const reach = Math.ceil(this.thresholds.unusualHours / hour);
+    const isNear = (other: number): boolean =>
+      Math.min(Math.abs(own - other), 24 - Math.abs(own - other)) <= reach;
+    return this.hasPattern && ![...this.hours].some(isNear);
   }
 
-  isOddHour(time: number): boolean {
-    return this.ofDay[hourOf(time) % 24] === 0;
-  }
-
-  /** A little work at any time says nothing, but many acts do, and so do office days and a schedule. */
-  get isTelling(): boolean {
+  /** A few logins at any time show no pattern. Many logins do, and so do office days or a schedule. */
+  private get hasPattern(): boolean {
     const { hourDays, hourCount, routineDays, alikeFactor } = this.thresholds;
-    const hours = new Set(
-      [...this.seen.keys()].filter((own) => this.seen[own] === 1).map((own) => own % 24),
-    );
     return (
       this.days >= alikeFactor * hourDays ||
       this.count >= hourCount ||
       !this.hasWeekend ||
-      hours.size <= routineDays
+      this.hours.size <= routineDays
     );
   }
-
-  /** Whether it has happened at a time that is a weekend in every time zone. */
-  private get hasWeekend(): boolean {
-    return this.seen.subarray(8, 40).includes(1);
-  }
-
-  /** Someone who logs in now and then may do so on a weekend, so it takes many acts. */
-  isOddWeekend(time: number): boolean {
-    const own = hourOf(time);
-    return own < 48 && this.ofWeek[own] === 0 && this.count >= this.thresholds.hourCount;
-  }
 }
 
-function mark(hours: Uint8Array, own: number, length: number): void {
-  const reach = Math.min(Math.ceil(length / hour), hoursAWeek);
-  for (let near = own - reach; near <= own + reach; near++)
-    hours[(near + hoursAWeek) % hours.length] = 1;
-}
-
-/** An unusual time stays unusual until it has come back often enough to be a habit. */
-function* oddOccasions(
-  activity: Activity,
+/** An hour stays unusual until it has come back often enough to be a habit. */
+function* unusualOccasions(
+  logins: Activity,
   context: AuditContext,
-): Steps<
-  readonly (Range &
-    Pick<OddHour<FactRow>, 'activity' | 'question' | 'isWeekend' | 'measure' | 'repeatKey'>)[]
-> {
-  const { occasionPause, hourDays, weekendDays, habitOccasions } = context.thresholds;
-  const { times } = activity;
+): Steps<readonly (Range & { readonly days: number })[]> {
+  const { occasionPause, hourDays, habitOccasions } = context.thresholds;
+  const { times } = logins;
   const usual = new UsualHours(context.thresholds);
-  // Work on persistent keys is too rare a part of an account's week to speak for it.
-  const hasWeekends = activity.object !== 'persistent keys';
-  const odd: { from: number; to: number; isWeekend: boolean; days: number }[] = [];
+  const found: { from: number; to: number; days: number }[] = [];
   /** How many unusual occasions each hour of the day has had. */
   const counts = new Uint32Array(24);
-  yield* inBatches(
-    0,
-    times.length,
-    (from, to) => {
-      for (let at = from; at < to; at++) {
-        const time = times[at] ?? 0;
-        // People set up a cluster by hand, at hours that say nothing about its later work.
-        if (context.isSetUp(time)) continue;
-        const isOddHour = usual.days >= hourDays && usual.isOddHour(time) && usual.isTelling;
-        const isOdd =
-          isOddHour || (usual.days >= weekendDays && hasWeekends && usual.isOddWeekend(time));
-        if (isOdd && isReconnection(activity, at, context)) continue;
-        const open = odd.at(-1);
-        if (isOdd && open?.to === at && time - (times[at - 1] ?? 0) <= occasionPause) open.to++;
-        else if (isOdd && (counts[hourOf(time) % 24] ?? 0) <= habitOccasions) {
-          odd.push({ from: at, to: at + 1, isWeekend: !isOddHour, days: usual.days });
-          counts[hourOf(time) % 24] = (counts[hourOf(time) % 24] ?? 0) + 1;
-        } else usual.add(time);
-      }
-    },
-    32_768,
-  );
-  const unit = activity.verb === 'login' ? 'logins' : 'commands';
-  return odd.map(({ from, to, isWeekend, days }) => ({
-    ...{ from, to, isWeekend, activity, question: 'off-hours', repeatKey: activity },
-    measure: { unit, measured: to - from, usual: 0, days },
-  }));
+  const visit = (at: number): void => {
+    const time = times[at] ?? 0;
+    // People set up a cluster by hand, at hours that say nothing about its later work.
+    if (context.isSetUp(time)) return;
+    if (usual.days < hourDays || !usual.isUnusual(time)) return usual.add(time);
+    if (isReconnection(logins, at, context)) return;
+    const [open, count = 0] = [found.at(-1), counts[hourOf(time)]];
+    if (open?.to === at && time - (times[at - 1] ?? 0) <= occasionPause) open.to++;
+    else if (count > habitOccasions) usual.add(time);
+    else {
+      found.push({ from: at, to: at + 1, days: usual.days });
+      counts[hourOf(time)] = count + 1;
+    }
+  };
+  yield* eachInSteps(times.length, visit, 32_768);
+  return found;
 }
 
 /** Whether a login is that of a running client on an HSM that has just joined or restarted. */
 export function isReconnection(
-  activity: Activity,
+  logins: Activity,
   index: number,
   { facts, thresholds }: AuditContext,
 ): boolean {
-  const time = activity.times[index] ?? 0;
-  if (activity.verb !== 'login' || !facts.isJoinTime(time, thresholds.graceTime)) return false;
+  const time = logins.times[index] ?? 0;
+  if (!facts.isJoinTime(time, thresholds.graceTime)) return false;
   return index === 0
     ? !facts.record.isFromStart
-    : (activity.loginOf(index - 1).left ?? Infinity) > time;
-}
-
-function formatOddness(
-  { activity, rows, isWeekend, measure }: OddHour<FactRow>,
-  { thresholds }: AuditContext,
-): string {
-  const who =
-    activity.verb === 'login' && activity.subject === undefined
-      ? l10n.t('the admins')
-      : formatSubject(activity);
-  const [days, did] = [measure?.days ?? 0, formatActivity(activity, 'past')];
-  if (isWeekend)
-    return l10n.t('On {0} earlier days, {1} never {2} at this time of the week.', days, who, did);
-  const reach = formatLength(Math.ceil(thresholds.unusualHours / hour) * hour);
-  const time = formatUtc(startOf(rows)).slice(11, 16);
-  return l10n.t(
-    'On {0} earlier days, {1} never {2} within {3} of {4} UTC.',
-    days,
-    who,
-    did,
-    reach,
-    time,
-  );
+    : (logins.loginOf(index - 1).left ?? Infinity) > time;
 }
 
 export function isAdmin(logins: Activity): boolean {
@@ -188,77 +127,49 @@ export function* adminLogins({ activities }: AuditContext): Steps<Activity | und
   return first && (yield* Activity.merged(first, rest, undefined));
 }
 
-export const oddLogins: Detector<OddHour<LoginRow>> = {
+export const unusualHours: Detector<Detection<LoginRow> & { readonly activity: Activity }> = {
   rules: ['unusual-login'],
   needs: ['whole log', ({ hourDays }) => hourDays * day],
   isCircumstantial: true,
   *find(context) {
     const users = loginsOfClients(context).filter((one) => !isAdmin(one));
-    for (const logins of distinct([...users, yield* context.shared(adminLogins)])) {
-      for (const { from, to, ...odd } of yield* oddOccasions(logins, context)) {
+    for (const activity of distinct([...users, yield* context.shared(adminLogins)])) {
+      for (const { from, to, days } of yield* unusualOccasions(activity, context)) {
         const rows = distinct(
-          Array.from({ length: to - from }, (_, at) => logins.loginAt(from + at)),
+          Array.from({ length: to - from }, (_, at) => activity.loginAt(from + at)),
         );
-        yield { ...odd, rule: 'unusual-login', rows };
+        const measure = { unit: 'logins', measured: to - from, usual: 0, days } as const;
+        yield {
+          rule: 'unusual-login',
+          question: 'off-hours',
+          activity,
+          repeatKey: activity,
+          rows,
+          measure,
+        };
       }
     }
   },
-  describe({ isWeekend }, rows) {
-    const describe = (own: readonly LoginRow[]): Wording => {
-      const who = formatUsers(distinct(own.map(({ user }) => user)), false);
-      return describeClause(
-        who,
-        isWeekend ? l10n.t('logged in on a weekend') : l10n.t('logged in at an unusual hour'),
+  describe(_, rows) {
+    const wordingOf = (own: readonly LoginRow[]): Wording =>
+      describeClause(
+        formatUsers(distinct(own.map(({ user }) => user)), false),
+        l10n.t('logged in at an unusual hour'),
       );
-    };
     const firsts = firstOfEach(rows, ({ user }) => user);
-    if (firsts.length === 1) return describe(rows);
+    if (firsts.length === 1) return wordingOf(rows);
     const steps = firsts.map((one): IncidentStep => {
       const { time, events, event, sure } = one;
-      return { time, events, event, sure, sentence: describe([one]).sentence };
+      return { time, events, event, sure, sentence: wordingOf([one]).sentence };
     });
-    return { ...describe(rows), steps };
+    return { ...wordingOf(rows), steps };
   },
-  why: formatOddness,
-};
-
-function commandsAtOddHours(
-  isAsked: (activity: Activity) => boolean,
-): Omit<Detector<OddHour<ActionRow>>, 'rules' | 'needs'> {
-  return {
-    isCircumstantial: true,
-    *find(context) {
-      for (const activity of context.activities) {
-        if (!isAsked(activity) || !context.isRoutine(activity)) continue;
-        const rule = ruleOf(activity) ?? 'unusual-command';
-        for (const { from, to, ...odd } of yield* oddOccasions(activity, context)) {
-          const isFew = rule === 'unusual-command' && to - from < context.thresholds.burstKeys;
-          yield {
-            ...odd,
-            rule,
-            rows: activity.rows({ from, to }),
-            lowered: ['only-the-hour', isFew && 'few'],
-          };
-        }
-      }
-    },
-    describe: ({ activity }, rows) => describeActs(activity, rows),
-    why: formatOddness,
-  };
-}
-
-/** Routine work on persistent keys. Without a routine, each occasion is a finding anyway. */
-export const oddKeyWork: Detector<OddHour<ActionRow>> = {
-  rules: ['key-exported', 'key-deleted', 'key-imported', 'key-shared', 'key-modified'],
-  needs: ['whole log'],
-  ...commandsAtOddHours(({ object, verb }) => object === 'persistent keys' && verb !== 'create'),
-};
-
-export const oddCommands: Detector<OddHour<ActionRow>> = {
-  rules: ['unusual-command'],
-  needs: ['whole log', ({ hourDays }) => hourDays * day],
-  ...commandsAtOddHours(
-    ({ object, verb, subject }) =>
-      subject !== undefined && (object === 'session keys' || verb === 'run'),
-  ),
+  why: ({ activity, rows, measure }, { thresholds }) =>
+    l10n.t(
+      'On {0} earlier days, {1} never logged in within {2} of {3} UTC.',
+      measure?.days ?? 0,
+      activity.subject === undefined ? l10n.t('the admins') : formatSubject(activity),
+      formatLength(Math.ceil(thresholds.unusualHours / hour) * hour),
+      formatUtc(startOf(rows)).slice(11, 16),
+    ),
 };

@@ -1,6 +1,5 @@
-/** Does a routine work on a key, or wrap with one, that breaks with how it always goes? */
+/** Finds a routine that works on, or wraps with, a key that does not fit its pattern. */
 import * as l10n from '@vscode/l10n';
-import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { none } from '../../../record/tables/columns';
 import type { Activity } from '../../activity/activity';
@@ -10,7 +9,7 @@ import { keyRules, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatKeys } from '../../keyWords';
 import { formatLength } from '../../phrases';
-import { dayOf, eachInSteps, isMost, startOf, timesOf, visitInSteps } from '../../series';
+import { dayOf, eachInSteps, startOf, timesOf } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { newValuesOf, type NewValue } from './newValues';
 
@@ -43,7 +42,7 @@ export const outOfPattern: Detector<Odd> = {
     }
   },
   describe: ({ activity }, rows) => describeActs(activity, rows),
-  why({ activity, trait, newValue, measure, lowered, values, rows }) {
+  why({ activity, trait, newValue, measure, values, rows }) {
     const usual = newValue?.usual().map((index) => activity.rowAt(index)) ?? [];
     const earlier = formatInteger(newValue?.earlier ?? 0);
     if (trait === 'age')
@@ -52,8 +51,6 @@ export const outOfPattern: Detector<Odd> = {
         formatLength(measure?.measured ?? 0),
         formatLength(measure?.usual ?? 0),
       );
-    if (lowered?.includes('addition') === true)
-      return l10n.t('The routine has taken in keys that were created since its last run.');
     if (trait === 'key')
       return l10n.t(
         'The earlier commands of this routine, {0} in all, were only on {1}.',
@@ -93,7 +90,7 @@ function oddOf(activity: Activity, trait: Odd['trait'], newValue: NewValue): Odd
 
 /** How long after an export its wrapping key may be logged, in µs. */
 const wrapDelay = 2e6;
-/** What stands for a wrapping key that the log does not name, and for one that was just generated. */
+/** Stand-in values for a wrapping key that the log does not name, and for one that was just generated. */
 const [unnamed, generated] = [2 ** 31 - 1, 2 ** 31 - 2];
 
 function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
@@ -134,7 +131,8 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
     const key = values[first] ?? none;
     // Unknown senders may be several applications.
     if (activity.object === 'session keys' && activity.rowAt(first).by === undefined) continue;
-    // A key that was generated in an HSM is known to no one. For persistent keys, it takes a precedent.
+    // No one outside knows a key that was generated in an HSM, so it is a rotation. For exports of persistent
+    // keys, the routine must also have changed its wrapping key before.
     const isRotation =
       activity.object === 'session keys'
         ? key === unnamed ||
@@ -152,46 +150,15 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
 function* otherKeys(activity: Activity, context: AuditContext): Search<Odd> {
   const keys = yield* activity.keys();
   const found = yield* newValuesOf(activity, keys, true, context);
-  const added = found.length === 0 ? new Set() : yield* additions(activity, keys, context);
   let adopted = 0;
   for (const newValue of found) {
     if (newValue.pause !== undefined) continue;
-    const isAddition = newValue.indexes.every((index) => added.has(index));
     const isRotation = newValue.isAdopted && adopted++ > 0;
     yield {
       ...oddOf(activity, 'key', newValue),
-      lowered: [isAddition && 'addition', isRotation && 'rotation'],
+      lowered: [isRotation && 'rotation'],
     };
   }
-}
-
-/**
- * The commands with which a full run of a routine takes in keys that were created since the last
- * one, as an escrow of all master keys does. A key that an earlier run passed over is no addition.
- */
-function* additions(
-  activity: Activity,
-  all: Int32Array,
-  { facts, thresholds }: AuditContext,
-): Steps<ReadonlySet<number>> {
-  const added = new Set<number>();
-  let [usual, lastRun] = [new Set<number>(), NaN];
-  yield* visitInSteps(
-    [...activity.runs(thresholds.occasionPause)],
-    ({ from, to }) => {
-      const keys = new Set(all.subarray(from, to));
-      if (isMost([...usual].filter((key) => !keys.has(key)).length, usual.size)) return;
-      const start = activity.times[from] ?? 0;
-      for (let at = from; at < to; at++) {
-        const key = all[at] ?? none;
-        const made = key === none ? NaN : (facts.record.keys.at(key).made?.time ?? NaN);
-        if (made > lastRun && made < start - thresholds.occasionPause) added.add(at);
-      }
-      [usual, lastRun] = [keys, start];
-    },
-    64,
-  );
-  return added;
 }
 
 /** Commands on a key that is far older than any that the routine worked on before. */

@@ -1,4 +1,4 @@
-/** The harmless reasons for a silence. */
+/** The harmless explanations for a silence. */
 import { median } from '../../../../log/ordering/median';
 import type { Steps } from '../../../../log/slices';
 import type { Activity, Subject } from '../../activity/activity';
@@ -19,7 +19,10 @@ export function* unseenTimes(context: AuditContext): Steps<readonly Stretch[]> {
   return silences.map(({ rows }) => ({ from: startOf(rows), to: endOf(rows) }));
 }
 
-/** Whether the log may only lack the acts or their sender, or the account is gone. */
+/**
+ * Whether a silence is explained by missing events, by commands without a known sender, or by the
+ * deletion of the account.
+ */
 export function isExplained(
   activity: Activity,
   { from, to }: Stretch,
@@ -72,8 +75,8 @@ export function isHandover(
 }
 
 /**
- * Whether a silence may be a holiday. One does not cut work off or resume it at full pace, and the
- * others who rest on weekends are away as well.
+ * Whether a silence may be a holiday. Work does not stop or resume at full pace around a holiday, and
+ * the other accounts that rest on weekends are away too.
  */
 export function mayBeHoliday(
   activity: Activity,
@@ -96,10 +99,7 @@ export function mayBeHoliday(
   const isAtPace = (start: number): boolean =>
     pauseFactor * tally.between(start, start + reach) >= usualIn(start);
   const [before, after] = [from + 1 - reach, to];
-  // A few quiet hours are nothing on a day that is slow throughout.
-  const sides = [before, after].filter((start) => usualIn(start) >= stopCount / 2);
-  if (to - from < day && sides.length > 0 && !sides.some(isAtPace)) return true;
-  // Work that is busy enough to show how it stops may rest on holidays only.
+  // Busy work may run on every day of the week and still rest on holidays.
   const isBusy = to - from > day && median(tally.perDay.map(({ count }) => count)) >= stopCount;
   if (to - from < reach || !(isBusy || rests(activity, context))) return false;
   const isEdge = (inside: number, outside: number): boolean =>
@@ -113,7 +113,7 @@ export function mayBeHoliday(
     );
     if (Math.max(usual, later) < least) continue;
     if (thresholds.alikeFactor * now < Math.max(usual, later)) away.add(other.subject);
-    // A scheduled job may know no holidays.
+    // A scheduled job may run on holidays too, so it proves nothing.
     else if (rests(other, context) && overdueAfter(other, thresholds) === Infinity)
       atWork.add(other.subject);
   }
@@ -129,22 +129,6 @@ export function mayBeHoliday(
 export function isFirstRest({ tally }: Activity, { from, to }: Stretch, slack: number): boolean {
   const isComparable = from - week < tally.first && to - from < week && to + week <= tally.last;
   return isComparable && tally.between(from + week + slack, to + week - slack) === 0;
-}
-
-/** Whether a short pause is like many others, as the breaks of a shift are. */
-export function isBreak(
-  { times }: Activity,
-  { from, to }: Stretch,
-  { thresholds }: AuditContext,
-): boolean {
-  const length = to - from;
-  if (length >= thresholds.occasionPause) return false;
-  let alike = 0;
-  for (let at = 1; (times[at] ?? Infinity) <= from && alike < thresholds.pastDays; at++) {
-    const pause = (times[at] ?? 0) - (times[at - 1] ?? 0);
-    if (thresholds.alikeFactor * pause > length && pause < thresholds.alikeFactor * length) alike++;
-  }
-  return alike >= thresholds.pastDays;
 }
 
 /** Whether some day of the week usually has far less than the others. */

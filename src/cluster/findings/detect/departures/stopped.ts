@@ -1,12 +1,12 @@
-/** Is there nothing, where the same stretch of other days always had work? */
+/** Finds a silence at a time at which other days always had work. */
 import * as l10n from '@vscode/l10n';
 import { inBatches } from '../../../../log/batches';
 import { atOnce, type Steps } from '../../../../log/slices';
+import { copyDelay } from '../../../record/tables/copies';
 import type { Activity } from '../../activity/activity';
 import { doerOf, formatActivity } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
-import { settled } from '../../activity/recordFacts';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatTimes } from '../../phrases';
 import { day, daysOf, distinct } from '../../series';
@@ -16,7 +16,6 @@ import { refusalSeries } from '../events/refusals';
 import type { Measure } from '../finding';
 import {
   deletionOf,
-  isBreak,
   isExplained,
   isFirstRest,
   isHandover,
@@ -159,16 +158,7 @@ function silenceOf(
 
 function* silencesOf(activity: Activity, context: AuditContext): Search<Silence> {
   const { thresholds, horizon } = context;
-  const {
-    stopLength,
-    stopCount,
-    stopMargin,
-    stopRuns,
-    pauseFactor,
-    rhythmDays,
-    ongoingLimit,
-    overdueCount,
-  } = thresholds;
+  const { stopLength, stopCount, stopMargin, stopRuns, ongoingLimit, overdueCount } = thresholds;
   const { times } = activity;
   const missed = overdueAfter(activity, thresholds);
   const dense = Math.max(stopLength, shortestSpan(times, stopCount));
@@ -178,9 +168,6 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
   for (const pause of yield* pausesOf(times, horizon, Math.min(dense, missed), context)) {
     const length = pause.to - pause.from;
     if (isExplained(activity, pause, unseen, context)) continue;
-    const isOverdue =
-      length >= pauseFactor * Math.max(pause.longest, stopLength) &&
-      daysOf(times.subarray(0, pause.index + 1), rhythmDays) >= rhythmDays;
     // The work before and after it may be early or late.
     const margin = Math.min(Math.min(length, day) / stopCount, missed / (2 * stopRuns + 1));
     const compared = Math.min(length, Math.max(ongoingLimit, missed === Infinity ? 0 : missed));
@@ -188,13 +175,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
     // An account that is deleted is missed only if it was busy until then.
     const isDeleted = deletionOf(activity, pause.from, context) <= pause.to;
     if (isDeleted && activity.tally.between(pause.from - day, pause.from) < overdueCount) continue;
-    const limit = isDeleted
-      ? stopCount
-      : isMissed
-        ? stopRuns
-        : isOverdue
-          ? overdueCount
-          : stopCount;
+    const limit = isMissed && !isDeleted ? stopRuns : stopCount;
     const comparison = {
       grain: Math.min(stopLength, length / stopRuns / stopCount),
       least: Math.ceil(limit / stopMargin),
@@ -202,7 +183,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
       isEarly: context.isEarly(pause.from),
       excluded,
     };
-    // A silence that has outgrown the past is compared by its first day.
+    // If the silence is too long to compare as a whole, its first day is compared.
     const [usual] = distinct([compared, Math.min(compared, day)]).flatMap((part) => {
       const stretch = {
         from: pause.from + margin,
@@ -214,7 +195,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
         : [];
     });
     yield;
-    if (usual !== undefined && (isMissed || !isBreak(activity, pause, context))) {
+    if (usual !== undefined) {
       excluded.push(pause);
       const isHoliday = pause.to < horizon && mayBeHoliday(activity, pause, context);
       const measure = {
@@ -230,13 +211,28 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
         compared: usual.length,
         lowered: [isHoliday && 'holiday', isHandover(activity, pause, context) && 'handover'],
       };
-    } else if (isOverdue && pause.to >= horizon && !isDeleted && length > pauseFactor * day) {
+    } else if (activity.verb === 'backup' && areBackupsOverdue(activity, pause, context)) {
       const measure = { unit: 'µs', measured: length, usual: pause.longest } as const;
-      const isBackup = activity.verb === 'backup';
-      const silence = silenceOf(activity, pause, pause.from, context);
-      yield { ...silence, measure, isOngoing: isBackup, lowered: [!isBackup && 'thin-past'] };
+      yield { ...silenceOf(activity, pause, pause.from, context), measure };
     }
   }
+}
+
+/**
+ * AWS backs up a cluster at least every 24 hours, but not on a steady schedule, so a long pause at the
+ * end of the log is enough. Source: AWS CloudHSM User Guide, manage-backups.
+ */
+function areBackupsOverdue(
+  { times }: Activity,
+  { from, to, longest }: Pause,
+  { horizon, thresholds }: AuditContext,
+): boolean {
+  const { pauseFactor, rhythmDays } = thresholds;
+  return (
+    to >= horizon &&
+    to - from > pauseFactor * Math.max(longest, day) &&
+    daysOf(times, rhythmDays) >= rhythmDays
+  );
 }
 
 /** The pauses of at least some length, and those that are far longer than any before. */
@@ -292,7 +288,7 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Silence> {
     const { from, to } = pause;
     const hasWork = context
       .activitiesOf(logins.subject)
-      .some((one) => one.verb !== 'fail' && one.tally.between(from + settled, to) > 0);
+      .some((one) => one.verb !== 'fail' && one.tally.between(from + copyDelay, to) > 0);
     if (
       hasWork ||
       deletionOf(logins, from, context) <= to ||

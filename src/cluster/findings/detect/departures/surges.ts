@@ -50,7 +50,7 @@ export function* surgesOf(
     sizes,
     times.findIndex((time) => time >= pastFrom + window),
   );
-  /** The sizes of the windows that count as the past. */
+  /** The sizes of the windows, with those of earlier surges set to 0. */
   const past = sizes.slice();
   const surges: Surge[] = [];
   let [peak, passed, done] = [0, 0, 0];
@@ -160,8 +160,8 @@ function laterDaysOf(
 }
 
 /**
- * Leaves out the ordinary work that shares a window with a surge. What remains is the stretch that
- * the surge's pace explains best, against the pace before it.
+ * Leaves out the ordinary work that shares a window with a surge. It keeps the stretch whose pauses fit
+ * the pace of the surge better than the usual pace.
  */
 function trimmed(
   times: Float64Array,
@@ -180,6 +180,6 @@ function trimmed(
     if (gain < 0) [from, gain] = [at, 0];
     else if (gain > most) [best, most] = [{ from, to: at + 1 }, gain];
   }
-  // A surge of a few batches is all of them.
+  // If that would cut off too much, the surge came in batches, and is kept whole.
   return best.to - best.from >= Math.max(least, size - 2 * usual) ? best : whole;
 }

@@ -34,8 +34,8 @@ export interface Comparison {
 }
 
 /**
- * Moves a stretch by whole days, and measures it there. Days of the week on which it is never busy are
- * days of rest, and are left out unless the stretch itself falls on one. So no time zone is needed.
+ * Measures the same hours on other days. Weekdays on which those hours are never busy are days of rest,
+ * and are left out unless the stretch itself falls on one. That way, no time zone is needed.
  * @param times ascending
  * @returns undefined unless the stretch is nearly always busy
  */
@@ -43,7 +43,7 @@ export function usualWork(
   times: Float64Array,
   { from, to }: Stretch,
   { grain, least, most, isEarly, excluded }: Comparison,
-  { comparedDays, pastDays, restDays, usualPercent, alikeFactor }: Thresholds,
+  { comparedDays, pastDays, restDays, usualPercent }: Thresholds,
 ): UsualWork | undefined {
   const [first = 0, last = 0] = [times[0], times.at(-1)];
   const countAt = (back: number): number =>
@@ -59,7 +59,7 @@ export function usualWork(
     if (excluded.some((one) => start < one.to && end > one.from)) continue;
     const index = firstAtLeast(times, start);
     const count = firstAtLeast(times, end) - index;
-    // What is before the first act may only be before the log.
+    // An empty stretch before the first act may only mean that the log had not begun.
     if (start < first && count === 0) continue;
     const moments = momentsOf(times.subarray(index, index + count), grain, most);
     others.push({
@@ -81,12 +81,7 @@ export function usualWork(
   if (!isUsual(same) || (same.length < pastDays && !isUsual(compared))) return undefined;
   if (!isWeekly && (compared.length < pastDays || weekdays.length - working.length > restDays))
     return undefined;
-  // One day of the same kind is little, but it may show that such days are slower.
-  const isSlower =
-    same.length === 1 &&
-    median(same.map(({ count }) => alikeFactor * count)) <
-      median(compared.map(({ count }) => count));
-  const typical = same.length > 1 || isSlower ? same : compared;
+  const typical = same.length > 1 ? same : compared;
   return {
     count: median(typical.map(({ count }) => count)),
     moments: median(typical.map(({ moments }) => moments)),
@@ -103,7 +98,10 @@ function momentsOf(times: Float64Array, grain: number, most: number): number {
   return moments;
 }
 
-/** The pause that a job with a steady schedule has only if it misses runs, in µs; Infinity for other work. */
+/**
+ * The shortest pause that means that a scheduled job has missed runs, in µs. Infinity if the work has no
+ * steady schedule.
+ */
 export function overdueAfter(activity: Activity, thresholds: Thresholds): number {
   const { stopLength, stopRuns, schedulePercent, scheduleRuns, usualPercent } = thresholds;
   const { times } = activity;

@@ -1,8 +1,11 @@
-/** Finds users that existed only briefly, and logins that an account's own story makes suspect. */
+/**
+ * Finds users that existed only briefly, and logins that are suspect because of what had happened to the
+ * account.
+ */
 import * as l10n from '@vscode/l10n';
 import { formatUtc } from '../../../../log/time/moments';
+import { copyDelay } from '../../../record/tables/copies';
 import type { Change } from '../../../record/tables/presence';
-import { settled } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
@@ -87,8 +90,8 @@ export const deletedUserLogins: Detector<
       for (const { ended } of lives) {
         if (ended === undefined || ended.time < facts.wholeSince) continue;
         while ((creations[next] ?? Infinity) < ended.time) next++;
-        const login = logins.loginAfter(ended.time + settled);
-        if (login !== undefined && login.time + settled < (creations[next] ?? Infinity))
+        const login = logins.loginAfter(ended.time + copyDelay);
+        if (login !== undefined && login.time + copyDelay < (creations[next] ?? Infinity))
           yield { rule: 'deleted-user-login', rows: [login], login, ended };
       }
       yield;

@@ -13,7 +13,7 @@ export const changesOfControl: Detector<Detection<ActionRow> & { readonly activi
   *find(context) {
     for (const activity of context.activities) {
       const rule = ruleOf(activity);
-      if (rule === undefined || !isAlwaysTold(activity, context)) continue;
+      if (rule === undefined || !isAlwaysReported(activity, context)) continue;
       for (const range of activity.runs(context.thresholds.occasionPause))
         yield { rule, activity, rows: activity.rows(range) };
     }
@@ -22,8 +22,11 @@ export const changesOfControl: Detector<Detection<ActionRow> & { readonly activi
   why: ({ activity, rows }, context) => formatRarity(activity, rows.length, context),
 };
 
-/** So are changes to other users, if the rules file gives them a level. */
-export function isAlwaysTold(activity: Activity, context: AuditContext): boolean {
+/**
+ * Whether every occasion of an activity is a finding. That includes changes to other users if the rules
+ * file sets their level.
+ */
+export function isAlwaysReported(activity: Activity, context: AuditContext): boolean {
   const rule = ruleOf(activity);
   if (rule === 'user-changed') return context.rule(rule)?.isLevelSet === true;
   return rule === 'admin-changed' || rule === 'quorum-changed';

@@ -18,8 +18,6 @@ type TurnRow = FactRow & { readonly turn: Turn };
 interface Turns extends Detection<TurnRow> {
   readonly hsm: string;
   readonly isJoining?: boolean;
-  /** For a new HSM that was soon deleted again: how long it existed, in µs. */
-  readonly life?: number | undefined;
 }
 
 function rowOf(turn: Turn, { name: hsm }: Hsm, last = turn.time): TurnRow {
@@ -39,10 +37,6 @@ export const hsmTurns: Detector<Turns> = {
   *find(context) {
     const { facts, thresholds } = context;
     const { occasionPause } = thresholds;
-    const isBrief = ({ first, ended = Infinity }: Hsm): boolean =>
-      ended < facts.to && ended - first < thresholds.shortLife;
-    const brief = facts.record.hsms.filter(isBrief).map(({ first }) => first);
-    const isUsual = context.isEarly(brief[0] ?? 0) && context.isRegular(brief);
     for (const hsm of facts.record.hsms) {
       const occasions = (
         what: Turn['what'],
@@ -66,30 +60,21 @@ export const hsmTurns: Detector<Turns> = {
         };
       for (const rows of occasions('restore', ({ time }) => !context.isSetUp(time))) {
         if (!rows.every(isJoining)) yield { ...about, rule: 'hsm-restored', rows };
-        else {
-          const life =
-            isBrief(hsm) && !isUsual && !facts.isPart ? (hsm.ended ?? 0) - hsm.first : undefined;
-          const lowered = [life === undefined ? 'new-hsm' : 'harmless'] as const;
+        // All new HSMs are one habit.
+        else
           yield {
             hsm: hsm.name,
             rule: 'hsm-restored',
             rows,
             isJoining: true,
-            life,
             repeatKey: '',
-            lowered,
+            lowered: ['new-hsm'],
           };
-        }
       }
     }
   },
-  describe({ rule, hsm, isJoining, life }, rows) {
+  describe({ rule, hsm, isJoining }, rows) {
     const name = formatName(hsm);
-    if (life !== undefined)
-      return describeClause(
-        name,
-        l10n.t('was restored from a backup and existed for only {0}', formatLength(life)),
-      );
     if (isJoining === true)
       return describeClause(name, l10n.t('joined the cluster, restored from a backup'));
     const did =
@@ -100,12 +85,8 @@ export const hsmTurns: Detector<Turns> = {
       rows.length === 1 ? did : l10n.t('{0} {1} in {2}', did, count, length),
     );
   },
-  why({ isJoining, life }) {
-    if (life !== undefined) return l10n.t('A temporary HSM has all keys and users of the backup.');
-    return isJoining === true
-      ? l10n.t('Every new HSM starts from a backup of the cluster.')
-      : undefined;
-  },
+  why: ({ isJoining }) =>
+    isJoining === true ? l10n.t('Every new HSM starts from a backup of the cluster.') : undefined,
 };
 
 interface Shortage extends Detection<TurnRow> {

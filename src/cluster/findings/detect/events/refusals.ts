@@ -2,8 +2,9 @@ import type { Steps } from '../../../../log/slices';
 import { roleOf } from '../../../record/clusterState';
 import { wrongPassword } from '../../../record/lockouts';
 import { rowOf, type Place } from '../../../record/recordLog';
+import { copyDelay } from '../../../record/tables/copies';
 import type { AuditContext } from '../../activity/auditContext';
-import { settled, type RecordFacts } from '../../activity/recordFacts';
+import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow, Involved } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import type { Value } from '../../rules/values';
@@ -75,7 +76,7 @@ export function* refusalSeries(
     const refusal = new Refusal(facts, event, time, user);
     // An HSM that lacks a user refuses a login that the others accept.
     const isAccepted = (): boolean =>
-      (logins.get(user)?.loginAfter(time - settled)?.time ?? Infinity) < time + settled;
+      (logins.get(user)?.loginAfter(time - copyDelay)?.time ?? Infinity) < time + copyDelay;
     if (refusal.isWrongPassword || !isAccepted()) addTo(byUser, user.toLowerCase(), refusal);
   });
   const all = new Map<string, readonly Series[]>();

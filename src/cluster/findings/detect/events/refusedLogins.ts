@@ -39,31 +39,31 @@ interface Refusals extends Detection<Refusal | LoginRow> {
   readonly wasReset?: boolean;
 }
 
-/** Each series has one cause: an old password, a spray, or else a guess. */
+/** The refused logins by cause. Each series has one: an old password, a spray, or else a guess. */
 interface Causes {
   readonly found: readonly Refusals[];
   /** By user, the series that are too short to be a finding by themselves. */
-  readonly untold: readonly (readonly Series[])[];
+  readonly unreported: readonly (readonly Series[])[];
   /** The number of all refusals. */
   readonly total: number;
 }
 
 function* causesOf(context: AuditContext): Steps<Causes> {
   const all = [...(yield* context.shared(refusalSeries)).values()];
-  const told = new Set<Series>();
+  const reported = new Set<Series>();
   const found: Refusals[] = [];
   for (const own of all) {
-    for (const one of oldPasswords(own, told, context)) found.push(one);
+    for (const one of oldPasswords(own, reported, context)) found.push(one);
     yield;
   }
-  const fresh = all.map((own) => own.filter((one) => !told.has(one)));
-  for (const one of sprays(fresh.flat(), told, context)) found.push(one);
+  const fresh = all.map((own) => own.filter((one) => !reported.has(one)));
+  for (const one of sprays(fresh.flat(), reported, context)) found.push(one);
   for (const own of fresh) {
-    for (const series of own) found.push(...guesses(series, told, context));
+    for (const series of own) found.push(...guesses(series, reported, context));
     yield;
   }
   const total = all.flat().reduce((sum, { rows }) => sum + rows.length, 0);
-  return { found, untold: fresh.map((own) => own.filter((one) => !told.has(one))), total };
+  return { found, unreported: fresh.map((own) => own.filter((one) => !reported.has(one))), total };
 }
 
 export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
@@ -129,8 +129,8 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
     rule === 'login-after-failures' ? undefined : refusalGuidance(refusals, facts),
 };
 
-function claim(series: readonly Series[], told: Set<Series>): readonly Refusal[] {
-  for (const one of series) told.add(one);
+function claim(series: readonly Series[], reported: Set<Series>): readonly Refusal[] {
+  for (const one of series) reported.add(one);
   return series.flatMap(({ rows }) => rows).sort(byTime);
 }
 
@@ -158,7 +158,7 @@ function changeBefore(user: string, time: number, { facts }: AuditContext): Chan
 
 function oldPasswords(
   all: readonly Series[],
-  told: Set<Series>,
+  reported: Set<Series>,
   context: AuditContext,
 ): readonly Refusals[] {
   const {
@@ -181,13 +181,13 @@ function oldPasswords(
       outages.push({ change, series: [one] });
   }
   return outages.flatMap(({ change, series }): Refusals | [] => {
-    const rows = claim(series, told);
+    const rows = claim(series, reported);
     const last = series.at(-1);
     if (last === undefined || rows.length < refusalsBeforeLogin) return [];
     const { isOngoing, nextLogin: login, user } = last;
     // An application that has given up is still down.
     const isLockedOut = login === undefined && rows.length >= refusalsWithoutLogin;
-    // Between the stragglers of a rotation, other clients log in.
+    // If only some clients still have the old password, the others log in between the refusals.
     const isDown =
       (context.history.logins.get(user)?.tally.between(startOf(rows), last.last) ?? 0) === 0;
     const isLoss =
@@ -211,7 +211,7 @@ function oldPasswords(
 
 function sprays(
   all: readonly Series[],
-  told: Set<Series>,
+  reported: Set<Series>,
   context: AuditContext,
 ): readonly Refusals[] {
   const { sprayNames, sprayPause, occasionPause } = context.thresholds;
@@ -230,7 +230,7 @@ function sprays(
     const measured = new Set(series.map(({ user }) => user)).size;
     if (measured < sprayNames) return [];
     return {
-      ...failingOf(claim(series, told), sprayNames),
+      ...failingOf(claim(series, reported), sprayNames),
       ...{ rule: 'password-spray', repeatKey: '', isOngoing: series.some((one) => one.isOngoing) },
       measure: { unit: 'users', measured, limit: sprayNames },
     };
@@ -241,11 +241,15 @@ function endsInLogin({ nextLogin, last }: Series, { thresholds }: AuditContext):
   return (nextLogin?.time ?? Infinity) - last <= thresholds.occasionPause;
 }
 
-function guesses(series: Series, told: Set<Series>, context: AuditContext): readonly Refusals[] {
+function guesses(
+  series: Series,
+  reported: Set<Series>,
+  context: AuditContext,
+): readonly Refusals[] {
   const { refusalsBeforeLogin: least, refusalsWithoutLogin } = context.thresholds;
   const { rows, isOngoing, user, time } = series;
   if (rows.length < Math.min(least, refusalsWithoutLogin)) return [];
-  const isSprayed = told.has(series);
+  const isSprayed = reported.has(series);
   const latest = changeBefore(user, time, context);
   const isUnused =
     latest && (context.history.logins.get(user)?.loginAfter(latest.time)?.time ?? Infinity) > time;
@@ -268,10 +272,10 @@ function guesses(series: Series, told: Set<Series>, context: AuditContext): read
       // People mistype, so each further refusal raises the level.
       lowered: [refusals.length === least && 'few', refusals.length === least + 1 && 'several'],
     });
-    if (refusals.length > least) told.add(series);
+    if (refusals.length > least) reported.add(series);
   }
   if (!isSprayed && !endsInLogin(series, context) && rows.length >= refusalsWithoutLogin) {
-    const failing = failingOf(claim([series], told), refusalsWithoutLogin);
+    const failing = failingOf(claim([series], reported), refusalsWithoutLogin);
     found.push({
       ...failing,
       rule: 'refused-logins',
@@ -303,7 +307,7 @@ function loginAfter(
   return login !== undefined && refusals.length >= least ? { login, refusals } : undefined;
 }
 
-/** A few guesses every few hours, at one name or at many, stay below the limit of any one series. */
+/** Finds a few guesses every few hours, at one name or at many, which stay below the threshold for one series. */
 export const slowRefusals: Detector<Detection<Refusal>> = {
   rules: ['password-spray', 'refused-logins'],
   needs: ['whole log'],
@@ -314,7 +318,7 @@ export const slowRefusals: Detector<Detection<Refusal>> = {
       spreeWindow: window,
       spreeFactor: factor,
     } = context.thresholds;
-    const { untold } = yield* context.shared(causesOf);
+    const { unreported } = yield* context.shared(causesOf);
     const surges = function* (
       times: readonly number[],
       values: Int32Array | undefined,
@@ -330,9 +334,9 @@ export const slowRefusals: Detector<Detection<Refusal>> = {
         ({ laterDays, from }) => laterDays === 0 || !context.isEarly(times[from] ?? 0),
       );
     };
-    const told = new Set<Series>();
+    const reported = new Set<Series>();
     if (context.rule('password-spray') !== undefined) {
-      const failed = untold
+      const failed = unreported
         .flatMap((own, user) =>
           own.flatMap((one) => (endsInLogin(one, context) ? [] : { one, user, time: one.time })),
         )
@@ -344,14 +348,14 @@ export const slowRefusals: Detector<Detection<Refusal>> = {
       )) {
         const rows = claim(
           failed.slice(from, to).map(({ one }) => one),
-          told,
+          reported,
         );
         const measure = { unit: 'users', measured: size, usual: peak, limit } as const;
         yield { rule: 'password-spray', question: 'more', rows, measure, lowered: ['several'] };
       }
     }
-    for (const own of untold) {
-      const all = own.flatMap((one) => (told.has(one) ? [] : one.rows));
+    for (const own of unreported) {
+      const all = own.flatMap((one) => (reported.has(one) ? [] : one.rows));
       for (const { from, to, size, peak, limit } of yield* surges(
         timesOf(all),
         undefined,

@@ -105,7 +105,7 @@ export const silentHsms: Detector<Silence> = {
   ...words,
 };
 
-/** An HSM that is still silent cannot be told from a log that is not loaded. */
+/** A silence at the end looks the same as a log that is not loaded, so this needs the whole log. */
 export const stillSilentHsms: Detector<Silence> = {
   ...silentHsms,
   needs: ['named HSMs', 'two HSMs', 'whole log'],

@@ -1,12 +1,12 @@
 /** Finds commands that no other rule can judge. They need no past to be a finding. */
 import * as l10n from '@vscode/l10n';
 import { commandOf } from '../../../record/commands';
+import { copyDelay } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import { sendersOf } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
-import { settled } from '../../activity/recordFacts';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatKeys } from '../../keyWords';
@@ -19,7 +19,7 @@ interface Strange extends Detection<ActionRow> {
   readonly activity: Activity;
 }
 
-/** Whether one of the detectors here tells of an activity. */
+/** Whether one of the detectors in this file covers an activity. */
 export function isStrange({ verb, detail = '' }: Activity): boolean {
   return verb === 'run' && (isUnknownOpcode(detail) || isInsertion(detail));
 }
@@ -54,7 +54,7 @@ function* occasionsOf(rule: RuleId, activity: Activity, context: AuditContext): 
     ...(isRoutine && { occasions: () => later.length + 1, laterRows: once(rest) }),
     lowered: [isOld && 'from-the-start'],
   };
-  // A further key from elsewhere is as much news as the first.
+  // Each further key from outside matters as much as the first.
   if (!isRoutine)
     for (const range of later)
       yield {
@@ -84,7 +84,7 @@ export const insertedKeys: Detector<Strange> = {
     const { facts } = context;
     const unseen = context.history.unseenCopies;
     const extractions = yield* context.shared(extractionTimes);
-    // Such copies on one day may be one incident.
+    // Copies on several days suggest an HSM whose log is absent. On a single day, they may be an attack.
     const explained = new Set(daysOf(unseen, 2) > 1 ? unseen : []);
     for (const activity of context.activities.filter(({ detail }) => isInsertion(detail))) {
       const foreign = activity.filtered((at) => {
@@ -92,13 +92,15 @@ export const insertedKeys: Detector<Strange> = {
         // An HSM's first copy of a key that another HSM made is not from outside, whatever the clocks say.
         const received = key?.made && key.marks.find(({ hsm }) => hsm.name === own)?.time;
         const isKnown =
-          key === undefined ? isNear(extractions, time) : time - (received ?? -Infinity) < settled;
+          key === undefined
+            ? isNear(extractions, time)
+            : time - (received ?? -Infinity) < copyDelay;
         // An HSM that has fallen silent may have made the key.
         const isHeard = (hsm: Hsm): boolean =>
           facts.wroteAfter(hsm, time) || facts.end - hsm.last < context.thresholds.silenceLength;
         return (
           !isKnown &&
-          facts.gapsBetween(time - settled, time).length === 0 &&
+          facts.gapsBetween(time - copyDelay, time).length === 0 &&
           facts.membersAt(time).every(isHeard)
         );
       });

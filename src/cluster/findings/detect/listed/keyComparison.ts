@@ -67,7 +67,7 @@ export function undeleted(facts: RecordFacts, listing: ComparedListing): readonl
 }
 
 /**
- * The log's living keys that their owner's list lacks.
+ * The keys that exist according to the log, but are not in their owner's list.
  * @param all the listings that may have those keys instead
  */
 export function gone(
@@ -163,7 +163,10 @@ function doubtOnMissing(
       : doubt;
 }
 
-/** Where persistent keys come and go every day, some do so between the end of the log and a listing. */
+/**
+ * If persistent keys are created on most days, some may have been created or deleted between the end of
+ * the log and the list.
+ */
 function laterWork({ record }: RecordFacts, { time }: ComparedListing): string | undefined {
   if (time.source !== 'assumed' && record.last >= time.at) return undefined;
   const days = new Set<number>();

@@ -1,4 +1,7 @@
-/** Holds listings against the log. Without them, their rules are no part of the verdict. */
+/**
+ * Compares key lists, user lists and CloudTrail with the log. Without them, their rules are not part of
+ * the verdict.
+ */
 import type { RecordFacts } from '../../activity/recordFacts';
 import { observedCalls } from '../calls/callFindings';
 import type { Observed } from '../observations';

@@ -125,7 +125,7 @@ function notLogged(
   ];
 }
 
-/** A lock is only a change if an incident already tells of the refused logins that led to it. */
+/** A locked user is only a low finding if an incident already reports the refused logins that led to it. */
 function locks(
   facts: RecordFacts,
   users: readonly UserMember[],

@@ -16,7 +16,7 @@ export function unmatchedReason(): string {
   return l10n.t('A list does not match the current keys in the log, so it is not used.');
 }
 
-/** What was read of such a list still makes findings. */
+/** Says if a list is incomplete. The part that was read is still compared. */
 export function cutReasons(listings: readonly ComparedListing[]): readonly string[] {
   const isCut = listings.some(
     ({ isCut, lists }) => isCut === true || lists.some(({ keys, total = 0 }) => keys.size < total),
