@@ -134,7 +134,7 @@ export class InputNotes {
     }
     this.listingFiles.push(file);
     if (!isEmptyListing(listing)) this.listings.push({ ...listing, file, time: dayInName(file) });
-    for (const sentence of listing.problems) this.add('listing', file, sentence);
+    for (const sentence of listing.problems) this.add(listing.fault ?? 'listing', file, sentence);
   }
 
   /** Takes a listing that is also read as a client log, because there is no other input. */

@@ -186,7 +186,7 @@ function logFile(
   /** @throws ListingPipe for a listing that is no client log to this command */
   async function unlessListing(opened: OpenedLog): Promise<OpenedLog> {
     const piped = isOnce && onPiped !== undefined ? await pipedListing(opened) : undefined;
-    if (piped === undefined) return opened;
+    if (piped?.listing === undefined) return piped?.again ?? opened;
     const isLog = onPiped?.({ ...piped.listing, sha256: checksum?.().sha256 });
     if (isLog !== true) throw new ListingPipe();
     return piped.again;

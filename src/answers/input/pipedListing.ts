@@ -2,8 +2,10 @@ import * as l10n from '@vscode/l10n';
 import type { Listing } from '../../log/listings/listing';
 import { otherOutput } from '../../log/listings/otherOutput';
 import { readListing } from '../../log/listings/readListing';
-import { listingText, maxListingBytes, tooLarge } from '../../sources/files/listingFile';
+import { mayBeTrail } from '../../log/listings/trailListing';
+import { maxListingBytes, tooLarge } from '../../sources/files/listingFile';
 import type { OpenedLog } from '../../sources/files/openLog';
+import { textOf } from '../../sources/files/textEncoding';
 import { DamagedFile } from './inputErrors';
 
 /**
@@ -12,12 +14,9 @@ import { DamagedFile } from './inputErrors';
  */
 export async function pipedListing(
   opened: OpenedLog,
-): Promise<{ readonly listing: Listing; readonly again: OpenedLog } | undefined> {
-  const head = listingText(Buffer.from(opened.head));
-  if (readListing(head) === undefined) {
-    const other = otherOutput(head);
-    return other && { listing: other, again: opened };
-  }
+): Promise<{ readonly listing: Listing | undefined; readonly again: OpenedLog }> {
+  const head = textOf(opened.head);
+  if (readListing(head) === undefined) return { listing: otherOutput(head), again: opened };
   const chunks: Uint8Array[] = [];
   const source = opened.text()[Symbol.asyncIterator]();
   let size = 0;
@@ -32,8 +31,9 @@ export async function pipedListing(
     yield* { [Symbol.asyncIterator]: () => source };
   }
   const listing =
-    size > maxListingBytes ? tooLarge(head) : readListing(listingText(Buffer.concat(chunks)));
-  if (listing === undefined) throw new DamagedFile([mixedMessage()]);
+    size > maxListingBytes ? tooLarge(head) : readListing(textOf(Buffer.concat(chunks)));
+  // An archive of many log groups may begin with CloudTrail's.
+  if (listing === undefined && !mayBeTrail(head)) throw new DamagedFile([mixedMessage()]);
   return { listing, again: { ...opened, text } };
 }
 

@@ -1,5 +1,5 @@
 /** Reads the small files that accompany logs: rules, checkpoints, manifests. */
-import { textEncoding } from '../../sources/files/textEncoding';
+import { textOf } from '../../sources/files/textEncoding';
 import type { Disk } from './disk';
 
 export const headBytes = 1024;
@@ -18,9 +18,4 @@ export async function readWhole(
     if (endsHead && !isExpected(textOf(Buffer.concat(chunks).subarray(0, headBytes)))) break;
   }
   return Buffer.concat(chunks);
-}
-
-/** Windows PowerShell saves redirected output as UTF-16. */
-export function textOf(bytes: Uint8Array): string {
-  return new TextDecoder(textEncoding(bytes).name).decode(bytes);
 }

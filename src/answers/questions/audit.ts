@@ -13,9 +13,8 @@ import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { LogSet } from '../logSet';
 import { differingCopiesOf } from './differingCopies';
 import { FoundInRecord } from './foundInRecord';
-import { withKeyStoreCalls } from './keyStoreCalls';
 import { observedSafety } from './logSafety';
-import { withClusterCalls } from './lookedUpCalls';
+import { withLookedUpCalls } from './lookedUpCalls';
 import { unaskedRules } from './unaskedRules';
 
 export interface AuditOptions extends VerdictScope {
@@ -36,7 +35,7 @@ export function* verdictOf(
   rules: RuleSet,
   { where, isPart = false, checkpoint, safety, observed = [], ...period }: AuditOptions = {},
 ): Steps<Verdict> {
-  const record = withClusterCalls(withKeyStoreCalls(yield* set.record(), safety), safety);
+  const record = withLookedUpCalls(yield* set.record(), safety);
   const compared =
     checkpoint === undefined ? [] : [observedByCheckpoint(checkpoint, createHash('sha256'))];
   const isSome = isPart || set.isPart;

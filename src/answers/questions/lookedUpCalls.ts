@@ -4,23 +4,23 @@ import { printable } from '../../log/text/printable';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { clusterId } from '../../sources/clusterHealth/healthSource';
 
-/** Gives a record the calls on HSMs and backups that CloudTrail was asked for, as a file of them would. */
-export function withClusterCalls(
+/** Gives a record the calls that CloudTrail was asked for, as files of them would. */
+export function withLookedUpCalls(
   record: ClusterRecord,
   safety: GroupSafety | undefined,
 ): ClusterRecord {
   if (safety === undefined) return record;
-  const { value: events, unread } = safety.clusterCalls;
-  const calls = {
-    ...{ events, from: safety.historyFrom * 1000, to: Infinity, isLookUp: true },
-    cluster: /^cluster-[\da-z]+$/i.exec(clusterId(safety))?.[0],
-    unread: unread === undefined ? undefined : printable(unread, 1000),
-  };
-  return record.withListing({
-    ...noListing,
-    problems: [],
-    file: 'CloudTrail',
-    time: undefined,
-    calls,
+  const { clusterCalls, keyStore, historyFrom } = safety;
+  const listing = { ...noListing, problems: [], file: 'CloudTrail', time: undefined };
+  const coverage = ({ unread }: typeof clusterCalls) => ({
+    from: historyFrom * 1000,
+    unread: unread && printable(unread, 1000),
   });
+  const cluster = /^cluster-[\da-z]+$/i.exec(clusterId(safety))?.[0];
+  const { value: events } = clusterCalls;
+  const calls = { events, to: Infinity, isLookUp: true, cluster, ...coverage(clusterCalls) };
+  const withCalls = record.withListing({ ...listing, calls });
+  if (keyStore === undefined) return withCalls;
+  const keyStoreCalls = keyStore.value.flatMap((event) => event.keyStore ?? []);
+  return withCalls.withListing({ ...listing, keyStoreCalls, lookUp: coverage(keyStore) });
 }

@@ -1,6 +1,5 @@
 /** Opens what logs are compared with: a checkpoint, or the manifest of an evidence folder. */
 import * as path from 'node:path';
-import { constants, gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
 import type { Checkpoint } from '../../cluster/checkpoints/checkpoint';
 import {
@@ -9,12 +8,14 @@ import {
   parseCheckpoint,
 } from '../../cluster/checkpoints/checkpointFile';
 import { readErrorMessage } from '../../sources/files/readErrors';
+import { textOf } from '../../sources/files/textEncoding';
 import { HumanError } from '../../sources/humanError';
+import { savedText } from '../../sources/files/listingFile';
 import type { Disk } from '../input/disk';
 import { DamagedFile } from '../input/inputErrors';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
-import { headBytes, readWhole, textOf } from '../input/wholeFile';
+import { headBytes, readWhole } from '../input/wholeFile';
 import { noteText } from '../note';
 import { newHash } from './filedLogs';
 
@@ -96,18 +97,11 @@ export function assertNotItself(
   throw new HumanError(noteText({ file: own.name, sentence }));
 }
 
-/** The text of a checkpoint or of its beginning, which may be compressed. */
-function unpacked(bytes: Uint8Array): string {
-  const isPacked = bytes[0] === 0x1f && bytes[1] === 0x8b;
-  const options = { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxUnpacked };
-  return textOf(isPacked ? gunzipSync(bytes, options) : bytes);
-}
-
 /** Whether a reference is to be read as a checkpoint. A pipe is, since it cannot be read twice. */
 async function isCheckpoint(file: string, disk: Pick<Disk, 'read' | 'identify'>): Promise<boolean> {
   if (file === '-' || disk.identify?.(file)?.isPipe === true) return true;
   return readWhole(file, disk, () => false)
-    .then((head) => beginsCheckpoint(unpacked(head.subarray(0, headBytes)).slice(0, headBytes)))
+    .then((head) => beginsCheckpoint(savedText(head.subarray(0, headBytes)).slice(0, headBytes)))
     .catch(() => false); // reading it as a log reports the error
 }
 
@@ -126,7 +120,8 @@ export async function readCheckpoint(
     hash.update(bytes);
     const folder = path.dirname(file);
     const place = (await manifestIn(folder, disk)) === undefined ? undefined : folder;
-    return { checkpoint: parseCheckpoint(unpacked(bytes)), sha256: hash.digest('hex'), place };
+    const checkpoint = parseCheckpoint(savedText(bytes, maxUnpacked));
+    return { checkpoint, sha256: hash.digest('hex'), place };
   } catch (cause) {
     const sentence =
       cause instanceof InvalidCheckpoint ? cause.message : readErrorMessage(cause, file);

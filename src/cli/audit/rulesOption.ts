@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
-import { readWhole, textOf } from '../../answers/input/wholeFile';
+import { readWhole } from '../../answers/input/wholeFile';
 import { shownName } from '../../answers/note';
 import { readRules } from '../../cluster/findings/rules/readRules';
 import { defaultRules, type LoadedRules } from '../../cluster/findings/rules/rule';
 import { RulesError } from '../../cluster/findings/rules/ruleReader';
 import { readErrorMessage } from '../../sources/files/readErrors';
+import { textOf } from '../../sources/files/textEncoding';
 import type { Option } from '../command';
 import { type Io, tell } from '../io';
 

@@ -1,11 +1,12 @@
 /** Reads the SARIF of an earlier audit. */
 import * as l10n from '@vscode/l10n';
-import { readWhole, textOf } from '../../answers/input/wholeFile';
+import { readWhole } from '../../answers/input/wholeFile';
 import { noteText } from '../../answers/note';
 import type { Reported } from '../../cluster/findings/incidents/reported';
 import { coverNames, levels, type Covers } from '../../cluster/findings/rules/rule';
 import { distinct } from '../../cluster/findings/series';
 import { readErrorMessage } from '../../sources/files/readErrors';
+import { textOf } from '../../sources/files/textEncoding';
 import { type Io, tell } from '../io';
 import { toolName } from '../sarif/sarifLog';
 

@@ -10,7 +10,7 @@ import {
 } from '@modelcontextprotocol/server';
 import * as l10n from '@vscode/l10n';
 import { jsonString } from '../../log/export/jsonText';
-import { parsed } from '../../log/trail/jsonObjects';
+import { parsed } from '../../log/containers/json/parsedJson';
 import type { Io } from '../io';
 
 const maxLineLength = 1 << 20;

@@ -1,5 +1,6 @@
 /** The file format: schemas/checkpoint-1.schema.json. */
 import * as l10n from '@vscode/l10n';
+import { parsed } from '../../log/containers/json/parsedJson';
 import { indentedJson } from '../../log/export/jsonText';
 import { formatHex } from '../../log/text/exactNumber';
 import { quoted } from '../../log/text/printable';
@@ -66,15 +67,12 @@ function blockJson({ day, runs, from, to, events, sha256 }: Block): object {
 
 /** @throws InvalidCheckpoint */
 export function parseCheckpoint(text: string): Checkpoint {
-  let json: unknown;
-  try {
-    json = JSON.parse(text);
-  } catch (cause) {
+  const json = parsed(text);
+  if (json === undefined) {
     throw new InvalidCheckpoint(
       beginsCheckpoint(text)
         ? l10n.t('the checkpoint is cut off or is not valid JSON. Use an intact copy of it.')
         : notCheckpoint(),
-      { cause },
     );
   }
   const root = new Members(json, '');

@@ -1,6 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { isTrailListing, type ListingTime, type NamedListing } from '../../log/listings/listing';
-import { trailListing } from '../../log/listings/trailListing';
+import {
+  isTrailListing,
+  type ListingTime,
+  type NamedListing,
+  noListing,
+} from '../../log/listings/listing';
 import { formatInteger } from '../../log/text/quantities';
 import type { KeyStoreCall } from '../../log/trail/keyStoreCall';
 import type { ClusterRecord } from '../record/clusterRecord';
@@ -49,10 +53,9 @@ export class KeyStore {
     );
     const unlisted = living.filter(({ handle }) => !named.has(handle));
     this.listing = {
-      ...trailListing(
-        this.calls,
-        trails.flatMap(({ problems }) => problems),
-      ),
+      ...noListing,
+      keyStoreCalls: this.calls,
+      problems: trails.flatMap(({ problems }) => problems),
       file: trails.length === 1 ? (trails[0]?.file ?? '') : 'CloudTrail',
       lookUp: trails.find(({ lookUp }) => lookUp !== undefined)?.lookUp,
       time,

@@ -1,20 +1,27 @@
 import * as l10n from '@vscode/l10n';
 import { hasEvents } from '../client/indexing/clientIndex';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
-import { printable, terminalCodes } from '../text/printable';
+import { type Members, membersOf } from '../containers/json/parsedJson';
+import { unwrapObjects, type Wanted } from '../containers/wrappedObjects';
+import { printable } from '../text/printable';
 import { withoutSecrets } from '../text/secrets';
-import { parsed, objectsIn } from '../trail/jsonObjects';
-import { listedKey, listedUser, type Members, membersOf } from './listedMembers';
+import { listedKey, listedUser } from './listedMembers';
 import type { KeyPage, KeySource, ListedKey, ListedUser, Listing } from './listing';
 import { readUserTables, userTableMark } from './userTables';
 
-/** No string can hold these, because its quotes are escaped. `jq -S` puts `data` first. */
-const answerStart = /\{\s*"(?:error_code"\s*:|data"\s*:\s*\{)/g;
-const memberStart = /\{\s*"(?:key-reference"\s*:|username"\s*:\s*"[^"\n]{0,256}",\s*"role")/g;
-
-/** Text that only a list of keys or users has. */
+/** Text that only a list of keys or users has, however often its quotes were escaped. */
 export const listingMarks =
-  /"(?:matched_keys|key-reference|cluster-coverage)"\s*:|"locked"\s*:\s*"/;
+  /"(?:matched_keys|key-reference|cluster-coverage)[\\"]{1,16}\s*:|"locked[\\"]{1,16}\s*:\s*\\{0,16}"/;
+
+/** Whole answers, and what `jq` or damage leaves of them. */
+const answers: Wanted = {
+  mark: new RegExp(`${listingMarks.source}|MofnPubKey`),
+  is: (one) =>
+    typeof one.error_code === 'number' ||
+    [one.matched_keys, one.users].some(Array.isArray) ||
+    'key-reference' in one ||
+    ('username' in one && 'locked' in one),
+};
 
 /** With the lines that continue it. */
 const commandLine =
@@ -29,97 +36,40 @@ const pageMembers = new Set([
 /** A longer listing is not also shown as a client log for an inconsistency: it has a line for each attribute. */
 const maxClientLength = 1 << 20;
 
-/** Reads the answers of the CloudHSM CLI, alone or among the prompts of a terminal. */
-export function readCliOutput(whole: string): Listing {
-  const text = whole.includes('\u001b') ? whole.replace(terminalCodes, '') : whole;
+/**
+ * Reads the answers of the CloudHSM CLI, alone or among the prompts of a terminal.
+ * @returns undefined if there are audit events beside them. A label may imitate one.
+ */
+export function readCliOutput(text: string): Listing | undefined {
+  const { parts, rest, damage } = unwrapObjects(text, answers);
+  if (hasEvents(rest)) return undefined;
   const output = new CliOutput();
-  for (const part of partsOf(text, answerStart)) output.read(part);
-  if (userTableMark.test(text)) output.readTables(text);
+  for (const part of parts)
+    if (typeof part === 'string') output.readText(part);
+    else output.readAnswer(part);
+  output.isDamaged = damage !== undefined || listingMarks.test(rest);
+  if (userTableMark.test(rest)) output.readTables(rest);
   return output.end(text);
-}
-
-/** Like `readCliOutput`, but without searching the text; undefined unless it is just one answer. */
-export function readOnlyAnswer(text: string): Listing | undefined {
-  const answer = parsed(text);
-  if (membersOf(answer)?.error_code !== 0) return undefined;
-  const output = new CliOutput();
-  output.readValue(answer);
-  return output.end(text);
-}
-
-/** Cuts a text before each match. */
-function* partsOf(text: string, starts: RegExp): Iterable<string> {
-  let from = 0;
-  for (const { index } of text.matchAll(starts)) {
-    if (index > from) yield text.slice(from, index);
-    from = index;
-  }
-  yield text.slice(from);
-}
-
-/** A terminal breaks long lines anywhere, and a web page or an email indents with no-break spaces. */
-function mended(json: string): string {
-  return json.replace(/[\r\n]+[ \u00a0]*\u00a0|[\r\n]+/g, '').replace(/":\u00a0/g, '":');
 }
 
 class CliOutput {
+  isDamaged = false;
   private readonly keys: ListedKey[] = [];
   private readonly pages: KeyPage[] = [];
   private readonly users: ListedUser[] = [];
   private readonly unknown = new Set<string>();
   private readonly clusters = new Set<string>();
   private failure: string | undefined;
-  private damaged = 0;
   private unreadable = 0;
   private isClientLog = false;
   /** The last command line, until it is answered. */
   private command: string | undefined;
+  /** The keys of a page that is cut or damaged, which follow one by one. */
+  private cutPage: ListedKey[] | undefined;
   private user: string | undefined;
   private cluster: string | undefined;
 
-  /** @param part at most one answer, and the text up to the next */
-  read(part: string): void {
-    const end = part.lastIndexOf('}') + 1;
-    const value = parsed(part.slice(0, end));
-    if (value !== undefined) {
-      this.readValue(value);
-      this.readText(part.slice(end));
-      return;
-    }
-    const { objects } = objectsIn(part);
-    const values = objects.map(({ text, isInside }) =>
-      isInside ? undefined : (parsed(text) ?? parsed(mended(text))),
-    );
-    let from = 0;
-    for (const [index, { start, text }] of objects.entries()) {
-      if (values[index] === undefined) continue;
-      this.readBetween(part.slice(from, start));
-      this.readValue(values[index]);
-      from = start + text.length;
-    }
-    this.readBetween(part.slice(from));
-  }
-
-  /** Takes the whole keys and users from an answer that is cut or damaged. */
-  private readBetween(text: string): void {
-    if (!listingMarks.test(text)) {
-      this.readText(text);
-      return;
-    }
-    this.damaged++;
-    const members = [...partsOf(text, memberStart)].flatMap((part) => {
-      const [first] = objectsIn(part).objects;
-      const member = first?.start === 0 ? membersOf(parsed(mended(first.text))) : undefined;
-      return member === undefined ? [] : [member];
-    });
-    const keys = members.filter((member) => 'key-reference' in member);
-    if (text.includes('"matched_keys"')) this.readPage({ matched_keys: keys });
-    else this.readKeys(keys, 'answer');
-    this.readUsers(members.filter((member) => 'locked' in member));
-    this.readText(text.replace(/"(?:cluster|key)-coverage"/g, ''));
-  }
-
-  private readText(text: string): void {
+  readText(text: string): void {
     if (text.trim() === '') return;
     const rest = text.replace(commandLine, (line) => {
       this.command = line;
@@ -130,11 +80,12 @@ class CliOutput {
       )?.[1];
       return '';
     });
-    this.isClientLog ||= looksLikeClientLog(rest);
+    this.isClientLog ||= looksLikeClientLog(rest.replace(/"(?:cluster|key)-coverage\\?"/g, ''));
+    if (text.includes('"matched_keys"')) this.cutPage = this.readPage({ matched_keys: [] });
   }
 
-  readValue(value: unknown): void {
-    const answer = membersOf(value) ?? {};
+  readAnswer(answer: Members): void {
+    if (!('key-reference' in answer)) this.cutPage = undefined;
     const data = membersOf(answer.data) ?? answer;
     const { command } = this;
     if (typeof answer.error_code === 'number' && answer.error_code !== 0) {
@@ -143,11 +94,11 @@ class CliOutput {
         this.failure ??= typeof answer.data === 'string' ? answer.data : '';
     } else if (Array.isArray(data.matched_keys)) this.readPage(data);
     else if (Array.isArray(data.users)) this.readUsers(data.users);
+    else if (this.cutPage !== undefined) this.cutPage.push(...this.readKeys([data], 'list'));
     else if ('key-reference' in data) this.readKeys([data], 'answer');
     else if ('username' in data && 'locked' in data) this.readUsers([data]);
     else if (typeof data.username === 'string' && /\blogin\b/.test(command ?? ''))
       this.user = data.username;
-    else if (data === answer) this.isClientLog ||= looksLikeClientLog(JSON.stringify(value));
     else {
       const keys = Object.values(data).filter((one) => 'key-reference' in (membersOf(one) ?? {}));
       this.readKeys(keys, 'answer');
@@ -158,23 +109,25 @@ class CliOutput {
   readTables(text: string): void {
     const { users, isCut } = readUserTables(text);
     this.users.push(...users);
-    if (isCut) this.damaged++;
+    this.isDamaged ||= isCut;
   }
 
-  private readPage(page: Members): void {
+  private readPage(page: Members): ListedKey[] {
     const added = Object.keys(page).filter((name) => !pageMembers.has(name));
     for (const name of added) this.unknown.add(name);
-    const { matched_keys: keys, total_key_count: total } = page;
+    const { matched_keys: values, total_key_count: total } = page;
+    const keys = this.readKeys(values as readonly unknown[], 'list');
     this.pages.push({
-      keys: this.readKeys(keys as readonly unknown[], 'list'),
+      keys,
       total: typeof total === 'number' ? total : undefined,
       user: this.user,
       isFiltered: this.command?.includes('--filter') === true,
       isEdited: added.length > 0,
     });
+    return keys;
   }
 
-  private readKeys(values: readonly unknown[], source: KeySource): readonly ListedKey[] {
+  private readKeys(values: readonly unknown[], source: KeySource): ListedKey[] {
     const from = this.keys.length;
     if (this.cluster !== undefined && (source === 'list' || values.length > 0))
       this.clusters.add(this.cluster);
@@ -196,7 +149,7 @@ class CliOutput {
   }
 
   end(text: string): Listing {
-    const { keys, pages, users } = this;
+    const { keys, pages, users, isDamaged } = this;
     const hasFault =
       users.some(({ inconsistent }) => inconsistent.length > 0) ||
       keys.some(({ facts }) => (facts.inconsistent?.length ?? 0) > 0);
@@ -212,7 +165,7 @@ class CliOutput {
       isClientLog: isClientLog && mayBeLog,
       looksLikeClientLog: mayBeLog,
       problems: [...this.problems()],
-      ...((this.damaged + this.unreadable > 0 || this.failure !== undefined) && { isCut: true }),
+      ...((isDamaged || this.unreadable > 0 || this.failure !== undefined) && { isCut: true }),
     };
   }
 
@@ -222,7 +175,7 @@ class CliOutput {
         'a command in it failed, so its answer lists nothing: “{0}”. Correct that, and run the command again.',
         printable(withoutSecrets(this.failure), 200),
       );
-    if (this.damaged > 0)
+    if (this.isDamaged)
       yield l10n.t(
         'an answer in it is cut off or damaged, so only its complete keys and users are read. Save the output of the command again.',
       );

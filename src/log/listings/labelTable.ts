@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
-import { csvRecord, type Separator } from '../containers/csv/csvRecord';
+import { csvRows, type Separator, separators as ofCsv } from '../containers/csv/csvRecord';
+import { wholeNumber } from '../containers/fields/spreadsheetValues';
 import type { ExactNumber } from '../text/exactNumber';
 import { printable } from '../text/printable';
 import { handleIn } from './listedMembers';
@@ -9,7 +10,7 @@ import { type ListedKey, type Listing, noListing } from './listing';
 /** A space stands for any run of blanks and bars, as in a script's output or in Markdown. */
 type Delimiter = Separator | ' ';
 
-const separators: readonly Delimiter[] = [',', ';', '\t', ' '];
+const separators: readonly Delimiter[] = [...ofCsv, ' '];
 const handleTitle = /^(?:key[-_ ]?)?(?:handle|ref|reference)$/i;
 const labelTitle = /^(?:key[-_ ]?)?label$/i;
 
@@ -28,21 +29,12 @@ interface Header {
 }
 
 function* rowsOf(text: string, separator: Delimiter): Generator<readonly string[], void> {
-  if (separator === ' ') {
+  if (separator !== ' ') for (const { cells } of csvRows(text, separator)) yield cells;
+  else
     for (const [line] of text.matchAll(/^.*$(?:\r\n)?/gm))
       yield (line.match(/"[^"]*"|[^\s|]+/g) ?? [])
         .filter((cell) => !/^:?-{2,}:?$/.test(cell))
         .map((cell) => cell.replace(/^"(.*)"$/, '$1'));
-    return;
-  }
-  for (let at = 0; at < text.length;) {
-    const record = csvRecord(text, at, true, separator);
-    if (record === undefined) return;
-    yield record.cells.map(({ start, end, quoted }) =>
-      quoted ? text.slice(start, end).replaceAll('""', '"') : text.slice(start, end).trim(),
-    );
-    at = record.next;
-  }
 }
 
 /** Finds the columns of a table of handles and labels at the start of a text. */
@@ -116,8 +108,7 @@ function namedColumns(head: string): Header | undefined {
 /** Undoes a spreadsheet's number formats: `262,152`, `262 152`, `262152.00`, `'262152`, `="262152"`. */
 function plainNumber(cell: string): string {
   const text = cell.trim().replace(/^'|^="(.*)"$/, '$1');
-  const whole = text.replace(/[.,]0{1,2}$/, '');
-  return /^\d{1,3}(?:[,.'’\s]\d{3})+$/.test(whole) ? whole.replace(/\D/g, '') : whole;
+  return wholeNumber(text.replaceAll('’', "'")) ?? text;
 }
 
 export function readLabelTable(text: string, header: Header): Listing {

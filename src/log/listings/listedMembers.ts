@@ -2,16 +2,9 @@
  * One key or user in an answer of the CloudHSM CLI.
  * Source: AWS CloudHSM User Guide, cloudhsm_cli-key-list and cloudhsm_cli-user-list.
  */
+import { type Members, membersOf } from '../containers/json/parsedJson';
 import { type ExactNumber, exactOf } from '../text/exactNumber';
 import type { KeyFacts, ListedKey, KeySource, ListedUser } from './listing';
-
-export type Members = Readonly<Record<string, unknown>>;
-
-export function membersOf(value: unknown): Members | undefined {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? (value as Members)
-    : undefined;
-}
 
 const inconsistent = 'inconsistent';
 const keyMembers = new Set(['key-reference', 'key-info', 'attributes']);

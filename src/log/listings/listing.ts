@@ -61,7 +61,7 @@ export interface KeyPage {
   readonly isEdited: boolean;
 }
 
-/** The calls on HSMs and backups among some CloudTrail events. They may be of any cluster. */
+/** The calls on HSMs, backups and log groups among some CloudTrail events. They may be of any cluster. */
 export interface CallListing {
   readonly events: readonly TrailEvent[];
   /** The time that is known to be covered, Unix µs. `from` is after `to` if there is none. */
@@ -89,9 +89,11 @@ export interface Listing {
   readonly problems: readonly string[];
   /** Whether some of its keys or users could not be read. */
   readonly isCut?: true;
+  /** The code of the notes on its problems, if they must not pass: an audit relies on CloudTrail. */
+  readonly fault?: 'unread' | 'eventless';
   /** Whether it also holds lines or failures of a client. */
   readonly isClientLog: boolean;
-  /** Only for CloudTrail events of CloudHSM or AWS RAM. */
+  /** Only for CloudTrail events. */
   readonly calls?: CallListing;
   /** Whether it can be read as a client log at all, if only for its prompts. */
   readonly looksLikeClientLog: boolean;

@@ -2,7 +2,9 @@
 import * as l10n from '@vscode/l10n';
 import { hasEvents } from '../client/indexing/clientIndex';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
+import { clusterCallNames } from '../trail/clusterChange';
 import { type Listing, noListing } from './listing';
+import { mayBeTrail } from './trailListing';
 
 /** Each command with a mark of its output. */
 const commands: readonly (readonly [string, RegExp])[] = [
@@ -15,6 +17,8 @@ const commands: readonly (readonly [string, RegExp])[] = [
 ];
 const successfulAnswer =
   /^\s*\{\s*"error_code":\s*0,\s*"data":(?![^]*"(?:error_code|inconsistent)")/;
+/** A call of CloudHSM in a cell: all that a query may leave of CloudTrail's records. */
+const callCell = new RegExp(`[\\t",|] *(?:${clusterCallNames.join('|')}) *[\\t",|]`);
 /** A header with just one of the two titles. */
 const keyHeader =
   /^(?:[\w "-]{0,32}[,;\t]){0,9}"?(?:key[-_ ]?)?(?:handle|reference|label)"?(?:[,;\t]|\r?\n)/i;
@@ -39,6 +43,10 @@ function problemOf(text: string): string | undefined {
   if (successfulAnswer.test(text))
     return l10n.t(
       'this answer of the CloudHSM CLI is not used, because it lists no keys or users. Save the output of “key list --verbose” or “user list”.',
+    );
+  if ((callCell.test(text) || mayBeTrail(text)) && !looksLikeClientLog(text))
+    return l10n.t(
+      'it has no audit events. If it is from CloudTrail, too little is left of its events: save them whole as JSON, with “aws cloudtrail lookup-events” or the console’s “Download as JSON”.',
     );
   // Our own tables have handles too.
   const head = text.startsWith('table,') ? '' : text.slice(0, 512);

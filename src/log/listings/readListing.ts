@@ -1,5 +1,4 @@
-import { hasEvents } from '../client/indexing/clientIndex';
-import { listingMarks, readCliOutput, readOnlyAnswer } from './cliOutput';
+import { listingMarks, readCliOutput } from './cliOutput';
 import { labelHeader, readLabelTable } from './labelTable';
 import { isTrailListing, type Listing } from './listing';
 import { mayBeTrail, readTrailListing } from './trailListing';
@@ -8,11 +7,13 @@ import { userTableMark } from './userTables';
 /** What `key list > FILE` leaves if it fails, or a terminal in which it failed. */
 const failedList = /(?:^\s*|\b(?:key|user) +list\b.{0,256}\s+)\{\s*"error_code"\s*:\s*[1-9]/;
 
-const labels = /"label"\s*:\s*"[^"\\]*(?:\\.[^"\\]*)*"/g;
-
 /** Whether a text, or its beginning, is worth passing to `readListing`. */
 export function mayBeListing(text: string): boolean {
-  if (listingMarks.test(text) || labelHeader(text) !== undefined || mayBeTrail(text)) return true;
+  return mayBeCliOutput(text) || labelHeader(text) !== undefined || mayBeTrail(text);
+}
+
+function mayBeCliOutput(text: string): boolean {
+  if (listingMarks.test(text)) return true;
   return userTableMark.test(text) || (text.includes('"error_code"') && failedList.test(text));
 }
 
@@ -23,14 +24,9 @@ export function mayBeListing(text: string): boolean {
 export function readListing(text: string): Listing | undefined {
   const header = labelHeader(text);
   if (header !== undefined) return readLabelTable(text, header);
-  if (!mayBeListing(text)) return undefined;
-  const only = listingMarks.test(text) ? readOnlyAnswer(text) : undefined;
-  if (only !== undefined && !isEmptyListing(only)) return only;
-  // A label may imitate an event.
-  if (hasEvents(text) && hasEvents(text.replace(labels, ''))) return undefined;
-  if (!listingMarks.test(text) && mayBeTrail(text)) return readTrailListing(text);
-  const listing = readCliOutput(text);
-  return isEmptyListing(listing) && listing.problems.length === 0 ? undefined : listing;
+  const listing =
+    readTrailListing(text) ?? (mayBeCliOutput(text) ? readCliOutput(text) : undefined);
+  return listing && isEmptyListing(listing) && listing.problems.length === 0 ? undefined : listing;
 }
 
 export function isEmptyListing(listing: Listing): boolean {

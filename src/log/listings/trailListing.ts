@@ -1,58 +1,64 @@
 import * as l10n from '@vscode/l10n';
+import { hasEvents } from '../client/indexing/clientIndex';
+import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
+import { utcMs } from '../containers/fields/valueText';
+import { textsAt } from '../containers/json/parsedJson';
 import { trailEventSource } from '../reference/trailEvents';
-import { shareEventSource } from '../trail/clusterChange';
-import { type KeyStoreCall, kmsEventSource } from '../trail/keyStoreCall';
-import { isCloudHsmEvent, type TrailEvent } from '../trail/trailEvent';
-import { looksLikeTrail, trailRecords } from '../trail/trailRecords';
-import { type CallListing, type Listing, noListing } from './listing';
+import { kmsEventSource } from '../trail/keyStoreCall';
+import { isAudited, trailEvent } from '../trail/trailEvent';
+import { looksLikeTrail, trailContents, trailStart } from '../trail/trailRecords';
+import { listingMarks } from './cliOutput';
+import { type Listing, noListing } from './listing';
 
-/** How a delivered file and the answer of `lookup-events` begin. The first `eventSource` may be far in. */
-const trailStart = /^\s*\{\s*"(?:Records"\s*:\s*\[\s*\{\s*"eventVersion"|Events"\s*:\s*\[)/;
-const noEvents = /^\s*\{\s*"Events"\s*:\s*\[\s*\]\s*\}\s*$/;
-const callSources = [trailEventSource, shareEventSource];
+/** CloudTrail's own files that hold no calls: an empty answer, a digest, and Insights events. */
+const noCalls =
+  /^.{0,512}"Events"\s*:\s*\[\s*\]|^\s*\{\s*"(?:Records"\s*:\s*\[\s*\]\s*\}\s*$|awsAccountId".{0,64}"digestStartTime")|"AwsCloudTrailInsight"/s;
 
 export function mayBeTrail(text: string): boolean {
-  return trailStart.test(text) || (text.includes('eventSource') && looksLikeTrail(text));
+  return looksLikeTrail(text) || noCalls.test(text) || text.includes('cloudhsm.amazonaws.com');
 }
 
-/**
- * @returns undefined unless the text has CloudTrail events of CloudHSM, AWS RAM or AWS KMS, or is a
- * look-up that found nothing
- */
+/** @returns undefined unless the text is from CloudTrail. Its calls may be of any service. */
 export function readTrailListing(text: string): Listing | undefined {
-  if (noEvents.test(text)) return trailListing([], []);
-  if (![kmsEventSource, ...callSources].some((source) => text.includes(source))) return undefined;
-  const { events, isCut, otherLines } = trailRecords(text);
-  const hasKms = events.some(({ source }) => source === kmsEventSource);
-  const hasCalls = events.some(({ source }) => callSources.includes(source));
-  if (!hasKms && !hasCalls) return undefined;
-  const cut = l10n.t('it is cut off, so some CloudTrail events may be missing. Save it again.');
-  // One line may be the header of a table.
-  const isDamaged = isCut || otherLines.some((line) => line > 1);
+  if (!mayBeTrail(text)) return undefined;
+  const { records, rest, damage } = trailContents(text);
+  if (hasEvents(rest) || listingMarks.test(rest)) return undefined;
+  const isClientLog = looksLikeClientLog(rest);
+  // A record that has lost its beginning is left as text.
+  const isCut = damage !== undefined || (records.length > 0 && /eventTime\W{1,4}:/.test(rest));
+  const isTrail = noCalls.test(text) || (isCut && trailStart.test(text) && !isClientLog);
+  if (records.length === 0 && !isTrail) return undefined;
+  // Decoding the others would take most of the time.
+  const events = records.filter(isAudited).map(trailEvent);
+  const partial = events.filter(({ isPartial }) => isPartial).length;
+  const problems = [
+    isCut &&
+      l10n.t('it is cut off or damaged, so some CloudTrail events may be missing. Save it again.'),
+    partial > 0 &&
+      l10n.t(
+        'CloudTrail events without a readable time or request parameters: {0}. Save the whole events as JSON, with “aws cloudtrail lookup-events” or the console’s “Download as JSON”.',
+        partial,
+      ),
+  ].filter((problem) => problem !== false);
+  const times = records
+    .filter((record) => textsAt(record, 'eventSource')[0] === trailEventSource)
+    .flatMap((record) => utcMs(textsAt(record, 'eventTime')[0] ?? '') * 1000 || []);
+  const unread = l10n.t('A file of CloudTrail events could not be read in full. Save it again.');
   return {
     ...noListing,
-    problems: isCut ? [cut] : [],
-    ...(hasKms && { keyStoreCalls: events.flatMap(({ keyStore }) => keyStore ?? []) }),
-    ...(hasCalls && { calls: callListing(events, isDamaged) }),
+    problems,
+    isClientLog,
+    looksLikeClientLog: isClientLog,
+    ...(problems.length > 0 && { fault: isCut ? 'unread' : 'eventless' }),
+    ...(text.includes(kmsEventSource) && {
+      keyStoreCalls: events.flatMap(({ keyStore }) => keyStore ?? []),
+    }),
+    calls: {
+      events,
+      from: times.reduce((least, time) => Math.min(least, time), Infinity),
+      to: times.reduce((most, time) => Math.max(most, time), -Infinity),
+      isLookUp: false,
+      unread: problems.length > 0 ? unread : undefined,
+    },
   };
-}
-
-function callListing(events: readonly TrailEvent[], isDamaged: boolean): CallListing {
-  const times = events.filter(isCloudHsmEvent).flatMap(({ time }) => time * 1000 || []);
-  return {
-    events: events.filter(({ change }) => change !== undefined),
-    from: times.reduce((least, time) => Math.min(least, time), Infinity),
-    to: times.reduce((most, time) => Math.max(most, time), -Infinity),
-    isLookUp: false,
-    unread: isDamaged
-      ? l10n.t('A file of CloudTrail events could not be read in full. Save it again.')
-      : undefined,
-  };
-}
-
-export function trailListing(
-  keyStoreCalls: readonly KeyStoreCall[],
-  problems: readonly string[],
-): Listing {
-  return { ...noListing, keyStoreCalls, problems };
 }

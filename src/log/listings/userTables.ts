@@ -5,7 +5,7 @@
 import { userTypes } from '../reference/userTypes';
 import type { ListedUser } from './listing';
 
-export const userTableMark = /\bUser\sName\s+MofnPubKey\b/;
+export const userTableMark = /User\sName(?:\s|\\t)+MofnPubKey\b/;
 
 /** The start of an HSM's table, its number of users, or a user. */
 const tableLine =

@@ -3,9 +3,7 @@
  * Source: the API models of AWS CloudHSM (2017-04-28) and AWS RAM (2018-01-04). Names and parameters
  * are documented. That CloudTrail records them unchanged is inferred: no real share has been seen.
  */
-import { type Members, membersOf } from '../listings/listedMembers';
-import { trailEventSource } from '../reference/trailEvents';
-import { parsed } from './jsonObjects';
+import { type Members, textsAt, valuesAt } from '../containers/json/parsedJson';
 
 export const shareEventSource = 'ram.amazonaws.com';
 export const shareCallNames = ['CreateResourceShare', 'AssociateResourceShare'] as const;
@@ -35,25 +33,22 @@ export interface ClusterChange {
   readonly retentionDays: number | undefined;
 }
 
-/** @returns undefined for any other record, such as the expiry of a backup */
-export function clusterChange(record: Members): ClusterChange | undefined {
-  const { eventSource, eventName, eventType, errorMessage } = record;
-  const names = eventSource === shareEventSource ? shareCallNames : clusterCallNames;
-  const name = names.find((one) => one === eventName);
-  const isOwn = eventSource === shareEventSource || eventSource === trailEventSource;
-  if (name === undefined || !isOwn || eventType === 'AwsServiceEvent') return undefined;
-  const [request, response] = [record.requestParameters, record.responseElements];
-  const asked = (...path: readonly string[]): readonly string[] => textsAt(request, path);
-  const answered = (...path: readonly string[]): readonly string[] => textsAt(response, path);
+/** @returns undefined for a call with another name */
+export function clusterChange(called: string, record: Members): ClusterChange | undefined {
+  const name = [...clusterCallNames, ...shareCallNames].find((one) => one === called);
+  if (name === undefined) return undefined;
+  const asked = (...path: readonly string[]) => textsAt(record, 'requestParameters', ...path);
+  const answered = (...path: readonly string[]) => textsAt(record, 'responseElements', ...path);
   if (name === 'ModifyBackupAttributes' && asked('neverExpires')[0] === 'true') return undefined;
   // A call that IAM denies may have no parameters, only the ARN in its message.
-  const denied = typeof errorMessage === 'string' && membersOf(request) === undefined;
   const ids = (kind: string, ...texts: readonly (readonly string[])[]): readonly string[] => {
     const pattern = new RegExp(`(?:^|:cloudhsm:[\\w-]*:\\d*:${kind}/)(${kind}-[\\da-z]+)`, 'i');
-    return [...texts.flat(), denied ? errorMessage : ''].flatMap(
-      (text) => pattern.exec(text)?.[1] ?? [],
-    );
+    const given = texts.flat().length > 0 ? texts.flat() : textsAt(record, 'errorMessage');
+    return given.flatMap((text) => pattern.exec(text)?.[1] ?? []);
   };
+  const principals = valuesAt(record, 'requestParameters', 'policy', 'Statement')
+    .filter((statement) => textsAt(statement, 'Effect')[0] !== 'Deny')
+    .flatMap((one) => [...textsAt(one, 'Principal'), ...textsAt(one, 'Principal', 'AWS')]);
   const [days] = asked('backupRetentionPolicy', 'value');
   return {
     name,
@@ -61,6 +56,7 @@ export function clusterChange(record: Members): ClusterChange | undefined {
       'cluster',
       asked('clusterId'),
       answered('cluster', 'clusterId'),
+      answered('hsm', 'clusterId'),
       answered('backup', 'sourceCluster'),
       answered('backup', 'clusterId'),
       answered('destinationBackup', 'sourceCluster'),
@@ -70,31 +66,8 @@ export function clusterChange(record: Members): ClusterChange | undefined {
       'backup',
       ...['backupId', 'sourceBackupId', 'resourceArn', 'resourceArns'].map((one) => asked(one)),
     ),
-    recipients: [...asked('destinationRegion'), ...asked('principals'), ...principalsOf(request)],
+    recipients: [...asked('destinationRegion'), ...asked('principals'), ...principals],
     share: asked('resourceShareArn')[0] ?? answered('resourceShare', 'resourceShareArn')[0],
     retentionDays: /^\d{1,4}$/.test(days ?? '') ? Number(days) : undefined,
   };
-}
-
-/** CloudTrail may have a policy as text or as an object. */
-function principalsOf(request: unknown): readonly string[] {
-  const [policy] = valuesAt(request, ['policy']);
-  return valuesAt(typeof policy === 'string' ? parsed(policy) : policy, ['Statement'])
-    .filter((statement) => textsAt(statement, ['Effect'])[0] !== 'Deny')
-    .flatMap((one) => [...textsAt(one, ['Principal']), ...textsAt(one, ['Principal', 'AWS'])]);
-}
-
-function textsAt(value: unknown, path: readonly string[]): readonly string[] {
-  return valuesAt(value, path)
-    .filter((one) => ['string', 'number', 'boolean'].includes(typeof one))
-    .map(String);
-}
-
-/** Ignores case, because the API's `BackupId` is CloudTrail's `backupId`. A list gives its items. */
-function valuesAt(value: unknown, path: readonly string[]): readonly unknown[] {
-  const member = (outer: unknown, name: string): unknown =>
-    Object.entries(membersOf(outer) ?? {}).find(
-      ([own]) => own.toLowerCase() === name.toLowerCase(),
-    )?.[1];
-  return [path.reduce(member, value)].flat();
 }

@@ -2,8 +2,9 @@
  * The CloudTrail events of KMS keys whose material is in a CloudHSM cluster.
  * Source: AWS KMS Developer Guide, ct-createkey, ct-delete-key and fix-keystore.
  */
+import { type Members, textsAt } from '../containers/json/parsedJson';
 import { kmsKeyId } from '../listings/keyLabel';
-import { handleIn, type Members, membersOf } from '../listings/listedMembers';
+import { handleIn } from '../listings/listedMembers';
 import type { ExactNumber } from '../text/exactNumber';
 
 export const kmsEventSource = 'kms.amazonaws.com';
@@ -24,39 +25,17 @@ export interface KeyStoreCall {
 }
 
 /** @returns undefined for any other record */
-export function keyStoreCall(record: Members): KeyStoreCall | undefined {
-  const name = keyStoreCallNames.find((one) => one === record.eventName);
-  if (name === undefined || record.eventSource !== kmsEventSource) return undefined;
-  const response = membersOf(record.responseElements);
-  const key = membersOf(response?.keyMetadata);
-  const details = membersOf(record.additionalEventData);
-  const cluster = key?.cloudHsmClusterId ?? details?.clusterId;
-  const arn = [key?.arn, response?.keyId, ...itemsOf(record.resources).map(({ ARN }) => ARN)]
-    .filter((one) => typeof one === 'string')
-    .find((one) => kmsKeyId(one) !== undefined);
-  const time = typeof record.eventTime === 'string' ? Date.parse(record.eventTime) * 1000 : NaN;
-  if (typeof cluster !== 'string' || arn === undefined || Number.isNaN(time)) return undefined;
-  const results = itemsOf(details?.backingKeysDeletionStatus);
-  const { keyHandle } = results[0] ?? itemsOf(details?.backingKey)[0] ?? {};
-  return {
-    name,
-    time,
-    arn,
-    cluster,
-    handle: typeof keyHandle === 'string' ? handleIn(keyHandle) : undefined,
-    isMaterialLeft: results.some(({ deletionStatus }) => deletionStatus === 'FAILURE'),
-  };
-}
-
-/** The objects in a value, which may be a string of JSON. */
-function itemsOf(value: unknown): readonly Members[] {
-  try {
-    const items: unknown = typeof value === 'string' ? JSON.parse(value) : value;
-    return [items]
-      .flat()
-      .map(membersOf)
-      .filter((item) => item !== undefined);
-  } catch {
-    return [];
-  }
+export function keyStoreCall(record: Members, ms: number): KeyStoreCall | undefined {
+  const name = keyStoreCallNames.find((one) => one === textsAt(record, 'eventName')[0]);
+  if (name === undefined) return undefined;
+  const answered = (...path: readonly string[]) => textsAt(record, 'responseElements', ...path);
+  const details = (...path: readonly string[]) => textsAt(record, 'additionalEventData', ...path);
+  const [cluster] = [...answered('keyMetadata', 'cloudHsmClusterId'), ...details('clusterId')];
+  const named = [...answered('keyMetadata', 'arn'), ...answered('keyId')];
+  const arn = [...named, ...textsAt(record, 'resources', 'ARN')].find(kmsKeyId);
+  if (cluster === undefined || arn === undefined || Number.isNaN(ms)) return undefined;
+  const results = 'backingKeysDeletionStatus';
+  const [handle = ''] = [...details(results, 'keyHandle'), ...details('backingKey', 'keyHandle')];
+  const isMaterialLeft = details(results, 'deletionStatus').includes('FAILURE');
+  return { name, time: ms * 1000, arn, cluster, handle: handleIn(handle), isMaterialLeft };
 }

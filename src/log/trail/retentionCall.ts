@@ -1,4 +1,5 @@
 /** Calls that change how long log groups keep their events. Source: CloudWatch Logs API Reference. */
+import { textsAt } from '../containers/json/parsedJson';
 import { parameterOf, type TrailEvent } from './trailEvent';
 
 export const retentionCallNames = [
@@ -56,11 +57,6 @@ function selects(call: TrailEvent, logGroup: string): boolean {
 
 /** CloudTrail may have the document as text or as an object. */
 function policyMember(call: TrailEvent, name: string): string | undefined {
-  const text = parameterOf(call, 'policyDocument');
-  if (text === undefined) return parameterOf(call, `policyDocument.${name}`);
-  try {
-    return String((JSON.parse(text) as Record<string, unknown>)[name]);
-  } catch {
-    return undefined;
-  }
+  const [inText] = textsAt(parameterOf(call, 'policyDocument'), name);
+  return inText ?? parameterOf(call, `policyDocument.${name}`);
 }

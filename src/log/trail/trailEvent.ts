@@ -1,6 +1,14 @@
+import { utcMs } from '../containers/fields/valueText';
+import { type Members, textsAt, valuesAt } from '../containers/json/parsedJson';
 import { trailEventSource } from '../reference/trailEvents';
-import { type ClusterChange, clusterChange } from './clusterChange';
-import { type KeyStoreCall, keyStoreCall } from './keyStoreCall';
+import {
+  type ClusterChange,
+  clusterCallNames,
+  clusterChange,
+  shareCallNames,
+  shareEventSource,
+} from './clusterChange';
+import { type KeyStoreCall, keyStoreCall, keyStoreCallNames, kmsEventSource } from './keyStoreCall';
 
 /** A CloudTrail event. All text is untrusted: callers choose user agents, names and parameters. */
 export interface TrailEvent {
@@ -29,6 +37,8 @@ export interface TrailEvent {
     | { readonly cluster: string; readonly hsm: string; readonly end: 'begins' | 'ends' }
     | undefined;
   readonly id: string | undefined;
+  /** Whether a tool has dropped the time or the parameters of a call that an audit needs. */
+  readonly isPartial: boolean;
   /** For a KMS key that was created or deleted in a CloudHSM key store. */
   readonly keyStore?: KeyStoreCall;
   /** For a call that changes HSMs or backups, or may share one. */
@@ -40,23 +50,6 @@ export interface TrailIdentity {
   readonly arn: string | undefined;
   readonly account: string | undefined;
   readonly mfa: string | undefined;
-}
-
-type Members = Readonly<Record<string, unknown>>;
-
-function membersOf(value: unknown): Members {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? (value as Members)
-    : {};
-}
-
-function text(value: unknown): string | undefined {
-  return typeof value === 'string' && value !== '' ? value : undefined;
-}
-
-export function isTrailRecord(value: unknown): value is Members {
-  const { eventName, eventSource, eventTime } = membersOf(value);
-  return [eventName, eventSource, eventTime].every((member) => typeof member === 'string');
 }
 
 export function isCloudHsmEvent({ source }: TrailEvent): boolean {
@@ -73,68 +66,77 @@ export function mayConcern({ targets }: TrailEvent, cluster: string): boolean {
   return clusters.length === 0 || clusters.includes(cluster);
 }
 
+const logsEventSource = 'logs.amazonaws.com';
+const logCall = /^(?:DeleteLog(?:Group|Stream)|(?:Put|Delete)RetentionPolicy)$/;
+
+/** Whether a rule rests on a call. */
+export function isAudited(record: Members): boolean {
+  const [[source], [name = '']] = [textsAt(record, 'eventSource'), textsAt(record, 'eventName')];
+  if (source === logsEventSource) return logCall.test(name);
+  if (source === kmsEventSource) return keyStoreCallNames.some((one) => one === name);
+  if (source === shareEventSource) return shareCallNames.some((one) => one === name);
+  return source === trailEventSource && clusterCallNames.some((one) => one === name);
+}
+
 /** Parses a record leniently: missing members become undefined. */
 export function trailEvent(record: Members): TrailEvent {
-  const user = membersOf(record.userIdentity);
-  const session = membersOf(user.sessionContext);
-  const name = text(record.eventName) ?? '';
-  const isServiceEvent = record.eventType === 'AwsServiceEvent';
-  const rejection = rejectionOf(name, record);
-  const keyStore = keyStoreCall(record);
-  const change = clusterChange(record);
+  const text = (...path: readonly string[]): string | undefined => textsAt(record, ...path)[0];
+  const [name = '', source = ''] = [text('eventName'), text('eventSource')];
+  const time = utcMs(text('eventTime') ?? '');
+  const isServiceEvent = text('eventType') === 'AwsServiceEvent';
+  // A failed sign-in has no error code, only a message or an outcome keyed by the event name.
+  // Source: CloudTrail User Guide, "AWS Management Console sign-in events".
+  const outcomes = [text('responseElements', name), text('serviceEventDetails', name)];
+  const errorMessage = text('errorMessage');
+  const rejection = text('errorCode') ?? errorMessage ?? outcomes.find((one) => one === 'Failure');
+  const parameters = leavesOf(valuesAt(record, 'requestParameters')[0]).slice(0, maxParameters);
+  const isCall = !isServiceEvent && isAudited(record);
+  const isDone = isCall && rejection === undefined;
+  const lacksParameters = isDone && record.requestParameters !== null && !parameters[0]?.[0];
+  // Without its parameters, such a call cannot be told from a harmless one.
+  const isUnclear = lacksParameters && /^(?:CreateCluster|Modify)/.test(name);
+  const change = isCall && !isUnclear ? clusterChange(name, record) : undefined;
+  const keyStore = source === kmsEventSource ? keyStoreCall(record, time) : undefined;
+  const user = (...path: readonly string[]): string | undefined => text('userIdentity', ...path);
   return {
-    time: Date.parse(text(record.eventTime) ?? ''),
+    time,
     name,
-    source: text(record.eventSource) ?? '',
+    source,
     isServiceEvent,
-    who: whoOf(user, session),
+    who: whoOf(user) ?? text('userName'),
     identity: {
-      type: text(user.type),
-      arn: text(user.arn),
-      account: text(user.accountId),
-      mfa: text(membersOf(session.attributes).mfaAuthenticated),
+      type: user('type'),
+      arn: user('arn'),
+      account: user('accountId'),
+      mfa: user('sessionContext', 'attributes', 'mfaAuthenticated'),
     },
-    address: text(record.sourceIPAddress),
-    agent: text(record.userAgent),
-    region: text(record.awsRegion),
+    address: text('sourceIPAddress'),
+    agent: text('userAgent'),
+    region: text('awsRegion'),
     targets: targetsOf(record),
-    parameters: parametersOf(record),
+    parameters,
     rejection,
-    errorMessage: text(record.errorMessage),
-    stream: isServiceEvent || rejection !== undefined ? undefined : streamOf(name, record),
-    id: text(record.eventID),
+    errorMessage,
+    stream: isDone && change !== undefined ? streamOf(change) : undefined,
+    id: text('eventID'),
+    isPartial: (lacksParameters && !keyStore) || (isCall && Number.isNaN(time)),
     ...(keyStore && { keyStore }),
     ...(change && { change }),
   };
 }
 
-/**
- * A failed sign-in has no error code, only a message or an outcome keyed by the event name. Source:
- * CloudTrail User Guide, "AWS Management Console sign-in events".
- */
-function rejectionOf(name: string, record: Members): string | undefined {
-  const outcomes = [record.responseElements, record.serviceEventDetails].map(
-    (part) => membersOf(part)[name],
-  );
-  return (
-    text(record.errorCode) ??
-    text(record.errorMessage) ??
-    (outcomes.includes('Failure') ? 'Failure' : undefined)
-  );
-}
-
 /** `HsmAdmin/operator` for a role and its session; a user's name; a service. */
-function whoOf(user: Members, session: Members): string | undefined {
-  const arn = text(user.arn);
-  const role = text(membersOf(session.sessionIssuer).userName);
+function whoOf(user: (...path: readonly string[]) => string | undefined): string | undefined {
+  const arn = user('arn');
+  const role = user('sessionContext', 'sessionIssuer', 'userName');
   const sessionName = arn?.includes(':assumed-role/') === true ? arn.split('/').pop() : undefined;
   if (role !== undefined) return sessionName === undefined ? role : `${role}/${sessionName}`;
   return (
-    text(user.userName) ??
-    (user.type === 'Root' ? 'root' : undefined) ??
+    user('userName') ??
+    (user('type') === 'Root' ? 'root' : undefined) ??
     arn?.slice(arn.indexOf('/') + 1) ??
-    text(user.invokedBy) ??
-    text(user.principalId)
+    user('invokedBy') ??
+    user('principalId')
   );
 }
 
@@ -147,54 +149,26 @@ const cloudHsmArn =
 const maxDepth = 6;
 const maxParameters = 12;
 
+/** Flattens a value to dotted paths: `destinationRegion`, `tagList.0.key`. */
+function leavesOf(value: unknown, path = '', depth = 0): TrailEvent['parameters'] {
+  if (typeof value !== 'object')
+    return value === undefined || value === '' ? [] : [[path, String(value)]];
+  if (value === null || depth >= maxDepth) return [];
+  return Object.entries(value).flatMap(([name, own]) =>
+    leavesOf(own, path === '' ? name : `${path}.${name}`, depth + 1),
+  );
+}
+
 function targetsOf(record: Members): readonly string[] {
-  const found = new Set<string>();
-  const look = (value: unknown, depth: number): void => {
-    const id = typeof value === 'string' ? idIn(value) : undefined;
-    if (id !== undefined) found.add(id);
-    else if (typeof value === 'object' && value !== null && depth < maxDepth) {
-      for (const member of Object.values(value)) look(member, depth + 1);
-    }
-  };
-  look(record.requestParameters, 0);
-  look(record.responseElements, 0);
-  look(record.serviceEventDetails, 0);
-  look(record.resources, 0);
-  const rank = (id: string): number =>
-    ['hsm-', 'backup-', 'cluster-'].findIndex((kind) => id.startsWith(kind));
-  return [...found].sort((one, other) => rank(one) - rank(other));
+  const ids = ['requestParameters', 'responseElements', 'serviceEventDetails', 'resources']
+    .flatMap((part) => valuesAt(record, part).flatMap((value) => leavesOf(value)))
+    .flatMap(([, text]) => (cloudHsmId.test(text) ? text : (cloudHsmArn.exec(text)?.[1] ?? [])));
+  return ['hsm-', 'backup-', 'cluster-'].flatMap((kind) =>
+    [...new Set(ids)].filter((id) => id.startsWith(kind)),
+  );
 }
 
-function idIn(text: string): string | undefined {
-  return cloudHsmId.test(text) ? text : cloudHsmArn.exec(text)?.[1];
-}
-
-/** Flattens request parameters to dotted paths: `destinationRegion`, `tagList.0.key`. */
-function parametersOf(record: Members): readonly (readonly [name: string, value: string])[] {
-  const found: (readonly [string, string])[] = [];
-  const look = (value: unknown, name: string, depth: number): void => {
-    if (found.length >= maxParameters) return;
-    if (typeof value === 'object' && value !== null) {
-      if (depth >= maxDepth) return;
-      for (const [member, own] of Object.entries(value)) {
-        look(own, name === '' ? member : `${name}.${member}`, depth + 1);
-      }
-    } else if (['string', 'number', 'boolean'].includes(typeof value)) {
-      found.push([name, String(value)]);
-    }
-  };
-  look(record.requestParameters, '', 0);
-  return found;
-}
-
-function streamOf(name: string, record: Members): TrailEvent['stream'] {
-  if (name !== 'CreateHsm' && name !== 'DeleteHsm') return undefined;
-  const request = membersOf(record.requestParameters);
-  const response = membersOf(record.responseElements);
-  const made = membersOf(response.hsm);
-  const cluster = text(made.clusterId) ?? text(request.clusterId);
-  const hsm = text(made.hsmId) ?? text(response.hsmId) ?? text(request.hsmId);
-  if (cluster === undefined || hsm === undefined) return undefined;
-  if (!cloudHsmId.test(cluster) || !cloudHsmId.test(hsm)) return undefined;
+function streamOf({ name, cluster = '', hsm = '' }: ClusterChange): TrailEvent['stream'] {
+  if (!name.endsWith('Hsm') || !cloudHsmId.test(cluster) || !cloudHsmId.test(hsm)) return undefined;
   return { cluster, hsm, end: name === 'CreateHsm' ? 'begins' : 'ends' };
 }

@@ -1,101 +1,38 @@
-import { LineCount } from '../text/linePlaces';
-import { parsed, objectsIn } from './jsonObjects';
-import { isTrailRecord, trailEvent, type TrailEvent } from './trailEvent';
+import { hasEvents } from '../client/indexing/clientIndex';
+import { type Members, textsAt } from '../containers/json/parsedJson';
+import { type Contents, unwrapObjects } from '../containers/wrappedObjects';
+import { trailEvent, type TrailEvent } from './trailEvent';
 
-export interface TrailRecords {
-  readonly events: readonly TrailEvent[];
-  /** One-based numbers of the non-empty lines without a record. */
-  readonly otherLines: readonly number[];
-  /** Whether the text ends in the middle of a JSON object. */
-  readonly isCut: boolean;
+const mark = /event[ _]?source/i;
+
+/** Finds CloudTrail records in any wrapping. */
+export function trailContents(text: string): Contents & { readonly records: readonly Members[] } {
+  const contents = unwrapObjects(text, { mark, is: isRecord });
+  return { ...contents, records: contents.parts.filter((part) => typeof part !== 'string') };
 }
 
-/** Limits recursion into nested wrappers. */
-const maxDepth = 8;
-
-/** The members that hold records in the known wrappers. */
-const wrapperKeys = [
-  'Records', // a file that CloudTrail delivers
-  'Events', // aws cloudtrail lookup-events
-  'CloudTrailEvent', // one of those, as a string
-  'events', // aws logs filter-log-events and get-log-events
-  'logEvents', // a CloudWatch Logs subscription
-  'message', // one of those, as a string
-  '@message', // a Logs Insights row
-  'results', // aws logs get-query-results
-  'value', // a cell of one of its rows
-  'detail', // EventBridge
-] as const;
-
-/**
- * Extracts CloudTrail records from a delivered log file, JSON lines, or the output of `aws
- * cloudtrail` or `aws logs`, with or without a timestamp before each line.
- */
-export function trailRecords(text: string): TrailRecords {
-  const whole = parsed(text);
-  if (whole !== undefined) return { events: recordsIn(whole, 0), otherLines: [], isCut: false };
-  const events: TrailEvent[] = [];
-  const otherLines: number[] = [];
-  for (const [index, line] of text.split(/\r?\n/).entries()) {
-    if (line.trim() === '') continue;
-    // A line of `aws logs tail` has a time and a stream before the record.
-    const start = line.indexOf('{');
-    const found = start < 0 ? [] : recordsIn(parsedLine(line.slice(start)), 0);
-    if (found.length === 0) otherLines.push(index + 1);
-    for (const event of found) events.push(event);
-  }
-  if (otherLines.length === 0) return { events, otherLines, isCut: false };
-  // Try multi-line, concatenated and truncated objects.
-  const { objects, isCut } = objectsIn(text);
-  const apart: TrailEvent[] = [];
-  const others: number[] = [];
-  for (const { text: object, start, isInside } of objects) {
-    const value = parsed(object);
-    const found = recordsIn(value, 0);
-    for (const event of found) apart.push(event);
-    // Objects nested in a truncated record are not worth reporting.
-    if (found.length === 0 && (!isInside || value === undefined)) others.push(start);
-  }
-  return apart.length > events.length
-    ? { events: apart, otherLines: linesOf(text, others), isCut }
-    : { events, otherLines, isCut: false };
+export function trailRecords(text: string): Contents & { readonly events: readonly TrailEvent[] } {
+  const contents = trailContents(text);
+  return { ...contents, events: contents.records.map(trailEvent) };
 }
 
-/**
- * The distinct one-based lines of some offsets.
- * @param places ascending, in UTF-16 code units
- */
-function linesOf(text: string, places: readonly number[]): readonly number[] {
-  const count = new LineCount(text);
-  const lines = new Set<number>();
-  for (const place of places) {
-    count.goTo(place);
-    lines.add(count.line + 1);
-  }
-  return [...lines];
-}
+/** How a record, a table and the answer of `lookup-events` begin. The first `eventSource` may be far in. */
+export const trailStart =
+  /eventVersion[\\"]+: ?[\\"]+1\.\d\d|^\s*\{\s*"Events"\s*:\s*\[|^.{0,512}event[ _]?source"?[,;\t]/i;
 
-/** Also accepts a CSV cell, which has doubled quotes and may be followed by other cells. */
-function parsedLine(line: string): unknown {
-  return parsed(line) ?? parsed(line.slice(0, line.lastIndexOf('}') + 1).replaceAll('""', '"'));
-}
-
-/** Whether the start of a file contains a CloudTrail record. */
+/** Whether the start of a file may hold a CloudTrail record. */
 export function looksLikeTrail(head: string): boolean {
-  return /\\?"eventSource\\?"\s*:\s*\\?"[a-z0-9.-]+\.amazonaws\.com\\?"/.test(head);
+  return trailStart.test(head) || (head.includes('.amazonaws.com') && mark.test(head));
 }
 
-function recordsIn(value: unknown, depth: number): readonly TrailEvent[] {
-  if (depth > maxDepth) return [];
-  if (isTrailRecord(value)) return [trailEvent(value)];
-  if (Array.isArray(value)) return value.flatMap((item) => recordsIn(item, depth + 1));
-  if (typeof value === 'string') {
-    const start = value.indexOf('{');
-    return start < 0 ? [] : recordsIn(parsed(value.slice(start)), depth + 1);
-  }
-  if (typeof value !== 'object' || value === null) return [];
-  const members = value as Readonly<Record<string, unknown>>;
-  return wrapperKeys.flatMap((name) =>
-    name in members ? recordsIn(members[name], depth + 1) : [],
-  );
+/** The members in which a caller could imitate a record. */
+const ofCaller = /^(?:user|error|request|response|resources|additional|service)/i;
+
+function isRecord(row: Members): boolean {
+  if (!textsAt(row, 'eventSource')[0]?.includes('.amazonaws.com')) return false;
+  if (['eventName', 'eventTime'].some((name) => textsAt(row, name).length === 0)) return false;
+  if (typeof row.userIdentity === 'object' && typeof row.readOnly === 'boolean') return true;
+  // Beside the whole record, or an audit event, these members are only an excerpt.
+  const rest = JSON.stringify(Object.entries(row).filter(([name]) => !ofCaller.test(name)));
+  return !/eventTime\\*":/.test(rest) && !hasEvents(rest);
 }

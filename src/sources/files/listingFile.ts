@@ -1,4 +1,3 @@
-import { isAscii, isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import { constants, gunzipSync } from 'node:zlib';
@@ -9,9 +8,11 @@ import { labelHeader } from '../../log/listings/labelTable';
 import { type Listing, noListing } from '../../log/listings/listing';
 import { otherOutput } from '../../log/listings/otherOutput';
 import { mayBeListing, readListing } from '../../log/listings/readListing';
+import { readTrailListing } from '../../log/listings/trailListing';
 import { formatBytes } from '../../log/text/quantities';
+import { HumanError } from '../humanError';
 import { isGzip } from './gunzip';
-import { textEncoding, utf16Start } from './textEncoding';
+import { textOf } from './textEncoding';
 
 /** Five times the verbose list of a full cluster. */
 export const maxListingBytes = 128_000_000;
@@ -30,38 +31,47 @@ export function readListingFile(path: string): Listing | undefined {
     const buffer = Buffer.allocUnsafe(Math.min(size, headLength));
     const head = buffer.subarray(0, readSync(file, buffer, 0, buffer.length, 0));
     const isPacked = isGzip(head);
-    text = listingText(isPacked ? unpacked(head.subarray(0, packedHeadLength)) : head);
+    text = savedText(isPacked ? head.subarray(0, packedHeadLength) : head);
     if (!mayBeListing(text)) {
       if (!isPacked && size <= head.length) return otherOutput(text);
       if (isPacked || size > maxSearchedBytes || hasEvents(text)) return undefined;
       const bytes = readFileSync(file);
-      const hasMark = bytes.includes('"key-reference"') || bytes.includes('"cluster-coverage"');
-      return hasMark ? listingIn(bytes) : undefined;
+      const marks = ['key-reference', 'cluster-coverage', '"eventSource"'];
+      return marks.some((mark) => bytes.includes(mark)) ? listingIn(bytes) : undefined;
     }
     // A log that only mentions such output is not read whole.
-    if (hasEvents(text) && readListing(text) === undefined) return undefined;
-    if (size > maxListingBytes) return tooLarge(text);
-    return listingIn(readFileSync(file));
+    const isLarge = size > maxListingBytes;
+    if ((isLarge || hasEvents(text)) && readListing(text) === undefined) return undefined;
+    if (isLarge) return tooLarge(text);
+    return listingIn(readFileSync(file)) ?? (isPacked ? undefined : otherOutput(text));
   } catch (error) {
-    const isTooLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
-    return isTooLarge ? tooLarge(text) : undefined; // reading it as a log reports any other error
+    const { code } = ((error as Error).cause ?? {}) as NodeJS.ErrnoException;
+    return code === 'ERR_BUFFER_TOO_LARGE' ? tooLarge(text) : undefined; // reading it as a log reports any other
   } finally {
     if (file !== undefined) closeSync(file);
   }
 }
 
 /** @param bytes a whole file */
-function listingIn(bytes: Buffer): Listing | undefined {
-  const listing = readListing(listingText(isGzip(bytes) ? unpacked(bytes) : bytes));
+export function listingIn(bytes: Buffer): Listing | undefined {
+  const listing = readListing(savedText(bytes));
   return listing && { ...listing, sha256: createHash('sha256').update(bytes).digest('hex') };
 }
 
-/** Unpacks as much as there is. */
-function unpacked(bytes: Buffer): Buffer {
-  return gunzipSync(bytes, {
-    finishFlush: constants.Z_SYNC_FLUSH,
-    maxOutputLength: maxListingBytes,
-  });
+/**
+ * The text of a whole file, or of its beginning.
+ * @throws HumanError if it is damaged gzip, or unpacks to more than the limit
+ */
+export function savedText(bytes: Buffer, maxOutputLength = maxListingBytes): string {
+  if (!isGzip(bytes)) return textOf(bytes);
+  try {
+    const plain = gunzipSync(bytes, { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength });
+    // Gzip ends with the length of its text. If it is cut between two lines, a brace shows the cut.
+    return textOf(plain) + (bytes.readUInt32LE(bytes.length - 4) > plain.length ? '\n{' : '');
+  } catch (cause) {
+    const message = l10n.t('The file cannot be fully decompressed. Copy it again, or unpack it.');
+    throw new HumanError(message, undefined, { cause });
+  }
 }
 
 /** What begins with a list, not with a log or a prompt. */
@@ -70,31 +80,17 @@ const listAlone = /^[\s[]*\{[^{]{0,64}\{?\s*"(?:matched_keys|users|key-reference
 /** @param head the beginning of its text */
 export function tooLarge(head: string): Listing {
   const problem = l10n.t(
-    'its text is larger than {0}, the limit for a list, so its keys and users are not read. Save each list as a file of its own.',
+    'its text is larger than {0}, the limit for a list, so it is not read. Save it as several smaller files.',
     formatBytes(maxListingBytes),
   );
-  const isClientLog = !listAlone.test(head) && labelHeader(head) === undefined;
+  const isTrail = readTrailListing(head)?.isClientLog === false;
+  const isClientLog = !isTrail && !listAlone.test(head) && labelHeader(head) === undefined;
   return {
     ...noListing,
     problems: [problem],
     isCut: true,
+    ...(isTrail && { fault: 'unread' }),
     isClientLog,
     looksLikeClientLog: isClientLog,
   };
-}
-
-/** Decodes UTF-8, UTF-16, UTF-16 that PowerShell appended to UTF-8, and the Windows-1252 of spreadsheets. */
-export function listingText(bytes: Buffer): string {
-  const { name, mark } = textEncoding(bytes);
-  if (name !== 'utf-8') return new TextDecoder(name).decode(bytes);
-  // Several times as fast as the general case.
-  if (isAscii(bytes) && !bytes.includes(0)) return bytes.toString('latin1');
-  const wide = bytes.includes(0) ? utf16Start(bytes.toString('latin1')) : undefined;
-  const narrow = bytes.subarray(mark, wide);
-  // The last character may be cut.
-  const lastAscii = narrow.findLastIndex((byte) => byte < 0x80);
-  const text = isUtf8(narrow.subarray(0, lastAscii + 1))
-    ? narrow.toString()
-    : new TextDecoder('windows-1252').decode(narrow);
-  return wide === undefined ? text : text + bytes.toString('utf16le', wide);
 }

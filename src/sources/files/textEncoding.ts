@@ -1,3 +1,4 @@
+import { isAscii, isUtf8 } from 'node:buffer';
 import * as l10n from '@vscode/l10n';
 import { wideLetters } from '../../log/text/otherEncoding';
 import { HumanError } from '../humanError';
@@ -122,4 +123,21 @@ function unmarked(sample: Uint8Array): TextEncoding['name'] {
   const [even, odd] = [zeroes(0), zeroes(1)];
   if (even === 0 && odd === half) return 'utf-16le';
   return odd === 0 && even >= half ? 'utf-16be' : 'utf-8';
+}
+
+/** Decodes UTF-8, UTF-16, UTF-16 that PowerShell appended to UTF-8, and the Windows-1252 of spreadsheets. */
+export function textOf(whole: Uint8Array): string {
+  const bytes = Buffer.from(whole.buffer, whole.byteOffset, whole.length);
+  const { name, mark } = textEncoding(bytes);
+  if (name !== 'utf-8') return new TextDecoder(name).decode(bytes);
+  // Several times as fast as the general case.
+  if (isAscii(bytes) && !bytes.includes(0)) return bytes.toString('latin1');
+  const wide = bytes.includes(0) ? utf16Start(bytes.toString('latin1')) : undefined;
+  const narrow = bytes.subarray(mark, wide);
+  // The last character may be cut.
+  const lastAscii = narrow.findLastIndex((byte) => byte < 0x80);
+  const text = isUtf8(narrow.subarray(0, lastAscii + 1))
+    ? narrow.toString()
+    : new TextDecoder('windows-1252').decode(narrow);
+  return wide === undefined ? text : text + bytes.toString('utf16le', wide);
 }

@@ -1,13 +1,11 @@
-import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
-import { readCliOutput } from '../../log/listings/cliOutput';
-import { dayInName, type NamedListing } from '../../log/listings/listing';
-import { readTrailListing } from '../../log/listings/trailListing';
+import { dayInName, type Listing, type NamedListing } from '../../log/listings/listing';
 import type { MetricName } from '../../log/reference/metrics';
 import { AuditLog } from '../../log/table/auditLog';
+import { listingIn } from '../files/listingFile';
 import { HumanError } from '../humanError';
 import type { StoredEvent } from '../logSource';
 
@@ -63,8 +61,7 @@ export function readStreams(): readonly SampleStream[] {
 
 export function readListings(): readonly NamedListing[] {
   return [keyListFile, userListFile, trailFile].map((file) => ({
-    ...(readTrailListing(unpacked(file)) ?? readCliOutput(unpacked(file))),
-    sha256: createHash('sha256').update(readFileSync(file)).digest('hex'),
+    ...(read(file, () => listingIn(readFileSync(file))) as Listing),
     file: path.basename(file),
     time: dayInName(file),
   }));

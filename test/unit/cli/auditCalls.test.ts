@@ -266,6 +266,139 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     }
   });
 
+  const asText = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
+  const table = (rows: readonly (readonly unknown[])[], separator = ',') =>
+    rows
+      .map(
+        (row) =>
+          `${row.map((cell) => `"${asText(cell).replaceAll('"', '""')}"`).join(separator)}\r\n`,
+      )
+      .join('');
+  const flat = (value: unknown, name = ''): (readonly [string, unknown])[] =>
+    typeof value === 'object' && value !== null
+      ? Object.entries(value).flatMap(([own, inner]) => flat(inner, name ? `${name}.${own}` : own))
+      : [[name, value]];
+  const shared = call(
+    3,
+    'CreateResourceShare',
+    { resourceArns: [arnOf('backup-x')], principals: ['444455556666'] },
+    {},
+    ram,
+  );
+  const renamed = (rename: (name: string) => string, more?: object) =>
+    Object.entries({ ...shared, ...more }).map(([name, value]) => [rename(name), value] as const);
+  const columns = (entries: readonly (readonly [string, unknown])[], separator?: string) =>
+    table([entries.map(([name]) => name), entries.map(([, value]) => value)], separator);
+  const snake = (name: string) => name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase();
+  const wrappings: Readonly<Record<string, string>> = {
+    'an SNS message in an SQS message': asText({
+      Messages: [{ Body: asText({ Message: asText({ detail: shared }) }) }],
+    }),
+    'a row beside an excerpt': asText([
+      {
+        event_name: shared.eventName,
+        event_source: 'ram.amazonaws.com',
+        event_time: shared.eventTime,
+        raw: shared,
+      },
+    ]),
+    'a row with other names': asText({ rows: [Object.fromEntries(renamed(snake))] }),
+    'a row of Athena': columns(
+      renamed((name) => name.toLowerCase(), {
+        userIdentity:
+          '{type=IAMUser, username=mallory, sessioncontext={attributes={mfaauthenticated=false}, sessionissuer=null}}',
+        errorCode: '',
+      }),
+    ),
+    'a data frame of Python': columns(
+      renamed(String, {
+        userIdentity: `{'arn': None, u'userName': u'mallory', 'a': "it's", 'b': '\\'"', 'c': True}`,
+        requestParameters: asText(shared.requestParameters).replaceAll('"', "'"),
+      }),
+    ),
+    'a row of CloudTrail Lake': asText({
+      QueryResultRows: [
+        renamed(String, { eventTime: shared.eventTime.replace('T', ' ').slice(0, -1) }).map(
+          ([name, value]) => ({ [name]: asText(value) }),
+        ),
+      ],
+    }),
+    'fields of Logs Insights': asText({
+      results: [flat(shared).map(([field, value]) => ({ field, value }))],
+    }),
+    'flattened columns of a spreadsheet': `Calls;;\r\n${columns(flat({ detail: { ...shared, errorCode: '-' } }), ';')}`,
+    'a cell without a header': table([[1, shared]], '\t'),
+    'the text of lookup-events': `EVENTS\t${asText(shared)}\tid\tCreateResourceShare\nRESOURCES\tx\n`,
+    'a log of CI': JSON.stringify({ Records: [shared] }, null, 2).replace(
+      /^/gm,
+      '2026-05-04T08:00:01.3Z ',
+    ),
+    'the output of jq': `${JSON.stringify(asText(shared))}\n`.repeat(2),
+  };
+  for (const [name, text] of Object.entries(wrappings))
+    it(`are read from ${name}`, async () => {
+      const { code, output, complaints } = await audit(text, ['--format', 'json']);
+      assert.deepEqual(
+        [code, complaints, read(output).findings],
+        [
+          0,
+          '',
+          [
+            `high: mallory shared backup-x with 444455556666 (CreateResourceShare from 192.0.2.1).${untied}`,
+          ],
+        ],
+      );
+      assert.ok(output.includes(shared.eventTime.slice(0, 19)));
+    });
+
+  it('are read from the console’s CSV as far as they go, and do not pass', async () => {
+    const header = ['User name', 'Event time', 'Event source', 'Event name', 'User agent'];
+    const forged = asText(looks[0]);
+    const rows = ['DeleteBackup', 'CreateCluster'].map((name) => [
+      'dana',
+      shared.eventTime,
+      'cloudhsm.amazonaws.com',
+      name,
+      name === 'DeleteBackup' ? forged : 'event source',
+    ]);
+    const { code, output, complaints } = await audit(table([header, ...rows]), [
+      '--format',
+      'json',
+    ]);
+    assert.deepEqual([code, read(output).untested.length], [1, 8]);
+    assert.match(read(output).findings.join('\n'), /^medium: dana deleted a backup[^\n]*$/);
+    assert.match(complaints, /CloudTrail events without .* parameters: 2\. Save .* as JSON/);
+  });
+
+  it('exit with 2 wherever the file is cut off', async () => {
+    const whole = JSON.stringify({ Records: looks });
+    const rows = columns(renamed(String));
+    for (const text of [
+      whole.slice(0, 60),
+      whole.slice(0, -2),
+      whole.slice(100),
+      rows.slice(0, -9),
+    ]) {
+      const { code, complaints } = await audit(text);
+      assert.equal(code, 2, text);
+      assert.match(complaints, /cut off/);
+    }
+  });
+
+  it('are no fault if the file has none of them', async () => {
+    const query = { queryString: 'filter opcode = "CN_LOGIN"', locked: 'true' };
+    for (const trail of [
+      [call(3, 'StartQuery', query, {}, { eventSource: 'logs.amazonaws.com', eventID: '1' })],
+      [{ eventVersion: '1.08', eventType: 'AwsCloudTrailInsight', insightDetails: ram }],
+      [],
+      '{"Events": []}',
+      '{"awsAccountId":"111122223333","digestStartTime":"2026-03-02T08:00:00Z"}',
+    ]) {
+      const { code, output, complaints } = await audit(trail, ['--format', 'json']);
+      assert.deepEqual([code, complaints, read(output).untested.length], [0, '', 8]);
+    }
+  });
+
   it('say nothing of AWS KMS if the look-up for RAM found nothing', () => {
     const files = {
       'calls.json': JSON.stringify({ Records: looks }),

@@ -1,5 +1,6 @@
 /** Spreadsheets use `;` in locales with a decimal comma, and tabs in text files. */
-export type Separator = ',' | ';' | '\t';
+export const separators = [',', ';', '\t'] as const;
+export type Separator = (typeof separators)[number];
 
 /** The range of a cell's text, excluding quotes. */
 export interface CsvCell {
@@ -73,6 +74,19 @@ export function csvRecord(
     if (text[stop] === '\r' && stop + 1 === text.length && !ended) return undefined;
     const next = text[stop] === '\r' && text[stop + 1] === '\n' ? stop + 2 : stop + 1;
     return { cells, next };
+  }
+}
+
+/** The records of a whole text, each with its own text and that of its cells. */
+export function* csvRows(
+  text: string,
+  separator: Separator,
+): Iterable<Pick<CsvRecord, 'lost'> & { readonly cells: string[]; readonly text: string }> {
+  for (let at = 0, record; at < text.length && (record = csvRecord(text, at, true, separator));) {
+    const cells = record.cells.map(({ start, end, quoted }) =>
+      quoted ? text.slice(start, end).replaceAll('""', '"') : text.slice(start, end).trim(),
+    );
+    yield { ...record, cells, text: text.slice(at, (at = record.next)) };
   }
 }
 

@@ -1,7 +1,7 @@
 import { lineEnd } from '../../text/fieldLine';
 import type { Container } from '../container';
 import { eventOfCells, hasMoreNames, messageColumn } from './columns';
-import { csvRecord, type CsvCell, type Separator } from './csvRecord';
+import { csvRecord, csvRows, type CsvCell, type Separator, separators } from './csvRecord';
 import { CsvRecords } from './csvRecords';
 import { eventCell, isEvent, isLineOfEvent } from './eventCell';
 
@@ -12,7 +12,7 @@ import { eventCell, isEvent, isLineOfEvent } from './eventCell';
  * columns.
  * Source: Amazon CloudWatch Logs user guide, "Export Logs Insights query results".
  */
-export const csvTable: readonly Container[] = ([',', ';', '\t'] as const).map((separator) => ({
+export const csvTable: readonly Container[] = separators.map((separator) => ({
   name: 'csv',
   isText: false,
   // A line of JSON may look like a header.
@@ -72,12 +72,10 @@ function holdsEvent(head: string, start: number, separator: Separator): boolean 
 /** Whether some record forms an event when an earlier one is used as the header. */
 function holdsFields(head: string, separator: Separator): boolean {
   let names: readonly string[] = [];
-  let at = 0;
-  for (let left = maxLooked; left > 0 && at < head.length; left--) {
-    const record = csvRecord(head, at, true, separator);
-    if (record === undefined || isLineOfEvent(head, at)) return false;
-    const cells = record.cells.map(({ start, end }) => head.slice(start, end).trim());
-    at = record.next;
+  let left = maxLooked;
+  for (const row of csvRows(head, separator)) {
+    if (left-- === 0 || isLineOfEvent(row.text, 0)) return false;
+    const cells = row.cells.map((cell) => cell.trim());
     if (cells.every((cell) => cell === '')) continue;
     if (names.length > 1 && eventOfCells(names, cells) !== undefined) return true;
     if (hasMoreNames(cells, names)) names = cells;

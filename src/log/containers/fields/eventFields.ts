@@ -1,11 +1,12 @@
 import { labels, type Label } from '../../text/labels';
+import { parsed } from '../json/parsedJson';
 import { withoutNulls } from './nullPlaceholders';
 import { eventText, type EventLine } from './eventLines';
 import { fieldForName, type FieldPart, type Value } from './fieldNames';
 import { isOwnExport, isOwnMetadata, isOwnTable } from './ownNames';
 import { originOf, repeatsOrigin, type RecordEntry, type Origin } from './recordOrigin';
 import { parseBoolean, wholeNumber } from './spreadsheetValues';
-import { valueText, restoreOmitted, parseIsoTime } from './valueText';
+import { valueText, restoreOmitted, parseIsoTime, utcTime } from './valueText';
 
 /** An event as the HSM would have written it. */
 export interface RebuiltEvent {
@@ -41,7 +42,9 @@ export function eventOfFields(given: readonly RecordEntry[]): RebuiltEvent | und
   let isOfHsm = false;
   for (const [name, printed] of values) {
     const place = printed === undefined ? undefined : fieldForName(name);
-    const text = place && printed !== undefined ? partText(place, printed) : undefined;
+    // Logs Insights leaves out the zone, which is UTC.
+    const zoned = name === '@timestamp' && printed !== undefined ? utcTime(printed) : printed;
+    const text = place && zoned !== undefined ? partText(place, zoned) : undefined;
     const isOtherTime =
       hasTime && place?.label.id === 'time' && place.part === 'value' && name !== 'time';
     if (place === undefined || text === undefined || isOtherTime) {
@@ -141,12 +144,7 @@ function auditEvent(
 
 /** Entries of a JSON-encoded object or array. Any other text is a single entry. */
 function membersOf(text: string): readonly (readonly [name: string, value: unknown])[] {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    // Truncated, or not from our export.
-  }
+  const value = parsed(text);
   if (typeof value !== 'object' || value === null) return [['0', text]];
   return Object.entries(value);
 }

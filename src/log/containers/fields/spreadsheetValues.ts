@@ -1,4 +1,5 @@
 import { normaliseTimeText, typedDate } from '../../time/typedDate';
+import { timeText } from './eventLines';
 
 /**
  * Parses an integer as spreadsheets write it: `7.0`, `262,152`, `1.31079E+05`, full-width digits.
@@ -43,13 +44,8 @@ export function typedTime(text: string, isUtc: boolean): string | undefined {
   if (year === undefined || month === undefined || day === undefined || hour === undefined)
     return undefined;
   if (offset === undefined && !isUtc) return undefined;
-  const moment = new Date(
-    Date.UTC(year, month - 1, day, hour, minute - (offset ?? 0), second ?? 0),
-  );
-  const iso = moment.toISOString();
-  // Keep zero, three or six fractional digits.
-  const fraction = `.${String(micros).padStart(6, '0')}`.replace(/(?:000){1,2}$/, '');
-  const seconds =
-    second === undefined ? '' : `${iso.slice(16, 19)}${fraction === '.' ? '' : fraction}`;
-  return `${iso.slice(5, 7)}/${iso.slice(8, 10)}/${iso.slice(2, 4)} ${iso.slice(11, 16)}${seconds}`;
+  const ms = Date.UTC(year, month - 1, day, hour, minute - (offset ?? 0), second ?? 0);
+  const digits = micros === 0 ? 0 : micros % 1000 === 0 ? 3 : 6;
+  const line = timeText(BigInt(ms) * 1000n + BigInt(micros), digits);
+  return line?.replace(second === undefined ? /:\d\d,.*/ : /,.*/, '');
 }

@@ -54,6 +54,12 @@ function momentText(text: string, isUtc: boolean): string | undefined {
   );
 }
 
+/** Parses a time that is in UTC unless it says otherwise, to Unix ms; NaN if it is ambiguous. */
+export function utcMs(text: string): number {
+  if (text.endsWith('Z')) return Date.parse(text);
+  return Number(parseTime(momentText(text, true) ?? '').textUsecs) / 1000;
+}
+
 /** The only response text that means success. */
 const success = 'SUCCESS';
 
@@ -99,7 +105,7 @@ function withVerdict({ code, text, success: given }: Value): string | undefined 
 const iso = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d{1,9})?)(Z|[+-]\d\d:?\d\d)$/;
 
 /** Appends `Z` to an ISO time without a zone, as Logs Insights writes it. */
-function utcTime(text: string): string {
+export function utcTime(text: string): string {
   return /^[-\d]{10}[T ][\d:.]+$/.test(text) ? `${text}Z` : text;
 }
 

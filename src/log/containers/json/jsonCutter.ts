@@ -261,7 +261,7 @@ const validLiteral = /^(?:true|false|null|-?\d[-+.\deE]*)$/;
  * Finds the end of the value at `start`; undefined if more input is needed.
  * @param key called with the offset of each top-level string; returning an offset stops the search
  */
-function valueEnd(
+export function valueEnd(
   text: string,
   start: number,
   ended: boolean,

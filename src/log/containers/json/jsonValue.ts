@@ -1,6 +1,7 @@
 import { getNodePath, parseTree, type Node, type ParseError } from 'jsonc-parser';
 import type { ByteText } from '../records/byteText';
 import type { PlaceOf, SourcePlace } from '../container';
+import { parsed } from './parsedJson';
 
 const noMembers: ReadonlyMap<string, JsonValue> = new Map();
 
@@ -76,11 +77,8 @@ export class JsonValue {
     // For ASCII, the parser's value is already correct.
     if (this.whole === Infinity && this.bytes.isAscii) return String(this.node.value);
     const { printed } = this;
-    try {
-      return String(JSON.parse(printed));
-    } catch {
-      return printed.slice(1, -1); // a control character that should have been escaped
-    }
+    // It may have a control character that should have been escaped.
+    return (parsed(printed) as string | undefined) ?? printed.slice(1, -1);
   }
 
   /** The decoded string, or the source text of any other value except `null`. */

@@ -62,10 +62,21 @@ function isPrefixed(text: string): boolean {
   if (index < 0 || index >= maxLines) return false;
   // JSON inside an event's value is just text: user names are attacker-controlled.
   if (lines.slice(0, index + 1).some(hasLabelBefore)) return false;
-  const prefix = new RepeatedPrefix(jsonPlace);
-  const inside = lines.slice(index).map((line) => line.slice(prefix.read(line).at));
-  const { firstPayload } = new ContainerHead(inside.join('\n'));
+  const { firstPayload } = new ContainerHead(withoutPrefixes(lines.slice(index), jsonPlace));
   return firstPayload !== undefined && firstPayload !== 'certificate'; // those are read in place
+}
+
+/** Joins the lines without their prefixes, which by default end where indented JSON begins. */
+export function withoutPrefixes(lines: readonly string[], placeOf = indentedPlace): string {
+  const prefix = new RepeatedPrefix(placeOf);
+  return lines.map((line) => line.slice(prefix.read(line).at)).join('\n');
+}
+
+/** Goes by a key or a final bracket, because a string may hold anything else. */
+function indentedPlace(line: string): ReturnType<typeof jsonPlace> {
+  const at = /^[^"{]{0,400}\s(?="[\w-]+" ?:)/.exec(line)?.[0].length;
+  if (at !== undefined) return { at };
+  return /(?<!\}, ?)[{[]\s*$/.test(line) ? jsonPlace(line) : undefined;
 }
 
 function hasLabelBefore(line: string): boolean {

@@ -4,6 +4,7 @@ import type {
   GetLogEventsResponse,
   OutputLogEvent,
 } from '@aws-sdk/client-cloudwatch-logs';
+import { parsed } from '../../../log/containers/json/parsedJson';
 
 /** An HTTP response before the SDK deserializes it. */
 interface Answer {
@@ -24,7 +25,7 @@ export function takeEvents(command: GetLogEventsCommand): () => OutputLogEvent[]
       const answer = result.response as Answer;
       if (answer.statusCode === 200) {
         const text = await textOf(answer.body);
-        const page = pageOf(text);
+        const page = parsed(text) as GetLogEventsResponse | undefined;
         events = page?.events;
         // Let the SDK report invalid JSON. It would accept an empty body, hence the space.
         const rest = page === undefined ? text || ' ' : JSON.stringify({ ...page, events: [] });
@@ -35,15 +36,6 @@ export function takeEvents(command: GetLogEventsCommand): () => OutputLogEvent[]
     { step: 'deserialize', priority: 'low', name: 'eventsTaken' },
   );
   return () => events;
-}
-
-/** Returns undefined if the text is not JSON, such as a captive portal's page. */
-function pageOf(text: string): GetLogEventsResponse | undefined {
-  try {
-    return JSON.parse(text) as GetLogEventsResponse;
-  } catch {
-    return undefined;
-  }
 }
 
 /** @throws if the connection breaks */

@@ -4,6 +4,7 @@ import type {
   CompositeAlarm,
   LogAlarm,
 } from '@aws-sdk/client-cloudwatch';
+import { textsAt } from '../../../log/containers/json/parsedJson';
 import {
   auditMetricNamespace,
   metricByName,
@@ -115,22 +116,10 @@ export function alarmChange({
   HistoryItemType,
 }: AlarmHistoryItem): readonly AlarmChange[] {
   if (HistoryItemType !== 'StateUpdate' || Timestamp === undefined) return [];
-  const { oldState, newState } = parseStateUpdate(HistoryData);
-  const [from, to] = [oldState?.stateValue, newState?.stateValue];
+  const [from, to] = ['oldState', 'newState'].map(
+    (one) => textsAt(HistoryData, one, 'stateValue')[0],
+  );
   return from === undefined || to === undefined ? [] : [{ time: Timestamp.getTime(), from, to }];
-}
-
-interface StateUpdate {
-  readonly oldState?: { readonly stateValue?: string };
-  readonly newState?: { readonly stateValue?: string };
-}
-
-function parseStateUpdate(text: string): StateUpdate {
-  try {
-    return Object(JSON.parse(text)) as StateUpdate;
-  } catch {
-    return {};
-  }
 }
 
 /*

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { textEncoding } from '../../../sources/files/textEncoding';
+import { textOf } from '../../../sources/files/textEncoding';
 import { type LoadedRules, type RuleSet, defaultRules } from '../../../cluster/findings/rules/rule';
 import { RulesError } from '../../../cluster/findings/rules/ruleReader';
 import { exists, sha256 } from '../../documents/files/atomicFiles';
@@ -145,10 +145,6 @@ export class TeamRules implements vscode.Disposable {
       workspace.onDidSaveTextDocument((document) => touched(document.uri)),
     );
   }
-}
-
-function textOf(bytes: Uint8Array): string {
-  return new TextDecoder(textEncoding(bytes).name).decode(bytes);
 }
 
 export function unwrittenRules(uri: vscode.Uri, cause?: unknown): HumanError {

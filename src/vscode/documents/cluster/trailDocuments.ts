@@ -6,9 +6,7 @@ import { isCloudHsmEvent, mayConcern } from '../../../log/trail/trailEvent';
 import { trailText, type TrailText } from '../../../log/trail/trailText';
 import { clusterId } from '../../../sources/clusterHealth/healthSource';
 import { nothingReadBefore, readTrail } from '../../../sources/clusterHealth/trailReading';
-import { isGzip } from '../../../sources/files/gunzip';
-import { gunzippedWhole } from '../../../sources/files/gunzippedWhole';
-import { textEncoding } from '../../../sources/files/textEncoding';
+import { savedText } from '../../../sources/files/listingFile';
 import { asHumanError, HumanError } from '../../../sources/humanError';
 import type { FileContent } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
@@ -113,11 +111,8 @@ function noEvent(cluster: string | undefined, isPart: boolean): string {
 }
 
 async function fileText(file: vscode.Uri): Promise<TrailText> {
-  const bytes = await vscode.workspace.fs.readFile(file);
-  const plain = isGzip(bytes) ? await gunzippedWhole(bytes) : bytes;
-  // Windows PowerShell writes UTF-16.
-  const { name } = textEncoding(plain);
-  const { events, otherLines, isCut } = trailRecords(new TextDecoder(name).decode(plain));
+  const bytes = Buffer.from(await vscode.workspace.fs.readFile(file));
+  const { events, otherLines, damage } = trailRecords(savedText(bytes, 500_000_000));
   const [firstOther] = otherLines;
   if (events.length === 0) {
     throw new HumanError(
@@ -134,7 +129,7 @@ async function fileText(file: vscode.Uri): Promise<TrailText> {
       l10n.t('{0} of the {1} events are from services other than CloudHSM.', others, events.length),
     );
   }
-  if (isCut) {
+  if (damage === 'cut') {
     notes.push(l10n.t('The file ends in the middle of a record. Download it again.'));
   }
   if (firstOther !== undefined) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { dayInName } from '../../../../src/log/listings/listing';
 import { readListing } from '../../../../src/log/listings/readListing';
-import { listingText } from '../../../../src/sources/files/listingFile';
+import { textOf } from '../../../../src/sources/files/textEncoding';
 import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { hostileTexts } from '../../../fixtures/hostileTexts';
 import {
@@ -19,6 +19,9 @@ const both = [
   [262153, 'a "b", {c}'],
 ];
 const list = keyList([one, two]);
+const lines = ['+ cloudhsm-cli key list --verbose', ...list.split('\n')];
+const prefixed = (prefix: (line: number) => string): string =>
+  lines.map((line, at) => prefix(at) + line).join('\n');
 const labelsIn = (text: string) =>
   readListing(text)?.keys.map(({ handle, facts }) => [handle, facts.label]);
 
@@ -34,6 +37,28 @@ describe('a list', () => {
     'a ceremony': `aws-cloudhsm > key generate-asymmetric-pair ec\n${cliAnswer({ public_key: one, private_key: two })}`,
     'the answers of key replicate':
       cliAnswer({ key: one }) + cliAnswer({ key: two, message: 'ok' }),
+    'a log of CI': prefixed((at) => `build\tlist\t2026-05-04T08:00:${at % 60}.1150960Z `),
+    'a log of Jenkins': prefixed(() => '[2026-05-04T08:00:01.315Z] '),
+    'the journal': prefixed((at) => `May ${at % 20} 08:00:01 ip-10-0-0-1 list.sh[81${at}]: `),
+    'an email': prefixed(() => '> '),
+    'numbered lines': prefixed((at) => `${String(at).padStart(6)}\t`),
+    'the answer of Run Command': JSON.stringify(
+      { Status: 'Success', StandardOutputContent: list },
+      null,
+      4,
+    ),
+    'a task of Ansible': `ok: [host] => ${JSON.stringify({ stdout: list, stdout_lines: list.split('\n') }, null, 4)}`,
+    'a log of Docker': lines
+      .map((line) => JSON.stringify({ log: `${line}\n`, stream: 'stdout' }))
+      .join('\n'),
+    'the events of CloudWatch Logs': JSON.stringify({
+      events: lines.map((message) => ({ timestamp: 1, message })),
+    }),
+    'the CSV of CloudWatch Logs': [
+      'timestamp,message',
+      ...lines.map((line) => `1,"${line.replaceAll('"', '""')}"`),
+    ].join('\n'),
+    'another object': JSON.stringify({ host: 'a', answer: JSON.parse(list) as unknown }),
     'a table': 'handle,label\n262152,clé\n0x40009,"a ""b"", {c}"\n',
     'a spreadsheet':
       'Our keys;;\r\n;;\r\nLabel;Team;Key Handle\r\nclé;x;262.152\r\n;;\r\n"a ""b"", {c}";y;262153,00\r\n',
@@ -54,7 +79,7 @@ describe('a list', () => {
       Buffer.from(list, 'latin1'),
       Buffer.concat([Buffer.from(keyList([one], 2)), wide(keyList([two], 2))]),
     ])
-      assert.deepEqual(labelsIn(listingText(bytes)), both);
+      assert.deepEqual(labelsIn(textOf(bytes)), both);
   });
 
   it('keeps every digit of a reference, and every character of a label', () => {
@@ -87,6 +112,11 @@ describe('a list', () => {
 
   const faults: readonly (readonly [string, string, RegExp])[] = [
     ['a cut answer', list.slice(0, list.indexOf('a \\"b')), /cut off or damaged/],
+    [
+      'a cut answer behind a prefix',
+      prefixed(() => '> ').split('a \\"b')[0]!,
+      /cut off or damaged/,
+    ],
     ['a failed command', cliAnswer('Not logged in', 1) + keyList([one]), /failed.*“Not logged in”/],
     ['an unknown member', keyList([{ ...one, colour: 1 }]), /unknown members are ignored: colour/],
     ['a wrong reference', keyList([one, { 'key-reference': 'x' }]), /left out: 1/],

@@ -70,19 +70,19 @@ describe('the records of CloudTrail', () => {
         events.map(({ id }) => id),
         ids,
       );
-      assert.deepEqual(otherLines, form === 'rows of CSV' ? [1] : []);
+      assert.deepEqual(otherLines, []);
     });
   }
 
   it('are found in a file that was cut, which is told', () => {
     const text = JSON.stringify({ Records: records }, undefined, 2);
-    const { events, isCut } = trailRecords(text.slice(0, text.length - 40));
+    const { events, damage } = trailRecords(text.slice(0, text.length - 40));
     assert.deepEqual(
       events.map(({ id }) => id),
       ids.slice(0, -1),
     );
-    assert.ok(isCut);
-    assert.equal(trailRecords(text).isCut, false);
+    assert.equal(damage, 'cut');
+    assert.equal(trailRecords(text).damage, undefined);
     const quote = 'a " b\n{"x": "}{"}\n' + JSON.stringify(records[0], undefined, 1);
     assert.equal(trailRecords(quote).events.length, 1);
   });
@@ -101,13 +101,13 @@ describe('the records of CloudTrail', () => {
     const [first, second] = records.map((one) => JSON.stringify(one, undefined, 2));
     const lines = (first ?? '').split('\n').length;
     const text = [first, '{', '  "eventName": broken', '}', '{"a": 1}', second].join('\n');
-    const { events, otherLines, isCut } = trailRecords(text);
+    const { events, otherLines, damage } = trailRecords(text);
     assert.deepEqual(
       events.map(({ id }) => id),
       ids.slice(0, 2),
     );
-    assert.deepEqual(otherLines, [lines + 1, lines + 4]);
-    assert.equal(isCut, false);
+    assert.deepEqual(otherLines, [lines + 2, lines + 4]);
+    assert.notEqual(damage, 'cut');
     const list = JSON.stringify({ Records: records }, undefined, 2);
     assert.deepEqual(trailRecords(list.slice(0, list.length - 40)).otherLines, []);
   });

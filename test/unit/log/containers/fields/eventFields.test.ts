@@ -281,6 +281,18 @@ describe('our own exports', () => {
     assert.ok(!record!.message.includes('Version No'));
   });
 
+  it('have their time in UTC from Logs Insights, but not from a tool that shows local time', () => {
+    const timeOf = (name: string, time: string) =>
+      readBytes(`${name},opcode\n"${time}",CN_LOGIN\n`).records[0]?.message.split('\n')[0];
+    const time = '2026-03-12 03:12:07.140';
+    assert.equal(
+      timeOf('@timestamp', time),
+      'Time : 03/12/26 03:12:07.140, usecs:1773285127140000',
+    );
+    assert.equal(timeOf('time', time), `Time : ${time}`);
+    assert.match(timeOf('@timestamp', 'Mar 12, 2026 @ 03:12:07.140') ?? '', /^Time : Mar 12/);
+  });
+
   it('give what stands for other lines where somebody has changed it', () => {
     for (const other of ['{"Mfa enabled":{"a":1}}', '{"Mfa enabled":2}', '[1]', 'null', '7', '{']) {
       const text = `opcode,sequence,sessionHandle,other,unparsed\nCN_LOGIN,0x1,0x2,"${other.replaceAll('"', '""')}",${other}\n`;

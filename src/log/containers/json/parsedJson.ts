@@ -1,0 +1,72 @@
+import { plainName } from '../fields/fieldNames';
+import { isNullPlaceholder } from '../fields/nullPlaceholders';
+
+export type Members = Readonly<Record<string, unknown>>;
+
+/** Undefined if the text is not JSON. */
+export function parsed(json: string): unknown {
+  try {
+    return JSON.parse(json);
+  } catch {
+    return undefined; // the caller reads what it can
+  }
+}
+
+export function membersOf(value: unknown): Members | undefined {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+    ? (value as Members)
+    : undefined;
+}
+
+/** A member of a struct as Athena and CloudTrail Lake print it: `{type=IAMUser, arn=…}`. */
+const structMember = /\b(\w+)=(?:(?=\[?\{)|(.*?)(?=, \w+=|\}[,}\]]|\}$))/gs;
+
+/** A string or a constant in a dictionary as Python prints it: `{'type': 'Root', 'arn': None}`. */
+const pythonValue = /u?(['"])((?:\\.|[^\\])*?)(?:\1|\\?$)|True|False|None/gs;
+
+/** Rewrites a struct or a dictionary as JSON. */
+function asJson(text: string): string {
+  if (/^\[?\{\w+=.*\}\]?$/s.test(text))
+    return text.replace(structMember, (_, name: string, own?: string) => {
+      return `"${name}":${own === undefined ? '' : JSON.stringify(own)}`;
+    });
+  if (!/^\[?\{?u?'/.test(text)) return text;
+  return text.replace(pythonValue, (word, _, own?: string) => {
+    if (own !== undefined) return JSON.stringify(own.replace(/\\(['\\])/g, '$1'));
+    return word === 'None' ? 'null' : word.toLowerCase();
+  });
+}
+
+/** Undoes what a table does to a value: objects as text, numbered items, and words for null. */
+function restored(value: unknown): unknown {
+  if (typeof value !== 'string')
+    return membersOf(value)?.[0] ? Object.values(value as Members) : value;
+  if (/^\s*[[{].*[\]}]\s*$/s.test(value)) return parsed(asJson(value)) ?? value;
+  return value && !isNullPlaceholder(value) ? value : null;
+}
+
+/**
+ * The values at a path, which may lead through JSON in a string. A list gives its items. A name may
+ * be spelled in any way: `eventName`, `EventName`, `event_name`, `Event name`.
+ */
+export function valuesAt(value: unknown, ...[name, ...rest]: string[]): readonly unknown[] {
+  const inner = restored(value) ?? [];
+  const items: readonly unknown[] = Array.isArray(inner) ? inner : [inner];
+  if (name === undefined) return items;
+  return items.flatMap((item) => {
+    const members = membersOf(item) ?? {};
+    const key = name in members ? name : Object.keys(members).find((own) => isSame(own, name));
+    return key === undefined ? [] : valuesAt(members[key], ...rest);
+  });
+}
+
+/** Most names differ in their last letter, which is faster to compare. */
+function isSame(one: string, other: string): boolean {
+  const isNear = one.at(-1)?.toLowerCase() === other.at(-1)?.toLowerCase();
+  return isNear && plainName(one) === plainName(other);
+}
+
+/** Like `valuesAt`, for strings, numbers and booleans. */
+export function textsAt(value: unknown, ...path: readonly string[]): readonly string[] {
+  return valuesAt(value, ...path).flatMap((one) => (typeof one === 'object' ? [] : String(one)));
+}
