@@ -7,7 +7,7 @@ import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { printable } from '../../log/text/printable';
 import { formatUtc, isoTime } from '../../log/time/moments';
 import { retentionDaysOf, retentionPolicyOf } from '../../log/trail/retentionCall';
-import { parameterOf, type TrailEvent } from '../../log/trail/trailEvent';
+import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
 import type { GroupSettings } from '../../sources/logSource';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
@@ -51,11 +51,27 @@ export function observedSafety(
       ...lateStreams(safety, record),
       ...deletions.value.map(deletion),
       ...retentionChanges.value.map((call) => retentionChange(call, settings.value)),
+      ...savedLogCalls(record, [...deletions.value, ...retentionChanges.value]),
     ],
     notTested: Object.entries(reasons).flatMap(([rule, reason]) =>
       reason === undefined ? [] : { rule, reason: printable(reason, 1000) },
     ),
   };
+}
+
+/** @param known the calls that CloudTrail itself has given */
+export function savedLogCalls(
+  { names }: ClusterRecord,
+  known: readonly TrailEvent[] = [],
+): readonly Observation[] {
+  const ids = new Set(known.map(({ id }) => id));
+  const doubt = l10n.t('The logs do not name their cluster, so this may be about another one.');
+  return (names.calls?.onLog ?? []).flatMap(({ event, isTied }) => {
+    const one = event.name.startsWith('DeleteLog')
+      ? deletion(event)
+      : retentionChange(event, undefined);
+    return ids.has(event.id) ? [] : isTied ? one : { ...one, sentence: `${one.sentence} ${doubt}` };
+  });
 }
 
 function* weakSettings({ logGroup: subject, settings }: GroupSafety): Iterable<Observation> {
@@ -109,7 +125,7 @@ function* lateStreams({ streams }: GroupSafety, { hsms }: ClusterRecord): Iterab
 }
 
 function deletion(call: TrailEvent): Observation {
-  const stream = parameterOf(call, 'logStreamName');
+  const stream = logOf(call)?.stream;
   const what =
     stream === undefined
       ? l10n.t('the log group')

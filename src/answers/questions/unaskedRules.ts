@@ -3,6 +3,7 @@ import { callRules } from '../../cluster/findings/detect/calls/callRules';
 import type { Observed } from '../../cluster/findings/detect/observations';
 import type { RuleId } from '../../cluster/findings/rules/rule';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import { savedLogCalls } from './logSafety';
 
 const groupRules: readonly RuleId[] = [
   'log-deleted',
@@ -13,13 +14,17 @@ const groupRules: readonly RuleId[] = [
 ];
 
 /** The rules that only AWS can decide, where it was not asked. They share a reason, and so a line. */
-export function unaskedRules({ names }: ClusterRecord): Observed {
+export function unaskedRules(record: ClusterRecord): Observed {
+  const { names } = record;
   const rules = names.calls === undefined ? [...callRules, ...groupRules] : groupRules;
   const reason =
     names.calls === undefined
       ? l10n.t(
           'CloudTrail and the log group’s settings were not read. Audit the log group itself, or add saved CloudTrail events.',
         )
-      : l10n.t('The log group’s settings and history were not read. Audit the log group itself.');
-  return { rules, observations: [], notTested: rules.map((rule) => ({ rule, reason })) };
+      : l10n.t(
+          'The log group’s settings were not read, and saved events may lack calls on it. Audit the log group itself.',
+        );
+  const notTested = rules.map((rule) => ({ rule, reason }));
+  return { rules, observations: savedLogCalls(record), notTested };
 }

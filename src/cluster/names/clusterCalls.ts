@@ -1,6 +1,6 @@
 import type { CallListing, NamedListing } from '../../log/listings/listing';
 import type { ClusterChange } from '../../log/trail/clusterChange';
-import type { TrailEvent } from '../../log/trail/trailEvent';
+import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
 import { distinct, groupedBy, hour } from '../findings/series';
 import type { Hsm } from '../record/tables/hsms';
 
@@ -24,6 +24,8 @@ export function hsmId({ name }: Pick<Hsm, 'name'>): string | undefined {
 export class ClusterCalls {
   /** In time order, each once. Those that are known to be about another cluster are left out. */
   readonly all: readonly ClusterCall[];
+  /** The saved calls that delete its log or set its retention, and whether the log is known to be its own. */
+  readonly onLog: readonly Pick<ClusterCall, 'event' | 'isTied'>[];
   readonly sources: readonly (NamedListing & { readonly calls: CallListing })[];
   private readonly byHsm: ReadonlyMap<string, readonly ClusterCall[]>;
 
@@ -39,6 +41,12 @@ export class ClusterCalls {
     const own =
       this.sources.find(({ calls }) => calls.cluster !== undefined)?.calls.cluster ??
       done.find(({ hsm = '' }) => ids.has(hsm))?.cluster;
+    this.onLog = [...once.values()].flatMap((event) => {
+      const { group = '', stream = '' } = logOf(event) ?? {};
+      const cluster = /^\/aws\/cloudhsm\/(cluster-\w+)$/.exec(group)?.[1];
+      const isTied = cluster === own || ids.has(stream);
+      return cluster !== undefined && (isTied || own === undefined) ? { event, isTied } : [];
+    });
     // Most calls name only the backup. The answers to some name its cluster.
     const owners = new Map(
       done.flatMap(({ name, backups, cluster }) =>

@@ -78,6 +78,22 @@ export function isAudited(record: Members): boolean {
   return source === trailEventSource && clusterCallNames.some((one) => one === name);
 }
 
+/**
+ * The log group and stream that a call deletes or sets the retention of. A call that IAM denies has
+ * no parameters, only their ARN in its message.
+ */
+export function logOf(
+  call: TrailEvent,
+): Record<'group' | 'stream', string | undefined> | undefined {
+  if (call.source !== logsEventSource || !logCall.test(call.name)) return undefined;
+  const [, group, stream] =
+    /:log-group:([\w./#-]+)(?::log-stream:([^\s:*]+))?/.exec(call.errorMessage ?? '') ?? [];
+  return {
+    group: parameterOf(call, 'logGroupName') ?? group,
+    stream: parameterOf(call, 'logStreamName') ?? stream,
+  };
+}
+
 /** Parses a record leniently: missing members become undefined. */
 export function trailEvent(record: Members): TrailEvent {
   const text = (...path: readonly string[]): string | undefined => textsAt(record, ...path)[0];

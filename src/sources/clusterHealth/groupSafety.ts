@@ -3,7 +3,7 @@ import { isoTime } from '../../log/time/moments';
 import { clusterCallNames, shareCallNames } from '../../log/trail/clusterChange';
 import { keyStoreCallNames } from '../../log/trail/keyStoreCall';
 import { affecting, retentionCallNames, retentionPolicyOf } from '../../log/trail/retentionCall';
-import { parameterOf, type TrailEvent } from '../../log/trail/trailEvent';
+import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
 import { trailRecords } from '../../log/trail/trailRecords';
 import { HumanError } from '../humanError';
 import {
@@ -105,8 +105,8 @@ async function callsOn(
 ): Promise<Pick<GroupSafety, 'deletions' | 'retentionChanges' | 'keyStore' | 'clusterCalls'>> {
   const isOwn = (call: TrailEvent): boolean =>
     call.keyStore?.cluster === clusterId({ logGroup }) ||
-    (call.source === 'logs.amazonaws.com' &&
-      (parameterOf(call, 'logGroupName') === logGroup || retentionPolicyOf(call) !== undefined));
+    logOf(call)?.group === logGroup ||
+    retentionPolicyOf(call) !== undefined;
   /** @returns why it stopped early */
   const collect = async (
     name: string | undefined,

@@ -399,6 +399,26 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     }
   });
 
+  it('show what was done to this cluster’s log, and what was denied', async () => {
+    const logs = { eventSource: 'logs.amazonaws.com' };
+    const logGroupName = `/aws/cloudhsm/${own}`;
+    const errorMessage = `User: x is not authorized to perform: y on resource: arn:aws:logs:eu-west-3:111122223333:log-group:${logGroupName}:log-stream:${second} because z`;
+    const calls = [
+      call(3, 'DeleteLogStream', { logGroupName, logStreamName: first }, {}, logs),
+      call(4, 'DeleteLogStream', null, {}, { ...logs, errorCode: 'AccessDenied', errorMessage }),
+      call(5, 'PutRetentionPolicy', { logGroupName, retentionInDays: 1 }, {}, logs),
+      call(6, 'DeleteLogGroup', { logGroupName: '/aws/lambda/x' }, {}, logs),
+    ];
+    const ofOther = call(6, 'DeleteLogGroup', { logGroupName: `/aws/cloudhsm/${other}` }, {}, logs);
+    const rules = /^(log-deleted|retention-changed)/;
+    assert.deepEqual((await judged([...calls, ofOther])).told(rules), [
+      `high: mallory deleted the log stream ${first} (DeleteLogStream from 192.0.2.1).`,
+      'medium: mallory set the log group’s retention to 1 day (PutRetentionPolicy from 192.0.2.1).',
+      `medium: mallory tried to delete the log stream ${second} (DeleteLogStream from 192.0.2.1: AccessDenied).`,
+    ]);
+    assert.match((await judged([ofOther], steady, '')).told(rules).join(), /may be about another/);
+  });
+
   it('say nothing of AWS KMS if the look-up for RAM found nothing', () => {
     const files = {
       'calls.json': JSON.stringify({ Records: looks }),

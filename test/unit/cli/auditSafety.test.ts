@@ -57,6 +57,19 @@ describe('the safety of an audited log group', () => {
     assert.deepEqual([code, findings], [0, []]);
   });
 
+  it('is put in doubt by a denied deletion, which names the log group only in its message @slow', async () => {
+    const errorMessage = `Not authorized on resource: arn:aws:logs:eu-west-3:1:log-group:${logGroup}:log-stream: because`;
+    call(
+      'DeleteLogGroup',
+      {},
+      { requestParameters: null, errorCode: 'AccessDenied', errorMessage },
+    );
+    assert.match(
+      (await judged()).findings.join('\n'),
+      /^medium: mallory tried to delete the log group/m,
+    );
+  });
+
   it('is tested for deletions only in the 90 days that CloudTrail shows @slow', async () => {
     const { notTested } = await judged();
     assert.deepEqual(
