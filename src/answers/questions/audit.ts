@@ -15,6 +15,7 @@ import { differingCopiesOf } from './differingCopies';
 import { FoundInRecord } from './foundInRecord';
 import { observedSafety } from './logSafety';
 import { withLookedUpCalls } from './lookedUpCalls';
+import { withUnaskedRegions } from './unaskedRegions';
 import { unaskedRules } from './unaskedRules';
 
 export interface AuditOptions extends VerdictScope {
@@ -48,7 +49,8 @@ export function* verdictOf(
     differingCopies,
     observed: [...compared, ...kept, ...(safety ? [] : [unaskedRules(record)]), ...observed],
   };
-  return yield* verdictWhere(set, yield* verdictInSteps(record, rules, scope), where);
+  const verdict = withUnaskedRegions(yield* verdictInSteps(record, rules, scope));
+  return yield* verdictWhere(set, verdict, where);
 }
 
 /** Narrows the verdict on a set to what rests on matching events, without applying the rules again. */

@@ -67,6 +67,8 @@ export interface CallListing {
   /** The time that is known to be covered, Unix µs. `from` is after `to` if there is none. */
   readonly from: number;
   readonly to: number;
+  /** For a file: the regions in which it shows a call of CloudHSM. */
+  readonly regions?: ReadonlySet<string>;
   /** Whether CloudTrail itself was asked. */
   readonly isLookUp: boolean;
   /** Why they are incomplete, in printable sentences. */

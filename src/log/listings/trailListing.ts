@@ -40,9 +40,8 @@ export function readTrailListing(text: string): Listing | undefined {
         partial,
       ),
   ].filter((problem) => problem !== false);
-  const times = records
-    .filter((record) => textsAt(record, 'eventSource')[0] === trailEventSource)
-    .flatMap((record) => utcMs(textsAt(record, 'eventTime')[0] ?? '') * 1000 || []);
+  const own = records.filter((record) => textsAt(record, 'eventSource')[0] === trailEventSource);
+  const times = textsAt(own, 'eventTime').flatMap((time) => utcMs(time) * 1000 || []);
   const unread = l10n.t('A file of CloudTrail events could not be read in full. Save it again.');
   return {
     ...noListing,
@@ -57,6 +56,7 @@ export function readTrailListing(text: string): Listing | undefined {
       events,
       from: times.reduce((least, time) => Math.min(least, time), Infinity),
       to: times.reduce((most, time) => Math.max(most, time), -Infinity),
+      regions: new Set(textsAt(own, 'awsRegion')),
       isLookUp: false,
       unread: problems.length > 0 ? unread : undefined,
     },

@@ -101,7 +101,8 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
   it('show a share by a resource policy, and a clone', async () => {
     const Statement = { Effect: 'Allow', Principal: { AWS: ['444455556666'] } };
     const { findings, untested } = await judged([
-      copy(3, 'eu-west-1'),
+      copy(3, 'eu-west-1', { awsRegion: 'eu-west-3' }),
+      call(4, 'DescribeBackups', null, {}, { awsRegion: 'eu-west-1' }),
       call(5, 'PutResourcePolicy', {
         resourceArn: arnOf('backup-3'),
         policy: JSON.stringify({ Statement }),
@@ -114,6 +115,18 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       'high: mallory shared backup-3 with 444455556666 (PutResourcePolicy from 192.0.2.1).',
     ]);
     assert.deepEqual(untested, []);
+  });
+
+  it('leave shares and clones untested where a backup was copied to a region that is not read', async () => {
+    const { untested } = await judged([
+      copy(3, 'eu-west-1'),
+      copy(4, 'us-east-1', { errorCode: 'AccessDenied' }),
+      copy(5, 'us-east-2', {}, other),
+    ]);
+    assert.deepEqual(
+      untested.map(({ rule, reason }) => [rule, reason.split(',')[0]]),
+      ['backup-shared', 'cluster-cloned'].map((rule) => [rule, 'Backups were copied to eu-west-1']),
+    );
   });
 
   it('show a share through RAM, and a principal that is added to it later', async () => {
