@@ -1,3 +1,5 @@
+import { callRules } from '../../cluster/findings/detect/calls/callRules';
+import type { Verdict } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { noListing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
@@ -23,4 +25,21 @@ export function withLookedUpCalls(
   if (keyStore === undefined) return withCalls;
   const keyStoreCalls = keyStore.value.flatMap((event) => event.keyStore ?? []);
   return withCalls.withListing({ ...listing, keyStoreCalls, lookUp: coverage(keyStore) });
+}
+
+const trailRules = new Set<string>([
+  ...callRules,
+  'log-deleted',
+  'retention-changed',
+  'kms-material-left',
+]);
+
+/** Why CloudTrail did not answer, if an active rule needs it. */
+export function trailOutage(
+  { rules }: Verdict,
+  safety: GroupSafety | undefined,
+): string | undefined {
+  // These calls are asked for last, and a failure ends all look-ups.
+  const { isOutage, unread } = safety?.clusterCalls ?? {};
+  return isOutage && rules.rules.some(({ id }) => trailRules.has(id)) ? unread : undefined;
 }

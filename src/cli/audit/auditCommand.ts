@@ -22,6 +22,7 @@ import { readRulesFile, rulesOption } from './rulesOption';
 import { baselineRefusal, newsOf } from './alerts';
 import { readBaseline } from './sarifBaseline';
 import { safetyOf, verdictOf } from '../../answers/questions/audit';
+import { trailOutage } from '../../answers/questions/lookedUpCalls';
 import { reportOf } from '../../answers/questions/report';
 
 export const audit: Command = {
@@ -73,7 +74,7 @@ export const audit: Command = {
       'a finding reaches that level, the log differs from --checkpoint, the period has no events, or a file has no audit events',
     ),
     l10n.t(
-      'a file could not be read completely or compared with --checkpoint, or the arguments are invalid',
+      'a file could not be read completely or compared with --checkpoint, CloudTrail did not answer for --fail-on, or the arguments are invalid',
     ),
   ],
   isGate: () => true,
@@ -126,6 +127,11 @@ export const audit: Command = {
       const result = least === undefined ? 'pass' : gate(news, least);
       if (result !== 'pass')
         complaints.raise(result === 'fail' ? exitCodes.found : exitCodes.failed);
+      const outage = least === undefined ? undefined : trailOutage(verdict, safety);
+      if (outage !== undefined) {
+        tell(io, l10n.t('the rules that need CloudTrail were not tested. {0}', outage));
+        if (result === 'pass') complaints.raise(exitCodes.failed);
+      }
       complaints.raise(checkpointExitCode(checkpoint, verdict, least !== undefined, io));
       const format = stringValue(words, 'format') ?? 'text';
       await set.assertUnchanged();

@@ -29,6 +29,7 @@ import { openRolesApi, type RolesApi } from './health/rolesApi';
 import type { ApiRates } from './calls/requestRates';
 import { ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
 import { openTrailApi, type TrailApi } from './health/trailApi';
+import { Retries } from '../fetch/retries';
 import type { TimeRange } from '../timeRange';
 
 /** CloudTrail allows two requests per second, per account and region. */
@@ -155,7 +156,7 @@ export class CloudWatchHealth implements HealthSource {
     }
   }
 
-  async *trail({ range, name, signal }: TrailOptions = {}): AsyncIterable<TrailPage> {
+  async *trail({ range, name, keepsTrying, signal }: TrailOptions = {}): AsyncIterable<TrailPage> {
     const now = this.now();
     const from = Math.max(range?.from ?? 0, now - trailDays * day);
     if (range !== undefined && range.to <= from) {
@@ -182,6 +183,7 @@ export class CloudWatchHealth implements HealthSource {
       request,
       signal,
       ({ Events = [] }) => Events.flatMap(({ CloudTrailEvent }) => CloudTrailEvent ?? []),
+      keepsTrying ? new Retries(this.options.rates.clock, Math.random) : undefined,
     );
     for await (const { items, hasMore } of found) yield { records: items, hasMore };
   }

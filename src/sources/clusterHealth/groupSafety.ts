@@ -5,6 +5,7 @@ import { keyStoreCallNames } from '../../log/trail/keyStoreCall';
 import { affecting, retentionCallNames, retentionPolicyOf } from '../../log/trail/retentionCall';
 import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
 import { trailRecords } from '../../log/trail/trailRecords';
+import { awsCauseOf } from '../cloudwatch/errors/awsErrorKind';
 import { HumanError } from '../humanError';
 import {
   type Cluster,
@@ -20,6 +21,8 @@ interface Asked<Value> {
   readonly value: Value;
   /** Why it is incomplete, in printable sentences. */
   readonly unread?: string;
+  /** Whether AWS failed to answer, so that asking later may help. A denial is an answer. */
+  readonly isOutage?: boolean;
 }
 
 /** What shows whether a log group keeps its events. */
@@ -90,7 +93,8 @@ async function asked<Value>(answer: Promise<Value>, otherwise: Value): Promise<A
     return { value: await answer };
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
-    return { value: otherwise, unread: error.message };
+    const isOutage = error.nature !== undefined || awsCauseOf(error).code === 'ECONNREFUSED';
+    return { value: otherwise, unread: error.message, isOutage };
   }
 }
 
@@ -114,6 +118,7 @@ async function callsOn(
   ): Promise<string | undefined> => {
     let [pages, oldest] = [0, Date.now()];
     for await (const { records, hasMore } of health.trail({
+      keepsTrying: true,
       ...(name && { name }),
       ...(signal && { signal }),
     })) {
@@ -130,7 +135,7 @@ async function callsOn(
     return undefined;
   };
   /** After a refusal, further lookups would only be refused too. */
-  let failure: string | undefined;
+  let failure: Asked<unknown> | undefined;
   const lookUp = async (
     ...names: readonly (string | undefined)[]
   ): Promise<Asked<readonly TrailEvent[]>> => {
@@ -139,10 +144,10 @@ async function callsOn(
     for (const name of names) {
       if (failure !== undefined) break;
       const answer = await asked(collect(name, value), undefined);
-      [cut, failure] = [cut ?? answer.value, answer.unread];
+      if (answer.unread === undefined) cut ??= answer.value;
+      else failure = answer;
     }
-    const unread = failure ?? cut;
-    return { value, ...(unread !== undefined && { unread }) };
+    return { ...(cut !== undefined && { unread: cut }), ...failure, value };
   };
   const onClusters = async (): Promise<Asked<readonly TrailEvent[]>> => {
     // Without a name, it gets all of CloudHSM's calls. A monitor that lists clusters fills those pages.

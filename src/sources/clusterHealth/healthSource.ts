@@ -125,6 +125,8 @@ export interface TrailOptions {
   readonly range?: TimeRange;
   /** Filters by event name. May match other services' events too. */
   readonly name?: string;
+  /** Retries a throttled or failed request for about a minute. */
+  readonly keepsTrying?: boolean;
   readonly signal?: AbortSignal;
 }
 

@@ -36,7 +36,7 @@ export class Retries {
    * Backs off before the next attempt.
    * @throws the error if a retry cannot help
    */
-  async failed(error: unknown, signal: AbortSignal): Promise<ResumeFrom> {
+  async failed(error: unknown, signal?: AbortSignal): Promise<ResumeFrom> {
     this.failures++;
     if (!(error instanceof HumanError) || this.failures > maxRetries) throw error;
     const { nature } = error;
@@ -48,14 +48,14 @@ export class Retries {
     return nature === 'placeLost' ? 'fromTime' : 'fromPlace';
   }
 
-  private async pause(signal: AbortSignal): Promise<void> {
+  private async pause(signal?: AbortSignal): Promise<void> {
     const longest = Math.min(maxPause, firstPause * 2 ** (this.failures - 1));
     // Jitter keeps readers from retrying at the same moment.
     const milliseconds = longest * (0.5 + this.random() / 2);
     try {
       await this.clock.sleep(milliseconds, signal);
     } catch (error) {
-      if (!signal.aborted) throw error; // the caller handles aborts
+      if (!signal?.aborted) throw error; // the caller handles aborts
     }
   }
 }

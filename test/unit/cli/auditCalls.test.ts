@@ -5,6 +5,7 @@ import type { SimulatedCluster } from '../../fixtures/cluster/simulatedCluster';
 import { hostileTexts } from '../../fixtures/hostileTexts';
 import { schemaFaults } from '../../fixtures/reportSchema';
 import { alertFaults, type Sarif } from '../../fixtures/sarif';
+import { useShortBackoff } from '../../fixtures/shortBackoff';
 import { aDay, daily, judgeListed, play, times, visit } from '../cluster/findings/scenarios';
 import { useGroupEndpoint } from './cloudwatch/groupEndpoint';
 import { runCommand, runOnDisk } from './fakeIo';
@@ -504,6 +505,29 @@ describe('CloudHSM’s own calls for a log group @slow', () => {
     const id = await idOf();
     trail.shift();
     assert.deepEqual([typeof id, await idOf()], ['string', id]);
+  });
+
+  describe('while CloudTrail fails', () => {
+    useShortBackoff();
+    const scope = { operation: 'LookupEvents' };
+    beforeEach(() => endpoint.surroundings.trail.push(deletedBackup(today - 5, 'backup-x')));
+
+    it('are found if it recovers', async () => {
+      endpoint.faults.add({ kind: 'throttling' }, { ...scope, after: 2, next: 13 });
+      const { output, complaints } = await asked('--fail-on', 'medium');
+      assert.match(output, /mallory deleted backup-x/);
+      assert.equal(complaints, '');
+    });
+
+    for (const kind of ['throttling', 'serviceUnavailable'] as const)
+      it(`make --fail-on exit with 2 for ${kind}, unless a finding gives 1`, async () => {
+        endpoint.faults.add({ kind }, scope);
+        const { code, complaints } = await asked('--fail-on', 'critical');
+        assert.equal(code, 2);
+        assert.match(complaints, /the rules that need CloudTrail were not tested/);
+        assert.equal((await asked('--fail-on', 'informational')).code, 1);
+        assert.equal((await asked()).code, 0);
+      });
   });
 
   it('are not tested without the permission', async () => {

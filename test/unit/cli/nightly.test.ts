@@ -10,6 +10,7 @@ import { smallCluster } from '../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent } from '../../fixtures/cluster/simulatedHsm';
 import { alertFaults, type Sarif } from '../../fixtures/sarif';
+import { useShortBackoff } from '../../fixtures/shortBackoff';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
 import { aDay, anHour, daily, visit } from '../cluster/findings/scenarios';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
@@ -76,6 +77,8 @@ describe('the nightly job @slow', () => {
     server.close();
     await Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]);
   });
+
+  useShortBackoff();
 
   const work = (days: number): void => daily(cluster, days, () => visit(cluster, 'payments_app'));
   const steal = (key: number, user = 'signing_app'): void => {
@@ -190,6 +193,19 @@ describe('the nightly job @slow', () => {
     assert.equal(code, 1);
     assert.match(complaints, /exported key 8/);
     assert.doesNotMatch(complaints, /exported key 7/);
+  });
+
+  it('fails while CloudTrail is down, and still prints a new incident', async () => {
+    endpoint.faults.clear();
+    endpoint.faults.add({ kind: 'serviceUnavailable' }, { operation: 'LookupEvents' });
+    const quiet = await nextNight();
+    steal(5);
+    const eventful = await nextNight();
+    endpoint.faults.clear();
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    assert.deepEqual([quiet.code, eventful.code], [2, 1]);
+    assert.match(quiet.complaints, /the rules that need CloudTrail were not tested/);
+    assert.match(eventful.complaints, /New since the baseline.* key 5[^]*\[key-exported\]/);
   });
 
   it('passes a day without events, and reports those that arrive a night late', async () => {

@@ -4,6 +4,7 @@ import { AdaptiveRate } from './adaptiveRate';
 
 /** The rate limiters of one connection, by operation. */
 export interface ApiRates {
+  readonly clock: Clock;
   of(operation: string): AdaptiveRate;
   /** Spaces requests at a fixed interval, for an operation with a small quota. */
   spacing(operation: string, milliseconds: number): Spacing;
@@ -32,6 +33,7 @@ export class RequestRates {
       return keyOf(operation);
     };
     return {
+      clock: this.clock,
       of: (operation) =>
         shared(
           this.rates,

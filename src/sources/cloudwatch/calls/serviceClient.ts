@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import type { AwsConnection } from '../../connections/connection';
+import type { Retries } from '../../fetch/retries';
 import { allItems, type ListPage } from '../../logSource';
 import { awsErrorOf, isThrottling, type AwsCall } from '../errors/awsErrorKind';
 import { asksForSignIn, humanAwsError, isAbort } from '../errors/awsErrors';
@@ -83,12 +84,19 @@ export class ServiceClient<Api> {
     request: RequestOf<Api[Name]> & object,
     signal: AbortSignal | undefined,
     itemsOf: (answer: AnswerOf<Api[Name]>) => readonly Item[],
+    retries?: Retries,
   ): AsyncGenerator<ListPage<Item>, void, undefined> {
     const name = this.service === 'logs' ? 'nextToken' : 'NextToken';
     let token: string | undefined;
     do {
       const place = token === undefined ? {} : { [name]: token };
-      const answer = await this.call(what, { ...request, ...place }, signal);
+      const ask = (): Promise<AnswerOf<Api[Name]>> =>
+        this.call(what, { ...request, ...place }, signal).catch((error: unknown) => {
+          if (retries === undefined) throw error;
+          return retries.failed(error, signal).then(ask);
+        });
+      const answer = await ask();
+      retries?.succeeded();
       token = nextPageToken((answer as Partial<Record<typeof name, string>>)[name], token);
       const items = itemsOf(answer);
       if (items.length > 0 || token === undefined) yield { items, hasMore: token !== undefined };
