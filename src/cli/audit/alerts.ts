@@ -15,7 +15,7 @@ import type { Verdict } from '../../cluster/findings/verdict';
 import { formerIncidentNotes } from '../../cluster/findings/words/formerIncidents';
 import { formatNews } from '../../cluster/findings/words/incidentFrame';
 import { fingerprinter } from '../sarif/sarifLog';
-import type { Audited, Baseline } from './sarifBaseline';
+import type { Audited, Baseline, WrittenResult } from './sarifBaseline';
 
 /** An open finding, with what recognises it in a later run. */
 export interface Alert {
@@ -114,6 +114,34 @@ export function alertsOf(
       reported.covers = { ...reported.covers, refusals };
     return { ...alert, novelty, news };
   });
+}
+
+/** The results of a baseline that were not found again, but whose rules were not tested either. */
+export function untestedResults(
+  verdict: Verdict,
+  baseline: Baseline | undefined,
+  clusters: readonly string[],
+): readonly WrittenResult[] {
+  if (baseline?.written === undefined || !isTied(baseline, verdict, clusters)) return [];
+  const { findings, notTested, rulesWithoutInput, rules } = verdict;
+  const untested = new Set(
+    [...notTested.map(({ rule }) => rule), ...rulesWithoutInput].map(({ id }) => id),
+  );
+  const fingerprintOf = fingerprinter();
+  const found = new Set(
+    findings.flatMap(({ identity, rule, incident }) => [
+      fingerprintOf(identity),
+      `${rule.id} ${incident ?? ''}`,
+    ]),
+  );
+  const reviewed = new Set<unknown>(rules.reviews?.map(({ incident }) => incident));
+  return baseline.written.filter(
+    ({ ruleId, partialFingerprints, properties: { incident } }) =>
+      untested.has(ruleId) &&
+      !found.has(partialFingerprints?.primaryLocationLineHash ?? '') &&
+      !found.has(`${ruleId} ${String(incident)}`) &&
+      !reviewed.has(incident),
+  );
 }
 
 /** The most findings whose news are spelled out. */

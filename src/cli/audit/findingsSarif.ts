@@ -5,7 +5,7 @@ import type { FileResult } from '../../answers/input/inputNotes';
 import type { Disk } from '../../answers/input/disk';
 import { sarifParts } from '../sarif/sarifLog';
 import { distinct } from '../../cluster/findings/series';
-import { alertsOf, auditedOf, baselineNotes } from './alerts';
+import { alertsOf, auditedOf, baselineNotes, untestedResults } from './alerts';
 import type { Baseline } from './sarifBaseline';
 import { sarifFindings } from './sarifFindings';
 import type { LogSet } from '../../answers/logSet';
@@ -41,8 +41,9 @@ export function findingsSarif(
       event === undefined ? undefined : logs[logOf(event)]?.log.table.sequence(rowOf(event)),
     related: related.map(originOf),
   }));
+  const kept = untestedResults(verdict, baseline, clusters);
   return sarifParts(
-    { ...run, results: located, files, properties: auditedOf(verdict, clusters) },
+    { ...run, results: located, kept, files, properties: auditedOf(verdict, clusters) },
     disk,
   );
 }

@@ -8,7 +8,7 @@ import { distinct } from '../../cluster/findings/series';
 import { readErrorMessage } from '../../sources/files/readErrors';
 import { textOf } from '../../sources/files/textEncoding';
 import { type Io, tell } from '../io';
-import { toolName } from '../sarif/sarifLog';
+import { toolName, type WholeResult } from '../sarif/sarifLog';
 
 /** Which logs an audit read. It is stored in the properties of a SARIF run. */
 export interface Audited {
@@ -23,6 +23,8 @@ export interface Baseline extends Audited {
   readonly isOfFirstVersion: boolean;
   /** By fingerprint. */
   readonly results: ReadonlyMap<string, Reported>;
+  /** The results as they stand in its file. */
+  readonly written?: readonly WrittenResult[];
 }
 
 interface WrittenLocation {
@@ -30,7 +32,7 @@ interface WrittenLocation {
   readonly logicalLocations?: readonly { readonly fullyQualifiedName?: unknown }[];
 }
 
-interface WrittenResult {
+export interface WrittenResult extends WholeResult {
   readonly partialFingerprints?: { readonly primaryLocationLineHash: string };
   readonly properties: Readonly<Record<string, unknown>>;
   readonly locations?: readonly WrittenLocation[];
@@ -80,7 +82,7 @@ export function baselineOf(text: string): Baseline {
         hsms: stringsIn(properties.hsms),
         endUsecs: Number(properties.endUsecs),
       };
-  return { ...audited, isOfFirstVersion, results: reported };
+  return { ...audited, isOfFirstVersion, results: reported, written: results };
 }
 
 function reportedOf({ partialFingerprints, properties }: WrittenResult): [string, Reported] {

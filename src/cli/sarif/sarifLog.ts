@@ -41,9 +41,16 @@ export interface SarifResult {
   readonly properties?: object;
 }
 
+/** A result as it stands in a file. */
+export interface WholeResult {
+  readonly ruleId: string;
+}
+
 export interface SarifRun {
   readonly rules: readonly SarifRule[];
   readonly results: readonly SarifResult[];
+  /** Results of an earlier run that still stand. */
+  readonly kept?: readonly WholeResult[];
   readonly files: readonly FileResult[];
   /** About the run as a whole. */
   readonly notices?: readonly { readonly level: SarifLevel; readonly text: string }[];
@@ -68,7 +75,7 @@ export function fingerprinter(): (identity: string) => string {
  * https://docs.github.com/en/code-security/code-scanning/integrating-with-code-scanning/sarif-support-for-code-scanning
  */
 export async function* sarifParts(
-  { rules, results, files, notices = [], properties }: SarifRun,
+  { rules, results, kept = [], files, notices = [], properties }: SarifRun,
   disk: Pick<Disk, 'read' | 'identify'>,
 ): AsyncIterable<string> {
   const indexes = new Map(rules.map(({ id }, index) => [id, index]));
@@ -103,6 +110,11 @@ export async function* sarifParts(
   const inList = frame.lastIndexOf('[]') + 1;
   yield frame.slice(0, inList);
   let parting = '\n';
+  const printed = (result: object): string => {
+    const text = parting + JSON.stringify(result, undefined, 2);
+    parting = ',\n';
+    return text.replaceAll('\n', '\n        ');
+  };
   for (const { rule, level, sentence, origin, sequence, related, ...rest } of results) {
     const result = {
       ruleId: rule,
@@ -116,10 +128,11 @@ export async function* sarifParts(
       relatedLocations:
         related.length === 0 ? undefined : related.map((one, id) => ({ id, ...located(one) })),
     };
-    yield (parting + JSON.stringify(result, undefined, 2)).replaceAll('\n', '\n        ');
-    parting = ',\n';
+    yield printed(result);
   }
-  yield `${results.length === 0 ? '' : '\n      '}${frame.slice(inList)}\n`;
+  for (const one of kept)
+    yield printed({ ...one, ruleIndex: indexes.get(one.ruleId) ?? -1, baselineState: 'unchanged' });
+  yield `${results.length + kept.length === 0 ? '' : '\n      '}${frame.slice(inList)}\n`;
 }
 
 /** SARIF 2.1.0, 3.11.5: `{0}` is a placeholder, so a literal brace is doubled. */

@@ -519,6 +519,31 @@ describe('CloudHSM’s own calls for a log group @slow', () => {
       assert.equal(complaints, '');
     });
 
+    it('stay in the baseline until they are reviewed, and are not new afterwards', async () => {
+      const night = async (last: string, rules = '{}') => {
+        const words = ['audit', '--format', 'sarif', '--baseline', 'last', '--rules', 'rules'];
+        const { output } = await group.run(words, { last, rules });
+        const log = JSON.parse(output) as Sarif;
+        assert.deepEqual(alertFaults(log), []);
+        const own = log.runs[0]!.results.filter(({ ruleId }) => ruleId === 'backup-deleted');
+        return { output, states: own.map(({ baselineState }) => baselineState) };
+      };
+      const first = (await asked('--format', 'sarif')).output;
+      const end = endpoint.faults.add({ kind: 'serviceUnavailable' }, scope);
+      const during = await night(first);
+      const incident = /backup-deleted-\w+/.exec(first)?.[0];
+      const reviews = JSON.stringify({
+        reviews: [{ incident, reason: 'Planned', through: new Date() }],
+      });
+      const reviewed = await night(first, reviews);
+      end();
+      const after = await night(during.output);
+      assert.deepEqual(
+        [during.states, reviewed.states, after.states],
+        [['unchanged'], [], ['unchanged']],
+      );
+    });
+
     for (const kind of ['throttling', 'serviceUnavailable'] as const)
       it(`make --fail-on exit with 2 for ${kind}, unless a finding gives 1`, async () => {
         endpoint.faults.add({ kind }, scope);
