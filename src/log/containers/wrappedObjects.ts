@@ -9,6 +9,7 @@ import { csvRows, type Separator, separators } from './csv/csvRecord';
 import { valueEnd } from './json/jsonCutter';
 import { type Members, membersOf, parsed } from './json/parsedJson';
 import { withoutPrefixes } from './lines/prefixedJson';
+import { withLineFeeds } from './text/bareReturns';
 
 export interface Wanted {
   /** Text that shows these objects in any wrapping, or the header of their table. */
@@ -41,7 +42,7 @@ const maxDepth = 32;
 
 /** Finds objects behind colours and prefixes, in CSV, and under any key of JSON or JSON in strings. */
 export function unwrapObjects(given: string, wanted: Wanted, wrappings = 0): Contents {
-  const pieces = piecesOf(given.replace(terminalCodes, ''), wanted.mark);
+  const pieces = piecesOf(withLineFeeds(given.replace(terminalCodes, '')), wanted.mark);
   /** The lines of the strings under each name. A collector writes one record for each line. */
   const strings = new Map<string, string>();
   const search = (value: unknown, name: string, depth: number): readonly Members[] => {

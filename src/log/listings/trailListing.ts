@@ -5,7 +5,7 @@ import { utcMs } from '../containers/fields/valueText';
 import { textsAt } from '../containers/json/parsedJson';
 import { trailEventSource } from '../reference/trailEvents';
 import { kmsEventSource } from '../trail/keyStoreCall';
-import { isAudited, trailEvent } from '../trail/trailEvent';
+import { auditedName, trailEvent } from '../trail/trailEvent';
 import { looksLikeTrail, trailContents, trailStart } from '../trail/trailRecords';
 import { listingMarks } from './cliOutput';
 import { type Listing, noListing } from './listing';
@@ -29,7 +29,7 @@ export function readTrailListing(text: string): Listing | undefined {
   const isTrail = noCalls.test(text) || (isCut && trailStart.test(text) && !isClientLog);
   if (records.length === 0 && !isTrail) return undefined;
   // Decoding the others would take most of the time.
-  const events = records.filter(isAudited).map(trailEvent);
+  const events = records.filter(auditedName).map(trailEvent);
   const partial = events.filter(({ isPartial }) => isPartial).length;
   const problems = [
     isCut &&

@@ -25,8 +25,12 @@ export interface KeyStoreCall {
 }
 
 /** @returns undefined for any other record */
-export function keyStoreCall(record: Members, ms: number): KeyStoreCall | undefined {
-  const name = keyStoreCallNames.find((one) => one === textsAt(record, 'eventName')[0]);
+export function keyStoreCall(
+  called: string,
+  record: Members,
+  ms: number,
+): KeyStoreCall | undefined {
+  const name = keyStoreCallNames.find((one) => one === called);
   if (name === undefined) return undefined;
   const answered = (...path: readonly string[]) => textsAt(record, 'responseElements', ...path);
   const details = (...path: readonly string[]) => textsAt(record, 'additionalEventData', ...path);

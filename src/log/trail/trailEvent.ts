@@ -1,5 +1,6 @@
+import { plainName } from '../containers/fields/fieldNames';
 import { utcMs } from '../containers/fields/valueText';
-import { type Members, textsAt, valuesAt } from '../containers/json/parsedJson';
+import { leafText, type Members, textsAt, valuesAt } from '../containers/json/parsedJson';
 import { trailEventSource } from '../reference/trailEvents';
 import {
   type ClusterChange,
@@ -67,15 +68,23 @@ export function mayConcern({ targets }: TrailEvent, cluster: string): boolean {
 }
 
 const logsEventSource = 'logs.amazonaws.com';
-const logCall = /^(?:DeleteLog(?:Group|Stream)|(?:Put|Delete)RetentionPolicy)$/;
+/** The calls that rules rest on, by source. */
+const auditedCalls = new Map<string | undefined, readonly string[]>([
+  [
+    logsEventSource,
+    ['DeleteLogGroup', 'DeleteLogStream', 'PutRetentionPolicy', 'DeleteRetentionPolicy'],
+  ],
+  [kmsEventSource, keyStoreCallNames],
+  [shareEventSource, shareCallNames],
+  [trailEventSource, clusterCallNames],
+]);
 
-/** Whether a rule rests on a call. */
-export function isAudited(record: Members): boolean {
-  const [[source], [name = '']] = [textsAt(record, 'eventSource'), textsAt(record, 'eventName')];
-  if (source === logsEventSource) return logCall.test(name);
-  if (source === kmsEventSource) return keyStoreCallNames.some((one) => one === name);
-  if (source === shareEventSource) return shareCallNames.some((one) => one === name);
-  return source === trailEventSource && clusterCallNames.some((one) => one === name);
+/** The name of a call that a rule rests on, in AWS's spelling: a query may have changed its case. */
+export function auditedName(record: Members): string | undefined {
+  const name = plainName(textsAt(record, 'eventName')[0] ?? '');
+  return auditedCalls
+    .get(textsAt(record, 'eventSource')[0])
+    ?.find((one) => plainName(one) === name);
 }
 
 /**
@@ -85,7 +94,8 @@ export function isAudited(record: Members): boolean {
 export function logOf(
   call: TrailEvent,
 ): Record<'group' | 'stream', string | undefined> | undefined {
-  if (call.source !== logsEventSource || !logCall.test(call.name)) return undefined;
+  if (call.source !== logsEventSource || !auditedCalls.get(logsEventSource)?.includes(call.name))
+    return undefined;
   const [, group, stream] =
     /:log-group:([\w./#-]+)(?::log-stream:([^\s:*]+))?/.exec(call.errorMessage ?? '') ?? [];
   return {
@@ -97,7 +107,8 @@ export function logOf(
 /** Parses a record leniently: missing members become undefined. */
 export function trailEvent(record: Members): TrailEvent {
   const text = (...path: readonly string[]): string | undefined => textsAt(record, ...path)[0];
-  const [name = '', source = ''] = [text('eventName'), text('eventSource')];
+  const audited = auditedName(record);
+  const [name = '', source = ''] = [audited ?? text('eventName'), text('eventSource')];
   const time = utcMs(text('eventTime') ?? '');
   const isServiceEvent = text('eventType') === 'AwsServiceEvent';
   // A failed sign-in has no error code, only a message or an outcome keyed by the event name.
@@ -106,13 +117,13 @@ export function trailEvent(record: Members): TrailEvent {
   const errorMessage = text('errorMessage');
   const rejection = text('errorCode') ?? errorMessage ?? outcomes.find((one) => one === 'Failure');
   const parameters = leavesOf(valuesAt(record, 'requestParameters')[0]).slice(0, maxParameters);
-  const isCall = !isServiceEvent && isAudited(record);
+  const isCall = !isServiceEvent && audited !== undefined;
   const isDone = isCall && rejection === undefined;
   const lacksParameters = isDone && record.requestParameters !== null && !parameters[0]?.[0];
   // Without its parameters, such a call cannot be told from a harmless one.
   const isUnclear = lacksParameters && /^(?:CreateCluster|Modify)/.test(name);
   const change = isCall && !isUnclear ? clusterChange(name, record) : undefined;
-  const keyStore = source === kmsEventSource ? keyStoreCall(record, time) : undefined;
+  const keyStore = source === kmsEventSource ? keyStoreCall(name, record, time) : undefined;
   const user = (...path: readonly string[]): string | undefined => text('userIdentity', ...path);
   return {
     time,
@@ -167,9 +178,9 @@ const maxParameters = 12;
 
 /** Flattens a value to dotted paths: `destinationRegion`, `tagList.0.key`. */
 function leavesOf(value: unknown, path = '', depth = 0): TrailEvent['parameters'] {
-  if (typeof value !== 'object')
-    return value === undefined || value === '' ? [] : [[path, String(value)]];
-  if (value === null || depth >= maxDepth) return [];
+  const text = leafText(value);
+  if (text) return [[path, text]];
+  if (typeof value !== 'object' || value === null || depth >= maxDepth) return [];
   return Object.entries(value).flatMap(([name, own]) =>
     leavesOf(own, path === '' ? name : `${path}.${name}`, depth + 1),
   );

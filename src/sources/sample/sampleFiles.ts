@@ -1,8 +1,9 @@
+import { fail } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
-import { dayInName, type Listing, type NamedListing } from '../../log/listings/listing';
+import { dayInName, type NamedListing } from '../../log/listings/listing';
 import type { MetricName } from '../../log/reference/metrics';
 import { AuditLog } from '../../log/table/auditLog';
 import { listingIn } from '../files/listingFile';
@@ -61,7 +62,7 @@ export function readStreams(): readonly SampleStream[] {
 
 export function readListings(): readonly NamedListing[] {
   return [keyListFile, userListFile, trailFile].map((file) => ({
-    ...(read(file, () => listingIn(readFileSync(file))) as Listing),
+    ...read(file, () => listingIn(readFileSync(file)) ?? fail()),
     file: path.basename(file),
     time: dayInName(file),
   }));

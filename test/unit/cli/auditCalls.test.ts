@@ -322,6 +322,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
         userIdentity:
           '{type=IAMUser, username=mallory, sessioncontext={attributes={mfaauthenticated=false}, sessionissuer=null}}',
         errorCode: '',
+        eventName: shared.eventName.toLowerCase(),
       }),
     ),
     'a data frame of Python': columns(

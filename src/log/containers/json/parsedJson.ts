@@ -68,5 +68,11 @@ function isSame(one: string, other: string): boolean {
 
 /** Like `valuesAt`, for strings, numbers and booleans. */
 export function textsAt(value: unknown, ...path: readonly string[]): readonly string[] {
-  return valuesAt(value, ...path).flatMap((one) => (typeof one === 'object' ? [] : String(one)));
+  return valuesAt(value, ...path).flatMap((one) => leafText(one) ?? []);
+}
+
+/** Undefined for null, objects and lists. */
+export function leafText(value: unknown): string | undefined {
+  if (typeof value === 'number' || typeof value === 'boolean') return String(value);
+  return typeof value === 'string' ? value : undefined;
 }

@@ -41,6 +41,7 @@ describe('a list', () => {
     'a log of Jenkins': prefixed(() => '[2026-05-04T08:00:01.315Z] '),
     'the journal': prefixed((at) => `May ${at % 20} 08:00:01 ip-10-0-0-1 list.sh[81${at}]: `),
     'an email': prefixed(() => '> '),
+    'lines that end with CR': prefixed(() => '> ').replaceAll('\n', '\r'),
     'numbered lines': prefixed((at) => `${String(at).padStart(6)}\t`),
     'the answer of Run Command': JSON.stringify(
       { Status: 'Success', StandardOutputContent: list },
