@@ -13,9 +13,9 @@ import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { LogSet } from '../logSet';
 import { differingCopiesOf } from './differingCopies';
 import { FoundInRecord } from './foundInRecord';
-import { withKeyStoreCalls } from './keyStoreCalls';
 import { observedSafety } from './logSafety';
-import { withClusterCalls } from './lookedUpCalls';
+import { withLookedUpCalls } from './lookedUpCalls';
+import { withUnaskedRegions } from './unaskedRegions';
 import { unaskedRules } from './unaskedRules';
 
 export interface AuditOptions extends VerdictScope {
@@ -36,7 +36,7 @@ export function* verdictOf(
   rules: RuleSet,
   { where, isPart = false, checkpoint, safety, observed = [], ...period }: AuditOptions = {},
 ): Steps<Verdict> {
-  const record = withClusterCalls(withKeyStoreCalls(yield* set.record(), safety), safety);
+  const record = withLookedUpCalls(yield* set.record(), safety);
   const compared =
     checkpoint === undefined ? [] : [observedByCheckpoint(checkpoint, createHash('sha256'))];
   const isSome = isPart || set.isPart;
@@ -49,7 +49,8 @@ export function* verdictOf(
     differingCopies,
     observed: [...compared, ...kept, ...(safety ? [] : [unaskedRules(record)]), ...observed],
   };
-  return yield* verdictWhere(set, yield* verdictInSteps(record, rules, scope), where);
+  const verdict = withUnaskedRegions(yield* verdictInSteps(record, rules, scope));
+  return yield* verdictWhere(set, verdict, where);
 }
 
 /** Narrows the verdict on a set to what rests on matching events, without applying the rules again. */

@@ -1,26 +1,45 @@
+import { callRules } from '../../cluster/findings/detect/calls/callRules';
+import type { Verdict } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { noListing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { clusterId } from '../../sources/clusterHealth/healthSource';
 
-/** Gives a record the calls on HSMs and backups that CloudTrail was asked for, as a file of them would. */
-export function withClusterCalls(
+/** Gives a record the calls that CloudTrail was asked for, as files of them would. */
+export function withLookedUpCalls(
   record: ClusterRecord,
   safety: GroupSafety | undefined,
 ): ClusterRecord {
   if (safety === undefined) return record;
-  const { value: events, unread } = safety.clusterCalls;
-  const calls = {
-    ...{ events, from: safety.historyFrom * 1000, to: Infinity, isLookUp: true },
-    cluster: /^cluster-[\da-z]+$/i.exec(clusterId(safety))?.[0],
-    unread: unread === undefined ? undefined : printable(unread, 1000),
-  };
-  return record.withListing({
-    ...noListing,
-    problems: [],
-    file: 'CloudTrail',
-    time: undefined,
-    calls,
+  const { clusterCalls, keyStore, historyFrom } = safety;
+  const listing = { ...noListing, problems: [], file: 'CloudTrail', time: undefined };
+  const coverage = ({ unread }: typeof clusterCalls) => ({
+    from: historyFrom * 1000,
+    unread: unread && printable(unread, 1000),
   });
+  const cluster = /^cluster-[\da-z]+$/i.exec(clusterId(safety))?.[0];
+  const { value: events } = clusterCalls;
+  const calls = { events, to: Infinity, isLookUp: true, cluster, ...coverage(clusterCalls) };
+  const withCalls = record.withListing({ ...listing, calls });
+  if (keyStore === undefined) return withCalls;
+  const keyStoreCalls = keyStore.value.flatMap((event) => event.keyStore ?? []);
+  return withCalls.withListing({ ...listing, keyStoreCalls, lookUp: coverage(keyStore) });
+}
+
+const trailRules = new Set<string>([
+  ...callRules,
+  'log-deleted',
+  'retention-changed',
+  'kms-material-left',
+]);
+
+/** Why CloudTrail did not answer, if an active rule needs it. */
+export function trailOutage(
+  { rules }: Verdict,
+  safety: GroupSafety | undefined,
+): string | undefined {
+  // These calls are asked for last, and a failure ends all look-ups.
+  const { isOutage, unread } = safety?.clusterCalls ?? {};
+  return isOutage && rules.rules.some(({ id }) => trailRules.has(id)) ? unread : undefined;
 }

@@ -5,6 +5,7 @@ import type { SimulatedCluster } from '../../fixtures/cluster/simulatedCluster';
 import { hostileTexts } from '../../fixtures/hostileTexts';
 import { schemaFaults } from '../../fixtures/reportSchema';
 import { alertFaults, type Sarif } from '../../fixtures/sarif';
+import { useShortBackoff } from '../../fixtures/shortBackoff';
 import { aDay, daily, judgeListed, play, times, visit } from '../cluster/findings/scenarios';
 import { useGroupEndpoint } from './cloudwatch/groupEndpoint';
 import { runCommand, runOnDisk } from './fakeIo';
@@ -101,7 +102,8 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
   it('show a share by a resource policy, and a clone', async () => {
     const Statement = { Effect: 'Allow', Principal: { AWS: ['444455556666'] } };
     const { findings, untested } = await judged([
-      copy(3, 'eu-west-1'),
+      copy(3, 'eu-west-1', { awsRegion: 'eu-west-3' }),
+      call(4, 'DescribeBackups', null, {}, { awsRegion: 'eu-west-1' }),
       call(5, 'PutResourcePolicy', {
         resourceArn: arnOf('backup-3'),
         policy: JSON.stringify({ Statement }),
@@ -114,6 +116,18 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       'high: mallory shared backup-3 with 444455556666 (PutResourcePolicy from 192.0.2.1).',
     ]);
     assert.deepEqual(untested, []);
+  });
+
+  it('leave shares and clones untested where a backup was copied to a region that is not read', async () => {
+    const { untested } = await judged([
+      copy(3, 'eu-west-1'),
+      copy(4, 'us-east-1', { errorCode: 'AccessDenied' }),
+      copy(5, 'us-east-2', {}, other),
+    ]);
+    assert.deepEqual(
+      untested.map(({ rule, reason }) => [rule, reason.split(',')[0]]),
+      ['backup-shared', 'cluster-cloned'].map((rule) => [rule, 'Backups were copied to eu-west-1']),
+    );
   });
 
   it('show a share through RAM, and a principal that is added to it later', async () => {
@@ -266,6 +280,160 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     }
   });
 
+  const asText = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
+  const table = (rows: readonly (readonly unknown[])[], separator = ',') =>
+    rows
+      .map(
+        (row) =>
+          `${row.map((cell) => `"${asText(cell).replaceAll('"', '""')}"`).join(separator)}\r\n`,
+      )
+      .join('');
+  const flat = (value: unknown, name = ''): (readonly [string, unknown])[] =>
+    typeof value === 'object' && value !== null
+      ? Object.entries(value).flatMap(([own, inner]) => flat(inner, name ? `${name}.${own}` : own))
+      : [[name, value]];
+  const shared = call(
+    3,
+    'CreateResourceShare',
+    { resourceArns: [arnOf('backup-x')], principals: ['444455556666'] },
+    {},
+    ram,
+  );
+  const renamed = (rename: (name: string) => string, more?: object) =>
+    Object.entries({ ...shared, ...more }).map(([name, value]) => [rename(name), value] as const);
+  const columns = (entries: readonly (readonly [string, unknown])[], separator?: string) =>
+    table([entries.map(([name]) => name), entries.map(([, value]) => value)], separator);
+  const snake = (name: string) => name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase();
+  const wrappings: Readonly<Record<string, string>> = {
+    'an SNS message in an SQS message': asText({
+      Messages: [{ Body: asText({ Message: asText({ detail: shared }) }) }],
+    }),
+    'a row beside an excerpt': asText([
+      {
+        event_name: shared.eventName,
+        event_source: 'ram.amazonaws.com',
+        event_time: shared.eventTime,
+        raw: shared,
+      },
+    ]),
+    'a row with other names': asText({ rows: [Object.fromEntries(renamed(snake))] }),
+    'a row of Athena': columns(
+      renamed((name) => name.toLowerCase(), {
+        userIdentity:
+          '{type=IAMUser, username=mallory, sessioncontext={attributes={mfaauthenticated=false}, sessionissuer=null}}',
+        errorCode: '',
+        eventName: shared.eventName.toLowerCase(),
+      }),
+    ),
+    'a data frame of Python': columns(
+      renamed(String, {
+        userIdentity: `{'arn': None, u'userName': u'mallory', 'a': "it's", 'b': '\\'"', 'c': True}`,
+        requestParameters: asText(shared.requestParameters).replaceAll('"', "'"),
+      }),
+    ),
+    'a row of CloudTrail Lake': asText({
+      QueryResultRows: [
+        renamed(String, { eventTime: shared.eventTime.replace('T', ' ').slice(0, -1) }).map(
+          ([name, value]) => ({ [name]: asText(value) }),
+        ),
+      ],
+    }),
+    'fields of Logs Insights': asText({
+      results: [flat(shared).map(([field, value]) => ({ field, value }))],
+    }),
+    'flattened columns of a spreadsheet': `Calls;;\r\n${columns(flat({ detail: { ...shared, errorCode: '-' } }), ';')}`,
+    'a cell without a header': table([[1, shared]], '\t'),
+    'the text of lookup-events': `EVENTS\t${asText(shared)}\tid\tCreateResourceShare\nRESOURCES\tx\n`,
+    'a log of CI': JSON.stringify({ Records: [shared] }, null, 2).replace(
+      /^/gm,
+      '2026-05-04T08:00:01.3Z ',
+    ),
+    'the output of jq': `${JSON.stringify(asText(shared))}\n`.repeat(2),
+  };
+  for (const [name, text] of Object.entries(wrappings))
+    it(`are read from ${name}`, async () => {
+      const { code, output, complaints } = await audit(text, ['--format', 'json']);
+      assert.deepEqual(
+        [code, complaints, read(output).findings],
+        [
+          0,
+          '',
+          [
+            `high: mallory shared backup-x with 444455556666 (CreateResourceShare from 192.0.2.1).${untied}`,
+          ],
+        ],
+      );
+      assert.ok(output.includes(shared.eventTime.slice(0, 19)));
+    });
+
+  it('are read from the console’s CSV as far as they go, and do not pass', async () => {
+    const header = ['User name', 'Event time', 'Event source', 'Event name', 'User agent'];
+    const forged = asText(looks[0]);
+    const rows = ['DeleteBackup', 'CreateCluster'].map((name) => [
+      'dana',
+      shared.eventTime,
+      'cloudhsm.amazonaws.com',
+      name,
+      name === 'DeleteBackup' ? forged : 'event source',
+    ]);
+    const { code, output, complaints } = await audit(table([header, ...rows]), [
+      '--format',
+      'json',
+    ]);
+    assert.deepEqual([code, read(output).untested.length], [1, 8]);
+    assert.match(read(output).findings.join('\n'), /^medium: dana deleted a backup[^\n]*$/);
+    assert.match(complaints, /CloudTrail events without .* parameters: 2\. Save .* as JSON/);
+  });
+
+  it('exit with 2 wherever the file is cut off', async () => {
+    const whole = JSON.stringify({ Records: looks });
+    const rows = columns(renamed(String));
+    for (const text of [
+      whole.slice(0, 60),
+      whole.slice(0, -2),
+      whole.slice(100),
+      rows.slice(0, -9),
+    ]) {
+      const { code, complaints } = await audit(text);
+      assert.equal(code, 2, text);
+      assert.match(complaints, /cut off/);
+    }
+  });
+
+  it('are no fault if the file has none of them', async () => {
+    const query = { queryString: 'filter opcode = "CN_LOGIN"', locked: 'true' };
+    for (const trail of [
+      [call(3, 'StartQuery', query, {}, { eventSource: 'logs.amazonaws.com', eventID: '1' })],
+      [{ eventVersion: '1.08', eventType: 'AwsCloudTrailInsight', insightDetails: ram }],
+      [],
+      '{"Events": []}',
+      '{"awsAccountId":"111122223333","digestStartTime":"2026-03-02T08:00:00Z"}',
+    ]) {
+      const { code, output, complaints } = await audit(trail, ['--format', 'json']);
+      assert.deepEqual([code, complaints, read(output).untested.length], [0, '', 8]);
+    }
+  });
+
+  it('show what was done to this cluster’s log, and what was denied', async () => {
+    const logs = { eventSource: 'logs.amazonaws.com' };
+    const logGroupName = `/aws/cloudhsm/${own}`;
+    const errorMessage = `User: x is not authorized to perform: y on resource: arn:aws:logs:eu-west-3:111122223333:log-group:${logGroupName}:log-stream:${second} because z`;
+    const calls = [
+      call(3, 'DeleteLogStream', { logGroupName, logStreamName: first }, {}, logs),
+      call(4, 'DeleteLogStream', null, {}, { ...logs, errorCode: 'AccessDenied', errorMessage }),
+      call(5, 'PutRetentionPolicy', { logGroupName, retentionInDays: 1 }, {}, logs),
+      call(6, 'DeleteLogGroup', { logGroupName: '/aws/lambda/x' }, {}, logs),
+    ];
+    const ofOther = call(6, 'DeleteLogGroup', { logGroupName: `/aws/cloudhsm/${other}` }, {}, logs);
+    const rules = /^(log-deleted|retention-changed)/;
+    assert.deepEqual((await judged([...calls, ofOther])).told(rules), [
+      `high: mallory deleted the log stream ${first} (DeleteLogStream from 192.0.2.1).`,
+      'medium: mallory set the log group’s retention to 1 day (PutRetentionPolicy from 192.0.2.1).',
+      `medium: mallory tried to delete the log stream ${second} (DeleteLogStream from 192.0.2.1: AccessDenied).`,
+    ]);
+    assert.match((await judged([ofOther], steady, '')).told(rules).join(), /may be about another/);
+  });
+
   it('say nothing of AWS KMS if the look-up for RAM found nothing', () => {
     const files = {
       'calls.json': JSON.stringify({ Records: looks }),
@@ -338,6 +506,54 @@ describe('CloudHSM’s own calls for a log group @slow', () => {
     const id = await idOf();
     trail.shift();
     assert.deepEqual([typeof id, await idOf()], ['string', id]);
+  });
+
+  describe('while CloudTrail fails', () => {
+    useShortBackoff();
+    const scope = { operation: 'LookupEvents' };
+    beforeEach(() => endpoint.surroundings.trail.push(deletedBackup(today - 5, 'backup-x')));
+
+    it('are found if it recovers', async () => {
+      endpoint.faults.add({ kind: 'throttling' }, { ...scope, after: 2, next: 13 });
+      const { output, complaints } = await asked('--fail-on', 'medium');
+      assert.match(output, /mallory deleted backup-x/);
+      assert.equal(complaints, '');
+    });
+
+    it('stay in the baseline until they are reviewed, and are not new afterwards', async () => {
+      const night = async (last: string, rules = '{}') => {
+        const words = ['audit', '--format', 'sarif', '--baseline', 'last', '--rules', 'rules'];
+        const { output } = await group.run(words, { last, rules });
+        const log = JSON.parse(output) as Sarif;
+        assert.deepEqual(alertFaults(log), []);
+        const own = log.runs[0]!.results.filter(({ ruleId }) => ruleId === 'backup-deleted');
+        return { output, states: own.map(({ baselineState }) => baselineState) };
+      };
+      const first = (await asked('--format', 'sarif')).output;
+      const end = endpoint.faults.add({ kind: 'serviceUnavailable' }, scope);
+      const during = await night(first);
+      const incident = /backup-deleted-\w+/.exec(first)?.[0];
+      const reviews = JSON.stringify({
+        reviews: [{ incident, reason: 'Planned', through: new Date() }],
+      });
+      const reviewed = await night(first, reviews);
+      end();
+      const after = await night(during.output);
+      assert.deepEqual(
+        [during.states, reviewed.states, after.states],
+        [['unchanged'], [], ['unchanged']],
+      );
+    });
+
+    for (const kind of ['throttling', 'serviceUnavailable'] as const)
+      it(`make --fail-on exit with 2 for ${kind}, unless a finding gives 1`, async () => {
+        endpoint.faults.add({ kind }, scope);
+        const { code, complaints } = await asked('--fail-on', 'critical');
+        assert.equal(code, 2);
+        assert.match(complaints, /the rules that need CloudTrail were not tested/);
+        assert.equal((await asked('--fail-on', 'informational')).code, 1);
+        assert.equal((await asked()).code, 0);
+      });
   });
 
   it('are not tested without the permission', async () => {
