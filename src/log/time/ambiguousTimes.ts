@@ -3,7 +3,7 @@ import { quoted } from '../text/printable';
 import { numericDates, normaliseTimeText } from './typedDate';
 
 /** Common time zone abbreviations. */
-const zoneLetters =
+export const zoneLetters =
   'ACDT ACST ADT AEDT AEST AKDT AKST AST AWST BRT BST CDT CEST CET CST EAT EDT EEST EET EST HKT HST IDT IST JST KST MDT MESZ MEZ MSK MST NDT NST NZDT NZST PDT PKT PST SAST SGT WAT WEST WET WIB';
 const zoneAfterTime = new RegExp(
   `(?:\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?|\\d\\s?[ap]\\.?m\\.?)\\s*[([]?(${zoneLetters.replaceAll(' ', '|')})[)\\]]?(?:\\s+\\d{4})?\\W*$`,

@@ -43,6 +43,8 @@ const lines: Readonly<Record<string, string>> = {
   'the journal': `May 04 14:30:00 host java[812]: ${exception}`,
   'the journal in ISO': `2026-05-04T16:30:00+0200 host java[812]: ${exception}`,
   'the journal in full': `Mon 2026-05-04 14:30:00 UTC host java[812]: ${exception}`,
+  'the journal in summer time': `Mon 2026-05-04 16:30:00 CEST host java[812]: ${exception}`,
+  'a logger with a zone’s name': `2026-05-04 07:30:00 PDT ${exception}`,
   'the journal in Unix time': `${time / 1000}.000123 host java[812]: ${exception}`,
   'Log4j’s JSON': JSON.stringify({ instant: { epochSecond: time / 1000 }, message: exception }),
   'Logs Insights’ Markdown': `| 2026-05-04 14:30:00.000 | ${exception} |`,
@@ -93,6 +95,11 @@ describe('the time of an application’s line', () => {
   it('is in the zone of the SDK’s records if it has none', () => {
     const record = clientRecord({ time: '2026-05-04T10:00:00.000+02:00' });
     assert.deepEqual(timesIn(`2026-05-04 16:30:00 ${exception}\n${record}`), [time]);
+  });
+
+  it('is unknown if its zone’s name has several meanings', () => {
+    const times = timesIn(`${morning}\n2026-05-04 14:30:00 CST ${exception}\n`.repeat(150));
+    assert.deepEqual(new Set(times), new Set([undefined]));
   });
 
   it('is on the next day if it has no date and midnight has passed', () => {
