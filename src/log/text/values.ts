@@ -61,10 +61,12 @@ export function parseResponse(value: string): ResponseValue {
   const codeStop = number?.[0].length ?? 0;
   const verdict = responseVerdict.exec(head.slice(codeStop));
   const bare = number === null && verdict === null ? parseDecimal(value) : undefined;
+  // Of the names that a response has in place of its number and verdict, only RET_OK is no failure.
+  const named = number === null && /^(?:RET|ERR)_[A-Z]{3}/.test(head) ? 'error' : undefined;
   return {
     code: bare ?? (number === null ? undefined : parseDecimal(number[1] ?? '')),
     codeEnd: bare === undefined ? (number?.[1]?.length ?? 0) : value.length,
-    verdict: verdict === null ? undefined : verdict[1] === 'Return' ? 'return' : 'error',
+    verdict: verdict === null ? named : verdict[1] === 'Return' ? 'return' : 'error',
     textStart: bare === undefined ? codeStop + (verdict?.[0].length ?? 0) : value.length,
   };
 }

@@ -173,13 +173,16 @@ describe('decoding an event', () => {
     assert.equal(fieldOf(event, 'hostTime')?.usecs, 1773285127143037n);
   });
 
-  it('is a failure by code or verdict, never by the text', () => {
+  it('is a failure by code or verdict, and by its name only if it has neither', () => {
     const outcome = (response: string) => outcomeOf(audit(`Time: x\nResponse : ${response}`));
     assert.equal(outcome('0:HSM Return: SUCCESS'), 'success');
     assert.equal(outcome('0: HSM Return: SUCCESS'), 'success');
     assert.equal(outcome('163:HSM Error: SUCCESS'), 'failure');
     assert.equal(outcome('163'), 'failure');
     assert.equal(outcome('HSM Error: x'), 'failure');
+    assert.equal(outcome('RET_USER_LOGIN_FAILURE'), 'failure');
+    assert.equal(outcome('0:HSM Return: RET_USER_LOGIN_FAILURE'), 'success');
+    assert.equal(outcome('RET_OK'), 'unknown');
     assert.equal(outcome(''), 'unknown');
   });
 
