@@ -13,6 +13,8 @@ const separators: readonly Delimiter[] = [',', ';', '\t', ' '];
 const handleTitle = /^(?:key[-_ ]?)?(?:handle|ref|reference)$/i;
 const labelTitle = /^(?:key[-_ ]?)?label$/i;
 
+const alignedTitles = /(?:handle|ref|reference)(?: {2}|\t| ?\|)|(?: {2}|\t|\| ?)label/i;
+
 /** A title and empty rows may precede the header. */
 const maxRowsAbove = 10;
 const maxHeadLength = 4096;
@@ -105,8 +107,8 @@ function namedColumns(head: string): Header | undefined {
       if (titles[0] === 'table' || titles.some((title) => /^opcode$/i.test(title))) break;
       const handle = titles.findIndex((title) => handleTitle.test(title));
       const label = titles.findIndex((title) => labelTitle.test(title));
-      // A sentence may have both words.
-      if (separator === ' ' && cells.length > 2) continue;
+      // A sentence may have both words. A table aligns its columns.
+      if (separator === ' ' && cells.length > 2 && !alignedTitles.test(head)) continue;
       if (handle >= 0 && label >= 0) return { separator, handle, label, row };
     }
   }

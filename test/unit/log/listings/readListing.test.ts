@@ -45,6 +45,11 @@ describe('a list', () => {
     });
   }
 
+  it('is read from aligned columns, but not from a sentence with their titles', () => {
+    assert.deepEqual(labelsIn('KeyHandle  Size  Label\n262152     256   clé\n'), [both[0]]);
+    assert.equal(readListing('each handle has a label\n'), undefined);
+  });
+
   it('is read in the encodings of Windows', () => {
     const wide = (text: string) => Buffer.from(text, 'utf16le');
     for (const bytes of [
