@@ -39,8 +39,8 @@ class Pattern {
   threadLength: usize;
   zoneMs: i32;
   hasHex: i32;
-  /** Aligns the vectors. */
-  unused: i32;
+  sourceAt: u16;
+  sourceLength: u16;
 }
 
 /** What `match` has found since `begin`. */
@@ -108,8 +108,14 @@ function decimal(at: usize, length: usize): i32 {
 function readHeader(pattern: Pattern, line: usize, row: usize): bool {
   const process = pattern.processLength == 0 ? 0 : decimal(line + pattern.processAt, pattern.processLength);
   const thread = pattern.threadLength == 0 ? -1 : decimal(line + pattern.threadAt, pattern.threadLength);
-  // Must match `threadKey` in src/log/client/lines/clientLine.ts.
-  store<f64>(8 * row, f64((i64(thread + 1) << 22) + process), threads);
+  // Must match `threadKey` and `sourceKey` in src/log/client/lines/.
+  let key = f64((i64(thread + 1) << 22) + process);
+  if (pattern.sourceLength != 0) {
+    let hash: u32 = 0;
+    for (let at = line + pattern.sourceAt, end = at + pattern.sourceLength; at < end; at++) hash = (hash + load<u8>(at)) * 0x9e3779b1;
+    key += f64((hash >> 14) | 1) / 262_144.0;
+  }
+  store<f64>(8 * row, key, threads);
   const length = pattern.timeLength;
   if (length < 19) {
     setTime(row, length == 0 ? NaN : length == 1 ? Infinity : epochTime(line + pattern.timeAt));

@@ -6,6 +6,7 @@ import { clientOutcome } from '../log/client/lineRoles';
 import {
   describeClientFailure,
   failureFact,
+  otherErrorsSentence,
   type IsoTime,
 } from '../log/client/describeClientFailure';
 import type { ClientPiece } from '../log/client/indexing/clientPiece';
@@ -34,7 +35,7 @@ export interface Explanations {
   readonly isExplained: boolean;
   /** The words that look like a code but are not a known one. */
   readonly unknownCodes: readonly string[];
-  /** How to tell the meanings of a number apart, if it has several. */
+  /** How to tell the meanings of a number apart, if it has several, or what was only counted. */
   readonly note?: string | undefined;
 }
 
@@ -71,6 +72,8 @@ const maxPhraseLength = 256;
 
 class ExplainedText {
   private readonly failures = new ClientFailures();
+  /** Shown if no error names the HSM: whoever asks has a reason. */
+  private readonly errors = new ClientFailures(true);
   /** By title: the opcodes and responses of audit events, and what other harmless lines mean. */
   private readonly audit = new Map<string, Description>();
   private readonly others = new Map<string, Description>();
@@ -82,6 +85,7 @@ class ExplainedText {
 
   add(piece: ClientPiece): void {
     this.failures.addPiece(piece);
+    if (this.failures.isEmpty) this.errors.addPiece(piece);
     for (let row = 0; row < piece.length && this.phrase.length < maxPhraseLength; row++)
       this.phrase += `${piece.text(row).slice(0, maxPhraseLength)}\n`;
     for (const line of piece.samples) {
@@ -106,7 +110,8 @@ class ExplainedText {
   }
 
   explanations(iso: IsoTime | undefined): Explanations {
-    const failures = this.failures.all;
+    const { all, otherErrors } = this.failures;
+    const failures = all.length > 0 || this.audit.size > 0 ? all : this.errors.all;
     const isExplained = failures.some((failure) => failureFact(failure) !== undefined);
     const code = codeIn(this.phrase);
     // “HSM Error: 0xb3” reads as a failure, but asks for a code.
@@ -121,6 +126,7 @@ class ExplainedText {
           ? isExplained
           : this.isOtherExplained || rest.some(({ title }) => hasOpcode.test(title)),
       unknownCodes: [],
+      note: all.length > 0 && otherErrors > 0 ? otherErrorsSentence(otherErrors) : undefined,
     };
   }
 }

@@ -61,14 +61,13 @@ function complaints(
       l10n.t('{0} is not a known code. Try the whole log line.', quoted(word)),
     );
   }
-  if (descriptions.length > 0)
-    return [
-      l10n.t('no explanation is known. The log of the client SDK at that time may say more.'),
-    ];
+  if (descriptions.length > 0) return [l10n.t('no explanation is known.')];
   const file = words.find((word) => word !== '-' && io.identify?.(word)?.id !== undefined);
   return [
     file === undefined
-      ? l10n.t('nothing in this text was recognised. Pass the whole log line, or just the code.')
+      ? l10n.t(
+          'this text has no error, code or known message. The SDK’s own log may have one: see /opt/cloudhsm/run.',
+        )
       : l10n.t(
           '{0} is a file. To explain its lines, run: cloudhsm-logs explain - < FILE',
           quoted(file),

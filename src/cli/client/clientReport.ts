@@ -7,10 +7,14 @@ import { formatInteger } from '../../log/text/quantities';
 import { AuditLinks } from '../../cluster/clientLinks/auditLinks';
 import { ClientMentions } from '../../log/client/links/clientMentions';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
-import { ClientFailures } from '../../log/client/clientFailures';
-import { failureFact, failureTitle } from '../../log/client/describeClientFailure';
-import { remedyOf } from '../../log/client/lines/describeClientLine';
-import type { ClientFact } from '../../log/client/reference/clientMessage';
+import { ClientFailures, type ClientFailure } from '../../log/client/clientFailures';
+import {
+  failureFact,
+  failureTitle,
+  otherErrorsSentence,
+  relatedFacts,
+} from '../../log/client/describeClientFailure';
+import { remedyOf, unexplained } from '../../log/client/lines/describeClientLine';
 import { adviceFacts } from '../../log/reference/description';
 import { HumanError } from '../../sources/humanError';
 import { styled } from '../colours';
@@ -115,10 +119,12 @@ export class ClientReport {
 
   /** Messages and remedies are too long for columns, so each row is a paragraph. */
   text(io: Pick<Io, 'hasColours'>, isLocal: boolean): string {
+    const others = [...this.files.values()].reduce((sum, log) => sum + log.failures.otherErrors, 0);
+    const note = others === 0 ? '' : `  ${otherErrorsSentence(others)}\n`;
     return this.withLinks(this.failures(isLocal))
       .map(
-        ({ title, rows }) =>
-          `${styled(io, 'bold', `${title} (${rows.length})`)}\n${rows.map((row) => paragraph(row, isLocal)).join('')}`,
+        ({ name, title, rows }) =>
+          `${styled(io, 'bold', `${title} (${rows.length})`)}\n${rows.map((row) => paragraph(row, isLocal)).join('')}${name === 'client' ? note : ''}`,
       )
       .join('\n');
   }
@@ -141,7 +147,7 @@ export class ClientReport {
           hsm: first.line.hsm ?? null,
           key: first.line.key ?? null,
           remedy: (fact && remedyOf(fact)) ?? null,
-          advice: fact === undefined ? [] : adviceLines(fact),
+          advice: adviceLines(failure),
           file,
           line: first.at + 1,
         };
@@ -169,8 +175,12 @@ export class ClientReport {
 }
 
 /** For people, in place of the column `remedy`. */
-function adviceLines(fact: ClientFact): readonly string[] {
-  return [l10n.t(fact.meaning), ...adviceFacts(fact).map(([name, text]) => `${name}: ${text}`)];
+function adviceLines(failure: ClientFailure): readonly string[] {
+  const fact = failureFact(failure);
+  const { sentences, facts } = fact
+    ? { sentences: [l10n.t(fact.meaning)], facts: adviceFacts(fact) }
+    : unexplained(failure.first.line, failure.related);
+  return [...sentences, ...[...relatedFacts(failure), ...facts].map((pair) => pair.join(': '))];
 }
 
 function paragraph(row: RecordRow, isLocal: boolean): string {

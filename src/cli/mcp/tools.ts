@@ -221,7 +221,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     lists: { explanations: 'With a link to the source, if there is one.' },
     async answer({ text }) {
       const { descriptions, note, isExplained } = await explainWords([text.trim()]);
-      const none = l10n.t('No explanation is known. Pass the whole log line, or just the code.');
+      const none = l10n.t('No explanation is known. The SDK’s own log may say more.');
       return {
         lists: { explanations: descriptions },
         notes: [note ?? [], isExplained ? [] : none].flat(),

@@ -1,17 +1,19 @@
 import * as l10n from '@vscode/l10n';
+import {
+  ErrorChain,
+  placed,
+  type NewFailure,
+  type PlacedLine,
+  type SeenLine,
+  type Tally,
+} from './errorChain';
 import { givesCause } from './failureCauses';
 import type { ClientPiece } from './indexing/clientPiece';
 import { addRowsOfKinds } from './indexing/pieceColumns';
-import { failureKey, isBareAnswer, isReturn, roleOf, sameness, type Role } from './lineRoles';
-import { answerText, hasErrorCode } from './lines/cliAnswers';
+import { failureKey, isReturn, roleOf, type Role } from './lineRoles';
 import { processOf, type ClientLine } from './lines/clientLine';
 import { explanationOf } from './lines/describeClientLine';
-
-/** A line and its zero-based number. */
-export interface PlacedLine {
-  readonly line: ClientLine;
-  readonly at: number;
-}
+import { isSameSource } from './lines/lineSource';
 
 /** All occurrences of one failure. */
 export interface ClientFailure {
@@ -20,8 +22,10 @@ export interface ClientFailure {
   readonly count: number;
   /** The call that failed as a result, if a later line reports it. */
   readonly result: PlacedLine | undefined;
-  /** The error just before its first occurrence, if that says why it happened. */
+  /** The error next to its first occurrence, if that says why it happened. */
   readonly cause: ClientLine | undefined;
+  /** Other lines of its first occurrence: the log message above an exception, its causes, the frame that names the HSM. */
+  readonly related: readonly PlacedLine[];
   /** After repeated connection attempts, the line that reports success. */
   readonly connected: PlacedLine | undefined;
 }
@@ -36,26 +40,11 @@ const fewThreads = 16;
  */
 const maxRetryPauseMs = 600_000;
 
-/** The lines of one answer, or of one stack trace, are at most this far apart. */
-const maxRepeatLines = 200;
-
-/** A line that is decoded only if it is kept: most are only counted. */
-interface SeenLine {
-  /** While `piece` is set, only a line with the same meaning. */
-  line: ClientLine;
-  piece: ClientPiece | undefined;
-  readonly row: number;
-  readonly at: number;
-  /** Unix ms; NaN for none. */
-  readonly time: number;
-}
-
-interface Counted {
-  readonly first: PlacedLine;
-  readonly last: { at: number; time: number };
+interface Counted extends NewFailure {
+  first: PlacedLine;
+  readonly last: { at: number; time: number; thread: number };
   count: number;
   result: PlacedLine | undefined;
-  readonly cause: ClientLine | undefined;
   connected: PlacedLine | undefined;
 }
 
@@ -77,8 +66,7 @@ interface FailedLine {
 
 /**
  * Collects a log's failures piece by piece. An error followed by `… failed, returning …` in the same
- * process and thread counts as one failure. So do an `error_code` and its `data`, a tool's result and
- * the same code from each node, and a log message, its exception and a cause that say the same.
+ * process and thread counts as one failure.
  */
 export class ClientFailures {
   private readonly found = new Map<string, Counted>();
@@ -91,13 +79,23 @@ export class ClientFailures {
   /** The last key into `tries`, since building one takes longer than counting an attempt. */
   private attempt = { process: NaN, hsm: undefined as string | undefined, key: '' };
 
-  /** An `error_code` that counts unless its `data` follows. */
-  private answer: SeenLine | undefined;
-  /** The last failure outside a thread, which the next lines may repeat. */
-  private told: { readonly key: string; readonly seen: SeenLine; isTraced: boolean } | undefined;
+  /** By `sourceKey`. */
+  private readonly chains = new Map<number, ErrorChain>();
+  /** The last source that a line has named. The later lines of a message do not repeat it. */
+  private source = 0;
+  private others = 0;
 
-  /** The key of the last failure, if it was first seen there and has a code but no call. */
-  private withoutCall: string | undefined;
+  private readonly tally: Tally = {
+    count: (seen) => {
+      const failure = this.failure(seen, roleOf(seen.line)?.key ?? '', undefined);
+      return failure.first.at === seen.at && failure.count === 1 ? failure : undefined;
+    },
+    nameCall: (failure, call) => this.nameCall(failure, call),
+    countOther: () => this.others++,
+  };
+
+  /** @param isAllOurs whether every error counts, as in a text that somebody asks about */
+  constructor(private readonly isAllOurs = false) {}
 
   /** @param wanted by row; 0 skips the row */
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
@@ -106,13 +104,22 @@ export class ClientFailures {
     // A line that is not decoded would keep its piece in memory.
     for (const { uncounted } of this.tries.values())
       if (uncounted?.piece !== undefined) placed(uncounted);
-    if (this.answer !== undefined) placed(this.answer);
-    if (this.told !== undefined) this.told.seen.piece = undefined;
+    for (const chain of this.chains.values()) chain.endPiece();
+  }
+
+  get isEmpty(): boolean {
+    return this.found.size === 0;
+  }
+
+  /** How many errors of the application name nothing of the HSM. */
+  get otherErrors(): number {
+    for (const chain of this.chains.values()) chain.end();
+    return this.others;
   }
 
   /** In the order of their first lines. */
   get all(): readonly ClientFailure[] {
-    this.countAnswer();
+    for (const chain of this.chains.values()) chain.end();
     return Array.from(this.found.values(), ({ last: { at, time }, ...failure }) => ({
       ...failure,
       last: { at, time: Number.isNaN(time) ? undefined : time },
@@ -133,16 +140,16 @@ export class ClientFailures {
       const thread = threads[row] ?? 0;
       const sample = piece.sample(row);
       const time = times[row] ?? NaN;
-      const seen = { line: sample, piece, row, at: piece.lineNumber(row) - 1, time };
+      const seen = { line: sample, piece, row, at: piece.lineNumber(row) - 1, time, thread };
       if (role.is === 'connecting') {
-        this.connecting(seen, role.key, thread);
+        this.connecting(seen, role.key);
         setRecent(this.tried, thread, sample.hsm);
       } else if (role.is === 'connected') {
-        this.connected(sample.hsm ?? this.tried.get(thread), seen, thread);
-      } else if (role.is === 'call') {
-        this.nameCall(role.key, seen);
+        this.connected(sample.hsm ?? this.tried.get(thread), seen);
+      } else if (role.is === 'trace') {
+        this.chainOf(thread).addTrace(seen, role.key);
       } else if (sample.thread === undefined) {
-        this.outsideThread(seen, role);
+        this.chainOf(thread).add(seen);
       } else {
         const above = this.above.get(thread);
         const isNext = above !== undefined && nextRow(threads, thread, above.row) === row;
@@ -152,53 +159,31 @@ export class ClientFailures {
     }
   }
 
-  private outsideThread(seen: SeenLine, role: NonNullable<Role>): void {
-    const { told } = this;
-    const { key, mayRepeat = false, isException = false } = role;
-    const isData = seen.line.kind === 'answer' && !hasErrorCode(seen.line.message);
-    if (isData) this.answer = undefined;
-    this.countAnswer();
-    if (isBareAnswer(seen.line)) {
-      // With sorted members, the text comes first.
-      const hasText =
-        told?.seen.at === seen.at - 1 &&
-        told.seen.line.kind === 'other' &&
-        answerText(told.seen.line.message) !== undefined;
-      if (!hasText) this.answer = seen;
-      return;
+  private chainOf(thread: number): ErrorChain {
+    const { chains } = this;
+    const source = (this.source = thread - Math.floor(thread) || this.source);
+    let chain = chains.get(source);
+    if (chain === undefined) {
+      if (chains.size === most) chains.values().next().value?.end();
+      setRecent(chains, source, (chain = new ErrorChain(this.tally, this.isAllOurs)));
     }
-    const isNear = told !== undefined && seen.at - told.seen.at <= maxRepeatLines;
-    const isTold = isNear && sameness(seen.line) === told.key && isSameMoment(told.seen, seen);
-    if (isTold && mayRepeat) return;
-    const isEcho = seen.line.isEcho === true && told?.seen.at === seen.at;
-    if (isEcho || (isTold && isException && !told.isTraced)) {
-      told.isTraced = true;
-      if (seen.line.function !== undefined) this.nameCall(seen.line.function, seen);
-      return;
-    }
-    const { count, first } = this.failure(seen, key, undefined);
-    const isOpen = first.line.function === undefined && first.line.codes.length > 0;
-    this.withoutCall = count === 1 && isOpen ? key : undefined;
-    // A cause whose exception says nothing of the HSM is a failure each time.
-    const isCause = seen.line.kind === 'other' && mayRepeat;
-    this.told = isCause ? undefined : { key: sameness(seen.line), seen, isTraced: isException };
+    return chain;
   }
 
-  /** Java names the call that returned a code only below it, in the stack trace. */
-  private nameCall(call: string, frame: SeenLine): void {
-    const { withoutCall: key = '', found } = this;
-    const failure = found.get(key);
-    this.withoutCall = undefined;
-    if (failure === undefined || frame.at - failure.first.at > maxRepeatLines) return;
-    found.delete(key);
-    const { at, time } = failure.last;
-    const line = { ...failure.first.line, function: call };
-    this.count(failureKey(line), { line, piece: undefined, row: 0, at, time });
-  }
-
-  private countAnswer(): void {
-    if (this.answer !== undefined) this.failure(this.answer, 'answer', undefined);
-    this.answer = undefined;
+  private nameCall({ first, related }: NewFailure, call: string): NewFailure | undefined {
+    const key = failureKey(first.line);
+    const unnamed = this.found.get(key);
+    if (unnamed === undefined) return undefined;
+    if (--unnamed.count === 0) this.found.delete(key);
+    const line = { ...first.line, function: call };
+    const named = this.tally.count({
+      ...unnamed.last,
+      at: first.at,
+      line,
+      piece: undefined,
+      row: 0,
+    });
+    return named && Object.assign(named, { related });
   }
 
   /** Forgets the failures that are not the last line of their thread in a piece. */
@@ -243,30 +228,44 @@ export class ClientFailures {
     const known = this.found.get(key);
     if (known !== undefined) {
       known.count++;
+      // An error is counted when its source goes on, which may be after a later one of another source.
+      if (seen.at < known.first.at) [known.first, known.related] = [placed(seen), []];
+      if (seen.at < known.last.at) return known;
       known.last.at = seen.at;
       known.last.time = seen.time;
+      known.last.thread = seen.thread;
       return known;
     }
-    const last = { at: seen.at, time: seen.time };
+    const last = { at: seen.at, time: seen.time, thread: seen.thread };
     const [first, cause] = [placed(seen), this.causeOf(seen)];
-    const made = { first, last, cause, count: 1, result: undefined, connected: undefined };
+    const made = {
+      first,
+      last,
+      cause,
+      related: [],
+      count: 1,
+      result: undefined,
+      connected: undefined,
+    };
     this.found.set(key, made);
     return made;
   }
 
-  private causeOf({ line, at, time }: SeenLine): ClientLine | undefined {
+  private causeOf({ line, at, time, thread }: SeenLine): ClientLine | undefined {
     if (explanationOf(line)?.fact.guessesAt === undefined) return undefined;
-    return [...this.found.values()].findLast(({ first, result, last }) =>
-      givesCause(
-        { cause: first.line, result: result?.line, lines: at - last.at, ms: time - last.time },
-        line,
-      ),
+    return [...this.found.values()].findLast(
+      ({ first, result, last }) =>
+        isSameSource(thread, last.thread) &&
+        givesCause(
+          { cause: first.line, result: result?.line, lines: at - last.at, ms: time - last.time },
+          line,
+        ),
     )?.first.line;
   }
 
   /** One attempt is normal at startup, so it counts only once a retry follows. */
-  private connecting(seen: SeenLine, key: string, thread: number): void {
-    const { time } = seen;
+  private connecting(seen: SeenLine, key: string): void {
+    const { time, thread } = seen;
     const attempt = this.attemptKey(thread, seen.line.hsm);
     const before = this.tries.get(attempt);
     if (before === undefined || Math.abs(time - before.time) > maxRetryPauseMs) {
@@ -286,8 +285,8 @@ export class ClientFailures {
     return this.attempt.key;
   }
 
-  private connected(hsm: string | undefined, seen: SeenLine, thread: number): void {
-    if (!this.tries.delete(this.attemptKey(thread, hsm))) return;
+  private connected(hsm: string | undefined, seen: SeenLine): void {
+    if (!this.tries.delete(this.attemptKey(seen.thread, hsm))) return;
     const failure = this.found.get(`connecting ${hsm}`);
     if (failure !== undefined) failure.connected ??= placed(seen);
   }
@@ -298,17 +297,6 @@ function nextRow(threads: Float64Array, thread: number, after: number): number {
   let row = after + 1;
   while (row < threads.length && threads[row] !== thread) row++;
   return row;
-}
-
-function placed(seen: SeenLine): PlacedLine {
-  seen.line = seen.piece?.line(seen.row) ?? seen.line;
-  seen.piece = undefined;
-  return { line: seen.line, at: seen.at };
-}
-
-/** A runtime stamps each line of a stack trace. */
-function isSameMoment(one: SeenLine, other: SeenLine): boolean {
-  return !(Math.abs(one.time - other.time) > 1000);
 }
 
 /** Sets a value, evicting the oldest entry if the map is full. */

@@ -27,6 +27,8 @@ export interface ClientRows {
   line(row: number): ClientLine;
   /** As printed, but without colours and passwords. */
   text(row: number): string;
+  /** A number for `isSameSource`. */
+  source(row: number): number;
   /** In the file, from 1. */
   lineNumber(row: number): number;
 }

@@ -2,7 +2,8 @@ import * as l10n from '@vscode/l10n';
 import type { Description } from '../reference/description';
 import { printable } from '../text/printable';
 import { formatInteger } from '../text/quantities';
-import type { ClientFailure, PlacedLine } from './clientFailures';
+import type { ClientFailure } from './clientFailures';
+import type { PlacedLine } from './errorChain';
 import { isBareAnswer } from './lineRoles';
 import { answerText } from './lines/cliAnswers';
 import type { ClientLine } from './lines/clientLine';
@@ -18,6 +19,7 @@ import {
   explanationOf,
   isConnecting,
   saysMore,
+  unexplained,
 } from './lines/describeClientLine';
 
 /** Formats Unix ms as ISO 8601 in some time zone. */
@@ -62,7 +64,11 @@ function failureWords(line: ClientLine): string {
   if (text === '' && codes[0] !== undefined) return codeName(codes[0]);
   const short =
     text.length > maxTitleLength ? text.replace(/\b(?:[a-z]\w{0,32}\.){2,9}(?=[A-Z])/g, '') : text;
-  const known = Math.max(messageStart(short), short.search(/\bCKR_/));
+  const known = Math.max(
+    messageStart(short),
+    short.search(/\bCKR_/),
+    short.search(/\w+Exception: /) + leadLength,
+  );
   const excess = short.length - maxTitleLength;
   const from = excess > 0 ? Math.min(known - leadLength, excess + 1) : 0;
   const words = wholeWords(short, from);
@@ -95,6 +101,18 @@ export function failureFact(failure: ClientFailure): ClientFact | undefined {
   return explained(failure).explanation?.fact;
 }
 
+/** The other lines of a failure, each with a label. */
+export function relatedFacts({ first, related }: ClientFailure): Description['facts'] {
+  return related.map(({ line, at }) => [
+    at < first.at ? l10n.t('Before it') : l10n.t('After it'),
+    failureWords(line),
+  ]);
+}
+
+export function otherErrorsSentence(count: number): string {
+  return l10n.t('Other errors, which name neither PKCS #11 nor an HSM: {0}.', formatInteger(count));
+}
+
 /** `3 times since 08:35`; undefined for a single occurrence or if the title has the count. */
 export function failureCount(failure: ClientFailure, iso?: IsoTime): string | undefined {
   const { count, first } = failure;
@@ -108,7 +126,10 @@ export function failureCount(failure: ClientFailure, iso?: IsoTime): string | un
 export function describeClientFailure(failure: ClientFailure, iso?: IsoTime): Description {
   const { result } = failure;
   const { line, explanation } = explained(failure);
-  const { title, sentences, facts, ...links } = describeExplained(line, explanation) ?? nothing;
+  const { title, sentences, facts, ...links } =
+    explanation === undefined && line.codes.length === 0
+      ? unexplained(line, failure.related)
+      : (describeExplained(line, explanation) ?? unexplained(line));
   const count = failureCount(failure, iso);
   const name = failureTitle(failure, iso);
   const isCode = line.codes.length > 0 && explanation?.kind !== 'message';
@@ -116,14 +137,13 @@ export function describeClientFailure(failure: ClientFailure, iso?: IsoTime): De
     title: count === undefined ? name : l10n.t('{0} ({1})', name, count),
     sentences: isCode && !name.endsWith(title) ? [title, ...sentences] : sentences,
     facts: [
+      ...relatedFacts(failure),
       ...facts,
       ...(result === undefined || result.line === line ? [] : codeFacts(result.line)),
     ],
     ...links,
   };
 }
-
-const nothing: Description = { title: '', sentences: [], facts: [], link: undefined };
 
 /** The time of day, with the date if the failure spans several days. */
 function clock(

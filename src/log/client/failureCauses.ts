@@ -4,12 +4,13 @@ import { isReturn, roleOf } from './lineRoles';
 import type { ClientLine } from './lines/clientLine';
 import { decodeClientLines } from './lines/decodeClientLine';
 import { explanationOf, isFailed, isFailedRecord, remedyBelow } from './lines/describeClientLine';
+import { isSameSource } from './lines/lineSource';
 
 /** How many lines above a failure its cause can be. A lost connection takes many. */
 export const reach = { connection: 20, call: 3 };
 const maxDelayMs = 5000;
 
-/** A failure above a line. */
+/** A failure above a line, from the same source. */
 interface Earlier {
   readonly cause: ClientLine;
   /** The return code that the SDK logged for it. */
@@ -23,6 +24,7 @@ interface Earlier {
 export function givesCause({ cause, result, lines, ms }: Earlier, line: ClientLine): boolean {
   const { guessesAt: trouble, name } = explanationOf(line)?.fact ?? {};
   if (trouble === undefined || lines > reach.connection || Math.abs(ms) > maxDelayMs) return false;
+  if ((cause.process ?? line.process) !== (line.process ?? cause.process)) return false;
   // The SDK logs the cause of a failed call in that call's thread.
   if (trouble === 'call' && line.thread !== undefined) return false;
   if (result !== undefined && line.thread === undefined && result.codes[0]?.name === name)
@@ -67,9 +69,11 @@ export function remedyFromAbove(
   return cause && remedyBelow(line, cause);
 }
 
-/** The texts of up to `count` rows above a row, nearest first. */
+/** The texts of up to `count` rows above a row, nearest first. Those of another source are empty. */
 export function* textsAbove(log: ClientRows, row: number, count: number): Generator<string> {
-  for (let at = row - 1; at >= Math.max(0, row - count); at--) yield log.text(at);
+  const source = log.source(row);
+  for (let at = row - 1; at >= Math.max(0, row - count); at--)
+    yield isSameSource(source, log.source(at)) ? log.text(at) : '';
 }
 
 export function isGuess(line: ClientLine): boolean {

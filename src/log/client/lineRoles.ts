@@ -7,13 +7,17 @@ import {
   isFailedRecord,
   reportsFailure,
 } from './lines/describeClientLine';
+import { formOfLine, isError, namesHsm } from './lines/errorForms';
 import { afterTime } from './lines/lineTimes';
 
 /** What a line reports, and the key under which that is counted. */
 export type Role =
   | {
-      /** `call`: the frame of a Java stack trace that names a PKCS #11 function, which is the key. */
-      readonly is: 'connecting' | 'connected' | 'failure' | 'call';
+      /**
+       * `error`: of an application, without a word of the HSM. `trace`: a line below an error that has such a word;
+       * its key is the PKCS #11 function that it names, or empty.
+       */
+      readonly is: 'connecting' | 'connected' | 'failure' | 'error' | 'trace';
       readonly key: string;
       /** Whether it is a node's response or an exception's cause, which may only repeat a failure. */
       readonly mayRepeat?: boolean;
@@ -28,13 +32,27 @@ export const roleOf = perSample((line): Role => {
   if (tells === 'connecting' || tells === 'connected')
     return { is: tells, key: `connecting ${line.hsm}` };
   if (!isFailure(line, tells)) {
-    const call = /\bPKCS11\.(C_\w+)\(/.exec(line.message)?.[1];
-    return call === undefined ? undefined : { is: 'call', key: call };
+    if (formOfLine(line) === undefined || tells === 'news') return undefined;
+    if (isError(line)) return { is: 'error', key: '' };
+    const key = /\bPKCS11\.(C_\w+)\(/.exec(line.message)?.[1] ?? '';
+    return namesHsm(line) ? { is: 'trace', key } : undefined;
   }
-  const mayRepeat = line.kind === 'node' || line.message.includes('Caused by: ');
+  const mayRepeat = line.kind === 'node' || isCause(line);
   const isException = line.kind !== 'record' && exceptionStart.test(afterTime(line.message));
   return { is: 'failure', key: failureKey(line), mayRepeat, isException };
 });
+
+export function isCause({ message }: ClientLine): boolean {
+  return message.includes('Caused by: ');
+}
+
+/** An `error` that turns out to be a failure of the client. */
+export const asOurs = perSample((line): ClientLine => ({ ...line, isOurs: true }));
+
+/** For an `error`, the key that it has as a failure. */
+export function errorKey(line: ClientLine): string | undefined {
+  return roleOf(line)?.is === 'error' ? failureKey(asOurs(line)) : undefined;
+}
 
 /** As Java, Python, Node.js and .NET print it. */
 const exceptionStart = /^\s*(?:[\w.$]{0,200}(?:Exception|Error)|pkcs11\.exceptions\.\w+)(?::|$)/;
@@ -66,8 +84,8 @@ export function clientOutcome(line: ClientLine): Outcome {
 }
 
 function isFailure(line: ClientLine, tells: string | undefined): boolean {
-  if (line.kind === 'record' && line.level !== undefined)
-    return isFailedRecord(line) && tells !== 'news';
+  if (tells === 'news') return false;
+  if (line.kind === 'record' && line.level !== undefined) return isFailedRecord(line);
   return tells === 'failure' || reportsFailure(line);
 }
 
@@ -78,6 +96,7 @@ export function isReturn({ codes, function: name, thread }: ClientLine): boolean
 
 /** Groups failures whose messages differ only in numbers and names. */
 export function failureKey(line: ClientLine): string {
+  if (isBareAnswer(line)) return 'answer';
   const explanation = explanationOf(line);
   if (explanation?.kind === 'message') return `${explanation.fact.name} ${line.hsm}`;
   if (explanation !== undefined) return `${explanation.fact.name} ${line.function}`;

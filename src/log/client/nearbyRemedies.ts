@@ -4,6 +4,7 @@ import { addRowsOfKinds } from './indexing/pieceColumns';
 import { isReturn, roleOf } from './lineRoles';
 import { perSample, type ClientLine } from './lines/clientLine';
 import { remedyBelow } from './lines/describeClientLine';
+import { isSameSource } from './lines/lineSource';
 
 interface Failed {
   readonly cause: ClientLine;
@@ -11,6 +12,7 @@ interface Failed {
   /** Of its last line, in the current piece; negative in an earlier one. */
   row: number;
   readonly time: number;
+  readonly thread: number;
 }
 
 /** By cause, then by line: wording a remedy takes longer than printing a line. */
@@ -36,17 +38,18 @@ export class NearbyRemedies {
     addRowsOfKinds(rows, kinds, isFailure, from);
     const found = new Map<number, string>();
     for (const row of rows) {
-      const [line, time] = [piece.sample(row), times[row] ?? NaN];
+      const [line, time, thread] = [piece.sample(row), times[row] ?? NaN, threads[row] ?? 0];
       while (row - (recent[0]?.row ?? row) > reach.connection) recent.shift();
       const own = isReturn(line) ? this.errorInThread(threads, row) : undefined;
       if (guesses[kinds[row] ?? 0] === true) {
-        const gives = ({ cause, result, row: above, time: then }: Failed): boolean =>
-          givesCause({ cause, result, lines: row - above, ms: time - then }, line);
+        const gives = ({ cause, result, ...above }: Failed): boolean =>
+          isSameSource(thread, above.thread) &&
+          givesCause({ cause, result, lines: row - above.row, ms: time - above.time }, line);
         const cause = (own ?? recent.findLast(gives))?.cause;
         const remedy = cause && remedies(cause)(line);
         if (remedy !== undefined) found.set(row, remedy);
       }
-      if (own === undefined) recent.push({ cause: line, result: undefined, row, time });
+      if (own === undefined) recent.push({ cause: line, result: undefined, row, time, thread });
       else [own.result, own.row] = [line, row];
     }
     for (const failed of recent) failed.row -= piece.length;

@@ -90,16 +90,19 @@ export function allCitations(
   return [...byUrl.values()];
 }
 
-/** The usual cause and remedy, if the reference row has them. */
+/** The usual cause and remedy, if the reference row has them. A guess is not called the usual cause. */
 export function adviceFacts({
   usualCause,
   whatToDo,
+  guessesAt,
 }: {
   readonly usualCause?: string;
   readonly whatToDo?: string;
+  readonly guessesAt?: string;
 }): Description['facts'] {
+  const label = guessesAt === undefined ? l10n.t('Usual cause') : l10n.t('Possible causes');
   return [
-    ...(usualCause === undefined ? [] : [[l10n.t('Usual cause'), l10n.t(usualCause)] as const]),
+    ...(usualCause === undefined ? [] : [[label, l10n.t(usualCause)] as const]),
     ...(whatToDo === undefined ? [] : [[l10n.t('What to do'), l10n.t(whatToDo)] as const]),
   ];
 }

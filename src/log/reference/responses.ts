@@ -47,6 +47,20 @@ const alibabaGuide = {
   confidence: 'vendor',
 } as const;
 
+export const throttled: HsmResponse = {
+  name: 'This operation is already in progress',
+  short: 'HSM too busy',
+  code: 187n,
+  meaning: 'The HSM was too busy to take the command.',
+  usualCause: 'The load is higher than the cluster’s HSMs can serve.',
+  whatToDo:
+    'Let the client retry with backoff, as current versions of Client SDK 5 do (on hsm2m.medium, fully only from 5.16.2); if it persists, add HSMs.',
+  seenIn: ['client'],
+  link: userGuide('troubleshoot-hsm-throttling'),
+  source: 'aws-client-docs',
+  confidence: 'documented',
+};
+
 export const responses: readonly HsmResponse[] = table<HsmResponse>([
   {
     name: 'SUCCESS',
@@ -138,19 +152,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     source: 'aws-client-docs',
     confidence: 'documented',
   },
-  {
-    name: 'This operation is already in progress',
-    short: 'HSM too busy',
-    code: 187n,
-    meaning: 'The HSM was too busy to take the command.',
-    usualCause: 'The load is higher than the cluster’s HSMs can serve.',
-    whatToDo:
-      'Let the client retry with backoff, as Client SDK 5.8.0 and later do (on hsm2m.medium, fully only from 5.16.2); if it persists, add HSMs.',
-    seenIn: ['client'],
-    link: userGuide('troubleshoot-hsm-throttling'),
-    source: 'aws-client-docs',
-    confidence: 'documented',
-  },
+  throttled,
   {
     name: 'Key Access is denied',
     short: 'no right to the key',

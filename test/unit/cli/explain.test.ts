@@ -207,7 +207,7 @@ describe('the explain command', () => {
     assert.deepEqual([unknown.code, unknown.output], [1, '']);
     assert.match(
       unknown.complaints,
-      /nothing in this text was recognised\. Pass the whole log line/,
+      /this text has no error, code or known message\. The SDK’s own log/,
     );
     const broken = await explain(['-'], systemError('EIO'));
     assert.equal(broken.code, 2);

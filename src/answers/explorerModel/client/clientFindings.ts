@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { clockSentence } from '../../../cluster/clientLinks/auditLinks';
-import { failureFact } from '../../../log/client/describeClientFailure';
-import { isConnecting } from '../../../log/client/lines/describeClientLine';
+import { failureFact, failureTitle } from '../../../log/client/describeClientFailure';
+import { isConnecting, unexplained } from '../../../log/client/lines/describeClientLine';
 import { withTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
 import type { Clock } from '../clock';
@@ -115,7 +115,13 @@ function explained(
   );
   if (!Number.isNaN(end)) return only(l10n.t('It connected {0}.', clock.at(end * 1000)));
   const [fact, ...others] = failures.map(failureFact);
-  if (fact === undefined) return only('');
+  if (fact === undefined) {
+    const quotes = failures.slice(0, 3).map((one) => `“${failureTitle(one)}”`);
+    return {
+      ...only(quotes.join(', ')),
+      advice: unexplained(line, failures[0]?.related).facts[0]?.[1] ?? '',
+    };
+  }
   if (others.some((one) => one?.meaning !== fact.meaning || one.whatToDo !== fact.whatToDo))
     return only(l10n.t('The cause depends on the call: select one of its lines.'));
   return {

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { hashOf } from '../../../cluster/findings/series';
 import type { ClientFailure } from '../../../log/client/clientFailures';
 import type { ClientLog } from '../../../log/client/clientLog';
-import { clientOutcome, isBareAnswer } from '../../../log/client/lineRoles';
+import { clientOutcome, errorKey, failureKey, isBareAnswer } from '../../../log/client/lineRoles';
 import type { ClientLine } from '../../../log/client/lines/clientLine';
 import { explanationOf, isConnecting } from '../../../log/client/lines/describeClientLine';
 import { printable } from '../../../log/text/printable';
@@ -36,12 +36,15 @@ export function failureGroups(
     string,
     { line: ClientLine; failures: ClientFailure[]; kinds: number[]; repeatedUntil?: number }
   >();
+  /** The titles of errors that only the lines around them show to be failures. */
+  const titles = new Map<string | undefined, string>();
   for (const log of logs) {
     const end = (log.times.findLast(Number.isFinite) ?? NaN) / 1000;
     for (const failure of log.failures) {
       const { line } = failure.first;
       const title = titleOf(line);
       if (title === undefined) continue;
+      if (line.isOurs === true) titles.set(failureKey(line), title);
       const group = groups.get(title) ?? { line, failures: [], kinds: [] };
       groups.set(title, group);
       group.failures.push(failure);
@@ -50,7 +53,8 @@ export function failureGroups(
     }
   }
   if (groups.size === 0) return [];
-  for (const [kind, line] of samples.entries()) groups.get(titleOf(line) ?? '')?.kinds.push(kind);
+  for (const [kind, line] of samples.entries())
+    groups.get(titles.get(errorKey(line)) ?? titleOf(line) ?? '')?.kinds.push(kind);
   return Array.from(groups, ([title, { line, failures, kinds, repeatedUntil }]) => {
     // Attempts before and after the retries are normal starts.
     const retries = isConnecting(line) ? failures : [];

@@ -39,7 +39,7 @@ export function failureStory(finding: ClientFinding, clock: Clock): ShownInciden
   const { id, level, headline, isOngoing, since, sentence, meaning, search, link } = finding;
   const explanations = [
     [l10n.t('What to do'), finding.advice],
-    [l10n.t('Usual cause'), finding.cause],
+    [l10n.t('Possible causes'), finding.cause],
   ] as const;
   return {
     ...{ id, level, headline, isOngoing, isOfVerdict: false },

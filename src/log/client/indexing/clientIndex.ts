@@ -38,6 +38,8 @@ export function* clientLogOf(
 interface Part extends Pick<ClientPiece, 'kinds' | 'patterns' | 'firstLine' | 'form'> {
   readonly firstRow: number;
   readonly lines: Uint32Array;
+  /** Only if some line names its source. */
+  readonly threads: Float64Array | undefined;
   readonly texts: () => RowTexts;
 }
 
@@ -70,6 +72,7 @@ export class ClientIndex {
       lines,
       kinds,
       patterns,
+      threads: columns.threads.every(Number.isInteger) ? undefined : columns.threads.slice(),
       texts: textsOf(piece, bytes),
     });
     this.length += piece.length;
@@ -104,6 +107,7 @@ export class ClientIndex {
         ),
       text: (row) =>
         cursor.read(row, (at, texts, part) => texts.text(at, part.patterns[part.kinds[at] ?? 0])),
+      source: (row) => cursor.read(row, (at, _, part) => part.threads?.[at] ?? 0),
       lineNumber: (row) =>
         cursor.read(row, (at, _, part) => part.firstLine + (part.lines[at] ?? 0)),
     };

@@ -1,4 +1,4 @@
-import { clientOutcome, isBareAnswer } from '../lineRoles';
+import { clientOutcome, errorKey, isBareAnswer } from '../lineRoles';
 import type { MixedValues } from '../clientLog';
 import { perSample, type ClientLine } from '../lines/clientLine';
 import type { ClientPiece } from './clientPiece';
@@ -76,9 +76,10 @@ export class ClientKinds {
 
 const keysOf = perSample((line) => {
   const name = explanationOf(line)?.fact.name;
-  const words = name === undefined ? '' : line.message.replace(/\b\d+\b/g, '#');
+  const error = errorKey(line);
+  const words = name === undefined ? error : line.message.replace(/\b\d+\b/g, '#');
   return {
-    group: `${line.kind} ${line.level} ${clientOutcome(line)} ${isBareAnswer(line)} ${name}`,
+    group: `${line.kind} ${line.level} ${clientOutcome(line)} ${isBareAnswer(line)} ${name} ${error !== undefined}`,
     kind: JSON.stringify([line.hsm, line.codes, words]),
   };
 });

@@ -66,6 +66,10 @@ export class ClientPiece implements ClientRows {
     return this.texts.text(row, this.pattern(row));
   }
 
+  source(row: number): number {
+    return this.columns.threads[row] ?? 0;
+  }
+
   lineNumber(row: number): number {
     return this.firstLine + (this.columns.lines[row] ?? 0);
   }

@@ -1,6 +1,7 @@
 import { failureIn } from '../lineRoles';
 import { decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { LineContexts } from '../lines/lineContext';
+import { sourceKey, sourceName } from '../lines/lineSource';
 import { stampsIn } from '../lines/lineTimes';
 import { recordsIn } from '../lines/wrappedRecords';
 import type { MatchedLines } from './lineMatcher';
@@ -28,7 +29,7 @@ export class LineDecoder {
     mayWait: boolean,
   ): { readonly decoded: readonly Decoded[]; readonly count: number } {
     const { form, contexts } = this;
-    const { starts, lengths, kinds, times } = columns;
+    const { starts, lengths, kinds, times, threads } = columns;
     const textAt = (row: number): string =>
       textOf(bytes.read(starts[row] ?? 0, (starts[row] ?? 0) + (lengths[row] ?? 0)));
     const decoded: Decoded[] = [];
@@ -47,6 +48,7 @@ export class LineDecoder {
         return { decoded: [...decoded, { row, records: [] }], count: row };
       if (isUnmatched && form.timeLine !== undefined)
         times[row] = stampOf(form, text, previous)?.time ?? NaN;
+      threads[row] = sourceKey(sourceName(text));
       const records = this.records(content, isOpen && row + 1 < count ? textAt(row + 1) : '');
       decoded.push({ row, records });
       this.previous = { lineNumber, text };
@@ -67,15 +69,16 @@ export class LineDecoder {
     let told: string[] = [];
     return recordsIn(content).map((record, at, all) => {
       const context = this.contexts.next(record.text);
-      let line = decodeRecord(record.text, at === all.length - 1 ? next : '', context);
+      let line = decodeRecord(record, at === all.length - 1 ? next : '', context);
       if (record.isSibling !== true && record.start !== all[at - 1]?.start) told = [];
       const failure = all.length > 1 ? failureIn(line) : undefined;
       if (failure !== undefined && !told.includes(failure)) told.push(failure);
       else if (failure !== undefined && record.isSibling === true) line = { ...line, isEcho: true };
-      if (line.printedTime !== undefined) return { line, context, time: line.time ?? NaN };
-      if (timeLine !== undefined) return { line, context, time: undefined };
+      const source = all.length > 1 ? sourceKey(sourceName(content, record.start)) : 0;
+      if (line.printedTime !== undefined) return { line, context, source, time: line.time ?? NaN };
+      if (timeLine !== undefined) return { line, context, source, time: undefined };
       stampOfRecord ??= stampsIn(content, clock);
-      return { line, context, time: stampOfRecord(record)?.time ?? NaN };
+      return { line, context, source, time: stampOfRecord(record)?.time ?? NaN };
     });
   }
 }

@@ -146,7 +146,7 @@ function splitLines(bytes: Uint8Array, { lineEnd }: FileForm): MatchedLines {
 
 /** Encodes a pattern in the layout of `Pattern` in assembly/client.ts. */
 function encoded(
-  { bytes, varying, time, process, thread, zoneMs }: LinePattern,
+  { bytes, varying, time, process, thread, source, zoneMs }: LinePattern,
   id: number,
 ): readonly [Int32Array, Uint8Array] {
   const length = 32 * Math.ceil(bytes.length / 32);
@@ -162,5 +162,6 @@ function encoded(
   const timeSpan = time === 'unread' ? { at: 0, length: 1 } : time;
   const spans = [timeSpan, process, thread].flatMap((span) => [span?.at ?? 0, span?.length ?? 0]);
   const hasHex = Number(varying.some(({ is }) => is === 'hex'));
-  return [Int32Array.of(0, id, bytes.length, ...spans, zoneMs, hasHex, 0), blocks];
+  const sourceSpan = source === undefined ? 0 : source.at | (source.length << 16);
+  return [Int32Array.of(0, id, bytes.length, ...spans, zoneMs, hasHex, sourceSpan), blocks];
 }

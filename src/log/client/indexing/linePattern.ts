@@ -2,7 +2,9 @@ import { withoutSecrets } from '../../text/secrets';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeClientLine, decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { explanationOf, reportsFailure } from '../lines/describeClientLine';
+import { formOfLine, namesHsm } from '../lines/errorForms';
 import { isContextual } from '../lines/lineContext';
+import { sourceName } from '../lines/lineSource';
 import type { Stamp } from '../lines/lineTimes';
 import { stampOf, textOf, type FileForm } from './rowTexts';
 import { recordsIn } from '../lines/wrappedRecords';
@@ -37,9 +39,10 @@ export interface LinePattern {
    */
   readonly time: Span | 'unread' | undefined;
   readonly zoneMs: number;
-  readonly process: Span | undefined;
-  readonly thread: Span | undefined;
-  readonly key: Span | undefined;
+  readonly process?: Span | undefined;
+  readonly thread?: Span | undefined;
+  readonly key?: Span | undefined;
+  readonly source?: Span | undefined;
 }
 
 export const anyDigit = '\0';
@@ -73,7 +76,7 @@ export function linePattern(
   if (record === undefined || other !== undefined) return undefined;
   if (withoutSecrets(record.text) !== record.text || mayContinue(whole)) return undefined;
   if (isContextual(record.text)) return undefined;
-  const sample = decodeRecord(record.text, '');
+  const sample = decodeRecord(record, '');
   // Codes are deduplicated, so a trial that turns one into another of the line would go unnoticed.
   if (new Set(sample.codes.map(({ set }) => set)).size < sample.codes.length) return undefined;
   const bytes = Uint8Array.from(line);
@@ -87,23 +90,24 @@ export function linePattern(
   if (time === undefined && sample.printedTime !== undefined) return undefined;
   const found = varyingNumbers(bytes, sample, time, stamp?.printed.length ?? 0);
   if (found === undefined) return undefined;
-  const { varying, process, thread, key } = found;
+  const { varying } = found;
   const changed = recordsIn(textOf(withOtherDigits(bytes, varying)))[0]?.text;
   if (changed?.length !== record.text.length || changed.includes(anyDigit)) return undefined;
   if (withoutSecrets(changed) !== changed) return undefined;
+  const name = sourceName(whole);
+  const source = name && { at: latin1.decode(bytes).indexOf(name), length: name.length };
+  if (source && source.at < 0) return undefined;
   return {
+    ...found,
     bytes,
     sample: isRow ? { ...sample, isSample: true } : undefined,
-    varying,
     text: record.text.replace(/[\da-f]/g, (digit, at: number) =>
       changed[at] === digit ? digit : anyDigit,
     ),
     isBare: record.text === whole,
     time: time ?? (stamp && 'unread'),
     zoneMs: stamp && time ? zoneOf(stamp, time) : 0,
-    process,
-    thread,
-    key,
+    source: source || undefined,
   };
 }
 
@@ -187,11 +191,12 @@ function meaningOf(line: ClientLine): string {
     codes,
     message.length,
     key?.length,
+    line.recordLevel,
   ]);
 }
 
 function explainedAs(line: ClientLine): string {
-  return `${reportsFailure(line)} ${explanationOf(line)?.fact.name}`;
+  return `${reportsFailure(line)} ${formOfLine(line)} ${namesHsm(line)} ${explanationOf(line)?.fact.name}`;
 }
 
 function withOtherDigits(

@@ -8,7 +8,7 @@ export interface PieceColumns {
   readonly lines: Uint32Array;
   /** Unix ms; NaN for none. */
   readonly times: Float64Array<ArrayBuffer>;
-  /** See `threadKey`. */
+  /** See `threadKey` and `sourceKey`. */
   readonly threads: Float64Array;
 }
 

@@ -1,5 +1,6 @@
 import { secretClues } from '../../text/secrets';
 import { decodeRecord, recordClues } from '../lines/decodeClientLine';
+import { formClues } from '../lines/errorForms';
 import { contextClues } from '../lines/lineContext';
 import { messageClues } from '../reference/messages';
 import type { LinePattern } from './linePattern';
@@ -14,9 +15,9 @@ export const clues: readonly string[] = distinct([
   ...messageClues,
   ...secretClues,
   ...contextClues,
-  // What `looksLikeClientLog` and `recordsIn` also look for, a CSV header, an audit event and a Java frame.
-  ...['aws-cloudhsm', 'cloudhsm-cli', '[cloudhsm_', 'cloudhsm.jce.', '-coverage', 'EVENTS\t'],
-  ...['timestamp,', 'Opcode', 'CN_', 'PKCS11.C_'],
+  ...formClues,
+  // What `looksLikeClientLog` and `recordsIn` also look for, a CSV header and an audit event.
+  ...['-coverage', 'EVENTS\t', 'timestamp,', 'Opcode', 'CN_'],
 ]);
 
 /** assembly/plainLines.ts compares the first 14 letters, and has room for 255 clues. */
@@ -40,14 +41,11 @@ export function plainPattern(length: number): LinePattern {
   const bytes = new Uint8Array(length).fill(0x31);
   return {
     bytes,
-    sample: { ...decodeRecord(textOf(bytes), ''), isSample: true },
+    sample: { ...decodeRecord({ text: textOf(bytes) }, ''), isSample: true },
     varying: Array.from(bytes, (_, at) => ({ at, is: 'digit' })),
     text: undefined,
     isBare: length > 0,
     time: undefined,
     zoneMs: 0,
-    process: undefined,
-    thread: undefined,
-    key: undefined,
   };
 }

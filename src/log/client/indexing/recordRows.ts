@@ -14,6 +14,8 @@ export interface Decoded {
 export interface DecodedRecord {
   readonly line: ClientLine;
   readonly context: LineContext | undefined;
+  /** Its `sourceKey`; 0 if it has the one that the columns give its line. */
+  readonly source: number;
   /** As in `Stamp`; undefined if the record has the time that the columns give its line. */
   readonly time: number | undefined;
 }
@@ -39,13 +41,14 @@ export function recordRows(
   const contexts = new Map<number, LineContext>();
   let next = 0;
   for (const { row, records } of decoded) {
-    for (const { line, context, time } of records) {
+    for (const { line, context, source, time } of records) {
       const at = isSame ? row : columns.lines.indexOf(row, next);
       patterns.push(undefined);
       columns.kinds[at] = samples.push(line) - 1;
       if (time !== undefined) columns.times[at] = time;
       if (context !== undefined) contexts.set(at, context);
-      columns.threads[at] = threadKey(line.process, line.thread);
+      columns.threads[at] =
+        threadKey(line.process, line.thread) + (source || (columns.threads[at] ?? 0) % 1);
       next = at + 1;
     }
   }

@@ -19,7 +19,7 @@ import {
   isCsvStructure,
   isIndentedExport,
   recordsIn,
-  type WrappedRecord,
+  type PrintedRecord,
 } from '../lines/wrappedRecords';
 import type { PieceBytes } from './pieceBytes';
 
@@ -94,7 +94,7 @@ export function textOf(bytes: Uint8Array, start = 0, end = bytes.length): string
 export class RowTexts {
   /** Caches the last line read: its first row, its records and its continuation line. */
   private first = 0;
-  private records: readonly WrappedRecord[] = [];
+  private records: readonly PrintedRecord[] = [];
   private next = '';
 
   constructor(
@@ -111,7 +111,7 @@ export class RowTexts {
   /** As printed, but without wrapper, colours and passwords. */
   text(row: number, pattern?: { readonly isBare: boolean }): string {
     if (pattern?.isBare === true) return withoutSecrets(this.wholeLine(row));
-    const text = withoutSecrets(this.record(row), this.contexts.get(row)?.above);
+    const text = withoutSecrets(this.record(row).text, this.contexts.get(row)?.above);
     return this.continuation(row) === '' ? text : `${text.trimEnd()} ${this.line(row).message}`;
   }
 
@@ -124,7 +124,7 @@ export class RowTexts {
     return row === this.first + this.records.length - 1 ? this.next : '';
   }
 
-  private record(row: number): string {
+  private record(row: number): PrintedRecord {
     if (row < this.first || row >= this.first + this.records.length) {
       const { starts } = this.places;
       const start = starts[row] ?? 0;
@@ -134,6 +134,6 @@ export class RowTexts {
       this.records = recordsIn(this.form.isExport ? exportedMessage(line) : line);
       this.next = next;
     }
-    return this.records[row - this.first]?.text ?? '';
+    return this.records[row - this.first] ?? { text: '' };
   }
 }

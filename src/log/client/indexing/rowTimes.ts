@@ -8,6 +8,8 @@ import type { FileForm } from './rowTexts';
 export class RowTimes {
   /** In an indented document, the time of the current event. */
   private event = NaN;
+  /** And the `sourceKey` of its log stream. */
+  private stream = 0;
   /** The last time of any row. */
   private latest: number;
   /** The time of the last row, if the next one can belong to its record. */
@@ -17,8 +19,8 @@ export class RowTimes {
     this.latest = form.clock.first;
   }
 
-  /** In an indented document, gives the lines without a time that of their event. */
-  addEventTimes({ columns: { times, kinds }, patterns, unmatched }: MatchedLines): void {
+  /** In an indented document, gives the lines the time and the log stream of their event. */
+  addEventTimes({ columns: { times, kinds, threads }, patterns, unmatched }: MatchedLines): void {
     const { timeLine } = this.form;
     if (timeLine === undefined) return;
     // A record of the SDK has a time too, but only as a pattern: decoded ones get theirs later.
@@ -33,6 +35,13 @@ export class RowTimes {
       else if (isDecoded[row] === 1 || isRecord[kinds[row] ?? 0] === 0) event = time;
     }
     this.event = event;
+    let { stream } = this;
+    for (let row = 0; row < threads.length; row++) {
+      const key = threads[row] ?? 0;
+      if (Number.isInteger(key)) threads[row] = key + stream;
+      else stream = key - Math.floor(key);
+    }
+    this.stream = stream;
   }
 
   /**

@@ -61,6 +61,10 @@ export interface ClientLine {
   readonly remedy?: string | undefined;
   /** Whether it repeats a failure of its own JSON record, as a stack repeats the message. */
   readonly isEcho?: boolean;
+  /** The level that its JSON record has beside the message. */
+  readonly recordLevel?: string;
+  /** Whether it is a failure of the client although its own words do not show it. */
+  readonly isOurs?: boolean;
   /** Whether it represents all lines of a pattern or kind. */
   readonly isSample?: boolean;
   /** The number of lines it spans: the daemon may print its message on the next line. */
@@ -84,8 +88,9 @@ export function threadKey(process = 0, thread = -1): number {
   return (thread + 1) * processIds + process;
 }
 
+/** With the `sourceKey`, if the key has one. */
 export function processOf(threadKey: number): number {
-  return threadKey & (processIds - 1);
+  return threadKey - Math.floor(threadKey / processIds) * processIds;
 }
 
 /** Memoises a function for sample lines and for the most recent line. */

@@ -5,7 +5,7 @@ import { answerText, isFailedAnswer } from './cliAnswers';
 import { codeClues, codesIn } from './clientCodes';
 import type { LineContext } from './lineContext';
 import { withoutSecrets } from '../../text/secrets';
-import { recordsIn } from './wrappedRecords';
+import { recordsIn, type PrintedRecord } from './wrappedRecords';
 
 /** Identifies a Client SDK 5 header. */
 const threadMark = '] ThreadId(';
@@ -34,14 +34,14 @@ const journalPrefix =
  * @param next the following line, on which the daemon may continue
  */
 export function decodeClientLines(line: string, next = ''): readonly ClientLine[] {
-  return recordsIn(line).map(({ text }, at, all) =>
-    decodeRecord(text, at === all.length - 1 ? next : ''),
+  return recordsIn(line).map((record, at, all) =>
+    decodeRecord(record, at === all.length - 1 ? next : ''),
   );
 }
 
 /** Decodes the first record in a line. */
 export function decodeClientLine(line: string, next = ''): ClientLine {
-  return decodeClientLines(line, next)[0] ?? decodeRecord('', '');
+  return decodeClientLines(line, next)[0] ?? decodeRecord({ text: '' }, '');
 }
 
 /** Whether a line ends with a daemon header whose message is on the next line. */
@@ -50,10 +50,15 @@ export function mayContinue(line: string): boolean {
 }
 
 /** Decodes one of the records that `recordsIn` finds. */
-export function decodeRecord(text: string, next: string, context?: LineContext): ClientLine {
+export function decodeRecord(
+  { text, level }: PrintedRecord,
+  next: string,
+  context?: LineContext,
+): ClientLine {
   // Passwords go first, so that nothing built from a `ClientLine` can show one.
   const plain = withoutSecrets(text, context?.above);
-  const line = maskedRecord(plain, next);
+  const own = maskedRecord(plain, next);
+  const line = level === undefined ? own : { ...own, recordLevel: level };
   const hint = context?.listed ?? (plain === text ? undefined : messageIn(text)?.name);
   const isAnswer =
     line.kind !== 'record' &&

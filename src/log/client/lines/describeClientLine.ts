@@ -4,8 +4,9 @@ import { responseByCode, responseByText } from '../../reference/responses';
 import { printable } from '../../text/printable';
 import { reportsError } from './clientCodes';
 import { perSample, type ClientCode, type ClientLine } from './clientLine';
+import { isError, namesHsm } from './errorForms';
 import type { ClientFact, ClientMessage } from '../reference/clientMessage';
-import { messageIn } from '../reference/messages';
+import { messageByWords, messageIn } from '../reference/messages';
 import { adviceByCall, adviceFor } from '../reference/pkcs11Advice';
 import { pkcs11ByCode, pkcs11ByName } from '../reference/pkcs11Codes';
 import { formatHex } from '../../text/exactNumber';
@@ -26,7 +27,11 @@ export const explanationOf = perSample((line): Explanation | undefined => {
     const fact = factOf(code, callOf(line));
     if (fact !== undefined) return { kind: 'code', fact, code };
   }
-  return found;
+  const byWords =
+    reportsFailure(line) || isFailedRecord(line)
+      ? messageByWords(`${line.module ?? ''} ${own}`)
+      : undefined;
+  return byWords === undefined ? found : { kind: 'message', fact: byWords };
 });
 
 /** Applications rarely name the PKCS #11 function, but do say what they were doing. */
@@ -50,9 +55,9 @@ export function explanationBelow(line: ClientLine, cause: ClientLine): Explanati
     return own;
   const whatToDo =
     isKnown || line.thread === undefined
-      ? l10n.t('An error just before this one probably gives the cause. Deal with that first.')
+      ? l10n.t('An error next to this one probably gives the cause. Deal with that first.')
       : l10n.t(
-          'The SDK logged an error before it returned this code: correct what that error names. If it names nothing, “cloudhsm-logs explain {0}” lists the usual causes.',
+          'The SDK logged an error before it returned this code: correct what that error names. If it names nothing, “cloudhsm-logs explain {0}” lists the possible causes.',
           own.fact.name,
         );
   if (own.kind === 'code')
@@ -71,11 +76,12 @@ export function saysMore(result: ClientLine, cause: ClientLine): boolean {
 }
 
 /** What to do, after the cause that it refers to; undefined if the row has no remedy. */
-export function remedyOf({ meaning, usualCause, whatToDo }: ClientFact): string | undefined {
-  if (whatToDo === undefined) return undefined;
-  const cause =
-    usualCause === undefined ? l10n.t(meaning) : l10n.t('Usual cause: {0}', l10n.t(usualCause));
-  return `${cause} ${l10n.t(whatToDo)}`;
+export function remedyOf(fact: ClientFact): string | undefined {
+  const [cause, remedy] = adviceFacts(fact);
+  if (cause === undefined || fact.whatToDo === undefined) return undefined;
+  return remedy === undefined
+    ? `${l10n.t(fact.meaning)} ${cause[1]}`
+    : `${cause.join(': ')} ${remedy[1]}`;
 }
 
 /** The remedy for a line whose advice only guesses, from the error that caused it. */
@@ -226,21 +232,50 @@ export function isFailedRecord({ kind, level = '' }: ClientLine): boolean {
   return kind === 'record' && /^(?:ERR|WARN|WRN|CRI|FAT)/.test(level);
 }
 
-const providerException = /cloudhsm\.jce\.[\w.]{0,64}Exception(?::|\s*$)|CFM2Exception:/;
-
-/** Whether a line without a level says that something failed, in known words or not. */
-export function reportsFailure({ kind, level, message, codes }: ClientLine): boolean {
+/** Whether a line without a level of the SDK says that something failed there, in known words or not. */
+export function reportsFailure(line: ClientLine): boolean {
+  const { kind, level, message, codes } = line;
   if (level !== undefined || kind === 'command') return false;
   if (kind === 'server' && /\bfailed\b/.test(message)) return true;
   if (kind === 'result' || kind === 'node') return codes.some(isFailed);
-  return kind === 'answer' || providerException.test(message) || reportsError(message);
+  if (kind === 'answer' || line.isOurs === true || reportsError(message)) return true;
+  // An audit event's response is no line of a client.
+  return isError(line) && namesHsm(line) && !/\d:HSM Error: /.test(message);
 }
 
-function unexplained(line: ClientLine): Description {
+/** The components of Client SDK 5, by the words that name them, each with its log. */
+const components = [
+  [/cloudhsm[._]jce|CloudHsmProvider/, 'the JCE provider', 'cloudhsm-jce.log'],
+  [/kcs[ #]*11|\bCKR?_/i, 'the PKCS #11 library', 'cloudhsm-pkcs11.log'],
+  [/^answer |cloudhsm[-_]cli/, 'the CloudHSM CLI', 'cloudhsm-cli.log'],
+] as const;
+
+/**
+ * What can be said of a failure that no source explains.
+ * @param related other lines of the error, which may name the component
+ */
+export function unexplained(
+  line: ClientLine,
+  related: readonly { readonly line: ClientLine }[] = [],
+): Description {
+  const { kind, module, message } = line;
+  const text = [kind, module, message, ...related.map((one) => one.line.message)].join(' ');
+  const [, name, log = ''] = components.find(([words]) => words.test(text)) ?? [];
+  const printer =
+    kind === 'other'
+      ? l10n.t('The application or a tool printed it.')
+      : l10n.t('It comes from {0}.', l10n.t(name ?? 'the client SDK'));
+  const whatToDo =
+    kind === 'record'
+      ? l10n.t('Read the lines before it. For more, configure the SDK with --log-level debug.')
+      : l10n.t(
+          'Read the SDK’s own log at that time. On Linux, see /opt/cloudhsm/run/{0}, or “journalctl -u cloudhsm-client” with Client SDK 3; on Windows, C:\\Program Files\\Amazon\\CloudHSM.',
+          log,
+        );
   return {
     title: l10n.t('Unknown message'),
-    sentences: [l10n.t('The meaning of this message is not known.')],
-    facts: markFacts(line),
+    sentences: [`${l10n.t('The meaning of this message is not known.')} ${printer}`],
+    facts: [...adviceFacts({ whatToDo }), ...markFacts(line)],
     link: undefined,
   };
 }

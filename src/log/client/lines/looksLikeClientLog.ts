@@ -1,5 +1,6 @@
 import { hasOwnFailure, hasSharedFailure } from '../reference/messages';
 import { failedAnswer } from './cliAnswers';
+import { hasOwnError } from './errorForms';
 
 /** Text that only CloudHSM's clients and the users of PKCS #11 print. */
 const marks = new RegExp(
@@ -17,10 +18,9 @@ const marks = new RegExp(
     failedAnswer,
     /"(?:cluster|key)-coverage\\?":/,
     // Applications
-    /\bcloudhsm\.jce\.[\w.]{0,64}Exception|\bcavium\.cfm2\.CFM2Exception/,
     /\bCKR_(?!OK\b)[A-Z]{3}|\bpkcs11: 0x[\dA-F]+: |\bPKCS11Exception: 0x|\bpkcs11\.exceptions\.[A-Z]/,
     /:PKCS#11 module:|:pkcs11:p11prov_|\bC_\w{1,32} failed, returning 0x/,
-    /from Server\. Response Code: \d/,
+    /from Server\. Response Code: \d|\bRET_(?:USER|MXN)_/,
   ]
     .map(({ source }) => source)
     .join('|'),
@@ -45,9 +45,18 @@ export function withoutDecoration(text: string): string {
 /** Whether a text contains a CloudHSM client line or failure, possibly among application output. */
 export function looksLikeClientLog(text: string): boolean {
   const plain = withoutDecoration(text);
+  return hasClientMark(plain) || (hasOwnError(plain) && !isTrail(plain));
+}
+
+/** The same, but only for the lines and failures whose words are known. */
+export function hasClientMark(plain: string): boolean {
   if (marks.test(plain)) return true;
   const hasFailure =
     hasOwnFailure(plain) || (hasSharedFailure(plain) && /cloudhsm|cavium/i.test(plain));
-  // CloudTrail records the errors of CloudHSM and KMS too.
-  return hasFailure && !plain.includes('eventVersion');
+  return hasFailure && !isTrail(plain);
+}
+
+/** CloudTrail records the errors of CloudHSM and KMS too. */
+function isTrail(text: string): boolean {
+  return text.includes('eventVersion');
 }

@@ -1,9 +1,15 @@
 import { isAnswerJson } from './cliAnswers';
-import { looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
+import { hasClientMark, looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
 
-/** A line as the client or the application wrote it, and its columns in the line of the file. */
-export interface WrappedRecord {
+/** A line as the client or the application wrote it. */
+export interface PrintedRecord {
   readonly text: string;
+  /** The level that its JSON record has beside it. */
+  readonly level?: string | undefined;
+}
+
+/** With its columns in the line of the file. */
+export interface WrappedRecord extends PrintedRecord {
   readonly start: number;
   readonly end: number;
   /** Whether it is in the same JSON record as the one before, but in a later member. */
@@ -17,6 +23,7 @@ const jsonMember =
   /"([\w@.-]{1,64})"\s*(?:,\s*"value"\s*)?:\s*"(?!@message",)([^"\\]*(?:\\.[^"\\]*)*)/g;
 /** The members in which container runtimes, CloudWatch Logs and journalctl store a line. */
 const messageName = /^(?:log|@?message|MESSAGE)$/;
+const levelMember = /"(?:level|levelname|severity|log\.level|@l)": ?"?(\w{1,12})/gi;
 /** Between two records of a JSON document on one line. */
 const nextElement = /[}\]]\s*,?\s*[{[]/;
 /** A row of a CSV file from the CloudWatch console: the time, then the message. */
@@ -38,6 +45,8 @@ export function recordsIn(line: string): readonly WrappedRecord[] {
   const messages = jsonStart.test(plain) ? jsonMessages(plain) : rowMessages(plain);
   if (messages.length === 0) return mergedRecords(plain);
   const records: WrappedRecord[] = [];
+  const [named, other] = plain.matchAll(levelMember);
+  const level = other === undefined ? named?.[1] : undefined;
   for (const [index, { text: message, start, end }] of messages.entries()) {
     const before = messages[index - 1];
     const isSibling = before !== undefined && !nextElement.test(plain.slice(before.end, start));
@@ -47,6 +56,7 @@ export function recordsIn(line: string): readonly WrappedRecord[] {
       for (const one of inner)
         records.push({
           text: one.text,
+          level: one.level ?? (records.length === 0 ? level : undefined),
           start,
           end,
           isSibling: isSibling || one.isSibling === true,
@@ -66,7 +76,9 @@ function jsonMessages(line: string): readonly WrappedRecord[] {
   const messages: WrappedRecord[] = [];
   for (let found = jsonMember.exec(line); found !== null; found = jsonMember.exec(line)) {
     const { 1: name = '', 2: escaped = '' } = found;
-    if (!messageName.test(name) && !looksLikeClientLog(escaped)) continue;
+    // Go's loggers put the reason in another member, so a `msg` that is not known needs its whole record.
+    const isRead = name === 'msg' ? hasClientMark : looksLikeClientLog;
+    if (!messageName.test(name) && !isRead(escaped)) continue;
     const end = jsonMember.lastIndex;
     messages.push({ text: unescaped(escaped), start: end - escaped.length, end });
   }

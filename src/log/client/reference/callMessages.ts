@@ -1,5 +1,55 @@
 import { documented, inferred, reported, type ClientMessage } from './clientMessage';
 
+export const readOnlySession: ClientMessage = {
+  name: 'ReadOnly cannot be created by Hsm1 provider',
+  tells: 'failure',
+  meaning: 'The PKCS #11 library does not open read-only sessions.',
+  note: 'Client SDK 5.5.0 and later probably open them.',
+  provenance: 'A public report says that 5.5.0 and later do.',
+  usualCause: 'The application opens its session without CKF_RW_SESSION.',
+  whatToDo: 'Open the session with CKF_RW_SESSION, or update the client SDK.',
+  explains: 'call',
+  ...documented('ki-pkcs11-sdk'),
+};
+
+export const sessionCallback: ClientMessage = {
+  name: 'Notify callback function is not supported',
+  tells: 'failure',
+  meaning: 'The PKCS #11 library takes no callback when a session is opened.',
+  usualCause:
+    'The application, or a layer such as pkcs11-provider, passes a callback to C_OpenSession.',
+  whatToDo:
+    'Pass NULL for pApplication and Notify. In pkcs11-provider, set the option no-session-callbacks.',
+  explains: 'call',
+  ...reported('openssl-projects/pkcs11-provider#342'),
+};
+
+export const weakHash: ClientMessage = {
+  name: 'Digest security strength … is weaker than the key security strength',
+  tells: 'failure',
+  meaning: 'The client refuses an ECDSA signature whose hash is weaker than the key.',
+  note: 'Applications see an invalid mechanism. TLS 1.0 and 1.1 fail too, because they sign with SHA-1.',
+  usualCause:
+    'On a cluster in FIPS mode, Client SDK 5.16 and later refuse ECDSA with a hash that is weaker than the key.',
+  whatToDo:
+    'Use a hash as strong as the key, such as SHA-256 for P-256 and SHA-384 for P-384. As a last resort, configure with --enable-ecdsa-with-weak-hash-function.',
+  explains: 'call',
+  ...documented('ki-all'),
+};
+
+export const gcmIv: ClientMessage = {
+  name: 'Expect IV to be all 0',
+  words:
+    /^(?!.*(?:CBC|CTR|decrypt|unwrap)).*(?:\biv\b.{0,60}(?:\bzero|\ball 0)|gcm.{0,120}\biv\b|\biv\b.{0,120}gcm)/i,
+  tells: 'failure',
+  meaning: 'The client refused the IV that the application gave for AES-GCM.',
+  usualCause: 'With AES-GCM, the application supplies an IV, although the HSM generates it.',
+  whatToDo:
+    'To encrypt or wrap with AES-GCM, pass 12 zero bytes as the IV (in JCE, no IV) and read it back afterwards.',
+  explains: 'call',
+  ...documented('pkcs11-mechanisms'),
+};
+
 /** Calls that a library or tool rejects. */
 export const callMessages: readonly ClientMessage[] = [
   {
@@ -11,6 +61,10 @@ export const callMessages: readonly ClientMessage[] = [
     whatToDo: 'Ignore it. The tool prints it even when the command succeeds.',
     ...reported('mode51software/vaultplugin-hsmpki#25'),
   },
+  readOnlySession,
+  sessionCallback,
+  weakHash,
+  gcmIv,
   {
     name: 'Ed25519 key generation not available',
     tells: 'failure',
@@ -22,38 +76,6 @@ export const callMessages: readonly ClientMessage[] = [
     ...documented('cloudhsm_cli-key-attributes-table'),
   },
   {
-    name: 'ReadOnly cannot be created by Hsm1 provider',
-    tells: 'failure',
-    meaning: 'The PKCS #11 library does not open read-only sessions.',
-    note: 'Client SDK 5.5.0 and later probably open them.',
-    provenance: 'A public report says that 5.5.0 and later do.',
-    usualCause: 'The application opens its session without CKF_RW_SESSION.',
-    whatToDo: 'Open the session with CKF_RW_SESSION, or update the client SDK.',
-    explains: 'call',
-    ...documented('ki-pkcs11-sdk'),
-  },
-  {
-    name: 'Notify callback function is not supported',
-    tells: 'failure',
-    meaning: 'The PKCS #11 library takes no callback when a session is opened.',
-    usualCause:
-      'The application, or a layer such as pkcs11-provider, passes a callback to C_OpenSession.',
-    whatToDo:
-      'Pass NULL for pApplication and Notify. In pkcs11-provider, set the option no-session-callbacks.',
-    explains: 'call',
-    ...reported('openssl-projects/pkcs11-provider#342'),
-  },
-  {
-    name: 'could not find token with label cavium',
-    tells: 'failure',
-    meaning: 'The application probably looks for the token by its Client SDK 3 label.',
-    usualCause: 'Client SDK 5 calls its token hsm1.',
-    whatToDo: 'Change the label in the configuration of the application to hsm1.',
-    link: 'https://github.com/hyperledger/fabric/issues/2972',
-    source: 'client-log-reports',
-    confidence: 'inferred',
-  },
-  {
     name: 'could not find PKCS#11 token',
     also: ['could not find token with label'],
     tells: 'failure',
@@ -63,27 +85,6 @@ export const callMessages: readonly ClientMessage[] = [
       'Configure that token label. If “pkcs11-tool --list-slots” shows no token, the library has not reached an HSM.',
     ),
     ...reported('eclipse-keypont/crypto11#18'),
-  },
-  {
-    name: 'Digest security strength … is weaker than the key security strength',
-    tells: 'failure',
-    meaning: 'The client refuses an ECDSA signature whose hash is weaker than the key.',
-    note: 'Applications see an invalid mechanism. TLS 1.0 and 1.1 fail too, because they sign with SHA-1.',
-    usualCause:
-      'On a cluster in FIPS mode, Client SDK 5.16 and later refuse ECDSA with a hash that is weaker than the key.',
-    whatToDo:
-      'Use a hash as strong as the key, such as SHA-256 for P-256 and SHA-384 for P-384. As a last resort, configure with --enable-ecdsa-with-weak-hash-function.',
-    explains: 'call',
-    ...documented('ki-all'),
-  },
-  {
-    name: 'invalid mechanism',
-    tells: 'common',
-    meaning: 'The mechanism is unknown or cannot be used with this key.',
-    usualCause:
-      'CloudHSM does not support the mechanism. Or, for ECDSA with Client SDK 5.16 or later, the hash is weaker than the key.',
-    whatToDo: 'Choose a supported mechanism; for ECDSA, a hash at least as strong as the key.',
-    ...documented('ki-all'),
   },
   {
     name: 'Error in deserialization of data: Invalid integer conversion',

@@ -6,13 +6,15 @@ type Trouble = 'connection' | 'call';
 
 /** A reference entry for a client code or message. */
 export interface ClientFact extends Fact {
-  /** Stands without `meaning`. Several causes come likeliest first. */
+  /** Stands without `meaning`. Several causes come likeliest first, and `whatToDo` tells them apart. */
   readonly usualCause?: string;
   /** Always shown after the cause, or else after `meaning`. */
   readonly whatToDo?: string;
   /** The cause is only a guess, which gives way to a nearby error that `explains` such trouble. */
   readonly guessesAt?: Trouble;
   readonly explains?: Trouble;
+  /** How a failure of the client says this in words of its own, which no source lists. */
+  readonly words?: RegExp;
 }
 
 /**
@@ -49,13 +51,9 @@ export function reported(name: string): Origin {
   return { link, source: 'client-log-reports', confidence: 'observed' };
 }
 
-/** Shared by the PKCS #11 code, the JCE provider's exception and the CLI's refusal. */
-export const keyUsage = {
-  usualCause:
-    'The key’s attribute for this use is false: CKA_SIGN, CKA_DECRYPT, CKA_WRAP or the like. Most are false unless they are set when the key is created.',
-  whatToDo:
-    'Look at the key with “key list --verbose”. Its owner can set the attribute with “key set-attribute” if the key is modifiable; otherwise create a key that has it.',
-};
+/** For Java, a later client SDK may need a later JDK. */
+export const updateTo5172 =
+  'Update to 5.17.2 or later, whose JCE provider needs OpenJDK 17 or later.';
 
 /** Marks a remedy that the source does not give or confirm. */
 export function inferred(remedy: string): string {

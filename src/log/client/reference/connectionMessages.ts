@@ -1,10 +1,13 @@
 import { userGuide } from '../../reference/userGuide';
-import { documented, inferred, reported, type ClientMessage, type Origin } from './clientMessage';
+import {
+  documented,
+  inferred,
+  reported,
+  updateTo5172,
+  type ClientMessage,
+  type Origin,
+} from './clientMessage';
 
-const lostConnection = {
-  ...documented('troubleshooting-lost-connection'),
-  explains: 'connection',
-} as const;
 const idleLambda = reported('aws-samples/aws-cloudhsm-jce-examples#70');
 
 const assessment: Origin = {
@@ -13,27 +16,19 @@ const assessment: Origin = {
   confidence: 'observed',
 };
 
-const restartDaemon =
-  'Run “configure -a” with the address of an active HSM, then restart the client daemon.';
-
 /** Connectivity: daemon, network, certificates, configuration. */
 export const connectionMessages: readonly ClientMessage[] = [
   {
     name: 'LIQUIDSECURITY: Daemon socket connection error',
+    also: ['LIQUIDSECURITY: Invalid Operation'],
     tells: 'failure',
-    meaning: 'The tool found no working client daemon, or the daemon found no HSM.',
+    meaning: 'The tool has no working client daemon, or the daemon has no HSM.',
     note: 'After all HSMs of a cluster were replaced, the daemon looks for them at their old addresses.',
     usualCause: 'The daemon is stopped, or its configuration names an HSM that is gone.',
-    whatToDo: `${restartDaemon} If all HSMs were replaced, delete /opt/cloudhsm/daemon/1/cluster.info first.`,
-    ...lostConnection,
-  },
-  {
-    name: 'LIQUIDSECURITY: Invalid Operation',
-    tells: 'failure',
-    meaning: 'The tool has lost its connection to the client daemon or to the HSMs.',
-    usualCause: 'The daemon is stopped, or its configuration names an HSM that is gone.',
-    whatToDo: restartDaemon,
-    ...lostConnection,
+    whatToDo:
+      'Run “configure -a” with the address of an active HSM, then restart the client daemon. If all HSMs were replaced, delete /opt/cloudhsm/daemon/1/cluster.info first.',
+    explains: 'connection',
+    ...documented('troubleshooting-lost-connection'),
   },
   {
     name: 'Keep-alive failed for',
@@ -124,18 +119,11 @@ export const connectionMessages: readonly ClientMessage[] = [
   },
   {
     name: 'failed to create appender: … PermissionDenied',
+    also: ['Error writing to log file. Falling back to standard error.'],
     tells: 'failure',
     isShared: true,
-    meaning: 'The client SDK may not write its log file.',
-    usualCause: 'The application runs as a user who may not write into the folder of the log.',
-    whatToDo:
-      'Let that user write the file, or log to the terminal: configure with --log-type term.',
-    ...reported('aws-samples/aws-cloudhsm-cloudformation-template#16'),
-  },
-  {
-    name: 'Error writing to log file. Falling back to standard error.',
-    tells: 'failure',
-    meaning: 'The client SDK could not write its log file: the log goes on in the terminal.',
+    meaning:
+      'The client SDK may not write its log file: it stops, or the log goes on in the terminal.',
     usualCause: 'The application runs as a user who may not write into the folder of the log.',
     whatToDo:
       'Let that user write the file, or log to the terminal: configure with --log-type term.',
@@ -200,7 +188,7 @@ export const connectionMessages: readonly ClientMessage[] = [
     tells: 'failure',
     meaning:
       'Client SDK 5.17.0 and 5.17.1 refuse a cluster whose CA has an RSA key below 2048 bits.',
-    whatToDo: 'Update to 5.17.2 or later.',
+    whatToDo: updateTo5172,
     explains: 'connection',
     ...documented('ki-all'),
   },

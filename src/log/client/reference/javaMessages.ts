@@ -85,7 +85,7 @@ export const javaMessages: readonly ClientMessage[] = [
     usualCause:
       'The CloudHSM provider is not registered, or it failed as the last “Caused by” line says.',
     whatToDo: inferred(
-      'Register CloudHsmProvider before you open the key store. On Java 16 or later, update the client SDK to 5.8 or later.',
+      'Register CloudHsmProvider before you open the key store. On Java 16 or later, update the client SDK if it is older than 5.9.',
     ),
     ...example(56),
   },
@@ -139,7 +139,7 @@ export const javaMessages: readonly ClientMessage[] = [
     ],
     tells: 'news',
     meaning: 'This warning of Java 11 about the JCE provider is harmless; everything works.',
-    note: 'Client SDK 5.8 and later do not cause the warning.',
+    note: 'Later versions do not cause it. Client SDK 5.17.1 is the last for OpenJDK 11.',
     ...documented('ki-jce-sdk'),
   },
 ];

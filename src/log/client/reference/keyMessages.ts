@@ -1,34 +1,52 @@
-import { documented, keyUsage, reported, type ClientMessage } from './clientMessage';
+import { throttled } from '../../reference/responses';
+import { documented, reported, updateTo5172, type ClientMessage } from './clientMessage';
 
-const busy = {
-  usualCause: 'The load is higher than what the HSMs of the cluster can serve.',
-  whatToDo:
-    'Retry with exponential backoff; if it persists, add HSMs. Client SDK 5 retries by itself from 5.8.0, but on hsm2m.medium fully only from 5.16.2.',
+export const busyHsm: ClientMessage = {
+  ...throttled,
+  name: 'The HSM could not queue the request for processing',
+  also: ['HSM is already busy generating the keys(or random bytes)'],
+  tells: 'failure',
   explains: 'call',
-  ...documented('troubleshoot-hsm-throttling'),
-} as const;
+};
+
+export const unavailableKey: ClientMessage = {
+  name: 'Key … does not meet the availability requirements',
+  also: ['does not meet the availability requirements', 'key must be available on at least 2 HSMs'],
+  tells: 'failure',
+  meaning: 'The client SDK refuses the key because fewer than two HSMs have it.',
+  usualCause:
+    'Fewer than two HSMs have the key: the cluster has one HSM, one of two is being replaced, or the key has not reached a second one yet.',
+  whatToDo:
+    'Add an HSM; with three, a replacement does no harm. For tests, --disable-key-availability-check allows one HSM, but keys are lost if it fails.',
+  explains: 'call',
+  ...documented('troubleshoot-key-availability-check'),
+};
+
+export const keyUsage: ClientMessage = {
+  name: 'attributes are not set to allow it to do',
+  also: ['exception.KeyUsageException'],
+  tells: 'failure',
+  isShared: true,
+  meaning: 'The attributes of the key do not allow this use.',
+  usualCause:
+    'The key’s attribute for this use is false: CKA_SIGN, CKA_DECRYPT, CKA_WRAP or the like. Most are false unless they are set when the key is created.',
+  whatToDo:
+    'Look at the key with “key list --verbose”. Its owner can set the attribute with “key set-attribute” if the key is modifiable; otherwise create a key that has it.',
+  explains: 'call',
+  ...reported('aws-samples/aws-cloudhsm-jce-examples#69'),
+};
 
 /** Keys and throttling. */
 export const keyMessages: readonly ClientMessage[] = [
-  {
-    name: 'The HSM could not queue the request for processing',
-    tells: 'failure',
-    meaning: 'The HSM was too busy to take the request.',
-    ...busy,
-  },
-  {
-    name: 'HSM is already busy generating the keys(or random bytes)',
-    tells: 'failure',
-    meaning: 'The HSM was too busy to generate a key or random bytes.',
-    ...busy,
-  },
+  busyHsm,
+  unavailableKey,
+  keyUsage,
   {
     name: 'Sequence number is outside of window',
     tells: 'failure',
     meaning: 'A request reached the HSM too late among many parallel ones; a retry can succeed.',
     usualCause: 'Under heavy load, the client machine delayed one of its threads.',
-    whatToDo:
-      'Update to 5.17.2 or later, which retries. Until then retry in the application, run fewer operations at once, or add processor cores.',
+    whatToDo: `${updateTo5172} It retries. Until then retry in the application, run fewer operations at once, or add processor cores.`,
     ...documented('ki-all'),
   },
   {
@@ -40,21 +58,6 @@ export const keyMessages: readonly ClientMessage[] = [
     whatToDo:
       'Update to 5.9.0 or later. Until then, complete each operation that was begun, and restart the application.',
     ...documented('ki-jce-sdk'),
-  },
-  {
-    name: 'Key … does not meet the availability requirements',
-    also: [
-      'does not meet the availability requirements',
-      'key must be available on at least 2 HSMs',
-    ],
-    tells: 'failure',
-    meaning: 'The client SDK refuses the key because fewer than two HSMs have it.',
-    usualCause:
-      'Fewer than two HSMs have the key: the cluster has one HSM, one of two is being replaced, or the key has not reached a second one yet.',
-    whatToDo:
-      'Add an HSM; with three, a replacement does no harm. For tests, --disable-key-availability-check allows one HSM, but keys are lost if it fails.',
-    explains: 'call',
-    ...documented('troubleshoot-key-availability-check'),
   },
   {
     name: 'failed to tombstone on node',
@@ -81,16 +84,6 @@ export const keyMessages: readonly ClientMessage[] = [
     whatToDo:
       'Give each key a label of its own with “key set-attribute”, or search by more attributes.',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#76'),
-  },
-  {
-    name: 'attributes are not set to allow it to do',
-    also: ['exception.KeyUsageException'],
-    tells: 'failure',
-    isShared: true,
-    meaning: 'The attributes of the key do not allow this use.',
-    ...keyUsage,
-    explains: 'call',
-    ...reported('aws-samples/aws-cloudhsm-jce-examples#69'),
   },
   {
     name: 'getEncoded',

@@ -19,6 +19,7 @@ function connectionError(code: string, meaning: string, whatToDo: string): Clien
     also: ['key store', 'Key Store', 'KeyStore…cks-', 'CloudHSM', 'onnection error code'].map(
       (words) => `${words}…${code}`,
     ),
+    words: new RegExp(String.raw`FAILED\W+(?:\w+=)?${code}|${code}\W+FAILED`),
     tells: 'failure',
     meaning,
     whatToDo,

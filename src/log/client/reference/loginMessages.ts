@@ -45,16 +45,10 @@ export const loginMessages: readonly ClientMessage[] = [
   },
   {
     name: 'AuthenticationException',
+    also: ['UNAUTHENTICATED'],
     tells: 'common',
     meaning: 'The JCE provider is not logged in.',
     usualCause: 'The credentials are missing or wrong.',
-    whatToDo: 'Set HSM_USER and HSM_PASSWORD to those of a crypto user, or log in from the code.',
-    ...loginSample,
-  },
-  {
-    name: 'UNAUTHENTICATED',
-    tells: 'common',
-    meaning: 'Nobody is logged in.',
     whatToDo: 'Set HSM_USER and HSM_PASSWORD to those of a crypto user, or log in from the code.',
     ...loginSample,
   },
@@ -120,7 +114,7 @@ export const refusalMessages: readonly ClientMessage[] = [
     ...refusal(
       [
         'not authorized',
-        'not have permission',
+        'not have…permission',
         'nsufficient permission',
         'nvalid permission',
         'ccess is denied',

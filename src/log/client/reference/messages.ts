@@ -8,6 +8,7 @@ import { javaMessages } from './javaMessages';
 import { keyMessages } from './keyMessages';
 import { keyStoreMessages } from './keyStoreMessages';
 import { loginMessages, refusalMessages } from './loginMessages';
+import { pkcs11Advice } from './pkcs11Advice';
 import { serviceMessages } from './serviceMessages';
 import { signingMessages } from './signingMessages';
 import { synchronisationMessages } from './synchronisationMessages';
@@ -108,6 +109,34 @@ function holdsInOrder(line: string, parts: readonly string[]): boolean {
     from = at + part.length;
     return at >= 0;
   });
+}
+
+/** The words of these codes are everyday ones, or mean something else in another order. */
+const vagueCode = /_(?:ERROR|FAILED|MEMORY|COUNT|ACTIVE)$|^CKR_(?:DATA|SIGNATURE|ATTRIBUTE_SENS)/;
+
+/** A code's name as words: `TemplateIncomplete`, `the PIN is incorrect`, `invalid session handle`. */
+function spoken(code: string): RegExp {
+  const parts = code.split('_').slice(1);
+  const orders = [parts, [...parts.slice(-1), ...parts.slice(0, -1)]];
+  return new RegExp(
+    orders.map((words) => words.join(String.raw`(?:eters?)?(?: \d+)?(?: is| are)?[ _]?`)).join('|'),
+    'i',
+  );
+}
+
+/** Longer names first: `invalid mechanism parameter` is not `invalid mechanism`. */
+const worded = [
+  ...clientMessages.filter(({ words }) => words !== undefined),
+  ...pkcs11Advice
+    .filter(({ name, calls, isUsual }) => (calls === undefined || isUsual) && !vagueCode.test(name))
+    .sort((one, other) => other.name.length - one.name.length)
+    .map((fact): ClientMessage => ({ words: spoken(fact.name), ...fact, tells: 'common' })),
+];
+
+/** The entry whose cause a failure of the client tells in other words. */
+export function messageByWords(line: string): ClientMessage | undefined {
+  const head = line.slice(0, 1024);
+  return worded.find(({ words }) => words?.test(head));
 }
 
 /** The message whose name ends with a word, such as `USER_NOT_FOUND`. */

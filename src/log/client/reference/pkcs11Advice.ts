@@ -1,5 +1,7 @@
 import { table } from '../../reference/table';
-import { documented, inferred, keyUsage, reported } from './clientMessage';
+import { gcmIv, readOnlySession, sessionCallback, weakHash } from './callMessages';
+import { documented, inferred, reported, type ClientFact } from './clientMessage';
+import { busyHsm, keyUsage, unavailableKey } from './keyMessages';
 import { pkcs11ByName, type Pkcs11Code } from './pkcs11Codes';
 
 /** What a PKCS #11 code means with CloudHSM, when certain calls return it. */
@@ -20,8 +22,18 @@ function advice(
   return codes.split(' ').map((code) => {
     const fact = pkcs11ByName(`CKR_${code}`);
     if (fact === undefined) throw new RangeError(`no PKCS #11 code ${code}`);
-    return { ...fact, calls: names, ...details };
+    return { ...fact, ...details, name: fact.name, meaning: fact.meaning, calls: names };
   });
+}
+
+type Cause = Pick<ClientFact, 'usualCause' | 'whatToDo'>;
+
+/** The advice on a code that has several causes, each of which is told once elsewhere. */
+function candidates(check: string, ...causes: readonly Cause[]): Cause & { guessesAt: 'call' } {
+  const numbered = (part: keyof Cause): string =>
+    causes.map((cause, at) => `(${at + 1}) ${cause[part]}`).join(' ');
+  const whatToDo = `${check} ${numbered('whatToDo')}`;
+  return { usualCause: numbered('usualCause'), whatToDo, guessesAt: 'call' };
 }
 
 const attributeErrors = { ...documented('pkcs11-v3-attr-errors'), isUsual: true } as const;
@@ -36,9 +48,21 @@ const usageGuide = {
 };
 const rulesOnly = 'AWS documents these rules, but not the code that breaking them returns.';
 const creating = 'CreateObject GenerateKey GenerateKeyPair UnwrapKey DeriveKey';
-const withTemplate = `${creating} CopyObject SetAttributeValue`;
 const readLog =
-  'Read the error before it in the SDK’s log (/opt/cloudhsm/run/cloudhsm-pkcs11.log), which gives the cause.';
+  'The error before it in the SDK’s log gives the cause: read /opt/cloudhsm/run/cloudhsm-pkcs11.log, or the application’s output with Client SDK 3.';
+const usedUpSessions = {
+  usualCause: 'The application has reached the limit of 1,024 sessions.',
+  whatToDo: 'Close each session after use, or keep a pool of them.',
+};
+const fullCertificateStorage = {
+  usualCause: '60 certificates are stored already, or more than one was written in a second.',
+  whatToDo: 'Delete unused certificates, or write them more slowly.',
+};
+const unsupportedMechanism = {
+  usualCause:
+    'CloudHSM does not support the mechanism for this call, or not in FIPS mode, which forbids Triple DES encryption and RSA encryption with PKCS #1 v1.5.',
+  whatToDo: 'Choose a mechanism that AWS lists as supported for the mode of the cluster.',
+};
 const pin = {
   usualCause:
     'The PIN is not a crypto user’s name, a colon and the password, or the name or the password is wrong.',
@@ -73,22 +97,16 @@ const rows = [
     ...reported('https://github.com/virtru-corp/virtru-charts/blob/HEAD/cks/README.md'),
   }),
   advice('FUNCTION_FAILED', 'OpenSession', {
-    usualCause: 'The session is read-only, which early versions of Client SDK 5 refuse.',
-    whatToDo:
-      'Read the error line above it in the SDK’s log, and open the session with CKF_RW_SESSION.',
-    guessesAt: 'call',
+    ...candidates(readLog, readOnlySession, busyHsm),
     ...knownIssues,
   }),
   advice('FUNCTION_FAILED', 'CreateObject', {
-    usualCause:
-      'For a certificate: 60 certificates are stored already, or more than one was written in a second.',
-    whatToDo: readLog,
-    guessesAt: 'call',
+    ...candidates(readLog, fullCertificateStorage, busyHsm),
     ...documented('pkcs11-certificate-storage-limits'),
   }),
   advice('FUNCTION_FAILED', '', {
-    note: 'Client SDK 5 returns it for many reasons, one of which is a busy HSM.',
-    whatToDo: readLog,
+    note: 'Client SDK 5 returns it for many reasons.',
+    ...candidates(readLog, unavailableKey, busyHsm),
     ...throttling,
   }),
   advice('ARGUMENTS_BAD', 'Login', {
@@ -98,9 +116,7 @@ const rows = [
     ),
   }),
   advice('ARGUMENTS_BAD', 'OpenSession', {
-    usualCause: 'The application gives a callback, which the library does not support.',
-    whatToDo: 'Pass NULL for callbacks.',
-    guessesAt: 'call',
+    ...candidates(readLog, sessionCallback, usedUpSessions),
     ...reported('openssl-projects/pkcs11-provider#342'),
   }),
   advice('ARGUMENTS_BAD', 'SignFinal', {
@@ -109,7 +125,7 @@ const rows = [
     guessesAt: 'call',
     ...knownIssues,
   }),
-  advice('ATTRIBUTE_READ_ONLY', withTemplate, {
+  advice('ATTRIBUTE_READ_ONLY', creating, {
     usualCause: 'The template sets a read-only attribute, such as CKA_LOCAL or CKA_CHECK_VALUE.',
     whatToDo: 'Remove that attribute from the template.',
     ...attributeErrors,
@@ -131,22 +147,18 @@ const rows = [
   advice('ATTRIBUTE_VALUE_INVALID', creating, {
     note: 'A repeated label is not the cause: labels need not be unique.',
     provenance:
-      'The attribute tables allow only the default for these attributes, and the key attribute reference allows repeated labels.',
+      'The attribute tables allow only the default for these attributes, and the key attribute reference allows repeated labels. A repeated ID is from a public report.',
     usualCause:
-      'The template has a value that CloudHSM refuses. Most often CKA_PRIVATE is false, even if only for the public key. Next, CKA_SENSITIVE is false, or the cluster does not allow the curve or size.',
+      'The template has a value that CloudHSM refuses. Most often CKA_PRIVATE is false, even if only for the public key. Next, CKA_SENSITIVE is false, another key has the same CKA_ID, or the cluster does not allow the curve or size.',
     whatToDo: `${readLog} Without that log, leave these attributes out of the template one at a time.`,
     isUsual: true,
     guessesAt: 'call',
     ...attributes,
   }),
-  advice('ATTRIBUTE_VALUE_INVALID', 'SetAttributeValue', {
-    usualCause:
-      'The attribute cannot change to this value: CKA_TOKEN and CKA_WRAP_WITH_TRUSTED can only be turned on, a public key cannot have CKA_DERIVE, and only an admin can set CKA_TRUSTED.',
+  advice('ATTRIBUTE_VALUE_INVALID ATTRIBUTE_READ_ONLY ACTION_PROHIBITED', 'SetAttributeValue', {
     whatToDo:
-      'Set one attribute at a time to find which is refused. If it cannot be changed, create a new key with that value.',
-    provenance: rulesOnly,
-    guessesAt: 'call',
-    ...documented('modify-attr'),
+      'Client SDK 5 changes no key with this call. Use “key set-attribute” in the CloudHSM CLI.',
+    ...documented('pkcs11-apis'),
   }),
   advice('DATA_LEN_RANGE ENCRYPTED_DATA_LEN_RANGE', 'Encrypt Decrypt EncryptFinal DecryptFinal', {
     usualCause:
@@ -181,9 +193,9 @@ const rows = [
     whatToDo:
       'Verify with the data, key and mechanism that made the signature. Pass an ECDSA signature as r and s joined, not in DER.',
   }),
-  advice('ACTION_PROHIBITED', 'DestroyObject SetAttributeValue', {
-    usualCause: 'The key has CKA_DESTROYABLE or CKA_MODIFIABLE set to false.',
-    whatToDo: 'Check “destroyable” and “modifiable” in “key list --verbose”.',
+  advice('ACTION_PROHIBITED', 'DestroyObject', {
+    usualCause: 'The key has CKA_DESTROYABLE set to false.',
+    whatToDo: 'Check “destroyable” in “key list --verbose”.',
     isUsual: true,
   }),
   advice('BUFFER_TOO_SMALL', '', {
@@ -221,14 +233,14 @@ const rows = [
   }),
   advice('FUNCTION_NOT_SUPPORTED', '', {
     usualCause:
-      'The library has only some PKCS #11 functions. It cannot initialise a token, set a PIN or copy an object.',
+      'The library has only some PKCS #11 functions. It cannot initialise a token, set a PIN, copy an object or change a key’s attributes.',
     whatToDo:
-      'Turn off the application’s feature that makes this call. Manage users and passwords with the CloudHSM CLI.',
+      'Turn off the application’s feature that makes this call. Manage users and passwords with the CloudHSM CLI, and attributes with its “key set-attribute”.',
     ...documented('pkcs11-apis'),
   }),
   advice('KEY_SIZE_RANGE CURVE_NOT_SUPPORTED DOMAIN_PARAMS_INVALID', '', {
     whatToDo:
-      'Use RSA with 2048 to 4096 bits in steps of 256, AES with 128, 192 or 256 bits, or the curve P-224, P-256, P-384, P-521 or secp256k1.',
+      'Use RSA with 2048 to 4096 bits in steps of 256, AES with 128, 192 or 256 bits, or the curve P-224, P-256, P-384, P-521 or secp256k1. On hsm2m.medium there is also ML-DSA and, outside FIPS mode, Ed25519.',
     ...documented('pkcs11-key-types'),
   }),
   advice('KEY_TYPE_INCONSISTENT', '', {
@@ -256,14 +268,6 @@ const rows = [
     guessesAt: 'call',
     ...knownIssues,
   }),
-  advice('MECHANISM_INVALID', 'SignInit Sign SignFinal', {
-    usualCause:
-      'CloudHSM does not sign with this mechanism. Or, for ECDSA with Client SDK 5.16 or later, the hash is weaker than the key, which FIPS mode forbids.',
-    whatToDo:
-      'Compare with “pkcs11-tool --list-mechanisms”. If an ECDSA mechanism is listed there, use a hash at least as strong as the key.',
-    guessesAt: 'call',
-    ...documented('ki-all'),
-  }),
   advice('MECHANISM_INVALID MECHANISM_PARAM_INVALID', 'DeriveKey', {
     usualCause:
       'Client SDK 5 derives keys only with the SP 800-108 counter KDF, or with ECDH and an X9.63 KDF. Early versions have no ECDH.',
@@ -271,20 +275,22 @@ const rows = [
       'Update the client SDK and use one of these. ECDH without a KDF needs “configure-pkcs11 --enable-ecdh-without-kdf”.',
     ...mechanisms,
   }),
-  advice('MECHANISM_INVALID', '', {
-    usualCause:
-      'CloudHSM does not support the mechanism for this call. Or the cluster is in FIPS mode, which forbids Triple DES encryption and RSA encryption with PKCS #1 v1.5.',
-    whatToDo:
-      'Choose a mechanism that AWS lists as supported, such as AES-GCM or RSA-OAEP. To see the mode, run “aws cloudhsmv2 describe-clusters”.',
+  advice('MECHANISM_INVALID', 'SignInit Sign SignFinal', {
+    ...candidates(
+      'See whether “pkcs11-tool --list-mechanisms” has the mechanism.',
+      unsupportedMechanism,
+      weakHash,
+    ),
+    isUsual: true,
     ...mechanisms,
   }),
+  advice('MECHANISM_INVALID', '', { ...unsupportedMechanism, ...mechanisms }),
   advice('MECHANISM_PARAM_INVALID', '', {
-    usualCause:
-      'With AES-GCM, the application supplies an IV, although the HSM generates it. With RSA-OAEP, the hash and that of MGF1 differ.',
-    whatToDo:
-      'To encrypt or wrap with AES-GCM, pass 12 zero bytes as the IV and read it back afterwards. With RSA-OAEP, use the same hash for both.',
+    ...candidates('The mechanism of the call tells which.', gcmIv, {
+      usualCause: 'With RSA-OAEP, the hash and that of MGF1 differ.',
+      whatToDo: 'Use the same hash for both.',
+    }),
     provenance: rulesOnly,
-    guessesAt: 'call',
     ...mechanisms,
   }),
   advice(
@@ -327,18 +333,19 @@ const rows = [
     ...usageGuide,
   }),
   advice('SESSION_COUNT', '', {
-    usualCause: 'The application has reached the limit of 1,024 sessions.',
-    whatToDo: 'Close each session after use, or keep a pool of them.',
+    ...usedUpSessions,
     ...documented('limits'),
   }),
   advice('SESSION_READ_ONLY', '', { whatToDo: 'Open the session with CKF_RW_SESSION.' }),
   advice('TEMPLATE_INCOMPLETE', creating, {
     note: 'The AWS documentation calls it CKR_ATTRIBUTE_INCOMPLETE.',
+    words:
+      /template.{0,60}(?:incomplete|not complete|missing)|incomplete.{0,30}template|missing.{0,24}attribute|attribute.{0,60}\b(?:missing|required|mandatory)/i,
     whatToDo:
       'Add the mandatory attributes: CKA_VALUE_LEN for a new AES key, CKA_MODULUS_BITS and CKA_PUBLIC_EXPONENT for RSA, CKA_EC_PARAMS for EC. An import needs CKA_CLASS and CKA_KEY_TYPE.',
     ...attributeErrors,
   }),
-  advice('TEMPLATE_INCONSISTENT ATTRIBUTE_TYPE_INVALID', withTemplate, {
+  advice('TEMPLATE_INCONSISTENT ATTRIBUTE_TYPE_INVALID', creating, {
     usualCause:
       'The template has an attribute that CloudHSM does not support for this call and type of key.',
     whatToDo: 'Compare the template with AWS’s attribute tables, and remove that attribute.',
@@ -350,7 +357,8 @@ const rows = [
   advice('USER_NOT_LOGGED_IN', '', {
     usualCause:
       'The process has not logged in; a child process does not inherit a login. Or its login ended: with C_Logout in any session, or when the last session closed.',
-    whatToDo: 'Call C_Login with the PIN user:password of a crypto user, and keep a session open.',
+    whatToDo:
+      'Log in as a crypto user (C_Login with the PIN user:password), and keep a session open.',
     guessesAt: 'connection',
     ...usageGuide,
   }),

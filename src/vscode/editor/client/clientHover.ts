@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { causeOf } from '../../../log/client/failureCauses';
 import { contextBelow } from '../../../log/client/lines/lineContext';
+import { isSameSource, sourceKey, sourceName } from '../../../log/client/lines/lineSource';
 import { decodeClientLine, decodeRecord } from '../../../log/client/lines/decodeClientLine';
 import { describeClientLine } from '../../../log/client/lines/describeClientLine';
 import { withoutColours } from '../../../log/client/lines/looksLikeClientLog';
@@ -24,9 +25,7 @@ export class ClientHover implements vscode.HoverProvider {
       if (record.start !== start) continue;
       const context = contextBelow(linesAbove(document, at, records, index), record.text);
       const line =
-        continued.lines > 1
-          ? continued
-          : decodeRecord(record.text, textAt(document, at + 1), context);
+        continued.lines > 1 ? continued : decodeRecord(record, textAt(document, at + 1), context);
       const description = describeClientLine(
         line,
         causeOf(line, linesAbove(document, at, records, index)),
@@ -46,7 +45,7 @@ function textAt(document: vscode.TextDocument, line: number): string {
   return line >= 0 && line < document.lineCount ? document.lineAt(line).text : '';
 }
 
-/** The records and lines before a record, nearest first. */
+/** The records and lines before a record, nearest first. Those of another source are empty. */
 function* linesAbove(
   document: vscode.TextDocument,
   line: number,
@@ -54,5 +53,8 @@ function* linesAbove(
   index: number,
 ): Generator<string> {
   for (const { text } of records.slice(0, index).reverse()) yield text;
-  for (let at = line - 1; at >= Math.max(0, line - maxAbove); at--) yield textAt(document, at);
+  const sourceAt = (at: number): number => sourceKey(sourceName(textAt(document, at)));
+  const source = sourceAt(line);
+  for (let at = line - 1; at >= Math.max(0, line - maxAbove); at--)
+    yield isSameSource(source, sourceAt(at)) ? textAt(document, at) : '';
 }

@@ -16,7 +16,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
       'Cfm3Initialize() returned 0x40000040 : LIQUIDSECURITY: Daemon socket connection error',
       /no working client daemon/,
     ],
-    ['LIQUIDSECURITY: Invalid Operation', /lost its connection to the client daemon/],
+    ['LIQUIDSECURITY: Invalid Operation', /no working client daemon/],
     ['Cfm3Sign returned: 0x40000040', /no working client daemon/],
     ['Node id 0 and err state 0x30000085 : HSM CLUSTER ERROR: x', /could not reach an HSM/],
     ['CFM2Exception: failed, status: 0x30000088', /could not complete the command in the cluster/],
@@ -146,7 +146,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['exceptions.AccountLockedException: x', /user is locked/],
     ['exceptions.AccountAlreadyLoggedInException: x', /already logged in/],
     ['exceptions.AuthenticationException: x', /is not logged in/],
-    ['error code UNAUTHENTICATED', /Nobody is logged in/],
+    ['error code UNAUTHENTICATED', /provider is not logged in/],
     ['Incorrect authentication credentials', /name or the password is wrong/],
     ['Failed to login to HSM 10.0.9.9: User is already logged in', /second time on the same slot/],
     [returning('C_Login', 'A0'), /a colon and the password/],
@@ -180,10 +180,10 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     [returning('C_CreateObject', '10'), /may not set this attribute/],
     [returning('C_GenerateKey', '13'), /CKA_PRIVATE is false/],
     [returning('C_EncryptUpdate', '70'), /more than 16 KB/],
-    [returning('C_SignInit', '70'), /hash is weaker/],
+    [returning('C_SignInit', '70'), /hash that is weaker/],
     [returning('C_VerifyInit', '02'), /secp256k1/],
     ['C_OpenSession failed with error CKR_CRYPTOKI_NOT_INITIALIZED : 0x190', /C_Initialize failed/],
-    ['could not find token with label cavium', /probably looks.*calls its token hsm1/],
+    ['could not find token with label cavium', /called hsm1 with Client SDK 5/],
     ['WARNING: An illegal reflective access operation has occurred', /everything works/],
     ['Could not verify certificate public key against private key', /SignTool/],
     ['Container name inconsistent', /5\.16\.1/],
@@ -205,7 +205,8 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['the key must be available on at least 2 HSMs', /fewer than two HSMs/],
     ['CFM2Exception with status of 0xBB (187)', /too busy/],
     ['The HSM could not queue the request for processing.', /hsm2m\.medium.*5\.16\.2/],
-    ['sign: invalid mechanism', /hash is weaker/],
+    ['pkcs11 sign: invalid mechanism', /hash that is weaker/],
+    [inRecord('Expect IV to be all 0'), /12 zero bytes/],
     ['Enter PEM pass phrase:', /mTLS key is encrypted/],
     ['Error: "HSM is disconnected"', /enforces mTLS/],
     ['Could not read configuration-referenced file x', /cannot read a file.*remedy is inferred/],
@@ -291,7 +292,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['cannot log in: pkcs11: 0x7: CKR_ARGUMENTS_BAD', /a colon/],
   ],
   'codes that the call makes specific': [
-    [returning('C_SetAttributeValue', '13'), /one attribute at a time/],
+    [returning('C_SetAttributeValue', '13'), /key set-attribute/],
     [returning('C_Sign', '21'), /Hash the message first/],
     [returning('C_Decrypt', '40'), /IV that the HSM returned/],
     ['C_UnwrapKey failed: rv = CKR_WRAPPED_KEY_INVALID (0x110)', /same padding/],
@@ -361,7 +362,7 @@ describe('the explanation of a client log', () => {
       returning('C_FindObjectsInit', '13'),
       'it failed: pkcs11: 0x7: CKR_ARGUMENTS_BAD',
     ])
-      assert.doesNotMatch(explained(line), /Usual cause|What to do/, line);
+      assert.doesNotMatch(explained(line), /Usual cause|Possible causes|What to do/, line);
     assert.doesNotMatch(explained(returning('C_Login', '07')), /callback|one part/);
   });
 

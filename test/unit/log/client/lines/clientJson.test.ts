@@ -30,8 +30,13 @@ describe('a line of a client log as JSON', () => {
       message: 'C_OpenSession failed, returning 0x00000006',
       codes: [{ set: 'pkcs11', code: '0x6', name: 'CKR_FUNCTION_FAILED' }],
       meaning: 'The call failed; the code does not say why.',
-      remedy:
-        'Usual cause: The session is read-only, which early versions of Client SDK 5 refuse. Read the error line above it in the SDK’s log, and open the session with CKF_RW_SESSION.',
+      remedy: [
+        'Possible causes: (1) The application opens its session without CKF_RW_SESSION.',
+        '(2) The load is higher than the cluster’s HSMs can serve.',
+        'The error before it in the SDK’s log gives the cause: read /opt/cloudhsm/run/cloudhsm-pkcs11.log, or the application’s output with Client SDK 3.',
+        '(1) Open the session with CKF_RW_SESSION, or update the client SDK.',
+        '(2) Let the client retry with backoff, as current versions of Client SDK 5 do (on hsm2m.medium, fully only from 5.16.2); if it persists, add HSMs.',
+      ].join(' '),
       source: { file: 'a.log', line: 3 },
     });
     assert.deepEqual(json('something else'), {

@@ -1,0 +1,110 @@
+/** Tells an error by its form, whatever its words are, and whether it is about the HSM. */
+import { perSample, type ClientLine } from './clientLine';
+
+/**
+ * An error is `logged` with a level, begins an `exception`, or is `printed` without a level, as tools do.
+ * A `frame` or another `indented` line may continue the error above it.
+ */
+export type ErrorForm = 'logged' | 'exception' | 'printed' | 'frame' | 'indented';
+
+const errorWords = [
+  ...['error', 'fatal', 'panic', 'fail', 'exception', 'unable', 'cannot', "can't", 'could not'],
+  ...["couldn't", 'invalid', 'corrupt', 'denied', 'refused', 'no such', 'not found'],
+];
+const ownWords = ['cryptoki', 'cryptotoken', 'crypto11', 'libp11', 'cavium', '_mgmt_util'];
+
+/** A line without any of these, in any case, has no form. */
+export const formClues = [
+  ...['erro', ' err]', ' ftl]', 'severe', 'crit', 'emerg', 'kcs', 'p11', 'hsm'],
+  ...errorWords,
+  ...ownWords,
+];
+const clue = new RegExp(formClues.join('|').replaceAll(']', '\\]'), 'i');
+
+/** PKCS #11, the provider, the SDK or an HSM; not another PKCS, a log stream or group, or “healthsmith”. */
+const ownName = new RegExp(
+  String.raw`kcs[ _#-]{0,2}11|(?<![a-z\d])p11(?!\d)|${ownWords.join('|')}|(?<!\/aws\/cloud)hsm(?!ith|-[a-z\d]{11}\b)`,
+  'gi',
+);
+/** These count only in an error of a client log. */
+const weakName = /\b(?:C_[A-Z][a-z]|CK[AKMO]_[A-Z]|[Tt]oken\b|SDK\b)|security\.ProviderException/;
+/** Web applications have tokens and SDKs of their own. */
+const webWords =
+  /jwt|[cx]srf|oauth|oidc|bearer|(?:api|auth|access|refresh|security|unexpected).token|expired|aws.?sdk/i;
+
+/** As Java, .NET, Node.js, Python, Go and Ruby print a frame. */
+const frame =
+  /(?:^|\s)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|\S{1,256}\.go:\d+ \+0x|from \S{1,256}:\d+:in )|^\s+(?:raise|throw) /;
+const exception = /(?:Exception|\wError)(?:: |\s*$)|\.exceptions\.\w+(?::|\s*$)/;
+/** With its package, it counts at any level: servers log standard output as INFO. */
+const javaException = /[a-z]\.[A-Z]\w{0,128}(?:Exception|Error)(?::|\s*$)/;
+const level =
+  /\b(TRACE|DEBUG?|INFO|NOTICE|WARN(?:ING)?|ERROR?|FATAL|SEVERE|CRIT(?:ICAL)?|PANIC)\b|(?:\[(?:\w+:)?|\b(?:level|severity)"?[=:] ?"?|\t)(trace|debug|info|notice|warn|error|fatal|crit|emerg|panic)| (INF|ERR|FTL)\]|^([IWEF])\d{4} |"level": ?([1-6]0)\b/;
+/** Also the numbers of pino and Bunyan. */
+const errorLevel = /^(?:E|F|SEV|CRI|PAN|[56]0$)/i;
+const errorWord = String.raw`(?:${errorWords.join('|')})(?:k?ed|s|ure|ion)?(?![\w/-]|\.\w|"?[=:] ?(?:0|null|nil|false|"")\b)`;
+const anyWord = new RegExp(String.raw`(?<![\w./-]|\b(?:no|0|without) )${errorWord}`, 'i');
+/** Prose has such words anywhere. A tool begins with one, or puts a colon next to it. */
+const toolWord = new RegExp(String.raw`(?:^\s*|: )${errorWord}|\b${errorWord}:`, 'i');
+/** Too common to make an error of a line that does not name the HSM. */
+const ownTrouble =
+  /\bnot (?:supported|available|present)|\bun(?:supported|available)|\btimed out|\bseg(?:mentation )?fault|\bErr\b|^warning:/i;
+
+function formOf(text: string, recordLevel?: string): ErrorForm | undefined {
+  if (frame.test(text)) return 'frame';
+  if (javaException.test(text)) return 'exception';
+  const printed = recordLevel ?? level.exec(text)?.slice(1).find(Boolean);
+  if (printed !== undefined && !errorLevel.test(printed))
+    return /^(?:W|40$)/i.test(printed) && hasTrouble(text) ? 'logged' : undefined;
+  if (printed !== undefined) return 'logged';
+  if (exception.test(text)) return 'exception';
+  if (hasTrouble(text)) return 'printed';
+  return /^\s/.test(text) ? 'indented' : undefined;
+}
+
+function hasTrouble(text: string): boolean {
+  return anyWord.test(text) || (ownTrouble.test(text) && text.search(ownName) >= 0);
+}
+
+/** Without the container's name, which says nothing about the line. */
+function ownText({ message }: ClientLine): string {
+  return message.replace(/^[\w.-]{1,128} +\| |^\[pod\/\S{1,256}\] /, '');
+}
+
+/** The form of an application's or a tool's line, if it is part of an error. */
+export const formOfLine = perSample((line) =>
+  line.kind === 'other' && (clue.test(line.message) || clue.test(line.recordLevel ?? ''))
+    ? formOf(ownText(line), line.recordLevel)
+    : undefined,
+);
+
+export const hasLevel = perSample(({ message }) => level.test(message));
+
+/** Whether a line begins an error, instead of continuing one. */
+export function isError(line: ClientLine): boolean {
+  const form = formOfLine(line);
+  return form !== undefined && form !== 'frame' && form !== 'indented';
+}
+
+/** Whether a line names PKCS #11, the provider, the SDK, a token or an HSM. */
+export function namesHsm(line: ClientLine): boolean {
+  const text = ownText(line);
+  return (
+    text.search(ownName) >= 0 || (isError(line) && weakName.test(text) && !webWords.test(text))
+  );
+}
+
+/** Whether a text has an error or a frame that names PKCS #11, the provider, the SDK or an HSM. */
+export function hasOwnError(text: string): boolean {
+  let end = -1;
+  for (const { index } of text.matchAll(ownName)) {
+    if (index < end) continue;
+    const before = text.slice(Math.max(0, index - 300), index);
+    const [after = ''] = text.slice(index, index + 300).split(/[\r\n]/, 1);
+    const line = before.slice(before.lastIndexOf('\n') + 1) + after;
+    const form = formOf(line) ?? 'indented';
+    if (form === 'printed' ? toolWord.test(line) : form !== 'indented') return true;
+    end = index + after.length;
+  }
+  return false;
+}

@@ -1,0 +1,48 @@
+/** Which container, host or log stream wrote a line, in a log that mixes several. */
+import { withoutDecoration } from './looksLikeClientLog';
+import { isJsonLine } from './wrappedRecords';
+
+const time = String.raw`(?:\d{4}-\d\d-\d\dT\S{8,24}|\S{2,6} [ \d]\d \d\d:\d\d:\d\d\S{0,7}) `;
+const stream = String.raw`([\w$[\].-]{0,128}\/[\w$[\]./-]{1,256})`;
+
+/** Each has the name in its only group. */
+const inText = new RegExp(
+  [
+    // docker compose, kubectl --prefix
+    String.raw`([\w.-]{1,128}) +\| `,
+    String.raw`\[([a-z]\w{0,64}[/-][\w./-]{1,256})\] `,
+    // The journal, aws logs tail, the AWS CLI's text, the CloudWatch console's CSV
+    String.raw`${time}([\w.-]{1,128}) [\w./-]{1,64}(?:\[\d+\])?: `,
+    String.raw`${time}${stream} `,
+    String.raw`EVENTS\t\d+\t\d{13}\t([!-~]{1,256})\t`,
+    String.raw`\d{13},.*,${stream}\r?$`,
+    // Any other names before a record of the SDK
+    String.raw`(?:${time})?([a-z/][\w./-]{0,128}(?: [\w./-]{1,128})?)[ :]+\d{4}-\S+ [A-Z]+ +\[\d+\] Thr`,
+  ]
+    .map((form) => `^${form}`)
+    .join('|'),
+);
+const inJson =
+  /"(?:@?logStream(?:Name)?|container(?:_?id|_?name)?|pod(?:_?name)?|_?hostname)": ?"([!#-[\]-~]{1,256})"/gi;
+
+/** @param before in a JSON document on one line, the column of the message */
+export function sourceName(printed: string, before = 0): string | undefined {
+  const line = before === 0 ? withoutDecoration(printed) : printed;
+  if (!isJsonLine(line)) return inText.exec(line)?.slice(1).find(Boolean);
+  if (before === 0) return line.matchAll(inJson).next().value?.[1];
+  // Each of its records is a few members long.
+  return [...line.slice(Math.max(0, before - 512), before).matchAll(inJson)].at(-1)?.[1];
+}
+
+/** A hash of a name, as a fraction that is added to a `threadKey`; 0 for none. Must match assembly/client.ts. */
+export function sourceKey(name: string | undefined): number {
+  if (name === undefined) return 0;
+  let hash = 0;
+  for (let at = 0; at < name.length; at++) hash = Math.imul(hash + name.charCodeAt(at), 0x9e3779b1);
+  return ((hash >>> 14) | 1) / 2 ** 18;
+}
+
+/** Whether two keys may be of one source: most lines do not name theirs. */
+export function isSameSource(one: number, other: number): boolean {
+  return Number.isInteger(one) || Number.isInteger(other) || Number.isInteger(one - other);
+}

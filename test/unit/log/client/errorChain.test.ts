@@ -1,0 +1,176 @@
+import assert from 'node:assert/strict';
+import { explainWords } from '../../../../src/answers/explain';
+import type { ClientFailure } from '../../../../src/log/client/clientFailures';
+import { describeClientFailure } from '../../../../src/log/client/describeClientFailure';
+import { remedyFromAbove } from '../../../../src/log/client/failureCauses';
+import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
+import { looksLikeClientLog } from '../../../../src/log/client/lines/looksLikeClientLog';
+import { atOnce } from '../../../../src/log/slices';
+import { failuresIn } from '../../../fixtures/clientFailures';
+import { clientRecord, connected } from '../../../fixtures/clientLines';
+import { runCommand } from '../../cli/fakeIo';
+
+const healthy = connected('10.0.7.7');
+const logged = (level: string, text: string): string =>
+  `2026-03-12 03:12:09,250 ${level} [main] shop.Checkout - ${text}`;
+const providerFrame = '\tat com.amazonaws.cloudhsm.jce.provider.Signer.run(Signer.java:71)';
+const ownFrame = '\tat shop.Checkout.pay(Checkout.java:12)';
+
+function textOf(failure: ClientFailure): string {
+  const { title, sentences, facts } = describeClientFailure(failure);
+  return [title, ...sentences, ...facts.map((fact) => fact.join(': '))].join('\n');
+}
+
+/** The failures in words, which must be the same in one piece as line by line. */
+function failures(...lines: readonly string[]): readonly string[] {
+  const text = lines.join('\n');
+  const whole = atOnce(clientLogOf(text)).failures.map(textOf);
+  assert.deepEqual(failuresIn(lines, text).map(textOf), whole);
+  return whole;
+}
+
+function only(...lines: readonly string[]): string {
+  const all = failures(...lines);
+  assert.equal(all.length, 1, all.join('\n\n'));
+  return all[0] ?? '';
+}
+
+describe('an error that no table has', () => {
+  const ours: Readonly<Record<string, readonly string[]>> = {
+    'a level and an HSM': [logged('ERROR', 'The HSM went quiet')],
+    'a warning that says what failed': [logged('WARN', 'PKCS#11 login failed and went quiet')],
+    'Serilog’s level': ['[03:12:09 ERR] The HSM went quiet'],
+    logfmt: ['level=fatal msg="the pkcs11 module went quiet"'],
+    'a JSON record, with its reason': [
+      JSON.stringify({ level: 'error', msg: 'failed to reach the HSM', error: 'it went quiet' }),
+    ],
+    'a level beside the message': [JSON.stringify({ level: 50, message: 'HSM went quiet' })],
+    'a frame of the provider': ['java.io.IOException: it went quiet', ownFrame, providerFrame],
+    'a frame of Node.js': ['Error: it went quiet', '    at /srv/node_modules/pkcs11js/a.js:3:4'],
+    'a panic of Go': ['panic: it went quiet', '', '\t/go/miekg/pkcs11/pkcs11.go:807 +0x1a'],
+    'a traceback of Python': [
+      '  File "/srv/PyKCS11/__init__.py", line 80, in sign',
+      '    check(result)',
+      'ValueError: it went quiet',
+    ],
+    'an indented message': ['fail: Shop.Worker[0]', '      The HSM went quiet'],
+    'the words of a tool': ['signer: cannot load libcloudhsm_pkcs11.so, it went quiet'],
+  };
+  for (const [name, lines] of Object.entries(ours)) {
+    it(`is quoted if it has ${name}`, () => {
+      assert.match(only(healthy, ...lines), /went quiet/);
+      assert.match(only(healthy, ...lines), /not known[^]*SDK’s own log/);
+      if (name !== 'an indented message') assert.ok(looksLikeClientLog(lines.join('\n')));
+    });
+  }
+
+  it('is one failure with its log message, its frame and its causes', () => {
+    const text = only(
+      logged('ERROR', 'Payment 7 was not signed'),
+      'java.lang.IllegalStateException: no signature',
+      providerFrame,
+      'Caused by: java.io.EOFException: cut short',
+      ownFrame,
+    );
+    assert.match(text, /^java.lang.IllegalStateException[^]*Before it: .*Payment 7/);
+    assert.match(text, /After it: Caused by: .*cut short[^]*cloudhsm-jce\.log/);
+  });
+
+  it('is shown as the cause of a failure that is known', () => {
+    const known = 'java.security.ProviderException: Failed to create a SunPKCS11 provider';
+    assert.match(only(known, ownFrame, 'Caused by: java.io.IOException: bad ELF'), /bad ELF/);
+  });
+
+  it('is shown if a tool ends with it, and counts each time that it names the HSM', () => {
+    const ending = ['Unable to enumerate private keys', 'Invalid image: setup.exe'];
+    assert.match(failures(...ending).join(), /Invalid image/);
+    assert.match(only('Error: the HSM went quiet', 'Error: the HSM went quiet'), /2 times/);
+  });
+
+  it('is only counted if it is about something else', async () => {
+    const others = [
+      logged('ERROR', 'The order table is locked'),
+      logged('ERROR', 'Invalid token: the JWT has no subject'),
+      logged('ERROR', 'Cannot read the PKCS12 file'),
+      'java.sql.SQLException: closed',
+      ownFrame,
+      logged('INFO', 'HSM errors so far: none. Handler: HsmException').replace(',250', ',900'),
+      '   pkcs11 is loaded',
+    ];
+    const log = [healthy, ...others].join('\n');
+    const { output } = await runCommand(['summary', 'a.log'], { 'a.log': log });
+    assert.match(output, /Failures of the client.* \(0\)\n +Other errors.*: 3\./);
+  });
+
+  it('does not make a client log of prose or of another application’s log', () => {
+    assert.ok(!looksLikeClientLog('If the login fails, ask who runs the HSM.'));
+    assert.ok(!looksLikeClientLog(logged('ERROR', 'Invalid token')));
+  });
+
+  it('is quoted by explain even if it names nothing, and is no explanation', async () => {
+    const { descriptions, isExplained } = await explainWords(['Cannot stamp the invoice']);
+    assert.deepEqual([descriptions[0]?.title, isExplained], ['Cannot stamp the invoice', false]);
+  });
+});
+
+describe('a cause', () => {
+  const exception = (text: string) => [`java.security.KeyException: ${text}`, providerFrame];
+
+  it('is found under the words of the SDK and of Java', () => {
+    assert.match(only(...exception('An IV cannot be given for GCM')), /12 zero bytes/);
+    assert.match(only(...exception('TemplateIncomplete')), /CKA_VALUE_LEN/);
+    assert.match(only(clientRecord({ message: 'Missing attribute Class' })), /CKA_VALUE_LEN/);
+    assert.match(only(clientRecord({ message: 'Session handle 9 is invalid' })), /new session/);
+  });
+
+  it('is not taken from similar words', () => {
+    assert.match(only(...exception('GCM needs the IV to decrypt')), /not known/);
+    assert.match(only(...exception('The IV for CBC is all zero')), /not known/);
+    assert.deepEqual(failures(healthy, logged('ERROR', 'The mail template is incomplete')), []);
+  });
+
+  it('is one of several candidates unless a neighbour gives it', () => {
+    const refused = 'C_OpenSession failed with error CKR_ARGUMENTS_BAD : 0x00000007';
+    assert.match(only(refused), /Possible causes: \(1\) .*callback.*\(2\) .*sessions/);
+    const full = 'HSM Error: Already maximum number of sessions are issued';
+    assert.doesNotMatch(failures(refused, full).join(), /callback/);
+    assert.doesNotMatch(failures(full, refused).join(), /callback/);
+  });
+
+  it('is known from the name of a response without its number', () => {
+    assert.match(only('login: RET_USER_LOGIN_FAILURE'), /password was wrong/);
+  });
+});
+
+describe('a log of several containers', () => {
+  const time = '2026-03-12T03:12:07.140Z';
+  const wrappers: Readonly<Record<string, (name: string, line: string) => string>> = {
+    'Docker Compose': (name, line) => `${name}  | ${line}`,
+    kubectl: (name, line) => `[pod/${name}/app] ${line}`,
+    'the journal': (name, line) => `Mar 12 03:12:07 ${name} app[1]: ${line}`,
+    'aws logs tail': (name, line) => `${time} ecs/${name}/7 ${line}`,
+    'JSON lines': (name, log) => JSON.stringify({ container_name: name, log }),
+  };
+  const busy = clientRecord({ message: 'The HSM could not queue the request for processing' });
+  const result = clientRecord({ message: 'C_Sign failed, returning 0x00000006' });
+
+  for (const [form, wrap] of Object.entries(wrappers)) {
+    it(`keeps each cause and trace with its own container, from ${form}`, () => {
+      assert.match(only(wrap('red', busy), wrap('red', result)), /^C_Sign: .*queue/);
+      // Repeated lines are matched by patterns instead of being decoded.
+      const mixed = Array<string>(3000).fill(`${wrap('red', busy)}\n${wrap('tan', result)}`);
+      const log = atOnce(clientLogOf(mixed.join('\n')));
+      assert.deepEqual(
+        log.failures.map(({ count }) => count),
+        [3000, 3000],
+      );
+      assert.equal(remedyFromAbove(log.line(5999), log, 5999), undefined);
+      const traces = [
+        wrap('red', 'java.io.IOException: first'),
+        wrap('tan', 'java.io.IOException: second'),
+        wrap('red', providerFrame),
+      ];
+      assert.match(only(...traces), /IOException: first/);
+    });
+  }
+});
