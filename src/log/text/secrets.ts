@@ -18,7 +18,7 @@ const value = String.raw`(?!\*{4,}(?!\S)|${continuation}\s*$)(?:${inEscapedQuote
 const quotedUser = String.raw`["'][A-Za-z][\w.-]{0,63}:`;
 const spacedPassword = String.raw`(?![\s/])[^"@]{1,256}`;
 
-/** Every rule needs one of these in any case, or the `@` of `user:…@library`. */
+/** Every rule needs one of these in any case, the `@` of `user:…@library`, or a `library`, which has one of `formClues`. */
 export const secretClues = [
   ...['pass', 'pswd', 'pwd', 'pin', 'secret', 'cred', '_pw', '-pw', 'identified'],
   ...['toCharArray', 'SecureString', 'value:', 'migrate using', 'sqlplus', ' -k ', '-lp '],
@@ -163,8 +163,10 @@ const secrets = [
   secretAfter(String.raw`(?:^|[\s"'])(?:--?|–|—|\/)${wholeName}${gap}(?!--[a-z])(?<!-hpswd\s+)`),
   // -hpswd takes no password, but people type one
   secretAfter(String.raw`-hpswd${gap}(?!-(?:2fa|[su])(?!\S))`),
-  // PIN user:password, with password "…"
-  secretAfter(String.raw`(?:\b|_)pin\s+(?:is\s+)?(?=[^\s:]+:\S)`),
+  // PIN user:password, but not OpenSSL's reason and file position; with password "…"
+  secretAfter(
+    String.raw`(?:\b|_)pin\s+(?:is\s+)?(?!(?:incorrect|invalid|locked|expired):|\w+:\S*\.[a-z]{1,3}:\d)(?=[^\s:]+:\S)`,
+  ),
   secretAfter(String.raw`\b(?:password|passphrase|pin|secret)\s+(?:is\s+)?(?=["'“][^\s,:}\]])`),
   secretAfter(String.raw`\b(?:password|passphrase|pin)\s+is\s+${noWord}`),
   // A setting without `=`
@@ -237,7 +239,15 @@ function withoutCodes(text: string): string {
   return text.includes('\u001b') ? text.replace(terminalCodes, '') : text;
 }
 
-function masked(line: string): string {
+/** A PKCS #11 library, or the label of CloudHSM's token. */
+const library =
+  /(?:pkcs11|hsm)[\w-]{0,32}\.(?:so|dll|dylib)\b|pkcs ?#?11 (?:lib|module|token)|(?<![\w/.-]|::)(?:hsm1|cavium)(?![\w/.:-])/i;
+/** `user:password`, with seven characters or more. Not a named field, an address, a path, a version or an ARN. */
+const pinShape =
+  /((?<![^\s"'=(,[{])[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:true|false)\b)(?:[^\s:"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
+
+function masked(text: string): string {
+  const line = library.test(text) ? text.replace(pinShape, `$1${hidden}`) : text;
   if (!clue.test(line)) return line;
   let shown = /loginHSM|pkpspeed/.test(line) ? line.replace(loginOption, `$1${hidden}`) : line;
   for (const pattern of secrets) shown = shown.replace(pattern, `$1${hidden}`);

@@ -130,6 +130,11 @@ describe('a password or PIN', () => {
       'Password changed',
       'Enter PIN for hsm1: the login failed',
       'echo done > status.txt',
+      'hsm1 via cache.internal:6379/sessions and ip:10.20.30.40 (slots.go:1204)',
+      'hsm1 with arn:aws:kms:eu-west-1:111122223333:key/a and https://example.com/keys',
+      'libcloudhsm_pkcs11.so {Label:payments SlotID:2305843009213693953}',
+      'owner:somebody has no library beside it',
+      '8061C2:error:418000A0:PKCS#11 module:login:PIN incorrect:session.c:77:',
     ]) {
       assert.equal(withoutSecrets(line), line);
     }
