@@ -126,10 +126,9 @@ export function failureCount(failure: ClientFailure, iso?: IsoTime): string | un
 export function describeClientFailure(failure: ClientFailure, iso?: IsoTime): Description {
   const { result } = failure;
   const { line, explanation } = explained(failure);
-  const { title, sentences, facts, ...links } =
-    explanation === undefined && line.codes.length === 0
-      ? unexplained(line, failure.related)
-      : (describeExplained(line, explanation) ?? unexplained(line));
+  const isSilent = explanation === undefined && line.codes.length === 0;
+  const known = isSilent ? undefined : describeExplained(line, explanation);
+  const { title, sentences, facts, ...links } = known ?? unexplained(line, failure.related);
   const count = failureCount(failure, iso);
   const name = failureTitle(failure, iso);
   const isCode = line.codes.length > 0 && explanation?.kind !== 'message';

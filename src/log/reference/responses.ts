@@ -54,7 +54,7 @@ export const throttled: HsmResponse = {
   meaning: 'The HSM was too busy to take the command.',
   usualCause: 'The load is higher than the cluster’s HSMs can serve.',
   whatToDo:
-    'Let the client retry with backoff, as current versions of Client SDK 5 do (on hsm2m.medium, fully only from 5.16.2); if it persists, add HSMs.',
+    'Retry with backoff, as recent SDKs do (on hsm2m.medium, fully from 5.16.2); if it persists, add HSMs.',
   seenIn: ['client'],
   link: userGuide('troubleshoot-hsm-throttling'),
   source: 'aws-client-docs',

@@ -95,7 +95,8 @@ export function linePattern(
   if (changed?.length !== record.text.length || changed.includes(anyDigit)) return undefined;
   if (withoutSecrets(changed) !== changed) return undefined;
   const name = sourceName(whole);
-  const source = name && { at: latin1.decode(bytes).indexOf(name), length: name.length };
+  const source =
+    name === undefined ? name : { at: latin1.decode(bytes).indexOf(name), length: name.length };
   if (source && source.at < 0) return undefined;
   return {
     ...found,
@@ -107,7 +108,7 @@ export function linePattern(
     isBare: record.text === whole,
     time: time ?? (stamp && 'unread'),
     zoneMs: stamp && time ? zoneOf(stamp, time) : 0,
-    source: source || undefined,
+    source,
   };
 }
 

@@ -45,7 +45,10 @@ const errorLevel = /^(?:E|F|SEV|CRI|PAN|[56]0$)/i;
 const errorWord = String.raw`(?:${errorWords.join('|')})(?:k?ed|s|ure|ion)?(?![\w/-]|\.\w|"?[=:] ?(?:0|null|nil|false|"")\b)`;
 const anyWord = new RegExp(String.raw`(?<![\w./-]|\b(?:no|0|without) )${errorWord}`, 'i');
 /** Prose has such words anywhere. A tool begins with one, or puts a colon next to it. */
-const toolWord = new RegExp(String.raw`(?:^\s*|: )${errorWord}|\b${errorWord}:`, 'i');
+const toolWord = new RegExp(
+  String.raw`(?:^\s*|: |"(?:msg|error)": ?")${errorWord}|\b${errorWord}:`,
+  'i',
+);
 /** Too common to make an error of a line that does not name the HSM. */
 const ownTrouble =
   /\bnot (?:supported|available|present)|\bun(?:supported|available)|\btimed out|\bseg(?:mentation )?fault|\bErr\b|^warning:/i;

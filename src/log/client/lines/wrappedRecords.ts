@@ -23,7 +23,7 @@ const jsonMember =
   /"([\w@.-]{1,64})"\s*(?:,\s*"value"\s*)?:\s*"(?!@message",)([^"\\]*(?:\\.[^"\\]*)*)/g;
 /** The members in which container runtimes, CloudWatch Logs and journalctl store a line. */
 const messageName = /^(?:log|@?message|MESSAGE)$/;
-const levelMember = /"(?:level|levelname|severity|log\.level|@l)": ?"?(\w{1,12})/gi;
+const levelMember = /"(?:level|levelname|severity|log\.level|@l)": ?"?\w{1,12}/gi;
 /** Between two records of a JSON document on one line. */
 const nextElement = /[}\]]\s*,?\s*[{[]/;
 /** A row of a CSV file from the CloudWatch console: the time, then the message. */
@@ -45,8 +45,9 @@ export function recordsIn(line: string): readonly WrappedRecord[] {
   const messages = jsonStart.test(plain) ? jsonMessages(plain) : rowMessages(plain);
   if (messages.length === 0) return mergedRecords(plain);
   const records: WrappedRecord[] = [];
-  const [named, other] = plain.matchAll(levelMember);
-  const level = other === undefined ? named?.[1] : undefined;
+  // A document on one line has the levels of many records.
+  const levels = plain.match(levelMember);
+  const level = levels?.length === 1 ? /\w+$/.exec(levels[0])?.[0] : undefined;
   for (const [index, { text: message, start, end }] of messages.entries()) {
     const before = messages[index - 1];
     const isSibling = before !== undefined && !nextElement.test(plain.slice(before.end, start));

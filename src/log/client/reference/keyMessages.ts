@@ -15,7 +15,7 @@ export const unavailableKey: ClientMessage = {
   tells: 'failure',
   meaning: 'The client SDK refuses the key because fewer than two HSMs have it.',
   usualCause:
-    'Fewer than two HSMs have the key: the cluster has one HSM, one of two is being replaced, or the key has not reached a second one yet.',
+    'Fewer than two HSMs have the key: the cluster has one HSM, one of two is being replaced, or the key is very new.',
   whatToDo:
     'Add an HSM; with three, a replacement does no harm. For tests, --disable-key-availability-check allows one HSM, but keys are lost if it fails.',
   explains: 'call',

@@ -36,14 +36,6 @@ export const loginMessages: readonly ClientMessage[] = [
     ...loginSample,
   },
   {
-    name: 'AccountAlreadyLoggedInException',
-    tells: 'common',
-    meaning: 'The user is already logged in.',
-    usualCause: 'The application logs in twice.',
-    whatToDo: 'This is harmless: the first login is still valid.',
-    ...loginSample,
-  },
-  {
     name: 'AuthenticationException',
     also: ['UNAUTHENTICATED'],
     tells: 'common',
@@ -54,9 +46,11 @@ export const loginMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Failed to login to HSM … User is already logged in',
+    also: ['AccountAlreadyLoggedInException'],
     tells: 'failure',
-    meaning: 'The application logged in a second time on the same slot.',
-    usualCause: 'Each session calls C_Login, although one login applies to all sessions of a slot.',
+    meaning:
+      'The user is already logged in: the application logged in a second time on the same slot.',
+    usualCause: 'Each session logs in, although one login applies to all sessions of a slot.',
     whatToDo:
       'This is harmless if the application carries on. Otherwise log in only once for each slot.',
     ...reported('eclipse-keypont/crypto11#95'),

@@ -28,10 +28,10 @@ function advice(
 
 type Cause = Pick<ClientFact, 'usualCause' | 'whatToDo'>;
 
-/** The advice on a code that has several causes, each of which is told once elsewhere. */
+/** The advice on a code that has several causes, from the first sentence of each one’s own entry. */
 function candidates(check: string, ...causes: readonly Cause[]): Cause & { guessesAt: 'call' } {
   const numbered = (part: keyof Cause): string =>
-    causes.map((cause, at) => `(${at + 1}) ${cause[part]}`).join(' ');
+    causes.map((cause, at) => `(${at + 1}) ${cause[part]?.replace(/(?<=\.) .*/, '')}`).join(' ');
   const whatToDo = `${check} ${numbered('whatToDo')}`;
   return { usualCause: numbered('usualCause'), whatToDo, guessesAt: 'call' };
 }
@@ -61,7 +61,7 @@ const fullCertificateStorage = {
 const unsupportedMechanism = {
   usualCause:
     'CloudHSM does not support the mechanism for this call, or not in FIPS mode, which forbids Triple DES encryption and RSA encryption with PKCS #1 v1.5.',
-  whatToDo: 'Choose a mechanism that AWS lists as supported for the mode of the cluster.',
+  whatToDo: 'Choose a mechanism that AWS lists for the cluster’s mode.',
 };
 const pin = {
   usualCause:

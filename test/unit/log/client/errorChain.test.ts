@@ -45,6 +45,7 @@ describe('an error that no table has', () => {
       JSON.stringify({ level: 'error', msg: 'failed to reach the HSM', error: 'it went quiet' }),
     ],
     'a level beside the message': [JSON.stringify({ level: 50, message: 'HSM went quiet' })],
+    'a member of an indented record': ['    "msg": "failed to reach the HSM, it went quiet",'],
     'a frame of the provider': ['java.io.IOException: it went quiet', ownFrame, providerFrame],
     'a frame of Node.js': ['Error: it went quiet', '    at /srv/node_modules/pkcs11js/a.js:3:4'],
     'a panic of Go': ['panic: it went quiet', '', '\t/go/miekg/pkcs11/pkcs11.go:807 +0x1a'],

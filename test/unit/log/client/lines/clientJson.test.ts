@@ -35,7 +35,7 @@ describe('a line of a client log as JSON', () => {
         '(2) The load is higher than the cluster’s HSMs can serve.',
         'The error before it in the SDK’s log gives the cause: read /opt/cloudhsm/run/cloudhsm-pkcs11.log, or the application’s output with Client SDK 3.',
         '(1) Open the session with CKF_RW_SESSION, or update the client SDK.',
-        '(2) Let the client retry with backoff, as current versions of Client SDK 5 do (on hsm2m.medium, fully only from 5.16.2); if it persists, add HSMs.',
+        '(2) Retry with backoff, as recent SDKs do (on hsm2m.medium, fully from 5.16.2); if it persists, add HSMs.',
       ].join(' '),
       source: { file: 'a.log', line: 3 },
     });
