@@ -20,7 +20,7 @@ const marks = new RegExp(
     // Applications
     /\bCKR_(?!OK\b)[A-Z]{3}|\bpkcs11: 0x[\dA-F]+: |\bPKCS11Exception: 0x|\bpkcs11\.exceptions\.[A-Z]/,
     /:PKCS#11 module:|:pkcs11:p11prov_|\bC_\w{1,32} failed, returning 0x/,
-    /from Server\. Response Code: \d|\bRET_(?:USER|MXN)_/,
+    /from Server\. Response Code: \d/,
   ]
     .map(({ source }) => source)
     .join('|'),
@@ -42,10 +42,15 @@ export function withoutDecoration(text: string): string {
   return withoutColours(text).replace(webSpaces, ' ');
 }
 
+/** A failed audit event, in any export, has the form of an error too. */
+const auditWords = /\bCN_[A-Z]|\d:HSM Error|Response : |"response": ?\{|responseText/;
+
 /** Whether a text contains a CloudHSM client line or failure, possibly among application output. */
 export function looksLikeClientLog(text: string): boolean {
   const plain = withoutDecoration(text);
-  return hasClientMark(plain) || (hasOwnError(plain) && !isTrail(plain));
+  if (hasClientMark(plain)) return true;
+  const hasError = hasOwnError(plain) || /\bRET_(?:USER|MXN)_/.test(plain);
+  return hasError && !isTrail(plain) && !auditWords.test(plain);
 }
 
 /** The same, but only for the lines and failures whose words are known. */

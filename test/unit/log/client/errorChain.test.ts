@@ -103,8 +103,11 @@ describe('an error that no table has', () => {
     assert.match(output, /Failures of the client.* \(0\)\n +Other errors.*: 3\./);
   });
 
-  it('does not make a client log of prose or of another application’s log', () => {
+  it('does not make a client log of prose, audit events or another application’s log', () => {
     assert.ok(!looksLikeClientLog('If the login fails, ask who runs the HSM.'));
+    assert.ok(!looksLikeClientLog('Response : 163:HSM Error: RET_USER_LOGIN_FAILURE'));
+    assert.ok(!looksLikeClientLog('opcode,result\nCN_LOGIN,RET_USER_LOGIN_FAILURE'));
+    assert.ok(looksLikeClientLog('login: RET_USER_LOGIN_FAILURE'));
     assert.ok(!looksLikeClientLog(logged('ERROR', 'Invalid token')));
   });
 
