@@ -19,7 +19,7 @@ export const sessionCallback: ClientMessage = {
   usualCause:
     'The application, or a layer such as pkcs11-provider, passes a callback to C_OpenSession.',
   whatToDo:
-    'Pass NULL for pApplication and Notify. In pkcs11-provider, set the option no-session-callbacks.',
+    'Pass NULL for callbacks: pApplication and Notify. In pkcs11-provider, set the option no-session-callbacks.',
   explains: 'call',
   ...reported('openssl-projects/pkcs11-provider#342'),
 };
