@@ -36,15 +36,8 @@ export const loginMessages: readonly ClientMessage[] = [
     ...loginSample,
   },
   {
-    name: 'AccountAlreadyLoggedInException',
-    tells: 'common',
-    meaning: 'The user is already logged in.',
-    usualCause: 'The application logs in twice.',
-    whatToDo: 'This is harmless: the first login is still valid.',
-    ...loginSample,
-  },
-  {
     name: 'AuthenticationException',
+    also: ['UNAUTHENTICATED'],
     tells: 'common',
     meaning: 'The JCE provider is not logged in.',
     usualCause: 'The credentials are missing or wrong.',
@@ -52,17 +45,12 @@ export const loginMessages: readonly ClientMessage[] = [
     ...loginSample,
   },
   {
-    name: 'UNAUTHENTICATED',
-    tells: 'common',
-    meaning: 'Nobody is logged in.',
-    whatToDo: 'Set HSM_USER and HSM_PASSWORD to those of a crypto user, or log in from the code.',
-    ...loginSample,
-  },
-  {
     name: 'Failed to login to HSM … User is already logged in',
+    also: ['AccountAlreadyLoggedInException'],
     tells: 'failure',
-    meaning: 'The application logged in a second time on the same slot.',
-    usualCause: 'Each session calls C_Login, although one login applies to all sessions of a slot.',
+    meaning:
+      'The user is already logged in: the application logged in a second time on the same slot.',
+    usualCause: 'Each session logs in, although one login applies to all sessions of a slot.',
     whatToDo:
       'This is harmless if the application carries on. Otherwise log in only once for each slot.',
     ...reported('eclipse-keypont/crypto11#95'),
@@ -120,7 +108,7 @@ export const refusalMessages: readonly ClientMessage[] = [
     ...refusal(
       [
         'not authorized',
-        'not have permission',
+        'not have…permission',
         'nsufficient permission',
         'nvalid permission',
         'ccess is denied',
