@@ -1,8 +1,9 @@
-import type { LogEvent } from '../event/auditEvent';
+import type { FieldId, LogEvent } from '../event/auditEvent';
 import { decodeEvent } from '../event/decodeEvent';
 import type { EventOrigin } from '../export/exportedEvent';
 import {
   Hole,
+  numbered,
   textTemplate,
   type PrintedCell,
   type Marks,
@@ -11,6 +12,7 @@ import {
   type TextTemplate,
 } from './textTemplate';
 import type { EventTable } from '../table/eventTable';
+import { lineEnd, newFieldLine, readLine } from '../text/fieldLine';
 
 export interface EventFormat extends RowFormat {
   /**
@@ -32,21 +34,35 @@ export function eventCells(
   return format.cells(decodeEvent(text, { kind, start: 0, end: text.length }), text, origin);
 }
 
-const timeLine = /^Time: \d\d\/\d\d\/\d\d \d\d:\d\d:\d\d\.\d{6}, usecs:[1-9]\d{15}(?=\r?$)/;
+// Hole types, each with the part of a value that it matches.
+const hex = { next: Hole.hex, value: /(?<=^0x)[\da-fA-F]{1,8}$/ };
+const decimal = { next: Hole.decimal, value: /^[1-9]\d{0,14}$/ };
+const name = { next: Hole.name, value: /^[A-Za-z][\w.@-]{0,62}$/ };
+const words = { next: Hole.text, value: /^[ !#-[\]-~]{1,251}$/ };
 
-/** Lines whose value every format prints verbatim, with the hole type that matches it. */
-const holes: readonly (readonly [line: RegExp, hole: number])[] = [
-  [/^((?:Sequence No|Reboot counter|Session Handle) *: *0x)[\da-fA-F]{1,8}(\r?)$/, Hole.hex],
-  [
-    /^((?:[\w/ ]{0,20}Key Handle|(?:Target )?User id|Version No|Mechanism) *: *)[1-9]\d{0,14}(\r?)$/,
-    Hole.decimal,
-  ],
-  [/^((?:Target )?User Name *: *)[A-Za-z][\w.@-]{0,62}(\r?)$/, Hole.name],
-  [
-    /^((?:local time|host time|propagation delay|UserIDs) *: *)(?! )[ !#-[\]-~]{0,250}[!#-[\]-~](\r?)$/,
-    Hole.text,
-  ],
-];
+/** The fields whose value every format prints verbatim. */
+const holes: Readonly<Partial<Record<FieldId, { next: number; value: RegExp }>>> = {
+  sequence: hex,
+  rebootCounter: hex,
+  sessionHandle: hex,
+  privateKey: decimal,
+  publicKey: decimal,
+  key: decimal,
+  userId: decimal,
+  targetUserId: decimal,
+  versionNo: decimal,
+  mechanism: decimal,
+  userName: name,
+  targetUserName: name,
+  localTime: words,
+  hostTime: words,
+  propagationDelay: words,
+  userIds: words,
+};
+
+const bothTimes = /^\d\d\/\d\d\/\d\d \d\d:\d\d:\d\d\.\d{6}, usecs:[1-9]\d{15}$/;
+const dateLength = 24;
+const usecsLength = 16;
 
 /**
  * Derives a template for similar events; undefined if the output depends on a value.
@@ -81,27 +97,31 @@ function markedOrigin({ cluster, stream, source, who }: EventOrigin, marks: Mark
   };
 }
 
-/** Splits an event into fixed text and holes; undefined if its `Time` line is unusual. */
+/**
+ * Splits an event into fixed text and holes; undefined if its `Time` line is unusual. The decoder finds the values, so
+ * any spacing and line end that it reads gets a template.
+ */
 function sourceParts(text: string): readonly TemplatePart[] | undefined {
-  const [first = '', ...lines] = text.split('\n');
-  if (!timeLine.test(first)) return undefined;
-  const parts: TemplatePart[] = [
-    { text: 'Time: ', next: Hole.date },
-    { text: ', usecs:', next: Hole.usecs },
-  ];
-  let fixed = first.endsWith('\r') ? '\r' : '';
-  for (const line of lines) {
-    fixed += '\n';
-    const hole = holes.find(([form]) => form.test(line));
-    if (hole === undefined) {
-      fixed += line;
-      continue;
-    }
-    const [form, next] = hole;
-    const [, label = '', end = ''] = form.exec(line) ?? [];
-    parts.push({ text: fixed + label, next });
+  const field = newFieldLine();
+  if (!readLine(text, 0, lineEnd(text, 0), field) || field.label?.id !== 'time') return undefined;
+  if (!bothTimes.test(text.slice(field.valueStart, field.valueEnd))) return undefined;
+  const parts: TemplatePart[] = [];
+  let fixed = 0;
+  const add = (next: number, start: number, end: number): void => {
+    parts.push({ text: text.slice(fixed, start), next });
     fixed = end;
+  };
+  // A tool's prefix may have a time of its own.
+  for (const { 0: digits, index } of text.slice(0, field.labelStart).matchAll(/\d+/g)) {
+    add(numbered(Hole.digits, digits.length), index, index + digits.length);
   }
-  parts.push({ text: fixed, next: Hole.end });
-  return parts;
+  add(Hole.date, field.valueStart, field.valueStart + dateLength);
+  add(Hole.usecs, field.valueEnd - usecsLength, field.valueEnd);
+  for (let at = 0; at < text.length; at = lineEnd(text, at) + 1) {
+    const hole =
+      readLine(text, at, lineEnd(text, at), field) && holes[field.label?.id ?? 'unknown'];
+    const found = hole ? text.slice(field.valueStart, field.valueEnd).search(hole.value) : -1;
+    if (hole && found >= 0) add(hole.next, field.valueStart + found, field.valueEnd);
+  }
+  return [...parts, { text: text.slice(fixed), next: Hole.end }];
 }
