@@ -3,10 +3,7 @@ import {
   cells,
   className,
   classReboot,
-  contextChanges,
-  contextLeast,
   contextLength,
-  contextOnly,
   forFew,
   forNothing,
   forPrivateKey,
@@ -24,7 +21,7 @@ import {
   labelRecords,
   labelSlots,
   runCell,
-  stRound,
+  stParsedRuns,
 } from './memory';
 import {
   digitCount,
@@ -42,21 +39,20 @@ import {
 import { numberOf } from './numbering';
 import { cell } from './rows';
 import {
-  contextWith,
+  linkOf,
   memoAction,
-  memoByText,
   memoCells,
-  memoContext,
   memoEnd,
   memoFull,
   memoLine,
   memoLines,
   memoNext,
-  memoOwner,
   memoRoom,
   memoSeen,
   memoShape,
   memoThen,
+  newMemo,
+  ownerOf,
 } from './memos';
 
 const endOfLog: u32 = 0x100;
@@ -74,7 +70,6 @@ export let valueAt: usize = 0; // start of its value
 export let endAt: usize = 0; // end of the event's last line so far
 export let lineNumber: u32 = 0;
 // The current run of lines, which becomes a memo.
-export let runThen: usize = 0;
 let runText: usize = 0;
 export let runBits: u32 = 0;
 export let runShape: u64 = 0;
@@ -294,25 +289,17 @@ function readValue(at: usize, to: usize, label: u32): u32 {
 /**
  * Parses and memoises a run: the rest of this line and the following lines with few distinct
  * values.
- * @param context the hash slot for the labels so far
  * @param seen the bit set of the labels so far
  * @returns the next label, with `valueAt` set; 0 if the event ends at `lineAt`; or `stopForMore`,
  * `stopAtOdd`
  */
-export function readRun(
-  at: usize,
-  to: usize,
-  isLast: bool,
-  label: u32,
-  context: usize,
-  seen: u32,
-): u32 {
+export function readRun(at: usize, to: usize, isLast: bool, label: u32, seen: u32): u32 {
+  store<u32>(stParsedRuns, load<u32>(stParsedRuns) + 1);
   const line = lineNumber;
   runText = 0;
   runShape = 0;
   runCells = 0;
   runBits = 0;
-  runThen = context;
   let hasVarying = varies(label);
   store<u64>(runCell, <u64>cells);
   store<u64>(runCell, <u64>cells, 8);
@@ -323,17 +310,16 @@ export function readRun(
     if (next == stopForMore || next == stopAtOdd) return next;
     if (next == endOfLog) return 0;
     if (next == 0) {
-      rememberRun(to, line, label, 0, context, seen);
+      rememberRun(to, line, label, 0, seen);
       return 0;
     }
     const bit: u32 = 1 << next;
     // A repeated label: a duplicate line, or the next event has lost its first lines.
     if ((seen | runBits) & bit) return stopAtOdd;
     runBits |= bit;
-    runThen = contextWith(runThen, next);
     const isVarying = varies(next);
     if (!isInMemos(actionOf(next)) || (isVarying && hasVarying) || valueAt - runText > 96) {
-      rememberRun(to, line, label, next, context, seen);
+      rememberRun(to, line, label, next, seen);
       return next;
     }
     hasVarying = isVarying || hasVarying;
@@ -342,48 +328,12 @@ export function readRun(
 }
 
 /** Memoises the run that ends at `valueAt`, the value of the next label or event. */
-function rememberRun(
-  to: usize,
-  line: u32,
-  label: u32,
-  next: u32,
-  context: usize,
-  seen: u32,
-): void {
+function rememberRun(to: usize, line: u32, label: u32, next: u32, seen: u32): void {
   const length = u32(valueAt - runText);
   if (length > memoRoom || runCells > 2 || valueAt >= to) return;
-  const owner = ((<u64>seen) << 32) | <u64>(label | (load<u32>(stRound) << 8));
-  // The hashed bytes must lie within the context's shortest run.
-  const isFirst = load<u8>(context, contextLeast) == 0;
-  const least = min<u32>(length, load<u8>(context, contextLeast) ^ 0xff);
-  store<u8>(context, u8(least ^ 0xff), contextLeast);
-  const last = least < 8 ? 0 : least - 8;
-  if (load<u8>(context) > u8(last)) store<u8>(context, u8(last));
-  let memo = memoByText(runText, context);
-  if (load<u64>(memo, memoOwner) == owner && load<u32>(memo, memoContext) == u32(context)) {
-    // Collision: from now on, hash the bytes at which the two runs differ.
-    const changes = load<u8>(context, contextChanges);
-    let same: u32 = 0;
-    while (same < least && load<u8>(runText + same) == load<u8>(memo + same)) same++;
-    if (same < least && changes < 0xff) {
-      store<u8>(context, u8(min<u32>(same, last)));
-      store<u8>(context, u8(changes + 1), contextChanges);
-      memo = memoByText(runText, context);
-    }
-  }
-  const only = <usize>load<u32>(context, contextOnly);
-  if (isFirst) store<u32>(context, u32(memo), contextOnly);
-  else if (only != 0) {
-    const isThere =
-      load<u32>(only, memoContext) == u32(context) && load<u64>(only, memoOwner) == owner;
-    // Overwrite a memo left by another log or context.
-    if (isThere) store<u32>(context, 0, contextOnly);
-    else memo = only;
-  }
-  for (let i: usize = 0; i < memoRoom; i += 16) v128.store(memo + i, v128.load(runText + i));
-  store<u64>(memo, owner, memoOwner);
-  store<u32>(memo, u32(context), memoContext);
-  store<u32>(memo, u32(runThen), memoThen);
+  const memo = newMemo(runText, ownerOf(label, seen));
+  if (memo == 0) return;
+  store<u32>(memo, u32(linkOf(ownerOf(next, seen | runBits))), memoThen);
   store<u32>(memo, seen | runBits, memoSeen);
   store<u64>(memo, runShape, memoShape);
   v128.store(memo, v128.load(runCell), memoCells);

@@ -39,18 +39,13 @@ export const values: usize = shapeList + 16 * 0x1000;
 export const valuesRoom: u32 = 1 << 20;
 /** 256 bytes per memo: see memos.ts. */
 export const memos: usize = values + (1 << 20) + 4096;
-/**
- * 8 bytes per context. The first two are the offset of the hashed bytes and how often it has
- * changed.
- */
-export const contexts: usize = memos + (1 << 18);
-export const contextChanges: usize = 1;
-export const contextLeast: usize = 2; // length of the shortest run, inverted
-export const contextLength: usize = 3; // length of the last number read here
-export const contextOnly: usize = 4; // u32: its memo, while it has only one
-/** The context right after an event's time. */
-export const firstContext: usize = contexts;
-export const input: usize = contexts + 8 * 1024;
+export const memoMost: usize = 2048;
+/** A hash table, 8 bytes per link. The first four are the address of a memo, or 0. */
+export const links: usize = memos + 256 * memoMost;
+export const linkBits: usize = 14;
+/** In a context's link: the length of the last number read there. */
+export const contextLength: usize = 4;
+export const input: usize = links + (8 << linkBits);
 export const inputRoom: i32 = 1 << 19;
 
 /** The counters; `src/log/scan/scanMemory.ts` reads and writes them as an array of u32. */
@@ -63,14 +58,12 @@ export const stValues: usize = 1044;
 export const stValueBytes: usize = 1048;
 export const stBase: usize = 1052;
 export const stShapeNews: usize = 1056;
-/** The generation, which invalidates the memos of earlier logs. */
-export const stRound: usize = 1060;
+/** How many runs matched no memo. */
+export const stParsedRuns: usize = 1060;
 /** 16 u32: the highest number assigned in each value class. */
 export const classCounts: usize = 1088;
 /** The current event's values, 8 bytes per action. */
 export const cells: usize = 1152;
-/** 128 bytes of ones, then 128 of zeros. */
-export const masks: usize = 6400;
 /** Two pairs of cell address and value for the current run. */
 export const runCell: usize = 6656;
 

@@ -6,13 +6,11 @@
 import {
   cells,
   extrasRoom,
-  firstContext,
   furthestLine,
   hasOtherTime,
   rowRoom,
   stExtras,
   stLine,
-  stRound,
   stRows,
   stStatus,
   statusFull,
@@ -23,7 +21,7 @@ import { dateAt, digitCount, eightDigits, exportTime, isBlank, time4, timeValue 
 import { commit } from './rows';
 import { earliest, noTime, printedTime } from './times';
 import {
-  differs,
+  linkOf,
   memoAction,
   memoCells,
   memoEnd,
@@ -32,10 +30,11 @@ import {
   memoLine,
   memoLines,
   memoNext,
-  memoOwner,
   memoSeen,
   memoShape,
   memoThen,
+  nextDate,
+  ownerOf,
 } from './memos';
 import {
   actionOf,
@@ -46,7 +45,6 @@ import {
   readRun,
   runBits,
   runShape,
-  runThen,
   stopAtOdd,
   stopForMore,
   valueAt,
@@ -70,13 +68,12 @@ export {
   extras,
   valueList,
   shapeList,
-  masks,
-  memos,
   input,
   inputRoom,
   rowRoom,
   classCounts,
 } from './memory';
+export { forgetMemos } from './memos';
 
 // @ts-ignore: decorator
 @inline
@@ -90,7 +87,7 @@ function stop(status: u32, line: u32, at: usize): usize {
  * Writes a row per event. Text between numbers is compared with a memo (see memos.ts); on a miss,
  * `readRun` parses it.
  * @param from the start of a line outside any event
- * @param to the end of the input. 128 newlines must follow, so that no memo (which ends after a
+ * @param to the end of the input. 192 newlines must follow, so that no memo (which ends after a
  * colon or before a time) matches across it.
  * @param isLast whether the log ends at `to`
  * @returns the address of the first unread line; `stStatus` has the reason for stopping
@@ -98,7 +95,6 @@ function stop(status: u32, line: u32, at: usize): usize {
 export function scan(from: usize, to: usize, isLast: bool): usize {
   let at = from;
   let line = load<u32>(stLine);
-  const round = load<u32>(stRound) << 8;
   // The address of the next event's date, if already found.
   let date: usize = 0;
   while (true) {
@@ -192,37 +188,29 @@ export function scan(from: usize, to: usize, isLast: bool): usize {
     let label: u32 = 0;
     let value = p;
     let text = p;
-    let context = firstContext;
+    let context = linkOf(ownerOf(label, seen));
     while (true) {
-      if (text != 0) {
-        const known = memoFor(text, context);
-        const length = <u32>load<u8>(known, memoFull);
-        if (
-          load<u64>(known, memoOwner) == (((<u64>seen) << 32) | <u64>(label | round)) &&
-          !v128.any_true(differs(text, known, length))
-        ) {
-          const next = <u32>load<u8>(known, memoNext);
-          if (next != 0 || (date = dateAt(text + length)) != 0) {
-            shapeKey |= load<u64>(known, memoShape);
-            store<u32>(<usize>load<u32>(known, memoCells), load<u32>(known, memoCells + 4));
-            store<u32>(<usize>load<u32>(known, memoCells + 8), load<u32>(known, memoCells + 12));
-            line += load<u8>(known, memoLines);
-            if (next == 0) {
-              end = text + load<u8>(known, memoEnd);
-              at = text + load<u8>(known, memoLine);
-              break;
-            }
-            seen = load<u32>(known, memoSeen);
-            label = next;
-            context = load<u32>(known, memoThen);
-            value = text + length;
-            text = beginValue(value, load<u8>(known, memoAction), context);
-            continue;
-          }
+      const known: usize = text == 0 ? 0 : memoFor(text, context, ownerOf(label, seen));
+      if (known != 0) {
+        shapeKey |= load<u64>(known, memoShape);
+        store<u32>(<usize>load<u32>(known, memoCells), load<u32>(known, memoCells + 4));
+        store<u32>(<usize>load<u32>(known, memoCells + 8), load<u32>(known, memoCells + 12));
+        line += load<u8>(known, memoLines);
+        label = load<u8>(known, memoNext);
+        if (label == 0) {
+          date = nextDate;
+          end = text + load<u8>(known, memoEnd);
+          at = text + load<u8>(known, memoLine);
+          break;
         }
+        seen = load<u32>(known, memoSeen);
+        context = load<u32>(known, memoThen);
+        value = text + load<u8>(known, memoFull);
+        text = beginValue(value, load<u8>(known, memoAction), context);
+        continue;
       }
       lineNumber = line;
-      const next = readRun(value, to, isLast, label, context, seen);
+      const next = readRun(value, to, isLast, label, seen);
       if (next == stopForMore) return stop(statusMore, startLine, start);
       if (next == stopAtOdd) return stop(statusOdd, startLine, start);
       seen |= runBits;
@@ -232,7 +220,7 @@ export function scan(from: usize, to: usize, isLast: bool): usize {
       line = lineNumber;
       label = next;
       if (label == 0) break;
-      context = runThen;
+      context = linkOf(ownerOf(label, seen));
       value = valueAt;
       text = beginValue(value, actionOf(label), context);
     }

@@ -63,8 +63,7 @@ function labelHash(text: string): number {
 /** Writes the audit labels and certificate member names into the scanner's memory. */
 export function writeLabels(memory: ScanMemory): void {
   const { bytes, words, exports } = memory;
-  const { labelSlots, labelRecords, certificateKeys, masks } = exports;
-  bytes.fill(0xff, masks.value, masks.value + 128);
+  const { labelSlots, labelRecords, certificateKeys } = exports;
   labels.forEach(({ text, id }, index) => {
     if (id === 'time') return; // Parsed separately. Its index, 0, means "no label".
     const record = labelRecords.value + 64 * index;

@@ -12,6 +12,7 @@ export function compiledScan(): object {
 interface ScanExports extends Record<Region, { readonly value: number }> {
   readonly memory: { readonly buffer: ArrayBuffer };
   scan(from: number, to: number, isLast: number): number;
+  forgetMemos(): void;
 }
 
 type Region =
@@ -31,8 +32,6 @@ type Region =
   | 'extras'
   | 'valueList'
   | 'shapeList'
-  | 'masks'
-  | 'memos'
   | 'input'
   | 'inputRoom'
   | 'rowRoom'
@@ -49,7 +48,7 @@ export const State = {
   valueBytes: 6,
   base: 7,
   shapeNews: 8,
-  round: 9,
+  parsedRuns: 9,
 } as const;
 
 /** Capacity of the `extras` column. */

@@ -11,7 +11,7 @@ const maxExtrasPerRow = 24;
 /** Half of `valueMost` in assembly/memory.ts. */
 const manyValues = 0x2000;
 /** Newlines written after the input: the length of a memo (assembly/memos.ts). */
-const sentinels = 128;
+const sentinels = 192;
 
 /**
  * Wraps the WebAssembly scanner (assembly/scan.ts), which turns bytes into rows of numbers. A
@@ -25,8 +25,6 @@ export class Scanner {
   readonly input: Uint8Array;
   /** The pending rows. */
   readonly columns: ScanColumns;
-  /** A 16-bit generation that invalidates memos. The first is 1, since memory starts zeroed. */
-  private round = 0;
 
   /** @param module from `compiledScan`; can be shared between threads */
   constructor(module: object) {
@@ -41,13 +39,7 @@ export class Scanner {
   begin(): void {
     this.words.begin();
     this.state.fill(0);
-    this.round = (this.round + 1) & 0xffff;
-    if (this.round === 0) {
-      // The generation wrapped around, so old memos would look valid.
-      const { memos, input } = this.memory.exports;
-      this.memory.bytes.fill(0, memos.value, input.value);
-    }
-    this.state[State.round] = this.round;
+    this.memory.exports.forgetMemos();
   }
 
   get vocabulary(): Vocabulary {
@@ -61,6 +53,11 @@ export class Scanner {
 
   get rows(): number {
     return this.state[State.rows] ?? 0;
+  }
+
+  /** How often the scanner has had to parse lines, because it had no memo of them. */
+  get parsedRuns(): number {
+    return this.state[State.parsedRuns] ?? 0;
   }
 
   get extras(): number {
