@@ -3,6 +3,7 @@
  * must never change: test/fixtures/checkpoints/ holds its test vectors.
  */
 import { readPrefix } from '../../log/containers/text/linePrefix';
+import { labels } from '../../log/text/labels';
 
 /** An incremental SHA-256, such as that of `node:crypto`. */
 export type NewHash = () => { update(bytes: Uint8Array): unknown; digest(encoding: 'hex'): string };
@@ -68,6 +69,11 @@ export const inputLength = 1 << 17;
 /** For a length, two line feeds, and copying four bytes at a time. */
 const margin = 16;
 
+/** The first four bytes of each label. No tool's prefix begins with these, or with a capital. */
+const labelStarts: ReadonlySet<number> = new Set(
+  labels.map(({ text }) => new DataView(encoder.encode(text).buffer).getInt32(0)),
+);
+
 /** Hashes one block after another. Each event is its length in decimal, LF, and its canonical text. */
 export class BlockHasher {
   /** Where the caller puts the events for `addPlain`. */
@@ -92,7 +98,7 @@ export class BlockHasher {
 
   /**
    * The fast path: adds the audit event at [start, end) of `input` without making a string.
-   * @returns false, having added nothing, unless it is ASCII and each line begins with a capital
+   * @returns false, having added nothing, unless it is ASCII and each line begins with a capital or a label
    */
   addPlain(start: number, end: number): boolean {
     if (this.used + end - start > inputLength) this.flush();
@@ -102,7 +108,7 @@ export class BlockHasher {
     for (let at = start; at < end; at++) {
       let code = input[at] ?? 0;
       if (code === lineFeed || isBlank(code)) continue;
-      if (code < 0x41 || code > 0x5a) return false;
+      if ((code < 0x41 || code > 0x5a) && !labelStarts.has(inputWords.getInt32(at))) return false;
       for (; ; at++) {
         while (at + 4 <= end) {
           const word = inputWords.getInt32(at, true);

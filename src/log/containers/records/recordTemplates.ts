@@ -221,6 +221,9 @@ function layoutOf(
   };
 }
 
+/** The end of a label, however it is padded and escaped. A colon after a quote ends a JSON key. */
+const afterLabel = '[^"]: ';
+
 /** The values that can vary between records. */
 const values: readonly (readonly [hole: keyof typeof Hole, pattern: string])[] = [
   ['date', String.raw`\d\d/\d\d/\d\d \d\d:\d\d:\d\d\.\d{6}`],
@@ -228,11 +231,8 @@ const values: readonly (readonly [hole: keyof typeof Hole, pattern: string])[] =
   ['usecs', String.raw`(?<=usecs?:|"timeUsecs":")[1-9]\d{15}(?!\d)`],
   ['hex', String.raw`(?<=\b0x)[\da-fA-F]{1,8}(?!\w)`],
   // A word that is the whole value, apart from a number in brackets.
-  [
-    'name',
-    String.raw`(?<= : |HSM (?:Return|Error): |"name":")[A-Za-z][\w.@-]{0,62}(?= \(|\\{0,2}[nr"]|\s|#01)`,
-  ],
-  ['name', String.raw`(?<= : \d+:HSM )(?:Return|Error)(?=:)`],
+  ['name', String.raw`(?<=${afterLabel}|"name":")[A-Za-z][\w.@-]{0,62}(?= \(|\\{0,2}[nr"]|\s|#01)`],
+  ['name', String.raw`(?<=${afterLabel}\d+:HSM )(?:Return|Error)(?=:)`],
   // In our CSV, the user name precedes the user type.
   ['name', String.raw`(?<=,)(?!CN_)[A-Za-z][\w.@-]{0,62}(?=,CN_\w+,)`],
   // The digits next to the letters of any other ISO time.
@@ -248,7 +248,7 @@ const anyValue = new RegExp(
 );
 
 const messageStart = /\bTime ?: [\d/ :.]{24}, usecs:\d{16}[\\#\n\r]/;
-const beforeNumber = /(?:[^"] : |\\t: |\t: | \()(?:0x)?$/;
+const beforeNumber = new RegExp(String.raw`(?:${afterLabel}| \()(?:0x)?$`);
 
 /** Splits a record into fixed text and holes. */
 function recordParts(record: string): readonly TemplatePart[] {
