@@ -25,6 +25,12 @@ import { root, setup } from './setup.mjs';
 
 /** @type {readonly Bench[]} */
 const benches = [
+  { name: 'cluster', what: 'the command line on 1 GB of a busy cluster with tabs', bundles: true },
+  {
+    name: 'forms',
+    what: 'that cluster with tabs, CRLF and both layouts beside spaces',
+    bundles: true,
+  },
   { name: 'tokenise', what: "the grammar beside VS Code's `log` grammar" },
   { name: 'hover', what: 'the hover on every kind of field' },
   { name: 'decode', what: 'index and decode 50 MB beside a scan and wc' },

@@ -1,4 +1,4 @@
-/** Times the command line end to end against alternative tools. */
+/** Times the command line on random events, its worst case, against alternative tools. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';

@@ -4,8 +4,6 @@ import { mediansInTurn } from './measure';
 import { countWords, printReport, timeWords, type Figure } from './report';
 import { runProcess } from './wholeProcess';
 
-const rounds = 5;
-
 /** Shell commands to compare. */
 export interface Comparison {
   readonly ours: string;
@@ -20,6 +18,7 @@ export function printComparisons(
   inputs: string,
   compared: readonly Comparison[],
   folder: string,
+  rounds = 5,
 ): void {
   if (runProcess('sh', ['-c', ':']) === undefined)
     throw new Error('This bench needs sh, grep and awk. On Windows, run it in Git Bash or WSL.');

@@ -1,0 +1,158 @@
+/**
+ * Compares the processor time for a busy cluster with tabs, CRLF and both layouts with that for spaces.
+ * node out/test/bench/forms.js [BUNDLE_FOLDER [ROW…]], where ROW is the start of a row's title, such as `decode`
+ */
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import * as path from 'node:path';
+import type * as vscode from 'vscode';
+import { decodedSteps } from '../../src/answers/decoded/decodedSteps';
+import type { NamedLog } from '../../src/answers/namedLog';
+import { defaultColumns } from '../../src/log/export/decodedColumns';
+import { atOnce } from '../../src/log/slices';
+import { AuditLog } from '../../src/log/table/auditLog';
+import type * as Exports from '../../src/vscode/documents/export/exportedEvents';
+import { mixedForms, printedForms } from '../fixtures/printedForms';
+import { loadWithFakeVscode } from './fakeVscode';
+import { writeBusyCluster } from './fixtures/busyYear';
+import { amount, isTrial, mediansInTurn } from './measure';
+import { countWords, printTable, runBench, timeWords } from './report';
+import { runProcess } from './wholeProcess';
+
+const bytes = amount(100e6, 1e5);
+/** Open as Text and the exports decode every event. */
+const editorBytes = amount(5e6, 1e5);
+const rounds = 3;
+const maxRatio = 1.3;
+
+const forms = {
+  Spaces: [printedForms.spaces],
+  Tabs: [printedForms.tabs],
+  'Tabs, CRLF': [printedForms['tabs and CRLF']],
+  'Classic layout': [printedForms['the classic layout with tabs']],
+  Mixed: mixedForms,
+};
+const commands = [
+  'summary',
+  'check',
+  'decode --format ndjson',
+  'decode --format csv',
+  'decode --format table',
+  'decode --who --format csv',
+  'count --by who',
+  'state',
+  'life --user archive_app',
+  'audit',
+  'checkpoint',
+];
+
+const sources = path.join(__dirname, '../../src');
+const [bundles, ...asked] = process.argv.slice(2);
+/** A trial leaves out most commands, because each starts five processes. */
+const chosen = isTrial && asked.length === 0 ? ['verify', 'Open', 'Export as CSV'] : asked;
+const cli =
+  bundles === undefined ? path.join(sources, 'cli/main.js') : path.join(bundles, 'cli.js');
+
+/** Works on a folder of logs and returns the processor time, in ms. */
+type Subject = (folder: string) => number;
+
+function command(words: readonly string[]): Subject {
+  // `check` and `audit` exit with 1 if they have findings.
+  const script = '{ "$@" > /dev/null || [ $? = 1 ]; } && times';
+  return (folder) => {
+    const line = [process.execPath, cli, ...words, folder];
+    const ofChildren = runProcess('sh', ['-c', script, 'sh', ...line])!.output.split('\n')[1]!;
+    return [...ofChildren.matchAll(/(\d+)m([\d.]+)s/g)].reduce(
+      (ms, [, minutes, seconds]) => ms + 60_000 * Number(minutes) + 1000 * Number(seconds),
+      0,
+    );
+  };
+}
+
+function verify(folder: string): number {
+  const saved = `${folder}.json`;
+  if (!existsSync(saved)) {
+    writeFileSync(saved, runProcess(process.execPath, [cli, 'checkpoint', folder])!.output);
+  }
+  return command(['verify', '--against', saved])(folder);
+}
+
+/** Includes reading and indexing the logs. */
+function inEditor(work: (logs: readonly NamedLog[]) => unknown): Subject {
+  return (folder) => {
+    const before = process.cpuUsage();
+    work(
+      readdirSync(folder).map((name) => {
+        return { name, log: AuditLog.of(readFileSync(path.join(folder, name), 'utf8')) };
+      }),
+    );
+    const { user, system } = process.cpuUsage(before);
+    return (user + system) / 1000;
+  };
+}
+
+function exported(format: Exports.ExportFormat): Subject {
+  const file = path.join(sources, 'vscode/documents/export/exportedEvents.js');
+  const { exportSteps } = loadWithFakeVscode(file) as typeof Exports;
+  return inEditor((logs) => {
+    const uris = logs.map(({ name }) => ({ scheme: 'file', fsPath: name }) as vscode.Uri);
+    const events = logs.flatMap(({ log: { length } }, log) =>
+      Array.from({ length }, (_, row) => ({ log, row })),
+    );
+    atOnce(exportSteps({ sources: uris, logs, events }, format, () => {}));
+  });
+}
+
+const asText = inEditor((logs) =>
+  atOnce(decodedSteps({ logs, columns: defaultColumns, maxCharacters: Infinity })),
+);
+
+/** Writes the cluster in each form, and returns a table row for each chosen subject. */
+function rowsOf(
+  scratch: string,
+  size: number,
+  all: Readonly<Record<string, Subject>>,
+): readonly (readonly string[])[] {
+  const subjects = Object.entries(all).filter(
+    ([what]) => chosen.length === 0 || chosen.some((start) => what.startsWith(start)),
+  );
+  if (subjects.length === 0) return [];
+  const folders = Object.values(forms).map((form) => {
+    const folder = path.join(mkdtempSync(path.join(scratch, 'form-')), 'cluster');
+    writeBusyCluster(folder, size, form);
+    return folder;
+  });
+  return subjects.map(([what, subject]) => {
+    const runs = Object.fromEntries(folders.map((own) => [own, () => subject(own)]));
+    const [spaces = NaN, ...others] = Object.values(mediansInTurn(runs, rounds));
+    const isMet = others.every((ms) => ms <= maxRatio * spaces);
+    return [
+      `${what}, ${countWords(size / 1e6)} MB`,
+      timeWords(spaces),
+      ...others.map((ms) => (ms / spaces).toFixed(2)),
+      isMet ? 'met' : '**not met**',
+    ];
+  });
+}
+
+runBench(() => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-'));
+  try {
+    const rows = [
+      ...rowsOf(folder, bytes, {
+        ...Object.fromEntries(commands.map((words) => [words, command(words.split(' '))])),
+        verify,
+      }),
+      ...rowsOf(folder, editorBytes, {
+        'Open as Text': asText,
+        'Export as JSON lines': exported('ndjson'),
+        'Export as CSV': exported('csv'),
+      }),
+    ];
+    console.log('## Tabs, line ends and layouts\n');
+    console.log(`Processor time, and its ratio to spaces; medians of ${rounds} runs in turn.\n`);
+    printTable(['What', ...Object.keys(forms), `At most ${maxRatio}`], rows);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+});
