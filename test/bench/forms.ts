@@ -95,11 +95,11 @@ function exported(format: Exports.ExportFormat): Subject {
   const file = path.join(sources, 'vscode/documents/export/exportedEvents.js');
   const { exportSteps } = loadWithFakeVscode(file) as typeof Exports;
   return inEditor((logs) => {
-    const uris = logs.map(({ name }) => ({ scheme: 'file', fsPath: name }) as vscode.Uri);
+    const files: unknown = logs.map(({ name }) => ({ scheme: 'file', fsPath: name }));
     const events = logs.flatMap(({ log: { length } }, log) =>
       Array.from({ length }, (_, row) => ({ log, row })),
     );
-    atOnce(exportSteps({ sources: uris, logs, events }, format, () => {}));
+    atOnce(exportSteps({ sources: files as vscode.Uri[], logs, events }, format, () => undefined));
   });
 }
 

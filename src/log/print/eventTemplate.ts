@@ -12,7 +12,7 @@ import {
   type TextTemplate,
 } from './textTemplate';
 import type { EventTable } from '../table/eventTable';
-import { lineEnd, newFieldLine, readLine } from '../text/fieldLine';
+import { lineEnd, newFieldLine, readLine, visitLines } from '../text/fieldLine';
 
 export interface EventFormat extends RowFormat {
   /**
@@ -117,11 +117,11 @@ function sourceParts(text: string): readonly TemplatePart[] | undefined {
   }
   add(Hole.date, field.valueStart, field.valueStart + dateLength);
   add(Hole.usecs, field.valueEnd - usecsLength, field.valueEnd);
-  for (let at = 0; at < text.length; at = lineEnd(text, at) + 1) {
-    const hole =
-      readLine(text, at, lineEnd(text, at), field) && holes[field.label?.id ?? 'unknown'];
-    const found = hole ? text.slice(field.valueStart, field.valueEnd).search(hole.value) : -1;
-    if (hole && found >= 0) add(hole.next, field.valueStart + found, field.valueEnd);
-  }
+  visitLines(text, 0, text.length, (line) => {
+    const hole = line?.label && holes[line.label.id];
+    if (line === undefined || hole === undefined) return;
+    const found = text.slice(line.valueStart, line.valueEnd).search(hole.value);
+    if (found >= 0) add(hole.next, line.valueStart + found, line.valueEnd);
+  });
   return [...parts, { text: text.slice(fixed), next: Hole.end }];
 }

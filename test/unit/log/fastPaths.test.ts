@@ -125,7 +125,7 @@ for (const [title, source, count] of sources) {
           {
             event: () => (parsed += Number(read++ >= count - counted)),
             run: ({ starts }) => (read += starts.length),
-            note() {},
+            note: () => undefined,
           },
           {},
         );
