@@ -62,17 +62,22 @@ function formattedEvents(text: string, format: Format): number {
   const batch = new EventBatch(part, { file: 'a.log', stream });
   const count = batch.table.length;
   format.head(batch, 0, count);
-  const later = batch.table.start(count - counted);
   let formatted = 0;
   const writer = new EventWriter({
     printName: format.printName,
     cells(event, own, origin) {
-      if (origin.stream === stream && origin.source!.offset! >= later) formatted++;
+      // Learning a template calls it too, with marks for names.
+      if (origin.stream === stream) formatted++;
       return format.cells(event, own, origin);
     },
   });
   const taken = (): string => Buffer.concat(writer.take()).toString();
-  const output = Array.from(writer.write(batch, 0, count), taken).join('') + taken();
+  const printed = (from: number, to: number): string =>
+    Array.from(writer.write(batch, from, to), taken).join('') + taken();
+  let output = printed(0, count - counted);
+  assert.ok(formatted > 0, 'The first events cannot have had a template.');
+  formatted = 0;
+  output += printed(count - counted, count);
   const expected = Array.from({ length: count }, (_, row) =>
     printedText(eventCells(batch.eventText(row), batch.origin(row), format)),
   );
