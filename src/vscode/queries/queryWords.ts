@@ -20,7 +20,7 @@ export function queryCommandWords(): readonly QueryWord[] {
     },
     {
       name: 'parse',
-      meaning: l10n.t('Extracts fields from text: parse @message /Opcode *: *(?<opcode>\\S+)/'),
+      meaning: l10n.t('Extracts fields from text: parse @message /Opcode\\s*:\\s*(?<opcode>\\S+)/'),
     },
     { name: 'stats', meaning: l10n.t('Aggregates by group: stats count(*) by userName') },
     { name: 'sort', meaning: l10n.t('Orders the rows: sort @timestamp desc') },
