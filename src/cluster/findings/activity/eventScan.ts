@@ -8,6 +8,7 @@ import { documentedName } from '../../record/commands';
 import { logOf, placeOf, rowOf, type Place } from '../../record/recordLog';
 import { hsmOf } from '../../record/replay/startEvents';
 import { NumberList } from '../../record/tables/columns';
+import { eachInSteps } from '../series';
 
 const rowsPerStep = 8192;
 
@@ -24,7 +25,6 @@ export interface TimedEvents {
 /** Events as they were read. */
 class EventList {
   readonly places = new NumberList();
-  readonly times = new NumberList();
   /** Where each stretch of ascending times begins. */
   readonly runs: number[] = [];
   private last = Infinity;
@@ -33,7 +33,7 @@ class EventList {
   add(place: Place, time: number): void {
     if (time < this.last) this.runs.push(this.places.length);
     this.places.add(place);
-    this.times.add((this.last = time));
+    this.last = time;
   }
 }
 
@@ -138,7 +138,16 @@ export class EventScan {
 
   private *inOrder(list: EventList): Steps<TimedEvents> {
     if (list.ordered !== undefined) return list.ordered;
-    const read = { places: list.places.values(), times: list.times.values() };
+    const places = list.places.values();
+    const read = { places, times: new Float64Array(places.length) };
+    yield* eachInSteps(
+      places.length,
+      (at) => {
+        const place = places[at] ?? 0;
+        read.times[at] = this.record.tableOf(place).time(rowOf(place));
+      },
+      rowsPerStep,
+    );
     const all = yield* sorted(read, list.runs, 0, list.runs.length);
     const kept = eventsOf(all.places.length);
     const seen = new Set<string>();

@@ -1,7 +1,9 @@
 /** Finds a routine that works on, or wraps with, a key that does not fit its pattern. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
+import { rowOf } from '../../../record/recordLog';
 import { none } from '../../../record/tables/columns';
+import { wrappingKeyOf } from '../../../record/wrappingKeys';
 import type { Activity } from '../../activity/activity';
 import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
@@ -104,7 +106,9 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
   yield* eachInSteps(
     values.length,
     (at) => {
-      const { wrappingKey, time, event } = activity.rowAt(at);
+      const [event, time] = [activity.tally.places.at(at), activity.tally.times.at(at)];
+      const table = record.tableOf(event);
+      const wrappingKey = wrappingKeyOf(table, rowOf(event));
       if (wrappingKey !== undefined) {
         const key = record.keys.indexAt(wrappingKey, time);
         // Each account of a family makes its own keys.
@@ -116,7 +120,6 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
         return;
       }
       // Not every mechanism logs its key, so a missing one is a change unless it may have been lost.
-      const table = record.tableOf(event);
       const isAtEdge = [0, table.length - 1].some(
         (row) => Math.abs(table.time(row) - time) <= wrapDelay,
       );

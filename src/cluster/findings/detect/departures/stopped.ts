@@ -246,7 +246,8 @@ function* pausesOf(
   let longest = 0;
   yield* inBatches(0, times.length, (first, end) => {
     for (let index = first; index < end; index++) {
-      const [from = 0, to = horizon] = [times[index], times[index + 1]];
+      const from = times[index] ?? 0;
+      const to = times[index + 1] ?? horizon;
       if (
         to - from >=
         Math.max(thresholds.stopLength, Math.min(least, thresholds.pauseFactor * longest))
