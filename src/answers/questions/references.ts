@@ -8,6 +8,7 @@ import {
   InvalidCheckpoint,
   parseCheckpoint,
 } from '../../cluster/checkpoints/checkpointFile';
+import { printable } from '../../log/text/printable';
 import { readErrorMessage } from '../../sources/files/readErrors';
 import { HumanError } from '../../sources/humanError';
 import type { Disk } from '../input/disk';
@@ -71,12 +72,13 @@ export function assertApart(
     const way = path.relative(place, name);
     return way.split(path.sep)[0] !== '..' && !path.isAbsolute(way);
   };
-  const own = logs.find(({ name }) => isWithin(name));
-  if (own === undefined || operands.every(isWithin)) return;
-  const sentence = l10n.t(
-    'it belongs to the reference, and would hide events that the other logs have lost. Move the reference elsewhere, or specify only the other logs.',
+  if (!logs.some(({ name }) => isWithin(name)) || operands.every(isWithin)) return;
+  throw new HumanError(
+    l10n.t(
+      'The reference is inside the folder to verify, where its logs would hide lost events. Move {0} out of that folder.',
+      printable(place),
+    ),
   );
-  throw new HumanError(noteText({ file: own.name, sentence }));
 }
 
 /** @throws HumanError if a log is on both sides, under whatever name */

@@ -310,6 +310,19 @@ describe('logs of the client', () => {
     assert.equal(folder.code, 1);
   });
 
+  it('are skipped in a folder by check, life and audit, which fail if one is named', async () => {
+    const all = {
+      'run/hsm-aaaaaaaaaaa.log': event.replace('No : 0x1', 'No : 0x0'),
+      'run/client.log': files['client.log'],
+    };
+    for (const command of [['check'], ['life', '--user', 'payments_app'], ['audit']]) {
+      const folder = await runCommand([...command, 'run'], all);
+      assert.match(folder.complaints, /skipped: it is a client log/);
+      const named = await runCommand([...command, ...Object.keys(all)], all);
+      assert.deepEqual([folder.code, named.code], [0, 1]);
+    }
+  });
+
   it('may have an empty file beside them, unlike audit logs', async () => {
     const all = {
       'run/app.log': '',

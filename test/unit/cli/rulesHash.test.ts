@@ -31,6 +31,17 @@ describe('the hash of the rules in a report', () => {
     }
   });
 
+  it('is not in SARIF, which has the version, or in CSV, which has neither', async () => {
+    const hash = (await hashOf()).slice(0, 12);
+    for (const format of ['sarif', 'csv']) {
+      const report = await audit(format);
+      assert.deepEqual(
+        [report.includes(hash), report.includes('0.0.0')],
+        [false, format === 'sarif'],
+      );
+    }
+  });
+
   it('changes with a rule, a level, a threshold or an exception', async () => {
     const changes = [
       {},

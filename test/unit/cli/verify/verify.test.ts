@@ -263,6 +263,14 @@ describe('verify', () => {
       assert.match(output, /checkpoint lacks are not verified: 1 \(hsm-a4tzqk7wnme, 2026-03-02\)/);
     });
 
+    it('takes a checkpoint on its own from the folder of the logs', async () => {
+      const logs = { [`logs/${hsmA}.log`]: readFileSync(log, 'utf8') };
+      const { output } = await runCommand(['checkpoint', 'logs'], logs);
+      const files = { ...logs, 'logs/monday.json': output };
+      const { code } = await runCommand(['verify', 'logs', '--against', 'logs/monday.json'], files);
+      assert.equal(code, 0);
+    });
+
     it('does not let evidence in the folder of the logs make up for their cut end', async () => {
       const folder = await temporaryFolder('cloudhsm-verify');
       try {
@@ -281,11 +289,11 @@ describe('verify', () => {
             against,
           ]);
           assert.equal(code, 2);
-          assert.match(complaints, /belongs to the reference/);
+          assert.match(complaints, /The reference is inside the folder to verify/);
         }
         const audit = await runOnDisk(['audit', folder.path, '--checkpoint', checkpoint]);
         assert.equal(audit.code, 2);
-        assert.match(audit.complaints, /belongs to the reference/);
+        assert.match(audit.complaints, /The reference is inside the folder to verify/);
         rmSync(path.join(folder.path, `${hsmA}.log`));
         assert.equal((await runOnDisk(['verify', folder.path, '--against', inside])).code, 2);
         assert.equal((await runOnDisk(['verify', inside, '--against', checkpoint])).code, 0);
