@@ -64,3 +64,16 @@ export const hostileNames: readonly string[] = [
   '\\[x\\]\\(command:quit\\)',
   '$$\\frac{1}{2}$$',
 ];
+
+/** An event of certificate storage, which no HSM logs. */
+export const certificateText = JSON.stringify(
+  {
+    object_handle: 7,
+    op_code: 'CreateObject',
+    response: 'OK',
+    attributes: null,
+    timestamp: 1773046931793,
+  },
+  undefined,
+  2,
+);

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import * as l10n from '@vscode/l10n';
 import {
   type CheckpointTest,
   observedByCheckpoint,
@@ -9,8 +10,10 @@ import { narrowed, type Verdict, type VerdictScope } from '../../cluster/finding
 import { hasKmsUser } from '../../cluster/names/keyStorePairs';
 import type { Search } from '../../log/search/search';
 import { atOnce, type Steps } from '../../log/slices';
+import { Kind } from '../../log/table/eventTable';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { LogSet } from '../logSet';
+import type { NamedLog } from '../namedLog';
 import { differingCopiesOf } from './differingCopies';
 import { FoundInRecord } from './foundInRecord';
 import { withKeyStoreCalls } from './keyStoreCalls';
@@ -25,6 +28,14 @@ export interface AuditOptions extends VerdictScope {
   readonly checkpoint?: CheckpointTest | undefined;
   /** What is known of the log group that the logs were fetched from. */
   readonly safety?: GroupSafety | undefined;
+}
+
+/** Why the record of these logs is empty although they have events. */
+export function whyNoRecord(logs: readonly Pick<NamedLog, 'log'>[]): string {
+  const tables = logs.map(({ log }) => log.table).filter(({ length }) => length > 0);
+  return tables.length > 0 && tables.every((table) => table.kind(0) === Kind.certificate)
+    ? l10n.t('These logs have only certificate storage events. Add the logs of the cluster’s HSMs.')
+    : l10n.t('No event has a time. Get the log with its Time lines.');
 }
 
 /**

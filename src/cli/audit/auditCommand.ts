@@ -21,7 +21,7 @@ import { periodOf, periodOption, validatePeriod } from './periodOption';
 import { readRulesFile, rulesOption } from './rulesOption';
 import { baselineRefusal, newsOf } from './alerts';
 import { readBaseline } from './sarifBaseline';
-import { safetyOf, verdictOf } from '../../answers/questions/audit';
+import { safetyOf, verdictOf, whyNoRecord } from '../../answers/questions/audit';
 import { reportOf } from '../../answers/questions/report';
 
 export const audit: Command = {
@@ -109,7 +109,9 @@ export const audit: Command = {
     }
     const period = periodOf(words, io.now?.() ?? Date.now());
     if (!(record.first < period.to && record.last >= period.from)) {
-      if (complaints.events > 0) tell(io, l10n.t('there are no events in this period.'));
+      const isEmpty = !Number.isFinite(record.first);
+      const why = isEmpty ? whyNoRecord(set.logs) : l10n.t('there are no events in this period.');
+      if (complaints.events > 0) tell(io, why);
       complaints.raise(exitCodes.found);
       complaints.end(false);
       return complaints.exitCode;

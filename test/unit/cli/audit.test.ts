@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { isoMicroseconds } from '../../../src/log/time/moments';
 import { opcodes, userTypes } from '../../fixtures/sample/codes';
-import { auditLog, auditText } from '../../extension/auditTexts';
+import { auditLog, auditText, certificateText } from '../../extension/auditTexts';
 import { clusterStory, hsmNames } from '../../fixtures/cluster/clusterStory';
 import { hostileTexts, inLine } from '../../fixtures/hostileTexts';
 import { schemaFaults } from '../../fixtures/reportSchema';
@@ -263,6 +263,14 @@ describe('the findings of an audit', () => {
     const { code, output, complaints } = await runCommand(words, files);
     assert.deepEqual([code, output], [1, '']);
     assert.match(complaints, /there are no events in this period/);
+  });
+
+  it('need the logs of the HSMs, and not only certificate events', async () => {
+    const { code, complaints } = await runCommand(['audit', 'logs'], {
+      'logs/a.log': auditLog(certificateText),
+    });
+    assert.equal(code, 1);
+    assert.match(complaints, /^[^\n]*only certificate storage events\. Add the logs of[^\n]*\n$/);
   });
 });
 

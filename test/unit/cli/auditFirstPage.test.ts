@@ -186,7 +186,7 @@ describe('the first page of a report on the sample', () => {
     const minutes = ['--since', '2026-03-21T10:00Z', '--until', '2026-03-21T10:05Z'];
     assert.match(
       await page(sample, minutes),
-      /attention:\*\* the log has no events in this period/,
+      /attention:\*\* no HSM logged an event in this period/,
     );
   });
 

@@ -4,6 +4,7 @@ import { levelCounts } from '../../../cluster/findings/detect/finding';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
 import { ReadAction, remark, warning } from '../../reading/readableLogs';
+import { whyNoRecord } from '../../questions/audit';
 import type { Explored } from '../explored';
 import { searchAction } from '../overview/emptyState';
 import type { OpenIncident } from '../overview/openIncidents';
@@ -19,10 +20,12 @@ function openRules(): Action {
 
 /** Says why there is no verdict, so that an empty view is never taken for a clean one. */
 export function whyNoVerdict(
-  { events, clients, state }: Explored,
+  { events, clients, state, record, logs }: Explored,
   refusal?: string,
 ): Note | undefined {
-  if (refusal !== undefined) return warning(l10n.t('Nothing was tested. {0}', refusal));
+  const isEmpty = events.length > 0 && record?.first === Infinity && !state.isReading;
+  const why = refusal ?? (isEmpty ? whyNoRecord(logs) : undefined);
+  if (why !== undefined) return warning(l10n.t('Nothing was tested. {0}', why));
   if (events.length > 0) return undefined;
   if (clients.rows.length > 0 && !state.isReading)
     return remark(

@@ -9,6 +9,7 @@ import { searchOfTime } from '../../../log/search/searchText';
 import type { Steps } from '../../../log/slices';
 import type { LogSet } from '../../logSet';
 import { remark, warning } from '../../reading/readableLogs';
+import { whyNoRecord } from '../../questions/audit';
 import type { Explored } from '../explored';
 import type { ExplorerModel } from '../explorerModel';
 import { searchAction } from '../overview/emptyState';
@@ -274,16 +275,14 @@ function countText(kind: InventoryKind, found: number, all: number, { clock }: E
 
 /** Undefined also while the logs are replayed: the last table stays until the next is built. */
 function whyNoState(
-  { record, state, events }: Explored,
+  { record, state, events, logs }: Explored,
   set: LogSet | undefined,
 ): Note | undefined {
   if (set?.refusal !== undefined) return warning(set.refusal);
   if (state.isReading) return undefined;
   if (events.length === 0)
     return remark(l10n.t('There are no audit events, so no users or keys are known.'));
-  return record === undefined || Number.isFinite(record.first)
-    ? undefined
-    : warning(l10n.t('These events have no times. Get the log again with its Time lines.'));
+  return record?.first === Infinity ? warning(whyNoRecord(logs)) : undefined;
 }
 
 function nothingFound(kind: InventoryKind, search: Search, all: number): Note {

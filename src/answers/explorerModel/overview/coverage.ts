@@ -131,14 +131,9 @@ function formatSpan({ events, record, clock }: Explored, { from, to }: SearchedT
   const last = Math.min(times[events.length - 1] ?? NaN, to - 1);
   const streams = events.kinds.all.flatMap(({ facts, hsm }) => (facts.isCertificate ? [] : hsm));
   const hsms = [...new Set(streams)];
-  const [only] = hsms;
   const deleted = record?.hsms.filter(({ ended }) => ended !== undefined).length ?? 0;
-  const all =
-    hsms.length === 1 && only !== undefined
-      ? printable(only, 64)
-      : hsms.length === 2
-        ? l10n.t('Both HSMs')
-        : l10n.t('All {0} HSMs', clock.count(hsms.length));
+  const few = [l10n.t('Certificate storage'), printable(hsms[0] ?? '', 64), l10n.t('Both HSMs')];
+  const all = few[hsms.length] ?? l10n.t('All {0} HSMs', clock.count(hsms.length));
   // The sidebar counts only the HSMs that the cluster has now.
   const which =
     deleted === 0 || hsms.length === 1

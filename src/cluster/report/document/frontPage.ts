@@ -80,7 +80,7 @@ function quietSentence(known: DocumentFacts): Text {
     ? l10n.t('No incident needs attention in the part that was read:')
     : l10n.t('No incident needs attention:');
   if (eventsInPeriod(known) === 0)
-    return statement(lead, l10n.t('the log has no events in this period.'));
+    return statement(lead, l10n.t('no HSM logged an event in this period.'));
   const tested = testedRules(verdict).length;
   const untested = verdict.rules.rules.length + verdict.rulesWithoutInput.length - tested;
   const off = rulesTurnedOff(verdict).length;

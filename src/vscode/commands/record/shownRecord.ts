@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import * as vscode from 'vscode';
 import { LogSet } from '../../../answers/logSet';
+import { whyNoRecord } from '../../../answers/questions/audit';
 import { readLogs } from '../../../answers/reading/fileReading';
 import { withAdded } from '../../../answers/reading/listedLogs';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
@@ -39,9 +40,7 @@ export async function shownRecord(context: Context, cluster?: vscode.Uri): Promi
     const logs = await asExplored(shown, context, signal);
     const set = new LogSet(logs);
     const record = await inSlices(set.record(), hostSlicing, signal);
-    if (!Number.isFinite(record.first)) {
-      throw new HumanError(vscode.l10n.t('No event with a time was found in this log.'));
-    }
+    if (!Number.isFinite(record.first)) throw new HumanError(whyNoRecord(set.logs));
     return { sources: logs.map(({ source }) => source), set, record };
   });
 }

@@ -118,9 +118,9 @@ export async function evidenceFiles(
   const table = await add(names.table, await exported('csv', 0.5));
   const { rules = defaultRules, safety } = request;
   const run: Run = (steps) => inSlices(steps, slicing, signal);
-  const report =
-    record &&
-    (await add(names.report, await reportOn(set, ofLogs, { ...rules, safety }, version, run)));
+  const report = Number.isFinite(record?.first)
+    ? await add(names.report, await reportOn(set, ofLogs, { ...rules, safety }, version, run))
+    : undefined;
   const hashes = record && (await inSlices(checkpointOfSet(set, now), slicing, signal));
   const checkpoint =
     hashes && (await add(names.checkpoint, encoder.encode(checkpointText(hashes))));
@@ -140,13 +140,13 @@ export async function evidenceFiles(
     table,
     ...[report, checkpoint].filter((file) => file !== undefined),
     await add(names.manifest, encoder.encode(manifestText(manifest))),
-    await add(names.instructions, encoder.encode(instructions(checkpoint !== undefined))),
+    await add(names.instructions, encoder.encode(instructions(manifest))),
   ];
   files.set(names.checksums, encoder.encode(checksumText([...sources, decoded, ...others])));
   return files;
 }
 
-function instructions(hasCheckpoint: boolean): string {
+function instructions({ report, checkpoint }: Manifest): string {
   return [
     l10n.t('Evidence from AWS CloudHSM audit logs.'),
     '',
@@ -156,10 +156,14 @@ function instructions(hasCheckpoint: boolean): string {
     l10n.t(
       'events.ndjson: the events, decoded, one JSON object a line. events.csv: the same for a spreadsheet, with "by": who sent the command. "inferred" follows from the login that it names.',
     ),
-    l10n.t(
-      'report.html: who did what, which users and keys there were, and what to ask about, for a browser.',
-    ),
-    hasCheckpoint
+    report
+      ? l10n.t(
+          'report.html: who did what, which users and keys there were, and what to ask about, for a browser.',
+        )
+      : l10n.t(
+          'There is no report: that needs the events of one cluster’s HSMs, with their times.',
+        ),
+    checkpoint
       ? l10n.t('checkpoint.json: hashes of the events by HSM and day, without their text.')
       : l10n.t(
           'There is no checkpoint: that needs the original text of one cluster’s logs, not the results of a search.',

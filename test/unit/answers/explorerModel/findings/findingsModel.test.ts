@@ -21,6 +21,7 @@ import {
 } from '../../../../../src/cluster/findings/rules/readRules';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
+import { auditLog, certificateText } from '../../../../extension/auditTexts';
 import { smallCluster } from '../../../../fixtures/cluster/clusterStory';
 import { emptyExplorer, exploredCluster } from '../../../../fixtures/exploredCluster';
 import { tellStory } from '../../../../fixtures/sample/story';
@@ -218,6 +219,20 @@ describe('the Findings view', () => {
       notesOf(shownFindings(explore(), { rulesFault: 'Correct line 3.' })),
       /^Only the built-in rules apply.* Correct line 3\. \[Open the rules file\]$/,
     );
+  });
+
+  it('says that certificate events alone were not tested', () => {
+    const model = emptyExplorer(smallCluster());
+    atOnce(
+      model.setLogs([{ name: 'a', log: AuditLog.of(auditLog(certificateText)) }].map(exploredLog)),
+    );
+    atOnce(model.explain());
+    atOnce(model.checkRules());
+    assert.match(
+      notesOf(shownFindings(model)),
+      /^Nothing was tested\. .* only certificate storage/,
+    );
+    assert.match(JSON.stringify(model.overview.coverage), /Certificate storage/);
   });
 
   it('says what was looked for if there is nothing to report, and never before it has looked', () => {
