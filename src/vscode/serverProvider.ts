@@ -25,9 +25,11 @@ interface ServerApi {
 
 const api = vscode as unknown as ServerApi;
 
-/** VS Code 1.100 has the function too, but as a proposal, which throws. */
+/** Editors built on VS Code may lack the function. VS Code 1.100 has it as a proposal, which throws. */
 export function canRegisterServers(): boolean {
-  return !vscode.version.startsWith('1.100.');
+  const { lm } = api as Partial<ServerApi>;
+  const hasFunction = typeof lm?.registerMcpServerDefinitionProvider === 'function';
+  return hasFunction && !vscode.version.startsWith('1.100.');
 }
 
 /**

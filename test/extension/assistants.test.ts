@@ -67,6 +67,18 @@ describe('logs that are shared with assistants', () => {
     assert.deepEqual(launch?.args.slice(-2), ['--linked-accounts', 'cluster-sampledemo2']);
   });
 
+  it('are not registered in an editor that lacks the function for it', () => {
+    const name = 'registerMcpServerDefinitionProvider';
+    const own: unknown = Reflect.get(vscode.lm, name);
+    Reflect.set(vscode.lm, name, undefined);
+    try {
+      assert.equal(canRegisterServers(), false);
+      registerServers(state, changes.event, () => assistants.launches()).dispose();
+    } finally {
+      Reflect.set(vscode.lm, name, own);
+    }
+  });
+
   it('are known to VS Code only while they are shared', async function () {
     if (!canRegisterServers()) this.skip();
     let provider!: { provideMcpServerDefinitions(): Promise<readonly ServerLaunch[]> };

@@ -92,7 +92,7 @@ async function offerConfiguration({ assistants }: Context, logs: SharedLogs): Pr
     ({ label, ...launch }) => [label, { type: 'stdio', ...launch }] as const,
   );
   const answer = await vscode.window.showInformationMessage(
-    vscode.l10n.t('In this version of VS Code, add the server to .vscode/mcp.json yourself.'),
+    vscode.l10n.t('In this editor, add the server to mcp.json yourself.'),
     vscode.l10n.t('Copy Configuration'),
   );
   if (answer === undefined) return;
