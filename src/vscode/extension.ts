@@ -214,7 +214,12 @@ export async function activate({
   const { contributes } = extension.packageJSON as Manifest;
   for (const { command } of contributes.commands) {
     const name = command.replace('cloudhsm.', '');
-    const run = async (...args: unknown[]): Promise<unknown> => (await workbench()).run(name, args);
+    // A button above the tree passes null if no row has the focus.
+    const run = async (...args: unknown[]): Promise<unknown> =>
+      (await workbench()).run(
+        name,
+        args.map((one) => one ?? undefined),
+      );
     subscriptions.push(vscode.commands.registerCommand(command, run));
   }
 }

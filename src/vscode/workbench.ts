@@ -263,11 +263,11 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     logListings,
     connections.onDidChange(() => {
       streams.connectionsChanged();
-      tree.refresh();
+      tree.connectionsChanged();
       host.onSharingChanged();
     }),
     teamRules.onDidChange(host.onSharingChanged),
-    sample.onDidChange(() => tree.refresh()),
+    sample.onDidChange(() => tree.connectionsChanged()),
     tree.message.onDidChange(showTreeMessage),
   ];
   const queryRuns = new QueryRuns();

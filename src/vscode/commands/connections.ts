@@ -43,6 +43,7 @@ export const addConnection: CommandFactory = (context) => async () => {
     region,
     ...(profile.name === undefined ? {} : { profile: profile.name }),
   };
+  context.tree.added = name;
   await connections.add(connection);
   await vscode.commands.executeCommand('cloudhsm.clusters.focus');
   await tryConnection(context, name);

@@ -22,7 +22,9 @@ function selectedLog({ tree: { selected } }: Context): ClusterNode | StreamNode 
 export const refresh: CommandFactory =
   ({ tree }) =>
   (node?: Node) =>
-    tree.refresh(node);
+    vscode.window.withProgress({ location: { viewId: 'cloudhsm.clusters' } }, () =>
+      tree.refresh(node),
+    );
 
 /** Fetches the next page of a list. */
 export const loadMore: CommandFactory =
@@ -57,7 +59,7 @@ export const filterNames: CommandFactory =
       placeHolder: list.kind === 'connection' ? 'cluster-…' : 'hsm-…',
     });
     if (text === undefined) return;
-    context.tree.filter(list, text.trim());
+    await context.tree.filter(list, text.trim());
   };
 
 export const clearNameFilter: CommandFactory =
@@ -71,7 +73,7 @@ export const clearNameFilter: CommandFactory =
     const { selected } = context.tree;
     const row = chosen ?? (selected?.kind === 'filter' ? selected : undefined);
     const list = row?.parent ?? (await pickAmong(context, filtered, title));
-    if (list !== undefined) context.tree.filter(list, undefined);
+    if (list !== undefined) await context.tree.filter(list, undefined);
   };
 
 export const addFavourite: CommandFactory =

@@ -48,11 +48,6 @@ async function announceClusters(
     );
   }
   void vscode.window.showInformationMessage(
-    withoutLinks(
-      vscode.l10n.t(
-        'The connection "{0}" works. Expand it in the sidebar to see its clusters.',
-        name,
-      ),
-    ),
+    withoutLinks(vscode.l10n.t('The connection "{0}" works.', name)),
   );
 }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
 import { sampleConnectionName, type AwsConnection } from '../../sources/connections/connection';
 import { HumanError } from '../../sources/humanError';
@@ -45,11 +46,15 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   readonly message = new TreeMessage();
   /** The row on which commands from the Command Palette act. */
   selected: Node | undefined;
+  /** The name of the connection that was just added. It starts expanded. */
+  added: string | undefined;
   private readonly nodes: TreeNodes;
   private readonly rows: BranchRows;
   private roots: readonly ConnectionNode[] | undefined;
   /** Nodes whose children VS Code has requested but not yet registered. */
   private readonly registering = new Map<Node, Promise<void>>();
+  /** The ids of the nodes whose children have been shown. */
+  private readonly opened = new Set<string>();
 
   /**
    * @param openLog the click command for clusters and streams, which reads the selection
@@ -77,6 +82,8 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   getTreeItem(node: Node): vscode.TreeItem {
     const item = treeItem(node, this.openLog, this.time);
+    if (node.kind === 'connection' && node.name === this.added)
+      item.collapsibleState = vscode.TreeItemCollapsibleState.Expanded;
     return node.kind === 'cluster' || node.kind === 'stream'
       ? this.favourites.mark(node, item)
       : item;
@@ -88,6 +95,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   async getChildren(node?: Node): Promise<Node[]> {
     if (node === undefined) return [...this.connectionNodes(), ...this.problemNodes()];
+    this.opened.add(nodeId(node));
     const rows = this.rows.under(node);
     const registered = rows.then(registrationDelay, registrationDelay).then(() => {
       if (this.registering.get(node) === registered) this.registering.delete(node);
@@ -154,14 +162,14 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   }
 
   /** Filters a list by name. Empty or undefined `text` clears the filter. */
-  filter(parent: ConnectionNode | ClusterNode, text: string | undefined): void {
+  async filter(parent: ConnectionNode | ClusterNode, text: string | undefined): Promise<void> {
     this.nodes.setFilter(parent, text);
-    this.changes.fire(parent);
+    await this.redraw(parent);
   }
 
   async setFavourite(node: ClusterNode | StreamNode, isFavourite: boolean): Promise<void> {
     await this.favourites.set(node, isFavourite);
-    this.changes.fire(this.getParent(node));
+    await this.redraw(node.kind === 'cluster' ? node.connection : node.parent);
   }
 
   /** Reloads stale health when its node is expanded again. */
@@ -169,15 +177,23 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     if (node.kind === 'health' && (await node.list.expire())) this.changes.fire(node);
   }
 
+  /** Follows the settings. A connection that has not changed keeps its rows. */
+  connectionsChanged(): void {
+    const before = this.roots ?? [];
+    this.roots = this.freshConnections().map(
+      (fresh) => before.find(({ aws }) => isDeepStrictEqual(aws, fresh.aws)) ?? fresh,
+    );
+    for (const root of before) if (!this.roots.includes(root)) this.stop(root);
+    this.changes.fire(undefined);
+  }
+
   /** Reloads a node's list, or the whole tree. */
-  refresh(node?: Node): void {
+  async refresh(node?: Node): Promise<void> {
     const owner = listOwner(node);
     switch (owner?.kind) {
       case undefined:
-        for (const root of this.roots ?? []) this.stop(root);
-        this.roots = undefined;
-        this.message.clear();
-        break;
+        await Promise.all(this.connectionNodes().map((root) => this.refresh(root)));
+        return;
       case 'connection':
         for (const cluster of owner.clusters.loaded) this.stop(cluster);
         owner.clusters.reset();
@@ -190,7 +206,23 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
       case 'health':
         owner.list.reset();
     }
-    this.changes.fire(owner);
+    await this.redraw(owner);
+  }
+
+  /**
+   * Fetches a node's rows before it tells VS Code, which forgets the old rows at once but shows them
+   * until it has the new ones. In between, their menus run commands without a row.
+   */
+  private async redraw(node: Node): Promise<void> {
+    await this.fetchRows(node);
+    this.changes.fire(node);
+  }
+
+  private async fetchRows(node: Node): Promise<void> {
+    const hasList = node.kind === 'connection' || (node.kind === 'cluster' && node.hasLogGroup);
+    if (!hasList || !this.opened.has(nodeId(node))) return;
+    const { items } = await listOf(node).shown();
+    await Promise.all(items.map((item) => this.fetchRows(item)));
   }
 
   dispose(): void {

@@ -25,12 +25,6 @@ export class TreeMessage implements vscode.Disposable {
     this.changes.fire(newest && formatFailure(newest));
   }
 
-  clear(): void {
-    if (this.failures.size === 0) return;
-    this.failures.clear();
-    this.changes.fire(undefined);
-  }
-
   dispose(): void {
     this.changes.dispose();
   }

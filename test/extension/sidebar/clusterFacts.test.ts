@@ -197,7 +197,7 @@ describe('what CloudHSM says of the clusters in the tree', () => {
       let changes = 0;
       tree.onDidChangeTreeData(() => ++changes === 2 && resolve());
     });
-    tree.refresh(prod.node);
+    await tree.refresh(prod.node);
     await rows(prod);
     await again;
     assert.equal(count(), 2);

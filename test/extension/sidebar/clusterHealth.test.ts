@@ -179,7 +179,7 @@ describe('the health of a cluster in the tree', () => {
     assert.equal(reported.length > 0, true);
 
     endpoint.faults.clear();
-    tree.refresh(messages[0]);
+    await tree.refresh(messages[0]);
     assert.equal((await children(node)).length, 10);
   });
 

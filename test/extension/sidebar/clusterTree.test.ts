@@ -130,10 +130,41 @@ describe('the tree of clusters', () => {
     };
     const before = await ids();
     assert.equal(new Set(before as string[]).size, 4);
-    tree.refresh();
-    assert.deepEqual(changed, [undefined]);
+    await tree.refresh();
+    assert.deepEqual(changed, tree.connectionNodes());
     assert.deepEqual(await ids(), before);
     assert.equal(source.asked.filter((asked) => asked === 'clusters 0').length, 2);
+  });
+
+  it('replaces its rows only once the new ones are there, so that their menus keep working', async () => {
+    const source = new FakeSource([['cluster-a', 'cluster-b']], [[{ name: 'hsm-a' }]]);
+    const closed = new FakeSource([['cluster-c']]);
+    const { tree, row, rows } = treeOf({ prod: source, closed });
+    const prod = await row('prod');
+    await rows(await row('cluster-a', prod));
+    source.asked.length = 0;
+    tree.onDidChangeTreeData((node) => node === prod.node && source.asked.push('redrawn'));
+    await tree.refresh();
+    await rows(await row('cluster-a', prod));
+    assert.deepEqual(source.asked, ['clusters 0', 'streams cluster-a 0', 'redrawn']);
+    assert.deepEqual(closed.asked, []);
+  });
+
+  it('expands a connection that was just added, and keeps the rows of the others', async () => {
+    const sources = { prod: new FakeSource([['cluster-a']]), test: new FakeSource([]) };
+    const settings = [{ name: 'prod', region: 'us-east-1' }];
+    const { tree, row, rows } = treeOf(sources, { settings });
+    await rows(await row('prod'));
+    tree.added = 'test';
+    settings.push({ name: 'test', region: 'us-east-1' });
+    tree.connectionsChanged();
+    const { Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
+    assert.deepEqual(
+      (await rows()).map(({ item }) => item.collapsibleState),
+      [Collapsed, Expanded],
+    );
+    await rows(await row('prod'));
+    assert.deepEqual(sources.prod.asked, ['clusters 0']);
   });
 
   it('asks again only for the list that is refreshed', async () => {
@@ -141,7 +172,7 @@ describe('the tree of clusters', () => {
     const { tree, row, rows } = treeOf({ prod: source });
     const cluster = await row('cluster-a', await row('prod'));
     const [stream] = await rows(cluster);
-    tree.refresh(stream!.node);
+    await tree.refresh(stream!.node);
     await rows(cluster);
     assert.deepEqual(source.asked, ['clusters 0', 'streams cluster-a 0', 'streams cluster-a 0']);
   });
@@ -151,7 +182,7 @@ describe('the tree of clusters', () => {
     const { tree, row, rows } = treeOf({ prod: source });
     const prod = await row('prod');
     const first = rows(prod);
-    tree.refresh(prod.node);
+    await tree.refresh(prod.node);
     assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'Load more…']);
     await first;
     await tree.loadMore(prod.node as ConnectionNode);
@@ -178,21 +209,23 @@ describe('the tree of clusters', () => {
     const failing = [await row('prod'), await row('test')];
     for (const source of [prod, test]) source.failure = new HumanError('The network is gone.');
     for (const connection of failing) await rows(connection);
-    tree.refresh(failing[1]?.node);
+    await tree.refresh(failing[1]?.node);
     await rows(failing[1]);
     const [first, second] = ['prod: The network is gone.', 'test: The network is gone.'];
     assert.deepEqual(said, [first, second, first]);
   });
 
-  it('says nothing of a list that fails after everything was refreshed', async () => {
+  it('says nothing of a list that fails after its connection was removed', async () => {
     const source = new FakeSource([['cluster-a']]);
-    const { tree, row, rows, reported } = treeOf({ prod: source });
+    const settings = [{ name: 'prod', region: 'us-east-1' }];
+    const { tree, row, rows, reported } = treeOf({ prod: source }, { settings });
     const prod = await row('prod');
     const said: (string | undefined)[] = [];
     tree.message.onDidChange((sentence) => said.push(sentence));
     source.failure = new HumanError('The network is gone.', 'retry');
     const late = rows(prod);
-    tree.refresh();
+    settings.pop();
+    tree.connectionsChanged();
     assert.deepEqual(await late, []);
     assert.deepEqual(said, []);
     assert.deepEqual(reported, []);
@@ -240,7 +273,7 @@ describe('the tree of clusters', () => {
     await tree.loadMore((more.node as MoreNode).parent);
     const [, message] = await rows(prod);
     assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'The network is gone.']);
-    tree.refresh(message!.node);
+    await tree.refresh(message!.node);
     await rows(prod);
     await tree.loadMore((more.node as MoreNode).parent);
     assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'cluster-b']);
@@ -375,7 +408,7 @@ describe('the tree of clusters', () => {
       const prod = await row('prod');
       const [message] = await rows(prod);
       off();
-      tree.refresh(message!.node);
+      await tree.refresh(message!.node);
       assert.deepEqual(labels(await rows(prod)), ['cluster-a']);
     });
   });

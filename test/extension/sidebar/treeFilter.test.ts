@@ -24,7 +24,7 @@ describe('long lists in the tree', () => {
   it('are narrowed by name at the service, where 500 streams are not all loaded', async () => {
     const { tree, row, rows } = treeOf({ prod: source() });
     const cluster = await row('cluster-a', await row('prod'));
-    tree.filter(cluster.node as ClusterNode, 'hsm-00');
+    await tree.filter(cluster.node as ClusterNode, 'hsm-00');
     const [, filter, ...streams] = await rows(cluster);
     assert.equal(filter!.label, 'Filter: hsm-00');
     assert.equal(filter!.item.description, '10 found');
@@ -32,7 +32,7 @@ describe('long lists in the tree', () => {
       labels(streams),
       Array.from({ length: 10 }, (_, index) => `hsm-00${index}`),
     );
-    tree.filter(cluster.node as ClusterNode, undefined);
+    await tree.filter(cluster.node as ClusterNode, undefined);
     assert.equal((await rows(cluster)).length, 52, 'health, a page and the way to the next');
   });
 
@@ -41,24 +41,24 @@ describe('long lists in the tree', () => {
     const prod = await row('prod');
     const node = prod.node as ConnectionNode;
     for (const text of ['cluster-bhsm-49', '/aws/cloudhsm/cluster-bhsm-49']) {
-      tree.filter(node, text);
+      await tree.filter(node, text);
       assert.equal((await rows(prod))[0]?.label, `Filter: ${text}`);
     }
-    tree.filter(node, 'cluster-bhsm-49');
+    await tree.filter(node, 'cluster-bhsm-49');
     assert.equal((await rows(prod)).length, 11);
-    tree.filter(node, 'nothing');
+    await tree.filter(node, 'nothing');
     assert.deepEqual(labels(await rows(prod)), ['Filter: nothing']);
   });
 
   it('stay narrowed when everything is reloaded', async () => {
     const { tree, row, rows } = treeOf({ prod: source() });
     const cluster = await row('cluster-a', await row('prod'));
-    tree.filter(cluster.node as ClusterNode, 'hsm-00');
-    tree.refresh();
+    await tree.filter(cluster.node as ClusterNode, 'hsm-00');
+    await tree.refresh();
     const again = await row('cluster-a', await row('prod'));
     assert.equal((await rows(again))[1]?.label, 'Filter: hsm-00');
-    tree.filter(again.node as ClusterNode, undefined);
-    tree.refresh();
+    await tree.filter(again.node as ClusterNode, undefined);
+    await tree.refresh();
     const whole = await row('cluster-a', await row('prod'));
     assert.equal((await rows(whole)).length, 52);
   });
@@ -66,11 +66,11 @@ describe('long lists in the tree', () => {
   it('begin with the favourites, also where those are on a page that was not loaded', async () => {
     const { tree, row, rows } = treeOf({ prod: source() });
     const cluster = await row('cluster-a', await row('prod'));
-    tree.filter(cluster.node as ClusterNode, 'hsm-007');
+    await tree.filter(cluster.node as ClusterNode, 'hsm-007');
     const [, , found] = await rows(cluster);
     await tree.setFavourite(found!.node as StreamNode, true);
-    tree.filter(cluster.node as ClusterNode, undefined);
-    tree.refresh();
+    await tree.filter(cluster.node as ClusterNode, undefined);
+    await tree.refresh();
     const again = await row('cluster-a', await row('prod'));
     const [, first, second] = await rows(again);
     assert.deepEqual([first?.label, icon(first!)], ['hsm-007', 'star-full']);
@@ -80,7 +80,7 @@ describe('long lists in the tree', () => {
   it('show a filter of any text as plain text', async () => {
     const { tree, row, rows } = treeOf({ prod: new FakeSource([['cluster-a']]) });
     const prod = await row('prod');
-    tree.filter(prod.node as ConnectionNode, '$(alert) \u202e');
+    await tree.filter(prod.node as ConnectionNode, '$(alert) \u202e');
     assert.equal((await rows(prod))[0]?.label, 'Filter: $(alert) \\u202e');
   });
 

@@ -42,13 +42,13 @@ export function treeOf(
     Object.keys(sources)
       .filter((name) => name !== 'sample')
       .map((name) => ({ name, region: 'us-east-1' }));
-  const checked = checkConnections(setting);
+  const checked = () => checkConnections(setting);
   const reported: unknown[] = [];
   const changed: (Node | undefined)[] = [];
   const tree = new ClusterTree(
     {
-      all: () => checked.connections,
-      problems: () => checked.problems,
+      all: () => checked().connections,
+      problems: () => checked().problems,
       source: (name) => {
         const source = sources[name];
         if (source === undefined) throw new HumanError(`No ${name}.`, 'addConnection');

@@ -45,6 +45,7 @@ describe('a connection that is added or moved to another region', () => {
     connections,
     sourceOf: (name: string) => connections.source(name),
     profiles: () => Promise.resolve([]),
+    tree: {},
     log: { warn: () => undefined },
   } as unknown as Context;
 
@@ -62,11 +63,12 @@ describe('a connection that is added or moved to another region', () => {
   it('is tried, and offers another region if it has no clusters', async () => {
     choose('Default credentials', 'us-west-2', 'eu-west-1');
     await addConnection(context)();
+    assert.equal(context.tree.added, 'prod');
     assert.match(said[0]?.[0] ?? '', /"prod" works, but no log group in us-west-2 begins with/);
     assert.equal(said[0]?.[1], 'Change Region…');
     await changeRegion(context)('prod' as never);
     assert.deepEqual(stored, [{ name: 'prod', region: 'eu-west-1' }]);
-    assert.match(said[1]?.[0] ?? '', /"prod" works\. Expand it/);
+    assert.match(said[1]?.[0] ?? '', /"prod" works\.$/);
   });
 
   it('is kept if the user is not signed in, and offers to sign in', async () => {
