@@ -9,7 +9,7 @@ import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { projectRoot } from '../../host/projectPaths';
 import { runOnDisk } from '../../unit/cli/fakeIo';
 import { answer, stopAnswering } from '../answers';
-import { auditLog, loginOf, someTime } from '../auditTexts';
+import { auditLog, certificateText, loginOf, someTime } from '../auditTexts';
 import {
   activated,
   activeEditor,
@@ -18,6 +18,7 @@ import {
   opened,
   resetSettings,
   set,
+  until,
 } from '../openDocuments';
 
 const connection = 'verified';
@@ -160,6 +161,30 @@ describe('Verify Logs…', () => {
     assert.match(said.at(-1)!, /^Error: The log has changed\..*2026-Q1-checkpoint-2\.json/);
     // The rewritten log does not become the reference.
     assert.match(await report('written with the last report'), /The log has changed:/);
+  });
+
+  it('takes the evidence of a folder from where Export Evidence proposes to put it', async () => {
+    const log = await file(`verify/default/logs/${stream}.log`, auditLog(loginOf('alice')));
+    const [logs, beside] = [vscode.Uri.joinPath(log, '..'), path.join(log.fsPath, '../..')];
+    await vscode.commands.executeCommand('cloudhsm.explore', logs);
+    answer('showOpenDialog', ({ defaultUri }: vscode.OpenDialogOptions) => [defaultUri]);
+    await until('the evidence is exported', async () => {
+      await vscode.commands.executeCommand('cloudhsm.exportEvidence');
+      return said.some((message) => message.includes('The evidence is in'));
+    });
+    const [evidence = ''] = (await readdir(beside)).filter((name) => name !== 'logs');
+    const checkpoint = path.join(beside, evidence, 'checkpoint.json');
+    assert.match(await verified(logsUri([logs]), checkpoint), /^Events: 1 same\.\nVerified/m);
+  });
+
+  it('verifies certificate events alone, of which it writes no report and says why', async () => {
+    const { uri } = await opened('verify/certificates/a.hsmaudit', auditLog(certificateText));
+    const evidence = await exported(uri, 'of-certificates');
+    assert.ok(!(await readdir(evidence)).includes('report.html'));
+    assert.match(await readFile(path.join(evidence, 'README.txt'), 'utf8'), /There is no report/);
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    assert.match(said.at(-1)!, /^Error: These logs have only certificate storage events/);
+    assert.match(await verified(uri, evidence), /^Events: 1 same/m);
   });
 
   it('takes the evidence of earlier versions', async () => {

@@ -28,12 +28,7 @@ export const exportEvents: CommandFactory = (context) => async () => {
   const list = await inSlices(withClientRows(choice.list, clients), hostSlicing);
   const format = await askForFormat();
   if (format === undefined) return;
-  const origin = clients?.rows.logs[0]?.origin;
-  const target = await targetOf(
-    chosen.address.sources,
-    list.sources[0] ?? (origin === undefined ? undefined : vscode.Uri.parse(origin)),
-    format,
-  );
+  const target = await targetOf(chosen.address.sources, format);
   if (target === undefined) return;
   await withCancellableProgress(
     vscode.l10n.t('Exporting {0} events', list.events.length.toLocaleString(vscode.env.language)),
@@ -139,11 +134,10 @@ async function askForFormat(): Promise<Format | undefined> {
 
 async function targetOf(
   sources: readonly vscode.Uri[],
-  beside: vscode.Uri | undefined,
   { extension }: Format,
 ): Promise<vscode.Uri | undefined> {
   const [source] = sources;
   const name = source === undefined ? 'events' : bareName(source);
   const file = `${name}${sources.length > 1 ? '-merged' : ''}-events.${extension}`;
-  return askForTarget(vscode.l10n.t('Export events'), folderOf(beside), file);
+  return askForTarget(vscode.l10n.t('Export events'), folderOf(source), file);
 }

@@ -27,7 +27,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
   const choice = await exportChoice(chosen, context.clock());
   if (choice === undefined) return;
   const { sources } = choice.list;
-  const folder = await askForFolder(sources);
+  const folder = await askForFolder(folderOf(chosen.address.sources[0]));
   if (folder === undefined) return;
   const now = context.clock();
   const target = vscode.Uri.joinPath(folder, folderName(now));
@@ -58,8 +58,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
   );
 };
 
-async function askForFolder(sources: readonly vscode.Uri[]): Promise<vscode.Uri | undefined> {
-  const folder = folderOf(sources[0]);
+async function askForFolder(folder: vscode.Uri | undefined): Promise<vscode.Uri | undefined> {
   const folders = await vscode.window.showOpenDialog({
     title: vscode.l10n.t('Export evidence into a new folder in'),
     openLabel: vscode.l10n.t('Export Here'),

@@ -1,9 +1,14 @@
 import * as vscode from 'vscode';
 import { safeFileName } from '../../../log/text/printable';
 import { withoutLinks } from '../../../log/text/withoutLinks';
+import { originsOf } from '../record/verifiedLogs';
 
-/** A file's folder, or the workspace folder for a virtual document. */
-export function folderOf(source: vscode.Uri | undefined): vscode.Uri | undefined {
+/**
+ * The folder to propose for what is written about a tab's logs: the one that holds their file or
+ * folder, or else the workspace folder. Inside a folder of logs, it would be read with them.
+ */
+export function folderOf(shown: vscode.Uri | undefined): vscode.Uri | undefined {
+  const source = shown && originsOf(shown).find((origin) => origin instanceof vscode.Uri);
   if (source !== undefined && vscode.workspace.fs.isWritableFileSystem(source.scheme) === true) {
     return vscode.Uri.joinPath(source, '..');
   }

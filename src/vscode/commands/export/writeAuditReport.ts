@@ -38,8 +38,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Cho
   const ownName = stored?.files.length === 1 ? stored.name : 'cloudhsm';
   const target = await askForTarget(
     vscode.l10n.t('Save the report'),
-    // Beside a folder of logs: inside it, the report would be read with them.
-    folderOf(stored?.files[0] ?? sources[0]),
+    folderOf(subject.uri),
     `${clustersOf(set.logs)[0] ?? ownName}-${span.name}-report.html`,
     { HTML: ['html'] },
   );

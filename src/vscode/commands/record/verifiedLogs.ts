@@ -80,7 +80,7 @@ export function shownUri(context: Context): vscode.Uri | undefined {
 }
 
 /** A stream, a time range or a search stands for its whole cluster or file. */
-function originsOf(uri: vscode.Uri): readonly (vscode.Uri | ClusterAddress)[] {
+export function originsOf(uri: vscode.Uri): readonly (vscode.Uri | ClusterAddress)[] {
   const explored = uri.scheme === explorerScheme ? explorerAddress(uri) : undefined;
   if (explored !== undefined)
     return explored.kind === 'cluster' ? [explored] : explored.sources.flatMap(originsOf);
