@@ -67,22 +67,22 @@ function* eventHints(
 ): Generator<vscode.InlayHint> {
   for (const field of log.event(row).fields) {
     const { line, column, length } = field.valueSpan;
-    const at = new vscode.Position(line, column + length);
-    if (field.id === 'time') {
-      const elapsed = formatElapsed(log, row);
-      if (elapsed !== undefined) yield hint(at, elapsed);
-    }
-    const meaning = shortMeaning(field);
-    if (meaning !== undefined) yield hint(at, meaning);
     const handle = handleIn(field);
     const label = handle === undefined ? undefined : names?.label(handle, log.table.time(row));
-    if (label !== undefined) yield hint(at, shownLabel(label));
-    const by = field.id === 'opcode' ? whoHint(log, row, uri) : undefined;
-    if (by !== undefined) {
-      const shown = new vscode.InlayHint(at, [by]);
-      shown.paddingLeft = true;
-      yield shown;
-    }
+    const parts = [
+      textPart(field.id === 'time' ? formatElapsed(log, row) : undefined),
+      textPart(shortMeaning(field)),
+      textPart(label === undefined ? undefined : shownLabel(label)),
+      field.id === 'opcode' ? whoHint(log, row, uri) : undefined,
+    ].filter((part) => part !== undefined);
+    if (parts.length === 0) continue;
+    // One hint for all, because VS Code runs hints at the same position together.
+    const hint = new vscode.InlayHint(
+      new vscode.Position(line, column + length),
+      parts.flatMap((part) => [new vscode.InlayHintLabelPart(' · '), part]).slice(1),
+    );
+    hint.paddingLeft = true;
+    yield hint;
   }
 }
 
@@ -114,10 +114,8 @@ function formatElapsed({ table }: AuditLog, row: number): string | undefined {
   return elapsed >= 0 ? `+${formatDuration(BigInt(Math.round(elapsed)))}` : undefined;
 }
 
-function hint(position: vscode.Position, words: string): vscode.InlayHint {
-  const isCut = words.length > maxLength;
-  const shown = new vscode.InlayHint(position, isCut ? `${words.slice(0, maxLength)}…` : words);
-  shown.paddingLeft = true;
-  if (isCut) shown.tooltip = words;
-  return shown;
+function textPart(words: string | undefined): vscode.InlayHintLabelPart | undefined {
+  if (words === undefined) return undefined;
+  if (words.length <= maxLength) return new vscode.InlayHintLabelPart(words);
+  return { value: `${words.slice(0, maxLength)}…`, tooltip: words };
 }

@@ -36,7 +36,7 @@ async function hintsOf(document: vscode.TextDocument): Promise<readonly string[]
   const byLine = new Map(hints.map(({ position, label }) => [position.line, label]));
   return handleLines(document).map(({ lineNumber }) => {
     const label = byLine.get(lineNumber);
-    return typeof label === 'string' ? label : '';
+    return typeof label === 'object' ? label.map(({ value }) => value).join('') : '';
   });
 }
 

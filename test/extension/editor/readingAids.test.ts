@@ -59,7 +59,7 @@ describe('inlay hints in an audit log', () => {
     const document = await opened('hints/all.hsmaudit', log);
     const hints = await hintsIn(document, whole(document));
     assert.ok(hints.includes('Opcode: User login'), hints.join('\n'));
-    assert.ok(hints.includes('Opcode: Generate symmetric key'));
+    assert.ok(hints.includes('Opcode: Generate symmetric key · by payments_app (inferred)'));
     assert.ok(hints.includes('User Type: crypto user'));
     assert.ok(hints.includes('Time: +2.1 s'));
     assert.ok(hints.some((hint) => hint.startsWith('Response: ')));
@@ -75,7 +75,9 @@ describe('inlay hints in an audit log', () => {
     );
     const parts = hints.flatMap(({ label }) => (typeof label === 'string' ? [] : label));
     assert.deepEqual(
-      parts.map(({ value, location }) => [value, location?.range.start.line]),
+      parts
+        .filter(({ location }) => location)
+        .map(({ value, location }) => [value, location?.range.start.line]),
       [['by payments_app (inferred)', 0]],
     );
   });

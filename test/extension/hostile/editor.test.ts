@@ -93,8 +93,8 @@ const surfaces: Readonly<Record<string, Surface>> = {
       );
       assert.ok(hints !== undefined && hints.length > 0);
       return hints.map(({ label }) => {
-        assert.ok(typeof label === 'string');
-        return label;
+        assert.ok(typeof label === 'object');
+        return label.map(({ value }) => value).join('');
       });
     },
   },
