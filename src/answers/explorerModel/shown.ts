@@ -8,6 +8,8 @@ export type Look = 'strong' | 'quiet' | 'failed' | 'code' | 'inferred';
 
 export interface Part {
   readonly text: string;
+  /** Why a command failed. A narrow row cuts the other parts first. */
+  readonly isReason?: boolean;
   readonly look?: Look;
   /** A click shows the life of this key or user: `user:payments_app`. */
   readonly term?: string;

@@ -70,7 +70,8 @@ export class SearchLine {
     input.addEventListener('input', () => this.typed());
     input.addEventListener('scroll', () => this.paint());
     input.addEventListener('keydown', (event) => this.key(event));
-    input.addEventListener('focus', () => this.ask());
+    // Not on focus: it also returns by itself, and the list would cover the tabs.
+    input.addEventListener('click', () => this.ask());
     input.addEventListener('blur', () => {
       this.close();
       host.remember(input.value);
@@ -100,6 +101,7 @@ export class SearchLine {
   focus(): void {
     this.input.focus();
     this.input.select();
+    this.ask();
   }
 
   /** Appends the start of a term for the user to complete. */

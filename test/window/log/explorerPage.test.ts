@@ -200,6 +200,32 @@ describe("the explorer's page in a browser of its own", () => {
     await sent('range', { from: from + 94 * bar, to });
   });
 
+  it('suggests on a click, but not when the search is cleared or the focus returns', async () => {
+    await open();
+    await show({ search: 'key:524400' });
+    await page.getByRole('button', { name: pageWords().clearSearch }).click();
+    await sent('search', { text: '' });
+    assert.equal(await page.evaluate("sent.some(({ type }) => type === 'suggest')"), false);
+    await page.getByRole('combobox').click();
+    await sent('suggest', { text: '', caret: 0 });
+  });
+
+  it('keeps the reason of a failure in a narrow row, and names each of many lanes', async () => {
+    await open({ size: { width: 770, height: 710 } });
+    const what: Words = [
+      { text: 'Password change failed · a_user_with_a_rather_long_name', look: 'failed' },
+      { text: ' · wrong password', look: 'failed', isReason: true },
+    ];
+    const chart = incident.chart!;
+    const lanes = Array.from('abcdefghi', (name) => ({ ...chart.lanes[0]!, name }));
+    await show({ chart: { ...chart, lanes } }, [eventLine('03:14:13', 'bob', what)]);
+    const reason = (await page.getByText('· wrong password', { exact: true }).boundingBox())!;
+    const cell = (await page.locator('.rows .what').boundingBox())!;
+    assert.ok(reason.x + reason.width <= cell.x + cell.width + 1);
+    const names = await page.locator('.slider g > text:first-of-type').allTextContents();
+    assert.equal(names.join(''), 'abcdefghi');
+  });
+
   it('offers values while one types, and never takes typed text away', async () => {
     await open();
     await show();

@@ -128,8 +128,8 @@ export function findingsBadge(
   explored: Explored,
   { ofFindings: { search, found, clientRows } }: Pick<Selection, 'ofFindings'>,
 ): { readonly count: string; readonly label: string; readonly isAlert: boolean } | undefined {
-  const { verdict, incidents, events, clock } = explored;
-  const isJudged = verdict !== undefined && events.length > 0;
+  const { verdict, incidents, events, record, clock } = explored;
+  const isJudged = verdict !== undefined && events.length > 0 && record?.first !== Infinity;
   const failures = clientFindings(explored, clientRows, search.text);
   if (!isJudged && failures.length === 0) return undefined;
   const { length } = incidents.filter((one) => touches(search, found, one));

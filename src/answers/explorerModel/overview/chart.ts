@@ -14,14 +14,14 @@ const second = 1000;
 const minute = 60 * second;
 const hour = 60 * minute;
 const day = 24 * hour;
-/** Possible tick intervals, in ms. */
+/** Possible tick intervals, in ms. Each is at most twice the last, so a chart has at least half of `maxTicks`. */
 const distances = [
-  ...[1, 2, 5, 10, 30].map((count) => count * second),
-  ...[1, 2, 5, 10, 30].map((count) => count * minute),
-  ...[1, 3, 6, 12].map((count) => count * hour),
-  ...[1, 2, 7, 14, 28, 91, 182, 364, 1820].map((count) => count * day),
+  ...[1, 2, 3, 5, 10, 15, 30].map((count) => count * second),
+  ...[1, 2, 3, 5, 10, 15, 30].map((count) => count * minute),
+  ...[1, 2, 3, 6, 12].map((count) => count * hour),
+  ...[1, 2, 4, 7, 14, 28, 56, 91, 182, 364, 728, 1456].map((count) => count * day),
 ];
-const maxTicks = 6;
+const maxTicks = 8;
 
 /** The chart's time range, Unix ms; undefined if no event has a time. */
 export function chartSpan(

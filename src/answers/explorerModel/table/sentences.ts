@@ -142,7 +142,7 @@ function about(subject: Words): Words {
 }
 
 function reason(facts: ShapeFacts): Words {
-  return [{ text: ` · ${failureReason(facts)}`, look: 'failed' }];
+  return [{ text: ` · ${failureReason(facts)}`, look: 'failed', isReason: true }];
 }
 
 /** A short reason, or the printed text for an unknown response. */

@@ -8,11 +8,8 @@ type Scale = (time: number) => number;
 /** In CSS pixels. */
 const letterWidth = 6;
 const labelHeight = 13;
-/** With more lanes than this, their labels are hidden. */
-const maxNamed = 6;
 
 function laneHeight(lanes: readonly Lane[]): number {
-  if (lanes.length > maxNamed) return 6;
   return lanes.some(({ isLife }) => isLife) ? 16 : 12;
 }
 
@@ -36,7 +33,6 @@ export function laneParts(lanes: readonly Lane[], x: Scale, top: number): readon
     ...textsInRow(labelsOf(lanes), x, top + 10, 'label'),
     ...lanes.map((lane, index) => {
       const y = first + index * step;
-      const words = lanes.length > maxNamed ? [] : laneLabels(lane, x, y + 3.5);
       const marks = lane.marks.map(({ time, title, isWarning }) =>
         svgElement(
           'path',
@@ -51,7 +47,7 @@ export function laneParts(lanes: readonly Lane[], x: Scale, top: number): readon
         'g',
         {},
         svgElement('title', {}, lane.title),
-        ...words,
+        ...laneLabels(lane, x, y + 3.5),
         ...spanParts(lane, x, y),
         ...marks,
       );

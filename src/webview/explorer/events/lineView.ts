@@ -3,6 +3,7 @@ import {
   type Line,
   type Overview,
   textOf,
+  type Words,
 } from '../../../answers/explorerModel/shown';
 import { element } from '../../rendering';
 import { icon, shape } from '../icon';
@@ -114,12 +115,25 @@ function eventCells(
     cell('mark', '', ...mark),
     cell('time', fullTime, time, ...flag),
     cell('who', textOf(who), ...renderWords(who, host, false)),
-    cell('what', textOf(what), element('span', {}, ...renderWords(what, host, false)), ...times),
+    cell('what', textOf(what), ...sentenceSpans(what, host), ...times),
     cell(
       'hsms',
       [...hsms, ...missing].map(({ title }) => title).join('\n'),
       ...hsms.map(({ name }) => element('i', {}, name)),
       ...missing.map(({ name }) => element('s', {}, name)),
     ),
+  ];
+}
+
+/** A failure's reason has a span of its own, which keeps its width. */
+function sentenceSpans(what: Words, host: LinkHost): readonly HTMLElement[] {
+  const span = (name: string, words: Words): HTMLElement =>
+    element('span', { class: name }, ...renderWords(words, host, false));
+  const at = what.findIndex(({ isReason }) => isReason === true);
+  if (at < 0) return [span('', what)];
+  return [
+    span('', what.slice(0, at)),
+    span('reason', what.slice(at, at + 1)),
+    span('consequence', what.slice(at + 1)),
   ];
 }

@@ -6,7 +6,7 @@ import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { atOnce } from '../../../../src/log/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { loginOf } from '../../../extension/auditTexts';
+import { auditLog, loginOf, someTime } from '../../../extension/auditTexts';
 import { seededRandom } from '../../../fixtures/sample/random';
 import {
   clusterStory,
@@ -123,6 +123,19 @@ describe('the explorer', () => {
       assert.ok(coverage.count.startsWith(`${expected.length} `), coverage.count);
       const inBars = chart?.events.reduce((sum, count) => sum + count, 0) ?? 0;
       if (!text.includes('since:')) assert.equal(inBars, expected.length, text);
+    }
+  });
+
+  it('labels a chart of any length with four to nine times', () => {
+    const model = emptyExplorer(smallCluster());
+    for (let seconds = 10; seconds < 10 * 365 * 86_400; seconds = Math.round(seconds * 1.5)) {
+      const times = [someTime, someTime + BigInt(seconds) * 1_000_000n];
+      const events = times.map((usecs, sequence) => loginOf('alice', { usecs, sequence }));
+      atOnce(
+        model.setLogs([{ name: 'a', log: AuditLog.of(auditLog(...events)) }].map(exploredLog)),
+      );
+      const { length } = model.overview.chart!.ticks;
+      assert.ok(length >= 4 && length <= 9, `${length} times in ${seconds} s`);
     }
   });
 

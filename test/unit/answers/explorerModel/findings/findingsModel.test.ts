@@ -233,6 +233,7 @@ describe('the Findings view', () => {
       /^Nothing was tested\. .* only certificate storage/,
     );
     assert.match(JSON.stringify(model.overview.coverage), /Certificate storage/);
+    assert.equal(badgeOf(model), undefined);
   });
 
   it('says what was looked for if there is nothing to report, and never before it has looked', () => {
