@@ -47,7 +47,7 @@ const hidden = (menus.commandPalette ?? [])
 
 /** Quick fixes, rows of the sidebar, and ids of version 0.1.0 for which the explorer has a control. */
 const controls =
-  /\.(?:openStreamDecoded|openLargeLog|mergeLogs|openTimeRange|searchEvents|openTailed|fetchGap|loadMore|addException|show(?:Findings|Users|Keys|ClusterAt)|compareTwoTimes)$/;
+  /\.(?:openLargeLog|mergeLogs|openTimeRange|searchEvents|openTailed|fetchGap|loadMore|addException|show(?:Findings|Users|Keys|ClusterAt)|compareTwoTimes)$/;
 
 /** What a hand does again and again while it reads. */
 const reading = commands
@@ -84,6 +84,18 @@ describe('the commands of the extension', () => {
       const entry = menus.commandPalette?.find(({ command }) => command === `cloudhsm.${name}`);
       assert.match(entry?.when ?? '', /^(?:!\(editorLangId [^&]*\))?$/, name);
     }
+  });
+
+  it('decode a stream and a raw log by that name, and no second item does the same', () => {
+    const titlesIn = (menu: string, kind: string) =>
+      (menus[menu] ?? [])
+        .filter(({ command = '' }) => /\.(?:explore|open(?:Stream)?Decoded)$/.test(command))
+        .filter(({ when = kind }) => when.includes(kind))
+        .map(({ command = '' }) => words[command.replace('cloudhsm', 'command')]);
+    assert.deepEqual(titlesIn('view/item/context', 'stream'), ['Open Stream Decoded']);
+    for (const menu of ['editor/title', 'editor/context'])
+      assert.deepEqual(titlesIn(menu, 'audit'), ['Open Log Decoded']);
+    assert.ok(!hidden.some((command) => command?.endsWith('Decoded')));
   });
 
   it('leave next and previous, and all but one way to copy an event, out of the palette', () => {

@@ -58,11 +58,7 @@ export const reloadStream: CommandFactory =
         trail.reload(shown, signal),
       );
     } else {
-      const targets = fetchedTargets(
-        streams,
-        shown,
-        vscode.l10n.t('Open a log stream from the CloudHSM sidebar first: this reloads it.'),
-      );
+      const targets = fetchedTargets(streams, shown);
       for (const { uri } of targets) streams.forget(uri);
       await withCancellableProgress(
         vscode.l10n.t('Fetching the newest events of {0}', targetName(targets)),
@@ -90,13 +86,7 @@ async function openAgain(uri: vscode.Uri): Promise<void> {
 export const openNewerEvents: CommandFactory =
   ({ decoded, streams }) =>
   async (target?: vscode.Uri) => {
-    const targets = fetchedTargets(
-      streams,
-      target,
-      vscode.l10n.t(
-        'Open a log stream from the CloudHSM sidebar first: this adds its newer events.',
-      ),
-    );
+    const targets = fetchedTargets(streams, target);
     let count = 0;
     let missing: string | undefined;
     const load = async (uri: vscode.Uri, signal: AbortSignal): Promise<void> => {
@@ -136,13 +126,7 @@ function newerEventsMessage(count: number): string {
 export const openOlderEvents: CommandFactory =
   ({ decoded, streams }) =>
   async (target?: vscode.Uri) => {
-    const targets = fetchedTargets(
-      streams,
-      target,
-      vscode.l10n.t(
-        'Open a log stream from the CloudHSM sidebar first: this adds its older events.',
-      ),
-    );
+    const targets = fetchedTargets(streams, target);
     const uris = targets.map(({ uri }) => uri);
     let count = 0;
     let total = 0;
@@ -247,14 +231,10 @@ interface FetchedTarget {
   readonly address: StreamAddress;
 }
 
-/**
- * The streams behind `target` or the active editor, whether raw, decoded or merged.
- * @param otherwise the error message if there are none
- */
+/** The streams behind `target` or the active editor, whether raw, decoded or merged. */
 function fetchedTargets(
   streams: StreamDocuments,
   target: vscode.Uri | undefined,
-  otherwise: string,
 ): readonly FetchedTarget[] {
   const shown = target ?? vscode.window.activeTextEditor?.document.uri;
   const uris = shown === undefined ? [] : (decodedAddress(shown)?.sources ?? [shown]);
@@ -262,7 +242,8 @@ function fetchedTargets(
     const address = streams.get(uri)?.address;
     return address === undefined ? [] : [{ uri, address }];
   });
-  if (targets.length === 0) throw new HumanError(otherwise);
+  if (targets.length === 0)
+    throw new HumanError(vscode.l10n.t('Open a log stream from the CloudHSM sidebar first.'));
   return targets;
 }
 

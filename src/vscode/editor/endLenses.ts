@@ -15,7 +15,10 @@ export interface FetchedDocument {
 /** Returns undefined for a document that was not fetched. */
 export type FetchedLookup = (uri: vscode.Uri) => FetchedDocument | undefined;
 
-/** CodeLenses at both ends of a fetched document that show its state and fetch more. */
+/**
+ * CodeLenses at the ends of a raw log, which decode it, and say how much of it was fetched. A stream
+ * opens at its end, so both ends say that it is a part.
+ */
 export class EndLenses implements vscode.CodeLensProvider {
   readonly onDidChangeCodeLenses: vscode.Event<void>;
 
@@ -28,41 +31,37 @@ export class EndLenses implements vscode.CodeLensProvider {
   }
 
   provideCodeLenses({ lineCount, uri }: vscode.TextDocument): vscode.CodeLens[] {
+    const link = (title: string, name: string): vscode.Command => ({
+      title,
+      command: `cloudhsm.${name}`,
+      arguments: [uri],
+    });
+    const at = (line: number, ...commands: readonly vscode.Command[]): vscode.CodeLens[] =>
+      commands.map((command) => new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command));
+    const decode = link(`$(table) ${vscode.l10n.t('Open log decoded')}`, 'openDecoded');
     const stream = this.fetched(uri);
-    if (stream === undefined) return [];
-    const top = new vscode.Range(0, 0, 0, 0);
-    const bottom = new vscode.Range(lineCount - 1, 0, lineCount - 1, 0);
-    const { missing } = stream;
-    const older = stream.isRange ? wholeRange(missing) : olderEvents(uri, stream.hasOlder);
-    const newer: vscode.Command = {
-      title: `$(arrow-down) ${vscode.l10n.t('Fetch newer events')}`,
-      command: 'cloudhsm.openNewerEvents',
-      arguments: [uri],
-    };
-    const again: vscode.Command = {
-      title: `$(warning) ${plainLabel(missing ?? '', 400)} ${vscode.l10n.t('Fetch what is missing')}`,
-      command: 'cloudhsm.openNewerEvents',
-      arguments: [uri],
-    };
+    if (stream === undefined) return at(0, decode);
+    const { missing, isRange, hasOlder, eventCount } = stream;
+    const count = eventCount.toLocaleString(vscode.env.language);
+    const part =
+      eventCount === 1
+        ? vscode.l10n.t('Showing the newest event. Open older events')
+        : vscode.l10n.t('Showing the newest {0} events. Open older events', count);
+    const older = hasOlder && !isRange ? [link(`$(arrow-up) ${part}`, 'openOlderEvents')] : [];
+    const newer = link(`$(arrow-down) ${vscode.l10n.t('Fetch newer events')}`, 'openNewerEvents');
+    const again = link(
+      `$(warning) ${plainLabel(missing ?? '', 400)} ${vscode.l10n.t('Fetch what is missing')}`,
+      'openNewerEvents',
+    );
     return [
-      ...(missing === undefined ? [] : [new vscode.CodeLens(top, again)]),
-      ...(older === undefined ? [] : [new vscode.CodeLens(top, older)]),
-      new vscode.CodeLens(bottom, newer),
+      ...at(0, ...(missing === undefined ? wholeLog(stream) : [again]), ...older, decode),
+      ...at(lineCount - 1, ...older, newer, decode),
     ];
   }
 }
 
-function olderEvents(uri: vscode.Uri, hasOlder: boolean): vscode.Command {
-  if (!hasOlder) return { title: vscode.l10n.t('The stream begins here.'), command: '' };
-  return {
-    title: `$(arrow-up) ${vscode.l10n.t('Open older events')}`,
-    command: 'cloudhsm.openOlderEvents',
-    arguments: [uri],
-  };
-}
-
-/** The label for a complete range. */
-function wholeRange(missing: string | undefined): vscode.Command | undefined {
-  if (missing !== undefined) return undefined;
-  return { title: vscode.l10n.t('All events of the range are here.'), command: '' };
+/** The label of a log that has no older events to fetch. */
+function wholeLog({ isRange, hasOlder }: FetchedDocument): readonly vscode.Command[] {
+  if (isRange) return [{ title: vscode.l10n.t('All events of the range are here.'), command: '' }];
+  return hasOlder ? [] : [{ title: vscode.l10n.t('The stream begins here.'), command: '' }];
 }

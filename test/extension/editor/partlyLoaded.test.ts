@@ -98,16 +98,25 @@ describe('a document that holds a part of its stream', () => {
     }
   });
 
-  it('has the way to older events above and to newer ones below, and a file has neither', async () => {
-    const shown = await lenses(part);
+  it('says at both ends that it is a part, and offers older events and decoding', async () => {
+    const shown = await lenses({ ...part, eventCount: 250 });
     assert.deepEqual(
       shown.map(({ atEnd, command }) => [atEnd, command]),
       [
         [false, 'cloudhsm.openOlderEvents'],
+        [false, 'cloudhsm.openDecoded'],
+        [true, 'cloudhsm.openOlderEvents'],
         [true, 'cloudhsm.openNewerEvents'],
+        [true, 'cloudhsm.openDecoded'],
       ],
     );
-    assert.deepEqual(await lenses(undefined), []);
+    assert.match(shown[2]!.title, /Showing the newest 250 events\. Open older events$/);
+  });
+
+  it('differs from a file, which offers only decoding', async () => {
+    assert.deepEqual(await lenses(undefined), [
+      { atEnd: false, title: '$(table) Open log decoded', command: 'cloudhsm.openDecoded' },
+    ]);
   });
 
   it('says where the stream begins', async () => {

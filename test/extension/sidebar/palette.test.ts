@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import { streamAddress } from '../../../src/vscode/documents/streams/streamAddress';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { listedItems } from '../../fixtures/listedItems';
+import { answer, stopAnswering } from '../answers';
 import { activeEditor, until } from '../openDocuments';
 import { sampleConnection, useSampleEndpoint } from '../sampleEndpoint';
 
@@ -37,6 +38,18 @@ describe('a command of the sidebar in the command palette', () => {
     assert.equal(shown()?.connection, sampleConnection);
     assert.ok(served().streams.some(({ stream }) => stream.name === shown()?.stream));
     assert.match(activeEditor().document.getText(), /^Time: /);
+  });
+
+  it('decodes a log stream that is chosen', async () => {
+    const tab = () => vscode.window.tabGroups.activeTabGroup.activeTab?.input;
+    await runFromPalette('openStreamDecoded', () => tab() instanceof vscode.TabInputCustom);
+  });
+
+  it('takes null, as a button above the tree passes it, for no row', async () => {
+    const said: string[] = [];
+    answer('showErrorMessage', (message: string) => void said.push(message));
+    await vscode.commands.executeCommand('cloudhsm.refresh', null).then(stopAnswering);
+    assert.deepEqual(said, []);
   });
 
   it('shows the health of a cluster that is chosen', async () => {

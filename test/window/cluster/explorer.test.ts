@@ -351,7 +351,7 @@ describe('the explorer of a cluster', () => {
     await window().line('CN_GENERATE_KEY');
     await picture(window(), 'explorer-event-text');
     await offered();
-    await editorAction(window(), 'Explore Logs…');
+    await editorAction(window(), 'Open Log Decoded');
     await explorer.selected('Created key');
     assert.equal(await explorer.search.inputValue(), 'key:262152');
   });

@@ -32,7 +32,7 @@ describe('the explorer in the window', () => {
     const [name = ''] = Object.keys(sampleFiles());
     await window().openFile(name);
     await window().line('Time');
-    await window().page.getByRole('button', { name: 'Explore Logs…' }).click();
+    await window().page.getByText('Open log decoded').click();
     await explorer.row('Logged in').waitFor();
     await picture(window(), 'explorer-file');
     await explorer.explained();

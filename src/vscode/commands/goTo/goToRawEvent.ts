@@ -39,7 +39,10 @@ async function showRawEvent(context: Context): Promise<void> {
     if (isCompressed === true) throw noLineError();
     if (origin === undefined)
       throw new HumanError(
-        vscode.l10n.t('Use Open Stream on {0} in the tree to read its text.', printable(name)),
+        vscode.l10n.t(
+          'Right-click {0} in the sidebar and choose Open Stream as Raw Text.',
+          printable(name),
+        ),
       );
     await showAt(vscode.Uri.parse(origin), new vscode.Position(log.lineNumber(row) - 1, 0));
     return;

@@ -19,7 +19,7 @@ import { sampleConnectionName } from '../../../sources/connections/connection';
 import { fileHead } from '../../../sources/files/byteChunks';
 import { cursorEvent } from '../activeLog';
 import type { CommandFactory, Context } from '../context';
-import { pickClusterRow } from '../pickers/rowPick';
+import { pickClusterRow, pickStreamRow } from '../pickers/rowPick';
 import { activeText, addressOf, askForLogs, type Chosen, explorerTarget } from './explorerTarget';
 import { openText } from './openAsText';
 import { textUris } from '../../openTexts';
@@ -128,6 +128,14 @@ export const explore: CommandFactory = (context) => async (one?: Chosen, selecte
   );
   await showLogs(context, logs.length > 0 ? logs : await askForLogs(context));
 };
+
+/** Fetches and decodes the selected streams, or asks for one. */
+export const openStreamDecoded: CommandFactory =
+  (context) => async (one?: Chosen, selected?: unknown) => {
+    const stream = one ?? (await pickStreamRow(context, vscode.l10n.t('Decode which log stream?')));
+    if (stream !== undefined)
+      await vscode.commands.executeCommand('cloudhsm.explore', stream, selected);
+  };
 
 /** Adds logs to those of the active explorer, or shows a line of a client log beside them. */
 export const mergeLogs: CommandFactory =
