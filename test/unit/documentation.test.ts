@@ -54,6 +54,11 @@ describe('the documentation', () => {
     }
   });
 
+  it('shows a decoded stream before the first section of the README', () => {
+    const [first = ''] = read('README.md').split(/^## /m);
+    assert.match(first, /!\[The tree .*decoded stream.*hover.*\]\(media\/pictures\//);
+  });
+
   it('has no command in the README that the workflow does not run', () => {
     const steps = [...read('.github/workflows/readme.yml').matchAll(/- run: (.+)/g)];
     const blocks = [...read('README.md').matchAll(/^```sh\n(.+?)\n```/gms)];
