@@ -86,10 +86,7 @@ describe('inlay hints in an audit log', () => {
     const document = await opened('hints/range.hsmaudit', log);
     const line = document.positionAt(log.indexOf('CN_GENERATE_KEY')).line;
     const hints = await hintsIn(document, new vscode.Range(line, 0, line, 40));
-    assert.deepEqual(hints, [
-      'Opcode: Generate symmetric key',
-      'Opcode: by payments_app (inferred)',
-    ]);
+    assert.deepEqual(hints, ['Opcode: Generate symmetric key · by payments_app (inferred)']);
   });
 
   it('are off by a setting', async () => {
