@@ -117,5 +117,7 @@ function formatElapsed({ table }: AuditLog, row: number): string | undefined {
 function textPart(words: string | undefined): vscode.InlayHintLabelPart | undefined {
   if (words === undefined) return undefined;
   if (words.length <= maxLength) return new vscode.InlayHintLabelPart(words);
-  return { value: `${words.slice(0, maxLength)}…`, tooltip: words };
+  const part = new vscode.InlayHintLabelPart(`${words.slice(0, maxLength)}…`);
+  part.tooltip = words;
+  return part;
 }
