@@ -15,6 +15,9 @@ const rowsPerStep = 8192;
 /** Responses that say the HSM was out of sessions or busy, not that it turned the user down. */
 export const busyResponses: ReadonlySet<number | undefined> = new Set([140, 187]);
 
+/** The response to a second login on one connection. No password was refused, and nothing failed. */
+const alreadyLoggedIn = 159;
+
 /** Events in time order, each once, without copies on other HSMs. */
 export interface TimedEvents {
   readonly places: Float64Array;
@@ -86,10 +89,13 @@ export class EventScan {
     const opcode = documentedName(facts.opcode ?? '');
     this.opcodes.set(opcode, facts.opcodeCode ?? this.opcodes.get(opcode));
     if (facts.ended === OutcomeCode.failure) {
+      if (opcode === 'CN_LOGIN' && facts.responseCode === alreadyLoggedIn) return null;
       const isRefusal = opcode === 'CN_LOGIN' && !busyResponses.has(facts.responseCode);
       return isRefusal ? this.refused : this.failed;
     }
-    if (facts.ended !== OutcomeCode.success || facts.isCertificate) return null;
+    // An HSM records its certificates and its clock by itself.
+    const isCommand = !facts.isCertificate && facts.logType !== 'TIME_INFO_LOG';
+    if (facts.ended !== OutcomeCode.success || !isCommand) return null;
     const list = this.succeeded.get(opcode) ?? new EventList();
     this.succeeded.set(opcode, list);
     return list;

@@ -79,6 +79,7 @@ export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
   ]).filter((user) => !added.has(user) && facts.deletionOf(user, facts.end) === undefined);
   const began = topics.reduce((least, { merged }) => Math.min(least, merged.time), Infinity);
   const steps = distinct([
+    disconnectStep([...exposed, ...added], facts),
     ...passwordSteps(exposed),
     ...Object.entries(remedies).map(([harm, remedy]) => {
       const rows = byHarm.get(harm as Harm)?.flatMap((one) => one.rows);
@@ -102,6 +103,22 @@ function exposedBy({
   return actsOf(plain).flatMap(({ verb, by, user }) =>
     verb === 'resetPassword' ? [by, user] : [],
   );
+}
+
+/**
+ * An admin can neither change the password of a user who is logged in, nor delete that user.
+ * Source: AWS CloudHSM User Guide, cloudhsm_cli-user-change-password and cloudhsm_cli-user-delete.
+ */
+function disconnectStep(
+  users: readonly (string | undefined)[],
+  facts: RecordFacts,
+): string | undefined {
+  const loggedIn = distinct(users).filter(
+    (user) => user !== 'kmsuser' && facts.lastLoginOf(user)?.until === facts.end,
+  );
+  return loggedIn.length === 0
+    ? undefined
+    : l10n.t('stop the clients that are logged in as {0}', formatAll(loggedIn));
 }
 
 /** AWS KMS changes the password of `kmsuser` when it connects. Source: its guide, keystore-concepts. */

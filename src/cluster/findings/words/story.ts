@@ -44,9 +44,11 @@ export function storyOf(topics: readonly Topic[], context: AuditContext): Story 
       ...(isSerious(merged.level) ? backgroundOf(merged, hasReturn, context) : []),
     ]).filter((reason) => !given.has(reason));
     for (const reason of reasons) given.add(reason);
+    // A state, a gap or a silence is only shown at an event, which may have a step of its own.
+    const isOwnStep = merged.isState || merged.plain.rows[0]?.last !== undefined;
     const count = merged.wording.steps === undefined ? actsOf(merged.plain).length : 0;
     for (const [at, step] of merged.steps.entries()) {
-      const key = merged.isState ? step : (step.event ?? step);
+      const key = isOwnStep ? step : (step.event ?? step);
       const same = steps.get(key);
       const kept = same === undefined || count > same.count ? { step, count } : same;
       // The reason for a return makes no sense without the length of the silence.

@@ -7,7 +7,18 @@ import { AuditLog } from '../../../../src/log/table/auditLog';
 import { recordLogs } from '../../../fixtures/cluster/clusterStory';
 import { opcodes } from '../../../fixtures/sample/codes';
 import { newerForm } from '../../../fixtures/sample/eventText';
-import { aDay, alarms, anHour, daily, judge, makeKeys, play, verdictOn, visit } from './scenarios';
+import {
+  aDay,
+  alarms,
+  anHour,
+  command,
+  daily,
+  judge,
+  makeKeys,
+  play,
+  verdictOn,
+  visit,
+} from './scenarios';
 
 describe('what the audit does not claim', () => {
   it('does not take the user id on a new HSM’s own commands for a sender', () => {
@@ -19,6 +30,20 @@ describe('what the audit does not claim', () => {
     });
     const row = cluster.hsms[3]!.events.findIndex(({ opcode }) => opcode === 'CN_GEN_KEY_ENC_KEY');
     assert.equal(new ClusterRecord(recordLogs(cluster.events)).by(3, row).name, undefined);
+  });
+
+  it('does not take an HSM’s records of its own clock for commands', () => {
+    const opcode = { name: 'CN_TIME_RECORD', code: 0xeee2 };
+    const { events } = play((cluster) => command(cluster, opcode, 0));
+    const rulesWith = (logType: string): readonly string[] => {
+      const retyped = (text: string): string =>
+        text.includes(opcode.name) ? text.replace(/(Log type\s*: ).*/, `$1${logType}`) : text;
+      return alarms(
+        verdictOn(events.map((own) => own.map((one) => ({ ...one, text: retyped(one.text) })))),
+      );
+    };
+    assert.deepEqual(rulesWith('MINIMAL_LOG_ENTRY (0)'), ['medium unknown-command']);
+    assert.deepEqual(rulesWith('TIME_INFO_LOG (16)'), []);
   });
 
   it('counts all logins if too few outside incidents are left for a rate', () => {

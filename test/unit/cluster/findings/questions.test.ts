@@ -403,6 +403,24 @@ describe('what happens to the HSMs', () => {
     assert.deepEqual(verdict.changes[0]?.basis.lowered, ['new-hsm']);
   });
 
+  it('is a silence that is no longer ongoing once a new HSM has joined', () => {
+    const silence = (isReplaced: boolean) => {
+      const { findings } = judge((cluster) => {
+        visit(cluster, 'signing_app');
+        cluster.hsms[1]!.isEnded = true; // no client connects, and no end marker is written
+        cluster.pass(600);
+        if (isReplaced) cluster.join('hsm-new', cluster.hsms[1]!.form, 9);
+        hourly(cluster, 6);
+      });
+      return findings.find(({ rule }) => rule.id === 'hsm-silent')!;
+    };
+    assert.deepEqual([silence(false).isOngoing, silence(true).isOngoing], [true, false]);
+    assert.match(
+      silence(true).sentence,
+      /hsm-new joined .* after its last event, and may have replaced it\.$/,
+    );
+  });
+
   it('is not taken for the end of the cluster in the log of one HSM', () => {
     const { events } = play(emptied);
     const verdict = verdictOn(events.slice(0, 1));

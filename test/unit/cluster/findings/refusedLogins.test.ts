@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { userTypes } from '../../../fixtures/sample/codes';
 import {
   aDay,
   alarms,
@@ -50,6 +51,17 @@ describe('refused logins', () => {
       cluster.pass(aDay);
     };
     assert.deepEqual(found(happens), ['medium refused-logins']);
+  });
+
+  it('do not include a second login on a connection that is already logged in', () => {
+    const response = {
+      code: 159,
+      verdict: 'error',
+      text: 'This type of user has already logged in',
+    } as const;
+    const happens: Scenario = (cluster) =>
+      times(12, () => cluster.refuse(user, userTypes.cryptoUser, cluster.hsms[0]!, response));
+    assert.deepEqual(found(happens), []);
   });
 
   it('are two series across a pause of an hour', () => {

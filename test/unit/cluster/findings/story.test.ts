@@ -14,7 +14,9 @@ import {
   judge,
   makeKeys,
   onDays,
+  play,
   times,
+  verdictOn,
   visit,
   type Scenario,
 } from './scenarios';
@@ -95,6 +97,19 @@ describe('the steps of an incident', () => {
         ['exported', 'refused logins'],
       ],
     );
+  });
+
+  it('include both a gap and the command just before it', () => {
+    const { events } = play((cluster) => {
+      exportKeys(cluster, [7], 77);
+      visit(cluster, 'payments_app', (client) => client.makeSessionKey());
+    });
+    const [own = [], ...others] = events;
+    const at = own.findIndex(({ text }) => text.includes('CN_WRAP_KEY'));
+    const [incident] = verdictOn([own.toSpliced(at + 1, 2), ...others]).incidents;
+    const sentences = incident!.steps.map(({ sentence }) => sentence).join('\n');
+    assert.match(sentences, /^payments_app exported key 7\b/m);
+    assert.match(sentences, /^2 events are missing/m);
   });
 
   it('say which HSMs refused a login', () => {
@@ -226,6 +241,16 @@ describe('the advice on an incident', () => {
     assert.match(
       withEve(['security_officer', 'backup_officer', 'admin']),
       /, create security_officer, backup_officer and admin again, and delete eve\.$/,
+    );
+  });
+
+  it('is to stop the clients of a user who is still logged in, before its password is changed', () => {
+    const { incidents } = judge((cluster) =>
+      cluster.connect(cluster.hsms[0]).logIn('payments_app').exportKey(7, 77),
+    );
+    assert.match(
+      incidents[0]!.advice,
+      /, stop the clients that are logged in as payments_app, change the password of/,
     );
   });
 

@@ -10,6 +10,7 @@ import type { Occasions } from '../../../record/tables/occasions';
 import type { AuditContext } from '../../activity/auditContext';
 import { keyRules } from '../../activity/stakes';
 import type { RuleId } from '../../rules/rule';
+import { endOf } from '../../series';
 import * as explained from './explained';
 import * as measures from './measures';
 
@@ -118,7 +119,7 @@ const definitions = {
     readings:
       'Either these HSMs were deleted and write no marker, or they are cut off or the ends of their logs were removed. CloudTrail shows each DeleteHsm.',
     rules: ['hsm-silent'],
-    explains: ({ isOngoing }) => isOngoing === true,
+    explains: ({ rows }, { facts }) => endOf(rows) >= facts.end,
     measure: measures.endMarkers,
   },
   'rare-gaps': {

@@ -146,8 +146,8 @@ export function* endMarkers(context: AuditContext): Steps<Occasions> {
   const occasions = new Occasions(0.5);
   for (const { ended = Infinity } of record.hsms) if (ended < to) occasions.add(true, ended);
   if (isPart || !canCompareHsms || record.hsms.length < 2) return occasions;
-  for (const { rows, isOngoing } of yield* context.shared(silencesOf))
-    if (isOngoing === true) occasions.add(false, startOf(rows.slice(-1)));
+  for (const { rows, isOpen } of yield* context.shared(silencesOf))
+    if (isOpen) occasions.add(false, startOf(rows.slice(-1)));
   return occasions;
 }
 

@@ -6,11 +6,12 @@ import { formatInteger } from '../../../../log/text/quantities';
 import { placeOf, type Place, type RecordLog, type TimedEvent } from '../../../record/recordLog';
 import { hsmOf } from '../../../record/replay/startEvents';
 import { copyDelay } from '../../../record/tables/copies';
+import type { Hsm } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { formatLength, formatName } from '../../phrases';
-import { addTo, byTime, lengthOf } from '../../series';
+import { addTo, byTime, day, lengthOf, startOf } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { absence } from './missing';
 
@@ -77,16 +78,27 @@ type SilenceRow = FactRow & { readonly logins: number; readonly isOpen: boolean 
 
 interface Silence extends Detection<SilenceRow> {
   readonly hsm: string;
+  /** Whether it lasts until the end of the period. */
+  readonly isOpen: boolean;
+  /** An HSM that joined soon after such a silence began. */
+  readonly successor: Hsm | undefined;
 }
 
 const words: Pick<Detector<Silence>, 'describe' | 'why'> = {
-  describe({ hsm, isOngoing }, rows) {
+  describe({ hsm, isOpen, successor }, rows) {
     const [name, length] = [formatName(hsm), formatLength(lengthOf(rows))];
-    const headline =
-      isOngoing === true
-        ? l10n.t('{0} has been silent for {1}', name, length)
-        : l10n.t('{0} was silent for {1}', name, length);
-    return { headline, sentence: l10n.t('{0}, while the other HSMs kept logging.', headline) };
+    const headline = isOpen
+      ? l10n.t('{0} has been silent for {1}', name, length)
+      : l10n.t('{0} was silent for {1}', name, length);
+    const sentence = l10n.t('{0}, while the other HSMs kept logging.', headline);
+    if (successor === undefined) return { headline, sentence };
+    const later = formatLength(successor.first - startOf(rows.slice(-1)));
+    const joined = l10n.t(
+      '{0} joined {1} after its last event, and may have replaced it.',
+      formatName(successor.name),
+      later,
+    );
+    return { headline, sentence: `${sentence} ${joined}` };
   },
   why: ({ measure }) =>
     l10n.t(
@@ -100,7 +112,7 @@ export const silentHsms: Detector<Silence> = {
   rules: ['hsm-silent'],
   needs: ['named HSMs', 'two HSMs'],
   *find(context) {
-    for (const one of yield* context.shared(silencesOf)) if (one.isOngoing !== true) yield one;
+    for (const one of yield* context.shared(silencesOf)) if (!one.isOpen) yield one;
   },
   ...words,
 };
@@ -110,7 +122,7 @@ export const stillSilentHsms: Detector<Silence> = {
   ...silentHsms,
   needs: ['named HSMs', 'two HSMs', 'whole log'],
   *find(context) {
-    for (const one of yield* context.shared(silencesOf)) if (one.isOngoing === true) yield one;
+    for (const one of yield* context.shared(silencesOf)) if (one.isOpen) yield one;
   },
 };
 
@@ -158,6 +170,10 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
       test(latest, { ...latest, time: Math.min(gone, end) });
     for (const own of context.occasionsOf(rows)) {
       const measured = own.reduce((sum, row) => sum + row.logins, 0);
+      const { isOpen = false, time = 0 } = own.at(-1) ?? {};
+      const successor = record.hsms.find(
+        ({ first }) => isOpen && first > time && first < Math.min(time + day, end),
+      );
       found.push({
         ...{
           rule: 'hsm-silent',
@@ -169,7 +185,9 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
         },
         measure: { unit: 'logins', measured, limit: thresholds.silenceLogins },
         size: lengthOf(own),
-        isOngoing: own.at(-1)?.isOpen,
+        isOpen,
+        successor,
+        isOngoing: isOpen && successor === undefined,
       });
     }
     yield;
