@@ -116,6 +116,17 @@ describe('the assumptions about a log', () => {
     assert.deepEqual(foldOf(verdict).users, []);
   });
 
+  it('leave a finding that an exception covers out of the merged finding', () => {
+    const rule = 'user-without-quorum';
+    const exceptions = [{ rule, where: { user: 'ann' }, reason: 'Planned', until: '2099-01-01' }];
+    const verdict = audit(approvedChanges(4), otherHardware.noTokens, { exceptions });
+    assert.deepEqual(
+      verdict.findings.filter((one) => one.rule.id === rule).map((one) => one.exception?.reason),
+      ['Planned'],
+    );
+    assert.match(foldOf(verdict).sentence, /stands for 3 findings/);
+  });
+
   it('do not fail for one user who was created without a token', () => {
     const verdict = audit(approvedChanges(1), otherHardware.noTokens);
     assert.equal(resultOf(verdict, 'approval-tokens'), 'not-seen');

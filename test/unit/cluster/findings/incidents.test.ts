@@ -173,6 +173,19 @@ describe('an incident', () => {
     );
   });
 
+  it('with one high finding ranks above one with two medium findings', () => {
+    const { incidents } = judge((cluster) => {
+      exportKeys(cluster, [7], 77);
+      cluster.pass(2 * anHour);
+      guess(cluster, 'archive_app', 4);
+      visit(cluster, 'archive_app', (client) => client.deleteKey(10));
+    });
+    assert.deepEqual(
+      incidents.map(({ findings }) => findings.map(({ level }) => level)),
+      [['high'], ['medium', 'medium']],
+    );
+  });
+
   it('keeps its id in a period that has only its end', () => {
     const { events } = play(theft);
     const [whole = assert.fail()] = verdictOn(events).incidents;

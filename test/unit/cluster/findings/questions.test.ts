@@ -287,6 +287,16 @@ describe('an account that returns', () => {
       [[], ['medium unusual-login'], []],
     );
   });
+
+  it('is not reported if it was logged in for the whole time', () => {
+    const returns = (staysLoggedIn: boolean): number =>
+      judge((cluster) => {
+        visit(cluster, 'archive_app', () => staysLoggedIn && cluster.pass(40 * aDay));
+        if (!staysLoggedIn) cluster.pass(40 * aDay);
+        visit(cluster, 'archive_app');
+      }).findings.filter(({ basis }) => basis.question === 'back').length;
+    assert.deepEqual([returns(false), returns(true)], [1, 0]);
+  });
 });
 
 describe('accounts that a job makes over and over', () => {

@@ -156,6 +156,14 @@ describe('an exception that is added to a rules file', () => {
     assert.deepEqual([testOf(condition)('a*'), testOf(condition)('admin')], [true, false]);
   });
 
+  it('covers the whole of its first and last day', () => {
+    const { since, until } = readRules(withException('', exception)).exceptions[0] ?? assert.fail();
+    assert.deepEqual(
+      [since, until],
+      [Date.parse('2026-03-02T00:00Z') * 1000, Date.parse('2026-03-03T00:00Z') * 1000],
+    );
+  });
+
   it('is refused where the file has a mistake', () => {
     assert.throws(() => withException('{ "exceptions": 1 }', exception), RulesError);
   });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { responses, userTypes } from '../../../fixtures/sample/codes';
 import {
   aDay,
   alarms,
@@ -50,6 +51,19 @@ describe('refused logins', () => {
       cluster.pass(aDay);
     };
     assert.deepEqual(found(happens), ['medium refused-logins']);
+  });
+
+  it('count towards failuresBefore only if the password was wrong', () => {
+    const where = { failuresBefore: { atLeast: 3 } };
+    const rules = [{ id: 'own', level: 'critical', title: 'Ours', table: 'logins', where }];
+    const matches = [responses.wrongPassword, responses.unknownUser].map((response) => {
+      const happens: Scenario = (cluster) => {
+        times(3, () => cluster.refuse(user, userTypes.cryptoUser, cluster.hsms[0]!, response));
+        visit(cluster, user);
+      };
+      return alarms(judge(happens, { rules })).includes('critical own');
+    });
+    assert.deepEqual(matches, [true, false]);
   });
 
   it('are two series across a pause of an hour', () => {

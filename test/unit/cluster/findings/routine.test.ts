@@ -246,6 +246,26 @@ describe('a departure from routine', () => {
     assert.deepEqual(alarms(verdict), ['medium key-deleted']);
   });
 
+  it('is found each time a user deletes a new key that another user created', () => {
+    const verdict = judge((cluster) =>
+      daily(cluster, 3, () => {
+        const [key = 0] = makeKeys(cluster, 1);
+        visit(cluster, 'signing_app', (client) => client.deleteKey(key));
+      }),
+    );
+    assert.deepEqual(alarms(verdict), Array(3).fill('medium key-deleted'));
+  });
+
+  it('is not found for a routine export more than an hour after three refused logins', () => {
+    const verdict = judge((cluster) => {
+      const { key, wrapping } = escrow(cluster);
+      guess(cluster, 'payments_app', 3);
+      cluster.pass(2 * anHour);
+      exportKeys(cluster, [key], wrapping);
+    });
+    assert.deepEqual(alarms(verdict), []);
+  });
+
   it('is not found where every export has its own wrapping key', () => {
     const verdict = judge((cluster) =>
       daily(cluster, 12, (day) => exportKeys(cluster, [7], 100 + day)),

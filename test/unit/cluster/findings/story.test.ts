@@ -152,6 +152,18 @@ describe('the steps of an incident', () => {
     assert.doesNotMatch(incident.advice, /restore/);
   });
 
+  it('mention the age of the wrapping key only if it is new', () => {
+    const mentions = [anHour, 5 * aDay].map((age) => {
+      const incident = first((cluster) => {
+        const [wrapping = 0] = makeKeys(cluster, 1);
+        cluster.pass(age);
+        exportKeys(cluster, [7], wrapping);
+      });
+      return reasons(incident).includes('The wrapping key had been created');
+    });
+    assert.deepEqual(mentions, [true, false]);
+  });
+
   it('do not claim another wrapping key if the log shows none', () => {
     const incident = first((cluster) => {
       const [key = 0, wrapping = 0] = makeKeys(cluster, 2);
@@ -231,6 +243,15 @@ describe('the advice on an incident', () => {
 
   it('is not to delete an admin who is gone', () => {
     assert.doesNotMatch(withEve([]), /delete eve/);
+  });
+
+  it('is not to change the password of a user who has been deleted', () => {
+    const { advice } = first((cluster) => {
+      exportKeys(cluster, [7], 77);
+      cluster.pass(aDay);
+      visit(cluster, 'security_officer', (client) => client.deleteUser('payments_app'));
+    });
+    assert.match(advice, /If it was not, replace key 7\.$/);
   });
 
   it('is to find the sender if a command was refused', () => {
