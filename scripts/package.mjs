@@ -3,16 +3,18 @@
 //   --built   the bundles in dist/ are fresh: do not build them again
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { extensionPage } from './extensionPage.mjs';
 import { npmCommand, root, setup } from './setup.mjs';
 
 const maxBytes = 2_500_000;
-const page = 'out/extensionPage.md';
+const stage = 'out/vsix';
+const page = 'extensionPage.md';
 const checksums = 'SHA256SUMS';
 
-function run({ command = process.execPath, args, shell = false }) {
-  const { status, error } = spawnSync(command, args, { stdio: 'inherit', shell });
+function run({ command = process.execPath, args, shell = false, cwd }) {
+  const { status, error } = spawnSync(command, args, { stdio: 'inherit', shell, cwd });
   if (status === 0) return;
   console.error(`${args.join(' ')} failed: ${error?.message ?? `exit code ${status}`}.`);
   process.exit(1);
@@ -23,26 +25,34 @@ const sha256 = (file) => createHash('sha256').update(readFileSync(file)).digest(
 
 setup();
 process.chdir(root);
-const { name, version } = JSON.parse(readFileSync('package.json', 'utf8'));
+const { name, version, files: shipped } = JSON.parse(readFileSync('package.json', 'utf8'));
 const [vsix, tarball] = [`${name}.vsix`, `${name}.tgz`];
 const files = [vsix, tarball];
 for (const file of [...files, checksums]) rmSync(file, { force: true });
 if (!process.argv.includes('--built')) run({ args: ['scripts/build.mjs'] });
 
-mkdirSync('out', { recursive: true });
-writeFileSync(page, extensionPage());
+// vsce matches every file of its folder against every pattern. In the checkout, with its downloads of
+// VS Code, that takes most of a minute.
+rmSync(stage, { recursive: true, force: true });
+for (const pattern of ['package.json', ...shipped]) {
+  const beforeWildcard = pattern.replace(/\/[^/]*[*{].*/, '');
+  cpSync(beforeWildcard, path.join(stage, beforeWildcard), { recursive: true });
+}
+writeFileSync(path.join(stage, page), extensionPage());
 // Dependencies are bundled, and the page's links need no repository.
 run({
+  cwd: stage,
   args: [
-    'node_modules/@vscode/vsce/vsce',
+    path.resolve('node_modules/@vscode/vsce/vsce'),
     'package',
     '--no-dependencies',
     '--allow-missing-repository',
     '--no-rewrite-relative-links',
     ...['--readme-path', page],
-    ...['--out', vsix],
+    ...['--out', path.resolve(vsix)],
   ],
 });
+rmSync(stage, { recursive: true });
 
 // npm 10 runs `prepare` even with --ignore-scripts.
 process.env.CLOUDHSM_BUILT = '1';
