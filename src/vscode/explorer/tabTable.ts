@@ -11,6 +11,8 @@ import type { TabLink } from './tabView';
 
 /** More lines than this belong in a file. */
 const maxCopied = 10_000;
+/** Enough lines to get past headings, gaps and notes to an event. */
+const linesToEvent = 16;
 
 type TableMessage = Extract<
   FromPage,
@@ -117,9 +119,11 @@ export class TabTable {
         this.tab.send({ type: 'lines', version, first, lines: model.lines(first, count) });
         break;
       }
-      case 'top':
-        this.top = message.id;
+      case 'top': {
+        const lines = message.line === undefined ? [] : model.lines(message.line, linesToEvent);
+        this.top = lines.find((line) => line.kind === 'event')?.id;
         break;
+      }
       case 'select':
         this.showDetails(message.line);
         this.selected = this.details?.id ?? this.selected;

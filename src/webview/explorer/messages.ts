@@ -137,8 +137,8 @@ export type FromPage =
       readonly first: number;
       readonly count: number;
     }
-  /** The top visible event, sent when scrolling stops. */
-  | { readonly type: 'top'; readonly id: string | undefined }
+  /** The top visible line; undefined if the table is not scrolled. */
+  | { readonly type: 'top'; readonly version: number; readonly line: number | undefined }
   | { readonly type: 'select'; readonly version: number; readonly line: number }
   /** Expands or collapses a fold. */
   | {

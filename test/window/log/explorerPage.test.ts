@@ -262,7 +262,17 @@ describe("the explorer's page in a browser of its own", () => {
     await row('event 100').waitFor();
     await page.getByRole('button', { name: '3 new' }).click();
     await row('event 0').first().waitFor();
-    await sent('top', { id: undefined });
+    await sent('top', { version: 2, line: undefined });
+  });
+
+  it('says where it has scrolled to before it selects a revealed line, which may not have arrived', async () => {
+    await open();
+    await show({ lines: 5000 });
+    await view.send({ type: 'reveal', version: 1, line: 4000 });
+    const all = await view.sent();
+    const top = all[all.findIndex(({ type }) => type === 'select') - 1];
+    assert.ok(top?.type === 'top' && top.line !== undefined, JSON.stringify(top));
+    assert.ok(top.line > 3970 && top.line < 4000, `the top is line ${top.line}`);
   });
 
   it('gives back the search and place that an earlier release stored', async () => {

@@ -228,7 +228,14 @@ export class Table {
     }
     const { selected } = this; // it may have loaded after it was selected
     this.host.placed({ top, ...(selected?.kind === 'event' && { selected: selected.id }) });
-    this.host.send({ type: 'top', id: top });
+    this.sendTop();
+  }
+
+  /** Names a line and not an event, because the lines may not have arrived yet. */
+  private sendTop(): void {
+    const { offset, shown } = this.scroller;
+    const line = offset > 0 ? shown.first : undefined;
+    this.host.send({ type: 'top', version: this.store.version, line });
   }
 
   /** The selected row stays in view when the details take its room. */
@@ -260,6 +267,7 @@ export class Table {
     this.moved();
     const there = this.store.get(line);
     if (there?.kind === 'event') this.host.placed({ selected: there.id });
+    this.sendTop(); // at once, or the next overview would scroll back
     this.host.send({ type: 'select', version, line });
   }
 
