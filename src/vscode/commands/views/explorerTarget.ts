@@ -149,6 +149,6 @@ export async function askForLogs(
         vscode.window.showOpenDialog({ title, canSelectFolders: true, canSelectFiles: false }),
     },
   ];
-  const choice = await vscode.window.showQuickPick(choices, { title });
+  const choice = await vscode.window.showQuickPick(choices, { title, ignoreFocusOut: true });
   return [(await choice?.ask()) ?? []].flat();
 }

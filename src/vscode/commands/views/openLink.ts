@@ -59,6 +59,8 @@ async function linkedCluster(context: Context, link: ClusterLink): Promise<vscod
         await vscode.window.showQuickPick(
           names.map((name) => ({ label: plainLabel(name), description: region, name })),
           {
+            // After its question about the link, VS Code gives the focus back to an open explorer.
+            ignoreFocusOut: true,
             placeHolder: vscode.l10n.t(
               'The link names "{0}". Which of your connections has {1}?',
               named,
