@@ -1,5 +1,5 @@
-// The parts of `npm test`. Prerequisites come first, then the others from the slowest to the
-// quickest, so no core idles at the end.
+// The parts of `npm test` and `npm test -- release`. Prerequisites come first, then the others from
+// the slowest to the quickest, so no core idles at the end.
 
 /**
  * @typedef {object} Part
@@ -12,7 +12,6 @@
  * @property {boolean} [counts] it writes mocha's counts; without it the part is one test
  * @property {Record<string, string>} [env]
  * @property {string | false} [skipped] why it cannot run on this system
- * @property {boolean} [onRequest] it runs only when named, since another part covers it
  */
 
 const mocha = 'node_modules/mocha/bin/mocha.js';
@@ -57,13 +56,12 @@ const windowPart = (folder) => ({
 });
 
 /** @returns {Part} */
-const extensionPart = (version) => ({
-  name: `extension-${version}`,
-  what: `extension tests in VS Code ${version}`,
-  run: ['out/test/host/runExtensionTests.js', version],
-  ...(version === oldest && { env: { CLOUDHSM_TEST_WITHOUT: otherLogs.join() } }),
+const mochaPart = (name, what, folder) => ({
+  name,
+  what,
+  run: [roomy, mocha, ...unitOptions, '--reporter', reporter, `out/test/${folder}/**/*.test.js`],
+  env: noCertificates,
   after: ['types'],
-  needs: ['build', 'vscode'],
   counts: true,
 });
 
@@ -105,18 +103,11 @@ export const parts = [
   },
   {
     name: 'vscode',
-    what: 'VS Code and Chromium are there to test in',
-    run: ['out/test/host/prepare.js'],
+    what: `VS Code ${newest} and Chromium are there to test in`,
+    run: ['out/test/host/prepare.js', newest],
     after: ['types'],
   },
-  {
-    name: 'unit',
-    what: 'unit tests, including the slow ones',
-    run: [roomy, mocha, ...unitOptions, '--reporter', reporter, 'out/test/unit/**/*.test.js'],
-    env: noCertificates,
-    after: ['types'],
-    counts: true,
-  },
+  mochaPart('unit', 'unit tests, including the slow ones', 'unit'),
   // One for each of two cores.
   ...['1', '2'].map((half) => ({
     name: `quick-${half}`,
@@ -125,31 +116,26 @@ export const parts = [
     env: noCertificates,
     after: ['types'],
     counts: true,
-    onRequest: true,
   })),
   windowPart('cluster'),
-  extensionPart(newest),
   windowPart('log'),
-  extensionPart(oldest),
-  // In a clone, it also installs and builds the project from git.
   {
-    name: 'install',
-    what: 'cloudhsm-logs runs, installed from git, a packed package and the .vsix',
-    run: [mocha, '--timeout', '0', '--reporter', reporter, 'out/test/install/*.test.js'],
-    after: ['types'],
-    needs: ['package', 'vscode'],
-    counts: true,
-  },
-  {
-    name: `window-${oldest}`,
-    what: `window tests of what all rests on, in VS Code ${oldest}`,
-    run: ['out/test/host/runWindowTests.js', oldest, ...basics],
+    name: 'extension',
+    what: `extension tests in VS Code ${newest}`,
+    run: ['out/test/host/runExtensionTests.js', newest],
     after: ['types'],
     needs: ['build', 'vscode'],
     counts: true,
   },
+  mochaPart('grammar', 'grammar tests', 'grammar'),
   {
-    name: 'bench',
+    name: 'release-vscode',
+    what: `VS Code ${oldest} is there to test in`,
+    run: ['out/test/host/prepare.js', oldest],
+    after: ['types', 'vscode'],
+  },
+  {
+    name: 'release-bench',
     what: 'every bench runs, on little input',
     run: ['scripts/bench.mjs', '--trial'],
     skipped: process.platform === 'win32' && 'the benches need a POSIX shell. Run them in WSL',
@@ -158,12 +144,32 @@ export const parts = [
     needs: ['build', 'vscode'],
   },
   {
-    name: 'grammar',
-    what: 'grammar tests',
-    run: [mocha, ...unitOptions, '--reporter', reporter, 'out/test/grammar/**/*.test.js'],
+    name: 'release-extension',
+    what: `extension tests in VS Code ${oldest}`,
+    run: ['out/test/host/runExtensionTests.js', oldest],
+    env: { CLOUDHSM_TEST_WITHOUT: otherLogs.join() },
     after: ['types'],
+    needs: ['build', 'release-vscode'],
     counts: true,
   },
+  // In a clone, it also installs and builds the project from git.
+  {
+    name: 'release-install',
+    what: 'cloudhsm-logs runs, installed from git, a packed package and the .vsix',
+    run: [mocha, '--timeout', '0', '--reporter', reporter, 'out/test/install/*.test.js'],
+    after: ['types'],
+    needs: ['package', 'release-vscode'],
+    counts: true,
+  },
+  {
+    name: 'release-window',
+    what: `the basic window tests in VS Code ${oldest}`,
+    run: ['out/test/host/runWindowTests.js', oldest, ...basics],
+    after: ['types'],
+    needs: ['build', 'release-vscode'],
+    counts: true,
+  },
+  mochaPart('release-tools', 'tests of the test tools', 'tools'),
 ];
 
 /** The parts that must finish before this one starts. */
@@ -174,10 +180,10 @@ export function before({ after = [], needs = [] }) {
 /**
  * The named parts and their prerequisites. `window` selects every part with that prefix, and
  * `quick` also selects `lint`.
- * @param {readonly string[]} names empty for all
+ * @param {readonly string[]} names empty for all but `quick` and `release`
  */
 export function chosenParts(names) {
-  if (names.length === 0) return parts.filter((part) => !part.onRequest);
+  if (names.length === 0) return parts.filter((part) => !/^(quick|release)-/.test(part.name));
   const chosen = new Set();
   const choose = (part) => {
     chosen.add(part);

@@ -1,6 +1,7 @@
-// npm test: every part of the tests, or those that are named.
+// npm test: the product's tests, or the parts that are named.
 //
-//   npm test                      everything
+//   npm test                      lint, types, and the unit, extension and window tests
+//   npm test -- release           the oldest VS Code, the installs, the benches and the test tools
 //   npm test -- quick             lint, types and the unit tests that are not slow
 //   npm test -- quick --watch     the same after every change
 //   npm test -- unit lint         these parts, and what they need
@@ -16,6 +17,7 @@ import { watch } from './watch.mjs';
 
 /** How many lines of a failure the summary repeats. */
 const repeatedLines = 12;
+const nameWidth = Math.max(...allParts.map(({ name }) => name.length));
 /** A guard against hangs: after this, running parts are killed and the summary is printed. */
 const totalMs = 40 * 60_000;
 
@@ -26,8 +28,9 @@ async function main() {
   });
   if (values.help) {
     console.log('npm test [-- PART ... [--grep TEXT] [--watch]]\n\nParts:');
-    console.log(`  ${'quick'.padEnd(16)} lint, types, quick-1 and quick-2`);
-    for (const part of allParts) console.log(`  ${part.name.padEnd(16)} ${part.what}`);
+    console.log(`  ${'quick'.padEnd(nameWidth)} lint, types, quick-1 and quick-2`);
+    console.log(`  ${'release'.padEnd(nameWidth)} the release- parts, which npm test leaves out`);
+    for (const part of allParts) console.log(`  ${part.name.padEnd(nameWidth)} ${part.what}`);
     return 0;
   }
   const parts = chosenParts(positionals);
@@ -37,8 +40,9 @@ async function main() {
   const run = async (signal) => {
     // A folder for each run, or a part that crashes would show its previous counts.
     const folder = mkdtempSync(path.join(scratch, 'run-'));
+    const start = Date.now();
     const results = await runParts(parts, folder, values.grep, signal);
-    return results && summary(results);
+    return results && summary(results, Date.now() - start);
   };
   return values.watch ? watch(run) : run();
 }
@@ -139,14 +143,16 @@ function print(part, { output, problem, ms }) {
   if (problem) console.log(`✖ ${part.name}: ${problem}`);
 }
 
-function summary(results) {
+/** @param {number} wholeMs less than the sum of the parts' times, since they run side by side */
+function summary(results, wholeMs) {
   const sum = (key) => results.reduce((total, result) => total + (result[key] ?? 0), 0);
   const row = (name, passed, failed, skipped, time, note) =>
-    `${name.padEnd(16)} ${String(passed).padStart(6)} ${String(failed).padStart(6)} ${String(skipped).padStart(7)} ${time.padStart(7)}  ${note}`.trimEnd();
+    `${name.padEnd(nameWidth)} ${String(passed).padStart(6)} ${String(failed).padStart(6)} ${String(skipped).padStart(7)} ${time.padStart(8)}  ${note}`.trimEnd();
   console.log(`\n${row('part', 'passed', 'failed', 'skipped', 'time', '')}`);
   for (const { part, passed, failed, skipped, ms, problem } of results) {
     console.log(row(part.name, passed, failed, skipped, seconds(ms), problem ?? ''));
   }
+  console.log(row('whole run', '', '', '', seconds(wholeMs), ''));
   for (const result of results.filter(({ failed }) => failed > 0)) repeatFailures(result);
   const counting = results.filter(({ part }) => part.counts);
   const ranNone =

@@ -17,6 +17,10 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, windows-latest, macos-latest]
+        node: [lts/*]
+        include:
+          - os: ubuntu-latest
+            node: 20 # the oldest that package.json allows
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -26,7 +30,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: ${{ matrix.node }}
       # Without a screenshot to take, it would wait until its window is closed. The quotes keep
       # PowerShell from dropping the dashes.
       - run: npm start '--' --screenshot start.png
@@ -40,6 +44,9 @@ jobs:
           if ($start.WaitForExit(300000)) { throw "npm start ended with $($start.ExitCode)." }
           Stop-Process -Name Code
       - run: npm test
+        if: ${{ !cancelled() }}
+      - name: Release tests
+        run: npm test '--' release
         if: ${{ !cancelled() }}
 
   install:
@@ -63,7 +70,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: lts/*
       - name: Install VS Code
         run: ${{ matrix.vscode }}
       - run: npm run package

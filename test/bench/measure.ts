@@ -1,4 +1,4 @@
-/** A smoke test, as in `npm test`: one run on a small input. */
+/** A smoke test, as in `npm test -- release`: one run on a small input. */
 export const isTrial = process.env.CLOUDHSM_BENCH_TRIAL === 'yes';
 
 /** Picks the full or trial size. */

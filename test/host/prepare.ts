@@ -1,8 +1,8 @@
-/** Downloads everything the VS Code tests need into .vscode-test/. */
+/** Downloads what the tests in one VS Code need into .vscode-test/: `node prepare.js 1.139`. */
 import { findChromium } from './chromium';
 import { exitOnSignals } from './childProcess';
 import { servedInstall, servingObstacle } from './servedInstall';
-import { vscodeVersions } from './vscodeVersions';
+import { vscodeVersionNamed } from './vscodeVersions';
 
 async function main(): Promise<void> {
   if (servingObstacle) {
@@ -11,10 +11,9 @@ async function main(): Promise<void> {
   }
   const { executable } = await findChromium();
   console.log(`Chromium: ${executable}`);
-  for (const version of vscodeVersions) {
-    const { serverMain, node } = await servedInstall(version);
-    console.log(`VS Code ${version.release}: ${serverMain} with ${node}`);
-  }
+  const version = vscodeVersionNamed(process.argv[2] ?? '');
+  const { serverMain, node } = await servedInstall(version);
+  console.log(`VS Code ${version.release}: ${serverMain} with ${node}`);
 }
 
 exitOnSignals();

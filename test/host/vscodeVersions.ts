@@ -11,7 +11,7 @@ export interface VSCodeVersion {
 }
 
 /** The oldest release that `engines` in package.json allows, and the newest tested. */
-export const vscodeVersions: readonly VSCodeVersion[] = [
+const vscodeVersions: readonly VSCodeVersion[] = [
   { name: '1.100', release: '1.100.3', codeServer: '4.100.3', node: 20 },
   { name: '1.139', release: '1.139.1', codeServer: '4.139.1', node: 24 },
 ];

@@ -17,7 +17,7 @@ import type { InsightsTable } from '../../../../src/sources/insights/insightsTab
 import { eventBytes } from '../../../endpoint/pageRoom';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';
 import { EagerClock } from '../../../fixtures/eagerClock';
-import { clientOf } from '../../endpoint/endpointClient';
+import { clientOf } from '../../../endpoint/endpointClient';
 import { useShortBackoff } from '../../../fixtures/shortBackoff';
 import { awsErrorOf, isThrottling } from '../../../../src/sources/cloudwatch/errors/awsErrorKind';
 

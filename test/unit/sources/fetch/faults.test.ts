@@ -15,7 +15,7 @@ import { allTime } from '../../../../src/sources/timeRange';
 import type { Fault, FaultScope } from '../../../endpoint/faults';
 import { startEndpoint, type Endpoint, type EndpointOptions } from '../../../endpoint/server';
 import { EagerClock } from '../../../fixtures/eagerClock';
-import { essence, seededEvents } from '../../endpoint/seededEvents';
+import { essence, seededEvents } from '../../../endpoint/seededEvents';
 import { makeAwsFiles, type AwsFiles } from '../cloudwatch/awsFiles';
 import { all } from '../pages';
 import { fullAfter } from './fullDisk';

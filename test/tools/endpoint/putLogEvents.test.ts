@@ -4,8 +4,8 @@ import {
   PutLogEventsCommand,
   type InputLogEvent,
 } from '@aws-sdk/client-cloudwatch-logs';
-import { startEndpointClient, type EndpointClient } from './endpointClient';
-import { essence } from './seededEvents';
+import { startEndpointClient, type EndpointClient } from '../../endpoint/endpointClient';
+import { essence } from '../../endpoint/seededEvents';
 import { failureOf } from './serviceFailure';
 
 const NOW = 1_750_000_000_000;

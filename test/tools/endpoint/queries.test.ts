@@ -10,8 +10,8 @@ import {
   StopQueryCommand,
 } from '@aws-sdk/client-cloudwatch-logs';
 import { EagerClock } from '../../fixtures/eagerClock';
-import { startEndpointClient, type EndpointClient } from './endpointClient';
-import { seededEvents } from './seededEvents';
+import { startEndpointClient, type EndpointClient } from '../../endpoint/endpointClient';
+import { seededEvents } from '../../endpoint/seededEvents';
 import { failureOf } from './serviceFailure';
 
 const START = Date.UTC(2026, 2, 12);

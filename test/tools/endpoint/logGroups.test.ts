@@ -5,7 +5,7 @@ import {
   paginateDescribeLogGroups,
   type DescribeLogGroupsCommandInput,
 } from '@aws-sdk/client-cloudwatch-logs';
-import { startEndpointClient, type EndpointClient } from './endpointClient';
+import { startEndpointClient, type EndpointClient } from '../../endpoint/endpointClient';
 import { failureOf } from './serviceFailure';
 
 describe('log groups of the endpoint', () => {

@@ -5,8 +5,8 @@ import {
   type GetLogEventsCommandInput,
   type GetLogEventsCommandOutput,
 } from '@aws-sdk/client-cloudwatch-logs';
-import { startEndpointClient, type EndpointClient } from './endpointClient';
-import { essence, seededEvents } from './seededEvents';
+import { startEndpointClient, type EndpointClient } from '../../endpoint/endpointClient';
+import { essence, seededEvents } from '../../endpoint/seededEvents';
 import { failureOf } from './serviceFailure';
 
 const START = 1_500_000_000_000;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { DescribeLogGroupsCommand, GetLogEventsCommand } from '@aws-sdk/client-cloudwatch-logs';
-import { startEndpointClient, type EndpointClient } from './endpointClient';
+import { startEndpointClient, type EndpointClient } from '../../endpoint/endpointClient';
 
 const NOW = 1_750_000_000_000;
 const place = { logGroupName: 'group', logStreamName: 'stream', startFromHead: true };

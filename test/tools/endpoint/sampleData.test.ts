@@ -9,8 +9,8 @@ import type {
   StoredEvent,
 } from '../../../src/sources/logSource';
 import { fillWithSample } from '../../endpoint/sampleData';
-import { startEndpointClient } from './endpointClient';
-import { essence, seededEvents } from './seededEvents';
+import { startEndpointClient } from '../../endpoint/endpointClient';
+import { essence, seededEvents } from '../../endpoint/seededEvents';
 
 type Logs = Readonly<Record<string, Readonly<Record<string, readonly StoredEvent[]>>>>;
 

@@ -1,5 +1,5 @@
-import { seededRandom } from '../../endpoint/seededRandom';
-import type { SeedEvent } from '../../endpoint/store';
+import { seededRandom } from './seededRandom';
+import type { SeedEvent } from './store';
 
 /** So many events, 0 to 2 s apart, the first at `start` (Unix ms): some share a millisecond. */
 export function seededEvents(count: number, start: number, seed = 1): SeedEvent[] {

@@ -5,8 +5,8 @@ import {
   type FilterLogEventsCommandInput,
   type FilteredLogEvent,
 } from '@aws-sdk/client-cloudwatch-logs';
-import { startEndpointClient, type EndpointClient } from './endpointClient';
-import { seededEvents } from './seededEvents';
+import { startEndpointClient, type EndpointClient } from '../../endpoint/endpointClient';
+import { seededEvents } from '../../endpoint/seededEvents';
 import { failureOf } from './serviceFailure';
 
 const START = Date.UTC(2024, 0, 1);

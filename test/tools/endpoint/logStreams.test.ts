@@ -6,7 +6,7 @@ import {
   paginateDescribeLogStreams,
   type DescribeLogStreamsCommandInput,
 } from '@aws-sdk/client-cloudwatch-logs';
-import { startEndpointClient, type EndpointClient } from './endpointClient';
+import { startEndpointClient, type EndpointClient } from '../../endpoint/endpointClient';
 import { failureOf } from './serviceFailure';
 
 const GROUP = '/aws/cloudhsm/cluster-a';

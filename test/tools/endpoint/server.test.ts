@@ -9,7 +9,7 @@ import {
   DescribeLogStreamsCommand,
 } from '@aws-sdk/client-cloudwatch-logs';
 import { startEndpoint } from '../../endpoint/server';
-import { clientOf, startEndpointClient } from './endpointClient';
+import { clientOf, startEndpointClient } from '../../endpoint/endpointClient';
 import { failureOf } from './serviceFailure';
 import { waitMs } from '../../host/timeouts';
 import { until } from '../../host/until';

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { checkLog } from '../../../src/cluster/check/checkLog';
-import { AuditLog } from '../../../src/log/table/auditLog';
-import { heldBackClusters } from '../../fixtures/workloads/heldBackClusters';
-import { knownClusters } from '../../fixtures/workloads/knownClusters';
-import { figures, score, type PlainFinding } from '../../fixtures/workloads/score';
-import { day, type GeneratedCluster, type Occurrence } from '../../fixtures/workloads/truth';
+import { checkLog } from '../../src/cluster/check/checkLog';
+import { AuditLog } from '../../src/log/table/auditLog';
+import { heldBackClusters } from '../fixtures/workloads/heldBackClusters';
+import { knownClusters } from '../fixtures/workloads/knownClusters';
+import { figures, score, type PlainFinding } from '../fixtures/workloads/score';
+import { day, type GeneratedCluster, type Occurrence } from '../fixtures/workloads/truth';
 
 const small = { scale: 0.1 };
 

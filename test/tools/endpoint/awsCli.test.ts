@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { fillWithHealth } from '../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { essence } from './seededEvents';
+import { essence } from '../../endpoint/seededEvents';
 import { until } from '../../host/until';
 
 const run = promisify(execFile);

@@ -9,8 +9,8 @@ import {
   type GetLogEventsCommandOutput,
 } from '@aws-sdk/client-cloudwatch-logs';
 import type { Fault } from '../../endpoint/faults';
-import { clientOf, startEndpointClient, type EndpointClient } from './endpointClient';
-import { essence, seededEvents } from './seededEvents';
+import { clientOf, startEndpointClient, type EndpointClient } from '../../endpoint/endpointClient';
+import { essence, seededEvents } from '../../endpoint/seededEvents';
 import { failureOf } from './serviceFailure';
 
 const NOW = 1_750_000_000_000;

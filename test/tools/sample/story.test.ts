@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { AuditLog } from '../../../../src/log/table/auditLog';
-import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
-import { type AuditEvent, fieldOf } from '../../../../src/log/event/auditEvent';
-import { clusterName, type SampleStream } from '../../../../src/sources/sample/sampleFiles';
-import { keyHandles } from '../../../fixtures/sample/cast';
-import { commandTypes, logTypes, opcodes } from '../../../fixtures/sample/codes';
-import { tellStory } from '../../../fixtures/sample/story';
+import { AuditLog } from '../../../src/log/table/auditLog';
+import { ClusterRecord } from '../../../src/cluster/record/clusterRecord';
+import { type AuditEvent, fieldOf } from '../../../src/log/event/auditEvent';
+import { clusterName, type SampleStream } from '../../../src/sources/sample/sampleFiles';
+import { keyHandles } from '../../fixtures/sample/cast';
+import { commandTypes, logTypes, opcodes } from '../../fixtures/sample/codes';
+import { tellStory } from '../../fixtures/sample/story';
 
 const seeds = [1, 2, 3, 20260302];
 

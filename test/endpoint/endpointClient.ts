@@ -2,7 +2,7 @@ import {
   CloudWatchLogsClient,
   type CloudWatchLogsClientConfig,
 } from '@aws-sdk/client-cloudwatch-logs';
-import { startEndpoint, type Endpoint, type EndpointOptions } from '../../endpoint/server';
+import { startEndpoint, type Endpoint, type EndpointOptions } from './server';
 
 /** An endpoint and the SDK's client for it, which tries everything once. */
 export interface EndpointClient {
