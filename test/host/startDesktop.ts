@@ -4,6 +4,7 @@ import { startProcess } from './childProcess';
 import { hermeticAws } from './hermeticAws';
 import { vscodeTestRoot } from './projectPaths';
 import type { StartScene } from './startScene';
+import { temporaryFolder } from './temporaryFolder';
 import { needsShell, quoted } from './windowsShell';
 
 /**
@@ -11,7 +12,8 @@ import { needsShell, quoted } from './windowsShell';
  * when the window closes.
  */
 export async function startDesktop(scene: StartScene, command: string): Promise<void> {
-  const userData = path.join(vscodeTestRoot, 'start-user-data');
+  // Not in the clone: VS Code puts a socket here, and macOS allows 103 characters for its path.
+  const { path: userData } = await temporaryFolder('cloudhsm-start');
   await mkdir(path.join(userData, 'User'), { recursive: true });
   await writeFile(
     path.join(userData, 'User', 'settings.json'),
@@ -31,7 +33,7 @@ export async function startDesktop(scene: StartScene, command: string): Promise<
   const desktop = startProcess(quoted(command), args.map(quoted), {
     env: { ...process.env, ...hermeticAws },
     shell: needsShell,
-    stdio: 'ignore',
+    stdio: ['ignore', 'ignore', 'inherit'],
   });
   const end = await desktop.ended;
   if (end !== 0) throw new Error(`${command} ended with ${end}. Try npm start -- --browser.`);
