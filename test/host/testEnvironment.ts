@@ -17,6 +17,8 @@ export const testEnvironment = {
   without: 'CLOUDHSM_TEST_WITHOUT',
   /** If set, a served VS Code does not compress what it sends to its page. */
   uncompressed: 'CLOUDHSM_TEST_UNCOMPRESSED',
+  /** If set, the window tests save screenshots for review. */
+  pictures: 'CLOUDHSM_TEST_PICTURES',
   /** The version under test: `1.100` or `1.139`. */
   vscode: 'CLOUDHSM_TEST_VSCODE',
   /** Absolute path of an extensions folder that holds the installed .vsix. Unset: the source folder. */

@@ -46,6 +46,18 @@ export class ExplorerPage {
     await (await this.window().treeRow(label)).click({ position: { x: 70, y: 10 } });
   }
 
+  /** Runs a search that leaves out some events. */
+  async find(search: string): Promise<void> {
+    await this.search.fill(search);
+    await this.search.press('Enter');
+    await this.covered(/^[\d,]+ of [\d,]+ /);
+  }
+
+  /** Waits until the rules have found something. */
+  async judged(): Promise<void> {
+    await this.page.getByRole('tab', { name: /^Findings, \d/ }).waitFor();
+  }
+
   /** Waits until the clipboard holds a link to an event. */
   async copiedLink(): Promise<string> {
     const { page } = this.window();

@@ -3,8 +3,9 @@ import { vscodeTestRoot } from '../host/projectPaths';
 import { testEnvironment } from '../host/testEnvironment';
 import type { VSCodeWindow } from './vscodeWindow';
 
-/** Saves a screenshot for review as .vscode-test/pictures/NAME-VERSION.png. */
+/** If pictures are wanted, saves a screenshot for review as .vscode-test/pictures/NAME-VERSION.png. */
 export async function picture(window: VSCodeWindow, name: string): Promise<void> {
+  if (!process.env[testEnvironment.pictures]) return;
   const version = process.env[testEnvironment.vscode] ?? '1.100';
   const kind = process.env[testEnvironment.extensions] ? '-vsix' : '';
   await window.screenshot(path.join(vscodeTestRoot, 'pictures', `${name}-${version}${kind}.png`));

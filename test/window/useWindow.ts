@@ -20,37 +20,49 @@ export const windowHooks = {
 };
 
 /**
- * Gives a suite a window. If a test fails, a screenshot goes to .vscode-test/failures/, whatever it
- * left open is closed, and the next suite gets a new window.
- * @param needs evaluated lazily, so an earlier `before` can prepare them
- * @returns a getter for use in tests and hooks
+ * Gives each test of a suite a window with everything closed, and with the files, settings and size
+ * that it needs. If a test fails, a screenshot goes to .vscode-test/failures/, and the retry or the
+ * next test gets a new window.
+ * @param needs evaluated before each test, so an earlier hook can prepare them
+ * @param isAlone keeps other suites out of the window. VS Code reads some settings only when it opens
+ *   a folder.
+ * @returns a getter for use in tests
  */
 export function useWindow(
   needs: () => WindowNeeds | Promise<WindowNeeds> = () => ({}),
+  { isAlone = false } = {},
 ): () => VSCodeWindow {
   let window: VSCodeWindow | undefined;
-  let hasFailed = false;
-  before('make a window ready', async function () {
-    window = await (this as WindowContext).sharedWindow.ready(await needs());
+  function close(this: Context): Promise<void> {
+    return (this as WindowContext).sharedWindow.close();
+  }
+  if (isAlone) {
+    before('close the window of other suites', close);
+    after('close the window', close);
+  }
+  beforeEach('make a window ready', async function () {
+    const { sharedWindow } = this as WindowContext;
+    const wanted = await needs();
+    // Mocha would skip the rest of the suite after a failed hook.
+    window = await sharedWindow.ready(wanted).catch(async (error: unknown) => {
+      console.log(`    tried again: making the window ready (${String(error)})`);
+      await sharedWindow.close();
+      return sharedWindow.ready(wanted);
+    });
   });
   afterEach('picture of a failure', async function () {
     const test = this.currentTest;
-    // An attempt that will be retried has no state. Capture it too: it shows more than the retry,
-    // which starts from its leftovers.
+    // An attempt that will be retried has no state.
     if (!test || test.state === 'passed' || test.isPending() || !window) return;
-    hasFailed = true;
     const name = test
       .fullTitle()
       .replace(/[^\w.]+/g, '-')
       .slice(0, 120);
     const attempt = test.state === undefined ? '-first-try' : '';
     const file = path.join(vscodeTestRoot, 'failures', `${name}${attempt}.png`);
-    await window.screenshot(file);
-    console.log(`      picture: ${file}`);
-    await window.closeQuestions();
-  });
-  after('leave the window to the next tests', async function () {
-    if (hasFailed) await (this as WindowContext).sharedWindow.close();
+    const outcome = await window.screenshot(file).then(() => file, String);
+    console.log(`      picture: ${outcome}`);
+    await close.call(this);
   });
   return () => {
     if (!window) throw new Error('The window is not open: use it inside a test.');

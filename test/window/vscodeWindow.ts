@@ -3,6 +3,7 @@ import * as path from 'node:path';
 import { errors, type Locator, type Page } from 'playwright-core';
 import { noAnimations } from '../host/browser';
 import type { Settings } from '../host/quietSettings';
+import { askCompanion } from './companionRequest';
 import {
   boxOfText,
   plainText,
@@ -17,7 +18,7 @@ import { until } from '../host/until';
 
 const modifier = process.platform === 'darwin' ? 'Meta' : 'Control';
 /** The wait before retrying an action that may have come too early. */
-export const retryMs = 2000;
+const retryMs = 2000;
 /** The timeout for loading a tree node's children. */
 const branchMs = 15_000;
 /** The polling interval for changes that fire no event. */
@@ -88,6 +89,25 @@ export class VSCodeWindow {
     throw new Error(`The palette does not offer "${title}".`);
   }
 
+  /** The commands that the palette lists for a text. Reopens it if it loses the focus. */
+  async offeredCommands(text: string): Promise<readonly string[]> {
+    let offered: readonly string[] = [];
+    await until(`the palette lists "${text}"`, async () => {
+      await this.page.keyboard.press('F1');
+      const timeout = retryMs;
+      const list = this.page.locator('.quick-input-list');
+      const rows = await this.quickInput()
+        .fill(`>${text}`, { timeout })
+        .then(() => list.locator('.highlight').first().waitFor({ timeout }))
+        .then(() => list.locator('.label-name').allTextContents())
+        .catch(ignoreTimeout);
+      await this.closeQuestions();
+      offered = rows || [];
+      return offered.length > 0;
+    });
+    return offered.map(plainText);
+  }
+
   /** Chooses the row with this label in the open quick pick, after typing `filter` (default: the label). */
   pick(label: string, filter = label): Promise<void> {
     return this.choose(label, filter, waitMs);
@@ -131,24 +151,12 @@ export class VSCodeWindow {
     });
   }
 
-  /** Closes everything, discards unsaved changes and shows the file explorer. */
+  /** Closes editors, prompts, notifications and the panel, and discards unsaved changes. */
   async closeAll(): Promise<void> {
     await this.closeQuestions();
-    const tab = this.page.locator('.tabs-container .tab').first();
-    const giveUp = this.page
-      .locator('.monaco-dialog-box')
-      .getByRole('button', { name: "Don't Save" });
-    for (let waited = 0; await tab.isVisible(); waited += pollMs) {
-      if (waited >= waitMs) throw new Error('The editors do not close.');
-      if (await giveUp.isVisible()) await giveUp.click();
-      // On a busy machine the command can get lost.
-      else if (waited % retryMs === 0) await this.runCommand('View: Close All Editors');
-      await this.page.waitForTimeout(pollMs);
-    }
-    if ((await this.notifications()).length > 0) {
-      await this.runCommand('Notifications: Clear All Notifications');
-    }
-    await this.showSideBar('Explorer');
+    await askCompanion(this.settingsFile, { closeAll: true });
+    // A closed webview can leave the page without the focus, and so without keys and clipboard.
+    await this.page.locator('.editor-group-container.empty').click({ position: { x: 20, y: 60 } });
     await this.page.mouse.move(1, 1);
   }
 
@@ -341,8 +349,8 @@ export class VSCodeWindow {
 
   private async choose(label: string | RegExp, filter: string, withinMs: number): Promise<void> {
     const input = this.quickInput();
-    await input.waitFor({ timeout: withinMs });
-    await input.fill(filter);
+    // A webview that has just been shown takes the focus late, which closes the list at any step.
+    await input.fill(filter, { timeout: withinMs });
     const row = this.page
       .locator('.quick-input-list .monaco-list-row')
       .filter({ has: this.page.locator('.label-name', { hasText: label }) })
@@ -350,7 +358,7 @@ export class VSCodeWindow {
     await row.waitFor({ timeout: withinMs });
     // Use the keyboard, since a tooltip may cover the row.
     await until(`the row ${String(label)} has the focus`, async () => {
-      const look = await row.getAttribute('class');
+      const look = await row.getAttribute('class', { timeout: withinMs });
       if (look?.split(' ').includes('focused') === true) return true;
       await this.page.keyboard.press('ArrowDown');
       return false;

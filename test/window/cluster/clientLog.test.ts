@@ -39,42 +39,50 @@ describe('a client log in the explorer', () => {
     return readFileSync(file, 'utf8').trimEnd().split('\n');
   }
 
-  it('opens from its text, without its passwords', async () => {
+  async function explore(): Promise<void> {
     await window().openFile('cloudhsm-pkcs11.log');
     await window().page.getByRole('button', { name: 'Explore Logs…' }).click();
     await explorer.covered('124 client lines');
+  }
+
+  async function exploreBesideCluster(): Promise<void> {
+    await explore();
+    await explorer.page.getByRole('button', { name: 'Add the audit log…' }).click();
+    await window().pick('A Cluster…');
+    await window().pick('cluster-sampledemo2');
+    await explorer.covered(/\d events, 124 client lines/);
+  }
+
+  it('opens from its text, without its passwords', async () => {
+    await explore();
     assert.match(await explorer.row('starting').innerText(), /HSM_PASSWORD=\*{4}/);
     await picture(window(), 'client-alone');
     await explorer.page.getByRole('tab', { name: 'Findings, 2 client failures' }).click();
     const now = explorer.findings.getByRole('region', { name: 'Happening now' });
     await now.getByText('HSM 10.0.2.31 cannot be reached').waitFor();
-    await explorer.page.getByRole('tab', { name: 'Events' }).click();
   });
 
   it('is exported without its passwords', async () => {
+    await explore();
     assert.deepEqual(
       await exported('Raw text', 'alone.log'),
       clientLog().replace('hunter22', '****').split('\n'),
     );
   });
 
-  it('is shown beside its cluster, with the HSM of an address and the user of a login', async () => {
-    await explorer.page.getByRole('button', { name: 'Add the audit log…' }).click();
-    await window().pick('A Cluster…');
-    await window().pick('cluster-sampledemo2');
-    await explorer.covered(/\d events, 124 client lines/);
+  it('is shown beside its cluster, with the HSM of an address and the user of a login, and leads back to its line', async () => {
+    await exploreBesideCluster();
     await explorer.row(/is connecting.*c2pm/).waitFor();
     await explorer.row('Incorrect authentication').locator('.time').click();
     await explorer.page.getByText('A refused login of payments_app').waitFor();
     await picture(window(), 'client-cluster');
-  });
 
-  it('leads back to its line', async () => {
     await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
     await window().page.getByRole('button', { name: 'Ln 123, Col 1' }).waitFor();
   });
 
   it('goes from a line of its text to the audit log', async () => {
+    await window().openFile('cloudhsm-pkcs11.log');
     await window().goToLine(122);
     await window().runCommand('Quick Fix...');
     await window().page.locator('.action-widget').getByText('Show Beside the Audit Log…').waitFor();
@@ -87,6 +95,7 @@ describe('a client log in the explorer', () => {
   });
 
   it('is exported by time with the events that the search finds', async () => {
+    await exploreBesideCluster();
     await explorer.search.fill('is:failed since:2026-04-17T18:00Z');
     await explorer.covered('82 of 124 client lines');
     const rows = (await exported('CSV', 'both.csv')).slice(1).map((row) => row.split(','));
@@ -96,9 +105,8 @@ describe('a client log in the explorer', () => {
     assert.deepEqual(times, times.toSorted());
   });
 
-  it('says that its file is gone, and goes on with the next one', async () => {
+  it('says that its file is gone, goes on with the next one, and says that a compressed one has no line to open', async () => {
     const file = path.join(window().folder!, 'rotated.log');
-    await window().closeAll();
     await window().openFile('rotated.log');
     await window().page.getByRole('button', { name: 'Explore Logs…' }).click();
     await explorer.covered('2,480 client lines');
@@ -107,9 +115,7 @@ describe('a client log in the explorer', () => {
     await explorer.page.getByRole('button', { name: 'Try Again' }).waitFor();
     writeFileSync(file, clientLog());
     await explorer.covered('41 of 124 client lines');
-  });
 
-  it('says that a compressed file has no line to open', async () => {
     writeFileSync(path.join(window().folder!, 'rotated.log'), gzipSync(`${clientLog()}\ndone`));
     await explorer.covered('41 of 125 client lines');
     await explorer.row('C_Login failed').locator('.time').click();

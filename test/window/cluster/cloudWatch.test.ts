@@ -15,8 +15,12 @@ const page = 60;
 describe('a connection to CloudWatch Logs in the window', () => {
   const endpoints: Endpoint[] = [];
   let endpoint: Endpoint;
+  /** A new name for each test, because VS Code keeps a closed document for some minutes. */
+  let prod = '';
+  let tests = 0;
 
-  before(async () => {
+  beforeEach(async () => {
+    prod = `prod-${++tests}`;
     endpoint = await start({ events: page });
     await fillWithSample(endpoint, new SampleSource());
     for (let i = 0; i < manyStreams; i++) {
@@ -29,7 +33,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     (await start()).faults.add({ kind: 'throttling' });
     await start();
   });
-  after(() => Promise.all(endpoints.map(({ stop }) => stop())));
+  afterEach(() => Promise.all(endpoints.splice(0).map(({ stop }) => stop())));
 
   async function start(pageLimits = {}): Promise<Endpoint> {
     const started = await startEndpoint({ pageLimits });
@@ -40,7 +44,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
   const window = useWindow(() => ({
     settings: {
       'cloudhsm.showSample': false,
-      'cloudhsm.connections': ['prod', 'denied', 'expired', 'throttled', 'no clusters'].map(
+      'cloudhsm.connections': [prod, 'denied', 'expired', 'throttled', 'no clusters'].map(
         (name, index) => ({
           name,
           region: 'us-east-1',
@@ -50,11 +54,23 @@ describe('a connection to CloudWatch Logs in the window', () => {
     },
   }));
 
+  async function expand(...labels: readonly string[]): Promise<void> {
+    await window().showSideBar('CloudHSM');
+    for (const label of labels) await window().expandTreeRow(label);
+  }
+
+  async function openStream(): Promise<void> {
+    await expand(prod, cluster);
+    const stream = longestStream();
+    await rowMenu(window(), stream, 'Open Stream as Raw Text');
+    await window().editorShown(stream);
+  }
+
   it('shows its clusters and streams when it is opened, and asks for nothing before', async () => {
     await window().showSideBar('CloudHSM');
-    await window().treeRow('prod');
+    await window().treeRow(prod);
     assert.equal(endpoint.requests.length, 0);
-    await window().expandTreeRow('prod');
+    await window().expandTreeRow(prod);
     await window().expandTreeRow(cluster);
     await window().page.locator('.monaco-list-row[aria-level="3"]').first().waitFor();
     const [health, ...streams] = (await window().treeRows()).filter(({ level }) => level === 3);
@@ -68,18 +84,12 @@ describe('a connection to CloudWatch Logs in the window', () => {
   });
 
   it('has the commands of a row in the palette only while the row is selected', async () => {
+    await expand(prod);
     const { page } = window();
-    const offered = async (): Promise<string> => {
-      const commands: string[] = [];
-      for (const words of ['CloudHSM: C', 'CloudHSM: Lo']) {
-        await page.keyboard.press('F1');
-        await page.keyboard.type(words);
-        commands.push(...(await window().pickRows()));
-        await page.keyboard.press('Escape');
-      }
-      return commands.join('\n');
-    };
-    const before = await offered();
+    const before = [
+      ...(await window().offeredCommands('CloudHSM: C')),
+      ...(await window().offeredCommands('CloudHSM: Lo')),
+    ].join('\n');
     assert.match(before, /Change the Region of a Connection/);
     assert.doesNotMatch(before, /Copy ARN|Copy Name|Load More/);
     // With a modifier, a click selects the row and does not open it.
@@ -89,15 +99,14 @@ describe('a connection to CloudWatch Logs in the window', () => {
   });
 
   it('opens a stream at its newest events, and older ones by the button above it', async () => {
-    const stream = longestStream();
-    await rowMenu(window(), stream, 'Open Stream as Raw Text');
-    await window().editorShown(stream);
+    await openStream();
     const first = await firstEvent();
     await openOlderEvents();
     assert.notEqual(await firstEvent(), first);
   });
 
   it('keeps the events that are read on the screen when older ones come in above', async () => {
+    await openStream();
     const first = await firstEvent();
     const { page: view } = window();
     // Scrolled to the top, with the cursor still where the stream was opened.
@@ -114,6 +123,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
   });
 
   it('takes in what has come since by the button above it', async () => {
+    await openStream();
     const event = {
       timestamp: Date.UTC(2026, 4, 1),
       message: 'Time: 05/01/26 00:00:00.000000, usecs:1777593600000000\nSequence No : 0x7f00\n',
@@ -126,25 +136,21 @@ describe('a connection to CloudWatch Logs in the window', () => {
   });
 
   it('can be told to stop fetching', async () => {
+    await expand(prod, cluster);
     endpoint.faults.add({ kind: 'latency', milliseconds: 30_000 }, { operation: 'GetLogEvents' });
     const { page } = window();
     const tabs = await window().tabs();
-    const [row] = (await window().treeRows()).filter(
-      ({ level, label }) =>
-        level === 3 && label.startsWith('hsm-') && !tabs.some((tab) => tab.startsWith(label)),
-    );
-    await rowMenu(window(), row?.label ?? '', 'Open Stream as Raw Text');
+    await rowMenu(window(), longestStream(), 'Open Stream as Raw Text');
     assert.match(await window().notification('Fetching'), /^Fetching the newest events of/);
     await picture(window(), 'fetching');
     await page.locator('.notification-toast .monaco-button', { hasText: 'Cancel' }).click();
     await page.locator('.notification-toast').waitFor({ state: 'detached' });
-    endpoint.faults.clear();
     assert.deepEqual(await window().tabs(), tabs);
     assert.deepEqual(await window().notifications(), []);
   });
 
   it('loads more of a long list when asked, until it is whole', async () => {
-    await window().expandTreeRow(busy);
+    await expand(prod, busy);
     const { page } = window();
     // The Health row comes before the streams.
     const count = async (label: string): Promise<number> => {
@@ -176,9 +182,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
   ] as const) {
     it(`that fails (${name}) says so in a sentence in the tree, and how to go on`, async () => {
       const { page } = window();
-      await page.locator('.part.sidebar .monaco-list').first().focus();
-      await page.keyboard.press('Control+ArrowLeft'); // collapses all
-      await window().expandTreeRow(name);
+      await expand(name);
       const row = page.locator('.part.sidebar .monaco-list-row', { hasText: sentence });
       await row.waitFor();
       const rows = await window().treeRows();
@@ -197,12 +201,12 @@ describe('a connection to CloudWatch Logs in the window', () => {
   it('is whole again after «Try Again»', async () => {
     const denied = endpoints[1];
     assert.ok(denied);
-    denied.faults.clear();
-    denied.store.seed('/aws/cloudhsm/cluster-granted', 'hsm-a', []);
-    await window().expandTreeRow('denied');
+    await expand('denied');
     await window()
       .page.locator('.part.sidebar .monaco-list-row', { hasText: 'do not allow' })
       .waitFor();
+    denied.faults.clear();
+    denied.store.seed('/aws/cloudhsm/cluster-granted', 'hsm-a', []);
     const message = (await window().treeRows()).find(({ label }) => label.includes('do not allow'));
     await rowAction(window(), message?.label ?? '', 'Try Again');
     await window().treeRow('cluster-granted');
@@ -213,7 +217,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
   });
 
   it('offers another region if it has no clusters, and tries that', async () => {
-    await window().expandTreeRow('no clusters');
+    await expand('no clusters');
     const offer = await window().treeRow('Change the region…');
     await picture(window(), 'no-clusters');
     await offer.click();
@@ -222,12 +226,12 @@ describe('a connection to CloudWatch Logs in the window', () => {
     await window().notification('The connection "no clusters" works.');
     await window().treeRow('cluster-elsewhere');
     await picture(window(), 'other-region');
-    await window().runCommand('Notifications: Clear All Notifications');
   });
 
   it('shows a stream again after a reload, and asks only for what is new', async () => {
-    await tab(`${longestStream()}.hsmaudit`).click();
-    await window().editorShown(longestStream());
+    await openStream();
+    await firstEvent();
+    await openOlderEvents();
     const first = await firstEvent();
     const read = (): number =>
       endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents').length;
@@ -238,10 +242,6 @@ describe('a connection to CloudWatch Logs in the window', () => {
     const forStream = read() - before;
     assert.ok(forStream <= 6, `${forStream} requests for a stream of which nothing is new`);
   });
-
-  function tab(name: string): Locator {
-    return window().page.locator('.tab', { hasText: name });
-  }
 
   function longestStream(): string {
     const streams = [...endpoint.store.group(`/aws/cloudhsm/${cluster}`).streams.values()];

@@ -13,7 +13,7 @@ const at = Date.UTC(2026, 2, 1, 3, 12);
 describe('the tree of clusters in the window', () => {
   let endpoint: Endpoint;
 
-  before(async () => {
+  beforeEach(async () => {
     endpoint = await startEndpoint();
     const { store, surroundings } = endpoint;
     for (const hsm of ['hsm-live', 'hsm-gone']) {
@@ -43,7 +43,7 @@ describe('the tree of clusters in the window', () => {
       { ...cluster, ClusterId: silent, Hsms: [hsm('hsm-quiet')] },
     );
   });
-  after(() => endpoint.stop());
+  afterEach(() => endpoint.stop());
 
   const window = useWindow(() => ({
     settings: {
@@ -70,6 +70,8 @@ describe('the tree of clusters in the window', () => {
   });
 
   it('says why a cluster has no log group, and offers the check', async () => {
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('prod');
     await described(silent, /^no logs · 1 HSM$/);
     await window().expandTreeRow(silent);
     await window().treeRow('hsm-quiet');
@@ -91,25 +93,21 @@ describe('the tree of clusters in the window', () => {
     await (await window().treeRow('Check why')).click();
     await window().page.locator('.tab.active', { hasText: 'Preview' }).waitFor();
     await picture(window(), 'tree-no-logs-check');
-    await (await window().treeRow(silent)).press('ArrowLeft');
   });
 
-  it('finds a stream by name, also on a page that was not loaded', async () => {
-    await (await window().treeRow(id)).press('ArrowLeft');
+  it('finds a stream on any page, and keeps that filter and a favourite through a refresh', async () => {
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('prod');
     await window().expandTreeRow(busy);
     await rowMenu(window(), busy, 'Filter by Name');
     await window().enter('hsm-00');
     await described('Filter: hsm-00', /^10 found$/);
     await window().treeRow('hsm-007');
     await picture(window(), 'tree-filter');
-  });
 
-  it('marks a favourite', async () => {
     await rowMenu(window(), 'hsm-007', 'Add to Favourites');
     await (await window().treeRow('hsm-007')).locator('.codicon-star-full').waitFor();
-  });
 
-  it('keeps a filter after a refresh, and shows a favourite first that is far behind', async () => {
     // Stale rows stay visible until the new ones load.
     const { store, surroundings } = endpoint;
     store.seed(`/aws/cloudhsm/${busy}`, 'hsm-00-new', [{ timestamp: at, message: 'Time: ' }]);

@@ -15,9 +15,21 @@ describe('the explorer of a cluster', () => {
   const window = useWindow(() => ({ size: { width: 1280, height: 800 } }));
   const explorer = new ExplorerPage(window);
 
-  it('says what is wrong, and a click shows those events with what to do', async () => {
+  async function explore(search?: string): Promise<void> {
     await window().showSideBar('CloudHSM');
     await explorer.open(cluster);
+    await explorer.judged();
+    if (search !== undefined) await explorer.find(search);
+  }
+
+  async function selectCreation(): Promise<void> {
+    await explore('key:262152');
+    await explorer.row('Created key').locator('.time').click();
+    await explorer.page.getByRole('heading', { name: /^Created key/ }).waitFor();
+  }
+
+  it('says what is wrong, and a click shows those events with what to do', async () => {
+    await explore();
     await explorer.explained();
     const banners = explorer.page.locator('.banners p');
     await banners.first().waitFor();
@@ -43,8 +55,7 @@ describe('the explorer of a cluster', () => {
     const { page } = window();
     const searched = (text: string) =>
       explorer.page.locator('.below', { hasText: new RegExp(`^${text}$`) }).waitFor();
-    await explorer.search.fill('key:262155');
-    await explorer.search.press('Enter');
+    await explore('key:262155');
     await explorer.row('Exported').locator('.time').click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Copy Link' }).waitFor();
     await picture(window(), 'explorer-menu');
@@ -68,6 +79,7 @@ describe('the explorer of a cluster', () => {
   });
 
   it('copies a link that opens the same search and event', async () => {
+    await explore('key:262155 opcode:CN_WRAP_KEY');
     await explorer.row('Exported').locator('.time').click({ button: 'right' });
     await menuItem(window(), 'Copy Link');
     const link = await explorer.copiedLink();
@@ -78,6 +90,7 @@ describe('the explorer of a cluster', () => {
   });
 
   it('saves a search in the workspace settings, and suggests it by name', async () => {
+    await explore('key:262155 opcode:CN_WRAP_KEY');
     await explorer.page.getByRole('button', { name: 'Save This Search…' }).click();
     await window().enter('The stolen key');
     await explorer.page.locator('.toast', { hasText: 'Saved' }).waitFor();
@@ -92,6 +105,7 @@ describe('the explorer of a cluster', () => {
   });
 
   it('answers what needs attention and what is usual with one click', async () => {
+    await explore('key:262155');
     const { findings, page } = explorer;
     await page.getByRole('button', { name: 'Clear the Search' }).click();
     await explorer.search.press('Enter');
@@ -116,6 +130,7 @@ describe('the explorer of a cluster', () => {
   });
 
   it('breaks no accessibility rule in any view, light or dark', async () => {
+    await explore();
     const { findings, page } = explorer;
     const show = (name: RegExp) => page.getByRole('tab', { name }).click();
     for (const [kind, theme] of [
@@ -146,6 +161,8 @@ describe('the explorer of a cluster', () => {
   });
 
   it('leads by keyboard from an incident to its events and back, and keeps it expanded', async () => {
+    await explore();
+    await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     const { findings, page } = explorer;
     const { keyboard } = window().page;
     const stolen = findings.locator('.incident', { hasText: /exported .*release-signing/ });
@@ -182,6 +199,8 @@ describe('the explorer of a cluster', () => {
   });
 
   it('copies a link to an incident, whose events have a way back and open as text', async () => {
+    await explore();
+    await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     const { findings, page } = explorer;
     const deleted = findings.locator('.incident', { hasText: 'payments_app deleted key 262152' });
     await deleted.locator('.disclosure').click();
@@ -198,11 +217,10 @@ describe('the explorer of a cluster', () => {
     await window().runCommand('View: Close Editor');
     await page.getByRole('button', { name: 'Back to Findings' }).click();
     await deleted.waitFor();
-    await page.getByRole('button', { name: 'Clear the Search' }).click();
-    await explorer.search.press('Enter');
   });
 
   it('answers who owns a key and whether it is on all HSMs', async () => {
+    await explore();
     await explorer.page.getByRole('tab', { name: /^Keys/ }).click();
     const row = explorer.entry('release-signing 262155');
     await row.getByRole('gridcell', { name: 'signing_app', exact: true }).first().waitFor();
@@ -216,11 +234,10 @@ describe('the explorer of a cluster', () => {
     assert.equal(await explorer.search.inputValue(), 'key:262158');
     await window().page.keyboard.press('Escape');
     await explorer.entry('acquirer-kek').waitFor();
-    await explorer.search.fill('');
-    await explorer.search.press('Enter');
   });
 
   it('answers who exists and has no MFA with one click on Users, and as of any time', async () => {
+    await explore();
     const { page } = explorer;
     await page.getByRole('tab', { name: 'Users, 6 users' }).click();
     await explorer.entry(/backup_officer\s*Admin/).waitFor();
@@ -243,8 +260,7 @@ describe('the explorer of a cluster', () => {
   });
 
   it('goes from failure to failure with the keys that do so in a text', async () => {
-    await explorer.search.fill('user:payments_app');
-    await explorer.search.press('Enter');
+    await explore('user:payments_app');
     await explorer.row('Login failed').waitFor();
     await explorer.row('Login failed').click();
     await explorer.selected('since 18:32:07');
@@ -257,7 +273,7 @@ describe('the explorer of a cluster', () => {
   });
 
   it('shows one HSM after a click on its stream, whichever view is open', async () => {
-    await explorer.search.press('Enter');
+    await explore('user:payments_app');
     await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     await (await window().treeRow('hsm-c2pmvg5lsoa')).click();
     await explorer.page.locator('.facets .only', { hasText: 'c2pm' }).waitFor();
@@ -266,12 +282,14 @@ describe('the explorer of a cluster', () => {
   });
 
   it('offers a recent search', async () => {
+    await explore('user:payments_app');
     await explorer.search.fill('r:pay');
     await explorer.page.getByRole('option', { name: /user:payments_app.*recent search/ }).click();
     assert.equal(await explorer.search.inputValue(), 'user:payments_app');
   });
 
   it('suggests a label, and shows the history of its key', async () => {
+    await explore();
     await explorer.search.fill('key:release-s');
     await explorer.page.getByRole('option', { name: /key:release-signing\s*262155/ }).click();
     await explorer.page.locator('.banners', { hasText: 'Key release-signing 262155:' }).waitFor();
@@ -281,7 +299,7 @@ describe('the explorer of a cluster', () => {
   });
 
   it('shows the life of a key after a click on its number', async () => {
-    await explorer.search.fill('');
+    await explore();
     await explorer.page
       .locator('.facets')
       .getByRole('button', { name: /^262152/ })
@@ -292,17 +310,17 @@ describe('the explorer of a cluster', () => {
     await picture(window(), 'explorer-key');
   });
 
-  it('names who did what, also where the event itself does not', async () => {
+  it('names who did what where the event does not, and says whether anything is missing', async () => {
+    await explore('key:262152');
     const who = explorer.row('Created key').locator('.who');
     assert.equal(await who.innerText(), 'payments_app');
     assert.equal(await who.locator('.inferred').count(), 1);
-  });
 
-  it('says whether anything is missing', async () => {
     assert.match(await explorer.page.locator('.coverage').innerText(), /None missing/);
   });
 
   it('has its search, its place, its details and its clock after the window was loaded again', async () => {
+    await explore('key:262152');
     await explorer.row('Exported').click();
     await explorer.page.getByRole('button', { name: 'Local' }).click();
     await explorer.page.getByRole('button', { name: 'Local', pressed: true }).waitFor();
@@ -315,12 +333,14 @@ describe('the explorer of a cluster', () => {
   });
 
   it('goes with F12 to the event that made the key', async () => {
+    await explore('key:262152');
     await explorer.row('Exported').locator('.time').click();
     await window().page.keyboard.press('F12');
     await explorer.selected('Created key');
   });
 
   it('gives exactly what it shows as text', async () => {
+    await selectCreation();
     const count = parseInt(await explorer.page.locator('.coverage strong').innerText());
     await editorAction(window(), 'Open as Text');
     await window().line('Only these events are shown: key:262152');
@@ -334,6 +354,7 @@ describe('the explorer of a cluster', () => {
   });
 
   it('leads to the raw text of an event, and the palette has 30 commands at most in both', async () => {
+    await selectCreation();
     const offered = async (): Promise<void> => {
       const { page } = window();
       await page.keyboard.press('F1');

@@ -14,7 +14,7 @@ const begin = Date.now() - 3_600_000;
 describe('the explorer of a cluster in CloudWatch', () => {
   let endpoint: Endpoint;
 
-  before(async () => {
+  beforeEach(async () => {
     endpoint = await startEndpoint();
     // Two events arrive late, after the log has been read.
     for (let number = 0; number < 40; number++) if (number !== 20 && number !== 21) send(number);
@@ -27,7 +27,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
       requestParameters: { logGroupName: logGroup, logStreamName: 'hsm-b6jx3rfdhyu' },
     });
   });
-  after(() => endpoint.stop());
+  afterEach(() => endpoint.stop());
 
   const window = useWindow(() => ({
     size: { width: 1280, height: 800 },
@@ -57,9 +57,30 @@ describe('the explorer of a cluster in CloudWatch', () => {
     });
   }
 
-  it('says what is missing, goes there, and fetches it again', async () => {
+  async function showCluster(): Promise<void> {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
+  }
+
+  /** Opens the cluster after all 40 events have arrived. */
+  async function explore({ isLive = false } = {}): Promise<void> {
+    send(20);
+    send(21);
+    await showCluster();
+    await (isLive ? rowAction(window(), cluster, 'Show Live Events') : explorer.open(cluster));
+    await explorer.covered(/^40 events/);
+    await sessions(isLive ? 1 : 0);
+  }
+
+  async function linkToAnEvent(): Promise<string> {
+    await explore();
+    await explorer.row('Login failed').locator('.time').click({ button: 'right' });
+    await menuItem(window(), 'Copy Link');
+    return explorer.copiedLink();
+  }
+
+  it('says what is missing, goes there, and fetches it again', async () => {
+    await showCluster();
     await explorer.open(cluster);
     await explorer.covered('38 events');
     await explorer.page.getByRole('button', { name: '2 missing' }).click();
@@ -74,16 +95,13 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     await explorer.findings.getByText('mallory deleted the log stream').first().waitFor();
     await picture(window(), 'explorer-deleted-stream');
-    await explorer.page.getByRole('tab', { name: 'Events' }).click();
   });
 
   const sessions = (count: number): Promise<void> =>
     until(`${count} live tails are open`, () => endpoint.live.count === count);
 
   it('lets a link neither add a connection nor start a tail', async () => {
-    await explorer.row('Login failed').locator('.time').click({ button: 'right' });
-    await menuItem(window(), 'Copy Link');
-    const link = await explorer.copiedLink();
+    const link = await linkToAnEvent();
     await explorer.openLink(`${link.replace('us-east-1', 'eu-west-1')}&endpoint=${endpoint.url}`);
     await window().notification(`None of your connections reads ${logGroup} in eu-west-1`);
     await window().runCommand('Notifications: Clear All Notifications');
@@ -93,7 +111,6 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await window().pick('prod');
     await explorer.covered('The linked event was not found');
     assert.equal(endpoint.live.count, 0);
-    await explorer.row('Login failed').locator('.time').click();
   });
 
   it('fetches a linked event that is older than what a cluster shows at first', async () => {
@@ -105,18 +122,20 @@ describe('the explorer of a cluster in CloudWatch', () => {
     });
     endpoint.store.seed(busy, 'hsm-a4tzqk7wnme', events);
     const event = [events[1]!.timestamp * 1000, 1, 0x1014006].join('+');
-    const link = await explorer.copiedLink();
+    const link = await linkToAnEvent();
     await explorer.openLink(link.replace(logGroup, busy).replace(/event=[^&]*/, `event=${event}`));
     await explorer.page.locator('.details pre', { hasText: /Sequence No : 0x1\n/ }).waitFor();
-    await explorer.selected('Login failed');
     await explorer.covered('Read more');
+    // The rules run last, and must not scroll the table away.
+    await explorer.judged();
+    await explorer.selected('Login failed');
     await picture(window(), 'explorer-old-link');
     await window().runCommand('View: Close Editor');
     await explorer.covered('40 events');
   });
 
   it('shows failures as they come, who fails and why, and what that costs', async () => {
-    await rowAction(window(), cluster, 'Show Live Events');
+    await explore({ isLive: true });
     await explorer.covered('AWS charges for each minute');
     send(40, Date.now());
     await explorer.covered('41 events');
@@ -128,21 +147,23 @@ describe('the explorer of a cluster in CloudWatch', () => {
   });
 
   it('keeps its rows in a pause, and says what waits', async () => {
+    await explore({ isLive: true });
     await explorer.row('Login failed').locator('.time').click();
     await window().page.keyboard.press('Control+Alt+P');
     await explorer.covered('Paused');
-    send(41, Date.now());
-    await explorer.covered(/^41 events.*Events waiting: 1/);
+    send(40, Date.now());
+    await explorer.covered(/^40 events.*Events waiting: 1/);
     await picture(window(), 'explorer-paused');
     await window().page.keyboard.press('Control+Alt+P');
-    await explorer.covered('42 events');
+    await explorer.covered('41 events');
   });
 
   it('polls after a reload, which is free, until it is resumed', async () => {
+    await explore({ isLive: true });
     await window().reload();
     await explorer.covered('Polling');
-    send(42, Date.now());
-    await explorer.covered('43 events');
+    send(40, Date.now());
+    await explorer.covered('41 events');
     await sessions(0);
     await explorer.page.getByRole('button', { name: 'Resume' }).click();
     await sessions(1);
@@ -151,17 +172,19 @@ describe('the explorer of a cluster in CloudWatch', () => {
   });
 
   it('says above its rows why no more could be read, and goes on when that is mended', async () => {
+    await explore();
     const mend = endpoint.faults.add({ kind: 'accessDenied' });
     await editorAction(window(), 'Reload Events');
-    await explorer.covered(/^43 events.*do not allow/);
+    await explorer.covered(/^40 events.*do not allow/);
     await picture(window(), 'explorer-denied');
     mend();
-    send(43, Date.now());
+    send(40, Date.now());
     await editorAction(window(), 'Reload Events');
-    await explorer.covered(/^44 events(?!.*do not allow)/);
+    await explorer.covered(/^41 events(?!.*do not allow)/);
   });
 
   it('shows a live session in the status bar while its tab is hidden, and ends it with the tab', async () => {
+    await explore();
     await explorer.page.getByRole('button', { name: 'Live' }).click();
     await sessions(1);
     await editorAction(window(), 'Open as Text');

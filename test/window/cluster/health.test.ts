@@ -28,10 +28,19 @@ describe('the health of a cluster in the window', () => {
     return (await widget.getAttribute('aria-valuetext')) ?? '';
   }
 
-  async function backToHealth(): Promise<void> {
-    await window().page.locator('.tab', { hasText: 'Health of' }).click();
-    // The page is recreated. The canvas has no size or time scale until it is painted.
+  async function showHealth(): Promise<void> {
+    await window().showSideBar('CloudHSM');
+    await rowAction(window(), 'Health', 'Show Health');
+    // The canvas has no size or time scale until it is painted.
     await view().locator('.timeline canvas[style*="width"]').waitFor();
+  }
+
+  /** Waits for the HSM that failed in that month. */
+  async function showMonth(): Promise<void> {
+    await showHealth();
+    await view().locator('button', { hasText: 'Month' }).click();
+    await view().locator('.legend li', { hasText: 'hsm-b6jx3rfdhyu' }).waitFor();
+    await view().locator('nav .status', { hasText: 'Read at' }).waitFor();
   }
 
   it('stands under the cluster, each metric with its value', async () => {
@@ -48,8 +57,7 @@ describe('the health of a cluster in the window', () => {
   });
 
   it('opens as charts under a timeline', async () => {
-    await rowAction(window(), 'Health', 'Show Health');
-    await view().locator('.timeline canvas').waitFor();
+    await showHealth();
     assert.equal(await view().locator('.chart').count(), 10);
     assert.equal(await view().locator('.chart canvas').count(), 10);
     assert.match(
@@ -66,6 +74,7 @@ describe('the health of a cluster in the window', () => {
   });
 
   it('shows the values under the mouse and at the place of the keyboard', async () => {
+    await showHealth();
     const plot = view().locator('[data-metric="HsmTemperature"] .plot');
     const tip = view().locator('[data-metric="HsmTemperature"] .tip');
     await plot.hover({ position: { x: 200, y: 60 } });
@@ -78,16 +87,15 @@ describe('the health of a cluster in the window', () => {
     assert.match(await said(plot), /UTC, hsm-\w+: \d+(\.\d)? °C/);
   });
 
-  it('shows a month, the HSM that failed in it, and the alarm', async () => {
-    await view().locator('button', { hasText: 'Month' }).click();
-    await view().locator('.legend li', { hasText: 'hsm-b6jx3rfdhyu' }).waitFor();
+  it('shows a month, the HSM that failed in it and the alarm, accessibly in a dark theme', async () => {
+    await showMonth();
     await view().locator('.timeline canvas').waitFor();
     await picture(window(), 'health-month');
+    await assertAccessible(view());
   });
 
-  it('breaks no accessibility rule in a dark theme', () => assertAccessible(view()));
-
   it('goes from event to event with the keyboard, and opens one in its document', async () => {
+    await showMonth();
     const timeline = view().locator('.timeline canvas');
     await timeline.focus();
     await window().page.keyboard.press('Home');
@@ -98,10 +106,12 @@ describe('the health of a cluster in the window', () => {
     await window().editorShown(hsm);
     const [, time = ''] = /^\S+ (\d\d:\d\d:\d\d)/.exec(first) ?? [];
     await window().line(time);
-    await backToHealth();
+    await window().page.locator('.tab', { hasText: 'Health of' }).click();
+    await view().locator('.timeline canvas[style*="width"]').waitFor();
   });
 
   it('marks a time with the mouse and explores its events', async () => {
+    await showMonth();
     const timeline = view().locator('.timeline canvas');
     const box = await timeline.boundingBox();
     assert.ok(box);
@@ -124,11 +134,10 @@ describe('the health of a cluster in the window', () => {
       .waitFor();
     assert.ok((await window().tabs()).some((name) => name.includes('CloudTrail (from 2026-03-2')));
     await picture(window(), 'health-range-events');
-    await window().runCommand('View: Close Editor');
-    await backToHealth();
   });
 
   it('opens the event under a click in its document', async () => {
+    await showMonth();
     const timeline = view().locator('.timeline canvas');
     const box = await timeline.boundingBox();
     assert.ok(box);
@@ -147,10 +156,10 @@ describe('the health of a cluster in the window', () => {
     const [, clicked = ''] = / (\d\d:\d\d:\d\d)/.exec(tip) ?? [];
     await window().editorShown(hsm);
     await window().line(clicked);
-    await backToHealth();
   });
 
   it('saves the points of the charts as CSV, and the charts as a picture', async () => {
+    await showHealth();
     const save = async (button: string, name: string): Promise<Buffer> => {
       const file = path.join(window().folder ?? '', name);
       await rm(file, { force: true });
@@ -172,6 +181,7 @@ describe('the health of a cluster in the window', () => {
   });
 
   it('cannot reach the network, and runs no script but its own', async () => {
+    await showHealth();
     const policy = view().locator('meta[http-equiv="Content-Security-Policy"]');
     assert.match(
       (await policy.getAttribute('content')) ?? '',
@@ -191,6 +201,7 @@ describe('the health of a cluster in the window', () => {
   });
 
   it('takes the colours of another theme', async () => {
+    await showMonth();
     /** The theme's event colour, and whether the canvas uses it. */
     const painted = (): Promise<{ readonly isThere: boolean; readonly colour: string }> =>
       view()
@@ -214,7 +225,6 @@ describe('the health of a cluster in the window', () => {
     await changeSettings(window(), {
       'workbench.colorTheme': themeSetting('Light High Contrast'),
     });
-    await backToHealth();
     let light = await painted();
     for (let left = 50; left > 0 && (!light.isThere || light.colour === dark.colour); left--) {
       await window().page.waitForTimeout(100);
@@ -223,10 +233,10 @@ describe('the health of a cluster in the window', () => {
     assert.notEqual(light.colour, dark.colour);
     assert.ok(light.isThere, `nothing is painted in ${light.colour}`);
     await picture(window(), 'health-light-high-contrast');
-    await changeSettings(window(), {});
   });
 
   it('shows what was done to the cluster, rejected calls marked', async () => {
+    await window().showSideBar('CloudHSM');
     await rowMenu(window(), cluster, 'Open CloudTrail Events');
     await window().editorShown('CloudTrail.hsmtrail');
     await window().line('REJECTED');
@@ -236,6 +246,7 @@ describe('the health of a cluster in the window', () => {
   });
 
   it('writes the recommended alarms of a cluster into a document', async () => {
+    await window().showSideBar('CloudHSM');
     await rowMenu(window(), 'Health', 'Write Recommended Alarms');
     await window().pick('CloudFormation');
     await window().line('# Recommended alarms for cluster-sampledemo2');
@@ -244,10 +255,9 @@ describe('the health of a cluster in the window', () => {
   });
 
   it('reports step by step why there are no logs', async () => {
+    await window().showSideBar('CloudHSM');
     await rowMenu(window(), cluster, 'Why Are There No Logs?');
-    // The health view's webview stays alive in the background.
-    const report = window().page.frameLocator('iframe.webview.ready >> nth=-1');
-    const page = report.frameLocator('iframe#active-frame');
+    const page = view();
     await page.locator('h1', { hasText: 'Logs of cluster-sampledemo2' }).waitFor();
     const steps = await page.locator('h2').allInnerTexts();
     assert.equal(steps.length, 7);

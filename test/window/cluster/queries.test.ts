@@ -14,14 +14,13 @@ describe('a query with Logs Insights in the window', () => {
   /** Emits each request under its operation name. */
   const asked = new EventEmitter();
 
-  before(async () => {
+  beforeEach(async () => {
     endpoint = await startEndpoint({ onRequest: ({ operation }) => asked.emit(operation) });
     await fillWithSample(endpoint, new SampleSource());
   });
-  after(() => endpoint.stop());
+  afterEach(() => endpoint.stop());
 
   const window = useWindow(() => ({
-    isAlone: true, // VS Code restores unsaved queries after a reload
     size: { width: 1500, height: 850 },
     settings: {
       'cloudhsm.showSample': false,
@@ -29,7 +28,7 @@ describe('a query with Logs Insights in the window', () => {
     },
   }));
 
-  it('is chosen from the library, with what it may cost, and opens as a document', async () => {
+  async function openQuery(): Promise<void> {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
     await rowMenu(window(), cluster, 'Query with Logs Insights');
@@ -41,10 +40,15 @@ describe('a query with Logs Insights in the window', () => {
     await window().line('# connection: prod');
     await window().line('# Failed logins by user');
     await page.locator('.codelens-decoration', { hasText: 'Run Query' }).waitFor();
+  }
+
+  it('is chosen from the library, with what it may cost, and opens as a document', async () => {
+    await openQuery();
     await picture(window(), 'query-document');
   });
 
   it('gives a table, after its range was changed, with what it scanned', async () => {
+    await openQuery();
     const { page } = window();
     await window().runCommand('CloudHSM: Change the Range of This Query…');
     await page.locator('.quick-input-title', { hasText: 'range' }).waitFor();
@@ -65,13 +69,13 @@ describe('a query with Logs Insights in the window', () => {
       { kind: 'latency', milliseconds: 600_000 },
       { operation: 'GetQueryResults' },
     );
-    await window().runCommand('View: Open Previous Editor');
-    await window().line('# connection: prod');
+    await openQuery();
     const isLookedAt = once(asked, 'GetQueryResults');
     await window().page.keyboard.press('Control+Enter');
     await isLookedAt;
     const isStopped = once(asked, 'StopQuery');
     await window().reload();
     await isStopped;
+    await window().line('# connection: prod');
   });
 });

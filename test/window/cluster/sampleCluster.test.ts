@@ -8,10 +8,11 @@ import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
 const cluster = 'cluster-sampledemo2';
+/** The HSM with the newest event. */
+const hsm = 'hsm-a4tzqk7wnme';
 
 describe('the sample cluster in the window', () => {
   const window = useWindow();
-  let hsm = '';
 
   it('stands in the side bar behind its own icon', async () => {
     await window().showSideBar('CloudHSM');
@@ -28,6 +29,7 @@ describe('the sample cluster in the window', () => {
   });
 
   it('lists its streams, the one with the newest event first', async () => {
+    await window().showSideBar('CloudHSM');
     await window().expandTreeRow(cluster);
     await window().page.locator('.monaco-list-row[aria-level="3"]').first().waitFor();
     const [health, ...streams] = (await window().treeRows()).filter(({ level }) => level === 3);
@@ -42,12 +44,11 @@ describe('the sample cluster in the window', () => {
       certificates.map(({ label }) => label),
       [cluster],
     );
-    hsm = streams.find(({ label }) => label.startsWith('hsm-'))?.label ?? '';
+    assert.equal(hsms[0]?.label, hsm);
   });
 
   it('opens a stream as text, coloured and at its newest event', async () => {
-    await rowMenu(window(), hsm, 'Open Stream as Raw Text');
-    await window().editorShown(hsm);
+    await openRaw();
     await window().line('RET_USER_LOGIN_FAILURE'); // the end of the sample
     const opcode = 'CN_LOGIN';
     const tokens = await window().tokens(opcode);
@@ -58,9 +59,7 @@ describe('the sample cluster in the window', () => {
   });
 
   it('opens a stream decoded', async () => {
-    await window().goToLine(2);
-    await window().runCommand('CloudHSM: Open as Text');
-    await window().editorShown(`${hsm}.hsmdecoded`);
+    await openDecoded();
     await window().lastLine(new RegExp(`^20\\d\\d-\\S+Z .* ${hsm} +0x`));
     await window()
       .page.locator('.editor-actions .action-label[aria-label^="Open Older Events"]')
@@ -69,6 +68,7 @@ describe('the sample cluster in the window', () => {
   });
 
   it('explains a cell of the decoded view', async () => {
+    await openDecoded();
     await window().goToLine(40); // the newest events are all alike
     const lines = (await window().lineTexts()).filter((line) => line.includes(hsm));
     // The opcode is off screen at normal widths.
@@ -80,7 +80,8 @@ describe('the sample cluster in the window', () => {
     await window().page.keyboard.press('Escape');
   });
 
-  it('goes by keyboard from a decoded line to the raw event, and on to the explorer', async () => {
+  it('goes by keyboard to the raw event and the explorer, and keeps these tabs read-only through a reload', async () => {
+    await openDecoded();
     await window().goToLine(5);
     const decoded = await lineAtCursor();
     const sequence = /0x[0-9a-f]+/.exec(decoded)?.[0] ?? '';
@@ -93,9 +94,7 @@ describe('the sample cluster in the window', () => {
     const explorer = new ExplorerPage(window);
     await explorer.page.locator('.details', { hasText: decoded.slice(11, 17) }).waitFor();
     assert.equal(await explorer.search.inputValue(), `hsm:${hsm}`);
-  });
 
-  it('keeps its tabs, their text and that they are read-only through a reload', async () => {
     await window().runCommand('View: Keep Editor');
     await rowMenu(window(), hsm, 'Open Stream as Raw Text');
     await window().editorShown(`${hsm}.hsmaudit`);
@@ -123,6 +122,7 @@ describe('the sample cluster in the window', () => {
   });
 
   it('is shared with assistants on request, after saying where answers go', async () => {
+    await window().showSideBar('CloudHSM');
     const { page } = window();
     await rowMenu(window(), cluster, 'Share with Assistants…');
     const dialog = page.locator('.monaco-dialog-box', { hasText: 'sent to the provider' });
@@ -147,7 +147,6 @@ describe('the sample cluster in the window', () => {
   });
 
   it('opens in the explorer at a click on its top row', async () => {
-    await window().closeAll();
     await window().showSideBar('CloudHSM');
     await (await window().treeRow('Sample cluster')).click();
     await window().page.locator('.tab.active', { hasText: cluster }).waitFor();
@@ -184,6 +183,19 @@ describe('the sample cluster in the window', () => {
     await page.getByText('Show Findings', { exact: true }).click();
     await new ExplorerPage(window).findings.getByText('Happening now').waitFor();
   });
+
+  async function openRaw(): Promise<void> {
+    await window().showSideBar('CloudHSM');
+    await rowMenu(window(), hsm, 'Open Stream as Raw Text');
+    await window().editorShown(hsm);
+  }
+
+  async function openDecoded(): Promise<void> {
+    await openRaw();
+    await window().goToLine(2);
+    await window().runCommand('CloudHSM: Open as Text');
+    await window().editorShown(`${hsm}.hsmdecoded`);
+  }
 
   async function lineAtCursor(): Promise<string> {
     const { page } = window();

@@ -23,8 +23,7 @@ describe('a folder that nobody trusts', () => {
   });
   after(() => Promise.all([own.stop(), planted.stop()]));
 
-  const window = useWindow(() => ({
-    isAlone: true,
+  const needs = () => ({
     files: {
       '.vscode/settings.json': JSON.stringify({
         'cloudhsm.connections': [{ name: 'planted', region: 'us-east-1', endpoint: planted.url }],
@@ -47,7 +46,8 @@ describe('a folder that nobody trusts', () => {
       'security.workspace.trust.enabled': true,
       'security.workspace.trust.startupPrompt': 'never',
     },
-  }));
+  });
+  const window = useWindow(needs, { isAlone: true });
 
   it('cannot silence what is wrong in its logs', async () => {
     const { page } = window();
@@ -61,7 +61,6 @@ describe('a folder that nobody trusts', () => {
     await problem.first().waitFor();
     await page.locator('.markers-panel-container').getByText('key-exported').first().waitFor();
     await picture(window(), 'restricted-mode');
-    await page.keyboard.press('Control+Shift+M');
   });
 
   it('adds no connection, and leaves the user’s own as they are', async () => {
@@ -77,6 +76,8 @@ describe('a folder that nobody trusts', () => {
   });
 
   it('cannot be shared with assistants', async () => {
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('own');
     await (await window().treeRow('cluster-own')).click({ button: 'right' });
     const { page } = window();
     await page.getByRole('menuitem', { name: 'Share with Assistants…', disabled: true }).waitFor();

@@ -138,8 +138,6 @@ describe('an audit log in the editor', () => {
     const box = await page.locator('.monaco-hover:not(.hidden)').first().boundingBox();
     assert.ok(box && box.x >= 0 && box.x + box.width <= 700, 'the hover is cut off');
     await picture(window(), 'narrow');
-    await page.keyboard.press('Escape');
-    await page.setViewportSize({ width: 1400, height: 900 });
   });
 
   it('of the events that AWS documents is known, coloured and explained', async function () {

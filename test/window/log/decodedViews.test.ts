@@ -42,10 +42,14 @@ describe('decoded views in a window of usual width', () => {
     return { files: logs, size: usual };
   });
 
-  it('show time, outcome and meaning beside the sidebar, without scrolling', async () => {
+  async function openDecoded(): Promise<void> {
     await window().openFile(files[0]!);
     await window().runCommand('CloudHSM: Open as Text');
     await window().editorShown('.hsmdecoded');
+  }
+
+  it('show time, outcome and meaning beside the sidebar, without scrolling', async () => {
+    await openDecoded();
     const header = await window().line('Outcome');
     const editor = await window().page.locator('.editor-group-container.active').boundingBox();
     assert.ok(editor);
@@ -56,12 +60,12 @@ describe('decoded views in a window of usual width', () => {
   });
 
   it('count what is selected in the status bar', async () => {
+    await openDecoded();
     const { page } = window();
     await window().goToLine(2);
     await page.keyboard.press('Shift+ArrowDown');
     await page.keyboard.press('Shift+ArrowDown');
     await page.locator('.statusbar-item', { hasText: /^2 events, over / }).waitFor();
-    await page.keyboard.press('Home');
   });
 
   it('show several logs merged by time, and say which events are one action', async () => {
@@ -91,17 +95,12 @@ describe('decoded views in a window of usual width', () => {
     }
     await hover.waitFor();
     await picture(window(), 'merged-hover');
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('Home');
-    await window().runCommand('View: Toggle Primary Side Bar Visibility');
   });
 
   for (const theme of ['Light Modern', 'Dark High Contrast'] as Theme[]) {
     it(`are readable in ${theme}`, async () => {
       await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
-      await window().openFile(files[0]!);
-      await window().runCommand('CloudHSM: Open as Text');
-      await window().editorShown('.hsmdecoded');
+      await openDecoded();
       await window().goToLine(2);
       await window().line('Outcome');
       await window().page.keyboard.press('Control+Alt+W');

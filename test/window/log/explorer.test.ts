@@ -28,6 +28,11 @@ describe('the explorer in the window', () => {
 
   const explorer = new ExplorerPage(window);
 
+  async function exploreFolder(): Promise<void> {
+    await rowMenu(window(), 'exported', 'Explore Logs…');
+    await explorer.judged();
+  }
+
   it('opens from the text of a log, follows its file, and leads back by the same keys', async () => {
     const [name = ''] = Object.keys(sampleFiles());
     await window().openFile(name);
@@ -50,19 +55,20 @@ describe('the explorer in the window', () => {
   });
 
   it('shows all logs of a folder as one', async () => {
-    await rowMenu(window(), 'exported', 'Explore Logs…');
+    await exploreFolder();
     await explorer.explained();
     assert.match(
       await explorer.page.locator('.coverage').innerText(),
       /^\d+ events\s+All 3 HSMs \(1 deleted\)/,
     );
     await explorer.page
-      .locator('.banners', { hasText: 'signing_app exported key 262155' })
+      .locator('.banners', { hasText: 'then payments_app was refused 68 times' })
       .waitFor();
     await picture(window(), 'explorer-folder');
   });
 
   it('marks an incident as reviewed, and says if the rules file is broken', async () => {
+    await exploreFolder();
     const { findings, page } = explorer;
     const rules = path.join(window().folder ?? '', 'cloudhsm-rules.json');
     const rulesTab = window().page.locator('.tab', { hasText: 'cloudhsm-rules.json' });
@@ -99,24 +105,24 @@ describe('the explorer in the window', () => {
     // The page was unloaded while the file covered it.
     await guessed.getByText('19 minutes after the last refusal').waitFor();
     await findings.getByText('Only the built-in rules apply').waitFor({ state: 'detached' });
-    await page.getByRole('tab', { name: 'Events' }).click();
   });
 
   it('copies a link to an incident, which leads to the open folder of that name', async () => {
+    await exploreFolder();
     const { findings, page } = explorer;
     await page.getByRole('tab', { name: /^Findings/ }).click();
     const guessed = findings.locator('.incident', { hasText: 'logged in after 7 refusals' });
+    await findings.getByRole('button', { name: /logged in after 7 refusals/ }).click();
     await guessed.getByRole('button', { name: 'Copy link' }).click();
     const link = await explorer.copiedLink();
     assert.match(link, /\?files=exported&search=incident:[\w-]+$/);
     await explorer.openLink(link);
     await guessed.and(page.locator('.isChosen')).waitFor();
-    await page.getByRole('tab', { name: 'Events' }).click();
   });
 
   it("returns from an event's text to the folder and its search", async () => {
-    await explorer.search.fill('key:262155');
-    await explorer.search.press('Enter');
+    await exploreFolder();
+    await explorer.find('key:262155');
     await explorer.row('Exported').locator('.time').click();
     await window().page.keyboard.press('Control+Alt+R');
     await window().line('CN_WRAP_KEY');
@@ -127,12 +133,11 @@ describe('the explorer in the window', () => {
   });
 
   it('adds a list of 16,666 keys, scrolls and searches it, and removes it again', async () => {
+    await exploreFolder();
     const { page } = explorer;
     const list = path.join(window().folder ?? '', 'keys.json');
     const keys = Array.from({ length: 16_666 }, (_, at) => plainKey(262_153 + at, `dek-${at}`));
     await writeFile(list, keyList(keys));
-    await explorer.search.fill('');
-    await explorer.search.press('Enter');
     await page.getByRole('tab', { name: /^Keys/ }).click();
     await page.getByRole('button', { name: 'Add a key list…' }).click();
     const offered = window().page.locator('.quick-input-list .monaco-list-row');
@@ -154,10 +159,10 @@ describe('the explorer in the window', () => {
     await window().enter('Remove');
     await page.getByText('The log has no labels').waitFor();
     await rm(list);
-    await page.getByRole('tab', { name: 'Events' }).click();
   });
 
   it('adds the columns that the settings choose', async () => {
+    await exploreFolder();
     await changeSettings(window(), { 'cloudhsm.decoded.columns': ['time', 'sequence'] });
     await explorer.page.getByRole('columnheader', { name: 'Sequence' }).waitFor();
     await explorer.row(/0x[0-9a-f]+$/).waitFor();

@@ -27,7 +27,6 @@ describe('the manual and the page of the installed extension', () => {
     await page().getByRole('link', { name: 'Queries', exact: true }).click();
     await assertShown('Queries');
     await picture(window(), 'manual-page');
-    await window().closeAll();
   });
 
   it('begins with what to do first, names the manual, and has no broken picture or link', async function () {

@@ -72,7 +72,7 @@ const shift = auditLog(
 const grouped = auditLogText(5000, 7);
 
 /** More lines than VS Code highlights. */
-const manyEvents = 30_000;
+const largeLog = auditLogText(30_000, 7);
 
 const themes: readonly Theme[] = ['Light Modern', 'Dark High Contrast'];
 
@@ -88,7 +88,7 @@ describe('reading an audit log with the tools of the editor', () => {
       ),
       'small.hsmaudit': auditLogText(60, 7),
       'grouped.hsmaudit': grouped,
-      'large.hsmaudit': auditLogText(manyEvents, 7),
+      'large.hsmaudit': largeLog,
     },
   }));
 
@@ -168,17 +168,17 @@ describe('reading an audit log with the tools of the editor', () => {
     await page.keyboard.press('Escape');
   });
 
-  /** Logs from other tests may still have problems listed. */
-  async function showProblemsOf(file: string): Promise<void> {
+  /** Filters, because the list draws only the rows that fit. */
+  async function showProblems(filter: string): Promise<void> {
     const { page } = window();
     await page.keyboard.press('Control+Shift+M');
-    await page.locator('.part.panel').getByPlaceholder('Filter').fill(file);
+    await page.locator('.part.panel').getByPlaceholder('Filter').fill(filter);
   }
 
   it('says in Problems what is missing, with a link and the event before', async () => {
     const { page } = window();
     await window().openFile('way.hsmaudit');
-    await showProblemsOf('way.hsmaudit');
+    await showProblems('way.hsmaudit');
     const panel = page.locator('.markers-panel-container');
     const problem = panel.locator('.monaco-list-row', { hasText: 'sequence-gap' });
     await problem.first().waitFor();
@@ -189,7 +189,6 @@ describe('reading an audit log with the tools of the editor', () => {
     const before = panel.locator('.monaco-list-row', { hasText: 'Compared with this event' });
     assert.match(plainText(await before.first().textContent()), /03:13:07\.140 CN_LOGIN failed/);
     await picture(window(), 'problems');
-    await page.keyboard.press('Control+J');
   });
 
   it('has an outline of the events, beside what is wrong in Problems', async () => {
@@ -205,13 +204,11 @@ describe('reading an audit log with the tools of the editor', () => {
     const shown = (await rows.allTextContents()).map(plainText).join('\n');
     assert.match(shown, /03:12:07\.140 CN_LOGIN ?payments_app/);
     assert.match(shown, /CN_LOGIN failed ?crypto_officer/);
-    await showProblemsOf('shift.hsmaudit');
-    const problem = page.locator('.markers-panel-container .monaco-list-row', {
-      hasText: 'are not here',
-    });
-    await problem.first().waitFor();
+    await showProblems('are not here');
+    const problems = page.locator('.markers-panel-container .monaco-list-row');
+    await problems.filter({ hasText: 'are not here' }).first().waitFor();
+    await problems.filter({ hasText: 'shift.hsmaudit' }).first().waitFor();
     await picture(window(), 'outline');
-    await page.keyboard.press('Control+J');
     await files.click();
   });
 
@@ -309,6 +306,7 @@ describe('reading an audit log with the tools of the editor', () => {
     });
 
     it(`has the same colours in a document past the limits of VS Code in ${theme}`, async () => {
+      await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
       const colours = async (file: string): Promise<ReadonlyMap<string, string>> => {
         await window().openFile(file);
         await window().goToLine(1);

@@ -1,5 +1,6 @@
 import * as path from 'node:path';
 import * as assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import { auditLogOfSize } from '../../bench/fixtures/auditLog';
 import { busyHsm, writeBusyYear } from '../../bench/fixtures/busyYear';
 import { ExplorerPage } from '../explorerPage';
@@ -11,20 +12,22 @@ import { useWindow } from '../useWindow';
 const bytes = 53_000_000;
 
 describe('a log that VS Code hands to no extension', () => {
-  const window = useWindow(() => ({
-    files: { 'large.log': auditLogOfSize(bytes, 7).text },
-  }));
+  const window = useWindow();
 
   const explorer = new ExplorerPage(window);
 
   it('says so in a notification and in the status bar, which leads to the explorer', async () => {
-    await window().openFile('large.log');
-    assert.match(await window().notification('is larger than 50 MB'), /^large\.log is larger/);
+    writeFileSync(path.join(window().folder ?? '', 'large.log'), auditLogOfSize(bytes, 7).text);
+    // The notification may be gone before the text is shown.
+    const [said] = await Promise.all([
+      window().notification('is larger than 50 MB'),
+      window().openFile('large.log'),
+    ]);
+    assert.match(said, /^large\.log is larger/);
     const status = window().page.locator('.statusbar-item', { hasText: 'Large Audit Log' });
     await status.click();
     await explorer.covered('53 MB');
     await status.waitFor({ state: 'hidden' });
-    await window().closeAll();
   });
 
   it('of 1 GB answers what is wrong, what is missing, what happened to a key and who did it', async () => {
