@@ -141,7 +141,7 @@ export const parts = [
     skipped: process.platform === 'win32' && 'the benches need a POSIX shell. Run them in WSL',
     env: noCertificates,
     after: ['types'],
-    needs: ['build', 'vscode'],
+    needs: ['build', 'release-vscode'],
   },
   {
     name: 'release-extension',
