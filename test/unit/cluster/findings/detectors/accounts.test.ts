@@ -1,0 +1,103 @@
+import {
+  borrowedAccounts,
+  deletedUserLogins,
+  shortLivedUsers,
+} from '../../../../../src/cluster/findings/detect/events/accounts';
+import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
+import { anHour, visit } from '../scenarios';
+import { casesOf, user } from './detected';
+
+const admin = 'security_officer';
+const longSetUp = { rules: { thresholds: { setUpPeriod: '3d' } } };
+
+describe('a short-lived user', () => {
+  const cases = casesOf(shortLivedUsers);
+  const live = (cluster: SimulatedCluster, hours: number): void =>
+    visit(cluster, admin, (client) => {
+      client.createUser('temporary');
+      cluster.pass(hours * anHour);
+      client.deleteUser('temporary');
+    });
+  cases('is deleted within a day', live, [
+    [23.9, 'short-lived-user'],
+    [24.1, ''],
+  ]);
+  cases(
+    'is low if it is deleted during the set-up',
+    (cluster, hours) => {
+      cluster.pass(20 * anHour);
+      live(cluster, hours);
+    },
+    [
+      [3, 'short-lived-user set-up'],
+      [5, 'short-lived-user'],
+    ],
+    longSetUp,
+  );
+});
+
+describe('a login of a deleted user', () => {
+  const cases = casesOf(deletedUserLogins);
+  const logInAgain = (cluster: SimulatedCluster, isCreated: boolean): void => {
+    const known = cluster.users.get(user)!;
+    visit(cluster, admin, (client) => client.deleteUser(user));
+    cluster.pass(anHour);
+    if (isCreated) visit(cluster, admin, (client) => client.createUser(user));
+    cluster.users.set(user, known);
+    for (const hsm of cluster.hsms) hsm.users.add(user);
+    visit(cluster, user);
+  };
+  cases('is found unless the user was created again', logInAgain, [
+    [true, ''],
+    [false, 'deleted-user-login'],
+  ]);
+});
+
+describe('a borrowed account', () => {
+  const cases = casesOf(borrowedAccounts);
+  const reset = (cluster: SimulatedCluster, by = admin): void =>
+    visit(cluster, by, (client) => client.changePassword(user));
+  const borrow = (cluster: SimulatedCluster, minutes: number, by = admin): void => {
+    reset(cluster, by);
+    visit(cluster, user);
+    cluster.pass(minutes * 60);
+    reset(cluster, by);
+  };
+  cases('has two password resets within an hour', borrow, [
+    [59, 'unusual-login'],
+    [61, ''],
+  ]);
+  cases(
+    'is not a user who changes its own password twice',
+    (cluster, by) => borrow(cluster, 5, by),
+    [
+      [user, ''],
+      [admin, 'unusual-login'],
+    ],
+  );
+  cases(
+    'logs in between the resets, not before or after them',
+    (cluster, at) => {
+      for (const step of [0, 1, 2])
+        if (step === at) visit(cluster, user);
+        else reset(cluster);
+    },
+    [
+      [0, ''],
+      [1, 'unusual-login'],
+      [2, ''],
+    ],
+  );
+  cases(
+    'is not found during the set-up',
+    (cluster, hours) => {
+      cluster.pass(hours * anHour);
+      borrow(cluster, 5);
+    },
+    [
+      [22, ''],
+      [25, 'unusual-login'],
+    ],
+    longSetUp,
+  );
+});
