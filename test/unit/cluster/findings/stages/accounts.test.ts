@@ -1,0 +1,348 @@
+import assert from 'node:assert/strict';
+import type { Act } from '../../../../../src/cluster/findings/activity/activity';
+import {
+  isHarmful,
+  mergeKeyOf,
+  weightOf,
+  isOnOwnNewKeys,
+} from '../../../../../src/cluster/findings/activity/stakes';
+import { isAttempt } from '../../../../../src/cluster/findings/activity/history';
+import { hour, once } from '../../../../../src/cluster/findings/series';
+import type { Verdict } from '../../../../../src/cluster/findings/verdict';
+import { activity } from '../madeUpFindings';
+import {
+  aDay,
+  anHour,
+  exportKeys,
+  guess,
+  judge,
+  makeKeys,
+  play,
+  times,
+  verdictOn,
+  visit,
+} from '../scenarios';
+
+describe('a family of accounts', () => {
+  /** The label of each account's family, if admins create them some hours apart. */
+  const labelsOf = (
+    names: readonly string[],
+    { hours = 2, isDeleted = false, lastBy = 'security_officer' } = {},
+  ) => {
+    const { context } = judge((cluster) => {
+      for (const [index, name] of names.entries()) {
+        visit(cluster, index === names.length - 1 ? lastBy : 'security_officer', (client) => {
+          client.createUser(name);
+          if (isDeleted) client.deleteUser(name);
+        });
+        cluster.pass(hours * anHour);
+      }
+      cluster.pass(aDay);
+    });
+    const subjects = names.map((name) => context.subjectOf(name));
+    return [...new Set(subjects.map((one) => (typeof one === 'object' ? one.label : 'none')))];
+  };
+  const numbered = times(4, (index) => `ci_${index}`);
+
+  it('takes four occasions', () => {
+    assert.deepEqual(
+      [labelsOf(numbered), labelsOf(numbered.slice(1)), labelsOf(numbered, { hours: 0.5 })],
+      [['ci_*'], ['none'], ['none']],
+    );
+  });
+
+  it('has one creator', () => {
+    assert.deepEqual(labelsOf([...numbered, 'ci_9'], { lastBy: 'backup_officer' }), [
+      'ci_*',
+      'none',
+    ]);
+  });
+
+  it('may have names that end in a hexadecimal word, but not names that are only numbers', () => {
+    assert.deepEqual(labelsOf(['ci-abcd', 'ci-beef', 'ci-f00d', 'ci-cafe']), ['ci-*']);
+    assert.deepEqual(labelsOf(['11', '22', '33', '44']), ['none']);
+  });
+
+  it('may have unrelated names only if its accounts are soon deleted', () => {
+    const names = ['ann', 'bob', 'eve', 'joe'];
+    assert.deepEqual(
+      [labelsOf(names, { isDeleted: true }), labelsOf(names)],
+      [['a temporary account of security_officer'], ['none']],
+    );
+  });
+
+  it('is not one name that is used again and again', () => {
+    assert.deepEqual(
+      labelsOf(
+        times(4, () => 'ci_1'),
+        { isDeleted: true },
+      ),
+      ['none'],
+    );
+  });
+});
+
+describe('the wrong passwords before a login', () => {
+  const played = once(() => {
+    const { facts, history } = judge((cluster) => {
+      guess(cluster, 'signing_app', 2);
+      visit(cluster, 'signing_app');
+      guess(cluster, 'signing_app', 21);
+      visit(cluster, 'signing_app');
+      visit(cluster, 'signing_app');
+      guess(cluster, 'signing_app', 1);
+    });
+    const logins = history.logins.get('signing_app')!;
+    return {
+      facts,
+      logins,
+      failures: Array.from(logins.times, (time) =>
+        facts.wrongPasswords.before('signing_app', time),
+      ),
+    };
+  });
+
+  it('go back to the login before, and cite the last twenty', () => {
+    assert.deepEqual(
+      played().failures.map(({ count, events }) => [count(), events.length]),
+      [
+        [2, 2],
+        [21, 20],
+        [0, 0],
+      ],
+    );
+  });
+
+  it('include one at the very start of a given time', () => {
+    const { count, first } = played().failures[0]!;
+    const within = played().logins.tally.first - first!;
+    assert.deepEqual([count(within), count(within - 1)], [2, 1]);
+  });
+
+  it('are cleared from the moment of the login', () => {
+    const { facts, logins } = played();
+    const { first } = logins.tally;
+    const open = (time: number) =>
+      facts.wrongPasswords
+        .sinceLastLogin(time)
+        .map(({ attempts, nextLogin }) => [attempts.length, nextLogin]);
+    assert.deepEqual([first - 1, first, facts.end].flatMap(open), [
+      [2, first],
+      [0, logins.times[1]],
+      [1, Infinity],
+    ]);
+  });
+});
+
+describe('the facts about users', () => {
+  const played = once(() =>
+    judge((cluster) =>
+      visit(cluster, 'security_officer', (client) => {
+        client.changePassword('security_officer');
+        client.changePassword('backup_officer');
+        client.changePassword('signing_app');
+        client.deleteUser('backup_officer');
+        client.createUser('backup_officer');
+        client.setQuorum();
+      }),
+    ),
+  );
+
+  it('count an admin from its creation until its deletion', () => {
+    const { facts } = played();
+    const { made, ended } = facts.usersNamed('backup_officer')[0]!;
+    assert.deepEqual(
+      [made!.time - 1, made!.time, ended!.time - 1, ended!.time, facts.end].map((time) =>
+        facts.officersAt(time),
+      ),
+      [2, 3, 3, 2, 2],
+    );
+    assert.equal(facts.officersAt(facts.end, 'admin'), 1);
+  });
+
+  it('know a name as deleted only until it is used again', () => {
+    const { facts } = played();
+    const [first, second] = facts.usersNamed('backup_officer');
+    const moments = [
+      first!.ended!.time,
+      first!.ended!.time + 1,
+      second!.made!.time - 1,
+      second!.made!.time,
+    ];
+    assert.deepEqual(
+      moments.map((time) => facts.deletionOf('backup_officer', time) !== undefined),
+      [false, true, true, false],
+    );
+  });
+
+  it('keep apart changes of one’s own password, an admin’s and a user’s', () => {
+    const resets = played().history.activities.filter(
+      ({ verb, user }) => verb === 'resetPassword' && user !== 'admin',
+    );
+    assert.deepEqual(
+      resets.map(({ object }) => object),
+      ['own password', 'admins', 'users'],
+    );
+  });
+
+  it('give a quorum an age from the moment that it is set', () => {
+    const { facts } = played();
+    assert.deepEqual(
+      [-1, 0, 5].map((later) => facts.quorumAge(facts.firstQuorum + later)),
+      [undefined, 0, 5],
+    );
+  });
+});
+
+describe('what is at stake in an act', () => {
+  it('is harm only if a persistent key or a user is taken away or handed over', () => {
+    const verbs = ['create', 'import', 'export', 'share', 'modify', 'delete'] as const;
+    assert.deepEqual(
+      verbs.filter((verb) => isHarmful({ verb, object: 'persistent keys' })),
+      ['export', 'share', 'delete'],
+    );
+    assert.ok(!verbs.some((verb) => isHarmful({ verb, object: 'session keys' })));
+    assert.deepEqual(
+      (['createUser', 'deleteUser', 'resetPassword'] as const).map((verb) =>
+        isHarmful({ verb, object: 'users' }),
+      ),
+      [false, true, true],
+    );
+  });
+
+  it('is described as one across users only for harm to persistent keys', () => {
+    const isMerged = (verb: Act['verb'], object: Act['object']) =>
+      mergeKeyOf(activity('alice', verb, object)) === mergeKeyOf(activity('bob', verb, object));
+    assert.deepEqual(
+      [
+        isMerged('export', 'persistent keys'),
+        isMerged('import', 'persistent keys'),
+        isMerged('deleteUser', 'users'),
+      ],
+      [true, false, false],
+    );
+    assert.equal(mergeKeyOf(activity('alice', 'login', 'cluster')), undefined);
+  });
+
+  it('is described best by persistent keys, then by exports, and least by other commands', () => {
+    const best = [
+      { verb: 'delete', object: 'persistent keys' },
+      { verb: 'export', object: 'session keys' },
+      { verb: 'import', object: 'session keys' },
+      { verb: 'create', object: 'session keys' },
+      { verb: 'copy', object: 'cluster' },
+      { verb: 'login', object: 'cluster' },
+      { verb: 'delete', object: 'session keys' },
+      { verb: 'run', object: 'cluster' },
+    ] as const;
+    assert.deepEqual(
+      best.toReversed().sort((one, other) => weightOf(one) - weightOf(other)),
+      best,
+    );
+  });
+
+  it('is an attempt if a command that takes something is refused, and the HSM was not busy', () => {
+    assert.deepEqual(
+      [1, 140, 187].map((response) => isAttempt('CN_WRAP_KEY', response)),
+      [true, false, false],
+    );
+    assert.deepEqual(
+      ['CN_GENERATE_KEY', 'CN_LOGOUT'].map((opcode) => isAttempt(opcode, 1)),
+      [false, false],
+    );
+  });
+
+  it('is little only for keys that the sender made less than a day before', () => {
+    const { history, context } = judge((cluster) => {
+      const [early = 0, others = 0, late = 0] = makeKeys(cluster, 3);
+      cluster.pass(23 * anHour);
+      exportKeys(cluster, [early, 900], 77);
+      visit(cluster, 'signing_app', (client) => client.exportKey(others, 77));
+      cluster.pass(anHour);
+      exportKeys(cluster, [late], 77);
+    });
+    const acts = history.activities
+      .filter(({ verb }) => verb === 'export')
+      .flatMap((one) => one.rows());
+    assert.deepEqual(
+      acts.map((act) => isOnOwnNewKeys([act], context)),
+      [true, false, false, false],
+    );
+    assert.equal(isOnOwnNewKeys(acts, context), false);
+  });
+});
+
+describe('the facts about a period', () => {
+  it('include its first moment, and nothing from its end on', () => {
+    const { events } = play((cluster) => exportKeys(cluster, [7], 77));
+    const acts = ({ history }: Verdict) =>
+      history.activities.filter(({ verb }) => verb === 'export');
+    const whole = verdictOn(events);
+    const [time, login] = [
+      acts(whole)[0]!.tally.first,
+      whole.history.logins.get('payments_app')!.tally.first,
+    ];
+    assert.deepEqual(
+      [time, time + 1].map((to) => acts(verdictOn(events, {}, { to })).length),
+      [0, 1],
+    );
+    assert.deepEqual(
+      [login, login + 1].map((to) =>
+        verdictOn(events, {}, { to }).history.logins.has('payments_app'),
+      ),
+      [false, true],
+    );
+    const { facts } = verdictOn(events, {}, { from: login, to: time });
+    assert.deepEqual(
+      [login - 1, login, facts.end, time].map((one) => facts.isInTime(one)),
+      [false, true, true, false],
+    );
+  });
+
+  it('show a gap in any range that touches it, and only on its own HSM', () => {
+    const [first = [], ...others] = play((cluster) =>
+      times(3, () => visit(cluster, 'signing_app')),
+    ).events;
+    const { facts } = verdictOn([first.toSpliced(-6, 1), ...others]);
+    const { from, to, hsm } = facts.record.gaps[0]!;
+    const ranges = [
+      [0, from - 1],
+      [0, from],
+      [to, to + hour],
+      [to + 1, to + hour],
+    ] as const;
+    assert.deepEqual(
+      ranges.map(([start, end]) => facts.gapsBetween(start, end).length),
+      [0, 1, 1, 0],
+    );
+    assert.deepEqual(
+      [hsm, 'another'].map((name) => facts.gapsBetween(from, to, name).length),
+      [1, 0],
+    );
+  });
+
+  it('count an HSM as a member from its first event, and its start as a join for a while', () => {
+    const { facts } = judge((cluster) => cluster.restart(cluster.hsms[1]!));
+    const { first } = facts.record.hsms.at(-1)!;
+    assert.equal(facts.membersAt(first).length, facts.membersAt(first - 1).length + 1);
+    const [restart = NaN] = facts.record.hsms.flatMap(({ restarts }) => restarts);
+    assert.deepEqual(
+      [-1, 0, hour - 1, hour].map((later) => facts.isJoinTime(restart + later, hour)),
+      [false, true, true, false],
+    );
+    assert.equal(facts.isJoinTime(first, hour), false);
+  });
+
+  it('show every user only if the log is whole from the cluster’s first day', () => {
+    const { events } = play((cluster) => visit(cluster, 'signing_app'));
+    const verdicts = [
+      verdictOn(events),
+      verdictOn(events, {}, { isPart: true }),
+      verdictOn(events.map((own) => own.slice(-4))),
+    ];
+    assert.deepEqual(
+      verdicts.map(({ facts }) => facts.isWhole),
+      [true, false, false],
+    );
+  });
+});

@@ -1,0 +1,271 @@
+import assert from 'node:assert/strict';
+import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
+import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
+import { newsSince, type Seen } from '../../../../../src/cluster/findings/incidents/coverage';
+import {
+  noveltyOf,
+  isCovered,
+  type Reported,
+} from '../../../../../src/cluster/findings/incidents/reported';
+import { reviewStateOf, extentOf } from '../../../../../src/cluster/findings/incidents/reviews';
+import type { Review } from '../../../../../src/cluster/findings/rules/rule';
+import { at, finding, quietContext, row } from '../madeUpFindings';
+
+const [alice, bob] = [{ users: ['alice'] }, { users: ['bob'] }];
+
+function counted(hours: number, amounts: FactRow['amounts']): FactRow {
+  return { ...row(hours), amounts };
+}
+
+describe('what is new since a review', () => {
+  const news = (rows: readonly FactRow[], seen: Partial<Seen> = {}, more: Partial<Finding> = {}) =>
+    newsSince({ through: at(10), ...seen }, [finding('burst', rows, more)], quietContext());
+
+  it('begins at the very end of the reviewed time', () => {
+    assert.deepEqual(
+      [9.99, 10].map((hours) => news([row(1, alice), row(hours, bob)])),
+      [[], ['user bob']],
+    );
+  });
+
+  it('leaves out a user who was seen, and the users of a circumstance', () => {
+    assert.deepEqual(news([row(1, alice), row(11, alice)]), []);
+    assert.deepEqual(news([row(1, alice), row(11, bob)], {}, { isCircumstantial: true }), []);
+  });
+
+  it('counts the users whose events arrived late', () => {
+    assert.deepEqual(
+      [2, 1].map((users) => news([row(1, alice), row(2, bob)], { covers: { users } })),
+      [[], ['further users (1)']],
+    );
+  });
+
+  it('includes refusals once they have doubled', () => {
+    const after = (refusals: number) =>
+      news([counted(1, { refusals: 5 }), counted(11, { refusals })]);
+    assert.deepEqual([after(4), after(5)], [[], ['5 more refusals']]);
+  });
+
+  it('compares refusals with the number in the review, if it has one', () => {
+    assert.deepEqual(
+      [6, 5].map((refusals) => news([counted(1, { refusals: 10 })], { covers: { refusals } })),
+      [[], ['5 more refusals']],
+    );
+  });
+
+  it('includes every further missing event', () => {
+    assert.deepEqual(
+      [5, 4, 3].map((missing) => news([counted(1, { missing: 5 })], { covers: { missing } })),
+      [[], ['1 more missing event'], ['2 more missing events']],
+    );
+  });
+
+  it('includes a shorter retention, but not the same or a longer one', () => {
+    assert.deepEqual(
+      [7, 30, 60].map((retentionDays) =>
+        news([counted(1, { retentionDays })], { covers: { retentionDays: 30 } }),
+      ),
+      [['a retention of 7 days instead of 30'], [], []],
+    );
+  });
+
+  it('includes a gap that reaches past a review without counts, by three days for one of version 0.1.0', () => {
+    const isNew = (last: number, isStart: boolean) =>
+      news([{ ...counted(9, { missing: 2 }), last: at(last) }], { isStart }).length > 0;
+    assert.deepEqual(
+      [isNew(9.99, false), isNew(10, false), isNew(81.99, true), isNew(82, true)],
+      [false, true, false, true],
+    );
+  });
+
+  it('leaves out what followed a review of version 0.1.0 without a pause of ten minutes', () => {
+    const after = (minutes: number) =>
+      news([row(9.9999, alice), row(10 + minutes / 60, bob)], { isStart: true });
+    assert.deepEqual([after(9), after(11)], [[], ['user bob']]);
+  });
+
+  it('allows such a review three times the longest earlier pause', () => {
+    const after = (minutes: number) =>
+      news([row(9.5, alice), row(9.9999, alice), row(10 + minutes / 60, bob)], { isStart: true });
+    assert.deepEqual([after(89), after(91)], [[], ['user bob']]);
+  });
+
+  it('includes another HSM, unless the review saw a routine', () => {
+    const on = (hours: number, hsm: string) => ({ ...row(hours), value: () => hsm });
+    const after = (...earlier: number[]) =>
+      news(
+        [on(-200, 'hsm-a')],
+        {},
+        {
+          joins: 'hsm',
+          laterRows: () => [...earlier.map((hours) => on(hours, 'hsm-a')), on(11, 'hsm-b')],
+        },
+      );
+    assert.deepEqual([after(1), after(-100, 1)], [['hsm-b'], []]);
+  });
+});
+
+describe('the reviews of an incident', () => {
+  const review = (more: Partial<Review>): Review => ({ incident: 'a', reason: 'Drill', ...more });
+  const holds = (members: readonly Finding[], ...given: Partial<Review>[]): boolean =>
+    reviewStateOf(
+      members,
+      given.map((one) => [review(one)]),
+      quietContext(),
+    ).review !== undefined;
+  const two = [finding('burst', [1]), finding('flood', [2])];
+
+  it('record its last event, its latest occasion and its size, with the repeats of a habit', () => {
+    const habit = finding('burst', [row(1, alice), row(5, bob), row(5.5, bob)], {
+      laterRows: () => [counted(30, { refusals: 2 })],
+    });
+    assert.deepEqual(extentOf([habit], quietContext()), {
+      findings: 1,
+      through: at(30),
+      latest: at(5),
+      covers: { users: 2, refusals: 2 },
+    });
+  });
+
+  it('cover only findings that began before their end', () => {
+    assert.deepEqual(
+      [at(2), at(2) + 1].map((through) => holds(two, { through, covers: {} })),
+      [false, true],
+    );
+  });
+
+  it('add up if incidents have grown together', () => {
+    assert.deepEqual(
+      [holds(two, { findings: 1 }), holds(two, { findings: 1 }, { findings: 1 })],
+      [false, true],
+    );
+    assert.ok(holds(two, { through: at(1.5) }, { through: at(2.5) }));
+  });
+
+  it('do not cover a further occasion, unless it consists of refusals', () => {
+    const again = (amounts: FactRow['amounts']) =>
+      holds([finding('burst', [counted(1, amounts), counted(1.1, amounts), counted(9, amounts)])], {
+        through: at(2),
+      });
+    assert.deepEqual([again(undefined), again({ refusals: 5 })], [false, true]);
+  });
+
+  it('cover a circumstance that arose during what was reviewed, but not after it', () => {
+    const beside = (hours: number) =>
+      holds(
+        [finding('burst', [1, 1.5]), finding('long-login', [hours], { isCircumstantial: true })],
+        { findings: 1 },
+      );
+    assert.deepEqual([beside(1.5), beside(1.6)], [true, false]);
+  });
+
+  it('count from the last one that holds, or else lapse with the last', () => {
+    const stateOf = (...counts: number[]) => {
+      const state = reviewStateOf(
+        two,
+        [counts.map((findings) => review({ findings }))],
+        quietContext(),
+      );
+      return [state.review?.findings, state.lapsedReview?.findings];
+    };
+    assert.deepEqual(
+      [stateOf(2, 3, 1), stateOf(0, 1)],
+      [
+        [3, undefined],
+        [undefined, 1],
+      ],
+    );
+  });
+
+  it('name at most three further findings', () => {
+    const members = (['burst', 'flood', 'spree', 'surge', 'key-shared'] as const).map((id, index) =>
+      finding(id, [index]),
+    );
+    assert.deepEqual(
+      reviewStateOf(members, [[review({ through: at(0.5) })]], quietContext()).news,
+      ['flood', 'spree', 'surge'],
+    );
+  });
+});
+
+describe('a finding that a baseline has reported', () => {
+  const before: Reported = {
+    level: 'medium',
+    last: at(2),
+    through: at(1),
+    incident: 'a',
+    covers: {},
+  };
+  const [plain, old] = [finding('burst', [1]), { ...before, isOfFirstVersion: true }];
+  const recurred = { last: at(9), through: at(9) };
+  const raised = { ...plain, rule: { ...plain.rule, isLevelSet: true } };
+
+  for (const [expected, when, one, now, then] of [
+    ['unchanged', 'the same occasion goes on', plain, { last: at(3) }, before],
+    ['updated', 'it has a further occasion', plain, recurred, before],
+    [
+      'unchanged',
+      'only another finding of its incident has a further occasion',
+      plain,
+      { through: at(9) },
+      before,
+    ],
+    [
+      'unchanged',
+      'the further occasion consists of refusals',
+      finding('burst', [counted(1, { refusals: 1 })]),
+      recurred,
+      before,
+    ],
+    [
+      'unchanged',
+      'it grows and had no incident',
+      plain,
+      recurred,
+      { ...before, through: undefined },
+    ],
+    ['updated', 'its level has risen', plain, { level: 'high' }, before],
+    ['unchanged', 'its level has fallen', plain, { level: 'low' }, before],
+    ['unchanged', 'version 0.1.0 merely gave it a lower level', plain, { level: 'high' }, old],
+    [
+      'updated',
+      'it has grown and risen since version 0.1.0',
+      plain,
+      { level: 'high', last: at(3) },
+      old,
+    ],
+    [
+      'unchanged',
+      'it has risen since version 0.1.0 only because it is ongoing',
+      { ...plain, lastingLevel: 'medium' },
+      { level: 'high', last: at(3) },
+      old,
+    ],
+    [
+      'updated',
+      'the rules file has raised its level since version 0.1.0',
+      raised,
+      { level: 'high' },
+      old,
+    ],
+  ] as const)
+    it(`is ${expected} if ${when}`, () =>
+      assert.equal(noveltyOf(one, { ...before, ...now }, then), expected));
+
+  it('covers a circumstance that began by its end, and a surge that was over by then', () => {
+    const covers = (hours: number[], more: Partial<Finding>) =>
+      isCovered(finding('burst', hours, more), [before, { ...before, last: at(0) }]);
+    assert.deepEqual(
+      [[2, 9], [2.1]].map((hours) => covers(hours, { isCircumstantial: true })),
+      [true, false],
+    );
+    assert.deepEqual(
+      [
+        [1, 2],
+        [1, 2.1],
+      ].map((hours) => covers(hours, { question: 'more' })),
+      [true, false],
+    );
+    assert.equal(covers([1], {}), false);
+  });
+});

@@ -1,0 +1,150 @@
+import assert from 'node:assert/strict';
+import { describeClause } from '../../../../../src/cluster/findings/activity/wording';
+import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
+import type { RuleId, Level } from '../../../../../src/cluster/findings/rules/rule';
+import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
+import { headlineOf } from '../../../../../src/cluster/findings/words/headlines';
+import { at, finding, row } from '../madeUpFindings';
+import { described } from './madeUpStages';
+
+/** A finding in which a user did something at some hours. */
+function did(
+  id: RuleId,
+  user: string,
+  what: string,
+  hours: readonly number[],
+  more: Partial<Finding> = {},
+): DescribedFinding {
+  const rows = hours.map((one) => row(one, { users: [user] }));
+  return described(id, rows, { describe: () => describeClause(user, what), ...more });
+}
+
+describe('a headline', () => {
+  const main = did('key-exported', 'alice', 'exported', [5]);
+  const beside = (...others: DescribedFinding[]): string => headlineOf([main, ...others]);
+
+  it('prefers what led up to the main finding to what followed it', () => {
+    const [before, after] = [
+      did('key-shared', 'bob', 'shared', [4]),
+      did('key-deleted', 'bob', 'deleted', [6]),
+    ];
+    assert.equal(beside(after), 'alice exported, then bob deleted');
+    assert.equal(beside(after, before), 'bob shared, then alice exported');
+  });
+
+  it('begins with the earliest cause, unless a later one involves the same user', () => {
+    const others = [
+      did('key-shared', 'bob', 'shared', [4]),
+      did('key-deleted', 'eve', 'deleted', [3]),
+    ];
+    assert.equal(beside(...others), 'eve deleted, then alice exported');
+    assert.equal(
+      beside(...others, did('key-modified', 'alice', 'changed', [4.5])),
+      'alice changed, then exported',
+    );
+  });
+
+  it('begins with a user’s own password change only if nothing else came first', () => {
+    const own = did('user-changed', 'alice', 'changed its password', [3]);
+    assert.equal(
+      beside(did('key-deleted', 'bob', 'deleted', [6]), own),
+      'alice changed its password, then exported',
+    );
+    assert.equal(
+      beside(own, did('key-shared', 'bob', 'shared', [4])),
+      'bob shared, then alice exported',
+    );
+  });
+
+  it('leaves out a finding with the same event or the same time', () => {
+    const rows = [
+      { ...row(4), event: row(5).event },
+      { ...row(4), time: at(5) },
+    ];
+    for (const one of rows) assert.equal(beside(described('key-shared', [one])), 'alice exported');
+  });
+
+  it('mentions a circumstance only if it is serious', () => {
+    const login = (level: Level) =>
+      did('unusual-login', 'bob', 'logged in', [4], { isCircumstantial: true, level });
+    assert.equal(beside(login('medium')), 'bob logged in, then alice exported');
+    assert.equal(beside(login('low')), 'alice exported');
+  });
+
+  it('mentions an unusual hour of one user, but not of several', () => {
+    const login = (...users: string[]) =>
+      described('unusual-login', [row(4, { users })], {
+        isCircumstantial: true,
+        question: 'off-hours',
+      });
+    assert.equal(beside(login('bob')), 'unusual-login, then alice exported');
+    assert.equal(beside(login('bob', 'eve')), 'alice exported');
+  });
+
+  it('says “then” from the moment that the first finding has ended', () => {
+    assert.equal(
+      beside(did('key-shared', 'bob', 'shared', [4, 5])),
+      'bob shared, then alice exported',
+    );
+    assert.equal(
+      beside(did('key-shared', 'bob', 'shared', [4, 5.01])),
+      'bob shared, and alice exported',
+    );
+  });
+
+  it('counts the other findings of the same rule and level', () => {
+    const again = did('key-exported', 'alice', 'exported', [6]);
+    assert.equal(beside(again), 'alice exported, twice');
+    assert.equal(
+      beside(again, did('key-exported', 'bob', 'exported', [7])),
+      'alice exported (and 2 more like it)',
+    );
+    assert.equal(
+      beside(did('key-exported', 'alice', 'exported', [6], { level: 'low' })),
+      'alice exported',
+    );
+  });
+
+  it('counts the occasions of a habit, unless something serious followed', () => {
+    const habit = did('key-exported', 'alice', 'exported', [5], { occasions: () => 2 });
+    const followedBy = (level: Level) =>
+      headlineOf([habit, did('key-deleted', 'bob', 'deleted', [6], { level })]);
+    assert.equal(followedBy('low'), 'alice exported, the first of 2 such occasions');
+    assert.equal(followedBy('medium'), 'alice exported, then bob deleted');
+  });
+
+  it('repeats “someone”, who may be another person', () => {
+    const describing = (what: string) => ({
+      describe: () => describeClause({ phrase: 'someone' }, what),
+    });
+    const both = [
+      described('key-exported', [1], describing('exported')),
+      described('key-deleted', [2], describing('deleted')),
+    ];
+    assert.equal(headlineOf(both), 'Someone exported, then someone deleted');
+  });
+
+  it('says “it” only for the same key', () => {
+    const onKey = (id: RuleId, hours: number, handle: string) =>
+      did(id, 'alice', '', [hours], {
+        describe: () => ({
+          ...describeClause('alice', `used ${handle}`),
+          key: { handle, didToIt: 'used it' },
+        }),
+      });
+    assert.deepEqual(
+      ['7', '8'].map((handle) =>
+        headlineOf([onKey('key-exported', 1, '7'), onKey('key-deleted', 2, handle)]),
+      ),
+      ['alice used 7, then used it', 'alice used 7, then used 8'],
+    );
+  });
+
+  it('quotes the title of a rule that comes second', () => {
+    const { title } = finding('key-deleted', [6]).rule;
+    const titled = described('key-deleted', [6], {
+      describe: () => ({ headline: title, sentence: '' }),
+    });
+    assert.equal(beside(titled), `alice exported, then “${title}”`);
+  });
+});
