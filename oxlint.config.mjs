@@ -81,15 +81,15 @@ function restrictionsOf(layer) {
 /** The stages of src/cluster/findings/, in order. A stage imports only earlier ones. */
 export const stages = ['rules', 'activity', 'detect', 'reduce', 'incidents', 'words'];
 
-const restricted = (folder, patterns) => ({
-  files: [`src/${folder}/**/*.ts`],
+const restricted = (files, patterns) => ({
+  files: [`src/${files}.ts`],
   rules: { 'no-restricted-imports': ['error', { patterns }] },
 });
 
 export const layerRules = [
-  ...Object.keys(layers).map((layer) => restricted(layer, restrictionsOf(layer))),
+  ...Object.keys(layers).map((layer) => restricted(`${layer}/**/*`, restrictionsOf(layer))),
   ...stages.map((stage, at) =>
-    restricted(`cluster/findings/${stage}`, [
+    restricted(`cluster/findings/${stage}/**/*`, [
       ...restrictionsOf('cluster'),
       {
         regex: `^(\\.\\./)+((${[...stages.slice(at + 1), 'findings'].join('|')})/|(verdict|findings)$)`,
@@ -97,6 +97,13 @@ export const layerRules = [
       },
     ]),
   ),
+  restricted('cluster/findings/{series,phrases,keyWords}', [
+    ...restrictionsOf('cluster'),
+    {
+      regex: '^\\./(\\w+/|verdict$|findings$)',
+      message: 'Every stage uses this file, so it imports none.',
+    },
+  ]),
   {
     files: ['src/cluster/findings/**/*.ts'],
     rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },

@@ -11,11 +11,11 @@ import { observedInListings } from './detect/listed/listedFindings';
 import { notesOn } from './detect/notTested';
 import { observedFindings, observedNotTested } from './detect/observations';
 import { groupFindings } from './incidents/grouping';
-import { dropDuplicates } from './reduce/duplicates';
+import { dropDuplicates, dropRequested } from './reduce/duplicates';
 import { applyExceptions, exceptionLookup } from './reduce/exceptions';
 import { foldFailedAssumptions } from './reduce/failedAssumptions';
 import { cutToPeriod } from './reduce/period';
-import { addRelatedWork } from './reduce/related';
+import { backgroundWork, sameLoginWork } from './reduce/related';
 import { foldRepeats } from './reduce/repeats';
 import { isSerious, type Rule, type RuleSet } from './rules/rule';
 import { flatMapInSteps } from './series';
@@ -53,12 +53,16 @@ export function* verdictInSteps(
 
   findings = yield* dropDuplicates(findings, context);
   findings = foldRepeats(findings, exceptionOf, context);
-  findings = yield* addRelatedWork(findings, context);
+  findings = [...findings, ...sameLoginWork(findings, context)];
+  // From here on, descriptions and later occasions of a routine leave out the acts of incidents.
   context.setApart(findings.filter(isDeparture));
-  findings = yield* applyExceptions(findings, exceptionOf, context);
-  // What was seen outside the events may be explained by an open finding in them.
-  const outside = observedFindings(observed, rules.rules, context, findings);
-  findings = [...findings, ...(yield* applyExceptions(outside, exceptionOf, context))];
+  findings = yield* applyExceptions(dropRequested(findings), exceptionOf, context);
+  // These depend on which findings are open.
+  const added = [
+    ...(yield* backgroundWork(findings, context)),
+    ...observedFindings(observed, rules.rules, context, findings),
+  ];
+  findings = [...findings, ...(yield* applyExceptions(added, exceptionOf, context))];
   findings = foldFailedAssumptions(
     findings,
     assumptions,

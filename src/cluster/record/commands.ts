@@ -35,6 +35,11 @@ export function verbOf(opcode: string): Verb | undefined {
   return rowOf(opcode)?.verb;
 }
 
+/** The type of user that an opcode creates. */
+export function createdTypeOf(opcode: string): string | undefined {
+  return rowOf(opcode)?.creates;
+}
+
 /** The documented names of the opcodes that have one of these verbs. */
 export function opcodesWith(verbs: readonly Verb[]): readonly string[] {
   return [...byDocumentedName.keys()].filter((name) => verbs.some((verb) => verb === verbOf(name)));

@@ -87,6 +87,8 @@ export interface Opcode extends Fact {
   readonly command?: Command;
   /** Required for an opcode that creates, moves, changes or deletes a key or a user. */
   readonly verb?: Verb;
+  /** For an opcode that creates a user: the type of that user. */
+  readonly creates?: 'CN_CRYPTO_USER' | 'CN_CRYPTO_OFFICER' | 'CN_APPLIANCE_USER';
   /** Two to five words for a one-line view. */
   readonly short: string;
   /** Its `short` in released versions. Saved searches still find it by these words. */

@@ -11,6 +11,7 @@ import { describeClause, type Doer, type Wording } from './wording';
 /** What these sentences need to know about a command. */
 export interface Action extends Timed {
   readonly opcode: string;
+  readonly createsAdmin: boolean;
   readonly hsm: string;
   readonly by: string | undefined;
   readonly user: string | undefined;
@@ -141,7 +142,7 @@ function predicateOf(rows: readonly Action[], isShort: boolean, isKeyKnown = fal
     case 'delete':
       return l10n.t('deleted {0}', keys);
     case 'createUser':
-      return rows.every((row) => row.opcode === 'CN_CREATE_CO')
+      return rows.every((row) => row.createsAdmin)
         ? l10n.t('created {0} with the admin role', whom)
         : l10n.t('created {0}', whom);
     case 'deleteUser':

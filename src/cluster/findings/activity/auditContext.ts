@@ -47,7 +47,10 @@ export class AuditContext {
   private readonly setUpEnd: number;
   private readonly usual = new Map<Activity, Activity>();
   private departures: ReadonlyMap<Subject, readonly Departure[]> = new Map();
-  /** For each subject, the time from each login that was made for an incident to the incident's last act. */
+  /**
+   * For each subject, the periods to leave out of its usual work: from a login just before a finding to
+   * that finding's last act.
+   */
   private readonly visits = new Map<Subject, Timed[]>();
 
   /**

@@ -95,7 +95,7 @@ export function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): Object
   if (verb === 'changeQuorum') return 'quorum';
   if (verb !== 'createUser' && verb !== 'deleteUser' && verb !== 'resetPassword')
     return row.keyKind === 'session' ? 'session keys' : 'persistent keys';
-  if (verb === 'createUser') return row.opcode === 'CN_CREATE_CO' ? 'admins' : 'users';
+  if (verb === 'createUser') return row.createsAdmin ? 'admins' : 'users';
   if (row.isOwnAccount === true) return 'own password';
   const type = facts.userAt(row.user ?? '', row.time)?.type;
   return type?.endsWith('OFFICER') === true ? 'admins' : 'users';

@@ -180,8 +180,8 @@ export class RecordFacts {
   }
 
   /**
-   * Whether an HSM kept logging after a time without restarting. Events lost at the end of a start
-   * leave no gap, so only later events prove that the log is complete.
+   * Whether an HSM kept logging after a time without restarting. Sequence numbers reset at a restart, so
+   * events that are lost just before one leave no gap. Only later events prove that the log is complete.
    */
   wroteAfter(hsm: Hsm, time: number): boolean {
     const restart = hsm.restarts.find((one) => one > time);

@@ -131,7 +131,7 @@ function describeRows(rule: Rule, rows: readonly FactRow[]): Wording {
     return { ...wording, did, headline: `${wording.who ?? ''} ${did}` };
   }
   const { clause, sentence = '' } = first ?? {};
-  // A title describes the account instead of naming it, but what follows can still leave it out.
+  // `who` is set even if the headline is the rule's title, so that a joined headline does not repeat the user.
   const wording = clause
     ? describeClause(clause.who, clause.did)
     : {

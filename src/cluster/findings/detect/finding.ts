@@ -34,7 +34,7 @@ export interface Measure {
 /** Sentences that say why a finding stands out. A story leaves out any that it has already given. */
 export type Reasons = string | readonly (string | false | undefined)[] | undefined;
 
-/** What a rule found on one occasion. No stage changes a finding: each returns new ones. */
+/** What a rule found on one occasion. A stage returns new findings instead of changing those that it is given. */
 export interface Finding<Row extends FactRow = FactRow> extends Grade {
   /** In time order, at least one. Exceptions and the audited period apply row by row. */
   readonly rows: readonly Row[];
@@ -82,7 +82,9 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   /** Findings of different subjects with the same cause are one incident if they coincide. */
   readonly cause?: string | undefined;
   /** For a finding whose incident is named after a subject, not a time: that subject, and whether it has a time. */
-  readonly anchor?: { readonly subject: string; readonly isDated: boolean } | undefined;
+  readonly anchor?:
+    | { readonly subject: string; readonly isDated: boolean; readonly isGroup?: boolean }
+    | undefined;
   /** The findings of an incident that have the same key are described as one. */
   readonly mergeKey?: string | undefined;
 
@@ -128,7 +130,10 @@ export function isOpen({ exception, review }: Pick<Finding, 'exception' | 'revie
   return exception === undefined && review === undefined;
 }
 
-/** Whether the commands in a finding's rows succeeded, and are its own. Those that some HSMs lack are in other findings too. */
+/**
+ * Whether the rows are successful commands that this finding reports. False for logins, failures and
+ * differences between HSMs.
+ */
 export function hasActs({ activity, question }: Pick<Finding, 'activity' | 'question'>): boolean {
   return activity?.verb !== 'fail' && activity?.verb !== 'login' && question !== 'differing';
 }

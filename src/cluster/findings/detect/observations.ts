@@ -128,7 +128,7 @@ export function observedFindings(
       describe: (rows) => group.describe(rows.flatMap((row) => byRow.get(row) ?? [])),
       why: () => group.why,
       joins: 'none',
-      anchor: { subject, isDated: first.time !== undefined },
+      anchor: { subject, isDated: first.time !== undefined, isGroup: members.length > 1 },
     };
   });
 }

@@ -73,7 +73,7 @@ function mark(
   // New keys are harmless, unless the rules file asks for each.
   if (verb === undefined || (verb === 'create' && rule.isLevelSet !== true)) return;
   add('users', [subjectOf(row.by), subjectOf(row.user)]);
-  if (row.opcode === 'CN_CREATE_CO') add('roles', ['admin']);
+  if (row.createsAdmin) add('roles', ['admin']);
   const { wrappingKey, time, user } = row;
   // The log does not show the new value, so every change of the quorum is new.
   if (verb === 'changeQuorum') add('quorum', [String(time)]);
@@ -247,7 +247,10 @@ function endOfLegacyReview(
   return Math.max(through, end + 1);
 }
 
-/** Whether a gap has grown since it was seen. A review without a count can show that only for a long gap. */
+/**
+ * Whether a gap of several events extends past a review. Only for reviews without `covers`, which count
+ * the missing events.
+ */
 function isWiderGap(
   { amounts, last = -Infinity }: FactRow,
   { through, covers, isStart }: Seen,

@@ -1,4 +1,7 @@
-/** Guesses the ids that an incident had in earlier audits, which found less or drew its start elsewhere. */
+/**
+ * Guesses the ids that an incident had in earlier audits, where it may have had fewer findings or
+ * another first event.
+ */
 import type { AuditContext } from '../activity/auditContext';
 import { involvedIn, timeOf, type Finding } from '../detect/finding';
 import { distinct, startOf, timesOf } from '../series';

@@ -57,7 +57,7 @@ export function withReview(
   return withItem(text, 'reviews', { ...writtenReview(incident, reason), ...signed });
 }
 
-/** @param given the reviews of each of its ids. Incidents that have grown together need them all. */
+/** @param given the reviews for each id that the incident has had. Those of merged incidents apply together. */
 export function reviewStateOf(
   members: readonly Finding[],
   given: readonly (readonly Review[])[],
@@ -98,7 +98,10 @@ function newsFor(
   return distinct(unseen.slice(0, maxNews).map((one) => one.describe(one.rows).headline));
 }
 
-/** Whether a review ends in the second in which an occasion begins, so that it says nothing about its end. */
+/**
+ * Whether the time of a review is the start of an occasion, as version 0.1.0 wrote it, instead of its
+ * last event.
+ */
 function beginsAt(finding: Finding, through: number, context: AuditContext): boolean {
   const time = timeOf(finding);
   // Another version may have drawn the start of a surge elsewhere.

@@ -5,7 +5,7 @@ import type { AuditContext } from '../activity/auditContext';
 import { ruleOf, weightOf } from '../activity/stakes';
 import type { FactRow } from '../activity/tables/factRow';
 import { reasonsOf, type Finding, type Question } from '../detect/finding';
-import { byLevel, usesCondition, type Rule } from '../rules/rule';
+import { rankOf, usesCondition, type Rule } from '../rules/rule';
 import { addTo, endOf, flatMapInSteps, groupedBy, startOf } from '../series';
 
 export function* dropDuplicates(
@@ -13,24 +13,33 @@ export function* dropDuplicates(
   context: AuditContext,
 ): Steps<readonly Finding[]> {
   // The sort is stable, so the order of the detectors decides between equal levels.
-  const distinctActs = yield* dedupeByAct(findings.toSorted(byLevel));
-  return dedupeByCondition(dropFallbacks(distinctActs, context.thresholds.occasionPause));
+  const distinctActs = yield* dedupeByAct(findings.toSorted(byLastingLevel));
+  return dropFallbacks(distinctActs, context.thresholds.occasionPause);
+}
+
+/** Highest first. The same finding must win while a failure lasts and after it has ended. */
+function byLastingLevel(one: Finding, other: Finding): number {
+  return rankOf(other.lastingLevel ?? other.level) - rankOf(one.lastingLevel ?? one.level);
 }
 
 /** Gives each act to the first finding that has it. Later findings keep only their other acts. */
 function dedupeByAct(findings: readonly Finding[]): Steps<Finding[]> {
-  /** By rule and event: the `otherRules` of the finding that begins with that event. */
+  /**
+   * The events that are already reported, by rule. The first event of a finding maps to its
+   * `otherRules`, to which later duplicates are added.
+   */
   const taken = new Map<string, Map<Place | undefined, string[] | undefined>>();
   return flatMapInSteps(findings, (finding) => {
     const { activity, question, rule } = finding;
     if (activity === undefined || question === 'stopped') return [finding];
-    // A login can be both late and one of a flood, but an export is one step of a story.
+    // Work on keys and users is reported by one rule only. Other acts, such as logins, can be in one finding of
+    // each rule.
     const scope = ruleOf(activity) ?? rule.id;
     const events = taken.get(scope) ?? new Map<Place | undefined, string[] | undefined>();
     taken.set(scope, events);
     events.get(finding.rows[0]?.event)?.push(rule.id);
     const rows = finding.rows.filter(({ event }) => !events.has(event));
-    // What is left of a large number may be an ordinary one.
+    // Drop a surge that has lost acts to another finding, because the rest may be below the threshold.
     const isSpoiled =
       rule.isFallback === true && question === 'more' && rows.length < finding.rows.length;
     if (rows.length === 0 || isSpoiled) return [];
@@ -59,7 +68,7 @@ function dropFallbacks(findings: readonly Finding[], pause: number): readonly Fi
     if (subject === undefined || !own.some(isFallback)) continue;
     own.sort(
       (one, other) =>
-        byLevel(one, other) ||
+        byLastingLevel(one, other) ||
         Number(isFallback(one)) - Number(isFallback(other)) ||
         weight(one) - weight(other),
     );
@@ -80,7 +89,7 @@ function dropFallbacks(findings: readonly Finding[], pause: number): readonly Fi
  * Where a rules file asks for every match of a rule, its detector finds some of them again. The
  * match is kept, and gets the detector's reason.
  */
-function dedupeByCondition(findings: readonly Finding[]): readonly Finding[] {
+export function dropRequested(findings: readonly Finding[]): readonly Finding[] {
   const keyOf = ({ id }: Rule, { event }: FactRow): string => `${id} ${event}`;
   const isAffected = ({ rule }: Finding): boolean => rule.method === 'both' && usesCondition(rule);
   const matches = new Map<string, Finding>();

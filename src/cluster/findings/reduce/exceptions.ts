@@ -4,7 +4,7 @@ import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { resolveWhere } from '../activity/ruleValues';
 import type { FactRow } from '../activity/tables/factRow';
-import { isOpen, laterRowsOf, withRows, type Finding } from '../detect/finding';
+import { isOpen, laterRowsOf, reasonsOf, withRows, type Finding } from '../detect/finding';
 import type { Exception, RuleSet } from '../rules/rule';
 import { exactForm, exactValues, rowTest } from '../rules/values';
 import { addTo, day, flatMapInSteps, groupedBy, once, runsOf } from '../series';
@@ -23,7 +23,12 @@ export function applyExceptions(
     const laterRows = finding.laterRows && once(() => laterRowsOf(finding).filter(isOpenRow));
     const parts = Array.from(
       groupedBy(finding.rows, (row) => exceptionOf(finding, row)),
-      ([exception, rows]): Finding => ({ ...withRows(finding, rows), exception, laterRows }),
+      ([exception, rows]): Finding => ({
+        ...withRows(finding, rows),
+        exception,
+        laterRows,
+        why: () => reasonsOf(finding),
+      }),
     );
     if (parts.some(isOpen)) return parts;
     // If the start of a routine is excused, its first occasion that is not takes its place.

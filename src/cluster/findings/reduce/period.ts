@@ -20,7 +20,7 @@ export function cutToPeriod(findings: readonly Finding[], from: number): readonl
     ),
     ({ repeatOf }) => repeatOf,
   );
-  const raised = new Set<Finding>();
+  const raised = new Set<Finding | undefined>();
   const cut = (finding: Finding): Finding | [] => {
     if (finding.isContext === true && finding.incident === undefined) return [];
     const rows = inPeriod(finding.rows);
@@ -41,5 +41,5 @@ export function cutToPeriod(findings: readonly Finding[], from: number): readonl
       whole: finding,
     };
   };
-  return findings.flatMap(cut).filter((finding) => !raised.has(finding));
+  return findings.flatMap(cut).filter((one) => !raised.has(one) && !raised.has(one.whole));
 }

@@ -1,4 +1,4 @@
-/** Adds the routine work that belongs to the story of a serious finding. It is shown only in an incident. */
+/** Finds the routine work that belongs to the story of a serious finding. It is shown only in an incident. */
 import type { Steps } from '../../../log/slices';
 import type { Place } from '../../record/recordLog';
 import { describeActions } from '../activity/actionWords';
@@ -14,19 +14,11 @@ import { gradeOf } from '../rules/levels';
 import { isSerious, type Rule } from '../rules/rule';
 import { day, dayOf, distinct, endOf, groupedBy, startOf } from '../series';
 
-export function* addRelatedWork(
+/** Someone who takes or deletes keys in one login may include some that look like routine work. */
+export function sameLoginWork(
   findings: readonly Finding[],
   context: AuditContext,
-): Steps<readonly Finding[]> {
-  return [
-    ...findings,
-    ...sameLoginWork(findings, context),
-    ...(yield* backgroundWork(findings, context)),
-  ];
-}
-
-/** Someone who takes or deletes keys in one login may include some that look like routine work. */
-function sameLoginWork(findings: readonly Finding[], context: AuditContext): readonly Finding[] {
+): readonly Finding[] {
   return [...groupedBy(findings, ({ activity }) => activity)].flatMap(([activity, own]) => {
     if (activity?.object !== 'persistent keys' || !isHarmful(activity)) return [];
     const rule = context.rule(ruleOf(activity));
@@ -76,10 +68,10 @@ function actsAround(
 }
 
 /**
- * The routine commands of a background rule, on the days around a serious finding. However often an
- * admin resets passwords, the reset before an export is part of that story.
+ * Finds the routine commands of a background rule within a day of a serious finding, such as the
+ * password reset before an export.
  */
-function* backgroundWork(
+export function* backgroundWork(
   findings: readonly Finding[],
   context: AuditContext,
 ): Steps<readonly Finding[]> {

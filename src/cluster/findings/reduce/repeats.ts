@@ -16,7 +16,7 @@ export function foldRepeats(
 ): readonly Finding[] {
   const kindOf = (finding: Finding): string => {
     const { rule, level, lastingLevel = level, question, rows } = finding;
-    // An occasion that exceptions cover is no incident, so it cannot stand for the others.
+    // Excused findings are grouped separately, or an excused first one would lower the later ones.
     const isExcused = rows.every((row) => exceptionOf(finding, row) !== undefined);
     return `${rule.id} ${lastingLevel} ${question} ${isExcused}`;
   };

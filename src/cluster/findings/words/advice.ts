@@ -50,8 +50,7 @@ function harmOf(
   const [first] = actsOf(plain);
   if (first === undefined || first.keyKind === 'session' || !isSerious(level)) return undefined;
   // That rule's own advice says what to do about the user.
-  if (first.opcode === 'CN_CREATE_CO')
-    return isRule(lead.rule, 'user-on-some-hsms') ? undefined : 'admin';
+  if (first.createsAdmin) return isRule(lead.rule, 'user-on-some-hsms') ? undefined : 'admin';
   const verb = rule.amountsTo ?? first.verb;
   if (verb === 'export' || verb === 'delete') return verb;
   if (!isRule(rule, 'burst', 'spree')) return undefined;

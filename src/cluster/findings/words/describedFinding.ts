@@ -80,7 +80,7 @@ export class DescribedFinding implements IncidentStep {
     const { anchor, rows, rule } = finding;
     const own = isState(finding) ? subjectOf(finding) : undefined;
     // The members of a large group are not listed as its subject.
-    const subject = anchor !== undefined && rows.length > 1 ? [anchor.subject, own] : own;
+    const subject = anchor?.isGroup === true ? [anchor.subject, own] : own;
     const isDated = anchor?.isDated ?? !isState(finding);
     return JSON.stringify([rule.id, isDated ? rows[0]?.time : undefined, subject]);
   }

@@ -32,7 +32,7 @@ export function formerIncidentNotes(
   const own = new Set(incidents.flatMap(({ id, formerIds }) => [id, ...formerIds]));
   const isInTime = (time: number): boolean =>
     time + 1e6 > Math.max(from, facts.first) && time <= facts.end;
-  // An observation is gone only if its rule has looked again.
+  // An observation counts as resolved only if its rule was tested in this audit.
   const isTested = (id: string): boolean => {
     const rule = context.rule(id.replace(/-[\da-f]{8}$/, '') as RuleId);
     return rule !== undefined && notTested.every((one) => one.rule.id !== rule.id);

@@ -24,7 +24,8 @@ export function topicOf(parts: readonly DescribedFinding[]): Topic | [] {
 }
 
 /**
- * The topics of an incident, the most important first. Every rule has its turn before any has a second.
+ * The topics of an incident, the most important first. The first topic of each rule comes before all
+ * further ones.
  * @param findings highest level first
  */
 export function topicsOf(findings: readonly DescribedFinding[]): readonly Topic[] {

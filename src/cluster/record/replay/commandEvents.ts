@@ -2,7 +2,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { hsmLoginOf } from '../actors';
 import { wrongPassword } from '../lockouts';
-import { opcodesWith, documentedName } from '../commands';
+import { createdTypeOf, documentedName, opcodesWith } from '../commands';
 import type { Place } from '../recordLog';
 import type { TokenHolder } from '../tables/approvals';
 import { none } from '../tables/columns';
@@ -13,13 +13,6 @@ import type { ReplayEvent, RecordTables } from '../tables/recordTables';
 const unknownUser: ReadonlySet<number | undefined> = new Set([157, 206]);
 /** Only the text of this response is public, not its number. */
 const userExists = /already (?:created|exists)/i;
-
-/** The user type that each command creates. */
-const madeTypes: Readonly<Record<string, string>> = {
-  CN_CREATE_USER: 'CN_CRYPTO_USER',
-  CN_CREATE_CO: 'CN_CRYPTO_OFFICER',
-  CN_CREATE_APPLIANCE_USER: 'CN_APPLIANCE_USER',
-};
 
 /** The key commands that can require a quorum of crypto users. Signing can too, but is not logged. */
 const keyQuorumOpcodes: ReadonlySet<string> = new Set([
@@ -124,7 +117,7 @@ export class CommandEvents {
     const isOwn = target === undefined || target === fields.user;
     const printed = isOwn ? event.fields.facts.userType : undefined;
     if (command === 'create-user') {
-      const type = madeTypes[event.fields.facts.opcode] ?? printed;
+      const type = createdTypeOf(event.fields.facts.opcode) ?? printed;
       users.create(name, type, start.life, change, isCopy);
     } else if (command === 'delete-user') {
       users.delete(name, printed, start.life, change);

@@ -63,6 +63,21 @@ describe('findings from outside the events', () => {
     assert.deepEqual(found({ levels: { [rule]: 'off' } }), []);
   });
 
+  it('keep the identity of their group when exceptions leave only one member', () => {
+    const members = [
+      { subject: 'a', key: '7' },
+      { subject: 'b', key: '8' },
+    ];
+    const describe = () => ({ headline: 'Changed', sentence: 'Changed.' });
+    const groups = () => [{ rule: 'log-changed', sure: 'recorded', members, describe } as const];
+    const observed = [{ rules: ['log-changed'], observations: [], groups }];
+    const exceptions = [
+      { rule: 'log-changed', where: { subject: 'a' }, reason: 'Known', until: '2099-01-01' },
+    ];
+    const [open] = judge(() => undefined, { exceptions }, { observed }).findings;
+    assert.equal(open?.identity, '["log-changed",null,["28e4c710",{"subject":"b","key":"8"}]]');
+  });
+
   it('belong to the period of their time, or to every period without one', () => {
     const to = judge(quiet).facts.end;
     const scope = scopeOf([seen('early', { time: 0 }), seen('late', { time: to }), seen('always')]);

@@ -13,14 +13,14 @@ import {
   timeOf,
   type Finding,
 } from '../../../../src/cluster/findings/detect/finding';
-import { dropDuplicates } from '../../../../src/cluster/findings/reduce/duplicates';
+import { dropDuplicates, dropRequested } from '../../../../src/cluster/findings/reduce/duplicates';
 import {
   applyExceptions,
   exceptionLookup,
 } from '../../../../src/cluster/findings/reduce/exceptions';
 import { foldFailedAssumptions } from '../../../../src/cluster/findings/reduce/failedAssumptions';
 import { cutToPeriod } from '../../../../src/cluster/findings/reduce/period';
-import { addRelatedWork } from '../../../../src/cluster/findings/reduce/related';
+import { backgroundWork, sameLoginWork } from '../../../../src/cluster/findings/reduce/related';
 import { foldRepeats } from '../../../../src/cluster/findings/reduce/repeats';
 import {
   bundledRules,
@@ -93,10 +93,10 @@ describe('the pass for duplicates', () => {
 
   it('keeps the match that a rules file asks for, with the reason from the detector', () => {
     const rule = { ...finding('key-exported', []).rule, isLevelSet: true };
-    const kept = run(
+    const kept = dropRequested([
       finding('key-exported', [1, 2], { rule, isByCondition: true }),
       finding('key-exported', [2, 3], { rule, ...exports(), why: () => 'It is rare.' }),
-    );
+    ]);
     assert.deepEqual(summaries(kept), ['high key-exported 1,2', 'high key-exported 3']);
     assert.deepEqual(reasonsOf(kept[0]!), ['It is rare.']);
   });
@@ -185,7 +185,10 @@ describe('the pass for related work', () => {
     const context = contextOf();
     const deletions = context.activities.find(({ verb }) => verb === 'delete')!;
     const first = finding('key-deleted', [deletions.rowAt(0)], { activity: deletions, level });
-    const [, ...related] = atOnce(addRelatedWork([first], context));
+    const related = [
+      ...sameLoginWork([first], context),
+      ...atOnce(backgroundWork([first], context)),
+    ];
     assert.ok(related.every(({ isContext }) => isContext));
     return related.map(({ level: own, rule, rows }) => `${own} ${rule.id} ${rows.length}`);
   };
@@ -303,6 +306,13 @@ describe('the pass for the period', () => {
     });
     assert.deepEqual(summaries(run(routine)), ['high key-exported 15']);
     assert.deepEqual(run({ ...routine, review: { incident: 'id', reason: 'Planned' } }), []);
+  });
+
+  it('reports the repeats that reach into the period only once', () => {
+    const repeats = finding('flood', [5, 15, 25], { level: 'low', repeatOf: 'habit' });
+    assert.deepEqual(summaries(run(finding('flood', [1], { repeatKey: 'habit' }), repeats)), [
+      'medium flood 15,25',
+    ]);
   });
 
   it('gives the first repeat in the period the level and the incident of its habit', () => {

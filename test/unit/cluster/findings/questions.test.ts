@@ -233,7 +233,7 @@ describe('more than ever before', () => {
 });
 
 describe('something new', () => {
-  it('is a release that makes persistent keys where it made session keys', () => {
+  it('is reported when an application starts to create persistent keys instead of session keys', () => {
     const verdict = judge((cluster) =>
       daily(cluster, 14, (day) => {
         exportSessionKeys(cluster, 2, 77);
@@ -247,7 +247,7 @@ describe('something new', () => {
     assert.deepEqual(alarms(verdict), ['medium unusual-command']);
   });
 
-  it('is a wrapping key for session keys, unless it was just generated in an HSM', () => {
+  it('is reported for another wrapping key of session keys, unless that was just generated in an HSM', () => {
     const under = (wrapping: (cluster: SimulatedCluster) => number): readonly string[] =>
       alarms(
         judge((cluster) => {
@@ -265,7 +265,7 @@ describe('something new', () => {
     );
   });
 
-  it('is a wrapping key that returns', () => {
+  it('is reported when a wrapping key is used again after weeks', () => {
     const { findings } = judge((cluster) =>
       daily(cluster, 20, (day) => exportSessionKeys(cluster, 1, day === 0 || day === 19 ? 76 : 77)),
     );

@@ -9,11 +9,13 @@ import {
   daily,
   exportKeys,
   guess,
+  judge,
   makeKeys,
   play,
   times,
   verdictOn,
   visit,
+  type Scenario,
 } from './scenarios';
 
 describe('a rules file of the released version', () => {
@@ -84,6 +86,29 @@ describe('a rules file of the released version', () => {
     assert.deepEqual(
       excused.map(({ keys }) => keys.join()),
       Array<string>(3).fill('8,77'),
+    );
+  });
+
+  it('keeps a theft out of the routine even if it asks for every export', () => {
+    const happens: Scenario = (cluster) => {
+      daily(cluster, 12, () => exportKeys(cluster, [7], 77));
+      exportKeys(cluster, [8, 9, 10], 77);
+    };
+    const { routine } = judge(happens, { levels: { 'key-exported': 'high' } });
+    assert.equal(routine.find(({ verb }) => verb === 'export')?.count, 12);
+  });
+
+  it('still sees what led up to the first occasion that it does not excuse', () => {
+    const happens: Scenario = (cluster) =>
+      daily(cluster, 30, (day) => {
+        visit(cluster, 'security_officer', (client) => client.changePassword('payments_app'));
+        if (day >= 20) exportKeys(cluster, [80 + day], 77);
+      });
+    const where = { key: ['100', '101', '102', '103', '104'] };
+    const exceptions = [{ rule: 'key-exported', where, reason: 'Known', until: '2099-01-01' }];
+    assert.match(
+      judge(happens, { exceptions }).incidents[0]!.headline,
+      /^security_officer reset the password of payments_app, then payments_app exported key 105/,
     );
   });
 

@@ -3,7 +3,7 @@ import type { Verb } from '../../../../log/reference/opcode';
 import type { ExactNumber } from '../../../../log/text/exactNumber';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Actor } from '../../../record/actors';
-import { documentedName, verbOf } from '../../../record/commands';
+import { createdTypeOf, documentedName, verbOf } from '../../../record/commands';
 import { logOf, rowOf, type Place } from '../../../record/recordLog';
 import type { KeyLife } from '../../../record/tables/keys';
 import { wrappingKeyOf } from '../../../record/wrappingKeys';
@@ -42,6 +42,10 @@ export class ActionRow implements FactRow<Columns> {
 
   get verb(): Verb | undefined {
     return verbOf(this.opcode);
+  }
+
+  get createsAdmin(): boolean {
+    return createdTypeOf(this.opcode) === 'CN_CRYPTO_OFFICER';
   }
 
   private get actor(): Actor {

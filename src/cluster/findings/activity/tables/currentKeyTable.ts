@@ -102,8 +102,8 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
   }
 
   /**
-   * The earliest time at which a key without a creation must have existed. It is at least as old as
-   * the unbroken log before its first trace, or that log would have its creation.
+   * For a key whose creation is not logged, the latest time at which it can have been created: the start
+   * of the gap-free log before its first event.
    */
   private get knownSince(): number {
     const { facts } = this.table;

@@ -63,7 +63,10 @@ export function* knownOpcodes({ facts }: AuditContext): Steps<Occasions> {
   return occasions;
 }
 
-/** Logins whose session handle has the first byte of the one before it in that start of its HSM. */
+/**
+ * Counts the logins whose session handle has the same first byte as the previous login since the HSM
+ * last started.
+ */
 export function onePartition({ facts }: AuditContext): Steps<Occasions> {
   const last = new Map<string, number>();
   return counted(sampleOf(facts, 'login'), 0.9, facts, (event) => {

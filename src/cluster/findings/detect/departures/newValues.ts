@@ -34,7 +34,7 @@ interface Use {
  * Finds the new values of a routine. If new values are normal for it, as with a key for each tenant,
  * there are none.
  * @param values for each act; negative if it is unknown
- * @param needsRepeat whether the routine must have kept to its values on at least one day
+ * @param needsRepeat whether to require a day on which the routine used no new value
  */
 export function* newValuesOf(
   activity: Activity,

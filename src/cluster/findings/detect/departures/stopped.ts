@@ -172,7 +172,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
     const margin = Math.min(Math.min(length, day) / stopCount, missed / (2 * stopRuns + 1));
     const compared = Math.min(length, Math.max(ongoingLimit, missed === Infinity ? 0 : missed));
     const isMissed = length >= missed && !isFirstRest(activity, pause, missed / (2 * stopRuns + 1));
-    // An account that is deleted is missed only if it was busy until then.
+    // The silence of a deleted account is reported only if it was active until its deletion.
     const isDeleted = deletionOf(activity, pause.from, context) <= pause.to;
     if (isDeleted && activity.tally.between(pause.from - day, pause.from) < overdueCount) continue;
     const limit = isMissed && !isDeleted ? stopRuns : stopCount;

@@ -160,8 +160,8 @@ function laterDaysOf(
 }
 
 /**
- * Leaves out the ordinary work that shares a window with a surge. It keeps the stretch whose pauses fit
- * the pace of the surge better than the usual pace.
+ * Trims ordinary work from both ends of a surge, by keeping the part in which acts are closer together
+ * than usual.
  */
 function trimmed(
   times: Float64Array,

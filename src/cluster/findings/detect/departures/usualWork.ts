@@ -13,7 +13,7 @@ export interface Stretch {
 /** What the same stretch of other days had. All are medians. */
 export interface UsualWork {
   readonly count: number;
-  /** The separate moments among those acts, up to a limit. */
+  /** How many of those acts are at least `grain` apart. Counting stops at a limit. */
   readonly moments: number;
   /** When the first act would have come, Unix µs. */
   readonly due: number;

@@ -216,7 +216,7 @@ function sprays(
 ): readonly Refusals[] {
   const { sprayNames, sprayPause, occasionPause } = context.thresholds;
   if (context.rule('password-spray') === undefined) return [];
-  // A client that is refused all day must not join mistakes that are hours apart.
+  // The continuous refusals of one client must not link unrelated typing mistakes into a spray.
   const spans = all
     .filter((one) => typeof context.subjectOf(one.user) === 'string' || !endsInLogin(one, context))
     .map((one) => ({

@@ -62,7 +62,7 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
   return { rules, observations: [], groups: () => groups, notTested };
 }
 
-/** Each handle once, by the first listing that shows the difference, and beyond doubt if any does. */
+/** One difference for each handle: the first certain one, or else the first. */
 function membersOf(facts: RecordFacts, differences: readonly Difference[]): readonly KeyMember[] {
   const members = new Map<string, KeyMember>();
   for (const { handle, life, listing, doubt } of differences) {
