@@ -60,12 +60,10 @@ const maxRelated = 4;
  * An application's error is a failure if it or its trace names the HSM, or if a tool ends with it.
  */
 export class ErrorChain {
-  /** An unexplained error or an `error_code`, which the next lines may continue. */
+  /** An unexplained error, an `error_code` or a frame of Python, which the next lines may continue. */
   private held: SeenLine | undefined;
   /** The other lines of that error. */
   private related: readonly SeenLine[] = [];
-  /** The last frame of a Python traceback that names the HSM. Its exception comes below. */
-  private frame: SeenLine | undefined;
   /** The last failure, which the next lines may repeat. */
   private told: { readonly key: string; readonly seen: SeenLine; isTraced: boolean } | undefined;
   /** The last failure, if it was first seen there. */
@@ -79,8 +77,7 @@ export class ErrorChain {
 
   /** Adds a line whose role is `failure` or `error`. */
   add(seen: SeenLine): void {
-    const { held, frame } = this;
-    this.frame = undefined;
+    const { held } = this;
     if (held === undefined) {
       if (this.endsTold(seen)) return;
     } else if (isBareAnswer(held.line)) {
@@ -89,16 +86,15 @@ export class ErrorChain {
     } else if (!continues(held, this.related.at(-1), seen)) {
       this.release();
     } else {
-      // The line that names the HSM stands for the error, or else the last.
+      // The line that names the HSM stands for the error, or else the last. A frame yields to its exception.
+      if (isFrame(held)) seen.line = asOurs(seen.line);
       const isKept = isFailure(held) && !isFailure(seen);
       this.related = withLine(this.related, isKept ? seen : held);
       if (isKept) return;
     }
     if (!isFailure(seen)) {
       this.told = this.fresh = undefined;
-      const isTraced = frame && isNear(frame, seen) && formOfLine(seen.line) === 'exception';
-      if (isTraced === true) this.related = withLine(this.related, frame);
-      if (isTraced === true || this.isAllOurs) seen.line = asOurs(seen.line);
+      if (this.isAllOurs) seen.line = asOurs(seen.line);
     }
     this.held = seen;
     if (isFailure(seen) && !isOpen(seen.line)) this.release();
@@ -108,7 +104,9 @@ export class ErrorChain {
   addTrace(seen: SeenLine, call: string): void {
     const { held, fresh } = this;
     if (seen.line.message.includes('File "')) {
-      this.frame = seen;
+      // The last frame that names the HSM stands for a traceback whose exception is not recognised.
+      if (held === undefined || !isFrame(held) || !isNear(held, seen)) this.release();
+      this.held = { ...seen, line: asOurs(seen.line) };
     } else if (held === undefined) {
       if (fresh !== undefined && seen.at - fresh.first.at <= maxRepeatLines) this.nameCall(call);
     } else if (!isFailure(held) && isTraceOf(held, seen)) {
@@ -119,7 +117,7 @@ export class ErrorChain {
 
   /** A line that is not decoded would keep its piece in memory. */
   endPiece(): void {
-    for (const seen of [this.held, this.frame, ...this.related]) if (seen) placed(seen);
+    for (const seen of [this.held, ...this.related]) if (seen) placed(seen);
     if (this.told !== undefined) this.told.seen.piece = undefined;
   }
 
@@ -203,13 +201,17 @@ function isNear(above: SeenLine, seen: SeenLine): boolean {
 
 function isTraceOf(error: SeenLine, seen: SeenLine): boolean {
   const maxLines = Object.is(error.time, seen.time) ? maxIndentedLines : 1;
-  const isFrame = formOfLine(seen.line) === 'frame';
-  return isNear(error, seen) && (isFrame || seen.at - error.at <= maxLines);
+  return isNear(error, seen) && (isFrame(seen) || seen.at - error.at <= maxLines);
+}
+
+function isFrame({ line }: SeenLine): boolean {
+  return formOfLine(line) === 'frame';
 }
 
 /** Whether a line is the cause or the exception of an error above it, or more of a tool's error. */
 function continues(error: SeenLine, last: SeenLine | undefined, seen: SeenLine): boolean {
   if (!isNear(error, seen)) return false;
+  if (isFrame(error)) return isFailure(seen) || formOfLine(seen.line) === 'exception';
   if (isCause(seen.line)) return true;
   if (seen.at - Math.max(error.at, last?.at ?? 0) > 1) return false;
   if (isUntimed(seen)) return isUntimed(error) && !(isFailure(error) && isFailure(seen));

@@ -32,10 +32,11 @@ const weakName = /\b(?:C_[A-Z][a-z]|CK[AKMO]_[A-Z]|[Tt]oken\b|SDK\b)|security\.P
 const webWords =
   /jwt|[cx]srf|oauth|oidc|bearer|(?:api|auth|access|refresh|security|unexpected).token|expired|aws.?sdk/i;
 
-/** As Java, .NET, Node.js, Python, Go and Ruby print a frame. */
+/** As Java, .NET, Node.js, Python, Go and Ruby print a frame, and a crashed JVM that of a library. */
 const frame =
-  /(?:^|\s)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|\S{1,256}\.go:\d+ \+0x|from \S{1,256}:\d+:in )|^\s+(?:raise|throw) /;
-const exception = /(?:Exception|\wError)(?:: |\s*$)|\.exceptions\.\w+(?::|\s*$)/;
+  /(?:^|\s)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|\S{1,256}\.go:\d+ \+0x|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|^\s+(?:raise|throw) /;
+const exception =
+  /(?:Exception|\wError)(?:: |\s*$)|\.(?:exceptions|errors)\.\w+(?::|\s*$)|\w\.error: |`Err` value: /;
 /** With its package, it counts at any level: servers log standard output as INFO. */
 const javaException = /[a-z]\.[A-Z]\w{0,128}(?:Exception|Error)(?::|\s*$)/;
 const level =

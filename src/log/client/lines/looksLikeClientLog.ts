@@ -1,4 +1,4 @@
-import { hasOwnFailure, hasSharedFailure } from '../reference/messages';
+import { ownFailure, sharedFailure } from '../reference/messages';
 import { failedAnswer } from './cliAnswers';
 import { hasOwnError } from './errorForms';
 
@@ -57,7 +57,7 @@ export function looksLikeClientLog(text: string): boolean {
 export function hasClientMark(plain: string): boolean {
   if (marks.test(plain)) return true;
   const hasFailure =
-    hasOwnFailure(plain) || (hasSharedFailure(plain) && /cloudhsm|cavium/i.test(plain));
+    ownFailure.test(plain) || (sharedFailure.test(plain) && /cloudhsm|cavium/i.test(plain));
   return hasFailure && !isTrail(plain);
 }
 

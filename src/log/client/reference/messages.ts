@@ -153,15 +153,7 @@ function anyFailure(isShared: true | undefined): RegExp {
   );
 }
 
-const ownFailure = anyFailure(undefined);
-const sharedFailure = anyFailure(true);
-
-/** Whether a text has a known failure that software without an HSM prints too. */
-export function hasSharedFailure(text: string): boolean {
-  return sharedFailure.test(text);
-}
-
-/** Whether a text has a failure whose wording only the users of an HSM print. */
-export function hasOwnFailure(text: string): boolean {
-  return ownFailure.test(text);
-}
+/** The failures whose wording only the users of an HSM print. */
+export const ownFailure = anyFailure(undefined);
+/** The known failures that software without an HSM prints too. */
+export const sharedFailure = anyFailure(true);

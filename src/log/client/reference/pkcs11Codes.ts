@@ -147,7 +147,7 @@ export const pkcs11Codes: readonly Pkcs11Code[] = table<Pkcs11Code>([
   row(0x1b7n, 'LIBRARY_LOAD_FAILED', 'A library that this one needs could not be loaded.'),
   row(0x1b8n, 'PIN_TOO_WEAK', 'The new PIN is too easy to guess.'),
   row(0x1b9n, 'PUBLIC_KEY_INVALID', 'The public key is invalid.'),
-  row(0x200n, 'FUNCTION_REJECTED', 'A person refused the signature.'),
+  row(0x200n, 'FUNCTION_REJECTED', 'The request to sign was rejected.'),
   row(0x201n, 'TOKEN_RESOURCE_EXCEEDED', 'The operation needs more resources than the token has.'),
   row(0x202n, 'OPERATION_CANCEL_FAILED', 'An operation of the session could not be cancelled.'),
   row(0x203n, 'KEY_EXHAUSTED', 'The key has been used as often as its algorithm allows.'),

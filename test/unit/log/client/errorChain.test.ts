@@ -54,6 +54,16 @@ describe('an error that no table has', () => {
       '    check(result)',
       'ValueError: it went quiet',
     ],
+    'a traceback that ends with a module’s own error': [
+      '  File "/srv/pkcs11/types.py", line 80, in sign',
+      'socket.error: it went quiet',
+    ],
+    'a traceback that ends with a class of any name': [
+      '  File "/srv/pkcs11/types.py", line 80, in sign',
+      'shop.errors.NoKey: it went quiet',
+    ],
+    'a panic of Rust': ['called `Result::unwrap()` on an `Err` value: Pkcs11(it went quiet)'],
+    'a crash in a library': ['# A fatal error: it went quiet', '# C  [libcloudhsm_jce.so+0x1f]'],
     'an indented message': ['fail: Shop.Worker[0]', '      The HSM went quiet'],
     'the words of a tool': ['signer: cannot load libcloudhsm_pkcs11.so, it went quiet'],
   };
@@ -75,6 +85,13 @@ describe('an error that no table has', () => {
     );
     assert.match(text, /^java.lang.IllegalStateException[^]*Before it: .*Payment 7/);
     assert.match(text, /After it: Caused by: .*cut short[^]*cloudhsm-jce\.log/);
+  });
+
+  it('is shown by its last frame of PKCS #11 if a traceback ends with no word of an error', () => {
+    const frames = ['open', 'sign'].map((name) => `  File "/srv/pkcs11/a.py", line 8, in ${name}`);
+    assert.match(only(...frames, 'Silence: 30 s'), /^File .* in sign/);
+    assert.match(only(...frames, 'Silence: 30 s', logged('ERROR', 'No order')), /^File .* in sign/);
+    assert.match(only(...frames, 'PyKCS11Error: CKR_PIN_LOCKED'), /^PyKCS11Error/);
   });
 
   it('is shown as the cause of a failure that is known', () => {
