@@ -15,13 +15,13 @@ export const buckets: usize = 8192;
 export const bucketsRoom: usize = 8 << 16;
 /** Hash table of the first three letters of clues: the number of a clue, or 0. */
 export const clueBuckets: usize = buckets + bucketsRoom;
-/** 16 bytes per clue, numbered from 1: its first 14 letters, their count, and the next clue in its bucket. */
-export const clues: usize = clueBuckets + (1 << 14);
+/** 32 bytes per clue, numbered from 1: its first 16 letters, their count, its set, and the next clue in its bucket. */
+export const clues: usize = clueBuckets + (2 << 14);
 
 /** The most lines that are matched at once, and the most pattern ids. */
 export const maxRows: usize = 1 << 16;
 /** By pattern id, its kind; valid only if `ids` agrees. */
-export const kindsOfIds: usize = clues + 16 * 256;
+export const kindsOfIds: usize = clues + 32 * 1024;
 /** By kind, its pattern id. */
 export const ids: usize = kindsOfIds + 4 * maxRows;
 /** The rows without a pattern. */

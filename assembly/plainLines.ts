@@ -6,33 +6,44 @@ export const plainIds: i32 = 512;
 
 let clueCount: usize = 0;
 
-/** Ignores case, as `isClueAt` does. */
+/** Ignores case, as `setsAt` does. */
 // @ts-ignore: decorator
 @inline
 function clueBucket(at: usize): usize {
-  return ((load<u32>(at) | 0x202020) * 0x9e377900) >> 18;
+  return 2 * (((load<u32>(at) | 0x202020) * 0x9e377900) >> 18);
 }
 
-/** Adds the clue at the start of `source`. It has three letters or more; there is room for 255. */
-export function addClue(length: u32): void {
-  const clue = clues + 16 * ++clueCount;
+// The sets of clues, as bits in the order of `clueSets`.
+const always = 1;
+const ofForm = 2;
+const despiteLevel = 4;
+
+/**
+ * Adds the clue at the start of `source`. It has three letters or more; there is room for 1023.
+ * @param set its index in `clueSets`
+ */
+export function addClue(length: u32, set: u32): void {
+  const clue = clues + 32 * ++clueCount;
   v128.store(clue, v128.load(source));
-  store<u8>(clue, min(length, 14), 14);
-  store<u8>(clue, load<u8>(clueBucket(source), clueBuckets), 15);
-  store<u8>(clueBucket(source), clueCount, clueBuckets);
+  store<u8>(clue, min(length, 16), 16);
+  store<u8>(clue, 1 << u8(set), 17);
+  store<u16>(clue, load<u16>(clueBucket(source), clueBuckets), 18);
+  store<u16>(clueBucket(source), clueCount, clueBuckets);
 }
 
+/** The sets of the clues that begin at a byte. */
 // @ts-ignore: decorator
 @inline
-function isClueAt(at: usize): bool {
-  for (let next: usize = load<u8>(clueBucket(at), clueBuckets); next != 0; ) {
-    const clue = clues + 16 * next;
+function setsAt(at: usize): i32 {
+  let sets = 0;
+  for (let next: usize = load<u16>(clueBucket(at), clueBuckets); next != 0; ) {
+    const clue = clues + 32 * next;
     const differences = v128.andnot(v128.xor(v128.load(at), v128.load(clue)), i8x16.splat(0x20));
     const same = ctz(~i8x16.bitmask(i8x16.eq(differences, i8x16.splat(0))));
-    if (same >= i32(load<u8>(clue, 14))) return true;
-    next = load<u8>(clue, 15);
+    if (same >= i32(load<u8>(clue, 16))) sets |= load<u8>(clue, 17);
+    next = load<u16>(clue, 18);
   }
-  return false;
+  return sets;
 }
 
 // @ts-ignore: decorator
@@ -41,9 +52,30 @@ function where(bytes: v128, code: i8): i32 {
   return i8x16.bitmask(i8x16.eq(bytes, i8x16.splat(code)));
 }
 
-function hasClue(line: usize, end: usize): bool {
-  for (let at = line; at < end; at++) if (isClueAt(at)) return true;
+/** @param isJson whether a level may be in another member than the message */
+function hasClue(line: usize, end: usize, isJson: bool): bool {
+  let sets = 0;
+  for (let at = line; at < end && !(sets & always); at++) sets |= setsAt(at);
+  if (sets & always) return true;
+  if (sets & ofForm && (isJson || sets & despiteLevel || !hasLowLevel(line, end))) return true;
   return hasOddByte(line, end);
+}
+
+// Little-endian text.
+const info: u64 = 0x4f464e49; // INFO
+const debug: u64 = 0x4755424544; // DEBUG
+const trace: u64 = 0x4543415254; // TRACE
+
+/** Whether a line has one of these words after a space or a bracket, and does not begin with glog's `E0312`. */
+function hasLowLevel(line: usize, end: usize): bool {
+  if (u8(load<u8>(line) - 0x41) < 26 && u8(load<u8>(line, 1) - 0x30) < 10) return false;
+  for (let at = line; at + 6 < end; at++) {
+    if (load<u8>(at) != 0x20 && load<u8>(at) != 0x5b) continue;
+    const word = load<u64>(at, 1) & 0xffffffffff;
+    const after = word == debug || word == trace ? load<u8>(at, 6) : u32(word) == info ? load<u8>(at, 5) : 0;
+    if (after == 0x20 || after == 0x5d) return true;
+  }
+  return false;
 }
 
 /** Whether a line may have a no-break or typographic space, or has the `@` of `user:…@library`. */
@@ -109,7 +141,7 @@ export function plainId(line: usize, length: usize, isExport: bool): i32 {
   let first = line;
   while (load<u8>(first) == 0x20) first++;
   if (isExport && (load<u64>(first) != quotedMessage || load<u8>(first, 8) != 0x22)) return -1;
-  if (isExport || load<u8>(first) == 0x7b) return isOneRecord(line, end) && !hasClue(line, end) ? 0 : -1;
+  if (isExport || load<u8>(first) == 0x7b) return isOneRecord(line, end) && !hasClue(line, end, true) ? 0 : -1;
   let visible = 0;
   let changed = i32(load<u8>(line) == 0x20 || load<u8>(end - 1) == 0x20);
   for (let at = line; at < end; at += 16) {
@@ -122,6 +154,6 @@ export function plainId(line: usize, length: usize, isExport: bool): i32 {
     visible |= letters & within;
     changed |= ~(letters | singleSpaces) & within;
   }
-  if (visible == 0 || hasClue(line, end)) return -1;
+  if (visible == 0 || hasClue(line, end, false)) return -1;
   return changed == 0 && i32(length) < plainIds ? i32(length) : 0;
 }

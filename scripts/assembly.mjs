@@ -21,7 +21,7 @@ const programs = [
   { name: 'scan', folder: 'log/scan', pages: 64 },
   { name: 'tally', folder: 'log/table', pages: 16 },
   { name: 'print', folder: 'log/print', pages: 140 },
-  { name: 'client', folder: 'log/client', pages: 141 },
+  { name: 'client', folder: 'log/client', pages: 142 },
 ];
 
 const compiler = readFileSync(path.join(root, 'node_modules/assemblyscript/package.json'), 'utf8');

@@ -25,7 +25,7 @@ type ClientExports = Readonly<
   ) => void;
   readonly match: (from: number, to: number) => number;
   readonly checksum: (from: number, to: number) => number;
-  readonly addClue: (length: number) => void;
+  readonly addClue: (length: number, set: number) => void;
   readonly addPattern: (at: number) => void;
   readonly forgetPatterns: () => void;
   readonly print: (

@@ -2,7 +2,7 @@ import { dependsOnNeighbour } from '../lines/wrappedRecords';
 import { ClientMemory } from './clientMemory';
 import { linePattern, type LinePattern } from './linePattern';
 import { pieceColumns, type PieceColumns } from './pieceColumns';
-import { clues, plainPattern } from './plainLines';
+import { clueSets, plainPattern } from './plainLines';
 import { lineContent, stampOf, textOf, type FileForm } from './rowTexts';
 
 /** A row for each line. It depends on no other lines, so any thread can compute it. */
@@ -36,8 +36,9 @@ export class LineMatcher {
 
   constructor(readonly form: FileForm) {
     const encoder = new TextEncoder();
-    for (const clue of clues)
-      this.memory.exports.addClue(encoder.encodeInto(clue, this.source).written);
+    for (const [set, clues] of clueSets().entries())
+      for (const clue of clues)
+        this.memory.exports.addClue(encoder.encodeInto(clue, this.source).written, set);
   }
 
   /**

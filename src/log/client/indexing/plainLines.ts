@@ -10,26 +10,40 @@ import { textOf } from './rowTexts';
  * A _plain_ line has none of these in any case, no unusual space and no `user:…@`. It has no quote,
  * backslash or colour, or else is simple JSON. It is application output whatever its words are, so it is indexed without being decoded.
  */
-export const clues: readonly string[] = distinct([
+const clues = [
   ...recordClues,
   ...messageClues,
   ...secretClues,
   ...contextClues,
-  ...formClues,
   // What `looksLikeClientLog` and `recordsIn` also look for, a CSV header and an audit event.
   ...['-coverage', 'EVENTS\t', 'timestamp,', 'Opcode', 'CN_'],
-]);
+];
 
-/** assembly/plainLines.ts compares the first 14 letters, and has room for 255 clues. */
+/**
+ * It has none of `formClues` either, unless its level is INFO or lower and it has none of these:
+ * another level, an exception, a frame, or a library beside which a password is masked.
+ */
+const despiteLevel = [
+  ...['warn', 'erro', ' err]', ' ftl]', 'fatal', 'severe', 'crit', 'emerg', 'panic'],
+  ...['exception', 'at ', '.go:', ':in ', 'raise ', 'throw '],
+  ...['kcs', 'hsm1', 'cavium', '.so', '.dll', '.dylib'],
+];
+
+export function clueSets(): readonly (readonly string[])[] {
+  const sets = [clues, formClues, despiteLevel].map(distinct);
+  if (sets.flat().length > 1023) throw new RangeError('too many clues');
+  return sets;
+}
+
+/** assembly/plainLines.ts compares the first 16 letters. */
 function distinct(all: readonly string[]): readonly string[] {
   const kept: string[] = [];
   for (const clue of all.toSorted((one, other) => one.length - other.length)) {
     const lower = clue.toLowerCase();
     // A line with a typographic apostrophe is never plain.
     if (!lower.includes('’') && !kept.some((part) => lower.includes(part)))
-      kept.push(lower.slice(0, 14));
+      kept.push(lower.slice(0, 16));
   }
-  if (kept.length > 255) throw new RangeError(`${kept.length} clues`);
   return kept;
 }
 
