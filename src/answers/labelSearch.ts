@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../cluster/findings/series';
 import type { ClusterNames } from '../cluster/names/clusterNames';
 import { kmsKeyId, type LabelledKey } from '../log/listings/keyLabel';
 import { needsLabels, type Search, type SearchFault, type Term } from '../log/search/search';
@@ -100,12 +101,8 @@ export function knownLabels(
   names: ClusterNames,
   eventsOf: (label: string) => number = () => 0,
 ): readonly KnownValue[] {
-  const byLabel = new Map<string, LabelledKey[]>();
-  for (const key of names.whose((label) => exactNumberOf(label) === undefined)) {
-    const same = byLabel.get(key.label);
-    if (same === undefined) byLabel.set(key.label, [key]);
-    else same.push(key);
-  }
+  const labelled = names.whose((label) => exactNumberOf(label) === undefined);
+  const byLabel = groupedBy(labelled, ({ label }) => label);
   return Array.from(byLabel, ([label, keys]) => ({
     field: 'key',
     value: kmsKeyId(label) ?? label,

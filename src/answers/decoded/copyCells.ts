@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { addTo } from '../../cluster/findings/series';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
 import { logOf, placeOf, rowOf, type Place } from '../../cluster/record/recordLog';
 import type { EventTable } from '../../log/table/eventTable';
@@ -28,9 +29,7 @@ export function* copyCells(
   records.visitCopies((copy, original) => {
     originals.set(copy, original);
     const hsm = cell(hsmOf(logOf(copy), rowOf(copy)));
-    const known = copiesOf.get(original);
-    if (known === undefined) copiesOf.set(original, [hsm]);
-    else known.push(hsm);
+    addTo(copiesOf, original, hsm);
   });
   yield;
   const timeOf = (event: Place): number => tables[logOf(event)]?.time(rowOf(event)) ?? NaN;

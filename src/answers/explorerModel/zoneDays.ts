@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import { partitionPoint } from '../../log/ordering/binarySearch';
 
 /** A calendar day in a time zone. */
@@ -39,8 +40,7 @@ export class ZoneDays {
     const from = number * dayUsecs;
     const inUtc = { number, from, to: from + dayUsecs };
     if (this.offsetFormat === undefined || !isDate(usecs)) return inUtc;
-    let days = this.known.get(number);
-    if (days === undefined) this.known.set(number, (days = this.daysIn(inUtc)));
+    const days = getOrAdd(this.known, number, () => this.daysIn(inUtc));
     return days.find(({ to }) => usecs < to) ?? inUtc;
   }
 

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../log/maps';
 import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes';
 import { type Note, shownName } from '../note';
 
@@ -27,11 +28,10 @@ export class SkippedFiles {
   }
 
   addRecords(folder: string, records: SkippedRecords): void {
-    const known = this.folders.get(folder) ?? {
+    const known = getOrAdd(this.folders, folder, () => ({
       records: { skipped: 0, ofOtherGroups: 0 },
       reasons: new Map<string, string>(),
-    };
-    this.folders.set(folder, known);
+    }));
     known.records.skipped += records.skipped;
     known.records.ofOtherGroups += records.ofOtherGroups;
   }

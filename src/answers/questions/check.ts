@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import type { CheckOptions } from '../../cluster/check/findings';
 import { DistinctEvents, writerOf } from '../../log/ordering/distinctEvents';
 import type { Search } from '../../log/search/search';
@@ -42,9 +43,7 @@ export async function checkOf(
   const streamOf = (stream: string | undefined, file: string): CheckedStream => {
     // A file whose stream is unknown is checked on its own.
     const key = stream === undefined ? `file ${file}` : `stream ${stream}`;
-    let known = streams.get(key);
-    if (known === undefined) streams.set(key, (known = new CheckedStream(stream, run)));
-    return known;
+    return getOrAdd(streams, key, () => new CheckedStream(stream, run));
   };
   const spill = new TextSpill();
   const times = new BatchTimes();

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import { OutcomeCode } from '../../log/event/outcome';
 import { Kind } from '../../log/table/eventTable';
 import { fieldOf } from '../../log/event/auditEvent';
@@ -196,9 +197,7 @@ export class LogSummary {
 }
 
 function countOf<Key>(counts: Map<Key, Count>, key: Key): Count {
-  let known = counts.get(key);
-  if (known === undefined) counts.set(key, (known = { events: 0, failures: 0 }));
-  return known;
+  return getOrAdd(counts, key, () => ({ events: 0, failures: 0 }));
 }
 
 function increase(count: Count, events: number, failures: number): void {

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../log/maps';
 import { clockSentence, refusedRows } from '../../cluster/clientLinks/auditLinks';
 import { ClientMentions } from '../../log/client/links/clientMentions';
 import { clockOffset } from '../../cluster/clientLinks/clockOffset';
@@ -17,8 +18,7 @@ export class ClientClocks {
       for (const row of refusedRows(table)) this.refused.push(table.time(row) / 1000);
       return;
     }
-    const mentions = this.clients.get(file) ?? new ClientMentions(false);
-    this.clients.set(file, mentions);
+    const mentions = getOrAdd(this.clients, file, () => new ClientMentions(false));
     mentions.addPiece(batch.piece);
   }
 

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../log/maps';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { columns } from '../../cluster/report/columns';
 import { cellText, type RecordRow, type RecordTable } from '../../cluster/report/recordTable';
@@ -54,8 +55,7 @@ export class ClientReport {
   }
 
   add(file: string, batch: ClientBatch): void {
-    const log = this.files.get(file) ?? new ClientLog();
-    this.files.set(file, log);
+    const log = getOrAdd(this.files, file, () => new ClientLog());
     const { piece, wanted } = batch;
     log.failures.addPiece(piece, wanted);
     if (this.isLinked) log.mentions.addPiece(piece, wanted);

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import type { EventWriter } from '../../log/print/eventWriter';
 import { ClientMemory } from '../../log/client/indexing/clientMemory';
 import { maxPatternLength, type LinePattern } from '../../log/client/indexing/linePattern';
@@ -127,8 +128,7 @@ export class ClientWriter {
     if (this.format.showsRemedies !== true) return undefined;
     let remedies = this.remedies.get(piece);
     if (remedies === undefined) {
-      const nearby = this.nearby.get(file) ?? new NearbyRemedies();
-      this.nearby.set(file, nearby);
+      const nearby = getOrAdd(this.nearby, file, () => new NearbyRemedies());
       this.remedies.set(piece, (remedies = nearby.next(piece)));
     }
     return remedies.size === 0 ? undefined : remedies;
@@ -162,15 +162,9 @@ export class ClientWriter {
     batch: ClientBatch,
     remedy?: string,
   ): number {
-    let templates = this.templates.get(batch.file);
-    if (templates === undefined) this.templates.set(batch.file, (templates = new WeakMap()));
-    let byRemedy = templates.get(pattern);
-    if (byRemedy === undefined) {
-      byRemedy = new Map();
-      templates.set(pattern, byRemedy);
-    }
-    let both = byRemedy.get(remedy);
-    if (both === undefined) byRemedy.set(remedy, (both = []));
+    const templates = getOrAdd(this.templates, batch.file, () => new WeakMap());
+    const byRemedy = getOrAdd(templates, pattern, () => new Map());
+    const both = getOrAdd(byRemedy, remedy, () => []);
     const template = (both[Number(hasTime)] ??= { uses: 0, address: unknown });
     if (++template.uses === usesToLearn)
       template.address = this.learn(pattern, hasTime, batch, remedy);

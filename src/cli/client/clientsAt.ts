@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import { parseSearch } from '../../log/search/parseSearch';
 import { needsLabels, type Search } from '../../log/search/search';
 import { type LogTimes, parseMoment } from '../../log/time/timeInput';
@@ -45,8 +46,7 @@ export class ClientsAt {
       this.count(batch, this.known);
       return;
     }
-    const read = this.later.get(file) ?? { lines: 0, kept: [] };
-    this.later.set(file, read);
+    const read = getOrAdd(this.later, file, () => ({ lines: 0, kept: [] }));
     read.lines += batch.length;
     if (file.isOnce) read.kept.push(batch);
     this.span.add(batch);

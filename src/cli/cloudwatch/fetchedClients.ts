@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import { looksLikeAuditLog } from '../../log/text/looksLikeAuditLog';
 import { beginsClientLog, hasEvents } from '../../log/client/indexing/clientIndex';
 import { ClientReader } from '../../log/client/indexing/clientReader';
@@ -62,7 +63,7 @@ export class FetchedClients {
   }
 
   private read({ cluster, name }: StreamName, entries: readonly StreamEvent[]): ClientBatch[] {
-    const stream: ClientStream = this.streams.get(name) ?? {
+    const stream = getOrAdd(this.streams, name, () => ({
       file: { path: `${cluster.logGroup}:${name}`, hasPlaces: false },
       reader: new ClientReader(
         '',
@@ -72,8 +73,7 @@ export class FetchedClients {
       ),
       time: NaN,
       lines: { first: 1, times: [] },
-    };
-    this.streams.set(name, stream);
+    }));
     const { file, reader, lines: before } = stream;
     const times = lineTimestamps(
       entries.map(({ event }) => event),

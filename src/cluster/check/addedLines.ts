@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import type { AuditField, FieldId, LogEvent } from '../../log/event/auditEvent';
 import type { OpcodeCategory } from '../../log/reference/opcode';
 import { opcodeByName } from '../../log/reference/opcodes';
@@ -102,8 +103,7 @@ function foreignIn({ all }: EventKinds): ReadonlyMap<number, number> {
   };
   const types = new Map<string | undefined, { all: number; odd: number }>();
   for (const [, kind] of audit) {
-    const counted = types.get(kind.facts.logType) ?? { all: 0, odd: 0 };
-    types.set(kind.facts.logType, counted);
+    const counted = getOrAdd(types, kind.facts.logType, () => ({ all: 0, odd: 0 }));
     counted.all += kind.count;
     if (foreignOf(kind) !== 0) counted.odd += kind.count;
   }

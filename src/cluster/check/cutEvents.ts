@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import type { AuditEvent, AuditField } from '../../log/event/auditEvent';
 import { OutcomeCode } from '../../log/event/outcome';
 import type { AuditLog } from '../../log/table/auditLog';
@@ -136,8 +137,7 @@ function usualDetails(
   for (const kind of kinds) {
     const command = commandOf(kind.facts);
     if (command === undefined) continue;
-    let counts = seen.get(command);
-    if (counts === undefined) seen.set(command, (counts = new PartCounts()));
+    const counts = getOrAdd(seen, command, () => new PartCounts());
     counts.add(kind);
   }
   return new Map(

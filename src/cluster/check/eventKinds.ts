@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import { OutcomeCode } from '../../log/event/outcome';
 import type { EventTable } from '../../log/table/eventTable';
 import { Has, type Shape, type ShapeFacts } from '../../log/scan/shape';
@@ -94,8 +95,7 @@ export function* eventKinds(table: EventTable): Generator<undefined, EventKinds,
     rows: number,
     row: number,
   ): void => {
-    const ofShape = numberings.get(vocabulary) ?? [];
-    numberings.set(vocabulary, ofShape);
+    const ofShape = getOrAdd(numberings, vocabulary, () => []);
     let start = -1;
     let counted = 0;
     for (let at = 0; at < rows; at++) {

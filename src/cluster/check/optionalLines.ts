@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import type { FieldId } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { visitLines } from '../../log/text/fieldLine';
@@ -73,8 +74,7 @@ export function* optionalLines(
     if (facts === undefined || facts.isCertificate) continue;
     const ids = optionalIds(log.eventText(group.firstRow));
     const join = (key: string): Peers => {
-      let peers = known.get(key);
-      if (peers === undefined) known.set(key, (peers = new Peers()));
+      const peers = getOrAdd(known, key, () => new Peers());
       peers.add(group, ids);
       return peers;
     };

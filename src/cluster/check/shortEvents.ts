@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import type { LogEvent } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { commandOf, optionalParts, type EventKinds } from './eventKinds';
@@ -54,8 +55,7 @@ export function* shortEvents(
     const { start, kind, lines } = group;
     const command = commands[kind];
     if (command === undefined || lines < 0) continue;
-    let ofStart = starts.get(start);
-    if (ofStart === undefined) starts.set(start, (ofStart = []));
+    const ofStart = getOrAdd(starts, start, () => []);
     (ofStart[command] ??= new Distances()).add(group);
   }
   const found: number[] = [];
@@ -80,8 +80,7 @@ function commandNumbers(kinds: EventKinds): readonly (number | undefined)[] {
     const command = commandOf(facts);
     if (facts.isCertificate || command === undefined) continue;
     const key = `${parts & ~optionalParts} ${command}`;
-    const number = known.get(key) ?? known.size;
-    known.set(key, number);
+    const number = getOrAdd(known, key, () => known.size);
     numbers[kind] = number;
   }
   return numbers;

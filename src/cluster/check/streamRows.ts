@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import { lastAtOrBefore } from '../../log/ordering/binarySearch';
 import { Has } from '../../log/scan/shape';
 import type { TablePiece } from '../../log/scan/tablePiece';
@@ -147,9 +148,7 @@ class StreamBuilder {
   readonly unnumbered: number[] = [];
 
   start(reboot: bigint | undefined, table: EventTable): BootRows {
-    let start = this.starts.get(reboot);
-    if (start === undefined) this.starts.set(reboot, (start = new BootRows(reboot, table)));
-    return start;
+    return getOrAdd(this.starts, reboot, () => new BootRows(reboot, table));
   }
 
   of(stream: string | undefined): StreamRows {
@@ -172,11 +171,8 @@ export function* streamRows(
 ): Generator<undefined, readonly StreamRows[], undefined> {
   const streams = new Map<string | undefined, StreamBuilder>();
   const counters = countersOfKinds(kinds, table.length);
-  const streamNamed = (name: string | undefined): StreamBuilder => {
-    let stream = streams.get(name);
-    if (stream === undefined) streams.set(name, (stream = new StreamBuilder()));
-    return stream;
-  };
+  const streamNamed = (name: string | undefined): StreamBuilder =>
+    getOrAdd(streams, name, () => new StreamBuilder());
   const add = (
     { reboots, sequences, times, vocabulary }: TablePiece,
     rows: number,

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import { type Boot, bootKey, type BootName, byBoot, usecsPerDay } from './checkpoint';
 import type { FiledBoot } from './filedEvents';
 
@@ -25,9 +26,7 @@ export function bootPairs(
   const pair = (boot: BootName, reference?: ReferenceBoot): BootPair => {
     const { kind, hsm, rebootCounter } = boot;
     const name = { kind, hsm, rebootCounter };
-    const known = pairs.get(bootKey(name)) ?? { name, reference, found: [], isUnsure: false };
-    pairs.set(bootKey(name), known);
-    return known;
+    return getOrAdd(pairs, bootKey(name), () => ({ name, reference, found: [], isUnsure: false }));
   };
   for (const reference of references) pair(reference, reference);
   const paired = new Set<FiledBoot>();

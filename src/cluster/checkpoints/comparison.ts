@@ -1,3 +1,4 @@
+import { groupedBy } from '../findings/series';
 import type { Steps } from '../../log/slices';
 import { againstBlocks } from './againstBlocks';
 import { againstCopy } from './againstCopy';
@@ -113,12 +114,7 @@ function* comparedDays(
     absent: reason === undefined ? { verdict: 'missing' } : { verdict: 'not-compared', reason },
   };
   const copies = reference !== undefined && 'days' in reference ? [reference] : [];
-  const blocks = new Map<number, Block[]>();
-  for (const block of blocksOf(reference)) {
-    const others = blocks.get(block.day);
-    if (others === undefined) blocks.set(block.day, [block]);
-    else others.push(block);
-  }
+  const blocks = groupedBy(blocksOf(reference), ({ day }) => day);
   const days = new Set([...blocks.keys(), ...[...copies, ...found].flatMap(daysOf)]);
   let numbers: readonly Run[] | undefined;
   for (const day of [...days].sort((one, other) => one - other)) {

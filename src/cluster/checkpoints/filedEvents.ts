@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import { clusterIn } from '../../log/containers/streamNames';
 import type { LogBytes } from '../../log/scan/logBytes';
 import { Has } from '../../log/scan/shape';
@@ -75,9 +76,10 @@ export class FiledEvents {
   }
 
   private boot(name: BootName): FiledBoot {
-    const boot = this.byKey.get(bootKey(name)) ?? { ...name, days: new Map<number, Chunk[]>() };
-    this.byKey.set(bootKey(name), boot);
-    return boot;
+    return getOrAdd(this.byKey, bootKey(name), () => ({
+      ...name,
+      days: new Map<number, Chunk[]>(),
+    }));
   }
 }
 

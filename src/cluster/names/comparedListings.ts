@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import { isSameUser, userKey } from '../../log/event/who';
 import type { KeyPage, ListedKey, ListingTime, NamedListing } from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
@@ -51,11 +52,8 @@ export function compareListings(
 ): readonly ComparedListing[] {
   const end: ListingTime = { from: record.last, at: record.last, source: 'assumed' };
   const livingAt = new Map<number, readonly KeyLife[]>();
-  const living = (at: number): readonly KeyLife[] => {
-    const keys = livingAt.get(at) ?? livingKeys(record, at);
-    livingAt.set(at, keys);
-    return keys;
-  };
+  const living = (at: number): readonly KeyLife[] =>
+    getOrAdd(livingAt, at, () => livingKeys(record, at));
   const lists = new Map<NamedListing, KeyList[]>(listings.map((listing) => [listing, []]));
   const timeOf = ({ listings: [first] }: PageRun): number => (first?.time ?? end).at;
   for (const [at, runs] of groupedBy(pageRuns(listings), timeOf)) {

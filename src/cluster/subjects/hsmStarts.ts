@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import { OutcomeCode } from '../../log/event/outcome';
 import { connectionOf, partitionOf } from '../../log/event/sessionHandle';
 import { isSameUser } from '../../log/event/who';
@@ -53,12 +54,7 @@ export class HsmStarts {
   isOfOneHsm(row: number): boolean {
     if (this.table.stream(row) !== undefined) return true;
     const start = this.table.startKey(row);
-    let isOne = this.known.get(start);
-    if (isOne === undefined) {
-      isOne = areOfOneHsm(this.table, this.order.rowsOf(row));
-      this.known.set(start, isOne);
-    }
-    return isOne;
+    return getOrAdd(this.known, start, () => areOfOneHsm(this.table, this.order.rowsOf(row)));
   }
 }
 

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../maps';
 import { lastAtOrBefore, lastNotAbove } from '../ordering/binarySearch';
 import { AuditLog } from '../table/auditLog';
 import { EventTable } from '../table/eventTable';
@@ -96,8 +97,7 @@ function tableWithStreams(texts: JoinedTexts, streams: NameRuns): EventTable {
     for (let at = 0; at < rows; at++) {
       const stream = streams.at(streams.names.length > 1 ? texts.textOf(table.length + at) : 0);
       if (stream === undefined) continue;
-      let numbers = known.get(stream);
-      if (numbers === undefined) known.set(stream, (numbers = []));
+      const numbers = getOrAdd(known, stream, () => []);
       const start = starts[at] ?? 0;
       starts[at] = numbers[start] ??= vocabulary.numberOfStart({
         stream: detached(stream),

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../maps';
 import { Has, type Shape } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 import type { AuditLog } from '../table/auditLog';
@@ -164,10 +165,8 @@ export class DistinctEvents {
   ): Start {
     const own = start?.stream === undefined ? otherwise : { name: start.stream, isStream: true };
     const key = `${own.isStream} ${own.name}`;
-    const writer = this.writers.get(key) ?? own;
-    this.writers.set(key, writer);
-    const pagesByNumber = this.pages.get(start?.counter) ?? new Map<number, Page[]>();
-    this.pages.set(start?.counter, pagesByNumber);
+    const writer = getOrAdd(this.writers, key, () => own);
+    const pagesByNumber = getOrAdd(this.pages, start?.counter, () => new Map<number, Page[]>());
     return { writer, pagesByNumber, number: -1, pages: [], only: undefined };
   }
 }

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../maps';
 import type { EventOrigin } from '../export/exportedEvent';
 import { Has, type ShapeFacts } from '../scan/shape';
 import type { Vocabulary } from '../scan/vocabulary';
@@ -14,8 +15,7 @@ export class TemplateGroups {
 
   of(origin: EventOrigin, vocabulary: Vocabulary): GroupOfShape {
     const parts = partsOf(origin);
-    let lookups = this.lookups.get(vocabulary);
-    if (lookups === undefined) this.lookups.set(vocabulary, (lookups = []));
+    const lookups = getOrAdd(this.lookups, vocabulary, () => []);
     return (lookups[parts] ??= this.lookup(parts, vocabulary));
   }
 

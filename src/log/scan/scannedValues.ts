@@ -1,3 +1,4 @@
+import { getOrAdd } from '../maps';
 import { certificateOutcome, responseFault, responseOutcome, OutcomeCode } from '../event/outcome';
 import { parseHex, parseNamed, parseResponse } from '../text/values';
 import { ValueClass } from './scanLabels';
@@ -18,9 +19,7 @@ function memoised<Value>(read: (text: string) => Value): (text: string) => Value
   const known = new Map<string, Value>();
   return (text) => {
     if (known.size > 4096) known.clear();
-    let value = known.get(text);
-    if (value === undefined) known.set(text, (value = read(text)));
-    return value;
+    return getOrAdd(known, text, () => read(text));
   };
 }
 

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../maps';
 import { printable } from '../text/printable';
 import { isoTime } from '../time/moments';
 import { OutcomeCode } from '../event/outcome';
@@ -75,8 +76,7 @@ export class NothingFound {
   private count({ table, name }: SearchedLog): void {
     const add = (field: KnownValue['field'], value: string | undefined, count: number): void => {
       if (value === undefined) return;
-      let counts = this.counts.get(field);
-      if (counts === undefined) this.counts.set(field, (counts = new Map<string, number>()));
+      const counts = getOrAdd(this.counts, field, () => new Map<string, number>());
       counts.set(value, (counts.get(value) ?? 0) + count);
     };
     for (const { piece, rows } of table.parts()) {

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../maps';
 import { sessionBits } from '../event/sessionHandle';
 import { formatHex } from '../text/exactNumber';
 import { allOf } from './search';
@@ -43,9 +44,8 @@ export function searchOfStoredFilter(query: string): string | undefined {
     const stored = encoded === undefined ? undefined : decoded(encoded);
     const value = stored === undefined ? undefined : members.get(name)?.[1](stored);
     if (value === undefined) return undefined;
-    const values = found.get(name) ?? [];
+    const values = getOrAdd(found, name, () => []);
     values.push(value);
-    found.set(name, values);
   }
   return allOf(
     ...[...members].map(([name, [field]]) => {

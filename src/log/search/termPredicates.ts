@@ -1,3 +1,4 @@
+import { getOrAdd } from '../maps';
 import { OutcomeCode } from '../event/outcome';
 import { sessionBits } from '../event/sessionHandle';
 import { printedActor } from '../event/who';
@@ -229,9 +230,7 @@ function memoized(ask: (text: string) => boolean): (text: string | undefined) =>
   const answers = new Map<string, boolean>();
   return (text) => {
     if (text === undefined) return false;
-    let answer = answers.get(text);
-    if (answer === undefined) answers.set(text, (answer = ask(text)));
-    return answer;
+    return getOrAdd(answers, text, () => ask(text));
   };
 }
 

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../maps';
 import type { EventTable } from './eventTable';
 import { exactOf, type ExactNumber } from '../text/exactNumber';
 import { Postings } from './postings';
@@ -51,11 +52,7 @@ export class EventLookups {
   private spellings(): ReadonlyMap<string, readonly string[]> {
     return this.once('spellings', () => {
       const all = new Map<string, string[]>();
-      for (const name of this.byUser().values()) {
-        const known = all.get(userKey(name));
-        if (known === undefined) all.set(userKey(name), [name]);
-        else known.push(name);
-      }
+      for (const name of this.byUser().values()) getOrAdd(all, userKey(name), () => []).push(name);
       return all;
     });
   }

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../maps';
 import { partitionPoint } from '../ordering/binarySearch';
 import type { EventTable } from './eventTable';
 import { exactOf, type ExactNumber } from '../text/exactNumber';
@@ -20,12 +21,7 @@ export class StartOrder {
   }
 
   private rows(start: string): Uint32Array {
-    let rows = this.sorted.get(start);
-    if (rows === undefined) {
-      rows = this.inOrder(this.starts.of(start));
-      this.sorted.set(start, rows);
-    }
-    return rows;
+    return getOrAdd(this.sorted, start, () => this.inOrder(this.starts.of(start)));
   }
 
   private sequence(row: number): ExactNumber {

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../log/maps';
 import { printable } from '../../log/text/printable';
 import type { StreamName, ReadingPace } from '../logSource';
 import { endOfTime, type TimeRange } from '../timeRange';
@@ -10,11 +11,7 @@ const maxNamed = 5;
 /** Returns one message per incomplete stream. */
 export function unreadMessages(unread: readonly Unread[]): readonly string[] {
   const byStream = new Map<StreamName, Unread[]>();
-  for (const part of unread) {
-    const parts = byStream.get(part.stream);
-    if (parts === undefined) byStream.set(part.stream, [part]);
-    else parts.push(part);
-  }
+  for (const part of unread) getOrAdd(byStream, part.stream, () => []).push(part);
   return [...byStream].map(([{ name }, parts]) => {
     const reason = parts[0]?.reason?.message ?? l10n.t('It was cancelled.');
     const times = parts.slice(0, maxNamed).map(({ range }) => formatIsoRange(range));

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import type { LogBytes } from '../../log/scan/logBytes';
 import type { LineMatcher, MatchedLines } from '../../log/client/indexing/lineMatcher';
 import { maxPatternLength, type LinePattern } from '../../log/client/indexing/linePattern';
@@ -56,11 +57,8 @@ export function clientJob(
       if (sent.size > maxSent) sent.clear();
       const first = sent.size;
       const news: LinePattern[] = [];
-      const numberOf = (pattern: LinePattern): number => {
-        let number = sent.get(pattern);
-        if (number === undefined) sent.set(pattern, (number = first + news.push(pattern) - 1));
-        return number;
-      };
+      const numberOf = (pattern: LinePattern): number =>
+        getOrAdd(sent, pattern, () => first + news.push(pattern) - 1);
       const blocks = part.map(({ lines, ...block }) => ({
         ...block,
         lines: lines && { ...lines, patterns: lines.patterns.map(numberOf) },

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import type { TimeRange } from '../timeRange';
 
 export interface QueryStatistics {
@@ -64,8 +65,7 @@ function columnsOf(rows: readonly InsightsRow[]): readonly string[] {
     if (shapes.has(shape)) continue;
     shapes.add(shape);
     names.forEach((name, index) => {
-      const known = before.get(name) ?? new Set();
-      before.set(name, known);
+      const known = getOrAdd(before, name, () => new Set());
       for (const earlier of names.slice(0, index)) known.add(earlier);
     });
   }

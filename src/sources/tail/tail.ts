@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../log/maps';
 import { matching, queryPattern, type SearchQuery } from '../../log/cloudwatchSearch/searchQuery';
 import type { Clock } from '../clock';
 import { compareEvents } from '../eventOrder';
@@ -362,12 +363,11 @@ class TailedStreams {
   /** Gets or creates a stream. */
   named(name: string): TailedStream {
     const { cluster, clock } = this.options;
-    let stream = this.streams.get(name);
-    if (stream === undefined) {
-      stream = new TailedStream({ cluster, name }, () => this.begin, clock);
-      this.streams.set(name, stream);
-    }
-    return stream;
+    return getOrAdd(
+      this.streams,
+      name,
+      () => new TailedStream({ cluster, name }, () => this.begin, clock),
+    );
   }
 
   /** Unix ms. Capped at the service's current time, as a future start would show nothing. */

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { getOrAdd } from '../../log/maps';
 import { isSameList, type NamedListing } from '../../log/listings/listing';
 import { sampleConnectionName } from '../../sources/connections/connection';
 import { textUris } from '../openTexts';
@@ -45,12 +46,11 @@ export class LogListings implements vscode.Disposable {
   folderOf(log: vscode.Uri): FolderListings | undefined {
     if (log.scheme !== 'file') return undefined;
     const folder = parentOf(log);
-    let known = this.folders.get(folder.toString());
-    if (known === undefined) {
-      known = new FolderListings(folder, () => this.changes.fire(), this.report);
-      this.folders.set(folder.toString(), known);
-    }
-    return known;
+    return getOrAdd(
+      this.folders,
+      folder.toString(),
+      () => new FolderListings(folder, () => this.changes.fire(), this.report),
+    );
   }
 
   dispose(): void {

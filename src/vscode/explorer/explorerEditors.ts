@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
+import { getOrAdd } from '../../log/maps';
 import { parseSearch } from '../../log/search/parseSearch';
 import type { Search } from '../../log/search/search';
 import { clockOfNow } from '../../log/search/searchTimes';
@@ -134,11 +135,10 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       );
     }
     const key = explorerUri(address).toString();
-    const shared = this.readings.get(key) ?? {
+    const shared = getOrAdd(this.readings, key, () => ({
       explored: openExplorerSource(address, this.host),
       users: 0,
-    };
-    this.readings.set(key, shared);
+    }));
     shared.users++;
     const explored = await shared.explored;
     const dispose = (): void => {

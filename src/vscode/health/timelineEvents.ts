@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../log/maps';
 import { OutcomeCode } from '../../log/event/outcome';
 import type { AuditLog } from '../../log/table/auditLog';
 import { categoryOf } from '../../log/event/category';
@@ -165,8 +166,7 @@ function columns(entries: readonly Entry[], places: readonly string[]): Timeline
     kinds: [],
   };
   for (const [row, { time, lane, failed, kind, place, again }] of entries.entries()) {
-    let number = kinds.get(kind);
-    if (number === undefined) kinds.set(kind, (number = kinds.size));
+    const number = getOrAdd(kinds, kind, () => kinds.size);
     timeline.times[row] = time;
     timeline.lane[row] = lane;
     timeline.failed[row] = failed ? 1 : 0;

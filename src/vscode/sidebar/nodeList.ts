@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import type { ListPage } from '../../sources/logSource';
 import { PagedList } from './pagedList';
 
@@ -142,11 +143,11 @@ export class NodeList<Item> {
     const looked = [...wanted]
       .filter((key) => !known.has(key))
       .map(async (key): Promise<readonly Item[]> => {
-        let lookup = this.lookups.get(key);
-        if (lookup === undefined) {
-          lookup = new PagedList((signal) => fetch(signal, key), keyOf);
-          this.lookups.set(key, lookup);
-        }
+        const lookup = getOrAdd(
+          this.lookups,
+          key,
+          () => new PagedList((signal) => fetch(signal, key), keyOf),
+        );
         await lookup.begin();
         if (lookup.error !== undefined) report(lookup.error);
         // An exact match sorts first among names with this prefix.

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import type { AwsConnection } from '../../sources/connections/connection';
 import type { ClusterFacts } from '../../sources/clusterHealth/healthSource';
 import type { Cluster, ListPage, LogSource, LogStream } from '../../sources/logSource';
@@ -90,12 +91,9 @@ export class TreeNodes {
 
   /** The node for a cluster without a log group, cached until the facts are reloaded. */
   unloggedCluster(connection: ConnectionNode, facts: ClusterFacts): ClusterNode {
-    let node = this.unlogged.get(facts);
-    if (node === undefined) {
-      node = this.cluster(connection, unloggedCluster(facts), false);
-      this.unlogged.set(facts, node);
-    }
-    return node;
+    return getOrAdd(this.unlogged, facts, () =>
+      this.cluster(connection, unloggedCluster(facts), false),
+    );
   }
 
   private health(connection: string, parent: () => ClusterNode): HealthNode | undefined {

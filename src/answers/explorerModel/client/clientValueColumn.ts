@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../../log/maps';
 import { inBatches } from '../../../log/batches';
 import type { ClientLog, MixedValues } from '../../../log/client/clientLog';
 import { type CountedValues, mostFrequent } from '../columns/valueCounts';
@@ -21,11 +22,8 @@ export class ClientValueColumn {
     places: Uint32Array,
   ): Generator<undefined, void, undefined> {
     const numbers = new Map([['', 0]]);
-    const numberOf = (value = ''): number => {
-      let number = numbers.get(value);
-      if (number === undefined) numbers.set(value, (number = this.values.push(value) - 1));
-      return number;
-    };
+    const numberOf = (value = ''): number =>
+      getOrAdd(numbers, value, () => this.values.push(value) - 1);
     let start = 0;
     for (const { log } of logs) {
       for (const sample of log.samples) this.ofKinds.push(numberOf(sample[field]));

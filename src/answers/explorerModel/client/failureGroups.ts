@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../../log/maps';
 import { hashOf } from '../../../cluster/findings/series';
 import type { ClientFailure } from '../../../log/client/clientFailures';
 import type { ClientLog } from '../../../log/client/clientLog';
@@ -45,8 +46,7 @@ export function failureGroups(
       const title = titleOf(line);
       if (title === undefined) continue;
       if (line.isOurs === true) titles.set(failureKey(line), title);
-      const group = groups.get(title) ?? { line, failures: [], kinds: [] };
-      groups.set(title, group);
+      const group = getOrAdd(groups, title, () => ({ line, failures: [], kinds: [] }));
       group.failures.push(failure);
       if (repeatsAt(end, failure))
         group.repeatedUntil = Math.max(group.repeatedUntil ?? 0, (failure.last.time ?? 0) * 1000);

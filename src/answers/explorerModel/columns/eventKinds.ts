@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../../log/maps';
 import type { Actor } from '../../../cluster/record/actors';
 import { printedActor } from '../../../log/event/who';
 import type { Command } from '../../../log/reference/opcode';
@@ -54,11 +55,8 @@ export class EventKinds {
 
   /** An even id for a log and vocabulary. The next odd number is for events without a time. */
   private source(log: number, vocabulary: Vocabulary): number {
-    const ofVocabulary = this.sources.get(vocabulary) ?? new Map<number, number>();
-    this.sources.set(vocabulary, ofVocabulary);
-    let source = ofVocabulary.get(log);
-    if (source === undefined) ofVocabulary.set(log, (source = this.lastSource += 2));
-    return source;
+    const ofVocabulary = getOrAdd(this.sources, vocabulary, () => new Map<number, number>());
+    return getOrAdd(ofVocabulary, log, () => (this.lastSource += 2));
   }
 
   /** Writes the kinds of a piece's rows [from, to) to `column`, starting at `start`. */
@@ -145,8 +143,7 @@ export class EventKinds {
     const text = `${own} ${common}`;
     const number = this.byText.get(text);
     if (number !== undefined) return number;
-    let alike = this.alike.get(common);
-    if (alike === undefined) this.alike.set(common, (alike = this.alike.size));
+    const alike = getOrAdd(this.alike, common, () => this.alike.size);
     this.all.push({ ...kind, alike });
     this.byText.set(text, this.all.length - 1);
     return this.all.length - 1;

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../../log/maps';
 import type { KeyLives } from '../../../cluster/record/tables/keyLives';
 import type { KeyLife } from '../../../cluster/record/tables/keys';
 import type { ExactNumber } from '../../../log/text/exactNumber';
@@ -32,12 +33,7 @@ export class NamedKeys {
   }
 
   numberOf(handle: ExactNumber): number {
-    let number = this.byHandle.get(handle);
-    if (number === undefined) {
-      number = this.first.push(handle) - 1;
-      this.byHandle.set(handle, number);
-    }
-    return number;
+    return getOrAdd(this.byHandle, handle, () => this.first.push(handle) - 1);
   }
 
   numberOfAll(handles: readonly ExactNumber[]): number {

@@ -1,5 +1,6 @@
 /** What the Users and Keys views have in common: items, their columns and their groups. */
 import * as l10n from '@vscode/l10n';
+import { addTo } from '../../../cluster/findings/series';
 import type { History } from '../../../cluster/findings/activity/history';
 import type { RecordFacts } from '../../../cluster/findings/activity/recordFacts';
 import { formatLevel } from '../../../cluster/findings/rules/ruleWords';
@@ -106,11 +107,7 @@ export function involvements(
     for (const finding of findings) {
       if (finding.time > state.at) continue;
       const involvement = { level, rank, label, finding };
-      for (const name of finding[of]) {
-        const own = all.get(name);
-        if (own === undefined) all.set(name, [involvement]);
-        else own.push(involvement);
-      }
+      for (const name of finding[of]) addTo(all, name, involvement);
     }
   }
   return all;

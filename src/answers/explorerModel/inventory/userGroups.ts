@@ -1,5 +1,6 @@
 /** What the Users view sums up below its table. */
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../../log/maps';
 import { formatName } from '../../../cluster/findings/phrases';
 import { eachInSteps } from '../../../cluster/findings/series';
 import { roleOf } from '../../../cluster/record/clusterState';
@@ -21,8 +22,7 @@ export function* refusalsByName({ facts }: InventoryFacts): Steps<Refusals> {
     const event = places[at] ?? 0;
     const name = facts.record.tableOf(event).user(rowOf(event));
     if (name === undefined) return;
-    const own = all.get(userKey(name)) ?? { name, times: [] };
-    all.set(userKey(name), own);
+    const own = getOrAdd(all, userKey(name), () => ({ name, times: [] }));
     own.times.push(times[at] ?? 0);
   });
   return all;

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../../log/maps';
 import { OutcomeCode } from '../../../log/event/outcome';
 import type { Command } from '../../../log/reference/opcode';
 import type { EventColumns } from '../columns/eventColumns';
@@ -39,8 +40,7 @@ function routineUsers(kinds: readonly EventKind[]): Int32Array {
   const numbers = new Map<string | undefined, number>([[undefined, 0]]);
   const users = new Int32Array(kinds.length * 2);
   kinds.forEach((kind, at) => {
-    const user = numbers.get(kind.who) ?? numbers.size;
-    numbers.set(kind.who, user);
+    const user = getOrAdd(numbers, kind.who, () => numbers.size);
     if (isRoutine(kind, false)) users[at * 2] = user;
     if (isRoutine(kind, true)) users[at * 2 + 1] = user;
   });

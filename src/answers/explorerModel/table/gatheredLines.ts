@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../../log/maps';
 import { lastNotAbove } from '../../../log/ordering/binarySearch';
 
 /** Events that belong to an earlier line. They extend to the next line or the next moved events. */
@@ -43,9 +44,8 @@ export function gatheredLines(
     return part;
   };
   for (const { line, from } of moved) {
-    const parts = partsOf.get(line) ?? [stretch(line, firsts[line] ?? 0)];
+    const parts = getOrAdd(partsOf, line, () => [stretch(line, firsts[line] ?? 0)]);
     parts.push(stretch(line, from));
-    partsOf.set(line, parts);
   }
   apart.sort((one, other) => one.from - other.from);
   const offset = apart[0]?.from ?? 0;

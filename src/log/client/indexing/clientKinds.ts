@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../maps';
 import { clientOutcome, errorKey, isBareAnswer } from '../lineRoles';
 import type { MixedValues } from '../clientLog';
 import { perSample, type ClientLine } from '../lines/clientLine';
@@ -54,8 +55,7 @@ export class ClientKinds {
 
   private ofRow(piece: ClientPiece, row: number, handle: string | undefined): number {
     const keys = keysOf(piece.sample(row));
-    let group = this.groups.get(keys.group);
-    if (group === undefined) this.groups.set(keys.group, (group = { kinds: new Map() }));
+    const group = getOrAdd(this.groups, keys.group, () => ({ kinds: new Map() }));
     const key = `${handle}${keys.kind}`;
     const known = group.kinds.get(key);
     if (known !== undefined) return known;

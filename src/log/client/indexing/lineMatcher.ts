@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../maps';
 import { dependsOnNeighbour } from '../lines/wrappedRecords';
 import { ClientMemory } from './clientMemory';
 import { linePattern, type LinePattern } from './linePattern';
@@ -111,9 +112,7 @@ export class LineMatchers {
 
   of(form: FileForm): LineMatcher {
     const key = [form.lineEnd, form.isExport, form.timeLine, form.isCsv, form.clock.zoneMs].join();
-    let matcher = this.matchers.get(key);
-    if (matcher === undefined) this.matchers.set(key, (matcher = new LineMatcher(form)));
-    return matcher;
+    return getOrAdd(this.matchers, key, () => new LineMatcher(form));
   }
 
   match(bytes: Uint8Array, form: FileForm): MatchedLines {

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../maps';
 import { PrintMemory } from '../../print/printMemory';
 import { Hole, numbered, textTemplate, type TemplatePart } from '../../print/textTemplate';
 import { blankLine, startsEvent } from '../../table/joinedLog';
@@ -180,8 +181,7 @@ export class RecordTemplates {
       memory.exports.rewrite(0, written, true, false) > 0 && memory.lines[0] === address;
     const message = decoder.decode(memory.output.subarray(0, memory.sizes[0]));
     const key = JSON.stringify(layout.origin);
-    const origin = this.origins.get(key) ?? layout.origin;
-    this.origins.set(key, origin);
+    const origin = getOrAdd(this.origins, key, () => layout.origin);
     this.layouts.set(address, { ...layout, origin });
     if (!isRead || message !== own.message + blankLine) memory.dropTemplate();
   }

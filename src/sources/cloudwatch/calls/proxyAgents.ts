@@ -4,6 +4,7 @@ import { HttpProxyAgent } from 'http-proxy-agent';
 import { HttpsProxyAgent } from 'https-proxy-agent';
 import * as http from 'node:http';
 import * as https from 'node:https';
+import { getOrAdd } from '../../../log/maps';
 import { HumanError } from '../../humanError';
 import type { ProxyChoice } from './proxyChoice';
 
@@ -29,11 +30,7 @@ export class ProxyAgent extends Agent {
     const proxy = this.proxyFor(new URL(`${scheme}://${name}:${to.port}`));
     if (proxy === undefined) return Promise.resolve(this.direct[scheme]);
     const key = `${scheme} ${proxy}`;
-    let agent = this.proxies.get(key);
-    if (agent === undefined) {
-      agent = proxyAgent(scheme, proxy);
-      this.proxies.set(key, agent);
-    }
+    const agent = getOrAdd(this.proxies, key, () => proxyAgent(scheme, proxy));
     return Promise.resolve(agent);
   }
 

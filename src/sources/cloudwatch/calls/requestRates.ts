@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../../log/maps';
 import type { Clock } from '../../clock';
 import type { AwsConnection } from '../../connections/connection';
 import { AdaptiveRate } from './adaptiveRate';
@@ -35,13 +36,13 @@ export class RequestRates {
     return {
       clock: this.clock,
       of: (operation) =>
-        shared(
+        getOrAdd(
           this.rates,
           use(operation),
           () => new AdaptiveRate(this.clock, documentedQuota(operation, region)),
         ),
       spacing: (operation, milliseconds) =>
-        shared(this.spacings, use(operation), () => new Spacing(milliseconds, this.clock)),
+        getOrAdd(this.spacings, use(operation), () => new Spacing(milliseconds, this.clock)),
       learnAccount: (id) => {
         if (id === account) return;
         const before = [...used].map((operation) => [operation, keyOf(operation)] as const);
@@ -53,12 +54,6 @@ export class RequestRates {
       },
     };
   }
-}
-
-function shared<Value>(values: Map<string, Value>, key: string, make: () => Value): Value {
-  const value = values.get(key) ?? make();
-  values.set(key, value);
-  return value;
 }
 
 /** Hands this connection's limiter over to the account, unless the account already has one. */

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../../log/maps';
 import type { AwsConnection, EndpointOverride } from '../../connections/connection';
 import { isEndpoint } from '../../connections/connectionCheck';
 import { HumanError } from '../../humanError';
@@ -98,9 +99,12 @@ export async function endpointOverrides(
       const { endpoint, endpointSetBy } = await serviceConnection(connection, service, environment);
       if (endpoint === undefined || endpointSetBy === undefined) continue;
       const key = JSON.stringify([endpoint, endpointSetBy]);
-      const one = found.get(key) ?? { url: endpoint, setBy: endpointSetBy, services: [] };
+      const one = getOrAdd(found, key, () => ({
+        url: endpoint,
+        setBy: endpointSetBy,
+        services: [],
+      }));
       one.services.push(title);
-      found.set(key, one);
     } catch (error) {
       // An invalid endpoint is reported when the service is called.
       if (!(error instanceof HumanError)) throw error;

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
+import { getOrAdd } from '../../../log/maps';
 import type { TimeSpan } from '../../../log/time/timeRange';
 import type { Clock } from '../../../sources/clock';
 import type { AuditLog } from '../../../log/table/auditLog';
@@ -48,8 +49,7 @@ export class LegacyDocuments implements FileContents {
   }
 
   private once(key: string, read: () => Promise<Excerpt>): Promise<Excerpt> {
-    const excerpt = this.excerpts.get(key) ?? read();
-    this.excerpts.set(key, excerpt);
+    const excerpt = getOrAdd(this.excerpts, key, read);
     excerpt.catch(() => this.excerpts.delete(key)); // the caller sees the error
     return excerpt;
   }

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { getOrAdd } from '../../../log/maps';
 import { OutcomeCode } from '../../../log/event/outcome';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { ShapeFacts } from '../../../log/scan/shape';
@@ -61,18 +62,11 @@ export class EventNames {
   /** Cached per `ShapeFacts`. */
   private named(row: number): NamedKind {
     const facts = this.log.table.facts(row);
-    let named = this.kinds.get(facts);
-    if (named === undefined) this.kinds.set(facts, (named = namedKind(facts)));
-    return named;
+    return getOrAdd(this.kinds, facts, () => namedKind(facts));
   }
 
   private printed(text: string): string {
-    let shown = this.users.get(text);
-    if (shown === undefined) {
-      shown = plainLabel(text);
-      this.users.set(text, shown);
-    }
-    return shown;
+    return getOrAdd(this.users, text, () => plainLabel(text));
   }
 }
 

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { addTo } from '../../../cluster/findings/series';
 import { ownRecord, ownRecordSteps } from '../../../cluster/subjects/ownRecord';
 import { OutcomeCode } from '../../../log/event/outcome';
 import type { Steps } from '../../../log/slices';
@@ -60,9 +61,7 @@ export function* groupsBySession(log: AuditLog, names: EventNames): Steps<readon
       session === undefined
         ? undefined
         : (loginOfSession(log, row) ?? `${table.startKey(row)} ${session}`);
-    const rows = rowsOf.get(key);
-    if (rows === undefined) rowsOf.set(key, [row]);
-    else rows.push(row);
+    addTo(rowsOf, key, row);
   }
   return Array.from(rowsOf, ([key, rows]) => {
     if (key === undefined) return group(vscode.l10n.t('No session'), rows);
