@@ -6,7 +6,7 @@ import type { Search } from '../../log/search/search';
 import { clockOfNow, type SearchClock } from '../../log/search/searchTimes';
 import type { SearchedLog } from '../../log/search/termPredicates';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
-import { allTime } from '../../sources/timeRange';
+import { searchedRange } from '../../sources/timeRange';
 import { type CommandArgs, stringValue } from '../command';
 import type { Batch, EventBatch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
@@ -68,7 +68,7 @@ export class SearchedFiles {
       asksWho || isRelative ? await readBefore(files, now, names, isRelative) : clockOfNow(now);
     if (isRelative) {
       search = parseSearch(text, clock);
-      tell(io, l10n.t('Time: {0}.', formatSearchRange(search)));
+      tell(io, l10n.t('Time: {0}.', formatIsoRange(searchedRange(search.time))));
     }
     search = checkedSearch(search, keyNames, io);
     // A time term that is invalid for this log is dropped, which would match everything.
@@ -112,13 +112,6 @@ function searchedLog(batch: EventBatch, asksWho: boolean): SearchedLog {
     textOf: (row) => batch.eventText(row),
     ...(asksWho && who && { by: (row) => who(row).name }),
   };
-}
-
-function formatSearchRange({ time: { from, to } }: Search): string {
-  return formatIsoRange({
-    from: Math.max(allTime.from, Math.floor(from / 1000)),
-    to: Math.min(allTime.to, Math.ceil(to / 1000)),
-  });
 }
 
 /** Whether a search has relative times. */

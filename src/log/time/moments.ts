@@ -59,6 +59,11 @@ export function formatUtc(usecs: number): string {
   return Number.isNaN(date.getTime()) ? '' : date.toISOString().slice(0, 19).replace('T', ' ');
 }
 
+/** Formats Unix µs as the day in UTC: `2026-03-12`. */
+export function formatUtcDay(usecs: number): string {
+  return formatUtc(usecs).slice(0, 10);
+}
+
 /**
  * Formats Unix ms in UTC for a file name. Windows does not allow colons.
  * @param to the precision: `2026-03-25 02.09` or `2026-03-25 02.09.18`

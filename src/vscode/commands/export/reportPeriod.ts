@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
 import { parsePeriod, periodAt, type PeriodUnit } from '../../../log/time/calendarPeriods';
-import { formatUtc } from '../../../log/time/moments';
+import { formatUtc, formatUtcDay } from '../../../log/time/moments';
 import { parseTimeRange, type TimeSpan } from '../../../log/time/timeRange';
 
 export interface ReportPeriod extends TimeSpan {
@@ -35,7 +35,7 @@ export async function askForPeriod(log: LogTimes, now: number): Promise<ReportPe
     ...quarters.filter(({ description }) => description !== ''),
     {
       label: vscode.l10n.t('The whole log'),
-      description: vscode.l10n.t('{0} to {1}', dayOf(log.first), dayOf(log.last)),
+      description: vscode.l10n.t('{0} to {1}', formatUtcDay(log.first), formatUtcDay(log.last)),
       period: whole,
     },
     ...quarters.filter(({ description }) => description === ''),
@@ -83,9 +83,5 @@ async function typedPeriod(
 }
 
 function byDays(span: TimeSpan): ReportPeriod {
-  return { ...span, name: [...new Set([span.from, span.to].map(dayOf))].join('-to-') };
-}
-
-function dayOf(usecs: number): string {
-  return formatUtc(usecs).slice(0, 10);
+  return { ...span, name: [...new Set([span.from, span.to].map(formatUtcDay))].join('-to-') };
 }

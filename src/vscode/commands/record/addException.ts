@@ -3,7 +3,7 @@ import { withReview } from '../../../cluster/findings/incidents/reviews';
 import { withException, withoutReviews } from '../../../cluster/findings/rules/editRules';
 import { RulesError } from '../../../cluster/findings/rules/ruleReader';
 import type { Incident } from '../../../cluster/findings/words/incident';
-import { formatUtc } from '../../../log/time/moments';
+import { formatUtcDay } from '../../../log/time/moments';
 import type { FindingCase } from '../../editor/problems/findingDiagnostic';
 import { HumanError } from '../../../sources/humanError';
 import { withoutLinks } from '../../../log/text/withoutLinks';
@@ -60,7 +60,7 @@ async function askForException({ rule, where, time }: FindingCase): Promise<Rule
     vscode.l10n.t('Why is this expected? The reason appears in the audit report.'),
   );
   if (reason === undefined) return undefined;
-  const since = dayOf(time);
+  const since = formatUtcDay(time);
   const until = await askForLastDay(title, since);
   if (until === undefined) return undefined;
   return (text) => withException(text, { rule, where, reason, since, until });
@@ -89,7 +89,7 @@ async function askForReview(
     validateInput: (text) => (text.trim() === '' ? vscode.l10n.t('Type a name.') : undefined),
   });
   if (name === undefined) return undefined;
-  const signed = { by: name.trim(), date: dayOf(clock() * 1000) };
+  const signed = { by: name.trim(), date: formatUtcDay(clock() * 1000) };
   await memory.update(reviewerKey, signed.by);
   return (text) => withReview(text, incident, reason, signed);
 }
@@ -102,10 +102,6 @@ async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
     reopen,
   );
   return chosen === reopen ? (text) => withoutReviews(text, incident) : undefined;
-}
-
-function dayOf(usecs: number): string {
-  return formatUtc(usecs).slice(0, 10);
 }
 
 function askForReason(title: string, prompt: string): Thenable<string | undefined> {
@@ -125,7 +121,7 @@ function askForLastDay(title: string, first: string): Thenable<string | undefine
     ignoreFocusOut: true,
     validateInput: (text) => {
       const ms = Date.parse(text);
-      const isValid = ms >= Date.parse(first) && dayOf(ms * 1000) === text;
+      const isValid = ms >= Date.parse(first) && formatUtcDay(ms * 1000) === text;
       return isValid
         ? undefined
         : vscode.l10n.t('Type {0} or a later day in the same form.', first);

@@ -1,8 +1,9 @@
 import * as vscode from 'vscode';
+import { formatDay } from '../../../cluster/checkpoints/checkpoint';
 import type { DecodedView } from '../../../answers/decoded/decodedView';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { inSlices, backgroundSlicing } from '../../../log/slices';
-import { EventNames, dayName } from '../symbols/eventName';
+import { EventNames } from '../symbols/eventName';
 import { runs } from '../symbols/outlineGroups';
 import type { DecodedLookup } from './decodedHover';
 
@@ -51,7 +52,7 @@ function* daySymbols({
   )) {
     yield;
     const day = symbol(
-      value === undefined ? vscode.l10n.t('without a time') : dayName(value),
+      value === undefined ? vscode.l10n.t('without a time') : formatDay(value),
       '',
       vscode.SymbolKind.Namespace,
       from,

@@ -86,11 +86,6 @@ function namedKind(facts: ShapeFacts | undefined): NamedKind {
   };
 }
 
-/** Formats a day since 1970 as `2026-03-12`. */
-export function dayName(day: number): string {
-  return new Date(day * 86_400_000).toISOString().slice(0, 10);
-}
-
 /** Formats Unix µs as `03:12:07.140 `, with the trailing space; '' for NaN. */
 export function timeOfDay(usecs: number): string {
   if (isNaN(usecs)) return '';

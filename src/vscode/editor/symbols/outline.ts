@@ -1,9 +1,10 @@
 import * as vscode from 'vscode';
+import { formatDay } from '../../../cluster/checkpoints/checkpoint';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { backgroundSlicing, inSlices } from '../../../log/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { AuditDocuments } from '../reading/auditDocuments';
-import { dayName, EventNames } from './eventName';
+import { EventNames } from './eventName';
 import { eventRange, eventStart } from '../eventRange';
 import {
   failuresIn,
@@ -108,7 +109,7 @@ function* allEvents(
 ): Generator<undefined, vscode.DocumentSymbol[], undefined> {
   const days = yield* runs(0, log.length, (row) => names.day(row));
   return days.flatMap(({ from, to, value }) => {
-    const day = days.length > 1 && value !== undefined ? dayName(value) : '';
+    const day = days.length > 1 && value !== undefined ? formatDay(value) : '';
     return Array.from({ length: to - from }, (_, index) =>
       finished(new EventSymbol(log, names, from + index, day)),
     );

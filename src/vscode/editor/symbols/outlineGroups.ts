@@ -1,11 +1,12 @@
 import * as vscode from 'vscode';
+import { formatDay } from '../../../cluster/checkpoints/checkpoint';
 import { addTo } from '../../../cluster/findings/series';
 import { ownRecord, ownRecordSteps } from '../../../cluster/subjects/ownRecord';
 import { OutcomeCode } from '../../../log/event/outcome';
 import type { Steps } from '../../../log/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { loginOfSession } from '../../../cluster/subjects/relations';
-import { dayName, timeOfDay, type EventNames } from './eventName';
+import { timeOfDay, type EventNames } from './eventName';
 import { formatHex } from '../../../log/text/exactNumber';
 
 /** A branch of the outline. Its rows are in text order. */
@@ -30,7 +31,7 @@ export const rowsPerStep = 4096;
 export function* groupsByDay(log: AuditLog, names: EventNames): Steps<readonly OutlineGroup[]> {
   const days: OutlineGroup[] = [];
   for (const { from, to, value } of yield* runs(0, log.length, (row) => names.day(row))) {
-    const name = value === undefined ? vscode.l10n.t('No time') : dayName(value);
+    const name = value === undefined ? vscode.l10n.t('No time') : formatDay(value);
     const hours =
       to - from <= maxEventsPerDay
         ? undefined
@@ -69,7 +70,7 @@ export function* groupsBySession(log: AuditLog, names: EventNames): Steps<readon
     const day = names.day(first);
     const user = typeof key === 'number' ? names.user(key) : '';
     const handle = formatHex(table.sessionHandle(first) ?? 0n);
-    const time = `${day === undefined ? '' : `${dayName(day)} `}${timeOfDay(table.time(first))}`;
+    const time = `${day === undefined ? '' : `${formatDay(day)} `}${timeOfDay(table.time(first))}`;
     return group(
       `${time}${user === '' ? handle : user}`,
       rows,
