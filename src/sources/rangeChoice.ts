@@ -57,17 +57,13 @@ export function rangePresets(moments: ReferenceTimes): readonly RangePreset[] {
 export function typedRange(text: string, moments: ReferenceTimes): TimeRange | undefined {
   const end = defaultRangeEnd(moments) * 1000;
   const { now, offsetMinutes } = moments;
-  const span = parseTimeRange(
-    text,
-    {
-      near: end,
-      first: 0,
-      last: end - 1,
-      now: now * 1000,
-      ...(offsetMinutes && { offsetMinutes }),
-    },
-    'since',
-  );
+  const span = parseTimeRange(text, {
+    near: end,
+    first: 0,
+    last: end - 1,
+    now: now * 1000,
+    ...(offsetMinutes && { offsetMinutes }),
+  });
   if (span === undefined || span.from < 0) return undefined;
   return { from: Math.floor(span.from / 1000), to: Math.ceil((span.to + 1) / 1000) };
 }

@@ -14,13 +14,10 @@ import { allTime, type TimeRange } from '../../sources/timeRange';
  * Parses `2h`, `now-3d`, `yesterday`, `2026-03-12T03:12Z`, `12. März 2026` and the like. A time
  * without an offset is UTC, as in the log, unless `local` follows it.
  * @param now Unix ms
- * @param since when parsing the end of a range, its start in Unix ms: a time of day is the first
- * one after it
  * @returns Unix ms; undefined if the text is not a time
  */
-export function parseTimeOption(text: string, now: number, since?: number): number | undefined {
-  const clock = clockOfNow(now * 1000);
-  return inMs(readTime(text, clock, since === undefined ? undefined : since * 1000));
+export function parseTimeOption(text: string, now: number): number | undefined {
+  return inMs(readTime(text, clockOfNow(now * 1000)));
 }
 
 function inMs(usecs: number | undefined): number | undefined {

@@ -39,12 +39,12 @@ export function certainStart(log: LogBytes, from: number, to: number): number | 
 }
 
 /**
- * Like `certainStart`, but searches backward from `to` to `from`. Appending to the log cannot
+ * Like `certainStart`, but searches backward from `to`. Appending to the log cannot
  * change the rows before the result.
  */
-export function lastCertainStart(log: LogBytes, from: number, to: number): number | undefined {
+export function lastCertainStart(log: LogBytes, to: number): number | undefined {
   for (let size = firstLook; ; size *= 2) {
-    const start = Math.max(from, to - size);
+    const start = Math.max(0, to - size);
     const part = log.text(start, to);
     const { text } = part;
     for (let end = text.lastIndexOf('\n'); end > 0;) {
@@ -53,6 +53,6 @@ export function lastCertainStart(log: LogBytes, from: number, to: number): numbe
       if (isCertain(text, line, end)) return part.placeOf(line);
       end = line - 1;
     }
-    if (start === from || size >= maxLookLength) return undefined;
+    if (start === 0 || size >= maxLookLength) return undefined;
   }
 }

@@ -107,7 +107,7 @@ export class AuditLog {
  */
 function sharedRows(before: AuditLog, text: string): IndexFrom | undefined {
   const same = commonPrefixLength(before.text, text);
-  const offset = lastCertainStart(new TextBytes(text), 0, same);
+  const offset = lastCertainStart(new TextBytes(text), same);
   if (offset === undefined) return undefined;
   let rows = before.table.rowAtOrBefore(offset);
   if (rows < 0 || before.table.start(rows) < offset) rows++;

@@ -204,23 +204,9 @@ export class EventTable {
     return this.shape(row)?.facts.responseCode;
   }
 
-  /** The command type's name as printed, without its code. The string is interned. */
-  commandType(row: number): string | undefined {
-    return this.shape(row)?.facts.commandType;
-  }
-
   /** The opcode's name as printed, or a certificate event's operation. */
   opcode(row: number): string | undefined {
     return this.shape(row)?.facts.opcode;
-  }
-
-  /** The number printed after the opcode's name. */
-  opcodeCode(row: number): bigint | undefined {
-    return this.shape(row)?.facts.opcodeCode;
-  }
-
-  logType(row: number): string | undefined {
-    return this.shape(row)?.facts.logType;
   }
 
   /** `User Name` as printed. Untrusted. */

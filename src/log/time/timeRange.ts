@@ -16,28 +16,18 @@ export interface TimeSpan {
 }
 
 /**
- * How to treat a single time: everything `since` then, or only the hour, minute or second that it
- * names (`at`).
- */
-export type TimeAlone = 'since' | 'at';
-
-/**
  * Parses a typed time range:
  * - two times (see `parseTimeInput`) separated by `to`, `..` or a dash
  * - a whole day or month, alone or as the end: `2026-03-12`, `2026-03`
  * - a duration up to the end of the log, regardless of the cursor: `2h`
- * - a single time, interpreted according to `alone`
+ * - a single time, for everything since then
  *
  * The end is relative to the start: `23:00 to 01:00` crosses midnight, and `03:00 to +10m` is ten
  * minutes. A zone on either time applies to both. The default is UTC; a trailing `local` selects
  * the system's zone.
  * @returns undefined if the text is invalid or the end is before the start
  */
-export function parseTimeRange(
-  text: string,
-  context: TimeContext,
-  alone: TimeAlone,
-): TimeSpan | undefined {
+export function parseTimeRange(text: string, context: TimeContext): TimeSpan | undefined {
   if (text.length > maxTimeLength) return undefined;
   const typed = normaliseTimeText(text);
   const [, start, end] =
@@ -45,7 +35,7 @@ export function parseTimeRange(
   if (start !== undefined && end !== undefined) return between(start, end, context);
   // Ambiguous: a UTC offset or the end of a range.
   if (/T\d\d:\d\d-\d\d(?::\d\d)?$/i.test(typed)) return undefined;
-  return oneTime(typed, context, alone) ?? aroundDash(typed, context);
+  return oneTime(typed, context) ?? aroundDash(typed, context);
 }
 
 /** No valid range has more dashes. */
@@ -77,12 +67,12 @@ function between(start: string, end: string, given: TimeContext): TimeSpan | und
   return to && span(first.from, to.isDay ? to.to : to.from);
 }
 
-function oneTime(typed: string, context: TimeContext, alone: TimeAlone): TimeSpan | undefined {
+function oneTime(typed: string, context: TimeContext): TimeSpan | undefined {
   const start = parseDurationBack(typed, Math.max(context.near, context.last));
   if (start !== undefined) return span(start, context.last);
   const time = namedTime(typed, context);
   if (time === undefined) return undefined;
-  return span(time.from, alone === 'since' && !time.isDay ? context.last : time.to);
+  return span(time.from, time.isDay ? time.to : context.last);
 }
 
 /** The bounds are not finite if the log has no times. */

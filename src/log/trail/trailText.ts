@@ -25,7 +25,6 @@ const none = '-';
 /** The decoded view: a header, then one line per event, oldest first. Notes start with `!`. */
 export interface TrailText {
   readonly text: string;
-  readonly events: readonly TrailEvent[];
   /** Indexed by line; undefined for the header and notes. */
   readonly eventOfLine: readonly (TrailEvent | undefined)[];
 }
@@ -49,7 +48,6 @@ export function trailText(events: readonly TrailEvent[], notes: readonly string[
   const noteLines = notes.map((note) => `! ${printable(note, 500)}`);
   return {
     text: `${[head, ...noteLines, ...lines].join('\n')}\n`,
-    events: sorted,
     eventOfLine: [undefined, ...noteLines.map(() => undefined), ...sorted],
   };
 }

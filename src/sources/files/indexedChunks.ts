@@ -42,7 +42,7 @@ export async function* indexedChunks(
     length += chunk.length;
     if (length < wanted) continue;
     const bytes = Buffer.concat(held);
-    const cut = lastCertainStart(new MemoryBytes(bytes), 0, length) ?? 0;
+    const cut = lastCertainStart(new MemoryBytes(bytes), length) ?? 0;
     if (cut > 0) yield part(bytes.subarray(0, cut));
     held = [bytes.subarray(cut)];
     length -= cut;

@@ -34,7 +34,7 @@ export function isRawLog(head: Uint8Array, indexed?: () => EventTable | undefine
 function wholeEvents(head: Uint8Array, isWhole: boolean): EventTable {
   const bytes = new MemoryBytes(head);
   const { length } = head;
-  return indexBytes(bytes, isWhole ? length : (lastCertainStart(bytes, 0, length) ?? 0));
+  return indexBytes(bytes, isWhole ? length : (lastCertainStart(bytes, length) ?? 0));
 }
 
 /** Whether the scanner understood everything. This is faster than ruling out each other format. */

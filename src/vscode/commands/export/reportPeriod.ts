@@ -55,7 +55,7 @@ async function typedPeriod(
   now: number,
 ): Promise<ReportPeriod | undefined> {
   const periodOf = (text: string): ReportPeriod | undefined => {
-    const span = parseTimeRange(text, { near: last, first, last }, 'since');
+    const span = parseTimeRange(text, { near: last, first, last });
     return parsePeriod(text, now) ?? (span && byDays(span));
   };
   const typed = await vscode.window.showInputBox({

@@ -59,7 +59,7 @@ export const compareTwoTimes: CommandFactory = (context) => () =>
 
 function twoMoments(text: string, { first, last }: LogTimes): Moments | undefined {
   if (text === '') return { from: first, to: last };
-  const span = parseTimeRange(text, { near: last, first, last }, 'since');
+  const span = parseTimeRange(text, { near: last, first, last });
   return span && { from: Math.max(span.from, first), to: span.to };
 }
 

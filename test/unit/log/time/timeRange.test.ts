@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { TimeContext } from '../../../../src/log/time/timeInput';
-import { parseTimeRange, type TimeAlone } from '../../../../src/log/time/timeRange';
+import { parseTimeRange } from '../../../../src/log/time/timeRange';
 
 /** 2026-03-12T14:30:05.250000Z, the event at the cursor. */
 const near = Date.UTC(2026, 2, 12, 14, 30, 5, 250) * 1000;
@@ -18,8 +18,8 @@ const inBerlin: TimeContext = {
     ms >= Date.UTC(2026, 2, 29, 1) && ms < Date.UTC(2026, 9, 25, 1) ? 120 : 60,
 };
 
-function words(typed: string, alone: TimeAlone = 'at', given = context): string | undefined {
-  const range = parseTimeRange(typed, given, alone);
+function words(typed: string, given = context): string | undefined {
+  const range = parseTimeRange(typed, given);
   const iso = (usecs: number): string =>
     new Date(Math.floor(usecs / 1000)).toISOString().replace(/(?<=:\d\d)\.000Z|Z/, '') +
     (usecs % 1000 === 0 ? '' : String(usecs % 1000));
@@ -67,21 +67,19 @@ describe('a range of time as a person types it', () => {
     ['-2h', '2026-03-30T22:00:00 2026-03-31T00:00:00'],
   ] as const) {
     it(`reads "${typed}" as ${expected}`, () => {
-      assert.equal(words(typed, 'at'), expected);
-      assert.equal(words(typed, 'since'), expected);
+      assert.equal(words(typed), expected);
     });
   }
 
-  for (const [typed, at, since] of [
-    ['03:12', '2026-03-12T03:12:00 2026-03-12T03:12:59.999999', '2026-03-12T03:12:00'],
-    ['3:12 AM', '2026-03-12T03:12:00 2026-03-12T03:12:59.999999', '2026-03-12T03:12:00'],
-    ['2026-03-12 03', '2026-03-12T03:00:00 2026-03-12T03:59:59.999999', '2026-03-12T03:00:00'],
-    ['03:12:07', '2026-03-12T03:12:07 2026-03-12T03:12:07.999999', '2026-03-12T03:12:07'],
-    ['1773285127', '2026-03-12T03:12:07 2026-03-12T03:12:07.999999', '2026-03-12T03:12:07'],
+  for (const [typed, since] of [
+    ['03:12', '2026-03-12T03:12:00'],
+    ['3:12 AM', '2026-03-12T03:12:00'],
+    ['2026-03-12 03', '2026-03-12T03:00:00'],
+    ['03:12:07', '2026-03-12T03:12:07'],
+    ['1773285127', '2026-03-12T03:12:07'],
   ] as const) {
-    it(`reads "${typed}" by itself as what happened then, or as all since`, () => {
-      assert.equal(words(typed, 'at'), at);
-      assert.equal(words(typed, 'since'), `${since} 2026-03-31T00:00:00`);
+    it(`reads "${typed}" by itself as everything since`, () => {
+      assert.equal(words(typed), `${since} 2026-03-31T00:00:00`);
     });
   }
 
@@ -91,15 +89,15 @@ describe('a range of time as a person types it', () => {
       ['2026-10-25 local', '2026-10-24T22:00:00 2026-10-25T22:59:59.999999'],
       ['2026-10 local', '2026-09-30T22:00:00 2026-10-31T22:59:59.999999'],
     ] as const) {
-      assert.equal(words(typed, 'at', inBerlin), range);
+      assert.equal(words(typed, inBerlin), range);
     }
   });
 
   it('is none by a log in which no event has a time, but for a date', () => {
     const timeless = { near: -Infinity, first: Infinity, last: -Infinity };
-    assert.equal(words('03:12', 'at', timeless), undefined);
-    assert.equal(words('2h', 'at', timeless), undefined);
-    assert.ok(words('2026-03-12', 'at', timeless));
+    assert.equal(words('03:12', timeless), undefined);
+    assert.equal(words('2h', timeless), undefined);
+    assert.ok(words('2026-03-12', timeless));
   });
 
   it('is nothing else, and has its end behind its start', () => {

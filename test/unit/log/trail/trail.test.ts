@@ -159,9 +159,9 @@ describe('a decoded event of CloudTrail', () => {
   });
 
   it('stands in the order of time, the oldest first', () => {
-    const { events } = trailText([...trailRecords(JSON.stringify(records)).events].reverse());
+    const { eventOfLine } = trailText([...trailRecords(JSON.stringify(records)).events].reverse());
     assert.deepEqual(
-      events.map(({ id }) => id),
+      eventOfLine.flatMap((event) => (event === undefined ? [] : [event.id])),
       ids,
     );
   });
