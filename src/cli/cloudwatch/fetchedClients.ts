@@ -63,7 +63,7 @@ export class FetchedClients {
   }
 
   private read({ cluster, name }: StreamName, entries: readonly StreamEvent[]): ClientBatch[] {
-    const stream = getOrAdd(this.streams, name, () => ({
+    const stream: ClientStream = getOrAdd(this.streams, name, () => ({
       file: { path: `${cluster.logGroup}:${name}`, hasPlaces: false },
       reader: new ClientReader(
         '',
