@@ -12,6 +12,17 @@ export const sampleOption: Option = {
   about: () => l10n.t('read the logs of the bundled sample cluster'),
 };
 
+/** The `--format` of a command that prints a report. */
+export function reportFormatOption(more?: () => Readonly<Record<string, string>>): Option {
+  return {
+    choices: () => ({
+      text: l10n.t('readable text (the default)'),
+      json: l10n.t('one JSON object, for programs'),
+      ...more?.(),
+    }),
+  };
+}
+
 /** Validates the file operands. */
 export function validateFiles({ words }: CommandArgs): string | undefined {
   if (words.length === 0) return l10n.t('specify a file');

@@ -5,7 +5,7 @@ import { systemClock } from '../../sources/clock';
 import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
 import type { FileResult } from '../../answers/input/inputNotes';
 import { InputProblems } from '../inputProblems';
-import { fileStreamOption, validateFiles, sampleOption } from '../inputOptions';
+import { fileStreamOption, reportFormatOption, sampleOption, validateFiles } from '../inputOptions';
 import { namedLogs } from '../../answers/input/logFile';
 import { tell, writeAll, type Io } from '../io';
 import { formatEventProgress, Progress, readingProgress, watched, watching } from '../progress';
@@ -21,13 +21,7 @@ export const check: Command = {
   name: 'check',
   operands: 'FILE…',
   options: {
-    format: {
-      choices: () => ({
-        text: l10n.t('readable text (the default)'),
-        json: l10n.t('one JSON object, for programs'),
-        sarif: l10n.t('SARIF 2.1.0, for code scanning'),
-      }),
-    },
+    format: reportFormatOption(() => ({ sarif: l10n.t('SARIF 2.1.0, for code scanning') })),
     partial: { about: () => l10n.t('the files are part of a stream and need not begin at 0x0') },
     filtered: {
       about: () => l10n.t('the files are the result of a filter or a query: gaps are expected'),

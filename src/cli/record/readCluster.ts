@@ -10,7 +10,7 @@ import { localOption } from '../localClock';
 import { readingProgress, watched } from '../progress';
 import { cacheOption, connectionOptions } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
-import { sampleOption } from '../inputOptions';
+import { reportFormatOption, sampleOption } from '../inputOptions';
 import type { LogSet } from '../../answers/logSet';
 import { listedAtOption, listedSet } from '../listings';
 import type { NamedLog } from '../../answers/namedLog';
@@ -57,13 +57,9 @@ async function clusterLogs(
 
 /** The options of every command that prints the record of a cluster. */
 export const recordOptions: Readonly<Record<string, Option>> = {
-  format: {
-    choices: () => ({
-      text: l10n.t('readable text (the default)'),
-      json: l10n.t('one JSON object, for programs'),
-      csv: l10n.t('comma-separated values with a header, for spreadsheets'),
-    }),
-  },
+  format: reportFormatOption(() => ({
+    csv: l10n.t('comma-separated values with a header, for spreadsheets'),
+  })),
   local: localOption,
   ...clusterOptions,
 };

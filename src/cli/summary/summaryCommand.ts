@@ -2,11 +2,12 @@ import * as l10n from '@vscode/l10n';
 import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
 import {
-  fileStreamOption,
-  validateFiles,
-  sampleOption,
   exitCodeOption,
+  fileStreamOption,
   matchExitCode,
+  reportFormatOption,
+  sampleOption,
+  validateFiles,
 } from '../inputOptions';
 import { namedLogs } from '../../answers/input/logFile';
 import { writeAll } from '../io';
@@ -24,12 +25,7 @@ export const summary: Command = {
   name: 'summary',
   operands: 'FILE…',
   options: {
-    format: {
-      choices: () => ({
-        text: l10n.t('readable text (the default)'),
-        json: l10n.t('one JSON object, for programs'),
-      }),
-    },
+    format: reportFormatOption(),
     where: whereOption,
     local: localOption,
     stream: fileStreamOption,

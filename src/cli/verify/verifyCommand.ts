@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { reportFormatOption } from '../inputOptions';
 import { assertApart, assertNotItself, referenceOf } from '../../answers/questions/references';
 import { verificationOf } from '../../answers/questions/verify';
 import { styled } from '../colours';
@@ -29,12 +30,7 @@ export const verify: Command = {
       value: 'TIME',
       about: () => l10n.t('compare only from the UTC day of this time on: 7d, 2026-03-12'),
     },
-    format: {
-      choices: () => ({
-        text: l10n.t('readable text (the default)'),
-        json: l10n.t('one JSON object, for programs'),
-      }),
-    },
+    format: reportFormatOption(),
     ...comparedOptions,
   },
   summary: () => l10n.t('compare logs with a checkpoint or a copy'),
