@@ -20,7 +20,7 @@ export function sequenceGap({ table, lookups }: AuditLog, row: number): Sequence
   const sequence = table.sequence(row);
   if (sequence === undefined || sequence === 0n) return undefined;
   const starts = lookups.starts();
-  const { lower } = starts.locate(starts.rowsOf(row), sequence);
+  const lower = starts.below(starts.rowsOf(row), sequence);
   const before = lower === undefined ? -1n : (table.sequence(lower) ?? -1n);
   const missing = sequence - before - 1n;
   return missing === 0n ? undefined : { previous: lower, missing };

@@ -47,18 +47,10 @@ export class StartOrder {
     return order.map((at) => rows[at] ?? 0);
   }
 
-  /** Finds the first row with a sequence number, and the first row with the next lower one. */
-  locate(
-    rows: Uint32Array,
-    sequence: bigint,
-  ): { readonly own: number | undefined; readonly lower: number | undefined } {
-    const value = exactOf(sequence);
-    const at = this.firstFrom(rows, value);
-    const row = rows[at];
-    const own = row !== undefined && this.sequence(row) === value ? row : undefined;
-    const before = at === 0 ? undefined : rows[at - 1];
-    if (before === undefined) return { own, lower: undefined };
-    return { own, lower: rows[this.firstFrom(rows, this.sequence(before))] };
+  /** The first row with the next lower sequence number. */
+  below(rows: Uint32Array, sequence: bigint): number | undefined {
+    const before = rows[this.firstFrom(rows, exactOf(sequence)) - 1];
+    return before === undefined ? undefined : rows[this.firstFrom(rows, this.sequence(before))];
   }
 
   private firstFrom(rows: Uint32Array, value: ExactNumber): number {
