@@ -65,6 +65,11 @@ function parseCommandArgs(command: Command, args: readonly string[]): CommandLin
     if (token.kind === 'positional') words.push(token.value);
     if (token.kind !== 'option') continue;
     const word = args[token.index] ?? '';
+    // Pasted text may begin with dashes, as that of “go test” does.
+    if (/^-{2,}\s/.test(word)) {
+      words.push(word);
+      continue;
+    }
     if (/^-[^-]./.test(word) && token.value === undefined) {
       wrong ??= l10n.t(
         'there is no option {0}; a file whose name begins with - goes after --',

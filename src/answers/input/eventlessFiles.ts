@@ -25,5 +25,7 @@ export function eventlessFileMessage(
     ? l10n.t(
         'there are no audit events in it. It is a client log: “cloudhsm-logs summary” or “state” lists its failures.',
       )
-    : l10n.t('there are no audit events in it. Check that it is a CloudHSM audit log.');
+    : l10n.t(
+        'there are no audit events in it. Check that it is a CloudHSM audit log. If it is the output of a tool, run “cloudhsm-logs explain - < FILE”.',
+      );
 }

@@ -244,7 +244,7 @@ const library =
   /(?:pkcs11|hsm)[\w-]{0,32}\.(?:so|dll|dylib)\b|pkcs ?#?11 (?:lib|module|token)|(?<![\w/.-]|::)(?:hsm1|cavium)(?![\w/.:-])/i;
 /** `user:password`, with seven characters or more. Not a named field, an address, a path, a version or an ARN. */
 const pinShape =
-  /((?<![^\s"'=(,[{])[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:true|false)\b)(?:[^\s:"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
+  /((?:(?<![^\s"'=(,[{])|(?<=[\s{]\w{1,32}:))[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:true|false)\b)(?:[^\s:"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
 
 function masked(text: string): string {
   const line = library.test(text) ? text.replace(pinShape, `$1${hidden}`) : text;

@@ -287,8 +287,8 @@ describe('the incidents of an audit', () => {
         ),
       );
       visit(cluster, 'signing_app', (client) => client.deleteKey(8));
-      exportKeys(cluster, [7], 77);
       visit(cluster, 'archive_app', (client) => client.exportKey(9, 78));
+      exportKeys(cluster, [7], 77);
     });
     return Object.fromEntries(hsms.map(({ name, events }) => [`${name}.log`, textOf(events)]));
   };

@@ -296,7 +296,7 @@ describe('decoding files on the command line', () => {
         code: 1,
         output: '',
         complaints:
-          'cloudhsm-logs: access.log: there are no audit events in it. Check that it is a CloudHSM audit log.\n',
+          'cloudhsm-logs: access.log: there are no audit events in it. Check that it is a CloudHSM audit log. If it is the output of a tool, run “cloudhsm-logs explain - < FILE”.\n',
       });
     }
   });
@@ -366,7 +366,7 @@ describe('decoding files on the command line', () => {
     });
     assert.equal(code, 1);
     assert.deepEqual(complaints.trimEnd().split('\n'), [
-      'cloudhsm-logs: b.txt: there are no audit events in it. Check that it is a CloudHSM audit log.',
+      'cloudhsm-logs: b.txt: there are no audit events in it. Check that it is a CloudHSM audit log. If it is the output of a tool, run “cloudhsm-logs explain - < FILE”.',
       ...['notes.txt', 'pic\\u001b.png', 'z.log'].map(
         (file) => `cloudhsm-logs: logs/${file}: skipped: there is no complete audit event in it.`,
       ),

@@ -118,6 +118,14 @@ describe('the explain command', () => {
     assert.match(complaints, /is a file\. .*explain - < FILE/);
   });
 
+  it('takes pasted text that begins with dashes for text, not for an option', async () => {
+    const { code, output } = await explain([
+      '--- FAIL: TestSign: pkcs11: 0xB3: CKR_SESSION_HANDLE_INVALID',
+    ]);
+    assert.equal(code, 0);
+    assert.match(output, /CKR_SESSION_HANDLE_INVALID/);
+  });
+
   it('takes a pasted line in one word or in many', async () => {
     const line = clientRecord({ message: 'Key 7 does not meet the availability requirements - x' });
     const { code, output } = await explain([line]);

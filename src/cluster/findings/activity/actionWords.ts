@@ -4,7 +4,7 @@ import { commandOf, verbOf } from '../../record/commands';
 import { formatKeys, type MentionedKey } from '../keyWords';
 import { formatLength, formatName, formatNames, formatTimes } from '../phrases';
 import { distinct, lengthOf, type Timed } from '../series';
-import { describeClause, type Doer, type Wording } from './wording';
+import { describeClause, formatDoer, type Doer, type Wording } from './wording';
 
 /** Describes a run of commands of one kind. Names from the log are quoted where needed. */
 
@@ -94,8 +94,7 @@ export function sendersOf(rows: readonly Action[]): Doer {
 
 /** `sendersOf` in the middle of a sentence. */
 export function formatSenders(rows: readonly Action[]): string {
-  const senders = sendersOf(rows);
-  return typeof senders === 'string' ? senders : senders.phrase;
+  return formatDoer(sendersOf(rows));
 }
 
 /** An HSM is the subject of its own initialisation or erasure, which no user sends. */

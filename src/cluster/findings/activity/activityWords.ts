@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { capitalised } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import { copyDelay } from '../../record/tables/copies';
 import { formatLength, formatName, formatTimes } from '../phrases';
@@ -7,7 +6,7 @@ import { distinct, lengthOf } from '../series';
 import { describeActions, sendersOf, withWrapping } from './actionWords';
 import type { Act, Activity } from './activity';
 import type { ActionRow } from './tables/actionTable';
-import { describeClause, type Doer, type Wording } from './wording';
+import { describeClause, formatDoer, type Doer, type Wording } from './wording';
 
 /** Whose activity it is, as the subject of a clause. */
 export function doerOf({ subject, verb }: Activity): Doer {
@@ -17,10 +16,8 @@ export function doerOf({ subject, verb }: Activity): Doer {
   return subject.isNamed ? subject.label : { phrase: subject.label };
 }
 
-/** @param isFirst whether it begins a sentence */
-export function formatSubject(activity: Activity, isFirst = false): string {
-  const doer = doerOf(activity);
-  return typeof doer === 'string' ? doer : isFirst ? capitalised(doer.phrase) : doer.phrase;
+export function formatSubject(activity: Activity): string {
+  return formatDoer(doerOf(activity));
 }
 
 type Tense = 'present' | 'past' | 'gerund';

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import { rowOf } from '../../record/recordLog';
 import { thresholdsOf, type Rule, type RuleId, type RuleSet, type Thresholds } from '../rules/rule';
@@ -130,15 +131,14 @@ export class AuditContext {
    * `setApart`.
    */
   usualOf(activity: Activity): Activity {
-    let usual = this.usual.get(activity);
-    if (usual !== undefined) return usual;
-    const { subject, kind, tally } = activity;
-    const own = this.departures.get(subject)?.filter((one) => one.activity?.kind === kind) ?? [];
-    const apart = new Set(own.flatMap(({ rows }) => rows.map(({ event }) => event)));
-    usual =
-      apart.size === 0 ? activity : activity.filtered((at) => !apart.has(tally.places.at(at)));
-    this.usual.set(activity, usual);
-    return usual;
+    return getOrAdd(this.usual, activity, () => {
+      const { subject, kind, tally } = activity;
+      const own = this.departures.get(subject)?.filter((one) => one.activity?.kind === kind) ?? [];
+      const apart = new Set(own.flatMap(({ rows }) => rows.map(({ event }) => event)));
+      return apart.size === 0
+        ? activity
+        : activity.filtered((at) => !apart.has(tally.places.at(at)));
+    });
   }
 
   /** The times of an activity's acts before a time, without incidents and set-up if any are left. */

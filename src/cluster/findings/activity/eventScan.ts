@@ -1,5 +1,6 @@
 import { inBatches } from '../../../log/batches';
 import { OutcomeCode } from '../../../log/event/outcome';
+import { getOrAdd } from '../../../log/maps';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { TablePiece } from '../../../log/scan/tablePiece';
 import type { Steps } from '../../../log/slices';
@@ -58,8 +59,7 @@ export class EventScan {
     for (const [log, { table }] of record.logs.entries()) {
       let first = placeOf(log, 0);
       for (const { piece, rows } of table.parts()) {
-        const lists = byShape.get(piece.vocabulary) ?? [];
-        byShape.set(piece.vocabulary, lists);
+        const lists = getOrAdd(byShape, piece.vocabulary, () => []);
         scan.addPiece(piece, rows, first, to, lists);
         first += rows;
         yield;
@@ -96,9 +96,7 @@ export class EventScan {
     // An HSM records its certificates and its clock by itself.
     const isCommand = !facts.isCertificate && facts.logType !== 'TIME_INFO_LOG';
     if (facts.ended !== OutcomeCode.success || !isCommand) return null;
-    const list = this.succeeded.get(opcode) ?? new EventList();
-    this.succeeded.set(opcode, list);
-    return list;
+    return getOrAdd(this.succeeded, opcode, () => new EventList());
   }
 
   /**

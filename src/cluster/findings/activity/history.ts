@@ -1,4 +1,5 @@
 import { inBatches } from '../../../log/batches';
+import { getOrAdd } from '../../../log/maps';
 import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
@@ -32,9 +33,11 @@ export function* readHistory(facts: RecordFacts): Steps<History> {
   yield* eachInSteps(facts.record.logins.length, (number) => {
     const { user, since, event } = facts.record.logins.at(number);
     if (since === undefined || event === undefined || !(since < facts.to)) return;
-    let own = logins.get(user);
-    if (own === undefined)
-      logins.set(user, (own = new Activity(facts, user, { verb: 'login', object: 'cluster' })));
+    const own = getOrAdd(
+      logins,
+      user,
+      () => new Activity(facts, user, { verb: 'login', object: 'cluster' }),
+    );
     own.add(event, since, number);
     loginTimes.add(since);
   });
@@ -81,9 +84,7 @@ function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
         : handle === 0 || lasting.has(handle)
           ? objectOf(new ActionRow(facts, place, time), verb, facts)
           : 'session keys';
-      let act = acts.get(object);
-      if (act === undefined) acts.set(object, (act = { verb, object }));
-      return act;
+      return getOrAdd(acts, object, () => ({ verb, object }));
     };
     const events = yield* scan.commands((opcode) => verbOf(opcode) === verb);
     activities.push(yield* bySender(events, actOf, facts));
@@ -119,19 +120,12 @@ export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activit
       yield* bySender(yield* scan.commands((one) => one === opcode), () => act, facts),
     );
   }
-  const [byShape, byDetail] = [new Map<unknown, Act>(), new Map<string, Act>()];
+  const failures = new Map<string, Act>();
   const failureOf = (place: Place): Act => {
     const shape = record.tableOf(place).facts(rowOf(place));
-    let act = byShape.get(shape);
-    if (act !== undefined) return act;
     // Whatever the command, failures with the same response have one cause.
     const detail = String(shape?.responseCode ?? shape?.responseText);
-    byDetail.set(
-      detail,
-      (act = byDetail.get(detail) ?? { verb: 'fail', object: 'cluster', detail }),
-    );
-    byShape.set(shape, act);
-    return act;
+    return getOrAdd(failures, detail, () => ({ verb: 'fail', object: 'cluster', detail }));
   };
   activities.push(yield* bySender(yield* scan.failures(), failureOf, facts));
   return activities.flat();
@@ -157,13 +151,9 @@ function* bySender(
       const time = times[at] ?? 0;
       const act = actOf(place, time);
       const user = facts.record.by(logOf(place), rowOf(place), false).name;
-      let byUser = byAct.get(act);
-      if (byUser === undefined) byAct.set(act, (byUser = new Map<string | undefined, Activity>()));
-      let activity = byUser.get(user);
-      if (activity === undefined) {
-        byUser.set(user, (activity = new Activity(facts, user, act)));
-        activities.push(activity);
-      }
+      const byUser = getOrAdd(byAct, act, () => new Map());
+      const activity = getOrAdd(byUser, user, () => new Activity(facts, user, act));
+      if (activity.tally.count === 0) activities.push(activity);
       activity.add(place, time);
     }
   };

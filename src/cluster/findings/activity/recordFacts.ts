@@ -1,4 +1,5 @@
 import { inBatches } from '../../../log/batches';
+import { getOrAdd } from '../../../log/maps';
 import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
@@ -186,12 +187,11 @@ export class RecordFacts {
   wroteAfter(hsm: Hsm, time: number): boolean {
     const restart = hsm.restarts.find((one) => one > time);
     if (restart === undefined) return hsm.last > time + copyDelay;
-    const id = `${restart} ${hsm.name}`;
-    let last = this.lastEvents.get(id);
-    if (last === undefined) {
-      last = this.record.lastEventOf(hsm, restart - 1) ?? -Infinity;
-      this.lastEvents.set(id, last);
-    }
+    const last = getOrAdd(
+      this.lastEvents,
+      `${restart} ${hsm.name}`,
+      () => this.record.lastEventOf(hsm, restart - 1) ?? -Infinity,
+    );
     return last > time + copyDelay;
   }
 
@@ -226,16 +226,14 @@ export class RecordFacts {
   }
 
   private gapsOf(hsm: string | undefined): GapList {
-    let list = this.gapLists.get(hsm);
-    if (list === undefined) {
+    return getOrAdd(this.gapLists, hsm, () => {
       const gaps = this.record.gaps
         .filter((gap) => (hsm === undefined || gap.hsm === hsm) && !Number.isNaN(gap.from + gap.to))
         .sort((one, other) => one.to - other.to);
       let least = Infinity;
       const earliest = gaps.toReversed().map(({ from }) => (least = Math.min(least, from)));
-      this.gapLists.set(hsm, (list = { gaps, earliest: earliest.reverse() }));
-    }
-    return list;
+      return { gaps, earliest: earliest.reverse() };
+    });
   }
 
   /**

@@ -1,7 +1,8 @@
 import type { Act } from './activity';
-import { formatActivity, formatSubject } from './activityWords';
+import { doerOf, formatActivity } from './activityWords';
 import type { AuditContext } from './auditContext';
 import { formatUsualRate } from './rates';
+import { formatDoer } from './wording';
 
 /** Regular work that is not counted as a finding. It is listed so that someone can sign it off. */
 export interface Routine {
@@ -47,7 +48,7 @@ export function routineOf(context: AuditContext): readonly Routine[] {
       if (tally.count === 0) return [];
       const { count, first, last, perDay } = tally;
       const words = {
-        who: formatSubject(activity, true),
+        who: formatDoer(doerOf(activity), true),
         what: formatActivity(activity),
         howOften: formatUsualRate(activity, context),
       };

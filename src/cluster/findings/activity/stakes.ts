@@ -61,11 +61,8 @@ const verbOrder: readonly Act['verb'][] = ['export', 'import', 'create', 'copy',
 /** The order in which acts describe a change best; lower is better. */
 export function weightOf({ verb, object }: Act): number {
   const place = verbOrder.indexOf(verb);
-  return object === 'persistent keys'
-    ? place - verbOrder.length
-    : place < 0
-      ? verbOrder.length
-      : place;
+  if (object === 'persistent keys') return place - verbOrder.length;
+  return place < 0 ? verbOrder.length : place;
 }
 
 /** Whether the sender made each key so recently that little can depend on them yet. */

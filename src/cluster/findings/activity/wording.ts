@@ -38,9 +38,13 @@ export interface Wording {
 /** Someone or something as the subject of a clause. A plain string is a name, whose case never changes. */
 export type Doer = string | { readonly phrase: string };
 
+/** @param isFirst whether it begins a sentence */
+export function formatDoer(doer: Doer, isFirst = false): string {
+  return typeof doer === 'string' ? doer : isFirst ? capitalised(doer.phrase) : doer.phrase;
+}
+
 /** Words a finding whose sentence is its headline. */
 export function describeClause(doer: Doer, did: string): Wording {
-  const [who, laterWho] =
-    typeof doer === 'string' ? [doer, doer] : [capitalised(doer.phrase), doer.phrase];
+  const [who, laterWho] = [formatDoer(doer, true), formatDoer(doer)];
   return { who, laterWho, did, headline: `${who} ${did}`, sentence: `${who} ${did}.` };
 }

@@ -53,7 +53,7 @@ function lackOfLog(rule: Rule, context: AuditContext): string | undefined {
 }
 
 function undecidedColumn(
-  { where, table }: Rule,
+  { where }: Rule,
   column: string,
   { facts }: AuditContext,
 ): string | undefined {
@@ -61,16 +61,13 @@ function undecidedColumn(
   const mixed = record.isMixed ? mixedReason() : undefined;
   const unnamed = facts.canCompareHsms ? undefined : mixedReason();
   const part = isPart ? partReason() : undefined;
+  const condition = where[column];
+  const least = amount(
+    (typeof condition === 'object' && !isList(condition) && condition.atLeast) || 0,
+  );
   switch (column) {
-    case 'silence': {
-      const { silence } = where;
-      const least = typeof silence === 'object' && !isList(silence) ? silence.atLeast : undefined;
-      return (
-        mixed ??
-        part ??
-        lengthReason(amount(least ?? 0), end - Math.max(facts.first, facts.wholeSince))
-      );
-    }
+    case 'silence':
+      return mixed ?? part ?? lengthReason(least, end - Math.max(facts.first, facts.wholeSince));
     case 'officers':
       return (
         mixed ??
@@ -95,11 +92,8 @@ function undecidedColumn(
       return facts.firstQuorum <= end
         ? undefined
         : l10n.t('The log does not show that a quorum was set.');
-    case 'hsmAge': {
-      const { hsmAge } = where;
-      const least = typeof hsmAge === 'object' && !isList(hsmAge) ? hsmAge.atLeast : undefined;
-      return table === 'actions' ? lengthReason(amount(least ?? 0), end - facts.first) : undefined;
-    }
+    case 'hsmAge':
+      return lengthReason(least, end - facts.first);
     default:
       return undefined;
   }

@@ -8,9 +8,8 @@ import { unusualHours } from './departures/offHours';
 import { outOfPattern } from './departures/outOfPattern';
 import { stopped } from './departures/stopped';
 import type { Detector } from './detector';
-import { borrowedAccounts, deletedUserLogins, shortLivedUsers } from './events/accounts';
+import { deletedUserLogins, shortLivedUsers } from './events/accounts';
 import { changesOfControl } from './events/changesOfControl';
-import { exportsAfterRefusals } from './events/exportsAfterRefusals';
 import { fewHsms, hsmTurns } from './events/hsmChanges';
 import { jumpingClocks } from './events/jumpingClocks';
 import { gapsInLogs } from './events/missing';
@@ -25,7 +24,6 @@ import { insertedKeys, unknownCommands } from './events/strangeCommands';
  */
 export const detectors: readonly Detector[] = [
   bursts,
-  exportsAfterRefusals,
   outOfPattern,
   changesOfControl,
   firstOccasions,
@@ -46,7 +44,6 @@ export const detectors: readonly Detector[] = [
   slowRefusals,
   shortLivedUsers,
   deletedUserLogins,
-  borrowedAccounts,
   gapsInLogs,
   silentHsms,
   stillSilentHsms,

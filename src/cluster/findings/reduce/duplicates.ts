@@ -1,4 +1,5 @@
 /** Keeps one finding where several report the same thing. */
+import { getOrAdd } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
@@ -35,8 +36,7 @@ function dedupeByAct(findings: readonly Finding[]): Steps<Finding[]> {
     // Work on keys and users is reported by one rule only. Other acts, such as logins, can be in one finding of
     // each rule.
     const scope = ruleOf(activity) ?? rule.id;
-    const events = taken.get(scope) ?? new Map<Place | undefined, string[] | undefined>();
-    taken.set(scope, events);
+    const events = getOrAdd(taken, scope, () => new Map());
     events.get(finding.rows[0]?.event)?.push(rule.id);
     const rows = finding.rows.filter(({ event }) => !events.has(event));
     // Drop a surge that has lost acts to another finding, because the rest may be below the threshold.

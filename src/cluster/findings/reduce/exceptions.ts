@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
@@ -72,16 +73,14 @@ export function exceptionLookup(
       );
     const test = rowTest(where);
     const covers = (row: FactRow): boolean => row.time >= since && row.time < until && test(row);
-    const index: Index = indexes.get(rule) ?? new Map();
-    indexes.set(rule, index);
+    const index = getOrAdd(indexes, rule, () => new Map());
     const columns = Object.entries(where).flatMap(([column, condition]) => {
       const values = exactValues(condition);
       const sharers = index.get(column)?.get(values?.[0])?.length ?? 0;
       return values === undefined ? [] : { column, values, sharers };
     });
     const [rarest] = columns.sort((one, other) => one.sharers - other.sharers);
-    const byValue = index.get(rarest?.column) ?? new Map<unknown, Excuse[]>();
-    index.set(rarest?.column, byValue);
+    const byValue = getOrAdd(index, rarest?.column, () => new Map());
     for (const value of rarest?.values ?? [undefined])
       addTo(byValue, value, { position, exception, covers });
   }

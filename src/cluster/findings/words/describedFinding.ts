@@ -20,9 +20,6 @@ import { tableSchemas } from '../rules/tableSchemas';
 import { literal, type Where } from '../rules/values';
 import { distinct, endOf } from '../series';
 
-/** Why something is a finding, and why at its level. */
-export type Basis = Pick<Finding, 'question' | 'measure' | 'lowered'>;
-
 /** The most values that a proposed exception lists for one column. */
 const maxSubjects = 20;
 
@@ -51,11 +48,6 @@ export class DescribedFinding implements IncidentStep {
       endOf(plain.rows),
     ];
     [this.exception, this.incident, this.review] = [plain.exception, plain.incident, plain.review];
-  }
-
-  get basis(): Basis {
-    const { question, measure, lowered } = this.plain;
-    return { question, measure, lowered };
   }
 
   get isState(): boolean {

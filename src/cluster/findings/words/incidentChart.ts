@@ -5,6 +5,7 @@ import { formatUtc } from '../../../log/time/moments';
 import type { Activity } from '../activity/activity';
 import { formatActivity, formatSubject } from '../activity/activityWords';
 import type { AuditContext } from '../activity/auditContext';
+import type { Stretch } from '../detect/departures/usualWork';
 import { isRule } from '../rules/rule';
 import { day, hour } from '../series';
 import type { DescribedFinding } from './describedFinding';
@@ -32,12 +33,6 @@ export interface IncidentChart {
   readonly text: string;
 }
 
-/** A stretch of time, Unix µs, inclusive. */
-interface Stretch {
-  readonly from: number;
-  readonly to: number;
-}
-
 const maxBars = 120;
 /** An hourly chart shows this much before the incident, and at most half as much after it. */
 const hourlyPast = 2 * day;
@@ -55,7 +50,7 @@ export function incidentChart(
   if (activity === undefined || own === undefined || stretch === undefined) return undefined;
   const { tally } = activity;
   const log = { from: context.facts.first, to: context.facts.end };
-  const { from, to, width } = axisOf(activity, stretch, log, lead.basis.question === 'off-hours');
+  const { from, to, width } = axisOf(activity, stretch, log, lead.plain.question === 'off-hours');
   const barOf = (time: number): number => Math.floor((time - from) / width);
   const bars = Array.from({ length: barOf(to) + 1 }, (_, bar) =>
     tally.between(from + bar * width, from + (bar + 1) * width),

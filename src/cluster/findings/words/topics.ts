@@ -47,7 +47,7 @@ export function topicsOf(findings: readonly DescribedFinding[]): readonly Topic[
  * differ, because they explain refusals. An unusual hour says least, and so does a surge, which
  * mostly follows from the rest.
  */
-function importanceOf({ isOngoing, keys, basis: { question }, rule }: DescribedFinding): number {
+function importanceOf({ isOngoing, keys, plain: { question }, rule }: DescribedFinding): number {
   const saysLittle = question === 'off-hours' || (question === 'more' && rule.isFallback === true);
   const saysMuch = keys.length > 0 || question === 'differing';
   return 2 * Number(isOngoing) + Number(saysMuch) - Number(saysLittle);

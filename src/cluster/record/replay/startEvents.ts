@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../../log/maps';
 import { hsmIdIn } from '../../../log/event/hsmId';
 import { areAsNamed, areOfOneHsmInSteps, minConsecutive } from '../../subjects/hsmStarts';
 import type { EventTable } from '../../../log/table/eventTable';
@@ -114,11 +115,7 @@ function startOf(
   const named = streamOf?.(row) ?? table.stream(row);
   const rebootCounter = table.rebootCounter(row);
   const id = startId(named ?? name, rebootCounter);
-  let start = starts.get(id);
-  if (start === undefined) {
-    starts.set(id, (start = new Start(named ?? name, rebootCounter, named !== undefined)));
-  }
-  return start;
+  return getOrAdd(starts, id, () => new Start(named ?? name, rebootCounter, named !== undefined));
 }
 
 function* inOrder(

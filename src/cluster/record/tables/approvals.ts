@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../../log/maps';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { Change } from './presence';
 import type { Place } from '../recordLog';
@@ -35,17 +36,16 @@ export class Approvals {
   }
 
   request(holder: TokenHolder): Token[] {
-    let tokens = this.held.get(holder);
-    if (tokens === undefined) this.held.set(holder, (tokens = []));
-    return tokens;
+    return getOrAdd(this.held, holder, () => []);
   }
 
   /** @param approval the original, if another HSM recorded it first */
   approve(holder: TokenHolder, approval: Change, session: ExactNumber | undefined): void {
-    let token = this.tokens.get(approval.event);
-    if (token === undefined) {
-      this.tokens.set(approval.event, (token = { approval, sessions: [], isSpent: false }));
-    }
+    const token = getOrAdd(this.tokens, approval.event, () => ({
+      approval,
+      sessions: [],
+      isSpent: false,
+    }));
     token.sessions.push(session);
     const tokens = this.request(holder);
     if (!tokens.includes(token) && tokens.push(token) > maxTokens) tokens.shift();

@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../../log/maps';
 import { userKey } from '../../../log/event/who';
 import type { Vocabulary } from '../../../log/scan/vocabulary';
 
@@ -20,17 +21,12 @@ export class UserNames {
 
   spellingOf(printed: string): Spelling {
     const key = userKey(printed);
-    let spelling = this.spellings.get(key);
-    if (spelling === undefined)
-      this.spellings.set(key, (spelling = { name: printed, isAccepted: false }));
-    return spelling;
+    return getOrAdd(this.spellings, key, () => ({ name: printed, isAccepted: false }));
   }
 
   /** Where readers keep the results of `spellingOf`, by the number of the name. */
   cacheOf(vocabulary: Vocabulary): (Spelling | undefined)[] {
-    let cache = this.caches.get(vocabulary);
-    if (cache === undefined) this.caches.set(vocabulary, (cache = []));
-    return cache;
+    return getOrAdd(this.caches, vocabulary, () => []);
   }
 
   /** Records a user's first successful command. */

@@ -103,7 +103,7 @@ function incidentSentence(known: DocumentFacts): Text {
   const urgent = open.filter(({ level }) => rankOf(level) >= rankOf('high')).length;
   const headline = continued(printable(first.headline, maxHeadline));
   // A silence has no day on which it happened.
-  const rest = first.findings.some((one) => isDated(one, facts) && one.basis.question !== 'stopped')
+  const rest = first.findings.some((one) => isDated(one, facts) && one.plain.question !== 'stopped')
     ? l10n.t('on {0}, {1}.', calendar.day(first.time), headline)
     : `${headline}.`;
   return [

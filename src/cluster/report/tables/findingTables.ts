@@ -103,7 +103,7 @@ function findingTable({ citations }: TableFacts, found: readonly DescribedFindin
   };
 }
 
-function basisOf({ basis: { question, measure, lowered }, isOngoing }: DescribedFinding): Members {
+function basisOf({ plain: { question, measure, lowered }, isOngoing }: DescribedFinding): Members {
   const isLength = measure?.unit === 'µs';
   const amount = (value: number | undefined): number | null =>
     value === undefined ? null : isLength ? value / 1e6 : value;

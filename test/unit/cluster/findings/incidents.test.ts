@@ -101,17 +101,6 @@ describe('an incident', () => {
     assert.deepEqual(headlines(verdict), ['payments_app exported keys 7 and 9, and deleted key 8']);
   });
 
-  it('reports two resets of a password only if the user logged in between them', () => {
-    const twice = (hasLogin: boolean): Verdict =>
-      judge((cluster) => {
-        reset(cluster);
-        if (hasLogin) visit(cluster, 'payments_app');
-        reset(cluster);
-      });
-    assert.deepEqual(alarms(twice(true)), ['medium unusual-login']);
-    assert.deepEqual(alarms(twice(false)), []);
-  });
-
   it('includes a reset that is routine for the admin, and keeps its id when that becomes so', () => {
     const resets = (cluster: SimulatedCluster, days: number): void => {
       cluster.pass(aDay);

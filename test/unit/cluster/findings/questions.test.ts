@@ -63,9 +63,9 @@ describe('work that stops', () => {
       outage(cluster);
       hourly(cluster, 5);
     });
-    const [{ level, headline, basis } = assert.fail()] = findings;
+    const [{ level, headline, plain } = assert.fail()] = findings;
     assert.deepEqual(
-      [level, headline, basis.question, basis.measure?.measured, basis.measure?.usual],
+      [level, headline, plain.question, plain.measure?.measured, plain.measure?.usual],
       ['medium', 'signing_app stopped logging in for 12 hours', 'stopped', 0, 11],
     );
   });
@@ -196,7 +196,7 @@ describe('more than ever before', () => {
       serious.map(({ headline }) => headline).join(),
       /^payments_app exported 40 session keys in \d+ \w+$/,
     );
-    const { measured, usual, limit } = serious[0]?.basis.measure ?? assert.fail();
+    const { measured, usual, limit } = serious[0]?.plain.measure ?? assert.fail();
     assert.deepEqual([measured, usual, limit], [40, 5, 20]);
   });
 
@@ -294,7 +294,7 @@ describe('an account that returns', () => {
         visit(cluster, 'archive_app', () => staysLoggedIn && cluster.pass(40 * aDay));
         if (!staysLoggedIn) cluster.pass(40 * aDay);
         visit(cluster, 'archive_app');
-      }).findings.filter(({ basis }) => basis.question === 'back').length;
+      }).findings.filter(({ plain }) => plain.question === 'back').length;
     assert.deepEqual([returns(false), returns(true)], [1, 0]);
   });
 });
@@ -410,7 +410,7 @@ describe('what happens to the HSMs', () => {
       cluster.pass(2 * aDay);
     });
     assert.deepEqual(alarms(verdict), []);
-    assert.deepEqual(verdict.changes[0]?.basis.lowered, ['new-hsm']);
+    assert.deepEqual(verdict.changes[0]?.plain.lowered, ['new-hsm']);
   });
 
   it('is a silence that is no longer ongoing once a new HSM has joined', () => {

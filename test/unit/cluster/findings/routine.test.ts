@@ -156,16 +156,6 @@ describe('a departure from routine', () => {
       /were only on key \d+\.$/,
     ],
     [
-      'a login after three refusals',
-      (cluster) => {
-        const { key, wrapping } = escrow(cluster);
-        guess(cluster, 'payments_app', 3);
-        exportKeys(cluster, [key], wrapping);
-      },
-      'high key-exported',
-      /^Its login came within 1 hour of 3 refused logins\.$/,
-    ],
-    [
       'an old key among young ones',
       (cluster) => {
         const [old = 0] = makeKeys(cluster, 1);

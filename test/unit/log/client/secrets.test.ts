@@ -97,6 +97,12 @@ describe('a password or PIN', () => {
     assert.equal(withoutSecrets('set HSM_PIN=a b && java App'), 'set HSM_PIN=**** && java App');
   });
 
+  it('is hidden in a named field of a Go struct, beside a PKCS #11 library', () => {
+    const struct = (password: string): string =>
+      `{Path:/opt/cloudhsm/lib/libcloudhsm_pkcs11.so Auth:bob:${password}}`;
+    assert.equal(withoutSecrets(struct('S3cretB')), struct('****'));
+  });
+
   it('leaves the rest of a sentence that has the word set', () => {
     assert.equal(
       withoutSecrets('Failed to set user_pin=1234 for slot 1: CKR_PIN_INCORRECT'),

@@ -1,7 +1,4 @@
-/**
- * Finds users that existed only briefly, and logins that are suspect because of what had happened to the
- * account.
- */
+/** Finds users that existed only briefly, and logins of users that had been deleted. */
 import * as l10n from '@vscode/l10n';
 import { formatUtc } from '../../../../log/time/moments';
 import { copyDelay } from '../../../record/tables/copies';
@@ -10,7 +7,7 @@ import { ActionRow } from '../../activity/tables/actionTable';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatSender } from '../../phrases';
-import { byTime, distinct, groupedBy } from '../../series';
+import { distinct } from '../../series';
 import type { Detection, Detector } from '../detector';
 
 interface ShortLife extends Detection<ActionRow> {
@@ -108,51 +105,5 @@ export const deletedUserLogins: Detector<
     l10n.t(
       'The user was deleted at {0} UTC, and no event created it again.',
       formatUtc(ended.time),
-    ),
-};
-
-interface Borrowing extends Detection<LoginRow> {
-  readonly login: LoginRow;
-  readonly first: ActionRow;
-  readonly second: ActionRow;
-}
-
-/**
- * The logins between two resets of a user's password in quick succession. That is how an admin can
- * use a crypto user's keys and then let its application carry on.
- */
-export const borrowedAccounts: Detector<Borrowing> = {
-  rules: ['unusual-login'],
-  needs: ['whole log'],
-  *find(context) {
-    const { thresholds, history } = context;
-    const all = history.activities
-      .filter(
-        ({ verb, object, user }) =>
-          verb === 'resetPassword' && object !== 'own password' && user !== undefined,
-      )
-      .flatMap((activity) => activity.rows())
-      .sort(byTime);
-    for (const [user = '', resets] of groupedBy(all, (row) => row.user)) {
-      const logins = history.logins.get(user);
-      for (const [at, second] of resets.entries()) {
-        const first = resets[at - 1];
-        if (first === undefined || second.time - first.time > thresholds.occasionPause) continue;
-        const login = logins?.loginAfter(first.time);
-        if (login !== undefined && login.time < second.time && !context.isSetUp(second.time))
-          yield { rule: 'unusual-login', rows: [login], login, first, second, repeatKey: user };
-      }
-      yield;
-    }
-  },
-  describe: ({ login: { user, event }, first, second }) => ({
-    ...describeClause(formatName(user), l10n.t('logged in between two resets of its password')),
-    didAfterChange: l10n.t('logged in before the password was reset again'),
-    events: [first.event, event, second.event],
-  }),
-  why: ({ first, second }) =>
-    l10n.t(
-      'The password was reset twice in {0}. An admin may have borrowed the account.',
-      formatLength(second.time - first.time),
     ),
 };
