@@ -4,13 +4,14 @@ import { commandOf, verbOf } from '../../record/commands';
 import { formatKeys, type MentionedKey } from '../keyWords';
 import { formatLength, formatName, formatNames, formatTimes } from '../phrases';
 import { distinct, lengthOf, type Timed } from '../series';
-import { describeClause, type Doer, type Wording } from './wording';
+import { describeClause, formatDoer, type Doer, type Wording } from './wording';
 
 /** Describes a run of commands of one kind. Names from the log are quoted where needed. */
 
 /** What these sentences need to know about a command. */
 export interface Action extends Timed {
   readonly opcode: string;
+  readonly createsAdmin: boolean;
   readonly hsm: string;
   readonly by: string | undefined;
   readonly user: string | undefined;
@@ -93,8 +94,7 @@ export function sendersOf(rows: readonly Action[]): Doer {
 
 /** `sendersOf` in the middle of a sentence. */
 export function formatSenders(rows: readonly Action[]): string {
-  const senders = sendersOf(rows);
-  return typeof senders === 'string' ? senders : senders.phrase;
+  return formatDoer(sendersOf(rows));
 }
 
 /** An HSM is the subject of its own initialisation or erasure, which no user sends. */
@@ -141,7 +141,7 @@ function predicateOf(rows: readonly Action[], isShort: boolean, isKeyKnown = fal
     case 'delete':
       return l10n.t('deleted {0}', keys);
     case 'createUser':
-      return rows.every((row) => row.opcode === 'CN_CREATE_CO')
+      return rows.every((row) => row.createsAdmin)
         ? l10n.t('created {0} with the admin role', whom)
         : l10n.t('created {0}', whom);
     case 'deleteUser':

@@ -1,10 +1,11 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { resolveWhere } from '../activity/ruleValues';
 import type { FactRow } from '../activity/tables/factRow';
-import { isOpen, laterRowsOf, withRows, type Finding } from '../detect/finding';
+import { isOpen, laterRowsOf, reasonsOf, withRows, type Finding } from '../detect/finding';
 import type { Exception, RuleSet } from '../rules/rule';
 import { exactForm, exactValues, rowTest } from '../rules/values';
 import { addTo, day, flatMapInSteps, groupedBy, once, runsOf } from '../series';
@@ -23,7 +24,12 @@ export function applyExceptions(
     const laterRows = finding.laterRows && once(() => laterRowsOf(finding).filter(isOpenRow));
     const parts = Array.from(
       groupedBy(finding.rows, (row) => exceptionOf(finding, row)),
-      ([exception, rows]): Finding => ({ ...withRows(finding, rows), exception, laterRows }),
+      ([exception, rows]): Finding => ({
+        ...withRows(finding, rows),
+        exception,
+        laterRows,
+        why: () => reasonsOf(finding),
+      }),
     );
     if (parts.some(isOpen)) return parts;
     // If the start of a routine is excused, its first occasion that is not takes its place.
@@ -67,16 +73,14 @@ export function exceptionLookup(
       );
     const test = rowTest(where);
     const covers = (row: FactRow): boolean => row.time >= since && row.time < until && test(row);
-    const index: Index = indexes.get(rule) ?? new Map();
-    indexes.set(rule, index);
+    const index = getOrAdd(indexes, rule, () => new Map());
     const columns = Object.entries(where).flatMap(([column, condition]) => {
       const values = exactValues(condition);
       const sharers = index.get(column)?.get(values?.[0])?.length ?? 0;
       return values === undefined ? [] : { column, values, sharers };
     });
     const [rarest] = columns.sort((one, other) => one.sharers - other.sharers);
-    const byValue = index.get(rarest?.column) ?? new Map<unknown, Excuse[]>();
-    index.set(rarest?.column, byValue);
+    const byValue = getOrAdd(index, rarest?.column, () => new Map());
     for (const value of rarest?.values ?? [undefined])
       addTo(byValue, value, { position, exception, covers });
   }

@@ -20,9 +20,6 @@ import { tableSchemas } from '../rules/tableSchemas';
 import { literal, type Where } from '../rules/values';
 import { distinct, endOf } from '../series';
 
-/** Why something is a finding, and why at its level. */
-export type Basis = Pick<Finding, 'question' | 'measure' | 'lowered'>;
-
 /** The most values that a proposed exception lists for one column. */
 const maxSubjects = 20;
 
@@ -53,11 +50,6 @@ export class DescribedFinding implements IncidentStep {
     [this.exception, this.incident, this.review] = [plain.exception, plain.incident, plain.review];
   }
 
-  get basis(): Basis {
-    const { question, measure, lowered } = this.plain;
-    return { question, measure, lowered };
-  }
-
   get isState(): boolean {
     return isState(this.plain);
   }
@@ -80,7 +72,7 @@ export class DescribedFinding implements IncidentStep {
     const { anchor, rows, rule } = finding;
     const own = isState(finding) ? subjectOf(finding) : undefined;
     // The members of a large group are not listed as its subject.
-    const subject = anchor !== undefined && rows.length > 1 ? [anchor.subject, own] : own;
+    const subject = anchor?.isGroup === true ? [anchor.subject, own] : own;
     const isDated = anchor?.isDated ?? !isState(finding);
     return JSON.stringify([rule.id, isDated ? rows[0]?.time : undefined, subject]);
   }

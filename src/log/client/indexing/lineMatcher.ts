@@ -1,8 +1,9 @@
+import { getOrAdd } from '../../maps';
 import { dependsOnNeighbour } from '../lines/wrappedRecords';
 import { ClientMemory } from './clientMemory';
 import { linePattern, type LinePattern } from './linePattern';
 import { pieceColumns, type PieceColumns } from './pieceColumns';
-import { clues, plainPattern } from './plainLines';
+import { clueSets, plainPattern } from './plainLines';
 import { lineContent, stampOf, textOf, type FileForm } from './rowTexts';
 
 /** A row for each line. It depends on no other lines, so any thread can compute it. */
@@ -36,8 +37,9 @@ export class LineMatcher {
 
   constructor(readonly form: FileForm) {
     const encoder = new TextEncoder();
-    for (const clue of clues)
-      this.memory.exports.addClue(encoder.encodeInto(clue, this.source).written);
+    for (const [set, clues] of clueSets().entries())
+      for (const clue of clues)
+        this.memory.exports.addClue(encoder.encodeInto(clue, this.source).written, set);
   }
 
   /**
@@ -110,9 +112,7 @@ export class LineMatchers {
 
   of(form: FileForm): LineMatcher {
     const key = [form.lineEnd, form.isExport, form.timeLine, form.isCsv, form.clock.zoneMs].join();
-    let matcher = this.matchers.get(key);
-    if (matcher === undefined) this.matchers.set(key, (matcher = new LineMatcher(form)));
-    return matcher;
+    return getOrAdd(this.matchers, key, () => new LineMatcher(form));
   }
 
   match(bytes: Uint8Array, form: FileForm): MatchedLines {
