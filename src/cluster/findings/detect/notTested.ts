@@ -62,9 +62,8 @@ function undecidedColumn(
   const unnamed = facts.canCompareHsms ? undefined : mixedReason();
   const part = isPart ? partReason() : undefined;
   const condition = where[column];
-  const least = amount(
-    (typeof condition === 'object' && !isList(condition) && condition.atLeast) || 0,
-  );
+  const isRange = typeof condition === 'object' && !isList(condition);
+  const least = isRange ? amount(condition.atLeast ?? 0) : 0;
   switch (column) {
     case 'silence':
       return mixed ?? part ?? lengthReason(least, end - Math.max(facts.first, facts.wholeSince));

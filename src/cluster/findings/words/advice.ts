@@ -75,7 +75,7 @@ export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
   const exposed = distinct([
     ...harms.flatMap(({ merged }) => actsOf(merged.plain).map(({ by }) => by)),
     ...builtIn.flatMap(({ merged }) => exposedBy(merged)),
-  ]).filter((user) => !added.has(user) && facts.deletionOf(user, facts.end) === undefined);
+  ]).filter((user) => !added.has(user) && facts.deletionOf(user, facts.end + 1) === undefined);
   const began = topics.reduce((least, { merged }) => Math.min(least, merged.time), Infinity);
   const steps = distinct([
     disconnectStep([...exposed, ...added], facts),

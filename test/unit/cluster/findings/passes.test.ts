@@ -178,7 +178,9 @@ describe('the pass for related work', () => {
         visit(cluster, 'security_officer', (client) => client.changePassword('archive_app')),
       );
       cluster.pass(anHour - aDay);
-      visit(cluster, 'payments_app', (client) => [client.deleteKey(one!), client.deleteKey(two!)]);
+      visit(cluster, 'payments_app', (client) =>
+        [one, two].forEach((key) => client.deleteKey(key!)),
+      );
       visit(cluster, 'payments_app', (client) => client.deleteKey(three!));
     }).context;
   const added = (level: Level) => {

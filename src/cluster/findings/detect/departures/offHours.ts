@@ -80,11 +80,11 @@ function* unusualOccasions(
     const time = times[at] ?? 0;
     // People set up a cluster by hand, at hours that say nothing about its later work.
     if (context.isSetUp(time)) return;
-    if (usual.days < hourDays || !usual.isUnusual(time)) return usual.add(time);
-    if (isReconnection(logins, at, context)) return;
+    const isUnusual = usual.days >= hourDays && usual.isUnusual(time);
+    if (isUnusual && isReconnection(logins, at, context)) return;
     const [open, count = 0] = [found.at(-1), counts[hourOf(time)]];
-    if (open?.to === at && time - (times[at - 1] ?? 0) <= occasionPause) open.to++;
-    else if (count > habitOccasions) usual.add(time);
+    if (isUnusual && open?.to === at && time - (times[at - 1] ?? 0) <= occasionPause) open.to++;
+    else if (!isUnusual || count > habitOccasions) usual.add(time);
     else {
       found.push({ from: at, to: at + 1, days: usual.days });
       counts[hourOf(time)] = count + 1;

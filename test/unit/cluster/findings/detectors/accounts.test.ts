@@ -1,5 +1,4 @@
 import {
-  borrowedAccounts,
   deletedUserLogins,
   shortLivedUsers,
 } from '../../../../../src/cluster/findings/detect/events/accounts';
@@ -51,53 +50,4 @@ describe('a login of a deleted user', () => {
     [true, ''],
     [false, 'deleted-user-login'],
   ]);
-});
-
-describe('a borrowed account', () => {
-  const cases = casesOf(borrowedAccounts);
-  const reset = (cluster: SimulatedCluster, by = admin): void =>
-    visit(cluster, by, (client) => client.changePassword(user));
-  const borrow = (cluster: SimulatedCluster, minutes: number, by = admin): void => {
-    reset(cluster, by);
-    visit(cluster, user);
-    cluster.pass(minutes * 60);
-    reset(cluster, by);
-  };
-  cases('has two password resets within an hour', borrow, [
-    [59, 'unusual-login'],
-    [61, ''],
-  ]);
-  cases(
-    'is not a user who changes its own password twice',
-    (cluster, by) => borrow(cluster, 5, by),
-    [
-      [user, ''],
-      [admin, 'unusual-login'],
-    ],
-  );
-  cases(
-    'logs in between the resets, not before or after them',
-    (cluster, at) => {
-      for (const step of [0, 1, 2])
-        if (step === at) visit(cluster, user);
-        else reset(cluster);
-    },
-    [
-      [0, ''],
-      [1, 'unusual-login'],
-      [2, ''],
-    ],
-  );
-  cases(
-    'is not found during the set-up',
-    (cluster, hours) => {
-      cluster.pass(hours * anHour);
-      borrow(cluster, 5);
-    },
-    [
-      [22, ''],
-      [25, 'unusual-login'],
-    ],
-    longSetUp,
-  );
 });

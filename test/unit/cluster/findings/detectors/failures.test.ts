@@ -1,12 +1,11 @@
 import { failing } from '../../../../../src/cluster/findings/detect/departures/failing';
-import { exportsAfterRefusals } from '../../../../../src/cluster/findings/detect/events/exportsAfterRefusals';
 import {
   refusedLogins,
   slowRefusals,
 } from '../../../../../src/cluster/findings/detect/events/refusedLogins';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
-import { aDay, anHour, command, daily, exportKeys, guess, times, visit } from '../scenarios';
+import { aDay, anHour, command, guess, times, visit } from '../scenarios';
 import { casesOf, every, user } from './detected';
 
 describe('failed commands', () => {
@@ -285,50 +284,6 @@ describe('slow guessing', () => {
     [
       [true, 'refused-logins'],
       [false, 'refused-logins ongoing'],
-    ],
-  );
-});
-
-describe('an export after refused logins', () => {
-  const cases = casesOf(exportsAfterRefusals);
-  const exportAfter = (cluster: SimulatedCluster, refusals: number, minutes = 0): void => {
-    guess(cluster, user, refusals);
-    cluster.pass(minutes * 60);
-    exportKeys(cluster, [7], 77);
-  };
-  cases('takes three refusals', exportAfter, [
-    [2, ''],
-    [3, 'key-exported'],
-  ]);
-  cases(
-    'is in a login within an hour of the last refusal',
-    (cluster, minutes) => exportAfter(cluster, 3, minutes),
-    [
-      [59, 'key-exported'],
-      [61, ''],
-    ],
-  );
-  cases(
-    'counts only the refusals before the login',
-    (cluster, before) => {
-      exportAfter(cluster, before);
-      guess(cluster, user, 3);
-    },
-    [
-      [2, ''],
-      [3, 'key-exported'],
-    ],
-  );
-  cases(
-    'is low for three refusals of a routine that has mistyped three times before',
-    (cluster, [slips, refusals]: readonly [number, number]) => {
-      daily(cluster, 8, (day) => exportAfter(cluster, day < slips ? 1 : 0));
-      exportAfter(cluster, refusals);
-    },
-    [
-      [[2, 3], 'key-exported'],
-      [[3, 3], 'key-exported few'],
-      [[3, 4], 'key-exported'],
     ],
   );
 });

@@ -80,6 +80,7 @@ describe('a sentence about commands', () => {
     describeActions(
       given.map(({ handles = [], ...more }, index) => ({
         time: at(index),
+        createsAdmin: more.opcode === 'CN_CREATE_CO',
         opcode: 'CN_WRAP_KEY',
         hsm: 'hsm-a',
         by: 'alice',
