@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../log/maps';
 import { hsmOf } from '../../cluster/record/replay/startEvents';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
 import { inBatches } from '../../log/batches';
@@ -117,9 +118,7 @@ export function* countOf(
 }
 
 function groupIn({ inside }: Group, value: Value): Group {
-  let group = inside.get(value);
-  if (group === undefined) inside.set(value, (group = { inside: new Map() }));
-  return group;
+  return getOrAdd(inside, value, () => ({ inside: new Map() }));
 }
 
 function readerOf(field: CountField, number: number, senders: ClusterRecords): Reader {

@@ -76,7 +76,7 @@ export function assertApart(
   if (!logs.some(({ name }) => isWithin(name)) || operands.every(isWithin)) return;
   throw new HumanError(
     l10n.t(
-      'The reference is inside the folder to verify, where its logs would hide lost events. Move {0} out of that folder.',
+      'The reference is inside the folder to verify, so its events would count as part of the log. Move {0} out of that folder.',
       printable(place),
     ),
   );

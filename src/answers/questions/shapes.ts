@@ -1,5 +1,6 @@
 /** Describes how a log is written, without anything that it says: for a bug report. */
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../log/maps';
 import { formatCounts } from '../../cluster/findings/detect/assumptions/assumptions';
 import { defaultRules } from '../../cluster/findings/rules/rule';
 import { distinct, eachInSteps } from '../../cluster/findings/series';
@@ -38,11 +39,8 @@ export function* shapesOf(set: LogSet, version: string): Steps<string> {
     yield* eachInSteps(log.length, (row) => {
       const facts = log.table.facts(row);
       names.add(log.table.user(row)).add(log.table.targetUser(row));
-      let example = byFacts.get(facts);
-      if (example === undefined) {
-        byFacts.set(facts, (example = { event: log.eventAlone(row), count: 0 }));
-        examples.push(example);
-      }
+      const example = getOrAdd(byFacts, facts, () => ({ event: log.eventAlone(row), count: 0 }));
+      if (example.count === 0) examples.push(example);
       example.count++;
     });
   }

@@ -206,6 +206,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
       case 'health':
         owner.list.reset();
     }
+    this.message.set(nodeId(owner), undefined);
     await this.redraw(owner);
   }
 

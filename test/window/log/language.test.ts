@@ -265,7 +265,8 @@ describe('reading an audit log with the tools of the editor', () => {
     await page.locator('.quick-input-title', { hasText: 'Export events' }).waitFor();
     await picture(window(), 'export');
     const file = path.join(folder ?? '', 'way-events.csv');
-    await input.fill(file);
+    // The dialog selects the proposed name a moment after it opens, which can spoil what is typed.
+    while ((await input.inputValue()) !== file) await input.fill(file);
     await page.keyboard.press('Enter');
     assert.match(await window().notification('way-events.csv'), /^4 events are in way-events\.csv/);
     const lines = (await readFile(file, 'utf8')).trimEnd().split('\r\n');

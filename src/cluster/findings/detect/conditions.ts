@@ -4,21 +4,34 @@ import { describeActions } from '../activity/actionWords';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { resolveWhere } from '../activity/ruleValues';
-import { ActionRow, actionsIn } from '../activity/tables/actionTable';
-import type { FactRow } from '../activity/tables/factRow';
-import { factTables } from '../activity/tables/factTables';
-import { LoginRow } from '../activity/tables/loginTable';
+import { ActionRow, actionRows, actionsIn } from '../activity/tables/actionTable';
+import { clusterRows } from '../activity/tables/clusterTable';
+import { currentKeyRows } from '../activity/tables/currentKeyTable';
+import type { FactRow, TableRows } from '../activity/tables/factRow';
+import { keyRows } from '../activity/tables/keyTable';
+import { LoginRow, loginRows } from '../activity/tables/loginTable';
+import { userRows } from '../activity/tables/userTable';
 import { describeClause, type Wording } from '../activity/wording';
 import { formatLength, formatName, formatTimes } from '../phrases';
 import { gradeOf } from '../rules/levels';
 import { isRule, usesCondition, type Rule } from '../rules/rule';
 import { ruleText } from '../rules/ruleWords';
-import { rowTest } from '../rules/values';
+import { rowTest, type Where } from '../rules/values';
 import { addTo, byTime, endOf, lengthOf, visitInSteps } from '../series';
 import type { Search } from './detector';
 import type { Finding, Reasons } from './finding';
 import type { NotTested } from './needs';
 import { undecided } from './notTested';
+
+/** Reads each table of `tableSchemas` from a record. A table may skip the rows that cannot match `where`. */
+const factTables: Readonly<Record<string, (facts: RecordFacts, where: Where) => TableRows>> = {
+  logins: loginRows,
+  actions: actionRows,
+  users: userRows,
+  keys: keyRows,
+  cluster: clusterRows,
+  currentKeys: currentKeyRows,
+};
 
 const rowsPerStep = 256;
 

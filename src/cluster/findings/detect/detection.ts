@@ -1,14 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
+import type { RecordFacts } from '../activity/recordFacts';
 import { mergeKeyOf, ruleOf } from '../activity/stakes';
-import { actionsIn } from '../activity/tables/actionTable';
+import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
+import { formatKeys } from '../keyWords';
 import { gradeOf } from '../rules/levels';
 import { atLeast, isRule } from '../rules/rule';
 import { guidanceOf, ruleText } from '../rules/ruleWords';
 import { endOf } from '../series';
 import type { Detection, Detector } from './detector';
-import { exposureOf } from './exposure';
 import type { Finding } from './finding';
 import { unmetNeed } from './needs';
 import { detectors } from './registry';
@@ -62,4 +63,25 @@ function findingOf(
       return detector.guidance?.(found, context) ?? (other && guidanceOf(other));
     },
   };
+}
+
+/**
+ * Says that a listing shows exported keys to be open to any wrapping key.
+ * That is the default for a new key, so it is no finding by itself.
+ * Source: AWS CloudHSM User Guide, cloudhsm_cli-key-attributes-table.
+ */
+function exposureOf(rows: readonly ActionRow[], { record }: RecordFacts): string | undefined {
+  if (record.names.listings.length === 0) return undefined;
+  const exposed = rows.filter(({ key, time }) => {
+    const listed = key && record.names.key(key.handle, time);
+    return listed?.isExtractable === true && listed.needsTrustedWrap === false;
+  });
+  if (exposed.length === 0) return undefined;
+  return l10n.t(
+    'The key list shows that any wrapping key can export {0}: wrap-with-trusted is not set.',
+    formatKeys(
+      exposed.flatMap(({ labelledKeys }) => labelledKeys),
+      true,
+    ),
+  );
 }

@@ -30,7 +30,7 @@ export function storyOf(topics: readonly Topic[], context: AuditContext): Story 
   const shown = all.slice(0, maxShown).sort((one, other) => byTime(one.merged, other.merged));
   const hasReturn = shown.some(({ merged }) => isReturn(merged));
   const given = new Set<string>();
-  /** One step for each event, from the finding that covers the most acts. */
+  /** One step for each event, from the finding with the most acts, or the one that adds which HSMs lack them. */
   const steps = new Map<
     Place | IncidentStep,
     { readonly step: IncidentStep; readonly count: number }
@@ -46,7 +46,8 @@ export function storyOf(topics: readonly Topic[], context: AuditContext): Story 
     for (const reason of reasons) given.add(reason);
     // A state, a gap or a silence is only shown at an event, which may have a step of its own.
     const isOwnStep = merged.isState || merged.plain.rows[0]?.last !== undefined;
-    const count = merged.wording.steps === undefined ? actsOf(merged.plain).length : 0;
+    const count =
+      merged.plain.question === 'differing' ? merged.count + 1 : actsOf(merged.plain).length;
     for (const [at, step] of merged.steps.entries()) {
       const key = isOwnStep ? step : (step.event ?? step);
       const same = steps.get(key);

@@ -94,7 +94,7 @@ describe('the steps of an incident', () => {
       [
         ['refused', 'refused logins'],
         ['logged in', undefined],
-        ['exported', 'refused logins'],
+        ['exported', 'routine'],
       ],
     );
   });

@@ -70,7 +70,10 @@ export const outOfPattern: Detector<Odd> = {
         ? l10n.t('All {0} earlier exports', earlier)
         : l10n.t('The {0} earlier exports whose wrapping key the log shows', formatInteger(named));
     const keys = usual.flatMap(({ labelledWrappingKey }) => labelledWrappingKey ?? []);
-    const past = l10n.t('{0} were wrapped with {1}.', share, formatKeys(keys));
+    const past =
+      typeof activity.subject === 'object'
+        ? l10n.t('{0} were wrapped in another way.', share)
+        : l10n.t('{0} were wrapped with {1}.', share, formatKeys(keys));
     if (rows[0]?.wrappingKey !== undefined) return past;
     return `${l10n.t('The log does not show its wrapping key, so another mechanism or key may have been used.')} ${past}`;
   },
@@ -89,15 +92,15 @@ function oddOf(activity: Activity, trait: Odd['trait'], newValue: NewValue): Odd
 
 /** How long after an export its wrapping key may be logged, in µs. */
 const wrapDelay = 2e6;
-/** A stand-in value for a wrapping key that the log does not name. */
-const unnamed = 2 ** 31 - 1;
+/** Stand-in values for a wrapping key that the log does not name, and for one that was just generated. */
+const [unnamed, generated] = [2 ** 31 - 1, 2 ** 31 - 2];
 
 function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
   const { facts, thresholds } = context;
   const { record } = facts;
-  const isOwnNew = (key: number, time: number): boolean => {
+  const isOwnNew = (key: number, time: number, age: number): boolean => {
     const { origin, made } = record.keys.at(key);
-    return origin === 'generated' && time - (made?.time ?? -Infinity) < thresholds.routineSpan;
+    return origin === 'generated' && time - (made?.time ?? -Infinity) < age;
   };
   const values = new Int32Array(activity.tally.count);
   yield* eachInSteps(
@@ -107,7 +110,13 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
       const table = record.tableOf(event);
       const wrappingKey = wrappingKeyOf(table, rowOf(event));
       if (wrappingKey !== undefined) {
-        values[at] = record.keys.indexAt(wrappingKey, time);
+        const key = record.keys.indexAt(wrappingKey, time);
+        // Each account of a family makes its own keys.
+        const isOwn =
+          typeof activity.subject === 'object' &&
+          key !== none &&
+          isOwnNew(key, time, thresholds.newKeyAge);
+        values[at] = isOwn ? generated : key;
         return;
       }
       // Not every mechanism logs its key, so a missing one is a change unless it may have been lost.
@@ -129,7 +138,8 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
     // keys, the routine must also have changed its wrapping key before.
     const isRotation =
       activity.object === 'session keys'
-        ? key === unnamed || isOwnNew(key, activity.times[first] ?? 0)
+        ? key === unnamed ||
+          (key < generated && isOwnNew(key, activity.times[first] ?? 0, thresholds.routineSpan))
         : newValue.isAdopted && adopted++ > 0;
     yield {
       ...oddOf(activity, 'wrapping key', newValue),

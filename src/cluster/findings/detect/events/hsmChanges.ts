@@ -2,14 +2,16 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { ClusterCall } from '../../../names/clusterCalls';
+import { placeOf } from '../../../record/recordLog';
+import { hsmOf } from '../../../record/replay/startEvents';
 import type { Hsm, Turn } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
+import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatTimes } from '../../phrases';
 import { byTime, day, lengthOf } from '../../series';
 import { formatCaller } from '../calls/callWords';
-import { unmarkedEnd } from '../calls/unmarkedEnd';
 import type { Detection, Detector } from '../detector';
 import { absence } from './missing';
 
@@ -193,4 +195,15 @@ function changesOf({
     })
     .filter(({ time }) => time < facts.to)
     .sort(byTime);
+}
+
+/** The end of an HSM that CloudTrail shows and its log does not, at its last event. */
+function unmarkedEnd(facts: RecordFacts, hsm: Hsm): Turn | undefined {
+  const time = facts.endOf(hsm);
+  if (time > facts.end) return undefined;
+  for (const [number, log] of facts.record.logs.entries())
+    for (let row = log.table.length - 1; row >= 0; row--)
+      if (log.table.time(row) === hsm.last && hsmOf(log, row) === hsm.name)
+        return { what: 'end', time, place: placeOf(number, row) };
+  return undefined;
 }
