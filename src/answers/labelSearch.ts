@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../cluster/findings/series';
 import type { ClusterNames } from '../cluster/names/clusterNames';
 import { kmsKeyId, type LabelledKey } from '../log/listings/keyLabel';
+import { groupedBy } from '../log/maps';
 import { needsLabels, type Search, type SearchFault, type Term } from '../log/search/search';
 import { hasWildcard, type TypedValue } from '../log/search/searchTokens';
 import { allTimes } from '../log/search/searchTimes';

@@ -1,5 +1,5 @@
 /** A file that names no HSM counts as one HSM, unless its events show whose they are. */
-import { getOrAdd } from '../log/maps';
+import { addTo } from '../log/maps';
 import type { ClusterLog } from '../cluster/record/clusterRecords';
 import { UnnamedHsms } from '../cluster/record/replay/unnamedHsms';
 import { inBatches } from '../log/batches';
@@ -156,8 +156,7 @@ function linkInterrupted(logs: readonly ClusterLog[], same: SameHsms): void {
   const byStart = new Map<string, Edge[]>();
   for (const edge of logs.flatMap((log) => [edgeOf(log, false), edgeOf(log, true)])) {
     if (edge === undefined || Number.isNaN(edge.time)) continue;
-    const edges = getOrAdd(byStart, edge.start, () => []);
-    edges.push({ ...edge, name: same.nameOf(edge.name) });
+    addTo(byStart, edge.start, { ...edge, name: same.nameOf(edge.name) });
   }
   for (const edges of byStart.values()) {
     const [first] = edges.sort((one, other) => one.time - other.time);

@@ -8,3 +8,19 @@ export function getOrAdd<Key, Value>(
   if (value === undefined) map.set(key, (value = make()));
   return value;
 }
+
+export function addTo<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
+  const group = groups.get(key);
+  if (group === undefined) groups.set(key, [item]);
+  else group.push(item);
+}
+
+/** `Map.groupBy`, which Node.js 20 lacks. Groups are in order of first appearance, and none is empty. */
+export function groupedBy<Key, Item>(
+  items: Iterable<Item>,
+  keyOf: (item: Item) => Key,
+): Map<Key, [Item, ...Item[]]> {
+  const groups = new Map<Key, [Item, ...Item[]]>();
+  for (const item of items) addTo(groups, keyOf(item), item);
+  return groups;
+}

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { addTo } from '../../cluster/findings/series';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
 import { logOf, placeOf, rowOf, type Place } from '../../cluster/record/recordLog';
+import { addTo } from '../../log/maps';
 import type { EventTable } from '../../log/table/eventTable';
 import { formatDuration } from '../../log/time/moments';
 import { cell } from '../../log/export/decodedCell';

@@ -9,11 +9,12 @@ import {
   type Reported,
 } from '../../cluster/findings/incidents/reported';
 import { formatNames } from '../../cluster/findings/phrases';
-import { distinct, groupedBy } from '../../cluster/findings/series';
+import { distinct } from '../../cluster/findings/series';
 import { withoutReported, type Verdict } from '../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../cluster/findings/words/describedFinding';
 import { formerIncidentNotes } from '../../cluster/findings/words/formerIncidents';
 import { formatNews } from '../../cluster/findings/words/incidentFrame';
+import { groupedBy } from '../../log/maps';
 import { fingerprinter } from '../sarif/sarifLog';
 import type { Audited, Baseline, WrittenResult } from './sarifBaseline';
 

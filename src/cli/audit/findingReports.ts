@@ -6,7 +6,7 @@ import { formatAssumptions } from '../../cluster/findings/detect/assumptions/ass
 import { writtenReview } from '../../cluster/findings/incidents/reviews';
 import { rankOf } from '../../cluster/findings/rules/rule';
 import { formatLevel } from '../../cluster/findings/rules/ruleWords';
-import { distinct, groupedBy } from '../../cluster/findings/series';
+import { distinct } from '../../cluster/findings/series';
 import { latestChanges, type Verdict } from '../../cluster/findings/verdict';
 import { findingTotals } from '../../cluster/findings/words/describedFinding';
 import type { Incident } from '../../cluster/findings/words/incident';
@@ -15,6 +15,7 @@ import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { missingEvents } from '../../cluster/record/tables/hsms';
 import { missingTotal } from '../../cluster/report/periodFacts';
 import { shortHash } from '../../cluster/report/report';
+import { groupedBy } from '../../log/maps';
 import { formatInteger } from '../../log/text/quantities';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
 import { formatUtc } from '../../log/time/moments';

@@ -1,6 +1,6 @@
 import type { Disk } from '../../answers/input/disk';
-import { groupedBy } from '../../cluster/findings/series';
 import type { EventSource } from '../../log/export/exportedEvent';
+import { groupedBy } from '../../log/maps';
 
 /** Lines and columns count from 1, columns in UTF-16 code units. The end column is exclusive. */
 export interface Region {

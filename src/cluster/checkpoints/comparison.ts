@@ -1,4 +1,4 @@
-import { groupedBy } from '../findings/series';
+import { groupedBy } from '../../log/maps';
 import type { Steps } from '../../log/slices';
 import { againstBlocks } from './againstBlocks';
 import { againstCopy } from './againstCopy';

@@ -1,4 +1,5 @@
 import { inBatches } from '../../log/batches';
+import { groupedBy } from '../../log/maps';
 import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { Steps } from '../../log/slices';
 
@@ -53,23 +54,7 @@ export function once<Value>(compute: () => Value): () => Value {
 
 /** The first item with each key. */
 export function firstOfEach<Item>(items: Iterable<Item>, keyOf: (item: Item) => unknown): Item[] {
-  return [...groupedBy(items, keyOf).values()].flatMap((group) => group.slice(0, 1));
-}
-
-export function addTo<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
-  const group = groups.get(key);
-  if (group === undefined) groups.set(key, [item]);
-  else group.push(item);
-}
-
-/** `Map.groupBy`, which Node.js 20 lacks. */
-export function groupedBy<Key, Item>(
-  items: Iterable<Item>,
-  keyOf: (item: Item) => Key,
-): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) addTo(groups, keyOf(item), item);
-  return groups;
+  return [...groupedBy(items, keyOf).values()].map(([first]) => first);
 }
 
 /** The values that are defined, each once, in order of first appearance. */

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../log/maps';
 import { formatInteger } from '../../log/text/quantities';
 import type { Place } from '../record/recordLog';
 import type { AuditContext } from './activity/auditContext';
@@ -12,7 +13,6 @@ import type { Observed } from './detect/observations';
 import type { IncidentRecord } from './incidents/grouping';
 import { byRankKeys, rankKeysOf } from './incidents/rank';
 import { byLevel, isSerious, rankOf, type Level, type Rule, type RuleSet } from './rules/rule';
-import { groupedBy } from './series';
 import type { DescribedFinding } from './words/describedFinding';
 import { Incident } from './words/incident';
 
@@ -98,12 +98,11 @@ export function ranked(
  * whole. Incidents keep their ids and reviews.
  */
 export function narrowed(verdict: Verdict, hasEvent: (place: Place) => boolean): Verdict {
-  const has = (place: Place): boolean => hasEvent(place);
   const findings = verdict.findings.filter(({ event, users, keys, allEvents }) =>
-    event === undefined ? users.length + keys.length === 0 : allEvents.some(has),
+    event === undefined ? users.length + keys.length === 0 : allEvents.some(hasEvent),
   );
   const records = verdict.incidents.map(({ record }) => record);
-  const routine = verdict.routine.filter(({ events }) => events.some(has));
+  const routine = verdict.routine.filter(({ events }) => events.some(hasEvent));
   return { ...verdict, ...ranked(findings, records, verdict.context), routine };
 }
 
@@ -151,9 +150,10 @@ export function latestChanges(
 ): readonly { readonly latest: DescribedFinding; readonly count: number }[] {
   const groupOf = (finding: DescribedFinding): unknown =>
     changes.length > maxChanges ? finding.rule.id : finding;
-  return [...groupedBy(changes, groupOf).values()].flatMap((group) =>
-    group.slice(0, 1).map((latest) => ({ latest, count: group.length })),
-  );
+  return [...groupedBy(changes, groupOf).values()].map((group) => ({
+    latest: group[0],
+    count: group.length,
+  }));
 }
 
 /** The rules that were tested and found nothing. */

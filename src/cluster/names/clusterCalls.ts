@@ -1,7 +1,8 @@
 import type { CallListing, NamedListing } from '../../log/listings/listing';
+import { groupedBy } from '../../log/maps';
 import type { ClusterChange } from '../../log/trail/clusterChange';
 import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
-import { distinct, groupedBy, hour } from '../findings/series';
+import { distinct, hour } from '../findings/series';
 import type { Hsm } from '../record/tables/hsms';
 
 /** A call that is about a cluster, or may be. */

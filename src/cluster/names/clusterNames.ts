@@ -14,8 +14,8 @@ import {
   type NamedListing,
   namesKeys,
 } from '../../log/listings/listing';
+import { addTo, groupedBy } from '../../log/maps';
 import type { ExactNumber } from '../../log/text/exactNumber';
-import { addTo, groupedBy } from '../findings/series';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
 import type { UserLife } from '../record/tables/users';

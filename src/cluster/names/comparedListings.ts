@@ -1,8 +1,7 @@
-import { getOrAdd } from '../../log/maps';
+import { getOrAdd, groupedBy } from '../../log/maps';
 import { isSameUser, userKey } from '../../log/event/who';
 import type { KeyPage, ListedKey, ListingTime, NamedListing } from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
-import { groupedBy } from '../findings/series';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
 import { areForeignUsers } from './foreignUsers';

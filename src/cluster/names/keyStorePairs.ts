@@ -1,8 +1,8 @@
 /** Finds the keys of `kmsuser` that calls of AWS KMS are about. A wrong name is worse than none. */
 import { userKey } from '../../log/event/who';
+import { groupedBy } from '../../log/maps';
 import { partitionPoint } from '../../log/ordering/binarySearch';
 import type { KeyStoreCall } from '../../log/trail/keyStoreCall';
-import { groupedBy } from '../findings/series';
 import type { ClusterRecord } from '../record/clusterRecord';
 import type { KeyLife } from '../record/tables/keys';
 import type { Change } from '../record/tables/presence';
@@ -49,7 +49,7 @@ export function keyStorePairs(
   const idOf = ({ life }: KeyStorePair): string => `${life.handle} ${firstSeen(life)}`;
   const byKey = groupedBy(pairs, idOf);
   return [...groupedBy(pairs, ({ call }) => call.arn)].flatMap(([arn, [first, ...others]]) => {
-    if (first === undefined || others.some((one) => idOf(one) !== idOf(first))) return [];
+    if (others.some((one) => idOf(one) !== idOf(first))) return [];
     return byKey.get(idOf(first))?.every(({ call }) => call.arn === arn) === true ? first : [];
   });
 }

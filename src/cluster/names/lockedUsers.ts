@@ -1,5 +1,5 @@
+import { addTo } from '../../log/maps';
 import type { RecordFacts } from '../findings/activity/recordFacts';
-import { addTo } from '../findings/series';
 import { Lockouts, lockoutThreshold } from '../record/lockouts';
 import type { Place, TimedEvent } from '../record/recordLog';
 

@@ -1,3 +1,4 @@
+import { groupedBy } from '../../log/maps';
 import type { Actor } from './actors';
 import { ClusterRecord } from './clusterRecord';
 import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
@@ -108,11 +109,5 @@ function among({ logs }: Part, event: Place): Place {
 function byCluster(logs: readonly ClusterLog[]): readonly (readonly number[])[] {
   const known = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
   const [only] = known.size === 1 ? known : [];
-  const parts = new Map<string | undefined, number[]>();
-  for (const [number, { cluster = only }] of logs.entries()) {
-    const part = parts.get(cluster);
-    if (part === undefined) parts.set(cluster, [number]);
-    else part.push(number);
-  }
-  return [...parts.values()];
+  return [...groupedBy(logs.keys(), (number) => logs[number]?.cluster ?? only).values()];
 }

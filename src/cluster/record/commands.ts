@@ -20,7 +20,7 @@ export function documentedName(opcode: string): string {
 
 const byDocumentedName = indexBy(opcodes, ({ name }) => documentedName(name));
 
-function rowOf(opcode: string): Opcode | undefined {
+function entryOf(opcode: string): Opcode | undefined {
   // The user guide has this spelling too.
   return byDocumentedName.get(
     opcode === 'CN_SESSION_CLOSE' ? 'CN_CLOSE_SESSION' : documentedName(opcode),
@@ -28,16 +28,16 @@ function rowOf(opcode: string): Opcode | undefined {
 }
 
 export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command {
-  return rowOf(opcode)?.command ?? 'other';
+  return entryOf(opcode)?.command ?? 'other';
 }
 
 export function verbOf(opcode: string): Verb | undefined {
-  return rowOf(opcode)?.verb;
+  return entryOf(opcode)?.verb;
 }
 
 /** The type of user that an opcode creates. */
 export function createdTypeOf(opcode: string): string | undefined {
-  return rowOf(opcode)?.creates;
+  return entryOf(opcode)?.creates;
 }
 
 /** The documented names of the opcodes that have one of these verbs. */

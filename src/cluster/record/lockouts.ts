@@ -1,6 +1,7 @@
 /** Infers lockouts from wrong passwords. The log prints the same failure before and after one. */
 import { OutcomeCode } from '../../log/event/outcome';
 import { userKey } from '../../log/event/who';
+import { getOrAdd } from '../../log/maps';
 import type { ShapeFacts } from '../../log/scan/shape';
 import type { Command } from '../../log/reference/opcode';
 
@@ -58,9 +59,8 @@ export class Lockouts {
   }
 
   refused(place: number, user: string, hsm: string): void {
-    const attempts = this.users.get(user) ?? { inRow: new Map<string, number>(), locks: [] };
+    const attempts = getOrAdd(this.users, user, () => ({ inRow: new Map(), locks: [] }));
     const count = (attempts.inRow.get(hsm) ?? 0) + 1;
-    this.users.set(user, attempts);
     attempts.inRow.set(hsm, count);
     if (count !== lockoutThreshold) return;
     attempts.locks.push(place);

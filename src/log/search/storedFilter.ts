@@ -1,4 +1,4 @@
-import { getOrAdd } from '../maps';
+import { addTo } from '../maps';
 import { sessionBits } from '../event/sessionHandle';
 import { formatHex } from '../text/exactNumber';
 import { allOf } from './search';
@@ -44,8 +44,7 @@ export function searchOfStoredFilter(query: string): string | undefined {
     const stored = encoded === undefined ? undefined : decoded(encoded);
     const value = stored === undefined ? undefined : members.get(name)?.[1](stored);
     if (value === undefined) return undefined;
-    const values = getOrAdd(found, name, () => []);
-    values.push(value);
+    addTo(found, name, value);
   }
   return allOf(
     ...[...members].map(([name, [field]]) => {

@@ -1,4 +1,4 @@
-import { getOrAdd } from '../maps';
+import { groupedBy } from '../maps';
 import type { EventTable } from './eventTable';
 import { exactOf, type ExactNumber } from '../text/exactNumber';
 import { Postings } from './postings';
@@ -50,11 +50,7 @@ export class EventLookups {
 
   /** The printed names, by `userKey`. */
   private spellings(): ReadonlyMap<string, readonly string[]> {
-    return this.once('spellings', () => {
-      const all = new Map<string, string[]>();
-      for (const name of this.byUser().values()) getOrAdd(all, userKey(name), () => []).push(name);
-      return all;
-    });
+    return this.once('spellings', () => groupedBy(this.byUser().values(), userKey));
   }
 
   /** The events by sequence number, for each start of an HSM. */

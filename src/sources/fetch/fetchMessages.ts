@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../log/maps';
+import { groupedBy } from '../../log/maps';
 import { printable } from '../../log/text/printable';
-import type { StreamName, ReadingPace } from '../logSource';
+import type { ReadingPace } from '../logSource';
 import { endOfTime, type TimeRange } from '../timeRange';
 import type { Unread } from './rangeFetch';
 
@@ -10,10 +10,9 @@ const maxNamed = 5;
 
 /** Returns one message per incomplete stream. */
 export function unreadMessages(unread: readonly Unread[]): readonly string[] {
-  const byStream = new Map<StreamName, Unread[]>();
-  for (const part of unread) getOrAdd(byStream, part.stream, () => []).push(part);
+  const byStream = groupedBy(unread, ({ stream }) => stream);
   return [...byStream].map(([{ name }, parts]) => {
-    const reason = parts[0]?.reason?.message ?? l10n.t('It was cancelled.');
+    const reason = parts[0].reason?.message ?? l10n.t('It was cancelled.');
     const times = parts.slice(0, maxNamed).map(({ range }) => formatIsoRange(range));
     const rest = parts.length - maxNamed;
     const all = rest > 0 ? [...times, l10n.t('{0} more parts', rest)] : times;

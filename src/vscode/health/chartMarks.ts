@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../log/maps';
 import { formatDecimal, formatAxisValue } from '../../log/text/quantities';
 import { limitOf, type Metric } from '../../log/reference/metrics';
 import { printable } from '../../log/text/printable';
@@ -17,12 +18,12 @@ export function chartMarks(
 ): Pick<Chart, 'marks' | 'alarms' | 'unmarked'> {
   const isDrawn = (alarm: ClusterAlarm): boolean => shownThreshold(alarm, metric) !== undefined;
   // One line per condition: a cluster may have the same alarm on every HSM.
-  const drawn = grouped(alarms.filter(isDrawn), (alarm) => formatCondition(metric, alarm));
+  const drawn = groupedBy(alarms.filter(isDrawn), (alarm) => formatCondition(metric, alarm));
   const others = alarms.filter((alarm) => !isDrawn(alarm));
   return {
     marks: [
       ...ownMarks(metric, hsmType),
-      ...drawn.map(([condition, same]): Mark => ({
+      ...Array.from(drawn, ([condition, same]): Mark => ({
         kind: 'alarm',
         value: same[0].threshold ?? NaN,
         label:
@@ -37,7 +38,7 @@ export function chartMarks(
       condition: formatCondition(metric, alarm),
       ...(!isDrawn(alarm) && { unmarked: whyUnmarked(alarm) }),
     })),
-    unmarked: grouped(others, whyUnmarked).map(([why, same]) =>
+    unmarked: Array.from(groupedBy(others, whyUnmarked), ([why, same]) =>
       same.length === 1
         ? l10n.t('alarm {0} has no line: {1}', placedName(same[0]), why)
         : l10n.t('{0} alarms have no line: {1}', same.length, why),
@@ -86,18 +87,4 @@ function whyUnmarked({ threshold, expression, compares, statistic }: ClusterAlar
 
 function placedName({ name, hsm }: ClusterAlarm): string {
   return hsm === undefined ? printable(name) : `${printable(name)} (${printable(hsm)})`;
-}
-
-/** Groups by key, in order of first appearance. */
-function grouped<Item>(
-  items: readonly Item[],
-  keyOf: (item: Item) => string,
-): readonly (readonly [key: string, same: readonly [Item, ...Item[]]])[] {
-  const groups = new Map<string, [Item, ...Item[]]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group === undefined) groups.set(keyOf(item), [item]);
-    else group.push(item);
-  }
-  return [...groups];
 }

@@ -1,5 +1,6 @@
 /** The rows of the sections below the incidents. */
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../log/maps';
 import { capitalised } from '../../../log/text/printable';
 import type { Routine } from '../../../cluster/findings/activity/routine';
 import {
@@ -8,7 +9,7 @@ import {
 } from '../../../cluster/findings/detect/assumptions/assumptions';
 import type { NotTested } from '../../../cluster/findings/detect/needs';
 import { ruleText } from '../../../cluster/findings/rules/ruleWords';
-import { dayOf, groupedBy } from '../../../cluster/findings/series';
+import { dayOf } from '../../../cluster/findings/series';
 import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import { termOf } from '../../../log/search/searchTerms';
 import { timeTerms } from '../../../log/search/searchText';

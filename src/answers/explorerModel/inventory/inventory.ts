@@ -1,6 +1,5 @@
 /** What the Users and Keys views have in common: items, their columns and their groups. */
 import * as l10n from '@vscode/l10n';
-import { addTo } from '../../../cluster/findings/series';
 import type { History } from '../../../cluster/findings/activity/history';
 import type { RecordFacts } from '../../../cluster/findings/activity/recordFacts';
 import { formatLevel } from '../../../cluster/findings/rules/ruleWords';
@@ -12,6 +11,7 @@ import {
   type Reading,
   readingOf,
 } from '../../../cluster/names/inventoryColumns';
+import { addTo } from '../../../log/maps';
 import type { Clock } from '../clock';
 import type { Part, Words } from '../shown';
 import type { Cell, IncidentLevel, ShownColumn, ShownGroup } from './shownInventory';

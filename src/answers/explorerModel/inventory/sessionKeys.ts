@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatName, formatTimes } from '../../../cluster/findings/phrases';
-import { groupedBy } from '../../../cluster/findings/series';
+import { groupedBy } from '../../../log/maps';
 import { anyOf } from '../../../log/search/searchText';
 import { termOf } from '../../../log/search/searchTerms';
 import { type Group, type InventoryFacts, type Member, quiet, searchable } from './inventory';

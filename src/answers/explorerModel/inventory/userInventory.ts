@@ -1,10 +1,11 @@
 /** The rows and columns of the Users view. */
 import * as l10n from '@vscode/l10n';
 import { formatName, formatTimes } from '../../../cluster/findings/phrases';
-import { groupedBy, visitInSteps } from '../../../cluster/findings/series';
+import { visitInSteps } from '../../../cluster/findings/series';
 import { type InventoryUser, isLasting } from '../../../cluster/names/inventory';
 import { userColumns } from '../../../cluster/names/inventoryColumns';
 import { userKey } from '../../../log/event/who';
+import { groupedBy } from '../../../log/maps';
 import { termName } from '../../../log/reference/terms';
 import { termOf } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/slices';

@@ -1,18 +1,8 @@
-import { getOrAdd } from '../../../log/maps';
+import { addTo, getOrAdd, groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import { rowOf } from '../../record/recordLog';
 import { thresholdsOf, type Rule, type RuleId, type RuleSet, type Thresholds } from '../rules/rule';
-import {
-  addTo,
-  day,
-  dayOf,
-  daysOf,
-  endOf,
-  groupedBy,
-  runsOf,
-  startOf,
-  type Timed,
-} from '../series';
+import { day, dayOf, daysOf, endOf, runsOf, startOf, type Timed } from '../series';
 import type { Activity, Family, Subject } from './activity';
 import type { History } from './history';
 import type { RecordFacts } from './recordFacts';

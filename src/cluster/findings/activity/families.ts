@@ -1,9 +1,10 @@
 import * as l10n from '@vscode/l10n';
+import { addTo, groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { UserLife } from '../../record/tables/users';
 import { formatName } from '../phrases';
 import type { Thresholds } from '../rules/rule';
-import { addTo, byTime, groupedBy, runsOf, visitInSteps } from '../series';
+import { byTime, runsOf, visitInSteps } from '../series';
 import type { Family } from './activity';
 import type { History } from './history';
 import type { RecordFacts } from './recordFacts';

@@ -1,5 +1,5 @@
 import { inBatches } from '../../../log/batches';
-import { getOrAdd } from '../../../log/maps';
+import { getOrAdd, groupedBy } from '../../../log/maps';
 import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
@@ -15,7 +15,7 @@ import type { Login } from '../../record/tables/loginColumns';
 import type { Change } from '../../record/tables/presence';
 import type { UserLife } from '../../record/tables/users';
 import type { MentionedKey } from '../keyWords';
-import { distinct, eachInSteps, groupedBy } from '../series';
+import { distinct, eachInSteps } from '../series';
 import { EventScan } from './eventScan';
 import { WrongPasswords } from './wrongPasswords';
 

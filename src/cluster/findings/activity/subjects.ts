@@ -1,7 +1,8 @@
 /** Joins what each account did into what each subject did, and builds the context of an audit from that. */
+import { groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import { thresholdsOf, type RuleSet } from '../rules/rule';
-import { day, groupedBy, longestPause } from '../series';
+import { day, longestPause } from '../series';
 import { Activity } from './activity';
 import { AuditContext } from './auditContext';
 import { familiesOf } from './families';
@@ -40,7 +41,7 @@ function* bySubject(
   const joined: Activity[] = [];
   for (const [subject, own] of groupedBy(activities, ({ user }) => context.subjectOf(user))) {
     for (const [first, ...rest] of groupedBy(own, ({ kind }) => kind).values())
-      if (first !== undefined) joined.push(yield* Activity.merged(first, rest, subject));
+      joined.push(yield* Activity.merged(first, rest, subject));
   }
   return joined.sort((one, other) => one.tally.first - other.tally.first);
 }

@@ -1,7 +1,7 @@
 /** Keys that were copied to or from an HSM whose log is absent. */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
-import { formatUtc } from '../../../log/time/moments';
+import { formatUtcDay } from '../../../log/time/moments';
 import type { Place } from '../../record/recordLog';
 import { copyDelay } from '../../record/tables/copies';
 import { eachInSteps } from '../series';
@@ -46,7 +46,7 @@ export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]
 export function unseenHsmNotes(times: readonly number[]): readonly string[] {
   const [first, last] = [times[0], times.at(-1)];
   if (first === undefined || last === undefined) return [];
-  const [from = '', to = ''] = [first, last].map((time) => formatUtc(time).slice(0, 10));
+  const [from = '', to = ''] = [first, last].map(formatUtcDay);
   return [
     l10n.t(
       'The logs may be incomplete: keys were copied, but the HSM at the other end is not in them ({0}). If the cluster had other HSMs, pass their logs too.',

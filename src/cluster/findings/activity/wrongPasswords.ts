@@ -1,3 +1,4 @@
+import { addTo } from '../../../log/maps';
 import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
 import type { ClusterRecord } from '../../record/clusterRecord';
@@ -5,7 +6,7 @@ import { wrongPassword } from '../../record/lockouts';
 import { rowOf, type Place, type TimedEvent } from '../../record/recordLog';
 import type { NumberList } from '../../record/tables/columns';
 import type { EarlierEvents } from '../rules/values';
-import { addTo, eachInSteps } from '../series';
+import { eachInSteps } from '../series';
 import type { EventScan } from './eventScan';
 
 /** Limits the evidence to the most recent attempts. */

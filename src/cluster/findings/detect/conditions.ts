@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { addTo } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import { describeActions } from '../activity/actionWords';
 import type { AuditContext } from '../activity/auditContext';
@@ -17,7 +18,7 @@ import { gradeOf } from '../rules/levels';
 import { isRule, usesCondition, type Rule } from '../rules/rule';
 import { ruleText } from '../rules/ruleWords';
 import { rowTest, type Where } from '../rules/values';
-import { addTo, byTime, endOf, lengthOf, visitInSteps } from '../series';
+import { byTime, endOf, lengthOf, visitInSteps } from '../series';
 import type { Search } from './detector';
 import type { Finding, Reasons } from './finding';
 import type { NotTested } from './needs';

@@ -149,9 +149,14 @@ export function laterRowsOf(finding: Finding): readonly FactRow[] {
   return (isSerious(level) ? laterRows?.() : undefined) ?? [];
 }
 
-/** The evidence for the first and the last row of a finding, in time order. */
-export function evidenceOf({ rows }: Finding): readonly Place[] {
-  return distinct(distinct([rows[0], rows.at(-1)]).flatMap(({ events }) => events));
+/** The first and the last row of a finding. */
+export function endsOf({ rows }: Finding): readonly FactRow[] {
+  return distinct([rows[0], rows.at(-1)]);
+}
+
+/** The evidence for those rows, in time order. */
+export function evidenceOf(finding: Finding): readonly Place[] {
+  return distinct(endsOf(finding).flatMap(({ events }) => events));
 }
 
 export function reasonsOf(finding: Finding, rows = finding.rows): readonly string[] {

@@ -1,8 +1,9 @@
+import { groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
 import { isOpen, timeOf, type Finding } from '../detect/finding';
 import { isSerious, type Review } from '../rules/rule';
-import { flatMapInSteps, groupedBy, once } from '../series';
+import { flatMapInSteps, once } from '../series';
 import { possibleIdsOf } from './formerIds';
 import { idOf } from './incidentIds';
 import { linkFindings } from './links';

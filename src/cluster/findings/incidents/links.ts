@@ -1,7 +1,8 @@
+import { addTo } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import { involvedIn, isState, timeOf, type Finding } from '../detect/finding';
 import type { Thresholds } from '../rules/rule';
-import { addTo, endOf, visitInSteps } from '../series';
+import { endOf, visitInSteps } from '../series';
 
 /**
  * Links findings that share a login, or a user or key within `pause`. Every finding happens on some

@@ -1,5 +1,5 @@
 /** Keeps one finding where several report the same thing. */
-import { getOrAdd } from '../../../log/maps';
+import { addTo, getOrAdd, groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
@@ -7,7 +7,7 @@ import { ruleOf, weightOf } from '../activity/stakes';
 import type { FactRow } from '../activity/tables/factRow';
 import { reasonsOf, type Finding, type Question } from '../detect/finding';
 import { rankOf, usesCondition, type Rule } from '../rules/rule';
-import { addTo, endOf, flatMapInSteps, groupedBy, startOf } from '../series';
+import { endOf, flatMapInSteps, startOf } from '../series';
 
 export function* dropDuplicates(
   findings: readonly Finding[],

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../../log/maps';
+import { addTo, getOrAdd, groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
@@ -8,7 +8,7 @@ import type { FactRow } from '../activity/tables/factRow';
 import { isOpen, laterRowsOf, reasonsOf, withRows, type Finding } from '../detect/finding';
 import type { Exception, RuleSet } from '../rules/rule';
 import { exactForm, exactValues, rowTest } from '../rules/values';
-import { addTo, day, flatMapInSteps, groupedBy, once, runsOf } from '../series';
+import { day, flatMapInSteps, once, runsOf } from '../series';
 
 /** Finds the exception that covers one row of a finding. */
 export type ExceptionLookup = (finding: Finding, row: FactRow) => Exception | undefined;

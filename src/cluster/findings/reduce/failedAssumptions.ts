@@ -1,5 +1,6 @@
 /** Replaces the findings that a failed assumption explains with one finding about that assumption. */
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../log/maps';
 import { formatInteger } from '../../../log/text/quantities';
 import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
@@ -8,7 +9,7 @@ import { involvedIn, type Finding } from '../detect/finding';
 import { formatNames } from '../phrases';
 import { gradeOf } from '../rules/levels';
 import { atLeast, byLevel, isRule, type Rule } from '../rules/rule';
-import { byTime, distinct, endOf, firstOfEach, groupedBy } from '../series';
+import { byTime, distinct, endOf, firstOfEach } from '../series';
 import type { ExceptionLookup } from './exceptions';
 
 /**

@@ -1,4 +1,5 @@
 /** Finds the routine work that belongs to the story of a serious finding. It is shown only in an incident. */
+import { groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { Place } from '../../record/recordLog';
 import { describeActions } from '../activity/actionWords';
@@ -12,7 +13,7 @@ import type { Wording } from '../activity/wording';
 import { isState, timeOf, type Finding } from '../detect/finding';
 import { gradeOf } from '../rules/levels';
 import { isSerious, type Rule } from '../rules/rule';
-import { day, dayOf, distinct, endOf, groupedBy, startOf } from '../series';
+import { day, dayOf, distinct, endOf, startOf } from '../series';
 
 /** Someone who takes or deletes keys in one login may include some that look like routine work. */
 export function sameLoginWork(

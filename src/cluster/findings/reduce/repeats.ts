@@ -1,12 +1,13 @@
 /** Reports a habit once: a finding that keeps coming back keeps its level only the first time. */
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../log/maps';
 import { formatInteger } from '../../../log/text/quantities';
 import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
 import { reasonsOf, type Finding, type Reasons } from '../detect/finding';
 import { formatTimes } from '../phrases';
 import { gradeOf } from '../rules/levels';
-import { byTime, daysOf, groupedBy, once, startOf } from '../series';
+import { byTime, daysOf, once, startOf } from '../series';
 import type { ExceptionLookup } from './exceptions';
 
 export function foldRepeats(

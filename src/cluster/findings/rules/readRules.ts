@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Node } from 'jsonc-parser';
 import { quoted } from '../../../log/text/printable';
-import { formatUtc } from '../../../log/time/moments';
+import { formatUtc, formatUtcDay } from '../../../log/time/moments';
 import {
   bundledRules,
   bundledThresholds,
@@ -111,7 +111,7 @@ function reviewOf(reader: RuleReader, node: Node): Review {
     incident: reader.string(members.get('incident')),
     reason,
     by: by && reader.string(by),
-    ...(date && { date: formatUtc(dayOf(reader, date).from).slice(0, 10) }),
+    ...(date && { date: formatUtcDay(dayOf(reader, date).from) }),
     findings: findings && reader.count(findings),
     // A time includes its whole second, because that is how times are printed.
     through: time && Math.max(time.to, time.from + 1e6),

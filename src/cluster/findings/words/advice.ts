@@ -1,5 +1,6 @@
 /** Builds the advice for an incident from what was done in it, whichever rule found that. */
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../log/maps';
 import { formatList } from '../../../log/text/lists';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
@@ -10,7 +11,7 @@ import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import { actsOf, laterRowsOf } from '../detect/finding';
 import { formatKeys, maxNamedKeys } from '../keyWords';
 import { isRule, isSerious } from '../rules/rule';
-import { byTime, distinct, groupedBy, startOf } from '../series';
+import { byTime, distinct, startOf } from '../series';
 import type { DescribedFinding } from './describedFinding';
 import type { Topic } from './topics';
 

@@ -2,9 +2,9 @@ import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
 import { placeOf, type Place } from '../../record/recordLog';
 import type { Gap } from '../../record/tables/hsms';
-import type { FactRow } from '../activity/tables/factRow';
 import type { IncidentStep, Wording } from '../activity/wording';
 import {
+  endsOf,
   evidenceOf,
   involvedIn,
   isOpen,
@@ -119,17 +119,13 @@ export class DescribedFinding implements IncidentStep {
     return this.plain.guidance?.()?.innocent ?? guidanceOf(this.rule).innocent;
   }
 
-  private get ends(): readonly FactRow[] {
-    return distinct([this.plain.rows[0], this.plain.rows.at(-1)]);
-  }
-
   get sure(): 'recorded' | 'inferred' {
-    return this.ends.some(({ sure }) => sure === 'inferred') ? 'inferred' : 'recorded';
+    return endsOf(this.plain).some(({ sure }) => sure === 'inferred') ? 'inferred' : 'recorded';
   }
 
   /** The gaps in the logs that could change the result. */
   get gaps(): readonly Gap[] {
-    return distinct(this.ends.flatMap(({ gaps }) => gaps));
+    return distinct(endsOf(this.plain).flatMap(({ gaps }) => gaps));
   }
 
   /** The evidence for its first and last command, in time order. */

@@ -1,5 +1,6 @@
 /** Says what has become of incidents that an earlier audit reported and this one does not. */
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../log/maps';
 import type { Activity } from '../activity/activity';
 import { formatActivity, formatSubject } from '../activity/activityWords';
 import type { AuditContext } from '../activity/auditContext';
@@ -8,7 +9,7 @@ import type { NotTested } from '../detect/needs';
 import { idAt, timeOfId } from '../incidents/incidentIds';
 import { formatSome } from '../phrases';
 import type { RuleId } from '../rules/rule';
-import { distinct, groupedBy } from '../series';
+import { distinct } from '../series';
 import type { Incident } from './incident';
 
 /** How many acts of a routine are tried as the source of an earlier incident's id. */

@@ -1,5 +1,6 @@
+import { groupedBy } from '../../../log/maps';
 import { byLevel } from '../rules/rule';
-import { byTime, firstOfEach, groupedBy } from '../series';
+import { byTime, firstOfEach } from '../series';
 import { DescribedFinding } from './describedFinding';
 
 /** Findings of one incident that are described as one, such as exports that two rules found or that went through three HSMs. */

@@ -1,4 +1,5 @@
 import { OutcomeCode } from '../../../log/event/outcome';
+import { getOrAdd } from '../../../log/maps';
 import { Has, Shape } from '../../../log/scan/shape';
 import { TablePiece } from '../../../log/scan/tablePiece';
 import { Vocabulary } from '../../../log/scan/vocabulary';
@@ -52,9 +53,7 @@ export class EventReader {
     this.piece = piece;
     this.first = first;
     this.end = end;
-    let known = factsOfVocabulary.get(piece.vocabulary);
-    if (known === undefined) factsOfVocabulary.set(piece.vocabulary, (known = []));
-    this.known = known;
+    this.known = getOrAdd(factsOfVocabulary, piece.vocabulary, () => []);
     if (this.names !== undefined) this.spellings = this.names.cacheOf(piece.vocabulary);
   }
 

@@ -1,4 +1,5 @@
 import { connectionOf, sessionInConnection } from '../../../log/event/sessionHandle';
+import { addTo } from '../../../log/maps';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { Connection } from './connections';
 import type { Hsm, HsmLife } from './hsms';
@@ -195,9 +196,7 @@ export class Keys {
   closeSession(connection: Connection, event: TimedEvent, session: ExactNumber): void {
     const sessions = this.bySession.get(connection) ?? new Map<number, number[]>();
     for (let key = this.takeLoose(connection); key !== none; key = this.looseBefore.at(key)) {
-      const keys = sessions.get(this.sessions.at(key));
-      if (keys === undefined) sessions.set(this.sessions.at(key), [key]);
-      else keys.push(key);
+      addTo(sessions, this.sessions.at(key), key);
     }
     for (const key of sessions.get(sessionInConnection(session)) ?? []) this.release(key, event);
     sessions.delete(sessionInConnection(session));

@@ -1,10 +1,11 @@
 /** All that is not an open incident: routine, minor changes, and what has been accepted. */
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../log/maps';
 import { capitalised } from '../../../log/text/printable';
 import { shortHsm } from '../../../log/event/hsmId';
 import { formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
-import { dayOf, groupedBy } from '../../findings/series';
+import { dayOf } from '../../findings/series';
 import type { Verdict } from '../../findings/verdict';
 import type { DescribedFinding } from '../../findings/words/describedFinding';
 import type { Place } from '../../record/recordLog';

@@ -1,9 +1,10 @@
 /** The appendix that lists each change, whether it is a finding or not. */
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../log/maps';
 import { formatInteger } from '../../../log/text/quantities';
 import { actionSentence } from '../../findings/activity/actionWords';
 import type { Activity } from '../../findings/activity/activity';
-import { day, distinct, groupedBy, hour, runsOf, startOf } from '../../findings/series';
+import { day, distinct, hour, runsOf, startOf } from '../../findings/series';
 import type { ActionRow } from '../../findings/activity/tables/actionTable';
 import { backupsOf, countInPeriod } from '../periodFacts';
 import type { Block, Inline, Section } from './document';
@@ -115,14 +116,14 @@ function backups({ verdict, calendar, evidence }: DocumentFacts): readonly Block
     const times = own.slice(0, maxRows).map(({ time }) => calendar.moment(time).slice(0, -3));
     if (own.length > maxRows) times.push('…');
     return [
-      own[0]?.hsm ?? '',
-      own[0]?.change === 'backup' ? l10n.t('Backup') : l10n.t('Restore'),
+      own[0].hsm,
+      own[0].change === 'backup' ? l10n.t('Backup') : l10n.t('Restore'),
       formatInteger(own.length),
       times.flatMap((text, at) => [
         ...(at === 0 ? [] : [', ']),
         { kind: 'unbroken', text } as const,
       ]),
-      evidence.cite([own[0]?.event, own.at(-1)?.event]),
+      evidence.cite([own[0].event, own.at(-1)?.event]),
     ];
   });
 }

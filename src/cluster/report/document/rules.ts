@@ -1,10 +1,10 @@
 /** What was and was not tested, and which requirements that answers. */
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../log/maps';
 import { formatInteger } from '../../../log/text/quantities';
-import { formatUtc } from '../../../log/time/moments';
+import { formatUtcDay } from '../../../log/time/moments';
 import { checkpointNotes } from '../../checkpoints/checkpointTest';
 import { bundledRules, type Rule } from '../../findings/rules/rule';
-import { groupedBy } from '../../findings/series';
 import type { Verdict } from '../../findings/verdict';
 import { controls, type Topic } from '../controls';
 import { limits } from '../limits';
@@ -143,8 +143,8 @@ function exceptionTable({ rules: { exceptions }, findings }: Verdict): readonly 
     ...tableOf(columns, exceptions, (one) => [
       one.rule,
       one.reason,
-      one.since === undefined ? '–' : formatUtc(one.since).slice(0, 10),
-      formatUtc(one.until - 1).slice(0, 10),
+      one.since === undefined ? '–' : formatUtcDay(one.since),
+      formatUtcDay(one.until - 1),
       formatInteger(covered.get(one)?.length ?? 0),
     ]),
   ];

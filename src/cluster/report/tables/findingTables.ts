@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../log/maps';
 import { formatHex } from '../../../log/text/exactNumber';
-import { groupedBy } from '../../findings/series';
 import type { DescribedFinding } from '../../findings/words/describedFinding';
 import type { Gap } from '../../record/tables/hsms';
 import type { Members, RecordRow } from '../recordTable';

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { formatDay } from '../../../cluster/checkpoints/checkpoint';
-import { addTo } from '../../../cluster/findings/series';
 import { ownRecord, ownRecordSteps } from '../../../cluster/subjects/ownRecord';
 import { OutcomeCode } from '../../../log/event/outcome';
+import { addTo } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { loginOfSession } from '../../../cluster/subjects/relations';

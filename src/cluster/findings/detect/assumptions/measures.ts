@@ -1,5 +1,6 @@
 /** Counts how often each assumption holds in a log, up to the end of the period. */
 import { partitionOf } from '../../../../log/event/sessionHandle';
+import { groupedBy } from '../../../../log/maps';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Command } from '../../../../log/reference/opcode';
 import { opcodeByName } from '../../../../log/reference/opcodes';
@@ -12,7 +13,7 @@ import { Occasions } from '../../../record/tables/occasions';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
-import { day, dayOf, eachInSteps, groupedBy, startOf, visitInSteps } from '../../series';
+import { day, dayOf, eachInSteps, startOf, visitInSteps } from '../../series';
 import { silencesOf } from '../events/silentHsms';
 
 /** Of each opcode, at most this many events are counted, evenly spread. */

@@ -1,6 +1,7 @@
 /** The findings in CloudHSM's own calls. Without CloudTrail, see `answers/questions/unaskedRules.ts`. */
 import * as l10n from '@vscode/l10n';
-import { formatUtc } from '../../../../log/time/moments';
+import { groupedBy } from '../../../../log/maps';
+import { formatUtcDay } from '../../../../log/time/moments';
 import type { ClusterCalls } from '../../../names/clusterCalls';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatRate } from '../../activity/rates';
@@ -8,7 +9,7 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import type { Routine } from '../../activity/routine';
 import { formatNames, formatSender } from '../../phrases';
 import { isSerious } from '../../rules/rule';
-import { day, dayOf, endOf, groupedBy, longestPause, runsOf, startOf, timesOf } from '../../series';
+import { day, dayOf, endOf, longestPause, runsOf, startOf, timesOf } from '../../series';
 import { isOpen, timeOf, type Finding } from '../finding';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import { callRules, ruledCalls, uncountedHsms, type RuledCall } from './callRules';
@@ -37,7 +38,6 @@ export function observedCalls(facts: RecordFacts): readonly Observed[] {
 function unreadReason(facts: RecordFacts, { sources }: ClusterCalls): string | undefined {
   const [unread] = sources.flatMap(({ calls }) => calls.unread ?? []);
   if (unread !== undefined) return unread;
-  const date = (time: number): string => formatUtc(time).slice(0, 10);
   let covered = Math.max(facts.from, facts.first);
   for (const { from, to, isLookUp } of sources
     .map(({ calls }) => calls)
@@ -47,20 +47,20 @@ function unreadReason(facts: RecordFacts, { sources }: ClusterCalls): string | u
     if (isLookUp && from > covered)
       return l10n.t(
         'CloudTrail’s event history has only the last 90 days. Calls before {0} were not read.',
-        date(from),
+        formatUtcDay(from),
       );
     if (from > covered + day)
       return l10n.t(
         'The saved CloudTrail events have no call of CloudHSM from {0} to {1}, so that time may be missing.',
-        date(covered),
-        date(Math.min(from, facts.end)),
+        formatUtcDay(covered),
+        formatUtcDay(Math.min(from, facts.end)),
       );
     covered = Math.max(covered, to);
   }
   return covered + day < facts.end || sources.every(({ calls }) => calls.from > calls.to)
     ? l10n.t(
         'The saved CloudTrail events have no call of CloudHSM after {0}, so that time may be missing.',
-        date(covered),
+        formatUtcDay(covered),
       )
     : undefined;
 }

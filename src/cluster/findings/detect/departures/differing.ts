@@ -1,5 +1,6 @@
 /** Finds commands and logins that some HSMs logged or accepted, and others did not. */
 import * as l10n from '@vscode/l10n';
+import { addTo, groupedBy } from '../../../../log/maps';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
@@ -17,13 +18,11 @@ import type { Involved } from '../../activity/tables/factRow';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatNames, formatTimes } from '../../phrases';
 import {
-  addTo,
   byTime,
   day,
   distinct,
   eachInSteps,
   endOf,
-  groupedBy,
   isMost,
   lengthOf,
   runsOf,

@@ -1,5 +1,6 @@
 /** Finds work that is new for its subject, or too rare to be routine. */
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../../log/maps';
 import { describeActions, sendersOf } from '../../activity/actionWords';
 import type { Activity, Range } from '../../activity/activity';
 import { describeActs, formatActivity, formatSubject } from '../../activity/activityWords';
@@ -9,7 +10,7 @@ import { isOnOwnNewKeys, keyRules, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause } from '../../activity/wording';
 import { formatTimes } from '../../phrases';
-import { day, daysOf, endOf, groupedBy, once, startOf } from '../../series';
+import { day, daysOf, endOf, once, startOf } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { isAlwaysReported } from '../events/changesOfControl';
 import { isStrange } from '../events/strangeCommands';
@@ -224,7 +225,7 @@ export const sessionKeys: Detector<Detection<ActionRow>> = {
   *find(context) {
     const all = context.history.activities.filter(({ object }) => object === 'session keys');
     for (const [first] of groupedBy(all, ({ user }) => context.subjectOf(user)).values())
-      yield first && { rule: 'session-keys', question: 'new', rows: [first.rowAt(0)] };
+      yield { rule: 'session-keys', question: 'new', rows: [first.rowAt(0)] };
   },
   describe: (_, rows) => describeClause(sendersOf(rows), l10n.t('began to work with session keys')),
 };

@@ -1,8 +1,9 @@
+import { groupedBy } from '../../../../log/maps';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import { median } from '../../../../log/ordering/median';
 import type { Activity } from '../../activity/activity';
 import type { Thresholds } from '../../rules/rule';
-import { day, groupedBy, week } from '../../series';
+import { day, week } from '../../series';
 
 /** A stretch of time, in Unix µs. */
 export interface Stretch {

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../../log/maps';
 import { formatHex } from '../../../../log/text/exactNumber';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Place } from '../../../record/recordLog';
@@ -6,7 +7,7 @@ import { missingEvents, type Gap } from '../../../record/tables/hsms';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
 import { formatLength, formatNames } from '../../phrases';
-import { byTime, distinct, groupedBy, lengthOf } from '../../series';
+import { byTime, distinct, lengthOf } from '../../series';
 import type { Detection, Detector } from '../detector';
 
 /** A stretch of time in which something is missing, with the events on either side. */

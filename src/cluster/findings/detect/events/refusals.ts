@@ -1,3 +1,4 @@
+import { addTo } from '../../../../log/maps';
 import type { Steps } from '../../../../log/slices';
 import { roleOf } from '../../../record/clusterState';
 import { wrongPassword } from '../../../record/lockouts';
@@ -8,7 +9,7 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow, Involved } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import type { Value } from '../../rules/values';
-import { addTo, eachInSteps, endOf, lengthOf, startOf, type Timed } from '../../series';
+import { eachInSteps, endOf, lengthOf, startOf, type Timed } from '../../series';
 
 /** A refused login, with the columns of the `logins` table that exceptions can test. */
 export class Refusal implements FactRow {

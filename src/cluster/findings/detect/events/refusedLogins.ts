@@ -1,5 +1,6 @@
 /** Finds guessed, outdated and sprayed passwords. */
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../../log/maps';
 import { lastNotAbove } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
@@ -8,16 +9,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatSender, formatTimes } from '../../phrases';
-import {
-  byTime,
-  distinct,
-  endOf,
-  groupedBy,
-  lengthOf,
-  runsOf,
-  startOf,
-  timesOf,
-} from '../../series';
+import { byTime, distinct, endOf, lengthOf, runsOf, startOf, timesOf } from '../../series';
 import { surgesOf } from '../departures/surges';
 import type { Detection, Detector } from '../detector';
 import {

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { addTo } from '../../../../log/maps';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { TablePiece } from '../../../../log/scan/tablePiece';
 import type { Steps } from '../../../../log/slices';
@@ -11,7 +12,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { formatLength, formatName } from '../../phrases';
-import { addTo, byTime, day, lengthOf, startOf } from '../../series';
+import { byTime, day, lengthOf, startOf } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { absence } from './missing';
 

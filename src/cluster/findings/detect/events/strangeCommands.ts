@@ -33,9 +33,10 @@ export function withoutCopies(activity: Activity): Activity {
   let first = { time: -Infinity, hsms: new Set<string>() };
   return activity.filtered((at) => {
     const { time, hsm } = activity.rowAt(at);
-    if (time - first.time <= 1e6 && first.hsms.size < first.hsms.add(hsm).size) return false;
-    first = { time, hsms: new Set([hsm]) };
-    return true;
+    const isCopy = time - first.time <= 1e6 && !first.hsms.has(hsm);
+    if (isCopy) first.hsms.add(hsm);
+    else first = { time, hsms: new Set([hsm]) };
+    return !isCopy;
   });
 }
 

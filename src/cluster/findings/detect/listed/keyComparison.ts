@@ -2,8 +2,9 @@
 import * as l10n from '@vscode/l10n';
 import { isSameUser } from '../../../../log/event/who';
 import type { ListedKey } from '../../../../log/listings/listing';
+import { addTo } from '../../../../log/maps';
 import type { ExactNumber } from '../../../../log/text/exactNumber';
-import { formatUtc } from '../../../../log/time/moments';
+import { formatUtcDay } from '../../../../log/time/moments';
 import type { ComparedListing, KeyList } from '../../../names/comparedListings';
 import {
   compareKey,
@@ -17,7 +18,7 @@ import { rowOf } from '../../../record/recordLog';
 import type { KeyLife } from '../../../record/tables/keys';
 import { initialisation } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
-import { addTo, day, dayOf } from '../../series';
+import { day, dayOf } from '../../series';
 import { mixedReason, oneHsmReason, partReason } from '../needs';
 import { mayBeFiltered } from './filteredLists';
 
@@ -210,7 +211,7 @@ export function earlyEnd({ record }: RecordFacts, { time }: ComparedListing): st
   if (!endsEarly(record, time)) return undefined;
   return l10n.t(
     'It needs the log up to the list of {0}, and the log ends on {1}.',
-    formatUtc(time.at).slice(0, 10),
-    formatUtc(record.last).slice(0, 10),
+    formatUtcDay(time.at),
+    formatUtcDay(record.last),
   );
 }

@@ -1,10 +1,11 @@
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../../log/maps';
 import type { ComparedListing } from '../../../names/comparedListings';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Wording } from '../../activity/wording';
 import { formatKeys, type MentionedKey } from '../../keyWords';
 import { formatNames } from '../../phrases';
-import { distinct, groupedBy } from '../../series';
+import { distinct } from '../../series';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import {
   gone,

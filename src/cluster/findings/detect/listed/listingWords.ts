@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { formatUtc } from '../../../../log/time/moments';
+import { formatUtcDay } from '../../../../log/time/moments';
 import type { ComparedListing } from '../../../names/comparedListings';
 
 /** `the listing of 2026-04-17`, for inside a sentence. */
 export function formatListings(members: readonly { readonly listing: ComparedListing }[]): string {
   const times = [...new Set(members.map(({ listing }) => listing.time))];
   if (times.some(({ source }) => source === 'assumed')) return l10n.t('the list');
-  const days = [...new Set(times.map(({ at }) => formatUtc(at).slice(0, 10)))].sort();
+  const days = [...new Set(times.map(({ at }) => formatUtcDay(at)))].sort();
   return days.length === 1
     ? l10n.t('the list of {0}', days[0] ?? '')
     : l10n.t('the lists of {0} to {1}', days[0] ?? '', days.at(-1) ?? '');

@@ -1,11 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { shownLabel } from '../../../../log/listings/keyLabel';
+import { groupedBy } from '../../../../log/maps';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { KeyStore } from '../../../names/keyStore';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Wording } from '../../activity/wording';
 import { formatSome } from '../../phrases';
-import { dayOf, groupedBy } from '../../series';
+import { dayOf } from '../../series';
 import type { Member, ObservationGroup, Observed } from '../observations';
 
 const rule = 'kms-material-left';
