@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
-import { writtenReview } from '../../../../src/cluster/findings/incidents/reviews';
+import { withReview, writtenReview } from '../../../../src/cluster/findings/incidents/reviews';
 import { defaultRules } from '../../../../src/cluster/findings/rules/rule';
 import type { Verdict, VerdictScope } from '../../../../src/cluster/findings/verdict';
 import { frameOf } from '../../../../src/cluster/findings/words/incidentFrame';
@@ -381,5 +381,42 @@ describe('an exception for the first occasion of a habit', () => {
       }),
     );
     assert.match(headlines.join(), /^mallory existed for only .*, the first of 9 such occasions$/);
+  });
+});
+
+describe('a review of an incident', () => {
+  const theft: Scenario = (cluster) => {
+    daily(cluster, 21, () => visit(cluster, 'payments_app'));
+    cluster.pass(12 * anHour);
+    visit(cluster, 'payments_app');
+    cluster.pass(600);
+    exportKeys(cluster, [7], 77);
+  };
+  const without = { levels: { 'unusual-login': 'off' } };
+
+  it('still holds, under its id, if another detector adds an earlier step', () => {
+    const [before = assert.fail()] = judge(theft, without).incidents;
+    const [unreviewed] = judge(theft).incidents;
+    const [now] = judge(theft, withReview('', before, 'Planned')).incidents;
+    assert.notEqual(unreviewed?.id, before.id);
+    assert.deepEqual(
+      [now?.id, now?.findings.length, now?.review?.reason],
+      [before.id, 2, 'Planned'],
+    );
+  });
+
+  it('does not hold where the earlier step is a change to keys', () => {
+    const late =
+      (isFound: boolean): Scenario =>
+      (cluster) => {
+        const { now } = cluster;
+        if (isFound) visit(cluster, 'payments_app', (client) => client.deleteKey(8));
+        cluster.now = now + 600_000_000n;
+        cluster.random.next = () => 0.5;
+        exportKeys(cluster, [7], 77);
+      };
+    const rules = withReview('', judge(late(false)).incidents[0] ?? assert.fail(), 'Planned');
+    const [now] = judge(late(true), rules).incidents;
+    assert.deepEqual([now?.review, now?.lapsedReview?.reason], [undefined, 'Planned']);
   });
 });

@@ -1,0 +1,58 @@
+/** A cluster, made-up CloudTrail calls about it, and what an audit says about them. */
+import assert from 'node:assert/strict';
+import type { SimulatedCluster } from '../../fixtures/cluster/simulatedCluster';
+import { schemaFaults } from '../../fixtures/reportSchema';
+import { aDay, daily, play, visit } from '../cluster/findings/scenarios';
+
+export const own = 'cluster-callstestab2';
+export const other = 'cluster-otherstore22';
+const callRules = /^(backup-|cluster-cloned|last-hsm|hsm-changed|call-refused)/;
+export const arnOf = (backup: string): string =>
+  `arn:aws:cloudhsm:eu-west-3:111122223333:backup/${backup}`;
+export const ram = { eventSource: 'ram.amazonaws.com' };
+
+export const working = (days: number) => (cluster: SimulatedCluster) =>
+  daily(cluster, days, () => visit(cluster, 'payments_app'));
+export const steady = play(working(20));
+export const start = Number(steady.hsms[0]!.events[0]!.usecs / 1000n);
+
+/** @param day counted from the first event of the logs */
+export function call(
+  day: number,
+  eventName: string,
+  request: unknown,
+  response?: object,
+  more?: object,
+) {
+  const eventTime = new Date(start + day * aDay * 1000).toISOString();
+  return {
+    eventVersion: '1.11',
+    userIdentity: { userName: 'mallory' } as object,
+    eventSource: 'cloudhsm.amazonaws.com',
+    sourceIPAddress: '192.0.2.1',
+    ...{ eventTime, eventName, requestParameters: request, responseElements: response ?? null },
+    eventID: `${eventName} ${eventTime} ${JSON.stringify([request, response])}`,
+    ...more,
+  };
+}
+
+export const deletedBackup = (day: number, backupId: string, clusterId = own, more?: object) =>
+  call(day, 'DeleteBackup', { backupId }, { backup: { clusterId } }, more);
+
+export function read(output: string) {
+  assert.deepEqual(schemaFaults('audit', output), []);
+  type Row = Record<'rule' | 'level' | 'sentence' | 'reason' | 'who' | 'what', string>;
+  const report = JSON.parse(output) as Record<'findings' | 'notTested' | 'routine', Row[]>;
+  const told = (rules: RegExp): readonly string[] =>
+    report.findings
+      .filter(({ rule }) => rules.test(rule))
+      .map(({ level, sentence }) => `${level}: ${sentence}`)
+      .sort();
+  return {
+    told,
+    findings: told(callRules),
+    serious: told(callRules).filter((line) => !line.startsWith('low')),
+    routine: report.routine.map(({ who, what }) => `${who} ${what}`),
+    untested: report.notTested.filter(({ rule }) => callRules.test(rule)),
+  };
+}
