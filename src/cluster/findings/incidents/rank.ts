@@ -1,11 +1,24 @@
 import { timeOf, type Finding } from '../detect/finding';
-import { isRule, isSerious, rankOf, type Review } from '../rules/rule';
+import { groups, isSerious, rankOf, type Group, type Review } from '../rules/rule';
 import { distinct } from '../series';
 
 /**
+ * An incident is happening now if any of its findings is. It is only a change to confirm if it is
+ * medium and rests on one rule, whose findings are nearly always planned.
+ */
+export function groupOf(findings: readonly Finding[]): Group {
+  const serious = findings.filter(({ level }) => isSerious(level));
+  if (serious.some(({ isOngoing, rule }) => isOngoing === true || rule.group === 'now'))
+    return 'now';
+  const isChange = ({ rule, level }: Finding): boolean =>
+    rule.group === 'confirm' && level === 'medium' && rule === serious[0]?.rule;
+  return serious.every(isChange) ? 'confirm' : 'attention';
+}
+
+/**
  * What ranks an incident, the most important first; a larger number ranks higher. Open incidents come
- * before reviewed ones. Then a changed log, because everything else rests on the log, then what is
- * failing now, then the level. Among equals: more rules that agree, and then the newest.
+ * before reviewed ones, then the group counts, and then the level. Among equals: more rules that agree,
+ * and then the newest.
  * @param findings highest level first
  */
 export function rankKeysOf(
@@ -15,9 +28,7 @@ export function rankKeysOf(
   const serious = findings.filter(({ level }) => isSerious(level));
   return [
     Number(review === undefined),
-    serious.some(({ rule }) => isRule(rule, 'log-changed'))
-      ? 2
-      : Number(serious.some(({ isOngoing }) => isOngoing === true)),
+    -groups.indexOf(groupOf(findings)),
     rankOf(findings[0]?.level ?? 'informational'),
     distinct(serious.map(({ rule }) => rule.id)).length,
     findings.reduce((least, one) => Math.min(least, timeOf(one)), Infinity),

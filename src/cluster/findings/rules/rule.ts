@@ -35,6 +35,10 @@ export function byLevel(one: { readonly level: Level }, other: { readonly level:
   return rankOf(other.level) - rankOf(one.level);
 }
 
+/** What an incident asks of its reader, the most urgent first. A group changes no level. */
+export const groups = ['now', 'attention', 'confirm'] as const;
+export type Group = (typeof groups)[number];
+
 /** A detection rule. Its field names follow Sigma. */
 export interface Rule {
   readonly id: string;
@@ -61,6 +65,8 @@ export interface Rule {
   readonly method?: 'condition' | 'detector' | 'both' | 'observation' | undefined;
   /** Whether the rules file sets the level, which then applies to every finding. */
   readonly isLevelSet?: boolean | undefined;
+  /** The group that its findings call for; `attention` by default. See `groupOf`. */
+  readonly group?: Group;
   /** Whether it applies to any command, so that a more specific finding replaces its own. */
   readonly isFallback?: boolean;
   /** Whether even its routine commands are shown as steps of a nearby incident. */

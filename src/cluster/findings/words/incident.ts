@@ -2,8 +2,9 @@ import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import type { IncidentStep } from '../activity/wording';
 import type { IncidentRecord } from '../incidents/grouping';
+import { groupOf } from '../incidents/rank';
 import type { Extent, ReviewState } from '../incidents/reviews';
-import { byLevel, type Level, type Review } from '../rules/rule';
+import { byLevel, type Group, type Level, type Review } from '../rules/rule';
 import { byTime, distinct, once } from '../series';
 import { adviceOn } from './advice';
 import type { DescribedFinding } from './describedFinding';
@@ -22,6 +23,7 @@ export class Incident implements ReviewState {
   readonly findings: readonly DescribedFinding[];
   /** The highest level of its findings. */
   readonly level: Level;
+  readonly group: Group;
   /** The times of its first and last event, Unix µs. */
   readonly time: number;
   readonly last: number;
@@ -39,6 +41,7 @@ export class Incident implements ReviewState {
     [this.review, this.lapsedReview, this.news] = [record.review, record.lapsedReview, record.news];
     this.findings = findings.toSorted((one, other) => byLevel(one, other) || byTime(one, other));
     this.level = this.findings[0]?.level ?? 'informational';
+    this.group = groupOf(findings.map(({ plain }) => plain));
     this.time = findings.reduce((least, { time }) => Math.min(least, time), Infinity);
     this.last = findings.reduce((most, { last }) => Math.max(most, last), -Infinity);
     this.isOngoing = findings.some(({ isOngoing }) => isOngoing);
