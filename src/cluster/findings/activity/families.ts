@@ -18,9 +18,31 @@ interface Made {
 /** The part of a generated name that varies: everything from its first number or hexadecimal word. */
 const serial = /(?<![a-z\d])[\da-f]{4,}(?![a-z\d]).*|\d.*/is;
 
+/** Where a random suffix may be: from the first later word with a digit, or the last word, or the third character. */
+const suffix = /(?<=[_.-])(?:[a-z]*\d.*|[a-z]+$)|(?<=^[a-z]{2})[a-z\d]+$/is;
+
+/**
+ * Groups accounts by the fixed part of their names. One random suffix can look like a word, so names of
+ * one form are judged together: people rarely put a letter after a digit.
+ */
+function byStem(all: readonly Made[]): ReadonlyMap<string, Made[]> {
+  const stems = new Map<string, Made[]>();
+  const formOf = ({ user: { name } }: Made): string => `${name.length} ${name.replace(suffix, '')}`;
+  for (const alike of groupedBy(all, formOf).values()) {
+    const names = alike.map(({ user }) => user.name);
+    let shared = alike[0].user.name;
+    for (const name of names) while (!name.startsWith(shared)) shared = shared.slice(0, -1);
+    const mixed = names.filter((name) => /\d[a-z]/i.test(name.slice(shared.length)));
+    const isRandom = mixed.length >= Math.max(2, names.length / 4);
+    for (const one of alike)
+      addTo(stems, (isRandom ? shared : one.user.name).replace(serial, ''), one);
+  }
+  return stems;
+}
+
 /**
  * Finds the accounts that one admin creates over and over: those whose names differ only in a
- * number, and those that are all deleted again soon. An account with another creator, role or form
+ * number or a random suffix, and those that are all deleted again soon. An account with another creator, role or form
  * of name is no member, and neither is one that is used long after the others would be gone.
  * @returns the family of each member's name
  */
@@ -55,8 +77,7 @@ export function* familiesOf(
       if (!(isShortLived && isUsedLate(one))) families.set(one.user.name, family);
   };
   for (const [creator, all] of byCreator) {
-    for (const [stem, own] of groupedBy(all, ({ user }) => user.name.replace(serial, '')))
-      if (stem !== '') add(own, `${formatName(stem)}*`, true);
+    for (const [stem, own] of byStem(all)) if (stem !== '') add(own, `${formatName(stem)}*`, true);
     const others = all.filter((one) => !families.has(one.user.name) && isBrief(one));
     add(others, l10n.t('a temporary account of {0}', formatName(creator)), false);
     yield;

@@ -63,6 +63,18 @@ describe('a family of accounts', () => {
     assert.deepEqual(labelsOf(['11', '22', '33', '44']), ['none']);
   });
 
+  it('may have names with a random suffix, even if some have no digit', () => {
+    for (const stem of ['ci_', 'build_job_', 'runner'])
+      assert.deepEqual(
+        labelsOf(['zxlvv', '88cd5', 'g2Zqs', 'tlhr8', 'bbqln'].map((random) => stem + random)),
+        [`${stem}*`],
+      );
+  });
+
+  it('does not take words of one length for a random suffix', () => {
+    assert.deepEqual(labelsOf(['app_web1', 'app_sql1', 'app_sign', 'app_k8s1']), ['none']);
+  });
+
   it('may have unrelated names only if its accounts are soon deleted', () => {
     const names = ['ann', 'bob', 'eve', 'joe'];
     assert.deepEqual(
