@@ -3,11 +3,12 @@ import { rulesHashOf } from '../../answers/questions/rulesHash';
 import type { Routine } from '../../cluster/findings/activity/routine';
 import type { IncidentStep } from '../../cluster/findings/activity/wording';
 import { formatAssumptions } from '../../cluster/findings/detect/assumptions/assumptions';
+import { inGroups } from '../../cluster/findings/incidentGroups';
 import { writtenReview } from '../../cluster/findings/incidents/reviews';
 import { rankOf } from '../../cluster/findings/rules/rule';
 import { formatLevel } from '../../cluster/findings/rules/ruleWords';
 import { distinct } from '../../cluster/findings/series';
-import { latestChanges, type Verdict } from '../../cluster/findings/verdict';
+import { latestChanges, openIncidents, type Verdict } from '../../cluster/findings/verdict';
 import { findingTotals } from '../../cluster/findings/words/describedFinding';
 import type { Incident } from '../../cluster/findings/words/incident';
 import { formatReview, frameOf } from '../../cluster/findings/words/incidentFrame';
@@ -49,13 +50,14 @@ export function findingsText(
   const style = { io, clock };
   const begin = Math.max(verdict.from, record.first);
   const end = Math.min(verdict.to, record.last);
-  const open = verdict.incidents.filter(({ review }) => review === undefined);
+  const open = openIncidents(verdict);
   const isWhole = !record.isMixed && missingEvents(verdict.facts.gapsBetween(begin, end)) === 0n;
   const totals = findingTotals(verdict.findings);
   const none = verdict.isNews === true ? l10n.t('No new incidents.') : l10n.t('No open incidents.');
   const blocks = [
     [l10n.t('From {0} to {1}', clock(begin), clock(end)), ...verdict.notes],
-    ...(open.length === 0 ? [[none]] : incidentBlocks(open, style)),
+    open.length === 0 ? [none] : [],
+    ...incidentBlocks(verdict, style),
     reviewLines(verdict, style),
     changeLines(verdict, style),
     routineLines(verdict, style),
@@ -76,14 +78,21 @@ export function findingsText(
   return `${texts.join('\n\n')}\n`;
 }
 
-function incidentBlocks(open: readonly Incident[], style: Style): readonly (readonly string[])[] {
+function incidentBlocks(verdict: Verdict, style: Style): readonly (readonly string[])[] {
+  const open = openIncidents(verdict);
   const high = open.filter(({ level }) => rankOf(level) >= rankOf('high')).length;
   const count = Math.min(Math.max(high, minTold), maxTold);
-  const told = open.slice(0, count).map((one) => [titleOf(one, style), ...storyOf(one, style)]);
-  const listed = open
-    .slice(count, maxIncidents)
-    .map((one) => `${titleOf(one, style)}  ${style.clock(one.time)}`);
-  return [...told, [...listed, ...more(open.length - maxIncidents)]];
+  return inGroups(open, verdict, style.clock).flatMap(({ title, members, note }) => {
+    const ranks = (from: number, to: number) =>
+      open.slice(from, to).filter((one) => members.includes(one));
+    const told = ranks(0, count).map((one) => [titleOf(one, style), ...storyOf(one, style)]);
+    const listed = ranks(count, maxIncidents).map(
+      (one) => `${titleOf(one, style)}  ${style.clock(one.time)}`,
+    );
+    const rest = note ? [`  ${note}`] : more(members.length - told.length - listed.length);
+    const [first, ...others] = [...told, [...listed, ...rest]];
+    return [[styled(style.io, 'bold', title), ...first], ...others];
+  });
 }
 
 function titleOf({ level, isOngoing, headline, findings }: Incident, { io }: Style): string {
@@ -144,7 +153,7 @@ function changeLines({ changes }: Verdict, style: Style): readonly string[] {
     const rule = count === 1 ? id : l10n.t('{0}, the latest of {1}', id, formatInteger(count));
     return `  ${style.clock(latest.time)}  ${sentenceOf(latest)} [${rule}]`;
   });
-  return section(l10n.t('Changes'), changes.length, lines, style);
+  return section(l10n.t('Minor changes'), changes.length, lines, style);
 }
 
 function routineLines({ routine }: Verdict, style: Style): readonly string[] {

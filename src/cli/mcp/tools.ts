@@ -8,6 +8,7 @@ import { opcodes } from '../../log/reference/opcodes';
 import { searchFields } from '../../log/search/searchFields';
 import { stateOf } from '../../answers/questions/state';
 import { historyOf, keySubject } from '../../answers/questions/life';
+import { openIncidents } from '../../cluster/findings/verdict';
 import { stateAt } from '../../cluster/record/clusterState';
 import { stateTables } from '../../cluster/report/stateTables';
 import { stateHead } from '../../cluster/report/stateText';
@@ -21,12 +22,13 @@ import { membersOf } from '../count/countFormats';
 import { type Answer, listsOf } from './pages';
 import { ask, assertTimed } from './question';
 import type { ServedLogs } from './servedLogs';
-import { verdictLists, verdictParts } from './verdictLists';
+import { verdictLists, verdictNotes, verdictParts } from './verdictLists';
 
 // Descriptions are read by language models, and so are not translated.
 
 export const instructions = `Answers questions about the audit logs of one AWS CloudHSM cluster. \
 Begin with overview. Take verdicts from findings and numbers from count; do not work them out from events. \
+An incident's group is "now" (happening now), "attention" (needs attention) or "confirm" (a change to confirm). \
 The log does not record signing, encryption, decryption or client addresses. \
 Tell the user when "sure" is "inferred" (a sender is inferred from the login on the same connection), \
 when "covers" or "notes" show that something is missing, and when an answer is cut. \
@@ -87,9 +89,14 @@ export const tools: Readonly<Record<string, Tool>> = {
         const failures = listsOf(client.isEmpty ? [] : [client.table]);
         if (set.refusal !== undefined || !Number.isFinite(set.times.last))
           return { lists: failures };
-        const { incidents, notes, notTested } = await verdict();
-        const open = incidents.filter(({ review }) => review === undefined);
-        const headlines = lazyList(open, ({ id, level, headline }) => ({ id, level, headline }));
+        const whole = await verdict();
+        const [{ notTested }, open, notes] = [whole, openIncidents(whole), verdictNotes(whole)];
+        const headlines = lazyList(open, ({ id, group, level, headline }) => ({
+          id,
+          group,
+          level,
+          headline,
+        }));
         const record = atOnce(set.record());
         const { hsms } = listsOf(stateTables(stateAt(record, record.last)));
         const untested = l10n.t('Rules that were not tested: {0}. See findings.', notTested.length);
@@ -108,7 +115,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       incident: z.string().max(256).optional().describe('An id from overview: only that incident.'),
     },
     lists: {
-      incidents: 'Highest first. One with a review is closed.',
+      incidents: 'By group, then highest first. One with a review is closed.',
       notTested: 'Rules that the logs cannot decide. This is not a pass.',
       changes: 'Findings that belong to no incident, newest first.',
       routine: 'Regular work, which raises no finding.',
@@ -118,7 +125,7 @@ export const tools: Readonly<Record<string, Tool>> = {
         assertTimed(set);
         const verdict = atOnce(verdictWhere(set, await whole(), search));
         const lists = verdictLists(verdict, set, input.incident);
-        return { lists: chosen(lists, input.only), notes: verdict.notes };
+        return { lists: chosen(lists, input.only), notes: verdictNotes(verdict) };
       }),
   }),
   events: tool({

@@ -2,12 +2,18 @@ import * as l10n from '@vscode/l10n';
 import type { LogSet } from '../../answers/logSet';
 import { eventName } from '../../answers/questions/events';
 import type { IncidentStep } from '../../cluster/findings/activity/wording';
-import type { Verdict } from '../../cluster/findings/verdict';
+import { inGroups } from '../../cluster/findings/incidentGroups';
+import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
 import { lazyList, type LazyList } from '../../log/lazyList';
 import { HumanError } from '../../sources/humanError';
 import { formatMoment } from '../record/moments';
 
 export const verdictParts = ['incidents', 'notTested', 'changes', 'routine'] as const;
+
+export function verdictNotes(verdict: Verdict): readonly string[] {
+  const [now] = inGroups(openIncidents(verdict), verdict, formatMoment);
+  return verdict.notes.concat(now?.note ?? []);
+}
 
 /**
  * A verdict as lists, with the member names of `audit --format json`.
@@ -32,6 +38,7 @@ export function verdictLists(
       const { id, level, headline, moreFindings, why, innocent, advice, review } = incident;
       return {
         ...{ id, level, headline, ongoing: incident.isOngoing, review: review?.reason ?? null },
+        group: incident.group,
         steps: incident.steps.map(stepOf),
         ...{ moreFindings, why, innocent, advice },
       };

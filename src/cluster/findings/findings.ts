@@ -11,6 +11,7 @@ import { observedInListings } from './detect/listed/listedFindings';
 import { notesOn } from './detect/notTested';
 import { observedFindings, observedNotTested } from './detect/observations';
 import { groupFindings } from './incidents/grouping';
+import { groupOf } from './incidents/rank';
 import { dropDuplicates, dropRequested } from './reduce/duplicates';
 import { applyExceptions, exceptionLookup } from './reduce/exceptions';
 import { foldFailedAssumptions } from './reduce/failedAssumptions';
@@ -82,6 +83,7 @@ export function* verdictInSteps(
   const reviewed = reviews.map(({ incident }) => incident);
   return {
     ...{ from, to, isPart, differingCopies, rules, ...order, notTested, assumptions },
+    failing: order.findings.find(({ plain }) => groupOf([plain]) === 'now'),
     rulesWithoutInput: given.rules.filter((rule) => !hasInput(rule)),
     routine: [...routineOf(context), ...observed.flatMap((one) => one.routine?.(context) ?? [])],
     notes: [...notes, ...formerIncidentNotes({ ...order, context, notTested }, reviewed)],

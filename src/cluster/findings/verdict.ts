@@ -48,6 +48,8 @@ export interface Verdict {
   readonly changes: readonly DescribedFinding[];
   /** All findings: open ones first, by level, then in the order of their incidents. */
   readonly findings: readonly DescribedFinding[];
+  /** The first finding that is happening now, even if it is closed, or a search or baseline hides it. */
+  readonly failing: DescribedFinding | undefined;
   /** Work on persistent keys and users first. */
   readonly routine: readonly Routine[];
   readonly notTested: readonly NotTested[];
@@ -136,6 +138,10 @@ export function withoutReported(
     findings: verdict.findings.filter(isNews),
     notes: [...verdict.notes, note],
   };
+}
+
+export function openIncidents({ incidents }: Pick<Verdict, 'incidents'>): readonly Incident[] {
+  return incidents.filter(({ review }) => review === undefined);
 }
 
 /** With more changes than this, each rule gets one line. */

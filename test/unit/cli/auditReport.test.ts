@@ -93,7 +93,7 @@ describe('the body of a report', () => {
     assert.deepEqual(titles.slice(0, 6), [
       'Incidents',
       'Routine',
-      'Changes',
+      'Minor changes',
       'Users',
       'Keys',
       'Not tested',

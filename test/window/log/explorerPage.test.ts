@@ -471,7 +471,7 @@ describe("the explorer's page in a browser of its own", () => {
   it('says in the Findings view why no events could be read, with the remedy', async () => {
     await open({ state: { search: '', view: 'findings' } });
     const failures = { total: '', items: [], more: undefined };
-    const findings = { notes: [], verdict: undefined, failures, chosen: undefined };
+    const findings = { notes: [], groups: [], verdict: undefined, failures, chosen: undefined };
     await view.send({
       type: 'view',
       view: 'findings',
@@ -492,7 +492,7 @@ describe("the explorer's page in a browser of its own", () => {
     });
     const incidents = list((text, words) => ({
       ...{ id: text, levelName: 'High', headline: text, reason: undefined, when: '' },
-      ...({ level: 'high', isOngoing: false, isOfVerdict: true, remarks: [text] } as const),
+      ...({ level: 'high', group: 'attention', isOfVerdict: true, remarks: [text] } as const),
       events: { search: text, label: '' },
       steps: [{ time: '', day: '', fullTime: '', isInferred: false, words, why: words }],
       chart: { title: text, scale: '', text, bars: [1], marked: [], ends: ['', ''] as const },
@@ -517,7 +517,17 @@ describe("the explorer's page in a browser of its own", () => {
       assumed: [],
     };
     const notes = list((_, words) => ({ words, isWarning: true })).items;
-    const findings = { notes, verdict, failures: { ...incidents, items: [] }, chosen: undefined };
+    const groups = [
+      { group: 'now', title: '', note: hostileTexts.map(({ text }) => text).join() },
+      { group: 'attention', title: '' },
+    ] as const;
+    const findings = {
+      notes,
+      groups,
+      verdict,
+      failures: { ...incidents, items: [] },
+      chosen: undefined,
+    };
     const message: ToFindings = { words: findingsWords(), findings };
     await view.send({ type: 'view', view: 'findings', message });
     const expanded = page.locator('.incident [aria-expanded="true"]');

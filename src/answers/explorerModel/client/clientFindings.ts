@@ -18,6 +18,7 @@ export interface ClientFinding {
   readonly level: 'high' | 'medium' | 'low';
   /** Whether it was still failing at the end of the logs. */
   readonly isOngoing: boolean;
+  readonly group: 'now' | 'attention';
   /** `HSM 10.0.1.10 cannot be reached` */
   readonly headline: string;
   /** The time of the first row, Unix µs; not finite if it has none. */
@@ -60,6 +61,7 @@ export function clientFindings(
     )
     .map(({ group, count, since, weight, isOngoing }) => ({
       ...{ id: group.id, isOngoing, since },
+      group: isOngoing ? 'now' : 'attention',
       level: (['low', 'medium'] as const)[weight] ?? 'high',
       headline: headlineOf(group, isOngoing),
       sentence: countMessage(group, count, since, clock),

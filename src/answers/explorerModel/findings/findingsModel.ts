@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatAssumptions } from '../../../cluster/findings/detect/assumptions/assumptions';
+import { inGroups } from '../../../cluster/findings/incidentGroups';
 import { ruleText } from '../../../cluster/findings/rules/ruleWords';
 import { latestChanges, silentRules, type Verdict } from '../../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
@@ -48,8 +49,13 @@ export class FindingsModel {
     const faults = rulesFault === undefined ? [] : [rulesFaultNote(rulesFault)];
     const obstacle = whyNoVerdict(explored, refusal);
     const count = counter(clock);
+    const failed = clientFindings(explored, selection.clientRows, selection.search.text);
+    const groupsOf = (open: readonly OpenIncident[], judged?: Verdict) =>
+      inGroups([...open.map(({ incident }) => incident), ...failed], judged, (end) =>
+        clock.dated(end),
+      ).map(({ members: _members, ...heading }) => heading);
     const failures = listed(
-      clientFindings(explored, selection.clientRows, selection.search.text),
+      failed,
       (one) => failureStory(one, clock),
       lengths.failures,
       count.failures,
@@ -60,7 +66,7 @@ export class FindingsModel {
     const common = { failures, chosen: chosen?.incident.id ?? id };
     if (verdict === undefined || obstacle !== undefined) {
       const notes = [...faults, obstacle ?? waitingNote(explored)];
-      return { ...common, notes, verdict: undefined };
+      return { ...common, notes, groups: groupsOf([]), verdict: undefined };
     }
     // The incidents are looked up again whenever the verdict changes or events move.
     if (this.located?.explored.incidents !== explored.incidents)
@@ -78,6 +84,7 @@ export class FindingsModel {
     const lookedFor = silentRules(verdict).map(({ title }) => ruleText(title));
     return {
       ...common,
+      groups: groupsOf(open, verdict),
       notes: [
         ...faults,
         ...untestedNotes(verdict),

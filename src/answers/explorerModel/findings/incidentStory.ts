@@ -19,11 +19,11 @@ export function incidentStory(
   clock: Clock,
 ): ShownIncident {
   const { incident, events, search } = located;
-  const { id, level, headline, review, isOngoing } = incident;
+  const { id, level, headline, review, group } = incident;
   const linked = linker(incident);
   const { remarks, explanations } = frameOf(incident);
   return {
-    ...{ id, level, headline, isOngoing, remarks, isOfVerdict: true },
+    ...{ id, level, headline, group, remarks, isOfVerdict: true },
     levelName: capitalised(formatLevel(level)),
     reason: review && formatReview(review),
     when: formatWhen(incident, clock),
@@ -42,7 +42,7 @@ export function failureStory(finding: ClientFinding, clock: Clock): ShownInciden
     [l10n.t('Possible causes'), finding.cause],
   ] as const;
   return {
-    ...{ id, level, headline, isOngoing, isOfVerdict: false },
+    ...{ id, level, headline, group: finding.group, isOfVerdict: false },
     ...{ reason: undefined, chart: undefined, remarks: [] },
     levelName: capitalised(formatLevel(level)),
     when: Number.isFinite(since) ? formatWhen({ time: since, last: since, isOngoing }, clock) : '',

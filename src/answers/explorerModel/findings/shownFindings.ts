@@ -1,5 +1,5 @@
 /** What the Findings view is sent. As in `../shown.ts`, all text is untrusted, and imports are types. */
-import type { Level } from '../../../cluster/findings/rules/rule';
+import type { Group, Level } from '../../../cluster/findings/rules/rule';
 import type { Note, Words } from '../shown';
 
 /** The lists that can be long. */
@@ -49,7 +49,7 @@ export interface ShownIncident {
   readonly reason: string | undefined;
   /** `12 April, 03:12 – 03:20` */
   readonly when: string;
-  readonly isOngoing: boolean;
+  readonly group: Group;
   readonly steps: readonly ShownStep[];
   readonly chart: ShownChart | undefined;
   /** What the steps leave out, or what could change them. */
@@ -113,6 +113,8 @@ export interface ShownFindings {
   /** What limits the verdict, or why there is none. */
   readonly notes: readonly Note[];
   readonly verdict: ShownVerdict | undefined;
+  /** The headings of the open incidents and the failures. A note stands in for an empty list. */
+  readonly groups: readonly { group: Group; title: string; note?: string }[];
   /** What failed in the client logs. It needs no verdict. */
   readonly failures: Listed<ShownIncident>;
   /** The id of the incident that the search is for. */

@@ -88,7 +88,7 @@ export function changesSection(known: DocumentFacts): Section {
     .sort((one, other) => other.time - one.time);
   return {
     id: 'changes',
-    title: l10n.t('Changes'),
+    title: l10n.t('Minor changes'),
     aside: [
       `${l10n.t('Minor findings and changes to the HSMs, newest first. See also')} `,
       { kind: 'link', target: 'history', text: l10n.t('Appendix A') },

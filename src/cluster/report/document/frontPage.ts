@@ -8,12 +8,13 @@ import { withoutCopies } from '../../findings/detect/events/strangeCommands';
 import { formatLength, formatNames } from '../../findings/phrases';
 import { isSerious, rankOf } from '../../findings/rules/rule';
 import { day, distinct } from '../../findings/series';
+import { openIncidents } from '../../findings/verdict';
 import type { Life } from '../../record/tables/presence';
 import { routineInPeriod } from './activity';
 import { completenessSection, eventsInPeriod, hsmLines } from './completeness';
 import { type FrontPage, inlinesOf, type Section, type Text } from './document';
 import { type DocumentFacts, isDated } from './documentFacts';
-import { incidentLines, openIncidents } from './incidents';
+import { incidentLines } from './incidents';
 import { keyCount } from './inventory';
 import { daysWithoutLog, isOneOfSeveral, isPartlyRead, logSentence } from './logSentence';
 import { rulesTurnedOff, testedRules } from './rules';
@@ -248,7 +249,7 @@ function incidentList(known: DocumentFacts, extra: number): Section {
   const reviewed = known.verdict.incidents.length - open.length;
   const excepted = known.verdict.findings.filter(({ exception }) => exception !== undefined).length;
   const remarks = [
-    open.length > 0 && l10n.t('Details follow on the next page.'),
+    open.length > 0 ? l10n.t('Details follow on the next page.') : l10n.t('No open incidents.'),
     reviewed > 0 && l10n.t('Already reviewed: {0}.', formatInteger(reviewed)),
     excepted > 0 && l10n.t('Excepted findings: {0}.', formatInteger(excepted)),
   ];
@@ -263,12 +264,9 @@ function incidentList(known: DocumentFacts, extra: number): Section {
   return {
     title: l10n.t('Incidents'),
     aside: remarks.filter((remark) => remark !== false).join(' '),
-    blocks:
-      open.length === 0
-        ? [{ kind: 'paragraph', text: l10n.t('No open incidents.') }]
-        : [
-            ...incidentLines(shown, 1, known),
-            ...(more > 0 ? [note(l10n.t('And {0} more.', formatInteger(more)))] : []),
-          ],
+    blocks: [
+      ...incidentLines(known, 0, shown.length),
+      ...(more > 0 ? [note(l10n.t('And {0} more.', formatInteger(more)))] : []),
+    ],
   };
 }

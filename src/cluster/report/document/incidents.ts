@@ -3,7 +3,8 @@ import { incidentChart } from '../../findings/words/incidentChart';
 import { frameOf } from '../../findings/words/incidentFrame';
 import type { Incident } from '../../findings/words/incident';
 import { dayOf } from '../../findings/series';
-import type { Verdict } from '../../findings/verdict';
+import { groupTitle, inGroups } from '../../findings/incidentGroups';
+import { openIncidents } from '../../findings/verdict';
 import { type Block, inlinesOf, type Section, type Story, type Text } from './document';
 import { type DocumentFacts, hsmsNamed, isDated, sentenceOf } from './documentFacts';
 import { clockOf, column, evidenceColumn, heading, levelOf, muted, note, tableOf } from './wording';
@@ -12,21 +13,15 @@ import { clockOf, column, evidenceColumn, heading, levelOf, muted, note, tableOf
 const maxTold = 15;
 const maxListed = 100;
 
-export function openIncidents({ incidents }: Verdict): readonly Incident[] {
-  return incidents.filter(({ review }) => review === undefined);
-}
-
 export function incidentsSection(known: DocumentFacts): Section {
   const open = openIncidents(known.verdict);
-  const others = open.slice(maxTold);
   const blocks: Block[] = open.slice(0, maxTold).map((one, index) => story(one, index + 1, known));
   if (open.length === 0)
     blocks.push({
       kind: 'paragraph',
       text: l10n.t('The rules that were tested leave no incident open.'),
     });
-  if (others.length > 0)
-    blocks.push(heading(l10n.t('Further incidents')), ...incidentLines(others, maxTold + 1, known));
+  if (open.length > maxTold) blocks.push(...incidentLines(known, maxTold));
   const key = note([
     `${l10n.t('E1, E2 and so on are the events in')} `,
     { kind: 'link', target: 'evidence', text: l10n.t('Appendix D') },
@@ -37,28 +32,28 @@ export function incidentsSection(known: DocumentFacts): Section {
   return {
     id: 'incidents',
     title: l10n.t('Incidents'),
-    aside: l10n.t('Most serious first. An incident is a reason to ask, not proof of a fault.'),
+    aside: l10n.t('Most urgent first. An incident is a reason to ask, not proof of a fault.'),
     blocks: [key, ...blocks],
   };
 }
 
-/** One line for each incident. @param first the number of the first */
-export function incidentLines(
-  incidents: readonly Incident[],
-  first: number,
-  known: DocumentFacts,
-): readonly Block[] {
-  return tableOf(
-    [column('', 'short'), column('', 'short'), column(''), column('', 'number')],
-    incidents,
-    (incident, index) => [
-      { kind: 'strong', text: String(first + index) },
-      levelOf(incident.level),
-      incident.headline,
-      muted(daysOf(incident, known)),
-    ],
-    maxListed,
-  );
+/** One line for each open incident in a range of ranks, under the titles of their groups. */
+export function incidentLines(known: DocumentFacts, from: number, to?: number): readonly Block[] {
+  const { verdict, calendar } = known;
+  const open = openIncidents(verdict);
+  const columns = [column('', 'short'), column('', 'short'), column(''), column('', 'number')];
+  const line = (incident: Incident): readonly Text[] => [
+    { kind: 'strong', text: String(open.indexOf(incident) + 1) },
+    levelOf(incident.level),
+    incident.headline,
+    muted(daysOf(incident, known)),
+  ];
+  const clock = (time: number): string => calendar.moment(time);
+  return inGroups(open, verdict, clock).flatMap(({ group, title, note: text }) => {
+    const own = open.slice(from, to).filter((one) => one.group === group);
+    if (own.length > 0) return [heading(title), ...tableOf(columns, own, line, maxListed)];
+    return from > 0 ? [] : [heading(title), note(text ?? l10n.t('See the next pages.'))];
+  });
 }
 
 export function daysOf(
@@ -96,6 +91,7 @@ function story(incident: Incident, number: number, known: DocumentFacts): Story 
     headline,
     facts: [
       levelOf(level),
+      groupTitle(incident.group),
       ...(days === '' ? [] : [isOneDay ? `${days}, ${minutes}` : days]),
       ...(incident.isOngoing ? [l10n.t('Ongoing')] : []),
       lapsedReview === undefined ? l10n.t('Not reviewed') : l10n.t('Has grown since its review'),

@@ -1,5 +1,6 @@
 /** The users and keys at the end of the period. */
 import * as l10n from '@vscode/l10n';
+import { openIncidents } from '../../findings/verdict';
 import { formatList } from '../../../log/text/lists';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatNames } from '../../findings/phrases';
@@ -16,7 +17,6 @@ import {
 import { userRole } from '../periodFacts';
 import type { Block, Column, Inline, Section, Text } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { openIncidents } from './incidents';
 import { isPartlyRead } from './logSentence';
 import { column, counted, heading, muted, note, tableOf } from './wording';
 

@@ -48,7 +48,11 @@ td:not([class]) { min-width: 6.5rem; }
 .spark { display: inline-block; width: 8rem; height: 1rem; vertical-align: middle; fill: var(--new); border-bottom: 1px solid var(--rule); }
 .front { display: flex; flex-direction: column; }
 .front section { margin-top: 1.5rem; }
-.front .table td { padding-block: .45rem; }
+.front h3 { margin-top: .6rem; font-size: .88rem; }
+.front h3 + p { margin-top: 0; }
+.front .table td { padding-block: .25rem; }
+.front .table td:first-child { min-width: 2.3rem; }
+.front .table td:nth-child(2) { min-width: 6.4rem; }
 .scope { display: flex; flex-wrap: wrap; gap: .4rem 2.6rem; margin-top: 1.3rem; padding: .8rem 0; border-top: 1px solid var(--ink); border-bottom: 1px solid var(--rule); }
 .scope dt { font-size: .84rem; }
 .scope dd { font-size: 1.05rem; }

@@ -32,7 +32,7 @@ function incidentTable({ verdict, citations }: TableFacts): ReportTable {
       ...forms('innocent', 'advice', 'users', 'keys', 'hsms', 'findings', 'through', 'evidence'),
     },
     added: 'all',
-    inJson: forms('reasons', 'covers', 'news'),
+    inJson: forms('reasons', 'covers', 'news', 'group'),
     rows: verdict.incidents.map((incident) => {
       const { id, level, headline, time, last, why, innocent, advice, users, keys, hsms } =
         incident;
@@ -40,6 +40,7 @@ function incidentTable({ verdict, citations }: TableFacts): ReportTable {
         ...{ id, level, headline, time, last, why, innocent, advice, users, keys, hsms },
         ...incident.extent,
         reasons: incident.steps.map((step) => step.why ?? ''),
+        group: incident.group,
         news: incident.news,
         ongoing: incident.isOngoing,
         review: incident.review?.reason ?? null,

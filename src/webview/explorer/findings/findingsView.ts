@@ -14,12 +14,12 @@ import { incidentCard } from './incidentCard';
 import { quietSections } from './sections';
 import sectionsStyle from './sections.css';
 
-/** From this width on, every incident is expanded. Must match the style sheets. */
+/** From this width on, all but the changes to confirm are expanded. Must match the style sheets. */
 const wideQuery = '(width >= 1400px)';
 /** How many expanded or collapsed incidents are remembered. */
 const maxToggled = 500;
 
-/** What is failing now, the earlier incidents in rank order, then the changes, the routine and what was not tested. */
+/** The open incidents in their groups, then the minor changes, the routine and what was not tested. */
 class FindingsView implements PageView<ToFindings> {
   readonly root = element('div', { class: 'findingsView', tabindex: '-1' });
   readonly tools: HTMLElement;
@@ -137,25 +137,22 @@ class FindingsView implements PageView<ToFindings> {
   }
 
   private open(drawing: Drawing, findings: ShownFindings): readonly HTMLElement[] {
-    const { words } = drawing;
-    const { verdict, failures, chosen } = findings;
+    const { verdict, failures, groups, chosen } = findings;
     const all = [...(verdict?.incidents.items ?? []), ...failures.items];
-    const now = all.filter(({ isOngoing }) => isOngoing);
-    const earlier = all.filter(({ isOngoing }) => !isOngoing);
-    const section = (title: string, own: typeof all): readonly HTMLElement[] => {
+    const sections = groups.map(({ group, title, note }) => {
+      const own = all.filter((one) => one.group === group);
       const cards = own.map((one, rank) => {
-        const card = incidentCard(drawing, one, rank === 0 || this.wide.matches);
+        const isExpanded = group !== 'confirm' && (rank === 0 || this.wide.matches);
+        const card = incidentCard(drawing, one, isExpanded);
         card.classList.toggle('isChosen', one.id === chosen);
         return card;
       });
-      if (cards.length === 0) return [];
-      const heading = element('h2', { class: now.length === 0 ? 'said' : 'period' }, title);
-      const list = element('div', { class: 'cards' }, ...cards);
-      return [element('section', { 'aria-label': title }, heading, list)];
-    };
+      const header = element('header', {}, element('h2', {}, title));
+      const list = cards.length > 0 ? element('div', { class: 'cards' }, ...cards) : (note ?? '');
+      return element('section', { class: group, 'aria-label': title }, header, list);
+    });
     return [
-      ...section(words.now, now),
-      ...section(now.length === 0 ? words.incidents : words.earlier, earlier),
+      ...sections,
       ...(verdict === undefined ? [] : lengthLinks(drawing, 'incidents', verdict.incidents)),
       ...lengthLinks(drawing, 'failures', failures),
     ];

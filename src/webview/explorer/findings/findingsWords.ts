@@ -4,8 +4,6 @@ import * as l10n from '@vscode/l10n';
 export function findingsWords() {
   return {
     incidents: l10n.t('Open incidents'),
-    now: l10n.t('Happening now'),
-    earlier: l10n.t('Earlier'),
     steps: l10n.t('Steps'),
     showEvents: l10n.t('Show events'),
     review: l10n.t('Mark as reviewed…'),
@@ -14,7 +12,7 @@ export function findingsWords() {
     inferred: l10n.t('(inferred)'),
     inferredHelp: l10n.t('Dotted names are inferred'),
     reviewed: l10n.t('Reviewed'),
-    changes: l10n.t('Changes'),
+    changes: l10n.t('Minor changes'),
     excepted: l10n.t('Exceptions'),
     routine: l10n.t('Routine'),
     routineHelp: l10n.t(

@@ -185,8 +185,8 @@ describe('client lines in the explorer', () => {
     );
     const { items } = shownFindings(model).failures;
     assert.deepEqual(
-      items.map(({ isOngoing }) => isOngoing),
-      [true, false, false],
+      items.map(({ group }) => group),
+      ['now', 'attention', 'attention'],
     );
     for (const { events } of items) {
       assert.equal(events?.label, 'Show 12 lines');

@@ -183,6 +183,19 @@ describe('the Findings view', () => {
     assert.equal(badgeOf(model)?.label, `${rest.length - 2} incidents to review`);
   });
 
+  it('never says that nothing is failing if the failure is only hidden or closed @slow', () => {
+    const now = (model: ExplorerModel) => shownFindings(model).groups[0];
+    const model = explore();
+    assert.deepEqual(now(model), { group: 'now', title: 'Happening now (1)' });
+    atOnce(model.search('key:262155'));
+    assert.match(now(model)?.note ?? '', /^Not listed, but unresolved .*: payments_app /);
+    const { incidents, failing } = audit();
+    const reviewed = explore(withReview('{}', incidents[0]!, 'Known'));
+    assert.match(now(reviewed)?.note ?? '', /^Reviewed, but unresolved .* log, yesterday at 18:/);
+    const exceptions = [{ rule: failing?.rule.id, reason: 'Known', until: '2026-12-31' }];
+    assert.match(now(explore(JSON.stringify({ exceptions })))?.note ?? '', /^Excepted, but unre/);
+  });
+
   it('says what a part of a cluster cannot show, and offers the rest', () => {
     const model = explore();
     const unread = [{ from: -Infinity, to: Date.UTC(2026, 2, 1) * 1000 }];

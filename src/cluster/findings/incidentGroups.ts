@@ -1,0 +1,40 @@
+/** The three groups of open incidents, in the words of every front end. */
+import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../log/text/quantities';
+import { groups, type Group } from './rules/rule';
+import type { Verdict } from './verdict';
+
+export function groupTitle(group: Group): string {
+  return {
+    now: l10n.t('Happening now'),
+    attention: l10n.t('Needs attention'),
+    confirm: l10n.t('Changes to confirm'),
+  }[group];
+}
+
+/**
+ * Sorts what is listed into groups. An empty group is left out, except that the first one then has a
+ * note on what was failing at the end.
+ * @param clock formats Unix µs
+ */
+export function inGroups<Item extends { readonly group: Group }>(
+  listed: readonly Item[],
+  verdict: Verdict | undefined,
+  clock: (usecs: number) => string,
+): readonly { group: Group; title: string; members: readonly Item[]; note?: string }[] {
+  return groups.flatMap((group) => {
+    const [title, members] = [groupTitle(group), listed.filter((one) => one.group === group)];
+    if (members.length > 0)
+      return { group, members, title: `${title} (${formatInteger(members.length)})` };
+    return verdict && group === 'now' ? { group, members, title, note: atEnd(verdict, clock) } : [];
+  });
+}
+
+function atEnd({ failing, facts, isPart }: Verdict, clock: (usecs: number) => string): string {
+  const whole = facts.end < facts.record.last ? l10n.t('the period') : l10n.t('the audit log');
+  const end = `${isPart ? l10n.t('the loaded part') : whole}, ${clock(facts.end)}`;
+  if (failing === undefined) return l10n.t('Nothing is failing at the end of {0}.', end);
+  const { review, exception, headline } = failing;
+  const why = review ? l10n.t('Reviewed') : exception ? l10n.t('Excepted') : l10n.t('Not listed');
+  return l10n.t('{0}, but unresolved at the end of {1}: {2}.', why, end, headline);
+}
