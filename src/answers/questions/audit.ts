@@ -18,7 +18,6 @@ import { differingCopiesOf } from './differingCopies';
 import { FoundInRecord } from './foundInRecord';
 import { observedSafety } from './logSafety';
 import { withLookedUpCalls } from './lookedUpCalls';
-import { withUnaskedRegions } from './unaskedRegions';
 import { unaskedRules } from './unaskedRules';
 
 export interface AuditOptions extends VerdictScope {
@@ -60,7 +59,7 @@ export function* verdictOf(
     differingCopies,
     observed: [...compared, ...kept, ...(safety ? [] : [unaskedRules(record)]), ...observed],
   };
-  const verdict = withUnaskedRegions(yield* verdictInSteps(record, rules, scope));
+  const verdict = yield* verdictInSteps(record, rules, scope);
   return yield* verdictWhere(set, verdict, where);
 }
 

@@ -9,7 +9,7 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import type { Routine } from '../../activity/routine';
 import { formatNames, formatSender } from '../../phrases';
 import { isSerious } from '../../rules/rule';
-import { day, dayOf, endOf, longestPause, runsOf, startOf, timesOf } from '../../series';
+import { day, dayOf, distinct, endOf, longestPause, runsOf, startOf, timesOf } from '../../series';
 import { isOpen, timeOf, type Finding } from '../finding';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import { callRules, ruledCalls, uncountedHsms, type RuledCall } from './callRules';
@@ -20,9 +20,12 @@ export function observedCalls(facts: RecordFacts): readonly Observed[] {
   if (calls === undefined) return [];
   const [unread, uncounted] = [unreadReason(facts, calls), uncountedHsms(facts)];
   const isCounted = !calls.all.some(({ name }) => name === 'DeleteHsm');
+  const elsewhere = unreadRegions(facts, calls);
   const notTested = callRules.flatMap((rule) => {
     const reason = unread ?? (rule === 'last-hsm-deleted' && !isCounted ? uncounted : undefined);
-    return reason === undefined ? [] : { rule, reason };
+    const isOnCopies = rule === 'backup-shared' || rule === 'cluster-cloned';
+    const reasons = distinct([reason, isOnCopies ? elsewhere : undefined]);
+    return reasons.length === 0 ? [] : { rule, reason: reasons.join(' ') };
   });
   const ruled = ruledCalls(facts, calls);
   const habits = (context: AuditContext): readonly Habit[] =>
@@ -63,6 +66,31 @@ function unreadReason(facts: RecordFacts, { sources }: ClusterCalls): string | u
         formatUtcDay(covered),
       )
     : undefined;
+}
+
+/**
+ * Says which regions got copies of backups, but were not read. A copy is shared or restored in its
+ * destination, and CloudTrail's history holds one region.
+ * Source: CloudTrail User Guide, view-cloudtrail-events.
+ */
+function unreadRegions(facts: RecordFacts, { all, sources }: ClusterCalls): string | undefined {
+  const copies = all.filter(
+    ({ name, event, time }) =>
+      name === 'CopyBackupToRegion' && !event.rejection && !(time >= facts.to),
+  );
+  const isRead = (region: string): boolean => {
+    const saved = sources.map(({ calls }) => calls).filter((one) => one.regions?.has(region));
+    const first = copies.find(({ recipients }) => recipients.includes(region))?.time ?? NaN;
+    return (
+      saved.some(({ from }) => from <= first + day) && saved.some(({ to }) => to + day >= facts.end)
+    );
+  };
+  const unread = distinct(copies.flatMap((one) => one.recipients)).filter((one) => !isRead(one));
+  if (unread.length === 0) return undefined;
+  return l10n.t(
+    'Backups were copied to {0}, and calls there may be missing. Add the saved CloudTrail events of each region.',
+    formatNames(unread),
+  );
 }
 
 /** The sessions of a role are one identity. */
