@@ -4,7 +4,8 @@ import { getOrAdd } from '../../log/maps';
 import { formatCounts } from '../../cluster/findings/detect/assumptions/assumptions';
 import { defaultRules } from '../../cluster/findings/rules/rule';
 import { distinct, eachInSteps } from '../../cluster/findings/series';
-import type { AuditField, LogEvent } from '../../log/event/auditEvent';
+import { type AuditField, fieldOf, type LogEvent } from '../../log/event/auditEvent';
+import { outcomeOf } from '../../log/event/outcome';
 import { commandTypeByName } from '../../log/reference/commandTypes';
 import { logTypeByName } from '../../log/reference/logTypes';
 import { opcodeByName, opcodes } from '../../log/reference/opcodes';
@@ -77,6 +78,7 @@ function linesOf(event: LogEvent, users: readonly string[]): readonly string[] {
       : text;
   if (event.kind === 'certificate')
     return event.fields.map((field) => `${label(field)}: <${kindOf(field.value)}>`);
+  const isUnreadable = outcomeOf(event) === 'unknown';
   const valueOf = (field: AuditField): string => {
     if (field.form === 'time') return field.usecs === undefined ? '<time>' : '<time, usecs>';
     if (field.form === 'named') {
@@ -88,12 +90,14 @@ function linesOf(event: LogEvent, users: readonly string[]): readonly string[] {
     }
     if (field.form !== 'response') return `<${kindOf(field.value)}>`;
     const { code, text } = field;
+    if (isUnreadable) return `<${kindOf(field.value)}: the result cannot be read>`;
     const known = (code === undefined ? undefined : responseByCode(code)) ?? responseByText(text);
     const number = code !== undefined && code < 1000n ? String(code) : '<number>';
     return `${number} ${known?.name ?? safe(text, /^RET_[A-Z_]+$/)}`;
   };
   return [
     ...event.fields.map((field) => `${label(field)}: ${valueOf(field)}`),
+    ...(fieldOf(event, 'response') ? [] : ['<no Response line: the result cannot be read>']),
     ...event.unparsed.slice(0, 1).map(() => '<text without a label>'),
   ];
 }

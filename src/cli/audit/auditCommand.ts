@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { clustersOf } from '../../answers/namedLog';
 import { noteText } from '../../answers/note';
+import { unreadableResults } from '../../cluster/findings/detect/notTested';
 import type { Level } from '../../cluster/findings/rules/rule';
 import { gate } from '../../cluster/findings/verdict';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
@@ -74,7 +75,7 @@ export const audit: Command = {
       'a finding reaches that level, the log differs from --checkpoint, the period has no events, or a file has no audit events',
     ),
     l10n.t(
-      'a file could not be read completely or compared with --checkpoint, CloudTrail did not answer for --fail-on, or the arguments are invalid',
+      'a file could not be read completely or compared with --checkpoint, --fail-on lacks CloudTrail’s answer or a tenth of the results, or the arguments are invalid',
     ),
   ],
   isGate: () => true,
@@ -124,6 +125,7 @@ export const audit: Command = {
       const safety = await safetyOf(set);
       const steps = verdictOf(set, given.rules, { ...period, where, checkpoint, safety });
       const verdict = watched(steps, l10n.t('Applying the rules'), io);
+      if (verdict.facts.lacksResults) tell(io, unreadableResults(verdict.facts));
       const news = newsOf(verdict, baseline, clusters);
       const least = stringValue(words, 'fail-on') as Level | undefined;
       const result = least === undefined ? 'pass' : gate(news, least);

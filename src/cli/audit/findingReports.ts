@@ -53,7 +53,11 @@ export function findingsText(
   const open = openIncidents(verdict);
   const isWhole = !record.isMixed && missingEvents(verdict.facts.gapsBetween(begin, end)) === 0n;
   const totals = findingTotals(verdict.findings);
-  const none = verdict.isNews === true ? l10n.t('No new incidents.') : l10n.t('No open incidents.');
+  const none = verdict.facts.lacksResults
+    ? l10n.t('Incidents cannot be ruled out.')
+    : verdict.isNews === true
+      ? l10n.t('No new incidents.')
+      : l10n.t('No open incidents.');
   const blocks = [
     [l10n.t('From {0} to {1}', clock(begin), clock(end)), ...verdict.notes],
     open.length === 0 ? [none] : [],

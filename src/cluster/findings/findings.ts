@@ -8,7 +8,7 @@ import { applyConditions } from './detect/conditions';
 import { runDetectors } from './detect/detection';
 import type { Finding } from './detect/finding';
 import { observedInListings } from './detect/listed/listedFindings';
-import { notesOn } from './detect/notTested';
+import { notesOn, unreadableResults } from './detect/notTested';
 import { observedFindings, observedNotTested } from './detect/observations';
 import { groupFindings } from './incidents/grouping';
 import { groupOf } from './incidents/rank';
@@ -43,6 +43,7 @@ export function* verdictInSteps(
   const rules = { ...given, rules: given.rules.filter(hasInput) };
   const context = yield* readContext(facts, rules, scope.readAt);
   const notes = [
+    ...(facts.lacksResults ? [unreadableResults(facts)] : []),
     ...observed.flatMap((one) => one.notes ?? []),
     ...notesOn(context, differingCopies),
   ];

@@ -20,7 +20,7 @@ const parsed: readonly (readonly [name: string, field: FieldId])[] = [
 const blanks = '[ \\t]*';
 /** Up to the last non-blank character of the current line. */
 const restOfLine = '[^\\r\\n]*[^ \\t\\r\\n]';
-const optionalCode = `(?:\\d+${blanks}:${blanks})?`;
+const optionalCode = `(?:(?:0x[0-9a-fA-F]+|\\d+)${blanks}:${blanks})?`;
 
 /** Capture patterns. They exclude a name's code, and a response's code and verdict. */
 const values: Readonly<Record<ValueForm, (name: string) => string>> = {

@@ -69,7 +69,8 @@ function alternatives(wanted: TermCondition): readonly string[] | undefined {
       return wanted.values.length > 0
         ? undefined
         : wanted.numbers.map(
-            (code) => String.raw`@message like /\n[ \t]*Response[ \t]*:[ \t]*0*${code}[ \t]*:/`,
+            (code) =>
+              String.raw`@message like /\n[ \t]*Response[ \t]*:[ \t]*(?:0*${code}|0x0*${code.toString(16)})[ \t]*:/`,
           );
     case 'key':
       if (wanted.labels !== undefined) return undefined;

@@ -6,7 +6,7 @@ import { announcer, withoutSecrets } from '../text/secrets';
 import type { Segment } from '../text/segments';
 import {
   parseDecimal,
-  parseHandle,
+  parseNumber,
   parseHex,
   parseNamed,
   parseResponse,
@@ -96,7 +96,7 @@ function decodeField(text: string, line: FieldLine, value: string, places: LineP
           ? parseHex(value)
           : id === 'numberOfUsers'
             ? parseDecimal(value)
-            : parseHandle(value);
+            : parseNumber(value);
       return { id, label, labelSpan, value, valueSpan, form: 'number', number };
     }
     case 'named': {

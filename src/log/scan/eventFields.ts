@@ -14,7 +14,7 @@ import type { Segment } from '../text/segments';
 import { firstWord } from '../table/otherText';
 import { userTypeDisagrees } from '../reference/userTypes';
 import { Bare, Has, otherRole } from './shape';
-import { parseHandle, parseHex, parseNamed, parseResponse, parseTime } from '../text/values';
+import { parseNumber, parseHex, parseNamed, parseResponse, parseTime } from '../text/values';
 
 /** The indexed fields of an event; undefined if the event lacks them. */
 export interface EventFields {
@@ -124,7 +124,7 @@ function readField(text: string, line: FieldLine, fields: EventFields): void {
     case 'privateKey':
     case 'publicKey':
     case 'key':
-      fields[id] = parseHandle(value());
+      fields[id] = parseNumber(value());
       return;
     case 'commandType':
     case 'opcode':

@@ -18,8 +18,8 @@ export function parseDecimal(value: string): bigint | undefined {
   return number <= maximum ? number : undefined;
 }
 
-/** A key handle. The known logs print it in decimal, and Client SDK 5 does so in hexadecimal. */
-export function parseHandle(value: string): bigint | undefined {
+/** Either form. The known logs print key handles and responses in decimal, but other tools do not. */
+export function parseNumber(value: string): bigint | undefined {
   return parseDecimal(value) ?? parseHex(value);
 }
 
@@ -39,7 +39,7 @@ export function parseNamed(value: string): NamedValue {
   const open = value.lastIndexOf('(');
   const codeEnd = value.length - 1;
   const digits = value.slice(open + 1, codeEnd);
-  const code = open < 0 ? undefined : (parseHex(digits) ?? parseDecimal(digits));
+  const code = open < 0 ? undefined : parseNumber(digits);
   if (code === undefined) return none;
   return { nameEnd: value.slice(0, open).trimEnd().length, codeStart: open + 1, codeEnd, code };
 }
@@ -51,7 +51,7 @@ export interface ResponseValue {
   readonly textStart: number;
 }
 
-const responseCode = /^(\d{1,20})[ \t]*:[ \t]*/;
+const responseCode = /^(0x[\da-f]{1,16}|\d{1,20})[ \t]*:[ \t]*/i;
 const responseVerdict = /^HSM (Return|Error)[ \t]*:[ \t]*/;
 
 /** `0:HSM Return: SUCCESS`. Tolerates a space after the code, and a missing code or verdict. */
@@ -60,11 +60,11 @@ export function parseResponse(value: string): ResponseValue {
   const number = responseCode.exec(head);
   const codeStop = number?.[0].length ?? 0;
   const verdict = responseVerdict.exec(head.slice(codeStop));
-  const bare = number === null && verdict === null ? parseDecimal(value) : undefined;
+  const bare = number === null && verdict === null ? parseNumber(head.toLowerCase()) : undefined;
   // Of the names that a response has in place of its number and verdict, only RET_OK is no failure.
   const named = number === null && /^(?:RET|ERR)_[A-Z]{3}/.test(head) ? 'error' : undefined;
   return {
-    code: bare ?? (number === null ? undefined : parseDecimal(number[1] ?? '')),
+    code: bare ?? (number === null ? undefined : parseNumber(number[1]?.toLowerCase() ?? '')),
     codeEnd: bare === undefined ? (number?.[1]?.length ?? 0) : value.length,
     verdict: verdict === null ? named : verdict[1] === 'Return' ? 'return' : 'error',
     textStart: bare === undefined ? codeStop + (verdict?.[0].length ?? 0) : value.length,

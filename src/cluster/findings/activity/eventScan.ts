@@ -47,14 +47,20 @@ export class EventScan {
   private readonly succeeded = new Map<string, EventList>();
   private readonly refused = new EventList();
   private readonly failed = new EventList();
+  private readonly unreadable = new EventList();
+  /** The commands in the audited period, and those that show neither success nor failure. */
+  readonly results = { all: 0, unreadable: 0 };
   /** The documented name of each opcode in the logs, with its number. */
   readonly opcodes = new Map<string, bigint | undefined>();
 
-  private constructor(private readonly record: ClusterRecord) {}
+  private constructor(
+    private readonly record: ClusterRecord,
+    private readonly from: number,
+  ) {}
 
   /** @param to events from this time on are left out, Unix µs */
-  static *of(record: ClusterRecord, to: number): Steps<EventScan> {
-    const scan = new EventScan(record);
+  static *of(record: ClusterRecord, from: number, to: number): Steps<EventScan> {
+    const scan = new EventScan(record, from);
     const byShape = new Map<TablePiece['vocabulary'], (EventList | null | undefined)[]>();
     for (const [log, { table }] of record.logs.entries()) {
       let first = placeOf(log, 0);
@@ -81,7 +87,11 @@ export class EventScan {
       const time = times[row] ?? NaN;
       let list = lists[shape];
       if (list === undefined) lists[shape] = list = this.listOf(vocabulary.shape(shape).facts);
-      if (time < to) list?.add(first + row, time);
+      if (list === null || !(time < to)) continue;
+      list.add(first + row, time);
+      if (time < this.from) continue;
+      this.results.all++;
+      if (list === this.unreadable) this.results.unreadable++;
     }
   }
 
@@ -95,7 +105,8 @@ export class EventScan {
     }
     // An HSM records its certificates and its clock by itself.
     const isCommand = !facts.isCertificate && facts.logType !== 'TIME_INFO_LOG';
-    if (facts.ended !== OutcomeCode.success || !isCommand) return null;
+    if (!isCommand) return null;
+    if (facts.ended === OutcomeCode.unknown) return this.unreadable;
     return getOrAdd(this.succeeded, opcode, () => new EventList());
   }
 

@@ -86,7 +86,7 @@ export class RecordFacts {
     to: number,
     isPart = false,
   ): Generator<undefined, RecordFacts, undefined> {
-    const scan = yield* EventScan.of(record, to);
+    const scan = yield* EventScan.of(record, from, to);
     const wrongPasswords = yield* WrongPasswords.read(record, scan);
     const facts = new RecordFacts(record, from, to, scan, isPart, wrongPasswords);
     yield* facts.readCopies();
@@ -135,6 +135,12 @@ export class RecordFacts {
   /** Whether it is certain which HSM wrote each event, so that one HSM can be compared with another. */
   get canCompareHsms(): boolean {
     return !this.record.isMixed && !this.record.hasGuessedHsms;
+  }
+
+  /** Whether so many results cannot be read that finding nothing proves nothing. */
+  get lacksResults(): boolean {
+    const { all, unreadable } = this.scan.results;
+    return unreadable > 0 && 10 * unreadable >= all;
   }
 
   isInTime(time: number): boolean {

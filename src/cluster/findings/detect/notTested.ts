@@ -3,6 +3,7 @@ import type { Steps } from '../../../log/slices';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import type { AuditContext } from '../activity/auditContext';
+import type { RecordFacts } from '../activity/recordFacts';
 import { ruleOf } from '../activity/stakes';
 import { unseenHsmNotes } from '../activity/unseenHsms';
 import { formatLength, formatNames } from '../phrases';
@@ -98,6 +99,14 @@ function undecidedColumn(
   }
 }
 
+export function unreadableResults({ scan: { results } }: RecordFacts): string {
+  return l10n.t(
+    'The result cannot be read in {0} of {1} events, so they were not audited. “cloudhsm-logs check --shapes” shows why.',
+    formatInteger(results.unreadable),
+    formatInteger(results.all),
+  );
+}
+
 /** What limits the verdict as a whole. */
 export function notesOn(context: AuditContext, differingCopies: number): readonly string[] {
   const { facts, thresholds } = context;
@@ -139,6 +148,8 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
       l10n.t('The log group has no later event, so silences are measured until {0} UTC.', until),
     );
   }
+  if (facts.scan.results.unreadable > 0 && !facts.lacksResults)
+    notes.push(unreadableResults(facts));
   if (differingCopies > 0) {
     notes.push(
       l10n.t(

@@ -17,7 +17,11 @@ type Fault = readonly [lead: string, clause: string];
 export function logSentence(known: DocumentFacts): Text {
   const { facts, checkpoint } = known;
   const fault =
-    editedCopies(known) ?? missingNumbers(known) ?? partRead(known) ?? lackingLogs(known);
+    lackingResults(known) ??
+    editedCopies(known) ??
+    missingNumbers(known) ??
+    partRead(known) ??
+    lackingLogs(known);
   const [own, numbers] = fault ?? [
     gaplessLead(known),
     facts.from > facts.first || facts.end < facts.record.last
@@ -77,6 +81,12 @@ export function isPartlyRead({ facts, files, damagedEvents }: DocumentFacts): bo
 /** Whether the only HSM of the logs shows that there are others. */
 export function isOneOfSeveral({ facts }: DocumentFacts): boolean {
   return facts.record.hsms.length === 1 && facts.lacksOtherHsms(facts.end);
+}
+
+function lackingResults({ facts: { lacksResults, scan } }: DocumentFacts): Fault | undefined {
+  if (!lacksResults) return undefined;
+  const clause = l10n.t('the result cannot be read in {0}', eventCount(scan.results.unreadable));
+  return [l10n.t('The log could not be audited:'), clause];
 }
 
 function editedCopies({ verdict: { differingCopies } }: DocumentFacts): Fault | undefined {

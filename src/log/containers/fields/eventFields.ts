@@ -1,3 +1,4 @@
+import { parseHex } from '../../text/values';
 import { labels, type Label } from '../../text/labels';
 import { parsed } from '../json/parsedJson';
 import { withoutNulls } from './nullPlaceholders';
@@ -73,7 +74,8 @@ export function eventOfFields(given: readonly RecordEntry[]): RebuiltEvent | und
 function partText({ label, part }: FieldPart, printed: string): string | undefined {
   switch (part) {
     case 'code':
-      return wholeNumber(printed) ?? (label.form === 'response' ? undefined : printed);
+      if (label.form !== 'response') return wholeNumber(printed) ?? printed;
+      return wholeNumber(printed) ?? parseHex(printed.toLowerCase())?.toString();
     case 'usecs': {
       const usecs = wholeNumber(printed);
       return usecs?.length === 16 ? usecs : undefined;
