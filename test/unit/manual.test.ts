@@ -23,6 +23,8 @@ const linesOf = (text: string): readonly string[] =>
     .map((line) => line.trimEnd());
 
 const examplePattern = /^```sh\n([^`]*)^```\n(?:\n```text\n([^`]*)^```\n)?/gm;
+/** A file that the reader is told to save. */
+const filePattern = /Save this as `(\S+)`:\n\n```json\n([^`]*)^```\n/gm;
 
 function examplesIn(page: string) {
   return Array.from(read(page).matchAll(examplePattern), ([whole, commands = '', shown]) => ({
@@ -112,7 +114,10 @@ describe('the manual', () => {
 
   for (const page of pages) {
     it(`has no command or output in ${page} that is left untested`, () => {
-      const rest = read(page).replaceAll(examplePattern, '').replace(drill().join('\n'), '');
+      const rest = read(page)
+        .replaceAll(examplePattern, '')
+        .replaceAll(filePattern, '')
+        .replace(drill().join('\n'), '');
       assert.doesNotMatch(rest.replace('```text\n\n```', ''), /```|~~~|cloudhsm-logs \w/);
       const commands = examplesIn(page).flatMap((example) => example.commands);
       assert.notEqual(commands.length, 0);
@@ -142,6 +147,8 @@ describe('the commands of the manual @slow', () => {
     folder = await temporaryFolder('manual');
     writeFileSync(path.join(folder.path, 'cloudhsm-pkcs11.log'), refusedClientLog());
     writeFileSync(path.join(folder.path, 'cloudhsm-rules.json'), '{}');
+    for (const [, name = '', text = ''] of pages.map(read).join('').matchAll(filePattern))
+      writeFileSync(path.join(folder.path, name), text);
     await run('cloudhsm-logs checkpoint cluster-production2 > last.json', folder.path);
   });
   after(() => Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]));

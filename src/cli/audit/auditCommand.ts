@@ -61,6 +61,7 @@ export const audit: Command = {
         l10n.t('the SARIF of an earlier audit: only findings that are new since then count'),
       selects: true,
     },
+    'no-cloudtrail': { about: () => l10n.t('do not ask CloudTrail; its rules are not tested') },
     local: localOption,
     ...clusterOptions,
   },

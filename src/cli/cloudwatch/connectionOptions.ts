@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { amount } from '../../cluster/findings/rules/values';
 import { printable, quoted } from '../../log/text/printable';
 import { CloudWatchSource } from '../../sources/cloudwatch/cloudWatchSource';
 import { noSuchProfile } from '../../sources/cloudwatch/errors/credentialsAdvice';
@@ -56,6 +57,12 @@ export const connectionOptions: Readonly<Record<string, Option>> = {
 export const cacheOption: Option = {
   value: 'DIR',
   about: () => l10n.t('keep the events of a log group in this folder, and fetch only new ones'),
+};
+
+export const refetchOption: Option = {
+  value: 'DURATION',
+  about: () => l10n.t('how far back cached events are fetched again (default: 14d)'),
+  validate: (text) => (amount(text) >= 0 ? undefined : l10n.t('needs a duration such as 1h or 3d')),
 };
 
 /**

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { amount } from '../../cluster/findings/rules/values';
 import { systemClock } from '../../sources/clock';
 import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { CachedStreams, type Lapse } from '../../sources/fetch/cachedStreams';
@@ -36,7 +37,7 @@ export function isGroup(word: string, { identify }: Pick<Io, 'identify'>): boole
 
 /**
  * Presents a whole log group, in time order, as a file that can be read once.
- * @param words supplies the connection options, `--stream` and `--cache`
+ * @param words supplies the connection options, `--stream`, `--cache`, `--refetch` and `--no-cloudtrail`
  * @param hasClients whether to read client logs; otherwise their lines are stray text
  * @param since leaves out earlier events, unless there is a cache. Unix ms.
  */
@@ -49,6 +50,7 @@ export function groupLog(
 ): ExpiringLog {
   let source: LogSource | undefined;
   let lapses: readonly Lapse[] = [];
+  const asksTrail = words.values['no-cloudtrail'] !== true;
   return {
     name,
     isOnce: true,
@@ -58,7 +60,8 @@ export function groupLog(
       const health = await source?.health?.();
       return (await health?.facts(clusterOf(name)))?.hsms;
     },
-    safety: async (hasKeyStore) => source && readGroupSafety(source, clusterOf(name), hasKeyStore),
+    safety: async (hasKeyStore) =>
+      source && readGroupSafety(source, clusterOf(name), hasKeyStore, undefined, asksTrail),
     retention: async () =>
       source && groupRetention(source, clusterOf(name), (sentence) => tell(io, sentence)),
     async *batches() {
@@ -101,7 +104,9 @@ async function wholeGroup(
 ): Promise<FetchedRange | CachedStreams> {
   const cluster = clusterOf(words.words[0] ?? '');
   const folder = stringValue(words, 'cache');
+  const refetch = stringValue(words, 'refetch');
   if (folder === undefined) {
+    if (refetch !== undefined) tell(io, l10n.t('--refetch has no effect without --cache.'));
     const streams = await requestedStreams(words, source, cluster, allTime.from, signal);
     return new FetchedRange({
       source,
@@ -126,6 +131,7 @@ async function wholeGroup(
     cluster,
     streams: streams ?? listed,
     listed,
+    refetchMs: refetch === undefined ? undefined : Math.ceil(amount(refetch) / 1000),
     clock: systemClock,
     random: () => Math.random(),
     signal,

@@ -8,7 +8,7 @@ import { type LogFile, namedLogs } from '../../answers/input/logFile';
 import { tell, type Io } from '../io';
 import { localOption } from '../localClock';
 import { readingProgress, watched } from '../progress';
-import { cacheOption, connectionOptions } from '../cloudwatch/connectionOptions';
+import { cacheOption, connectionOptions, refetchOption } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
 import { reportFormatOption, sampleOption } from '../inputOptions';
 import type { LogSet } from '../../answers/logSet';
@@ -31,6 +31,7 @@ export const clusterOptions: Readonly<Record<string, Option>> = {
   'listed-at': listedAtOption,
   sample: sampleOption,
   cache: cacheOption,
+  refetch: refetchOption,
   ...connectionOptions,
 };
 

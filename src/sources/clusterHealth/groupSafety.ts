@@ -54,6 +54,7 @@ export async function readGroupSafety(
   cluster: Cluster,
   hasKeyStore: boolean,
   signal?: AbortSignal,
+  asksTrail = true,
 ): Promise<GroupSafety | undefined> {
   const health = await source.health?.();
   if (source.settings === undefined || health === undefined) return undefined;
@@ -62,7 +63,7 @@ export async function readGroupSafety(
     await Promise.all([
       asked(source.settings(cluster, signal), undefined),
       asked(streamsSince(source, cluster, 0, signal), []),
-      callsOn(logGroup, hasKeyStore, health, signal),
+      callsOn(logGroup, hasKeyStore, health, signal, asksTrail),
     ]);
   signal?.throwIfAborted();
   const linked = settings.value?.mayBeLinked === true && {
@@ -106,6 +107,7 @@ async function callsOn(
   hasKeyStore: boolean,
   health: Pick<HealthSource, 'trail'>,
   signal: AbortSignal | undefined,
+  isAsked: boolean,
 ): Promise<Pick<GroupSafety, 'deletions' | 'retentionChanges' | 'keyStore' | 'clusterCalls'>> {
   const isOwn = (call: TrailEvent): boolean =>
     call.keyStore?.cluster === clusterId({ logGroup }) ||
@@ -136,6 +138,7 @@ async function callsOn(
   };
   /** After a refusal, further lookups would only be refused too. */
   let failure: Asked<unknown> | undefined;
+  if (!isAsked) failure = { value: [], unread: l10n.t('CloudTrail was not asked.') };
   const lookUp = async (
     ...names: readonly (string | undefined)[]
   ): Promise<Asked<readonly TrailEvent[]>> => {

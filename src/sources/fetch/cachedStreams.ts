@@ -12,7 +12,7 @@ import type { StreamSpool } from '../spool/streamSpool';
 import { allTime, type TimeRange } from '../timeRange';
 import { mergedEvents, type StreamEvent } from './eventMerge';
 import type { FetchTarget } from './lanePlan';
-import { lateParts } from './lateParts';
+import { lateParts, maxLateMs } from './lateParts';
 import { type FetchOptions, RangeFetch, type Unread } from './rangeFetch';
 import { readLabel, writeLabel } from './streamLabel';
 
@@ -30,6 +30,8 @@ export interface CacheOptions extends Pick<
   /** The streams to read, and all that the log group has. */
   readonly streams: readonly LogStream[];
   readonly listed: readonly LogStream[];
+  /** How far back cached events are fetched again; by default as far as events can be late. */
+  readonly refetchMs?: number | undefined;
   /** Receives what is wrong, but does not end the reading. */
   readonly tell: (sentence: string) => void;
 }
@@ -77,7 +79,9 @@ export class CachedStreams {
   }
 
   private async *read(folder: string): AsyncGenerator<readonly StreamEvent[], void, undefined> {
-    const { streams, tell } = this.options;
+    const { streams, tell, refetchMs = maxLateMs } = this.options;
+    // A shorter time leaves the unlikely places to a later, full reading.
+    const isFull = refetchMs >= maxLateMs;
     // Logs name users, and a client's may hold a password.
     await mkdir(folder, { recursive: true, mode: 0o700 });
     const disk = diskSpool(folder, () => Infinity);
@@ -96,24 +100,26 @@ export class CachedStreams {
     };
 
     const cached: CachedStream[] = [];
+    const asked: CachedStream[] = [];
     const grown = new Map<CachedStream, number>();
     let damaged = 0;
     for (const stream of streams) {
       const { lastIngestionTime = 0 } = stream;
       const spool = await disk.open(this.keyOf(stream));
       damaged += await spool.removeDamaged();
-      const { topUps, last } = await lateParts(stream, spool);
+      const { topUps, last, isFinished } = await lateParts(stream, spool, refetchMs);
       const onExpired = (event: StoredEvent): void => {
         if (event.timestamp === last) one.expired = event;
       };
       const one: CachedStream = { stream, spool, topUps, ...(topUps && { onExpired }) };
       cached.push(one);
-      if (topUps !== undefined && lastIngestionTime > spool.readAt(endOf(allTime))) {
+      if (isFull || isFinished !== true) asked.push(one);
+      if (isFull && topUps !== undefined && lastIngestionTime > spool.readAt(endOf(allTime))) {
         grown.set(one, await count(spool, topUps));
       }
     }
     if (damaged > 0) tell(l10n.t('Part of the cache is damaged, so it is fetched again.'));
-    await fetch(cached);
+    await fetch(asked);
 
     // A stream got events that are in none of the likely places.
     const unexplained: FetchTarget[] = [];

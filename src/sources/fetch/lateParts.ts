@@ -5,9 +5,10 @@ import { allTime, endOfTime, type TimeRange } from '../timeRange';
 import type { TopUp } from './gap';
 
 /** The service refuses older events. Source: CloudWatch Logs API Reference, PutLogEvents. */
-const maxLateMs = 14 * 86_400_000;
+export const maxLateMs = 14 * 86_400_000;
 /** Parts with fewer events between them are read as one: a page holds about this many. */
 const pageEvents = 2000;
+const endMarker = /^Opcode\s*:\s*END_MARKER_OPCODE/m;
 
 /** A part, and the number of cached events before its end. */
 interface Part extends TopUp {
@@ -19,16 +20,19 @@ export interface LateParts {
   readonly topUps: readonly TopUp[] | undefined;
   /** The time of the last cached event, or 0. */
   readonly last: number;
+  /** Whether the HSM was deleted, and the cache has all that its stream received. */
+  readonly isFinished?: boolean;
 }
 
 /**
  * The parts of a cached stream that may have events which the cache lacks. If the service has
- * received anything since, that is all the time for which it accepts events. It is slow to say so,
+ * received anything since, that is the last `refetchMs` of the stream. It is slow to say so,
  * so the last hour, the end and the places where sequence numbers are missing are read in any case.
  */
 export async function lateParts(
   { lastIngestionTime = Infinity }: Pick<LogStream, 'lastIngestionTime'>,
   spool: StreamSpool,
+  refetchMs: number,
 ): Promise<LateParts> {
   const parts: Part[] = [];
   const wanted = [...spool.wanted(allTime)];
@@ -36,6 +40,7 @@ export async function lateParts(
   /** The time of the last event, and the last time before that. */
   let [last, earlier] = [0, 0];
   let sequence: bigint | undefined;
+  let lastMessage = '';
 
   const add = ({ from, to }: TimeRange): void => {
     const before = parts.at(-1);
@@ -63,15 +68,22 @@ export async function lateParts(
       }
       if (timestamp > last) [earlier, last] = [last, timestamp];
       sequence = next ?? sequence;
+      lastMessage = event.message;
       position++;
     }
   }
   if (spool.readAt(allTime) === 0) return { topUps: undefined, last };
   add({ from: last, to: endOfTime });
   const newest = Math.min(last, spool.readAt({ from: last, to: endOfTime }));
-  const open = { from: Math.max(0, newest - maxLateMs - settleMs), to: endOfTime };
-  if (lastIngestionTime < spool.readAt(open)) return { topUps: parts, last };
+  const open = { from: Math.max(0, newest - refetchMs - settleMs), to: endOfTime };
+  if (lastIngestionTime < spool.readAt(open)) {
+    const isSettled = spool.wanted({ from: 0, to: Math.max(last, lastIngestionTime) }).length === 0;
+    return { topUps: parts, last, isFinished: isSettled && endMarker.test(lastMessage) };
+  }
   const from = Math.min(open.from, parts.find(({ to }) => to >= open.from)?.from ?? Infinity);
   const older = parts.filter(({ to }) => to < open.from);
-  return { topUps: [...older, { from, to: endOfTime, eventBefore: 0 }], last };
+  let eventBefore = 0;
+  for await (const events of spool.events({ from: from - maxLateMs, to: from }))
+    eventBefore = events.at(-1)?.timestamp ?? eventBefore;
+  return { topUps: [...older, { from, to: endOfTime, eventBefore }], last };
 }

@@ -99,5 +99,6 @@ describe('CloudHSM’s own calls for a log group @slow', () => {
       untested.filter(({ reason }) => reason.includes('cloudtrail:LookupEvents')).length,
       8,
     );
+    assert.equal((await asked('--fail-on', 'critical')).code, 0);
   });
 });
