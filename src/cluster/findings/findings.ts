@@ -6,7 +6,7 @@ import { readContext } from './activity/subjects';
 import { assumptionsOf } from './detect/assumptions/assumptions';
 import { applyConditions } from './detect/conditions';
 import { runDetectors } from './detect/detection';
-import type { Finding } from './detect/finding';
+import { isNotable, type Finding } from './detect/finding';
 import { observedInListings } from './detect/listed/listedFindings';
 import { notesOn, unreadableResults } from './detect/notTested';
 import { observedFindings, observedNotTested } from './detect/observations';
@@ -18,7 +18,7 @@ import { foldFailedAssumptions } from './reduce/failedAssumptions';
 import { cutToPeriod } from './reduce/period';
 import { backgroundWork, sameLoginWork } from './reduce/related';
 import { foldRepeats } from './reduce/repeats';
-import { isSerious, type Rule, type RuleSet } from './rules/rule';
+import type { Rule, RuleSet } from './rules/rule';
 import { flatMapInSteps } from './series';
 import { ranked, type Verdict, type VerdictScope } from './verdict';
 import { DescribedFinding } from './words/describedFinding';
@@ -93,8 +93,9 @@ export function* verdictInSteps(
 }
 
 /** Whether the acts of a finding are part of an incident, and so say nothing about what is usual. */
-function isDeparture({ level, question, occasions, lowered, isByCondition }: Finding): boolean {
+function isDeparture(finding: Finding): boolean {
+  const { question, occasions, isByCondition } = finding;
   const beginsRoutine = question === 'new' && occasions !== undefined;
   if (isByCondition === true || question === 'stopped' || beginsRoutine) return false;
-  return isSerious(level) || lowered.includes('same-login');
+  return isNotable(finding);
 }

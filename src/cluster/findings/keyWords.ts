@@ -26,7 +26,7 @@ function isKmsKey({ label }: MentionedKey): boolean {
 }
 
 /** `7`, `tls-root 7`, `"ledger master" 7` */
-function nameOf(key: MentionedKey): string {
+export function nameOf(key: MentionedKey): string {
   const { handle, label } = key;
   const arn = inferredArn(label ?? '');
   if (arn !== undefined) return l10n.t('{0} (inferred to be {1})', handle, shownLabel(arn));

@@ -164,7 +164,9 @@ function noExport({ lastExport, isFullyLogged }: InventoryKey): Reading | undefi
 
 function lockByPasswords({ locked, lockedOut }: InventoryUser): Reading | undefined {
   if (locked === true || lockedOut === null) return undefined;
-  const why = l10n.t('Five wrong passwords in a row on one HSM usually lock a user.');
+  const why = l10n.t(
+    'Five wrong passwords in a row on one HSM are assumed to lock a user. It may take six.',
+  );
   return { value: true, text: l10n.t('Yes'), look: 'inferred', why };
 }
 

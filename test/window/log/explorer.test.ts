@@ -62,7 +62,7 @@ describe('the explorer in the window', () => {
       /^\d+ events\s+All 3 HSMs \(1 deleted\)/,
     );
     await explorer.page
-      .locator('.banners', { hasText: 'then payments_app was refused 68 times' })
+      .locator('.banners', { hasText: 'payments_app was refused 68 times, after' })
       .waitFor();
     await picture(window(), 'explorer-folder');
   });

@@ -1,8 +1,9 @@
 import * as l10n from '@vscode/l10n';
+import { opcodeByName } from '../../../log/reference/opcodes';
 import { formatInteger } from '../../../log/text/quantities';
 import { commandOf, verbOf } from '../../record/commands';
-import { formatKeys, type MentionedKey } from '../keyWords';
-import { formatLength, formatName, formatNames, formatTimes } from '../phrases';
+import { formatKeys, nameOf, type MentionedKey } from '../keyWords';
+import { formatLength, formatName, formatNames, formatSome, formatTimes } from '../phrases';
 import { distinct, lengthOf, type Timed } from '../series';
 import { describeClause, formatDoer, type Doer, type Wording } from './wording';
 
@@ -103,6 +104,25 @@ function subjectOf(rows: readonly Action[]): Doer {
   return command === 'zeroize' || command === 'initialise' ? formatHsms(rows) : sendersOf(rows);
 }
 
+/** Whether each command made a key pair. Those are counted as pairs; among other keys, a pair counts as two. */
+export function arePairs(rows: readonly Action[]): boolean {
+  return rows.length > 0 && rows.every(({ handles }) => handles.length === 2);
+}
+
+/** `12 key pairs (7/8, 9/10, …)` */
+function formatPairs(rows: readonly Action[], isShort: boolean): string {
+  const count = l10n.t('{0} key pairs', formatInteger(rows.length));
+  return isShort
+    ? count
+    : `${count} (${formatSome(rows, (row) => row.labelledKeys.map(nameOf).join('/'))})`;
+}
+
+/** A command in words, for a headline: `“Find keys”`. */
+export function formatCommand(opcode: string): string {
+  const known = opcodeByName(opcode);
+  return known === undefined ? l10n.t('an unknown command') : `“${l10n.t(known.short)}”`;
+}
+
 function formatHsms(rows: readonly Action[]): string {
   const hsms = distinct(rows.map(({ hsm }) => hsm));
   return hsms.length === 1 ? formatNames(hsms) : l10n.t('{0} HSMs', hsms.length);
@@ -125,7 +145,10 @@ function predicateOf(rows: readonly Action[], isShort: boolean, isKeyKnown = fal
   const isOneHsm = rows.every(({ hsm }) => hsm === first.hsm);
   switch (verbOf(first.opcode) ?? commandOf(first)) {
     case 'create':
-      return l10n.t('created {0}', keys);
+      return l10n.t(
+        'created {0}',
+        rows.length > 1 && arePairs(rows) ? formatPairs(rows, isShort) : keys,
+      );
     case 'import':
       return l10n.t('imported {0}', keys);
     case 'export':
@@ -164,6 +187,10 @@ function predicateOf(rows: readonly Action[], isShort: boolean, isKeyKnown = fal
     case 'initialise':
       return isOneHsm ? l10n.t('was initialised') : l10n.t('were initialised');
     default:
-      return l10n.t('ran {0} on {1}', formatName(first.opcode), formatHsms(rows));
+      return l10n.t(
+        'ran {0} on {1}',
+        (isShort ? formatCommand : formatName)(first.opcode),
+        formatHsms(rows),
+      );
   }
 }

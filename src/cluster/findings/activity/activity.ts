@@ -5,6 +5,7 @@ import type { Steps } from '../../../log/slices';
 import type { Place } from '../../record/recordLog';
 import { IntegerList, none } from '../../record/tables/columns';
 import type { Login } from '../../record/tables/loginColumns';
+import { arePairs } from './actionWords';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
 import { loginRow, type LoginRow } from './tables/loginTable';
@@ -29,6 +30,7 @@ export interface Act {
   readonly detail?: string | undefined;
   /** Whether its keys are only assumed to be persistent, because the log does not show their kind. */
   readonly isKindUnknown?: boolean;
+  readonly isOfPairs?: boolean;
 }
 
 /** Accounts that a job creates over and over. */
@@ -126,16 +128,22 @@ export class Activity implements Act {
     return `${this.verb} ${this.object} ${this.detail ?? ''}`;
   }
 
+  private get sample(): readonly ActionRow[] {
+    const { count } = this.tally;
+    const length = Math.min(count, maxSample);
+    return Array.from({ length }, (_, at) => this.rowAt(Math.floor((at * count) / length)));
+  }
+
+  get isOfPairs(): boolean {
+    return this.verb === 'create' && arePairs(this.sample);
+  }
+
   get isKindUnknown(): boolean {
-    const { object, tally } = this;
-    if (object !== 'persistent keys') return false;
-    const length = Math.min(tally.count, maxSample);
-    const sample = Array.from({ length }, (_, at) =>
-      this.rowAt(Math.floor((at * tally.count) / length)),
-    );
+    if (this.object !== 'persistent keys') return false;
+    const { sample } = this;
     // A key that is older than the log must be persistent, so only newer keys can be in doubt.
     const unknown = sample.filter(({ key, keyKind }) => key?.made && keyKind === undefined);
-    return 10 * unknown.length > length;
+    return 10 * unknown.length > sample.length;
   }
 
   /** Unix µs. */

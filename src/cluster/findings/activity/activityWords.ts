@@ -3,7 +3,7 @@ import { formatInteger } from '../../../log/text/quantities';
 import { copyDelay } from '../../record/tables/copies';
 import { formatLength, formatName, formatTimes } from '../phrases';
 import { distinct, lengthOf } from '../series';
-import { describeActions, sendersOf, withWrapping } from './actionWords';
+import { arePairs, describeActions, formatCommand, sendersOf, withWrapping } from './actionWords';
 import type { Act, Activity } from './activity';
 import type { ActionRow } from './tables/actionTable';
 import { describeClause, formatDoer, type Doer, type Wording } from './wording';
@@ -24,15 +24,16 @@ type Tense = 'present' | 'past' | 'gerund';
 
 /**
  * `exports session keys`, `exported session keys`, `exporting session keys`
- * @param counted replaces the kind of keys: `12 session keys`
+ * @param counted replaces the kind of keys or the opcode: `12 session keys`
  */
 export function formatActivity(
-  { verb, object, detail = '', isKindUnknown }: Act,
+  { verb, object, detail = '', isKindUnknown, isOfPairs }: Act,
   tense: Tense = 'present',
   counted?: string,
 ): string {
-  const lasting = isKindUnknown ? l10n.t('keys that may be persistent') : l10n.t('persistent keys');
-  const keys = counted ?? (object === 'session keys' ? l10n.t('session keys') : lasting);
+  const noun = isOfPairs ? l10n.t('key pairs') : l10n.t('keys');
+  const lasting = l10n.t(isKindUnknown ? '{0} that may be persistent' : 'persistent {0}', noun);
+  const keys = counted ?? (object === 'session keys' ? l10n.t('session {0}', noun) : lasting);
   const users = object === 'admins' ? l10n.t('admins') : l10n.t('users');
   const of = (what: string, present: string, past: string, gerund: string): string =>
     l10n.t({ present, past, gerund }[tense], what);
@@ -63,7 +64,7 @@ export function formatActivity(
     case 'backup':
       return of(l10n.t('the cluster'), 'backs up {0}', 'backed up {0}', 'backing up {0}');
     case 'run':
-      return of(formatName(detail), 'runs {0}', 'ran {0}', 'running {0}');
+      return of(counted ?? formatName(detail), 'runs {0}', 'ran {0}', 'running {0}');
     case 'fail':
       return of('', 'has this failure', 'had this failure', 'having this failure');
   }
@@ -80,19 +81,25 @@ function formatChanging(what: string, tense: Tense): string {
 export function describeActs(activity: Activity, rows: readonly ActionRow[]): Wording {
   const { verb, object } = activity;
   if (object !== 'session keys' && object !== 'cluster') return describeActions(rows);
-  const did = formatCounted(activity, rows);
-  const wording = describeClause(
-    verb === 'backup' ? doerOf(activity) : sendersOf(rows),
-    rows.length === 1 ? did : l10n.t('{0} in {1}', did, formatLength(lengthOf(rows))),
-  );
-  return { ...wording, sentence: withWrapping(wording.headline, rows) };
+  const wordingOf = (did: string): Wording =>
+    describeClause(
+      verb === 'backup' ? doerOf(activity) : sendersOf(rows),
+      rows.length === 1 ? did : l10n.t('{0} in {1}', did, formatLength(lengthOf(rows))),
+    );
+  const sentence = withWrapping(wordingOf(formatCounted(activity, rows)).headline, rows);
+  return { ...wordingOf(formatCounted(activity, rows, commandIn(activity))), sentence };
+}
+
+/** The words that a headline has in place of an activity's opcode, if it has one. */
+export function commandIn({ verb, detail = '' }: Act): string | undefined {
+  return verb === 'run' ? formatCommand(detail) : undefined;
 }
 
 /** `imported 200 session keys`, `logged in 150 times` */
-function formatCounted(activity: Activity, rows: readonly ActionRow[]): string {
+function formatCounted(activity: Activity, rows: readonly ActionRow[], command?: string): string {
   const { verb, object } = activity;
   if (object !== 'session keys' && verb !== 'copy')
-    return `${formatActivity(activity, 'past')} ${formatTimes(rows.length)}`;
+    return `${formatActivity(activity, 'past', command)} ${formatTimes(rows.length)}`;
   // A handle is given out again once its key is gone.
   const count = distinct(rows.map((row) => row.key?.made?.event ?? row.handles[0] ?? row)).length;
   if (verb === 'copy' && count > 1 && rows.every(({ keyAge = Infinity }) => keyAge < copyDelay))
@@ -101,7 +108,10 @@ function formatCounted(activity: Activity, rows: readonly ActionRow[]): string {
     return count === 1
       ? l10n.t('copied a persistent key out of an HSM')
       : l10n.t('copied {0} persistent keys out of an HSM', formatInteger(count));
-  const keys =
-    count === 1 ? l10n.t('a session key') : l10n.t('{0} session keys', formatInteger(count));
+  const halves = arePairs(rows) ? 0 : rows.filter((row) => arePairs([row])).length;
+  const [one, many] = arePairs(rows)
+    ? ['a session key pair', '{0} session key pairs']
+    : ['a session key', '{0} session keys'];
+  const keys = l10n.t(count === 1 ? one : many, formatInteger(count + halves));
   return formatActivity(activity, 'past', keys);
 }

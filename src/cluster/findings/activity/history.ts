@@ -8,7 +8,7 @@ import { logOf, rowOf, type Place } from '../../record/recordLog';
 import { NumberList } from '../../record/tables/columns';
 import { distinct, eachInSteps } from '../series';
 import { Activity, type Act, type ObjectClass } from './activity';
-import { busyResponses, type TimedEvents } from './eventScan';
+import type { TimedEvents } from './eventScan';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
 import { copiesOfUnseenHsms } from './unseenHsms';
@@ -129,12 +129,6 @@ export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activit
   };
   activities.push(yield* bySender(yield* scan.failures(), failureOf, facts));
   return activities.flat();
-}
-
-/** Whether a failed command tried to take, change or delete something, and was turned down. */
-export function isAttempt(opcode: string, response: number | undefined): boolean {
-  const verb = verbOf(opcode);
-  return verb !== undefined && verb !== 'create' && !busyResponses.has(response);
 }
 
 /** @param actOf returns the same object for the same act */

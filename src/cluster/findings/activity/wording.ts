@@ -25,8 +25,12 @@ export interface Wording {
   readonly did?: string;
   /** `who` in the middle of a sentence, if that differs: `someone`. */
   readonly laterWho?: string;
-  /** A shorter `did`, for use after the change to the user that led up to it. */
+  /** A shorter `did`, for a headline that also gives the change of password. */
   readonly didAfterChange?: string;
+  /** What follows “after” in a headline about the same user: `4 refused logins`. */
+  readonly asCause?: string;
+  /** Whether the headline already covers the incident's other findings of the same rule. */
+  readonly isOfAll?: boolean;
   /** If `did` ends with one key: its handle, and `did` with a pronoun instead (`exported it`). */
   readonly key?: { readonly handle: string; readonly didToIt: string } | undefined;
   /** By default, the evidence of the first and the last row. */

@@ -4,9 +4,16 @@ import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import type { FactRow, LoginEvent } from '../activity/tables/factRow';
 import type { Wording } from '../activity/wording';
 import type { Grade } from '../rules/levels';
-import { isSerious, type Exception, type Level, type Review, type RuleId } from '../rules/rule';
+import {
+  isSerious,
+  rankOf,
+  type Exception,
+  type Level,
+  type Review,
+  type RuleId,
+} from '../rules/rule';
 import { ruleText, type Guidance } from '../rules/ruleWords';
-import { distinct, startOf } from '../series';
+import { day, distinct, startOf } from '../series';
 
 /** The ways in which an activity can depart from its past. */
 export type Question =
@@ -34,6 +41,11 @@ export interface Measure {
 /** Sentences that say why a finding stands out. A story leaves out any that it has already given. */
 export type Reasons = string | readonly (string | false | undefined)[] | undefined;
 
+export interface Alias {
+  readonly rule: string;
+  readonly time: number;
+}
+
 /** What a rule found on one occasion. A stage returns new findings instead of changing those that it is given. */
 export interface Finding<Row extends FactRow = FactRow> extends Grade {
   /** In time order, at least one. Exceptions and the audited period apply row by row. */
@@ -57,8 +69,8 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   readonly isByCondition?: boolean;
   /** Whether it is routine work, which is shown only as a step of an incident. */
   readonly isContext?: boolean;
-  /** The other rules that found its first act. */
-  readonly otherRules?: readonly string[] | undefined;
+  /** The other rules that found its first act, or that an earlier version applied, with their first rows' times. */
+  readonly aliases?: readonly Alias[] | undefined;
   /** A rule on the same table whose exceptions also cover this finding. */
   readonly alsoExcusedBy?: RuleId | undefined;
 
@@ -79,8 +91,10 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
    * - `none`: it covers too long a time to join others.
    */
   readonly joins?: 'hsm' | 'start' | 'none' | undefined;
-  /** Findings of different subjects with the same cause are one incident if they coincide. */
-  readonly cause?: string | undefined;
+  /** Findings with the same cause are one incident, if each begins at most a pause after another's `until`. */
+  readonly cause?: { readonly key: string; readonly until: number } | undefined;
+  /** The earlier command that explains it, such as a deletion. It joins that command's findings, however late. */
+  readonly causedBy?: Place | undefined;
   /** For a finding whose incident is named after a subject, not a time: that subject, and whether it has a time. */
   readonly anchor?:
     | { readonly subject: string; readonly isDated: boolean; readonly isGroup?: boolean }
@@ -141,6 +155,20 @@ export function hasActs({ activity, question }: Pick<Finding, 'activity' | 'ques
 /** The successful commands of a finding. */
 export function actsOf(finding: Finding): readonly ActionRow[] {
   return hasActs(finding) ? actionsIn(finding.rows) : [];
+}
+
+/** Whether a finding is serious, or is harmful work in the login of one that is. */
+export function isNotable({ level, lowered }: Finding): boolean {
+  return isSerious(level) || lowered.includes('same-login');
+}
+
+/** See `Rule.weight`. To delete a key on the day of its creation does no harm. */
+export function harmOf(finding: Finding): number {
+  const { rule, lowered, activity } = finding;
+  const isNew = ({ key, time }: ActionRow): boolean => time - (key?.made?.time ?? -Infinity) < day;
+  const isTidying = activity?.verb === 'delete' && actsOf(finding).every(isNew);
+  const { weight = Number(rankOf(rule.level) >= rankOf('high')) } = rule;
+  return Math.min(weight, isTidying || lowered.includes('harmless') ? 0 : Infinity);
 }
 
 /** The rows of the later occasions that a serious finding stands for. */

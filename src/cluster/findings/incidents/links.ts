@@ -1,17 +1,17 @@
 import { addTo } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
-import { involvedIn, isState, timeOf, type Finding } from '../detect/finding';
+import { actsOf, involvedIn, isState, timeOf, type Finding } from '../detect/finding';
 import type { Thresholds } from '../rules/rule';
-import { endOf, visitInSteps } from '../series';
+import { distinct, endOf, visitInSteps } from '../series';
 
 /**
- * Links findings that share a login, or a user or key within `pause`. Every finding happens on some
+ * Links findings that share a login or a cause, or a user or key within `pause`. Every finding happens on some
  * HSM, so an HSM links two only if one of them is about that HSM.
  * @param findings in time order
  */
 export function* linkFindings(
   findings: readonly Finding[],
-  { occasionPause: pause, startPeriod }: Thresholds,
+  { occasionPause: pause }: Thresholds,
 ): Steps<Finding[][]> {
   const parents = findings.map((_, index) => index);
   const rootOf = (index: number): number => {
@@ -22,8 +22,9 @@ export function* linkFindings(
   /** By login, user, key, HSM or cause: the findings that a later one would join, and until when. */
   const waiting = new Map<string, { readonly index: number; readonly until: number }[]>();
   const firstObserved = new Map<string, number>();
+  const causes = new Set(distinct(findings.map(({ causedBy }) => causedBy)));
   const link = (finding: Finding, index: number): void => {
-    const { anchor, joins, cause, began, rows } = finding;
+    const { anchor, joins, cause, causedBy, began, rows } = finding;
     const time = timeOf(finding);
     if (anchor !== undefined) {
       const subject = `${finding.rule.id} ${anchor.subject}`;
@@ -59,8 +60,9 @@ export function* linkFindings(
         addTo(waiting, `on ${hsm}`, { index, until: last + pause });
       }
     }
-    if (cause !== undefined)
-      share(`cause ${cause}`, Math.min(endOf(rows), last + startPeriod) + pause);
+    if (cause !== undefined) share(`cause ${cause.key}`, cause.until + pause);
+    for (const event of distinct([causedBy, ...actsOf(finding).map((act) => act.event)]))
+      if (causes.has(event)) share(`command ${event}`, Infinity);
   };
   yield* visitInSteps(findings, link, 64);
   const groups = new Map<number, Finding[]>();

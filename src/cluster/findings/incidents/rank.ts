@@ -1,4 +1,4 @@
-import { timeOf, type Finding } from '../detect/finding';
+import { harmOf, isNotable, timeOf, type Finding } from '../detect/finding';
 import { groups, isSerious, rankOf, type Group, type Review } from '../rules/rule';
 import { distinct } from '../series';
 
@@ -7,18 +7,18 @@ import { distinct } from '../series';
  * medium and rests on one rule, whose findings are nearly always planned.
  */
 export function groupOf(findings: readonly Finding[]): Group {
-  const serious = findings.filter(({ level }) => isSerious(level));
-  if (serious.some(({ isOngoing, rule }) => isOngoing === true || rule.group === 'now'))
+  const notable = findings.filter(isNotable);
+  if (notable.some(({ isOngoing, rule }) => isOngoing === true || rule.group === 'now'))
     return 'now';
   const isChange = ({ rule, level }: Finding): boolean =>
-    rule.group === 'confirm' && level === 'medium' && rule === serious[0]?.rule;
-  return serious.every(isChange) ? 'confirm' : 'attention';
+    rule.group === 'confirm' && rankOf(level) < rankOf('high') && rule === notable[0]?.rule;
+  return notable.every(isChange) ? 'confirm' : 'attention';
 }
 
 /**
  * What ranks an incident, the most important first; a larger number ranks higher. Open incidents come
- * before reviewed ones, then the group counts, and then the level. Among equals: more rules that agree,
- * and then the newest.
+ * before reviewed ones, then the group counts, and then the level. Among equals: harm before a mere
+ * oddity, more rules that agree, and then the newest.
  * @param findings highest level first
  */
 export function rankKeysOf(
@@ -30,6 +30,7 @@ export function rankKeysOf(
     Number(review === undefined),
     -groups.indexOf(groupOf(findings)),
     rankOf(findings[0]?.level ?? 'informational'),
+    serious.reduce((most, one) => Math.max(most, Math.sign(harmOf(one))), -1),
     distinct(serious.map(({ rule }) => rule.id)).length,
     findings.reduce((least, one) => Math.min(least, timeOf(one)), Infinity),
   ];

@@ -5,7 +5,7 @@ import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import { ruleOf, weightOf } from '../activity/stakes';
 import type { FactRow } from '../activity/tables/factRow';
-import { reasonsOf, type Finding, type Question } from '../detect/finding';
+import { reasonsOf, type Alias, type Finding, type Question } from '../detect/finding';
 import { rankOf, usesCondition, type Rule } from '../rules/rule';
 import { endOf, flatMapInSteps, startOf } from '../series';
 
@@ -27,9 +27,9 @@ function byLastingLevel(one: Finding, other: Finding): number {
 function dedupeByAct(findings: readonly Finding[]): Steps<Finding[]> {
   /**
    * The events that are already reported, by rule. The first event of a finding maps to its
-   * `otherRules`, to which later duplicates are added.
+   * `aliases`, to which later duplicates are added.
    */
-  const taken = new Map<string, Map<Place | undefined, string[] | undefined>>();
+  const taken = new Map<string, Map<Place | undefined, Alias[] | undefined>>();
   return flatMapInSteps(findings, (finding) => {
     const { activity, question, rule } = finding;
     if (activity === undefined || question === 'stopped') return [finding];
@@ -37,16 +37,15 @@ function dedupeByAct(findings: readonly Finding[]): Steps<Finding[]> {
     // each rule.
     const scope = ruleOf(activity) ?? rule.id;
     const events = getOrAdd(taken, scope, () => new Map());
-    events.get(finding.rows[0]?.event)?.push(rule.id);
+    events.get(finding.rows[0]?.event)?.push({ rule: rule.id, time: startOf(finding.rows) });
     const rows = finding.rows.filter(({ event }) => !events.has(event));
     // Drop a surge that has lost acts to another finding, because the rest may be below the threshold.
     const isSpoiled =
       rule.isFallback === true && question === 'more' && rows.length < finding.rows.length;
     if (rows.length === 0 || isSpoiled) return [];
-    const otherRules: string[] = [];
-    for (const [at, { event }] of rows.entries())
-      events.set(event, at === 0 ? otherRules : undefined);
-    return [{ ...finding, rows, otherRules }];
+    const aliases: Alias[] = [];
+    for (const [at, { event }] of rows.entries()) events.set(event, at === 0 ? aliases : undefined);
+    return [{ ...finding, rows, aliases }];
   });
 }
 

@@ -37,7 +37,7 @@ export function applyExceptions(
     if (rows === undefined) return parts;
     const why = (): string => l10n.t('An exception covers how this routine began, but not this.');
     const rest = { rows, why, occasions: () => later.length + 1, laterRows: () => later.flat() };
-    return [...parts, { ...finding, ...rest, otherRules: undefined }];
+    return [...parts, { ...finding, ...rest, aliases: undefined }];
   });
 }
 

@@ -10,28 +10,47 @@ import { isHarmful, mergeKeyOf, ruleOf } from '../activity/stakes';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import type { Wording } from '../activity/wording';
-import { isState, timeOf, type Finding } from '../detect/finding';
+import { actsOf, isState, timeOf, type Finding } from '../detect/finding';
 import { gradeOf } from '../rules/levels';
 import { isSerious, type Rule } from '../rules/rule';
-import { day, dayOf, distinct, endOf, startOf } from '../series';
+import { day, dayOf, endOf, startOf } from '../series';
 
-/** Someone who takes or deletes keys in one login may include some that look like routine work. */
+/**
+ * Someone who takes or deletes keys in one login may include some that look like routine work. So may
+ * someone who has just reset the account's password.
+ */
 export function sameLoginWork(
   findings: readonly Finding[],
   context: AuditContext,
 ): readonly Finding[] {
-  return [...groupedBy(findings, ({ activity }) => activity)].flatMap(([activity, own]) => {
-    if (activity?.object !== 'persistent keys' || !isHarmful(activity)) return [];
+  const byActivity = groupedBy(findings, ({ activity }) => activity);
+  const serious = findings.filter(({ level }) => isSerious(level));
+  const resets = groupedBy(
+    serious.flatMap(actsOf).filter((act) => act.verb === 'resetPassword' && !act.isOwnAccount),
+    ({ user }) => user,
+  );
+  return context.activities.flatMap((activity) => {
+    if (activity.object !== 'persistent keys' || !isHarmful(activity)) return [];
     const rule = context.rule(ruleOf(activity));
     if (rule === undefined || rule.isLevelSet === true) return [];
-    const acts = own.filter(({ question }) => question !== 'stopped');
+    const acts = byActivity.get(activity)?.filter(({ question }) => question !== 'stopped') ?? [];
     const reported = new Set(acts.flatMap(({ rows }) => rows.map(({ event }) => event)));
-    return acts.flatMap((finding): Finding | [] => {
-      const rows = isSerious(finding.level) ? actsAround(activity, finding, reported, context) : [];
+    const occasions = [
+      ...acts.flatMap(({ level, rows }) => (isSerious(level) ? [actionsIn(rows)] : [])),
+      ...(resets.get(activity.user ?? '') ?? []).map((reset) => [reset]),
+    ];
+    return occasions.flatMap((occasion): Finding | [] => {
+      const rows = actsAround(activity, occasion, reported, context);
       if (rows.length === 0) return [];
       return {
         ...gradeOf(rule, ['same-login']),
-        ...{ rows, activity, mergeKey: finding.mergeKey, isContext: true, isCircumstantial: true },
+        ...{
+          rows,
+          activity,
+          mergeKey: mergeKeyOf(activity),
+          isContext: true,
+          isCircumstantial: true,
+        },
         describe: (some) => describeActs(activity, actionsIn(some)),
         why: () => [],
       };
@@ -40,25 +59,26 @@ export function sameLoginWork(
 }
 
 /**
- * The other acts of an activity in the logins of a finding.
+ * The other acts of an activity in the logins of some commands, or in those that follow a reset.
  * @param reported the acts that are in some finding; those that are returned are added to it
  */
 function actsAround(
   activity: Activity,
-  { rows }: Finding,
+  rows: readonly ActionRow[],
   reported: Set<Place | undefined>,
   { thresholds: { occasionPause } }: AuditContext,
 ): readonly ActionRow[] {
   const { tally } = activity;
   const [start, end] = [startOf(rows), endOf(rows)];
-  const logins = new Set(distinct(actionsIn(rows).map(({ login }) => login?.event)));
+  const logins = new Set(rows.map(({ login }) => login?.event));
+  const reset = rows[0]?.verb === 'resetPassword' ? start : Infinity;
   const rest: ActionRow[] = [];
   const last = tally.indexAt(end + occasionPause);
   for (let at = tally.indexAt(start - occasionPause); at < last; at++) {
     if (reported.has(tally.places.at(at))) continue;
     const row = activity.rowAt(at);
     const { login, time } = row;
-    if (login === undefined || !logins.has(login.event)) continue;
+    if (login === undefined || !(logins.has(login.event) || login.time > reset)) continue;
     // If an application has been logged in for days, its usual work goes on in the same login.
     const isFresh = start - login.time <= occasionPause;
     const mayBeAlike = activity.verb === 'export' && time >= start && time <= end;

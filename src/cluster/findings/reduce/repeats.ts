@@ -78,7 +78,6 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
     level,
     lowered: [...first.lowered, ...lowered],
     repeatOf: habit,
-    mergeKey: undefined,
     why: () => count,
   };
   const rest = repeats.length <= habitOccasions ? repeats : [mergeRepeats(repeats, first)];

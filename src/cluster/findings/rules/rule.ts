@@ -67,6 +67,11 @@ export interface Rule {
   readonly isLevelSet?: boolean | undefined;
   /** The group that its findings call for; `attention` by default. See `groupOf`. */
   readonly group?: Group;
+  /**
+   * How much harm its findings show, among those of one level: 2 for a loss of keys, control or HSMs,
+   * 1 for a refusal or an exposure, and -1 for a mere oddity. By default 1 for a high rule, or else 0.
+   */
+  readonly weight?: number;
   /** Whether it applies to any command, so that a more specific finding replaces its own. */
   readonly isFallback?: boolean;
   /** Whether even its routine commands are shown as steps of a nearby incident. */

@@ -43,7 +43,7 @@ const remedies = {
 
 type Harm = keyof typeof remedies;
 
-function harmOf(
+function kindOfHarm(
   { rule, level, plain }: DescribedFinding,
   lead: DescribedFinding,
   facts: RecordFacts,
@@ -64,13 +64,22 @@ export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
   const lead = topics[0]?.merged;
   if (lead?.rule.method === undefined) return lead?.advice ?? '';
   const builtIn = topics.filter(({ merged }) => merged.rule.method !== undefined);
+  const repairs = builtIn.filter(({ merged }) => merged.plain.causedBy !== undefined);
+  const undone = new Set(
+    repairs.flatMap(({ merged }) => actsOf(merged.plain).map((row) => row.keyDeletion)),
+  );
   const harms = builtIn.flatMap(({ merged, parts }) => {
-    const harm = harmOf(merged, lead, facts);
+    const harm = kindOfHarm(merged, lead, facts);
     // The keys that a habit has exported since must be replaced too.
     const later =
       harm === 'export' ? actionsIn(parts.flatMap((one) => laterRowsOf(one.plain))) : [];
-    return harm === undefined ? [] : { harm, merged, rows: [...actsOf(merged.plain), ...later] };
+    const rows = [...actsOf(merged.plain), ...later].filter(({ event }) => !undone.has(event));
+    return harm === undefined || rows.length === 0 ? [] : { harm, merged, rows };
   });
+  if (harms.length === 0 && actsOf(lead.plain).some(({ event }) => undone.has(event)))
+    return l10n.t(
+      'The keys are back. Find out why they were deleted, and where the copies came from.',
+    );
   const byHarm = groupedBy(harms, ({ harm }) => harm);
   const added = new Set(byHarm.get('admin')?.flatMap(({ rows }) => rows.map(({ user }) => user)));
   const exposed = distinct([

@@ -79,8 +79,9 @@ export class DescribedFinding implements IncidentStep {
 
   /** Its identity under each of the other rules that found the same. */
   get otherIdentities(): readonly string[] {
-    const { otherRules = [], rows } = this.plain;
-    return otherRules.map((id) => JSON.stringify([id, rows[0]?.time, undefined]));
+    return (this.plain.aliases ?? []).map(({ rule, time }) =>
+      JSON.stringify([rule, time, undefined]),
+    );
   }
 
   /** Whom or what it is about, as the conditions of an exception. */

@@ -1,82 +1,96 @@
 import * as l10n from '@vscode/l10n';
-import type { Verb } from '../../../log/reference/opcode';
 import { formatInteger } from '../../../log/text/quantities';
-import { actsOf } from '../detect/finding';
+import { actionsIn } from '../activity/tables/actionTable';
+import { actsOf, harmOf, isNotable } from '../detect/finding';
 import { formatName, formatTimes } from '../phrases';
 import { isSerious } from '../rules/rule';
 import { ruleText } from '../rules/ruleWords';
-import { byTime } from '../series';
+import { byTime, startOf } from '../series';
 import type { DescribedFinding } from './describedFinding';
 
 /**
- * The main topic of an incident, with what led up to it or else what followed. Without a full stop.
+ * The main topic of an incident, and then what it led to or what led up to it. Without a full stop.
  * @param topics the most important first
  */
-export function headlineOf([main, ...others]: readonly DescribedFinding[]): string {
-  if (main === undefined) return '';
-  const other = companionOf(main, others);
-  const alike = others.filter(
-    (one) => isAlike(one, main) && one.level === main.level && one !== other,
-  );
-  const isCause = other !== undefined && other.time < main.time;
-  const headline = isCause ? joinHeadlines(other, main) : main.headline;
-  if (alike.length > 0)
+export function headlineOf(topics: readonly DescribedFinding[]): string {
+  const [lead] = topics;
+  if (lead === undefined) return '';
+  const alike = topics.filter((one) => isAlike(one, lead) && one.level === lead.level);
+  const main = alike.find(({ wording }) => wording.isOfAll) ?? lead;
+  const other = companionOf(main, topics);
+  if (alike.length > 1 && main.wording.isOfAll !== true)
     return alike.every((one) => one.headline === main.headline)
-      ? `${headline}, ${formatTimes(alike.length + 1)}`
-      : l10n.t('{0} (and {1} more like it)', headline, formatInteger(alike.length));
+      ? `${main.headline}, ${formatTimes(alike.length)}`
+      : l10n.t(
+          '{0} (and {1} more like it)',
+          joinHeadlines(main, other),
+          formatInteger(alike.length - 1),
+        );
   const occasions = main.plain.occasions?.() ?? 1;
-  if (other !== undefined && !isCause && (occasions === 1 || isSerious(other.level)))
-    return joinHeadlines(main, other);
-  return occasions > 1
-    ? l10n.t('{0}, the first of {1} such occasions', headline, formatInteger(occasions))
-    : headline;
+  return occasions > 1 &&
+    (other === undefined || (!isSerious(other.level) && other.time > main.time))
+    ? l10n.t('{0}, the first of {1} such occasions', main.headline, formatInteger(occasions))
+    : joinHeadlines(main, other);
 }
 
-/** One rule may cover several acts, such as creating an admin and resetting its password. */
+/** One built-in rule may cover several things, such as creating an admin and resetting its password. */
 function isAlike(one: DescribedFinding, other: DescribedFinding): boolean {
-  const verb = ({ plain }: DescribedFinding): Verb | undefined => actsOf(plain)[0]?.verb;
-  return one.rule === other.rule && (one.rule.method === undefined || verb(one) === verb(other));
+  const kindOf = ({ plain: { rows, question } }: DescribedFinding): unknown =>
+    actionsIn(rows)[0]?.verb ?? question;
+  return (
+    one.rule === other.rule && (one.rule.method === undefined || kindOf(one) === kindOf(other))
+  );
 }
 
-/** What a headline says beside the main topic: its cause if there is one, or else what followed. */
+/** What a headline says after the main topic: further harm, or else its cause, or else what followed. */
 function companionOf(
   main: DescribedFinding,
-  others: readonly DescribedFinding[],
+  topics: readonly DescribedFinding[],
 ): DescribedFinding | undefined {
-  const candidates = others.filter(({ event, time, level, rule, users, plain }) => {
-    if (event === main.event || time === main.time) return false;
-    // Of several users who logged in at an unusual hour, some may have been woken by the incident.
-    const isWeak = !isSerious(level) || (plain.question === 'off-hours' && users.length > 1);
-    if (plain.isCircumstantial === true && isWeak) return false;
-    return rule !== main.rule || (plain.mergeKey !== undefined && actsOf(main.plain).length > 0);
+  const candidates = topics.filter((one) => {
+    const { event, time, rule, users, plain } = one;
+    if (event === main.event || time === main.time || isAlike(one, main)) return false;
+    // An oddity, such as an unusual hour, is left to the steps unless a few words say it.
+    if (harmOf(plain) < 0 && one.wording.asCause === undefined) return false;
+    // Of the minor findings, only what an admin did to another user is worth a mention.
+    return isNotable(plain) || (rule.isBackground === true && users.length > 1);
   });
   const before = candidates.filter(({ time }) => time < main.time).sort(byTime);
-  // A user's change of its own password is seldom how a story begins.
-  const causes = before.filter(
-    ({ rule, users }) => !(rule.isBackground === true && users.length === 1),
-  );
   const users = new Set(main.users);
-  const cause = causes.find((one) => one.users.some((user) => users.has(user))) ?? causes[0];
-  return cause ?? before[0] ?? candidates[0];
+  return (
+    candidates.find(({ time, plain }) => time > main.time && harmOf(plain) > 0) ??
+    before.find((one) => one.users.some((user) => users.has(user))) ??
+    before[0] ??
+    candidates[0]
+  );
 }
 
-function joinHeadlines(first: DescribedFinding, second: DescribedFinding): string {
-  const then = continuationOf(first, second);
-  return second.time < first.last
-    ? l10n.t('{0}, and {1}', first.headline, then)
-    : l10n.t('{0}, then {1}', first.headline, then);
+/** Joins two headlines, without repeating who acted, on which key, or that a password was changed. */
+function joinHeadlines(main: DescribedFinding, other: DescribedFinding | undefined): string {
+  if (other === undefined) return main.headline;
+  const { headline, who, laterWho = '', asCause, key } = other.wording;
+  const isSameUser =
+    who === main.wording.who && other.users.some((user) => formatName(user) === who);
+  const [own, did] = [didBeside(main, other), didBeside(other, main)];
+  const first = own === undefined ? main.headline : `${main.wording.who ?? ''} ${own}`;
+  const quoted = headline === ruleText(other.rule.title) ? `“${headline}”` : headline;
+  const clause = (rest: string | undefined): string =>
+    rest === undefined ? quoted : isSameUser ? rest : `${laterWho} ${rest}`;
+  // A command may be repeated later, but something that lasts must be over to have come first.
+  const isCommand = other.plain.isCircumstantial !== true && actsOf(other.plain).length > 0;
+  if ((isCommand ? startOf(other.plain.rows) : other.last) <= main.time) {
+    const cause =
+      isSameUser && did !== undefined ? (asCause ?? l10n.t('it {0}', did)) : clause(did);
+    return l10n.t('{0}, after {1}', first, cause);
+  }
+  const isSameKey = key !== undefined && key.handle === main.wording.key?.handle;
+  const then = clause(isSameKey ? key.didToIt : did);
+  return other.time < main.last
+    ? l10n.t('{0}, and {1}', first, then)
+    : l10n.t('{0}, then {1}', first, then);
 }
 
-/** The second of two headlines, without repeating who acted or on which key. */
-function continuationOf(
-  first: DescribedFinding,
-  { wording, users, rule }: DescribedFinding,
-): string {
-  const { headline, who, laterWho, did, didAfterChange, key } = wording;
-  if (did === undefined) return headline === ruleText(rule.title) ? `“${headline}”` : headline;
-  const isSameKey = key !== undefined && key.handle === first.wording.key?.handle;
-  const shorter = first.rule.isBackground === true ? didAfterChange : undefined;
-  const rest = isSameKey ? key.didToIt : (shorter ?? did);
-  const isSameUser = who === first.wording.who && users.some((user) => formatName(user) === who);
-  return isSameUser ? rest : `${laterWho ?? ''} ${rest}`;
+function didBeside({ wording }: DescribedFinding, { plain }: DescribedFinding): string | undefined {
+  const isChange = actionsIn(plain.rows)[0]?.verb === 'resetPassword';
+  return (isChange ? wording.didAfterChange : undefined) ?? wording.did;
 }

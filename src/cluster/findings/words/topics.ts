@@ -1,6 +1,7 @@
 import { groupedBy } from '../../../log/maps';
+import { harmOf } from '../detect/finding';
 import { byLevel } from '../rules/rule';
-import { byTime, firstOfEach } from '../series';
+import { byTime, distinct, firstOfEach } from '../series';
 import { DescribedFinding } from './describedFinding';
 
 /** Findings of one incident that are described as one, such as exports that two rules found or that went through three HSMs. */
@@ -21,35 +22,33 @@ export function topicOf(parts: readonly DescribedFinding[]): Topic | [] {
   );
   const rows = [...byEvent.values()].sort(byTime);
   const isOngoing = parts.some((one) => one.isOngoing);
-  return { parts, merged: new DescribedFinding({ ...first.plain, rows, isOngoing }) };
+  // A habit whose repeats are all here is no longer just its first occasion.
+  const isWhole =
+    parts.filter(({ plain }) => plain.repeatOf).length + 1 === first.plain.occasions?.();
+  const occasions = isWhole ? undefined : first.plain.occasions;
+  return { parts, merged: new DescribedFinding({ ...first.plain, rows, isOngoing, occasions }) };
 }
 
 /**
- * The topics of an incident, the most important first. The first topic of each rule comes before all
- * further ones.
+ * The topics of an incident, the most important first: by level, then what is still going on, then by
+ * harm. The first topic of each rule comes before all further ones.
  * @param findings highest level first
  */
 export function topicsOf(findings: readonly DescribedFinding[]): readonly Topic[] {
-  const all = [...groupedBy(findings, (one) => one.plain.mergeKey ?? one).values()].flatMap(
-    topicOf,
-  );
-  const firsts = new Set(firstOfEach(all, ({ merged }) => merged.rule.id));
-  return all.sort(
-    (one, other) =>
-      Number(firsts.has(other)) - Number(firsts.has(one)) ||
-      byLevel(one.merged, other.merged) ||
-      importanceOf(other.merged) - importanceOf(one.merged) ||
-      byTime(other.merged, one.merged),
-  );
+  const all = [...groupedBy(findings, (one) => one.plain.mergeKey ?? one).values()]
+    .flatMap(topicOf)
+    .sort(
+      ({ merged: one }, { merged: other }) =>
+        byLevel(one, other) ||
+        Number(other.isOngoing) - Number(one.isOngoing) ||
+        harmOf(other.plain) - harmOf(one.plain) ||
+        Number(isOddHour(one)) - Number(isOddHour(other)) ||
+        byTime(one, other),
+    );
+  return distinct([...firstOfEach(all, ({ merged }) => merged.rule.id), ...all]);
 }
 
-/**
- * Among equal levels, what is still going on comes first. Then what happened to keys, and HSMs that
- * differ, because they explain refusals. An unusual hour says least, and so does a surge, which
- * mostly follows from the rest.
- */
-function importanceOf({ isOngoing, keys, plain: { question }, rule }: DescribedFinding): number {
-  const saysLittle = question === 'off-hours' || (question === 'more' && rule.isFallback === true);
-  const saysMuch = keys.length > 0 || question === 'differing';
-  return 2 * Number(isOngoing) + Number(saysMuch) - Number(saysLittle);
+/** An unusual hour is a reason why the rest stands out, and makes a headline only on its own. */
+function isOddHour({ plain }: DescribedFinding): boolean {
+  return plain.question === 'off-hours';
 }

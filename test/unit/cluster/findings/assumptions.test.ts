@@ -236,7 +236,7 @@ describe('a command that no other rule can judge', () => {
   it('is medium when it is new, and low as a routine', () => {
     const once = judge((cluster) => command(cluster, policy, 0));
     assert.deepEqual(alarms(once), ['medium unknown-command']);
-    assert.match(once.incidents[0]?.headline ?? '', /ran CN_SET_SOME_POLICY/);
+    assert.match(once.incidents[0]?.steps[0]?.sentence ?? '', /ran CN_SET_SOME_POLICY/);
     const routine = judge((cluster) => daily(cluster, 10, () => command(cluster, policy, 0)));
     assert.deepEqual([alarms(routine), failing(routine)], [[], ['known-opcodes']]);
     assert.equal(gate(routine, 'low'), 'fail');
@@ -259,7 +259,7 @@ describe('a command that no other rule can judge', () => {
       for (const hsm of cluster.members)
         hsm.write({ usecs: cluster.now, opcode: policy, sessionHandle: hsm.handle(900, 3) });
     });
-    assert.equal(incidents[0]?.headline, 'Someone ran CN_SET_SOME_POLICY once');
+    assert.equal(incidents[0]?.headline, 'Someone ran an unknown command once');
   });
 
   it('includes an old key that is inserted from a saved copy', () => {

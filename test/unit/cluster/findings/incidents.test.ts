@@ -40,7 +40,7 @@ describe('an incident', () => {
     const { incidents } = judge(theft);
     const [incident = assert.fail()] = incidents;
     assert.deepEqual(headlines(judge(theft)), [
-      'security_officer reset the password of payments_app, then payments_app exported key 7',
+      'payments_app exported key 7, after security_officer reset the password of payments_app',
     ]);
     assert.deepEqual(
       incident.steps.map(({ sentence }) => sentence),
@@ -86,7 +86,7 @@ describe('an incident', () => {
         client.exportKey(7, 77);
       });
     });
-    assert.equal(incidents[0]?.headline, 'payments_app deleted key 8, then exported key 7');
+    assert.equal(incidents[0]?.headline, 'payments_app exported key 7, after it deleted key 8');
     assert.equal(incidents[0].why.match(/It normally/g)?.length, 1);
   });
 

@@ -47,7 +47,7 @@ describe('two findings', () => {
   });
 
   it('are linked by a cause if they coincide', () => {
-    const cause = { cause: 'silence' };
+    const cause = { cause: { key: 'silence', until: at(0) } };
     assert.deepEqual(
       [areLinked(1, [{}], cause, cause), areLinked(2, [{}], cause, cause)],
       [true, false],

@@ -50,7 +50,7 @@ describe('the pass for duplicates', () => {
     const kept = run(finding('spree', [1, 2, 3], exports()), finding('burst', [1, 2], exports()));
     assert.deepEqual(summaries(kept), ['high burst 1,2', 'medium spree 3']);
     assert.deepEqual(
-      kept.map(({ otherRules }) => otherRules),
+      kept.map(({ aliases }) => aliases?.map(({ rule }) => rule)),
       [['spree'], []],
     );
   });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { opcodes } from '../../../fixtures/sample/codes';
 import { withReview } from '../../../../src/cluster/findings/incidents/reviews';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import {
@@ -89,14 +90,29 @@ describe('something new', () => {
     assert.deepEqual(alarms(verdict), ['medium unusual-command']);
   });
 
-  it('is reported for another wrapping key of session keys, unless that was just generated in an HSM', () => {
-    const under = (wrapping: (cluster: SimulatedCluster) => number): readonly string[] =>
+  it('is reported for session keys under an imported wrapping key, or for many under an old one', () => {
+    const under = (
+      wrapping: (cluster: SimulatedCluster) => number,
+      count = 10,
+    ): readonly string[] =>
       alarms(
         judge((cluster) => {
           daily(cluster, 9, () => exportSessionKeys(cluster, 2, 77));
-          exportSessionKeys(cluster, 2, wrapping(cluster));
+          exportSessionKeys(cluster, count, wrapping(cluster));
         }),
       );
+    const imported = (cluster: SimulatedCluster): number => {
+      const key = visit(cluster, 'payments_app', (client) =>
+        client.makeTokenKey(opcodes.unwrapKey),
+      );
+      cluster.pass(aDay);
+      return key;
+    };
+    assert.ok(under(imported, 1).includes('medium unusual-command'));
+    assert.deepEqual(
+      under(() => 78, 9),
+      [],
+    );
     assert.deepEqual(
       under(() => 78),
       ['medium unusual-command'],

@@ -128,7 +128,7 @@ describe('the steps of an incident', () => {
       cluster.pass(8 * aDay);
       guess(cluster, 'signing_app', 8);
     });
-    assert.match(reasons(incident), /^security_officer had deleted this user 8 days earlier\./);
+    assert.match(incident.why, /^security_officer had deleted this user 8 days earlier\./);
     assert.doesNotMatch(incident.advice, /password/);
   });
 
@@ -196,7 +196,7 @@ describe('the steps of an incident', () => {
   });
 
   it('name a missing quorum, and do not blame a busy HSM', () => {
-    const { headline, innocent } = first((cluster) => {
+    const { headline, advice } = first((cluster) => {
       const hsm = cluster.hsms[0]!;
       times(4, () => {
         hsm.write({
@@ -209,8 +209,8 @@ describe('the steps of an incident', () => {
         cluster.pass(5);
       });
     });
-    assert.match(headline, /failed 4 times \(quorum not reached\)$/);
-    assert.match(innocent, /token/);
+    assert.match(headline, /was refused 4 changes to users \(quorum not reached\)$/);
+    assert.match(advice, /token/);
   });
 });
 

@@ -108,7 +108,7 @@ describe('a rules file of the released version', () => {
     const exceptions = [{ rule: 'key-exported', where, reason: 'Known', until: '2099-01-01' }];
     assert.match(
       judge(happens, { exceptions }).incidents[0]!.headline,
-      /^security_officer reset the password of payments_app, then payments_app exported key 105/,
+      /^payments_app exported key 105, after security_officer reset the password of payments_app/,
     );
   });
 

@@ -102,6 +102,14 @@ export class ActionRow implements FactRow<Columns> {
     return this.life;
   }
 
+  /** The command that had deleted its persistent key, if the handle named no key at that time. */
+  get keyDeletion(): Place | undefined {
+    const { facts, event, time } = this;
+    const { kind, ended } =
+      facts.record.keys.withHandleAt(facts.keysOf(event)[0] ?? 0, time - 1) ?? {};
+    return kind !== 'session' && ended !== undefined && ended.time < time ? ended.event : undefined;
+  }
+
   /** In µs; a lower bound if the key is older than the log. */
   get keyAge(): number | undefined {
     const { key } = this;

@@ -25,12 +25,12 @@ export const returningAccounts: Detector<Return> = {
   },
   describe({ measure: { measured, days } }, [login]) {
     const length = formatLength(measured);
-    return describeClause(
-      formatName(login?.user ?? ''),
+    const did =
       days === 0
         ? l10n.t('logged in for the first time in at least {0}', length)
-        : l10n.t('logged in after {0} of silence', length),
-    );
+        : l10n.t('logged in after {0} of silence', length);
+    const asCause = l10n.t('{0} without a login', length);
+    return { ...describeClause(formatName(login?.user ?? ''), did), asCause };
   },
   why({ measure: { usual = 0, days = 0 } }) {
     if (days === 0) return l10n.t('The log has no earlier login of this account.');

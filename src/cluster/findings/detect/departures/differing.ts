@@ -143,7 +143,13 @@ function* refusedBySome(
   for (const own of runs) {
     const { activity, index = 0 } = own.at(-1) ?? {};
     const isOngoing = isStillGoing(own, index + 1 !== activity?.tally.count, context);
-    yield { ...factsOf(own, 'logins'), isOngoing, repeatKey: activity };
+    const [user, time] = [activity?.user ?? '', startOf(own)];
+    const { passwords = [], made } = context.facts.userAt(user, time) ?? {};
+    const change = passwords.findLast((one) => one.time < time) ?? made;
+    // The last change to the user is to blame only if no login has worked on all HSMs since.
+    const isFirst = change !== undefined && activity?.tally.indexAt(change.time) === own[0]?.index;
+    const causedBy = isFirst ? change.event : undefined;
+    yield { ...factsOf(own, 'logins'), isOngoing, causedBy, repeatKey: activity };
   }
 }
 

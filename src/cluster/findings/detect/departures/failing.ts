@@ -1,5 +1,6 @@
 /** Finds commands that keep failing. Refused logins have their own detectors in `refusedLogins.ts`. */
 import * as l10n from '@vscode/l10n';
+import type { Command, Verb } from '../../../../log/reference/opcode';
 import {
   responseByCode,
   responseByText,
@@ -7,18 +8,19 @@ import {
 } from '../../../../log/reference/responses';
 import { printable } from '../../../../log/text/printable';
 import { formatInteger } from '../../../../log/text/quantities';
+import { commandOf, verbOf } from '../../../record/commands';
 import { rowOf } from '../../../record/recordLog';
-import { formatSenders } from '../../activity/actionWords';
+import { formatSenders, sendersOf } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import { formatSubject } from '../../activity/activityWords';
-import { isAttempt } from '../../activity/history';
+import { busyResponses } from '../../activity/eventScan';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { ActionRow } from '../../activity/tables/actionTable';
-import type { Wording } from '../../activity/wording';
+import { describeClause, type Wording } from '../../activity/wording';
 import { formatKeys } from '../../keyWords';
 import { formatLength, formatNames, formatTimes } from '../../phrases';
 import type { Guidance } from '../../rules/ruleWords';
-import { daysOf, distinct, lengthOf } from '../../series';
+import { daysOf, distinct, endOf, lengthOf } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { formatRefusers } from '../events/refusalWords';
 import { isStillGoing } from '../events/refusals';
@@ -32,7 +34,7 @@ export const failing: Detector<Detection<ActionRow> & { readonly activity: Activ
     for (const activity of context.activities) {
       if (activity.verb !== 'fail') continue;
       const first = activity.rowAt(0);
-      const isTried = isAttempt(first.opcode, responseOf(first, context.facts).responseCode);
+      const isTried = areAttempts([first], context.facts);
       const isUsual = context.isRoutine(activity);
       const isOld = isUsual && context.isEarly(first.time);
       let peak = 0;
@@ -48,9 +50,11 @@ export const failing: Detector<Detection<ActionRow> & { readonly activity: Activ
         const isOngoing = isNew && isStillGoing(rows, false, context);
         const isFew = !isOngoing && !isTried && measured < manyFailures;
         const lowered = [!isNew && 'repeat', isFew && 'few'] as const;
-        const cause = isFew || isTried ? undefined : activity.detail;
+        const cause = { key: activity.kind, until: endOf(rows) };
         yield {
-          cause,
+          cause: isFew || isTried ? undefined : cause,
+          // A scan of handles also hits keys that were deleted long ago.
+          causedBy: isTried ? undefined : rows[0]?.keyDeletion,
           mergeKey: activity.kind,
           rule: 'failed-commands',
           activity,
@@ -82,6 +86,31 @@ function responseOf(
   return (row && record.tableOf(row.event).facts(rowOf(row.event))) ?? {};
 }
 
+/** Whether a failed command tried to take, change or delete something, and was turned down. */
+export function isAttempt(opcode: string, response: number | undefined): boolean {
+  const verb = verbOf(opcode);
+  return verb !== undefined && verb !== 'create' && !busyResponses.has(response);
+}
+
+function areAttempts([first]: readonly ActionRow[], facts: RecordFacts): boolean {
+  return isAttempt(first?.opcode ?? '', responseOf(first, facts).responseCode);
+}
+
+/** What a headline calls several commands, by their verb or command. */
+const nouns: Partial<Record<Verb | Command, string>> = {
+  create: 'key creations',
+  import: 'key imports',
+  export: 'key exports',
+  delete: 'key deletions',
+  share: 'changes to keys',
+  modify: 'changes to keys',
+  createUser: 'changes to users',
+  deleteUser: 'changes to users',
+  resetPassword: 'changes to users',
+  changeQuorum: 'changes to the quorum',
+  login: 'logins',
+};
+
 function knownResponse(rows: readonly ActionRow[], facts: RecordFacts): HsmResponse | undefined {
   const { responseCode: code, responseText = '' } = responseOf(rows[0], facts);
   return (
@@ -96,8 +125,7 @@ function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wordi
     response === undefined
       ? l10n.t('The response was {0}.', printable(responseText, 100) || '?')
       : l10n.t(response.meaning);
-  const opcodes = distinct(rows.map(({ opcode }) => opcode));
-  const command = formatNames(opcodes);
+  const command = formatNames(distinct(rows.map(({ opcode }) => opcode)));
   const times = formatTimes(rows.length);
   const failed =
     rows[0]?.by === undefined
@@ -109,24 +137,34 @@ function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wordi
     keys.length === 0 ? undefined : l10n.t('for {0}', formatKeys(keys)),
     formatRefusers(rows, facts),
   ]);
-  const brief =
-    opcodes.length === 1 || rows[0]?.by === undefined
-      ? failed
-      : l10n.t('{0} commands from {1} failed', formatInteger(rows.length), formatSenders(rows));
-  const headline = response?.short ? `${brief} (${l10n.t(response.short)})` : brief;
-  return { headline, sentence: `${whole.join(', ')}. ${reason}` };
+  const [noun, ...others] = distinct(
+    rows.map((row) => nouns[row.verb ?? commandOf(row)] ?? 'commands'),
+  );
+  const kind = l10n.t(noun === undefined || others.length > 0 ? 'commands' : noun);
+  const counted = [formatInteger(rows.length), rows.length === 1 ? l10n.t('command') : kind];
+  const did =
+    areAttempts(rows, facts) && rows.every(({ by }) => by === rows[0]?.by)
+      ? l10n.t('was refused {0} {1}', ...counted)
+      : l10n.t('had {0} failed {1}', ...counted);
+  return {
+    ...describeClause(
+      sendersOf(rows),
+      response?.short ? `${did} (${l10n.t(response.short)})` : did,
+    ),
+    sentence: `${whole.join(', ')}. ${reason}`,
+  };
 }
 
 /** The advice comes from the response. For a refused attempt, what matters is who sent it. */
 function failureGuidance(rows: readonly ActionRow[], facts: RecordFacts): Guidance {
   const { usualCause, whatToDo } = knownResponse(rows, facts) ?? {};
   const [cause, remedy] = [usualCause, whatToDo].map((text) => text && l10n.t(text));
-  if (!isAttempt(rows[0]?.opcode ?? '', responseOf(rows[0], facts).responseCode))
-    return { advice: remedy, innocent: cause };
+  if (!areAttempts(rows, facts)) return { advice: remedy && distinct([cause, remedy]).join(' ') };
+  const question = l10n.t(
+    'Ask the owner of the account whether they sent these commands. If not, stop its clients, change its password and review what the login did.',
+  );
   return {
-    advice: l10n.t(
-      'Ask the owner of the account whether they sent these commands. If not, change its password and review what the login did.',
-    ),
-    innocent: cause ?? l10n.t('A mistake, or a faulty script.'),
+    advice: distinct([cause, question]).join(' '),
+    innocent: l10n.t('A mistake, or a test of the account’s rights.'),
   };
 }

@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
+import { arePairs } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import { describeActs, formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
@@ -31,15 +32,16 @@ const words: Pick<Detector<More>, 'describe' | 'why'> = {
   ) {
     const count = formatInteger(size);
     const amounts: Partial<Record<Measure['unit'], string>> = {
-      keys: l10n.t('{0} keys', count),
+      keys: arePairs(rows) ? l10n.t('{0} key pairs', count) : l10n.t('{0} keys', count),
       users: l10n.t('{0} users', count),
       occasions: l10n.t('{0} occasions', count),
       logins: l10n.t('{0} logins', count),
       commands: l10n.t('{0} commands', count),
     };
     const who = formatSubject(activity);
-    // The event of a share may name no key.
-    const counted = unit === 'keys' && rows[0]?.handles.length === 0 ? 'commands' : unit;
+    // The event of a share may name no key, and that of a key pair names two.
+    const isOneEach = arePairs(rows) || rows.every(({ handles }) => handles.length === 1);
+    const counted = unit === 'keys' && !isOneEach ? 'commands' : unit;
     const amount = amounts[counted] ?? count;
     const before =
       peak > 0

@@ -141,10 +141,19 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
         ? key === unnamed ||
           (key < generated && isOwnNew(key, activity.times[first] ?? 0, thresholds.routineSpan))
         : newValue.isAdopted && adopted++ > 0;
+    const odd = oddOf(activity, 'wrapping key', newValue);
+    // An application with several keys of its own uses some of them seldom.
+    const isFew =
+      activity.object === 'session keys' &&
+      odd.rows.length < thresholds.burstKeys &&
+      odd.rows.every(
+        ({ wrappingKey = 0, time }) =>
+          record.keys.withHandleAt(wrappingKey, time)?.origin !== 'imported',
+      );
     yield {
-      ...oddOf(activity, 'wrapping key', newValue),
+      ...odd,
       values,
-      lowered: [isRotation && 'rotation'],
+      lowered: [isRotation ? 'rotation' : isFew && 'few'],
     };
   }
 }

@@ -50,26 +50,37 @@ export function isExplained(
   );
 }
 
-/** Whether another account took up the same work as this one stopped, and kept at it. */
+/**
+ * Whether another account took over as this one stopped. It was idle until shortly before, and has
+ * since done all the work that stopped, at a similar rate.
+ */
 export function isHandover(
-  activity: Activity,
+  { subject }: Activity,
   { from, to }: Stretch,
   context: AuditContext,
 ): boolean {
-  const { occasionPause, stopRuns } = context.thresholds;
-  const half = (to - from) / 2;
+  const { occasionPause, routineSpan, alikeFactor, stopRuns } = context.thresholds;
+  const span = Math.min(to - from, routineSpan);
+  const work = context
+    .activitiesOf(subject)
+    .filter(
+      ({ tally, verb }) =>
+        verb !== 'fail' &&
+        tally.between(from - span, from) > stopRuns &&
+        tally.between(from + occasionPause, to - occasionPause) === 0,
+    );
+  const takesOver = (successor: Subject, { kind, tally: old }: Activity): boolean => {
+    const { tally } = context.activitiesOf(successor).find((one) => one.kind === kind) ?? {};
+    // The two may overlap for a while.
+    if (tally?.between(from - span / 2, from - span / 4) !== 0) return false;
+    const [before, after] = [old.between(from - span, from), tally.between(from, from + span)];
+    const isPrompt = tally.between(from - span / 4, from + occasionPause) > 0;
+    return isPrompt && alikeFactor * Math.min(before, after) >= Math.max(before, after);
+  };
   return (
-    half > day / 2 &&
+    span > day &&
     context.activities.some(
-      ({ kind, tally, subject }) =>
-        kind === activity.kind &&
-        subject !== activity.subject &&
-        tally.between(
-          from - Math.min(half, context.thresholds.routineSpan / 2),
-          from - occasionPause,
-        ) === 0 &&
-        tally.between(from - occasionPause, from + occasionPause) > stopRuns &&
-        tally.between(from + half, to) > 0,
+      (other) => other.kind === work[0]?.kind && work.every((one) => takesOver(other.subject, one)),
     )
   );
 }

@@ -4,7 +4,7 @@ import { inBatches } from '../../../../log/batches';
 import { atOnce, type Steps } from '../../../../log/slices';
 import { copyDelay } from '../../../record/tables/copies';
 import type { Activity } from '../../activity/activity';
-import { doerOf, formatActivity } from '../../activity/activityWords';
+import { commandIn, doerOf, formatActivity } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause } from '../../activity/wording';
@@ -44,6 +44,9 @@ interface Pause extends Stretch {
   readonly longest: number;
 }
 
+/** Nothing is failing if another account does the work. */
+const handedOver = { lowered: ['handover'], isOngoing: false } as const;
+
 export const stopped: Detector<Silence> = {
   rules: ['routine-stopped'],
   needs: ['whole log', 'separate HSMs', ({ pastDays }) => pastDays * day],
@@ -68,12 +71,14 @@ export const stopped: Detector<Silence> = {
           ? l10n.t('has not been logged in for {0}', length)
           : l10n.t('was not logged in for {0}', length),
       );
-      return {
-        ...wording,
-        sentence: l10n.t('{0}, after its last connection ended.', wording.headline),
-      };
+      const sentence = l10n.t('{0}, after its last connection ended.', wording.headline);
+      if (!areAllCutOff(stretch, context)) return { ...wording, sentence };
+      const did = isOpen
+        ? l10n.t('have lost their connections')
+        : l10n.t('lost their connections for {0}', length);
+      return { ...describeClause({ phrase: l10n.t('all clients') }, did), sentence, isOfAll: true };
     }
-    const what = formatActivity(activity, 'gerund');
+    const what = formatActivity(activity, 'gerund', commandIn(activity));
     const wording = describeClause(
       who,
       isOpen ? l10n.t('has stopped {0}', what) : l10n.t('stopped {0} for {1}', what, length),
@@ -112,6 +117,20 @@ export const stopped: Detector<Silence> = {
   },
 };
 
+/** Whether several connections ended as a silence began, and no crypto user was logged in during it. */
+function areAllCutOff({ from, to }: Stretch, { facts, thresholds }: AuditContext): boolean {
+  const { logins } = facts.record;
+  const { graceTime } = thresholds;
+  let ended = 0;
+  for (let at = 0; at < logins.length; at++) {
+    const { userType, known, until = Infinity } = logins.at(at);
+    if (userType !== 'CN_CRYPTO_USER' || known > to - graceTime) continue;
+    if (until > from + graceTime) return false;
+    if (until > from - graceTime) ended++;
+  }
+  return ended > 1;
+}
+
 /** How often an account was refused while it was silent. A slow job is refused too rarely for a finding. */
 function refusalsIn({ from, to }: Stretch, { user }: Activity, context: AuditContext): number {
   const series = atOnce(context.shared(refusalSeries)).get(user ?? '') ?? [];
@@ -145,7 +164,10 @@ function silenceOf(
       activity,
       question: 'stopped',
       joins: 'start',
-      cause: failure?.detail ?? 'silence',
+      cause: {
+        key: failure?.kind ?? 'silence',
+        until: Math.min(last, due + thresholds.startPeriod),
+      },
       alsoExcusedBy: undefined,
     },
     ...{ rows: [row], stretch: { from, to }, began: due, repeatKey: activity, size: to - from },
@@ -209,7 +231,8 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
         ...silenceOf(activity, pause, usual.due, context),
         measure,
         compared: usual.length,
-        lowered: [isHoliday && 'holiday', isHandover(activity, pause, context) && 'handover'],
+        lowered: [isHoliday && 'holiday'],
+        ...(isHandover(activity, pause, context) && handedOver),
       };
     } else if (activity.verb === 'backup' && areBackupsOverdue(activity, pause, context)) {
       const measure = { unit: 'µs', measured: length, usual: pause.longest } as const;
@@ -306,7 +329,7 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Silence> {
       ...silenceOf(logins, pause, from, context),
       measure,
       isAbsence: true,
-      lowered: [isHandover(logins, pause, context) && 'handover'],
+      ...(isHandover(logins, pause, context) && handedOver),
     };
   }
 }

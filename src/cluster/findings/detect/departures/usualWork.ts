@@ -82,7 +82,7 @@ export function usualWork(
   if (!isUsual(same) || (same.length < pastDays && !isUsual(compared))) return undefined;
   if (!isWeekly && (compared.length < pastDays || weekdays.length - working.length > restDays))
     return undefined;
-  const typical = same.length > 1 ? same : compared;
+  const typical = same.length > 0 ? same : compared;
   return {
     count: median(typical.map(({ count }) => count)),
     moments: median(typical.map(({ moments }) => moments)),

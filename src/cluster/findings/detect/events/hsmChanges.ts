@@ -10,7 +10,7 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatTimes } from '../../phrases';
-import { byTime, day, lengthOf } from '../../series';
+import { byTime, day, endOf, lengthOf } from '../../series';
 import { formatCaller } from '../calls/callWords';
 import type { Detection, Detector } from '../detector';
 import { absence } from './missing';
@@ -58,6 +58,8 @@ export const hsmTurns: Detector<Turns> = {
           ...about,
           rule: 'hsm-restarted',
           rows,
+          cause: { key: 'restart', until: endOf(rows) + thresholds.startPeriod },
+          mergeKey: `restarts ${hsm.name}`,
           lowered: [!isCut && rows.every(isJoining) && 'new-hsm'],
         };
       for (const rows of occasions('restore', ({ time }) => !context.isSetUp(time))) {

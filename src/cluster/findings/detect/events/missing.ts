@@ -7,7 +7,7 @@ import { missingEvents, type Gap } from '../../../record/tables/hsms';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
 import { formatLength, formatNames } from '../../phrases';
-import { byTime, distinct, lengthOf } from '../../series';
+import { byTime, distinct, endOf, lengthOf } from '../../series';
 import type { Detection, Detector } from '../detector';
 
 /** A stretch of time in which something is missing, with the events on either side. */
@@ -75,6 +75,7 @@ export const gapsInLogs: Detector<Detection<GapRow>> = {
           size,
           repeatKey: hsm,
           joins: 'hsm',
+          cause: { key: 'gap', until: endOf(rows) },
           mergeKey: 'gaps',
         };
       }

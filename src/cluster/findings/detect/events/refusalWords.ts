@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
+import { formatUsers } from '../../activity/actionWords';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
@@ -22,13 +23,13 @@ export function formatRefusers(rows: readonly FactRow[], facts: RecordFacts): st
 }
 
 export function describeRefusals(rows: readonly Refusal[], facts: RecordFacts): Wording {
-  const user = formatName(rows[0]?.user ?? '');
+  const users = distinct(rows.map(({ user }) => user));
   const times = formatTimes(rows.length);
+  const amount =
+    rows.length === 1 ? times : l10n.t('{0} in {1}', times, formatLength(lengthOf(rows)));
   const wording = describeClause(
-    user,
-    rows.length === 1
-      ? l10n.t('was refused {0}', times)
-      : l10n.t('was refused {0} in {1}', times, formatLength(lengthOf(rows))),
+    formatUsers(users, false),
+    users.length === 1 ? l10n.t('was refused {0}', amount) : l10n.t('were refused {0}', amount),
   );
   const { headline } = wording;
   const isPassword = rows.every(({ isWrongPassword }) => isWrongPassword);
@@ -49,6 +50,7 @@ export function describeLogin(
   const sure = 'recorded';
   return {
     ...describeClause(user, l10n.t('logged in after {0} refusals', count)),
+    asCause: l10n.t('{0} refused logins', count),
     sentence: l10n.t(
       '{0} was refused {1} in {2}, and logged in {3} later.',
       user,
@@ -102,15 +104,27 @@ export function formatAbsence(rows: readonly Refusal[], facts: RecordFacts): str
   return isUnknown ? l10n.t('The cluster has never had a user of this name.') : undefined;
 }
 
+/** @param isOver whether the refusals were an outage that has ended */
 export function refusalGuidance(
   rows: readonly Refusal[],
   facts: RecordFacts,
+  isOver = false,
 ): Guidance | undefined {
-  if (formatAbsence(rows, facts) === undefined) return undefined;
+  const [{ user } = { user: '' }] = rows;
+  const isAbsent = formatAbsence(rows, facts) !== undefined;
+  const isCreated = facts.usersNamed(user).some(({ made }) => (made?.time ?? 0) > endOf(rows));
+  if (isAbsent ? isCreated : isOver) {
+    const repair = isAbsent
+      ? l10n.t('{0} has since been created. Check that it has its keys.', formatName(user))
+      : l10n.t('{0} can log in again. Check that all its clients do.', formatName(user));
+    const advice = l10n.t('{0} Find out what caused the outage, and what work was lost.', repair);
+    return { advice, innocent: l10n.t('Planned downtime.') };
+  }
+  if (!isAbsent) return undefined;
   return {
     advice: l10n.t(
       'Look for the client in VPC Flow Logs, and find out who runs it. Do not create the user for it until you know.',
     ),
-    innocent: l10n.t('A forgotten job, or a client that is set up for another cluster.'),
+    innocent: l10n.t('A forgotten job that is no longer needed.'),
   };
 }

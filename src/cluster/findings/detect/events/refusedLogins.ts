@@ -9,7 +9,18 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatSender, formatTimes } from '../../phrases';
-import { byTime, distinct, endOf, lengthOf, runsOf, startOf, timesOf } from '../../series';
+import type { RuleId } from '../../rules/rule';
+import {
+  byTime,
+  day,
+  distinct,
+  endOf,
+  lengthOf,
+  runsOf,
+  startOf,
+  timesOf,
+  week,
+} from '../../series';
 import { surgesOf } from '../departures/surges';
 import type { Detection, Detector } from '../detector';
 import {
@@ -63,15 +74,16 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
   needs: [],
   *find(context) {
     const { found, total } = yield* context.shared(causesOf);
-    for (const one of found) yield { ...one, total };
+    for (const one of found)
+      yield { ...one, ...linksOf(one.rule, one.refusals, context, one.change), total };
   },
   describe({ rule, refusals, login }, some, { facts }) {
     if (rule === 'login-after-failures' && login !== undefined)
       return describeLogin(login, refusals, facts);
     const rows = some as readonly Refusal[];
-    if (rule !== 'old-password')
-      return rule === 'password-spray' ? describeSpray(rows, facts) : describeRefusals(rows, facts);
-    const [user, times] = [formatName(rows[0]?.user ?? ''), formatTimes(rows.length)];
+    if (rule === 'password-spray') return describeSpray(rows, facts);
+    const plain = describeRefusals(rows, facts);
+    if (rule !== 'old-password' && login === undefined) return plain;
     const outcome =
       login === undefined
         ? l10n.t('It has not logged in since.')
@@ -79,10 +91,13 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
             'A login succeeded {0} after the last.',
             formatLength(login.time - (refusals.at(-1)?.time ?? 0)),
           );
+    const sentence = `${plain.sentence} ${outcome}`;
+    if (rule !== 'old-password') return { ...plain, sentence };
+    const [user, times] = [formatName(rows[0]?.user ?? ''), formatTimes(rows.length)];
     return {
       ...describeClause(user, l10n.t('was refused {0} after a password change', times)),
       didAfterChange: l10n.t('was refused {0}', times),
-      sentence: `${describeRefusals(rows, facts).sentence} ${outcome}`,
+      sentence,
     };
   },
   why({ rule, refusals, change, wasReset, total }, context) {
@@ -117,9 +132,32 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
       .filter(Boolean)
       .join(' ');
   },
-  guidance: ({ rule, refusals }, { facts }) =>
-    rule === 'login-after-failures' ? undefined : refusalGuidance(refusals, facts),
+  guidance: ({ rule, refusals, login, isOngoing }, { facts }) =>
+    rule === 'login-after-failures'
+      ? undefined
+      : refusalGuidance(refusals, facts, login !== undefined && isOngoing !== true),
 };
+
+/**
+ * Ties refusals to the deletion or the new password that explains them. Admins who are refused one
+ * after another have one cause too.
+ */
+function linksOf(
+  rule: RuleId,
+  refusals: readonly Refusal[],
+  { facts }: AuditContext,
+  change?: Change,
+): Pick<Refusals, 'cause' | 'causedBy' | 'mergeKey'> {
+  const [first] = refusals;
+  if (first === undefined || rule === 'password-spray') return {};
+  const isAdmin = first.value('role') === 'crypto officer';
+  // A person may not need a new password for weeks, so that says nothing about who was refused.
+  const reason = facts.deletionOf(first.user, first.time) ?? (isAdmin ? undefined : change);
+  return {
+    cause: isAdmin ? { key: 'refused admins', until: endOf(refusals) } : undefined,
+    ...(rule === 'refused-logins' && { causedBy: reason?.event, mergeKey: 'refusals' }),
+  };
+}
 
 function claim(series: readonly Series[], reported: Set<Series>): readonly Refusal[] {
   for (const one of series) reported.add(one);
@@ -247,8 +285,9 @@ function guesses(
     latest && (context.history.logins.get(user)?.loginAfter(latest.time)?.time ?? Infinity) > time;
   const change = isUnused === true ? latest : undefined;
   const found: Refusals[] = [];
+  const isDown = isOutage(series, context) && context.rule('refused-logins') !== undefined;
   const { login, refusals = [] } = loginAfter(series, context) ?? {};
-  if (login !== undefined && context.rule('login-after-failures') !== undefined) {
+  if (login !== undefined && !isDown && context.rule('login-after-failures') !== undefined) {
     found.push({
       ...failingOf(refusals, least),
       ...{
@@ -266,12 +305,14 @@ function guesses(
     });
     if (refusals.length > least) reported.add(series);
   }
-  if (!isSprayed && !endsInLogin(series, context) && rows.length >= refusalsWithoutLogin) {
+  const isBack = endsInLogin(series, context);
+  if (!isSprayed && (isDown || !isBack) && rows.length >= refusalsWithoutLogin) {
     const failing = failingOf(claim([series], reported), refusalsWithoutLogin);
     found.push({
       ...failing,
       rule: 'refused-logins',
-      mergeKey: `refusals ${user}`,
+      aliases: isDown && login ? [{ rule: 'login-after-failures', time: login.time }] : undefined,
+      login: isBack ? series.nextLogin : undefined,
       change,
       isOngoing,
       repeatKey: user,
@@ -279,6 +320,22 @@ function guesses(
     });
   }
   return found;
+}
+
+/**
+ * Whether refusals kept an account from its work, so that the next login is a repair and no lucky guess.
+ * Either the user had been deleted, or it did nothing for a long time in which it usually works.
+ */
+function isOutage({ user, time, last, rows }: Series, context: AuditContext): boolean {
+  const { stopLength, refusalsWithoutLogin: least } = context.thresholds;
+  if (context.facts.deletionOf(user, time) !== undefined) return true;
+  if (last - time < stopLength || rows.length < least) return false;
+  const work = context.activitiesOf(context.subjectOf(user)).filter(({ verb }) => verb !== 'fail');
+  const countAt = (from: number, back: number): number =>
+    work.reduce((sum, { tally }) => sum + tally.between(from - back, last - back), 0);
+  // Connections that were open may finish their work.
+  const isIdle = countAt((time + last) / 2, 0) === 0;
+  return isIdle && [last - time, day, week].some((back) => countAt(time, back) >= least);
 }
 
 /** The login that ends a series, or else the one within it that follows the most refusals in a row. */
@@ -359,6 +416,9 @@ export const slowRefusals: Detector<Detection<Refusal>> = {
           context.history.logins.get(rows[0]?.user ?? '')?.loginAfter(startOf(rows)) !== undefined;
         const isOngoing = !hasSucceeded && isStillGoing(rows, false, context);
         yield {
+          ...linksOf('refused-logins', rows, context),
+          // They are too spread out to coincide with those of another admin.
+          cause: undefined,
           rule: 'refused-logins',
           question: 'more',
           rows,

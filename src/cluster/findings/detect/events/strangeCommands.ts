@@ -106,17 +106,23 @@ export const insertedKeys: Detector<Strange> = {
         );
       });
       for (const found of occasionsOf('key-inserted', foreign, context)) {
-        const isCopy = found?.rows.every(({ time }) => explained.has(time)) === true;
-        yield found && { ...found, lowered: [...(found.lowered ?? []), isCopy && 'unseen-hsm'] };
+        if (found === undefined) continue;
+        const { rows, lowered = [] } = found;
+        const isCopy = rows.every(({ time }) => explained.has(time));
+        const isRepair = rows.every(({ keyDeletion }) => keyDeletion !== undefined);
+        const causedBy = isRepair ? rows[0]?.keyDeletion : undefined;
+        yield { ...found, causedBy, lowered: [...lowered, isCopy && 'unseen-hsm'] };
       }
     }
   },
-  describe(_, rows) {
+  describe({ causedBy }, rows) {
     const keys = rows.flatMap(({ labelledKeys }) => labelledKeys);
     const wording = (isShort: boolean): Wording =>
       describeClause(
         sendersOf(rows),
-        l10n.t('inserted {0} from outside these HSMs', formatKeys(keys, isShort)),
+        causedBy === undefined
+          ? l10n.t('inserted {0} from outside these HSMs', formatKeys(keys, isShort))
+          : l10n.t('inserted {0} again, from outside these HSMs', formatKeys(keys, isShort)),
       );
     return { ...wording(true), sentence: wording(false).sentence };
   },

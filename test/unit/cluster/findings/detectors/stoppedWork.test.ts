@@ -55,16 +55,15 @@ describe('a daily job that stops', () => {
     ],
   );
   cases(
-    'is low if another account takes over at once with three runs',
+    'is low and not ongoing if another account does the work at a similar rate',
     (cluster, runs) => {
       stop(cluster, 0);
-      every(cluster, 60, runs, () => visit(cluster, 'signing_app'));
-      cluster.pass(4 * aDay);
-      visit(cluster, 'signing_app');
+      every(cluster, (6 * aDay) / (runs - 1), runs, () => visit(cluster, 'signing_app'));
     },
     [
       [2, ongoing],
-      [3, 'routine-stopped handover ongoing'],
+      [7, 'routine-stopped handover'],
+      [30, ongoing],
     ],
   );
 });

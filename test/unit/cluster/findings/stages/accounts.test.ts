@@ -6,7 +6,7 @@ import {
   weightOf,
   isOnOwnNewKeys,
 } from '../../../../../src/cluster/findings/activity/stakes';
-import { isAttempt } from '../../../../../src/cluster/findings/activity/history';
+import { isAttempt } from '../../../../../src/cluster/findings/detect/departures/failing';
 import { hour, once } from '../../../../../src/cluster/findings/series';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import { activity } from '../madeUpFindings';

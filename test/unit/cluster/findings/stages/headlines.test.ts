@@ -23,36 +23,31 @@ describe('a headline', () => {
   const main = did('key-exported', 'alice', 'exported', [5]);
   const beside = (...others: DescribedFinding[]): string => headlineOf([main, ...others]);
 
-  it('prefers what led up to the main finding to what followed it', () => {
-    const [before, after] = [
-      did('key-shared', 'bob', 'shared', [4]),
-      did('key-deleted', 'bob', 'deleted', [6]),
-    ];
-    assert.equal(beside(after), 'alice exported, then bob deleted');
-    assert.equal(beside(after, before), 'bob shared, then alice exported');
+  it('adds further harm, or else the cause, or else what followed', () => {
+    const cause = did('key-shared', 'bob', 'shared', [4]);
+    const sequel = did('key-imported', 'bob', 'imported', [6]);
+    const harm = did('key-deleted', 'bob', 'deleted', [7]);
+    assert.equal(beside(sequel), 'alice exported, then bob imported');
+    assert.equal(beside(sequel, cause), 'alice exported, after bob shared');
+    assert.equal(beside(sequel, cause, harm), 'alice exported, then bob deleted');
   });
 
-  it('begins with the earliest cause, unless a later one involves the same user', () => {
+  it('gives the earliest cause, unless a later one involves the same user', () => {
     const others = [
       did('key-shared', 'bob', 'shared', [4]),
       did('key-deleted', 'eve', 'deleted', [3]),
     ];
-    assert.equal(beside(...others), 'eve deleted, then alice exported');
+    assert.equal(beside(...others), 'alice exported, after eve deleted');
     assert.equal(
       beside(...others, did('key-modified', 'alice', 'changed', [4.5])),
-      'alice changed, then exported',
+      'alice exported, after it changed',
     );
   });
 
-  it('begins with a user’s own password change only if nothing else came first', () => {
-    const own = did('user-changed', 'alice', 'changed its password', [3]);
+  it('leaves out a user’s own password change', () => {
     assert.equal(
-      beside(did('key-deleted', 'bob', 'deleted', [6]), own),
-      'alice changed its password, then exported',
-    );
-    assert.equal(
-      beside(own, did('key-shared', 'bob', 'shared', [4])),
-      'bob shared, then alice exported',
+      beside(did('user-changed', 'alice', 'changed its password', [3])),
+      'alice exported',
     );
   });
 
@@ -66,29 +61,28 @@ describe('a headline', () => {
 
   it('mentions a circumstance only if it is serious', () => {
     const login = (level: Level) =>
-      did('unusual-login', 'bob', 'logged in', [4], { isCircumstantial: true, level });
-    assert.equal(beside(login('medium')), 'bob logged in, then alice exported');
+      did('flood', 'bob', 'logged in', [4], { isCircumstantial: true, level });
+    assert.equal(beside(login('medium')), 'alice exported, after bob logged in');
     assert.equal(beside(login('low')), 'alice exported');
   });
 
-  it('mentions an unusual hour of one user, but not of several', () => {
-    const login = (...users: string[]) =>
-      described('unusual-login', [row(4, { users })], {
-        isCircumstantial: true,
-        question: 'off-hours',
+  it('mentions an unusual login only if a few words say what is unusual', () => {
+    const login = (more: object) =>
+      did('unusual-login', 'alice', '', [4], {
+        describe: () => ({ ...describeClause('alice', 'logged in'), ...more }),
       });
-    assert.equal(beside(login('bob')), 'unusual-login, then alice exported');
-    assert.equal(beside(login('bob', 'eve')), 'alice exported');
+    assert.equal(beside(login({})), 'alice exported');
+    assert.equal(beside(login({ asCause: 'a long pause' })), 'alice exported, after a long pause');
   });
 
-  it('says “then” from the moment that the first finding has ended', () => {
+  it('says “after” only if the cause had ended', () => {
     assert.equal(
       beside(did('key-shared', 'bob', 'shared', [4, 5])),
-      'bob shared, then alice exported',
+      'alice exported, after bob shared',
     );
     assert.equal(
       beside(did('key-shared', 'bob', 'shared', [4, 5.01])),
-      'bob shared, and alice exported',
+      'alice exported, and bob shared',
     );
   });
 

@@ -142,11 +142,11 @@ describe('the findings of one incident', () => {
     assert.deepEqual([beside(at(1.5)), beside()], [[2], [1, 1]]);
   });
 
-  it('are linked by a lasting cause only for thirteen hours after it began', () => {
+  it('are linked by a lasting cause only until an hour after its limit', () => {
     const silence = (start: number) =>
       finding('routine-stopped', [{ ...row(start), last: at(99) }], {
         joins: 'start',
-        cause: 'silence',
+        cause: { key: 'silence', until: at(start + 12) },
       });
     assert.deepEqual(
       [sizes(silence(0), silence(13)), sizes(silence(0), silence(13.01))],

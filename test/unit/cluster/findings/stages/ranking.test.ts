@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
-import { byRankKeys, rankKeysOf } from '../../../../../src/cluster/findings/incidents/rank';
+import {
+  byRankKeys,
+  groupOf,
+  rankKeysOf,
+} from '../../../../../src/cluster/findings/incidents/rank';
 import {
   gate,
   latestChanges,
@@ -28,7 +32,7 @@ describe('the rank of an incident', () => {
     ],
     [
       'a changed log above what is failing now',
-      keys(finding('log-changed', [1], { level: 'medium' })),
+      keys(finding('log-changed', [1])),
       keys(finding('burst', [2], ongoing)),
     ],
     [
@@ -42,8 +46,33 @@ describe('the rank of an incident', () => {
       keys(finding('flood', [1]), finding('key-created', [1], ongoing)),
     ],
     [
+      'what needs attention above a newer change',
+      keys(finding('surge', [1])),
+      keys(finding('admin-changed', [2])),
+    ],
+    [
+      'refusals above a newer flood',
+      keys(finding('refused-logins', [1])),
+      keys(finding('flood', [2])),
+    ],
+    [
+      'a flood above two newer oddities',
+      keys(finding('flood', [1])),
+      keys(finding('surge', [2]), finding('unusual-login', [2])),
+    ],
+    [
+      'a newer gap above an export',
+      keys(finding('events-missing', [2])),
+      keys(finding('key-exported', [1])),
+    ],
+    [
+      'a burst of deletions above a newer, harmless one',
+      keys(finding('burst', [1])),
+      keys(finding('burst', [2], { lowered: ['harmless'] })),
+    ],
+    [
       'two rules that agree above three findings of one',
-      keys(finding('flood', [1]), finding('spree', [1])),
+      keys(finding('flood', [1]), finding('surge', [1])),
       keys(...times(3, () => finding('flood', [2]))),
     ],
     [
@@ -58,6 +87,26 @@ describe('the rank of an incident', () => {
         [-1, 1],
       );
     });
+});
+
+describe('the group of an incident', () => {
+  const change = finding('admin-changed', [1]);
+  for (const [group, what, ...findings] of [
+    ['now', 'a failure that goes on', change, finding('flood', [1], { isOngoing: true })],
+    ['now', 'a changed log', finding('log-changed', [1])],
+    [
+      'confirm',
+      'changes of one kind with a minor finding',
+      change,
+      change,
+      finding('key-created', [1]),
+    ],
+    ['attention', 'changes of two kinds', change, finding('key-deleted', [1])],
+    ['attention', 'a change at an unusual hour', change, finding('unusual-login', [1])],
+    ['attention', 'a change whose level is high', finding('admin-changed', [1], { level: 'high' })],
+    ['attention', 'refused logins', finding('refused-logins', [1])],
+  ] as const)
+    it(`is “${group}” for ${what}`, () => assert.equal(groupOf(findings), group));
 });
 
 describe('the lists of a verdict', () => {

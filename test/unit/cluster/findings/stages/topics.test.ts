@@ -17,8 +17,8 @@ describe('the topics of an incident', () => {
       ['1,2,3'],
     );
     assert.deepEqual(order(described('burst', [2, 3]), described('key-exported', [1, 2])), [
-      '2,3',
       '1,2',
+      '2,3',
     ]);
   });
 
@@ -67,9 +67,14 @@ describe('the topics of an incident', () => {
       described('surge', [2], { question: 'more' }),
     ],
     [
-      'a flood before an older finding',
-      described('flood', [2], { question: 'more' }),
-      described('spree', [1]),
+      'a long login before an earlier unusual hour',
+      described('long-login', [2]),
+      described('unusual-login', [1], { question: 'off-hours' }),
+    ],
+    [
+      'a deletion before an earlier import',
+      described('key-deleted', [2]),
+      described('key-imported', [1]),
     ],
   ] as const)
     it(`put ${what}`, () => {
