@@ -7,7 +7,7 @@ import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
 import { baseName } from '../documents/files/tabName';
 import { insightsLanguage } from '../editor/languages';
 import { plainLabel } from '../editor/plainLabel';
-import { hasMistakes } from '../queries/queryDocuments';
+import { hasMistakes, rangeBetween } from '../queries/queryDocuments';
 import { type ClusterNode, connectionOf } from '../sidebar/nodes';
 import { systemClock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
@@ -286,7 +286,7 @@ export const chooseQueryRange: CommandFactory = (context) => async () => {
   if (place === undefined) {
     edit.insert(document.uri, new vscode.Position(0, 0), `# range: ${text}\n`);
   } else {
-    const value = new vscode.Range(document.positionAt(place.from), document.positionAt(place.to));
+    const value = rangeBetween(document, place);
     edit.replace(document.uri, value, place.to === place.from ? ` ${text}` : text);
   }
   await vscode.workspace.applyEdit(edit);

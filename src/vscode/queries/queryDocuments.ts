@@ -7,9 +7,11 @@ import {
   runnableQuery,
   type HeaderError,
   type RunnableQuery,
+  type Offsets,
 } from '../../sources/insights/queryDocument';
 import type { FindSource } from '../documents/streams/streamDocuments';
 import { onEachDocument } from '../openTexts';
+import { problemAt } from '../editor/problems/problemSource';
 
 /** Diagnostics and scan estimates for open query documents. */
 export class QueryDocuments implements vscode.Disposable {
@@ -52,27 +54,15 @@ export class QueryDocuments implements vscode.Disposable {
   mark(document: vscode.TextDocument, mistakes: readonly HeaderError[]): void {
     this.mistakes.set(
       document.uri,
-      mistakes.map(({ message, place }) => {
-        const range = new vscode.Range(
-          document.positionAt(place.from),
-          document.positionAt(place.to),
-        );
-        const mark = new vscode.Diagnostic(range, message, vscode.DiagnosticSeverity.Error);
-        mark.source = 'CloudHSM';
-        return mark;
-      }),
+      mistakes.map(({ message, place }) =>
+        problemAt(rangeBetween(document, place), message, vscode.DiagnosticSeverity.Error),
+      ),
     );
   }
 
   /** Caches a log group's size and retention. */
-  cacheSize(
-    connection: string,
-    { logGroup, storedBytes, retentionDays }: StoredLogs & { readonly logGroup: string },
-  ): void {
-    this.stored.set(keyOf(connection, logGroup), {
-      ...(storedBytes !== undefined && { storedBytes }),
-      ...(retentionDays !== undefined && { retentionDays }),
-    });
+  cacheSize(connection: string, logs: StoredLogs & { readonly logGroup: string }): void {
+    this.stored.set(keyOf(connection, logs.logGroup), logs);
     this.changes.fire();
   }
 
@@ -114,4 +104,8 @@ export function hasMistakes(
 
 function keyOf(connection: string, logGroup: string): string {
   return JSON.stringify([connection, logGroup]);
+}
+
+export function rangeBetween(document: vscode.TextDocument, { from, to }: Offsets): vscode.Range {
+  return new vscode.Range(document.positionAt(from), document.positionAt(to));
 }

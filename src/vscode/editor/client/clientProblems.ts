@@ -4,7 +4,7 @@ import type { PlacedLine } from '../../../log/client/errorChain';
 import { describeClientFailure } from '../../../log/client/describeClientFailure';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { clientLanguage } from '../languages';
-import { problemSource } from '../problems/problemSource';
+import { problemAt } from '../problems/problemSource';
 import type { ClientLogs } from './clientLogs';
 import { onEachDocument } from '../../openTexts';
 
@@ -64,13 +64,12 @@ export class ClientProblems implements vscode.Disposable {
 
 function problemOf(document: vscode.TextDocument, failure: ClientFailure): vscode.Diagnostic {
   const { title, sentences, link } = describeClientFailure(failure);
-  const problem = new vscode.Diagnostic(
+  const problem = problemAt(
     rangeOf(document, failure.first.at),
     // The hover has the details.
     withoutLinks([title, ...sentences.slice(0, 1)].join('\n')),
     severityOf(failure),
   );
-  problem.source = problemSource;
   if (link !== undefined) {
     problem.code = { value: vscode.l10n.t('Documentation'), target: vscode.Uri.parse(link) };
   }
@@ -112,13 +111,7 @@ function secretRemark(
           '{0} lines seem to hold a password or PIN; the first is here. Remove them before you share the log.',
           others.length + 1,
         );
-  const problem = new vscode.Diagnostic(
-    rangeOf(document, first),
-    words,
-    vscode.DiagnosticSeverity.Warning,
-  );
-  problem.source = problemSource;
-  return [problem];
+  return [problemAt(rangeOf(document, first), words, vscode.DiagnosticSeverity.Warning)];
 }
 
 /** The range of a line without surrounding whitespace. */

@@ -5,10 +5,9 @@ import {
   readConfiguration,
   type ListedCluster,
   type Setting,
-  type SettingWarning,
 } from '../../../log/client/configuration';
 import { clientConfiguration } from '../languages';
-import { problemSource } from '../problems/problemSource';
+import { problemAt } from '../problems/problemSource';
 import { onEachDocument } from '../../openTexts';
 
 /** The lookups needed to validate a configuration. */
@@ -107,22 +106,15 @@ export class ConfigurationProblems implements vscode.CodeLensProvider, vscode.Di
     }
     this.collection.set(
       uri,
-      warnings.map((warning) => problemOf(document, warning)),
+      warnings.map(({ setting, message }) =>
+        problemAt(
+          rangeOf(document, setting),
+          withoutLinks(message),
+          vscode.DiagnosticSeverity.Warning,
+        ),
+      ),
     );
   }
-}
-
-function problemOf(
-  document: vscode.TextDocument,
-  { setting, message }: SettingWarning,
-): vscode.Diagnostic {
-  const problem = new vscode.Diagnostic(
-    rangeOf(document, setting),
-    withoutLinks(message),
-    vscode.DiagnosticSeverity.Warning,
-  );
-  problem.source = problemSource;
-  return problem;
 }
 
 function rangeOf(document: vscode.TextDocument, { offset, length }: Setting): vscode.Range {

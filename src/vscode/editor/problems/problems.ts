@@ -19,7 +19,7 @@ import type { AuditDocuments } from '../reading/auditDocuments';
 import { EventNames } from '../symbols/eventName';
 import { rangeOf } from '../eventRange';
 import { isAudit } from '../languages';
-import { problemSource } from './problemSource';
+import { problemAt } from './problemSource';
 import { openDocument, sameUri } from '../../openTexts';
 
 /**
@@ -179,9 +179,16 @@ export class Problems implements vscode.Disposable {
     uri: vscode.Uri,
     log: AuditLog,
   ): Generator<undefined, vscode.Diagnostic[], undefined> {
+    const remark = (code: string, own: Severity, place: Span, words: string) => {
+      const level = this.level(uri, code, own);
+      return level === 'off' ? [] : [problemAt(rangeOf(place), words, severities[level], code)];
+    };
     if (isContainer(log)) {
-      const level = this.level(uri, otherText, 'information');
-      return level === 'off' ? [] : [containerRemark(log, severities[level])];
+      const place = firstOtherLine(log, 0, 0, Math.min(log.content.length, headLength));
+      const words = vscode.l10n.t(
+        'This text holds events in a table or in JSON and is not checked in this form. Run “Explore Logs…” to read them, or check the file on the command line.',
+      );
+      return remark(otherText, 'information', place, words);
     }
     const excerpt = this.excerpts.of(uri);
     const names = new EventNames(log);
@@ -204,19 +211,14 @@ export class Problems implements vscode.Disposable {
     }
     const left = listed.length - worst.length;
     if (left > 0) shown.unshift(moreRemark(log, left));
-    const unclearLevel = this.level(uri, unclear, 'warning');
-    if (unclearLevel !== 'off') {
-      const remarks = unclearParts({ log }).map(({ row, sentence }) =>
-        remark(firstLine(log, row), sentence, severities[unclearLevel], unclear),
-      );
-      shown.unshift(...remarks);
-    }
-    const otherLevel = this.level(uri, otherText, 'warning');
-    const other = otherLevel === 'off' ? undefined : yield* otherTextSteps(log);
-    if (other) shown.unshift(otherTextRemark(other, severities[otherLevel]));
+    const parts = this.isOff(uri, unclear) ? [] : unclearParts({ log });
+    for (const { row, sentence } of parts.toReversed())
+      shown.unshift(...remark(unclear, 'warning', firstLine(log, row), sentence));
+    const other = this.isOff(uri, otherText) ? undefined : yield* otherTextSteps(log);
+    if (other) shown.unshift(...remark(otherText, 'warning', other.first, otherTextMessage(other)));
     if (excerpt === undefined || log.length === 0) return shown;
-    const level = this.level(uri, partlyLoaded, 'information');
-    return level === 'off' ? shown : [excerptRemark(log, excerpt, severities[level]), ...shown];
+    const words = excerptMessage(excerpt);
+    return [...remark(partlyLoaded, 'information', firstLine(log, 0), words), ...shown];
   }
 
   private level(uri: vscode.Uri, code: string, own: Severity): Level {
@@ -253,8 +255,7 @@ function diagnostic(
 ): vscode.Diagnostic {
   const span = log.event(row).fields.find(({ id }) => id === field)?.valueSpan;
   const range = rangeOf(span ?? firstLine(log, row));
-  const problem = new vscode.Diagnostic(range, sentence, severity);
-  problem.source = problemSource;
+  const problem = problemAt(range, sentence, severity);
   const page = checkByCode(code)?.link;
   problem.code = page === undefined ? code : { value: code, target: vscode.Uri.parse(page) };
   if (related !== undefined) {
@@ -269,8 +270,8 @@ function diagnostic(
 }
 
 function moreRemark(log: AuditLog, left: number): vscode.Diagnostic {
-  return remark(
-    firstLine(log, 0),
+  return problemAt(
+    rangeOf(firstLine(log, 0)),
     vscode.l10n.t(
       'There are {0} more problems in this log than fit into this list. The command line prints all of them: cloudhsm-logs check. Hide a rule to make room.',
       left.toLocaleString(vscode.env.language),
@@ -291,43 +292,15 @@ function isContainer({ content, length, table }: AuditLog): boolean {
   );
 }
 
-function containerRemark(log: AuditLog, severity: vscode.DiagnosticSeverity): vscode.Diagnostic {
-  return remark(
-    firstOtherLine(log, 0, 0, Math.min(log.content.length, headLength)),
-    vscode.l10n.t(
-      'This text holds events in a table or in JSON and is not checked in this form. Run “Explore Logs…” to read them, or check the file on the command line.',
-    ),
-    severity,
-    otherText,
-  );
-}
-
-function otherTextRemark(
-  { first, places }: OtherText,
-  severity: vscode.DiagnosticSeverity,
-): vscode.Diagnostic {
-  const words =
-    places === 1
-      ? vscode.l10n.t(
-          'This text is not an audit event and is ignored. It may be what remains of one that was changed or cut.',
-        )
-      : vscode.l10n.t(
-          'Text in {0} places is not an audit event and is ignored; the first is here. It may be what remains of events that were changed or cut.',
-          places.toLocaleString(vscode.env.language),
-        );
-  return remark(first, words, severity, otherText);
-}
-
-function remark(
-  place: Span,
-  words: string,
-  severity: vscode.DiagnosticSeverity,
-  code?: string,
-): vscode.Diagnostic {
-  const made = new vscode.Diagnostic(rangeOf(place), words, severity);
-  made.source = problemSource;
-  if (code !== undefined) made.code = code;
-  return made;
+function otherTextMessage({ places }: OtherText): string {
+  return places === 1
+    ? vscode.l10n.t(
+        'This text is not an audit event and is ignored. It may be what remains of one that was changed or cut.',
+      )
+    : vscode.l10n.t(
+        'Text in {0} places is not an audit event and is ignored; the first is here. It may be what remains of events that were changed or cut.',
+        places.toLocaleString(vscode.env.language),
+      );
 }
 
 function checkOptions(excerpt: Excerpt | undefined): CheckOptions {
@@ -338,14 +311,6 @@ function checkOptions(excerpt: Excerpt | undefined): CheckOptions {
 /** Whether a finding only notes that the log is partial. */
 function isOfPart({ code, severity }: CheckFinding): boolean {
   return severity === 'information' && (code === 'late-start' || code === 'filtered-log');
-}
-
-function excerptRemark(
-  log: AuditLog,
-  excerpt: Excerpt,
-  severity: vscode.DiagnosticSeverity,
-): vscode.Diagnostic {
-  return remark(firstLine(log, 0), excerptMessage(excerpt), severity, partlyLoaded);
 }
 
 function excerptMessage(excerpt: Excerpt): string {
