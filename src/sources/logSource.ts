@@ -1,8 +1,10 @@
+import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../log/listings/listing';
 import type { HealthSource } from './clusterHealth/healthSource';
 import type { EndpointOverride } from './connections/connection';
 import type { InsightsSource } from './insights/insightsSource';
 import type { TimeRange } from './timeRange';
+import { HumanError } from './humanError';
 
 /**
  * The interface between log providers (CloudWatch, the sample, test fakes) and the layers above.
@@ -63,6 +65,18 @@ export async function allItems<Item>(pages: AsyncIterable<ListPage<Item>>): Prom
   const all: Item[] = [];
   for await (const { items } of pages) all.push(...items);
   return all;
+}
+
+/** Fetches no page after the one that has the item. */
+export async function firstItem<Item>(
+  pages: AsyncIterable<ListPage<Item>>,
+  isWanted: (item: Item) => boolean = () => true,
+): Promise<Item | undefined> {
+  for await (const { items } of pages) {
+    const found = items.find(isWanted);
+    if (found !== undefined) return found;
+  }
+  return undefined;
 }
 
 /** An event with its unmodified text. */
@@ -227,4 +241,9 @@ export function mayHaveEventsSince(
   since: number,
 ): boolean {
   return lastEventTime === undefined || lastEventTime + lateness >= since;
+}
+
+export async function healthOf(source: LogSource): Promise<HealthSource> {
+  if (source.health !== undefined) return source.health();
+  throw new HumanError(l10n.t('This connection provides only logs. Choose another one.'));
 }

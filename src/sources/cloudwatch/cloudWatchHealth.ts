@@ -16,7 +16,7 @@ import {
   type TrailOptions,
   type TrailPage,
 } from '../clusterHealth/healthSource';
-import type { Cluster, ListPage } from '../logSource';
+import { type Cluster, type ListPage, firstItem } from '../logSource';
 import type { AlarmTime } from '../clusterHealth/alarms';
 import { accountOf } from './arn';
 import { awsCauseOf } from './errors/awsErrorKind';
@@ -135,11 +135,8 @@ export class CloudWatchHealth implements HealthSource {
 
   async facts(cluster: Cluster, signal?: AbortSignal): Promise<ClusterFacts | undefined> {
     const id = clusterId(cluster);
-    for await (const { items } of this.clusterPages({ Filters: { clusterIds: [id] } }, signal)) {
-      const found = items.find((facts) => facts.id === id);
-      if (found !== undefined) return found;
-    }
-    return undefined;
+    const pages = this.clusterPages({ Filters: { clusterIds: [id] } }, signal);
+    return firstItem(pages, (facts) => facts.id === id);
   }
 
   allFacts(signal?: AbortSignal): AsyncIterable<ListPage<ClusterFacts>> {

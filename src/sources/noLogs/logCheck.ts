@@ -4,12 +4,15 @@ import type { Attempt, CheckStep } from './checkStep';
 import { newestStep, readStep, retentionStep, searchStep } from './readingSteps';
 import { clusterStep, groupStep, roleStep, streamStep } from './writingSteps';
 import { HumanError } from '../humanError';
+import { loggedRecently } from '../clusterHealth/healthSource';
 import {
-  loggedRecently,
-  type ClusterFacts,
-  type HealthSource,
-} from '../clusterHealth/healthSource';
-import type { Cluster, LogSource, LogStream, StreamName } from '../logSource';
+  type Cluster,
+  type LogSource,
+  type LogStream,
+  type StreamName,
+  firstItem,
+  healthOf,
+} from '../logSource';
 
 /** Diagnoses missing logs, step by step from the cluster to its newest event. */
 
@@ -39,11 +42,20 @@ export async function checkLogs(
   ];
   const aws = (...words: readonly string[]): string =>
     ['aws', ...words, ...where].map(shellQuote).join(' ');
+  const attempt = async <Value>(ask: () => Promise<Value>): Promise<Attempt<Value>> => {
+    try {
+      return { value: await ask() };
+    } catch (error) {
+      signal?.throwIfAborted();
+      if (error instanceof HumanError) return { error };
+      throw error;
+    }
+  };
   const [facts, role, group, streams] = await Promise.all([
-    attempt(factsOf(source, cluster, signal), signal),
-    attempt(roleOf(source, signal), signal),
-    attempt(groupOf(source, cluster, signal), signal),
-    attempt(streamsOf(source, cluster, signal), signal),
+    attempt(async () => (await healthOf(source)).facts(cluster, signal)),
+    attempt(async () => (await healthOf(source)).serviceRole(signal)),
+    attempt(() => firstItem(source.clusters(signal), (one) => one.logGroup === cluster.logGroup)),
+    attempt(() => streamsOf(source, cluster, signal)),
   ]);
   const hasGroup = 'error' in group ? undefined : group.value !== undefined;
   const newest = 'error' in streams ? undefined : streams.value[0];
@@ -54,11 +66,11 @@ export async function checkLogs(
     streamStep(facts, streams, hasGroup),
     retentionStep(cluster, group, hasGroup, aws),
     newestStep(facts, streams, group, now),
-    readStep(newest, newest && (await attempt(firstPage(source, newest, signal), signal))),
+    readStep(newest, newest && (await attempt(() => firstPage(source, newest, signal)))),
     // Without filter patterns, searching needs only read access.
     ...(source.search === undefined
       ? []
-      : [searchStep(newest && (await attempt(firstFound(source, newest, now, signal), signal)))]),
+      : [searchStep(newest && (await attempt(() => firstFound(source, newest, now, signal))))]),
   ];
 }
 
@@ -70,52 +82,6 @@ export function verdict(steps: readonly CheckStep[]): string {
   return has('unknown')
     ? l10n.t('Nothing failed, but some steps could not be checked.')
     : l10n.t('Nothing is wrong: logs are written and can be read.');
-}
-
-async function attempt<Value>(
-  made: Promise<Value>,
-  signal: AbortSignal | undefined,
-): Promise<Attempt<Value>> {
-  try {
-    return { value: await made };
-  } catch (error) {
-    signal?.throwIfAborted();
-    if (error instanceof HumanError) return { error };
-    throw error;
-  }
-}
-
-async function factsOf(
-  source: LogSource,
-  cluster: Cluster,
-  signal: AbortSignal | undefined,
-): Promise<ClusterFacts | undefined> {
-  return (await healthOf(source)).facts(cluster, signal);
-}
-
-async function roleOf(
-  source: LogSource,
-  signal: AbortSignal | undefined,
-): Promise<string | undefined> {
-  return (await healthOf(source)).serviceRole(signal);
-}
-
-async function healthOf(source: LogSource): Promise<HealthSource> {
-  const health = await source.health?.();
-  if (health === undefined) throw new HumanError(l10n.t('This connection knows logs only.'));
-  return health;
-}
-
-async function groupOf(
-  source: LogSource,
-  { logGroup }: Cluster,
-  signal: AbortSignal | undefined,
-): Promise<Cluster | undefined> {
-  for await (const { items } of source.clusters(signal)) {
-    const found = items.find((cluster) => cluster.logGroup === logGroup);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }
 
 async function streamsOf(

@@ -58,7 +58,7 @@ export const changeRegion: CommandFactory =
     const asked = row ?? (await pickConnectionRow(context, title, false));
     if (asked === undefined) return;
     const name = typeof asked === 'string' ? asked : (connectionOf(asked)?.name ?? '');
-    const connection = context.connections.all().find((one) => one.name === name);
+    const connection = context.connections.byName(name);
     if (connection === undefined) {
       throw new HumanError(vscode.l10n.t('There is no connection "{0}".', name), 'addConnection');
     }
@@ -167,13 +167,11 @@ async function chooseConnection(names: readonly string[]): Promise<string | unde
 }
 
 /** Shows the bundled sample in the sidebar and the explorer, turning its setting on if needed. */
-export const showSample: CommandFactory =
-  ({ sample, sourceOf }) =>
-  async () => {
-    if (!sample.value) await sample.write(true);
-    await vscode.commands.executeCommand('cloudhsm.clusters.focus');
-    await vscode.commands.executeCommand('cloudhsm.explore', await sampleUri({ sourceOf }));
-  };
+export const showSample: CommandFactory = (context) => async () => {
+  if (!context.sample.value) await context.sample.write(true);
+  await vscode.commands.executeCommand('cloudhsm.clusters.focus');
+  await vscode.commands.executeCommand('cloudhsm.explore', await sampleUri(context));
+};
 
 /**
  * Types an error's sign-in command into a terminal. Without an error row, asks for a connection and

@@ -30,7 +30,7 @@ export interface SampleSetting {
 
 /** Everything a command depends on. Tests pass a fake. */
 export interface Context {
-  readonly connections: Pick<Connections, 'add' | 'all' | 'remove' | 'setRegion' | 'source'>;
+  readonly connections: Connections;
   readonly sample: SampleSetting;
   readonly tree: ClusterTree;
   readonly streams: StreamDocuments;

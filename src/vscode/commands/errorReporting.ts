@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import { asHumanError } from '../../sources/humanError';
+import { asHumanError, HumanError } from '../../sources/humanError';
 import { showError } from '../remedies';
-import type { Command, CommandFactory } from './context';
+import type { Command, CommandFactory, Context } from './context';
 
 function isCancellation(error: unknown): boolean {
   return (
@@ -33,3 +33,18 @@ export const showLog: CommandFactory =
   ({ log }) =>
   () =>
     log.show();
+
+/** For an answer that a command can do without: logs a `HumanError`, and returns undefined. */
+export async function orWarn<Value>(
+  { log }: Context,
+  signal: AbortSignal,
+  ask: () => Promise<Value> | undefined,
+): Promise<Value | undefined> {
+  try {
+    return await ask();
+  } catch (error) {
+    if (signal.aborted || !(error instanceof HumanError)) throw error;
+    log.warn(error.message);
+    return undefined;
+  }
+}

@@ -33,6 +33,7 @@ import type { CommandFactory, Context } from './context';
 import { pickOrType } from './pickers/pickOrType';
 import { type ShowProgress, withCancellableProgress } from './progress';
 import { pickCluster } from './pickers/clusterPick';
+import { orWarn } from './errorReporting';
 
 /** The range of a new query, as text and in ms. */
 const firstRange = { typed: '7d', length: 7 * 86_400_000 };
@@ -177,19 +178,10 @@ function unknownScanMessage(): string {
 }
 
 /** Only logs failures: a query can run without permission to list log groups. */
-async function loadSizes(
-  { queries, log }: Pick<Context, 'queries' | 'log'>,
-  query: RunnableQuery,
-  title: string,
-): Promise<void> {
-  await withCancellableProgress(title, async (signal) => {
-    try {
-      await queries.loadSizes(query, signal);
-    } catch (error) {
-      if (signal.aborted || !(error instanceof HumanError)) throw error;
-      log.warn(error.message);
-    }
-  });
+async function loadSizes(context: Context, query: RunnableQuery, title: string): Promise<void> {
+  await withCancellableProgress(title, (signal) =>
+    orWarn(context, signal, () => context.queries.loadSizes(query, signal)),
+  );
 }
 
 async function tableOf(

@@ -5,6 +5,7 @@ import { HumanError } from '../../sources/humanError';
 import type { Context } from './context';
 import { withErrorReporting } from './errorReporting';
 import { withCancellableProgress } from './progress';
+import { firstItem } from '../../sources/logSource';
 
 type TryContext = Pick<Context, 'connections' | 'log' | 'sourceOf'>;
 
@@ -24,18 +25,12 @@ async function announceClusters(
   { connections, sourceOf }: TryContext,
   name: string,
 ): Promise<void> {
-  const hasClusters = await withCancellableProgress(
+  const cluster = await withCancellableProgress(
     vscode.l10n.t('Trying the connection {0}', name),
-    async (signal) => {
-      for await (const { items } of sourceOf(name).clusters(signal)) {
-        if (items.length > 0) return true;
-      }
-      return false;
-    },
+    (signal) => firstItem(sourceOf(name).clusters(signal)),
   );
-  const { region = '', logGroupPrefix = defaultLogGroupPrefix } =
-    connections.all().find((one) => one.name === name) ?? {};
-  if (!hasClusters) {
+  const { region = '', logGroupPrefix = defaultLogGroupPrefix } = connections.byName(name) ?? {};
+  if (cluster === undefined) {
     throw new HumanError(
       vscode.l10n.t(
         'The connection "{0}" works, but no log group in {1} begins with {2}. Your clusters may be in another region.',

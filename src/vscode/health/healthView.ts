@@ -2,9 +2,9 @@ import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
 import { csvByteOrderMark } from '../../log/export/csv';
 import { printable } from '../../log/text/printable';
-import { clusterId, type HealthSource } from '../../sources/clusterHealth/healthSource';
-import { asHumanError, HumanError } from '../../sources/humanError';
-import type { LogSource } from '../../sources/logSource';
+import { clusterId } from '../../sources/clusterHealth/healthSource';
+import { asHumanError } from '../../sources/humanError';
+import { type LogSource, healthOf } from '../../sources/logSource';
 import { offerRemedy, showError } from '../remedies';
 import { tabIcon } from '../tabIcon';
 import { pageHtml } from '../../webview/pageHtml';
@@ -188,10 +188,3 @@ export class HealthView implements vscode.Disposable {
 
 /** Rendering twice loses keyboard focus, so wait a second for the slower parts. */
 const timeout = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1000));
-
-function healthOf(source: LogSource): Promise<HealthSource> {
-  if (source.health !== undefined) return source.health();
-  throw new HumanError(
-    vscode.l10n.t('This connection provides only logs. Choose another one to see cluster health.'),
-  );
-}

@@ -17,6 +17,7 @@ import type { Command, CommandFactory, Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import { pickClusterRow } from '../pickers/rowPick';
 import { activeText, addressOf, explorerTarget } from '../views/explorerTarget';
+import { orWarn } from '../errorReporting';
 
 /** Opens a document with the alarms that AWS advises for a cluster. */
 export const writeAlarms: CommandFactory =
@@ -28,8 +29,7 @@ export const writeAlarms: CommandFactory =
     const { cluster, health } = node.kind === 'cluster' ? node : node.parent;
     const known = await withCancellableProgress(
       vscode.l10n.t('Reading the metrics and the HSMs of {0}', cluster.name),
-      (signal) =>
-        readTypeAndMetrics(cluster, health, signal, (error) => context.log.warn(error.message)),
+      (signal) => readTypeAndMetrics(context, cluster, health, signal),
     );
     await openAlarms(
       recommendedAlarms({
@@ -43,24 +43,15 @@ export const writeAlarms: CommandFactory =
 
 /** Reads the HSM type and metrics. Anything unreadable stays unknown, which the plan notes. */
 async function readTypeAndMetrics(
+  context: Context,
   cluster: Cluster,
   health: HealthNode | undefined,
   signal: AbortSignal,
-  report: (error: HumanError) => void,
 ): Promise<Pick<WatchedCluster, 'hsmType' | 'published'>> {
   const source = await health?.list.source();
-  const read = async <Value>(reading: Promise<Value> | undefined): Promise<Value | undefined> => {
-    try {
-      return await reading;
-    } catch (error) {
-      if (signal.aborted || !(error instanceof HumanError)) throw error;
-      report(error);
-      return undefined;
-    }
-  };
   const [facts, published = []] = await Promise.all([
-    read(source?.facts(cluster, signal)),
-    read(source?.published(cluster, signal)),
+    orWarn(context, signal, () => source?.facts(cluster, signal)),
+    orWarn(context, signal, () => source?.published(cluster, signal)),
   ]);
   const hsms = new Set(facts?.hsms.map(({ id }) => id));
   return {
@@ -81,8 +72,7 @@ export const writeSearchAlarm: CommandFactory = (context) => async () => {
     );
   }
   const { connection, logGroup, searched, query } = search;
-  const aws = context.connections.all().find(({ name }) => name === connection);
-  const place = alarmPlace(aws, { arn: undefined });
+  const place = alarmPlace(context.connections.byName(connection), { arn: undefined });
   const plan = searchAlarm({ logGroup, place, stream: searched, query });
   if (typeof plan === 'string') throw new HumanError(plan);
   await openAlarms(plan);

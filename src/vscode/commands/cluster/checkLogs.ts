@@ -2,12 +2,13 @@ import * as vscode from 'vscode';
 import { noLogsUri, type NoLogsAddress } from '../../documents/cluster/noLogsAddress';
 import type { ClusterNode, ConnectionNode } from '../../sidebar/nodes';
 import { defaultLogGroupPrefix } from '../../../sources/connections/connection';
-import { HumanError } from '../../../sources/humanError';
 import type { CommandFactory, Context } from '../context';
 import { pickOrType } from '../pickers/pickOrType';
 import { withCancellableProgress } from '../progress';
 import { pickConnectionRow } from '../pickers/rowPick';
 import { plainLabel } from '../../editor/plainLabel';
+import { orWarn } from '../errorReporting';
+import { healthOf } from '../../../sources/logSource';
 
 /** Checks why a cluster has no logs, step by step, and shows the report. */
 export const checkLogs: CommandFactory =
@@ -39,26 +40,20 @@ async function askedAddress(
   return id === undefined ? undefined : { connection: name, logGroup: `${prefix}${id}` };
 }
 
-async function askForCluster(
-  { sourceOf, log }: Context,
-  connection: string,
-): Promise<string | undefined> {
+async function askForCluster(context: Context, connection: string): Promise<string | undefined> {
   const known = await withCancellableProgress(
     vscode.l10n.t('Listing the clusters of {0}', connection),
     async (signal) => {
       const items: vscode.QuickPickItem[] = [];
-      try {
-        const health = await sourceOf(connection).health?.();
-        if (health === undefined) return items;
+      // Without permission to list clusters, the user can type the id.
+      await orWarn(context, signal, async () => {
+        const health = await healthOf(context.sourceOf(connection));
         for await (const page of health.allFacts(signal)) {
           for (const { id, state = '' } of page.items) {
             items.push({ label: plainLabel(id), description: plainLabel(state) });
           }
         }
-      } catch (error) {
-        if (signal.aborted || !(error instanceof HumanError)) throw error;
-        log.warn(error.message); // without permission to list clusters, the user can type the id
-      }
+      });
       return items;
     },
   );

@@ -84,9 +84,7 @@ export const openTrailStream: CommandFactory =
         ? address
         : { connection: (await pickConnectionRow({ tree }, title))?.name, logGroup: undefined };
     if (connection === undefined) return;
-    const prefix =
-      connections.all().find(({ name }) => name === connection)?.logGroupPrefix ??
-      defaultLogGroupPrefix;
+    const prefix = connections.byName(connection)?.logGroupPrefix ?? defaultLogGroupPrefix;
     const whole = { connection, logGroup: logGroup ?? prefix + cluster, stream: hsm };
     let uri = streamUri(whole);
     const isGone = await withCancellableProgress(

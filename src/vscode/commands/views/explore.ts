@@ -23,6 +23,7 @@ import { pickClusterRow, pickStreamRow } from '../pickers/rowPick';
 import { activeText, addressOf, askForLogs, type Chosen, explorerTarget } from './explorerTarget';
 import { openText } from './openAsText';
 import { textUris } from '../../openTexts';
+import { firstItem } from '../../../sources/logSource';
 
 // Searches, filters, ranges, merges and tails are explorer states. Each command here sets one.
 
@@ -185,12 +186,9 @@ export function showView(view: NonNullable<TabRequest['view']>): CommandFactory 
 }
 
 /** The sample has one cluster. */
-export async function sampleUri({
-  sourceOf,
-}: Pick<Context, 'sourceOf'>): Promise<vscode.Uri | undefined> {
-  for await (const { items } of sourceOf(sampleConnectionName).clusters())
-    if (items[0] !== undefined) return clusterUri(sampleConnectionName, items[0].logGroup);
-  return undefined;
+export async function sampleUri({ sourceOf }: Context): Promise<vscode.Uri | undefined> {
+  const cluster = await firstItem(sourceOf(sampleConnectionName).clusters());
+  return cluster && clusterUri(sampleConnectionName, cluster.logGroup);
 }
 
 export const searchEvents = leadingTo(() => ({ focus: 'focusSearch' }));

@@ -12,7 +12,7 @@ import type { FileContent } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
 import { trailAddress, type TrailAddress } from './trailAddress';
 import { LoadedDocuments } from './loadedDocuments';
-import type { LogSource } from '../../../sources/logSource';
+import { type LogSource, healthOf } from '../../../sources/logSource';
 
 /** Ten seconds at CloudTrail's quota of two requests per second. */
 const maxPages = 20;
@@ -34,16 +34,11 @@ export function trailDocuments(findSource: FindSource, clock: () => number): Tra
 
 async function fetchedText(
   source: LogSource,
-  { connection, logGroup, range }: TrailAddress & { readonly kind: 'connection' },
+  { logGroup, range }: TrailAddress & { readonly kind: 'connection' },
   clock: () => number,
   signal: AbortSignal | undefined,
 ): Promise<TrailText> {
-  if (source.health === undefined) {
-    throw new HumanError(
-      l10n.t('Connection "{0}" has no CloudTrail. Choose another one.', connection),
-    );
-  }
-  const health = await source.health();
+  const health = await healthOf(source);
   const reading = await readTrail(
     health,
     { ...(range !== undefined && { range }), ...(signal !== undefined && { signal }) },

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { unprintable } from '../../../log/text/printable';
 import { formatTimeForFileName } from '../../../log/time/moments';
 import { endOfTime, type TimeRange } from '../../../sources/timeRange';
-import type { LogSource } from '../../../sources/logSource';
+import { type LogSource, firstItem } from '../../../sources/logSource';
 import { streamScheme } from '../schemes';
 
 const extension = '.hsmaudit';
@@ -110,15 +110,9 @@ export async function streamArn(
   signal?: AbortSignal,
 ): Promise<string | undefined> {
   try {
-    for await (const { items } of source.clusters(signal)) {
-      const cluster = items.find((one) => one.logGroup === logGroup);
-      if (cluster === undefined) continue;
-      for await (const page of source.streams(cluster, signal)) {
-        const found = page.items.find(({ name }) => name === stream);
-        if (found !== undefined) return found.arn;
-      }
-      return undefined;
-    }
+    const cluster = await firstItem(source.clusters(signal), (one) => one.logGroup === logGroup);
+    if (cluster === undefined) return undefined;
+    return (await firstItem(source.streams(cluster, signal), ({ name }) => name === stream))?.arn;
   } catch (error) {
     if (signal?.aborted === true) throw error;
   }
