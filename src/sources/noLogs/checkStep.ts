@@ -22,6 +22,8 @@ export type Attempt<Value> = { readonly value: Value } | { readonly error: Human
 export type Command = (...words: readonly string[]) => string;
 
 /** The result of a step that could not run. */
-export function blockedStep(title: string, { message, nature }: HumanError): CheckStep {
-  return { title, outcome: nature === 'signIn' ? 'failed' : 'unknown', finding: message };
+export function blockedStep({ message, nature }: HumanError): StepResult {
+  return { outcome: nature === 'signIn' ? 'failed' : 'unknown', finding: message };
 }
+
+export type StepResult = Omit<CheckStep, 'title'>;

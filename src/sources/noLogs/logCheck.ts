@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { shellQuote } from '../../log/text/printable';
-import type { Attempt, CheckStep } from './checkStep';
+import type { Attempt, CheckStep, StepResult } from './checkStep';
 import { newestStep, readStep, retentionStep, searchStep } from './readingSteps';
 import { clusterStep, groupStep, roleStep, streamStep } from './writingSteps';
 import { HumanError } from '../humanError';
@@ -59,19 +59,26 @@ export async function checkLogs(
   ]);
   const hasGroup = 'error' in group ? undefined : group.value !== undefined;
   const newest = 'error' in streams ? undefined : streams.value[0];
-  return [
-    clusterStep(cluster, facts, loggedRecently(newest?.lastEventTime, now), region, aws),
-    groupStep(cluster, group, region, aws),
-    roleStep(role, hasGroup, aws),
-    streamStep(facts, streams, hasGroup),
-    retentionStep(cluster, group, hasGroup, aws),
-    newestStep(facts, streams, group, now),
-    readStep(newest, newest && (await attempt(() => firstPage(source, newest, signal)))),
-    // Without filter patterns, searching needs only read access.
-    ...(source.search === undefined
-      ? []
-      : [searchStep(newest && (await attempt(() => firstFound(source, newest, now, signal))))]),
+  const lives = loggedRecently(newest?.lastEventTime, now);
+  const read = newest && (await attempt(() => firstPage(source, newest, signal)));
+  const steps: [title: string, StepResult][] = [
+    [
+      l10n.t('The cluster exists and is activated'),
+      clusterStep(cluster, facts, lives, region, aws),
+    ],
+    [l10n.t('The log group exists in this region'), groupStep(cluster, group, region, aws)],
+    [l10n.t('CloudHSM may write logs (service-linked role)'), roleStep(role, hasGroup, aws)],
+    [l10n.t('Each HSM has a log stream'), streamStep(facts, streams, hasGroup)],
+    [l10n.t('Events are kept'), retentionStep(cluster, group, hasGroup, aws)],
+    [l10n.t('There are events'), newestStep(facts, streams, group, now)],
+    [l10n.t('You may read the events'), readStep(newest, read)],
   ];
+  // Without filter patterns, searching needs only read access.
+  if (source.search !== undefined) {
+    const found = newest && (await attempt(() => firstFound(source, newest, now, signal)));
+    steps.push([l10n.t('You may search the events'), searchStep(found)]);
+  }
+  return steps.map(([title, result]) => ({ title, ...result }));
 }
 
 /** Summarizes the steps in one sentence. */

@@ -3,7 +3,7 @@ import { printable } from '../../log/text/printable';
 import { isInService, type ClusterFacts } from '../clusterHealth/healthSource';
 import type { HumanError } from '../humanError';
 import type { Cluster, LogStream, StreamName } from '../logSource';
-import { blockedStep, type Attempt, type CheckStep, type Command } from './checkStep';
+import { blockedStep, type Attempt, type StepResult, type Command } from './checkStep';
 
 /** Checks that a cluster's events exist and can be read. */
 
@@ -16,25 +16,22 @@ export function retentionStep(
   group: Attempt<Cluster | undefined>,
   hasGroup: boolean | undefined,
   aws: Command,
-): CheckStep {
-  const title = l10n.t('Events are kept');
-  if ('error' in group) return blockedStep(title, group.error);
+): StepResult {
+  if ('error' in group) return blockedStep(group.error);
   if (hasGroup !== true) {
     return {
-      title,
       outcome: 'unknown',
       finding: l10n.t('Cannot be checked without the log group.'),
     };
   }
   const days = group.value?.retentionDays;
   if (days === undefined) {
-    return { title, outcome: 'passed', finding: l10n.t('Events never expire.') };
+    return { outcome: 'passed', finding: l10n.t('Events never expire.') };
   }
   const finding = l10n.t('Events expire after {0} days: older ones are gone.', days);
   const policy = group.value?.retentionPolicy;
   if (policy !== undefined) {
     return {
-      title,
       outcome: 'passed',
       finding,
       remedy: l10n.t(
@@ -45,7 +42,6 @@ export function retentionStep(
     };
   }
   return {
-    title,
     outcome: 'passed',
     finding,
     remedy: l10n.t('Audit logs often must be kept for years. To keep new events indefinitely:'),
@@ -70,14 +66,12 @@ export function newestStep(
   streams: Attempt<readonly LogStream[]>,
   group: Attempt<Cluster | undefined>,
   now: number,
-): CheckStep {
-  const title = l10n.t('There are events');
-  if ('error' in streams) return blockedStep(title, streams.error);
+): StepResult {
+  if ('error' in streams) return blockedStep(streams.error);
   const living = livingStreams(facts, streams.value);
   const times = living.flatMap(({ lastEventTime }) => lastEventTime ?? []);
   if (times.length === 0) {
     return {
-      title,
       outcome: 'failed',
       finding: l10n.t('No HSM in the cluster has logged an event.'),
       remedy: l10n.t(
@@ -91,7 +85,6 @@ export function newestStep(
   const retention = 'error' in group ? undefined : group.value?.retentionDays;
   if (retention !== undefined && days >= retention) {
     return {
-      title,
       outcome: 'failed',
       finding: l10n.t('The newest event was at {0} UTC, {1}, and has expired.', time, ago(days)),
       remedy: l10n.t('Keep events longer. Those that have expired cannot be brought back.'),
@@ -104,11 +97,10 @@ export function newestStep(
   // Without an HSM list, a quiet HSM among active ones was most likely deleted.
   const isKnown = !('error' in facts) && facts.value !== undefined;
   if (quiet.length === 0 || (!isKnown && quiet.length < living.length)) {
-    return { title, outcome: 'passed', finding };
+    return { outcome: 'passed', finding };
   }
   // The HSM may just be idle, so this is neither a pass nor a failure.
   return {
-    title,
     outcome: 'unknown',
     finding: `${finding} ${l10n.t(
       'Silent for more than a week: {0}.',
@@ -138,24 +130,20 @@ const untriedActions = [
 export function readStep(
   newest: StreamName | undefined,
   read: Attempt<void> | undefined,
-): CheckStep {
-  const title = l10n.t('You may read the events');
-  if (newest === undefined || read === undefined) return untried(title);
-  if ('error' in read) return denied(title, read.error);
+): StepResult {
+  if (newest === undefined || read === undefined) return untried();
+  if ('error' in read) return denied(read.error);
   return {
-    title,
     outcome: 'passed',
     finding: l10n.t('The newest page of stream {0} was read.', newest.name),
   };
 }
 
 /** @param searched undefined if there is no stream to test */
-export function searchStep(searched: Attempt<void> | undefined): CheckStep {
-  const title = l10n.t('You may search the events');
-  if (searched === undefined) return untried(title);
-  if ('error' in searched) return denied(title, searched.error);
+export function searchStep(searched: Attempt<void> | undefined): StepResult {
+  if (searched === undefined) return untried();
+  if ('error' in searched) return denied(searched.error);
   return {
-    title,
     outcome: 'passed',
     finding: l10n.t(
       'A search succeeded. Live Tail and queries need these permissions, which were not tested: {0}.',
@@ -164,16 +152,15 @@ export function searchStep(searched: Attempt<void> | undefined): CheckStep {
   };
 }
 
-function untried(title: string): CheckStep {
+function untried(): StepResult {
   return {
-    title,
     outcome: 'unknown',
     finding: l10n.t('Cannot be checked without a log stream.'),
   };
 }
 
-function denied(title: string, error: HumanError): CheckStep {
-  const taken = blockedStep(title, error);
+function denied(error: HumanError): StepResult {
+  const taken = blockedStep(error);
   // Throttling and network errors say nothing about permissions.
   return error.nature === 'passing'
     ? { ...taken, remedy: l10n.t('Run the check again in a minute.') }

@@ -6,7 +6,7 @@ import {
   type ClusterFacts,
 } from '../clusterHealth/healthSource';
 import type { Cluster, LogStream } from '../logSource';
-import { blockedStep, type Attempt, type CheckStep, type Command } from './checkStep';
+import { blockedStep, type Attempt, type StepResult, type Command } from './checkStep';
 
 /**
  * Checks that a cluster writes logs. Source: AWS CloudHSM User Guide, "Viewing audit logs",
@@ -27,15 +27,13 @@ export function clusterStep(
   lives: boolean,
   region: string | undefined,
   aws: Command,
-): CheckStep {
-  const title = l10n.t('The cluster exists and is activated');
-  if ('error' in facts) return blockedStep(title, facts.error);
+): StepResult {
+  if ('error' in facts) return blockedStep(facts.error);
   const id = clusterId(cluster);
   const place = region ?? l10n.t('this region');
   const found = facts.value;
   if (found === undefined && lives) {
     return {
-      title,
       outcome: 'unknown',
       finding: l10n.t(
         'CloudHSM does not list cluster {0} in {1}, but its HSMs have written events in the last hour: it exists.',
@@ -48,7 +46,6 @@ export function clusterStep(
   }
   if (found === undefined) {
     return {
-      title,
       outcome: 'failed',
       finding: l10n.t('CloudHSM has no cluster {0} in {1}.', id, place),
       remedy: l10n.t(
@@ -60,7 +57,6 @@ export function clusterStep(
   const state = found.state ?? l10n.t('in an unknown state');
   if (found.state === 'DELETED' || found.state === 'DELETE_IN_PROGRESS') {
     return {
-      title,
       outcome: 'failed',
       finding: l10n.t('Cluster {0} is {1}: nothing writes a log any more.', id, state),
       remedy: l10n.t('What it has logged stays in its log group until the retention ends.'),
@@ -68,7 +64,6 @@ export function clusterStep(
   }
   if (found.hsms.length === 0) {
     return {
-      title,
       outcome: 'failed',
       finding: l10n.t('Cluster {0} is {1} and has no HSM: nothing writes a log.', id, state),
       remedy: l10n.t('Create an HSM in the cluster.'),
@@ -77,7 +72,6 @@ export function clusterStep(
   }
   if (found.state !== undefined && notYetInitialized.has(found.state)) {
     return {
-      title,
       outcome: 'failed',
       finding: l10n.t('Cluster {0} is {1}: it has no users yet.', id, state),
       remedy: l10n.t('Initialize and activate the cluster.'),
@@ -85,7 +79,6 @@ export function clusterStep(
   }
   if (found.state === 'INITIALIZED') {
     return {
-      title,
       outcome: 'failed',
       finding: l10n.t('Cluster {0} is {1} but not activated: nobody can log in yet.', id, state),
       remedy: l10n.t(
@@ -95,7 +88,6 @@ export function clusterStep(
   }
   const hsms = found.hsms.length === 1 ? l10n.t('1 HSM') : l10n.t('{0} HSMs', found.hsms.length);
   return {
-    title,
     outcome: 'passed',
     finding: l10n.t('Cluster {0} is {1} and has {2}.', id, state, hsms),
   };
@@ -106,15 +98,13 @@ export function groupStep(
   group: Attempt<Cluster | undefined>,
   region: string | undefined,
   aws: Command,
-): CheckStep {
-  const title = l10n.t('The log group exists in this region');
-  if ('error' in group) return blockedStep(title, group.error);
+): StepResult {
+  if ('error' in group) return blockedStep(group.error);
   const place = region ?? l10n.t('this region');
   if (group.value !== undefined) {
-    return { title, outcome: 'passed', finding: l10n.t('{0} is there.', logGroup) };
+    return { outcome: 'passed', finding: l10n.t('{0} is there.', logGroup) };
   }
   return {
-    title,
     outcome: 'failed',
     finding: l10n.t('There is no log group {0} in {1}.', logGroup, place),
     remedy: l10n.t(
@@ -129,10 +119,9 @@ export function roleStep(
   role: Attempt<string | undefined>,
   hasGroup: boolean | undefined,
   aws: Command,
-): CheckStep {
-  const title = l10n.t('CloudHSM may write logs (service-linked role)');
+): StepResult {
   if ('error' in role) {
-    const taken = blockedStep(title, role.error);
+    const taken = blockedStep(role.error);
     // Only CloudHSM creates this log group, and it needs the role to do so.
     const made = l10n.t('The log group shows that CloudHSM has had the role {0}.', serviceRoleName);
     return {
@@ -143,10 +132,9 @@ export function roleStep(
     };
   }
   if (role.value !== undefined) {
-    return { title, outcome: 'passed', finding: l10n.t('The role {0} is there.', role.value) };
+    return { outcome: 'passed', finding: l10n.t('The role {0} is there.', role.value) };
   }
   return {
-    title,
     outcome: 'failed',
     finding: l10n.t(
       'The account has no role {0}: without it CloudHSM writes no logs. Clusters from before 20 January 2018 did not get it automatically.',
@@ -166,17 +154,15 @@ export function streamStep(
   facts: Attempt<ClusterFacts | undefined>,
   streams: Attempt<readonly LogStream[]>,
   hasGroup: boolean | undefined,
-): CheckStep {
-  const title = l10n.t('Each HSM has a log stream');
+): StepResult {
   if (hasGroup === false) {
-    return { title, outcome: 'unknown', finding: l10n.t('Without a log group there are none.') };
+    return { outcome: 'unknown', finding: l10n.t('Without a log group there are none.') };
   }
-  if ('error' in streams) return blockedStep(title, streams.error);
+  if ('error' in streams) return blockedStep(streams.error);
   const names = new Set(streams.value.map(({ name }) => name));
   if ('error' in facts || facts.value === undefined) {
     const count = streams.value.filter(({ kind }) => kind === 'hsm').length;
     return {
-      title,
       outcome: 'unknown',
       finding: l10n.t(
         'There are streams for {0} HSMs, but the list of HSMs is not available.',
@@ -185,14 +171,13 @@ export function streamStep(
     };
   }
   if (facts.value.hsms.length === 0) {
-    return { title, outcome: 'unknown', finding: l10n.t('The cluster has no HSM.') };
+    return { outcome: 'unknown', finding: l10n.t('The cluster has no HSM.') };
   }
   const without = facts.value.hsms.filter(({ id }) => !names.has(id));
   const missing = without.filter(({ state }) => isInService(state)).map(({ id }) => id);
   const others = without.filter(({ state }) => !isInService(state));
   if (missing.length === 0) {
     return {
-      title,
       outcome: 'passed',
       finding: [
         ...(others.length < facts.value.hsms.length
@@ -203,7 +188,6 @@ export function streamStep(
     };
   }
   return {
-    title,
     outcome: 'failed',
     finding: l10n.t('No log stream for {0}.', missing.join(', ')),
     remedy: l10n.t(
