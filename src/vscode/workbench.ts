@@ -93,24 +93,16 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const listings = new AddedListings(globalState);
   const knownListings = new KnownListings(listings);
   const clock = (): number => Date.now();
-  const connectionSetting = new ConfigValue<unknown>('connections', []);
   const sample = new ConfigValue('showSample', true);
   const clientOptions = {
     mfa: new MfaSessions(askForMfaCode),
     proxy: editorProxy,
     rates: new RequestRates(systemClock),
   };
-  const connections = new Connections(
-    {
-      read: () => connectionSetting.value,
-      write: (list) => connectionSetting.write(list),
-      onDidChange: connectionSetting.onDidChange,
-    },
-    {
-      sample: sampleSource,
-      aws: (connection) => new CloudWatchSource(connection, clientOptions),
-    },
-  );
+  const connections = new Connections(new ConfigValue<unknown>('connections', []), {
+    sample: sampleSource,
+    aws: (connection) => new CloudWatchSource(connection, clientOptions),
+  });
   const sourceOf: FindSource = (name) => connections.source(name);
   const sizeLimit = new ConfigValue('storage.limit', 1000);
   const spool = lazy(async () => {
@@ -248,7 +240,6 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     }));
   });
   const subscriptions: { dispose(): unknown }[] = [
-    connections,
     streams,
     decoded,
     trail,

@@ -6,19 +6,15 @@ import { checkConnections } from './connectionCheck';
 import { HumanError } from '../humanError';
 import type { LogSource } from '../logSource';
 
-interface Disposable {
-  dispose(): void;
-}
-
 /**
  * Stores the connection list, which is edited by hand and may contain anything. The setting has
  * application scope, so a workspace cannot redirect signed requests.
  */
 export interface ConnectionSettings {
-  read(): unknown;
+  readonly value: unknown;
   write(list: readonly unknown[]): Promise<void>;
   /** Also fires for our own writes. */
-  onDidChange(listener: () => void): Disposable;
+  onDidChange(listener: () => void): { dispose(): void };
 }
 
 export interface SourceFactory {
@@ -32,9 +28,7 @@ interface OpenSource {
 }
 
 /** The configured connections. Caches one source per connection until its settings change. */
-export class Connections implements Disposable {
-  private readonly listeners = new Set<() => void>();
-  private readonly subscription: Disposable;
+export class Connections {
   private readonly open = new Map<string, OpenSource>();
   private sample: LogSource | undefined;
   /** Serializes edits, so that each reads the result of the previous one. */
@@ -43,20 +37,16 @@ export class Connections implements Disposable {
   constructor(
     private readonly settings: ConnectionSettings,
     private readonly factory: SourceFactory,
-  ) {
-    this.subscription = settings.onDidChange(() => {
-      for (const listener of [...this.listeners]) listener();
-    });
-  }
+  ) {}
 
   /** Returns the valid entries in their configured order, without the sample. */
   all(): readonly AwsConnection[] {
-    return checkConnections(this.settings.read()).connections;
+    return checkConnections(this.settings.value).connections;
   }
 
   /** Returns one message per invalid entry. */
   problems(): readonly string[] {
-    return checkConnections(this.settings.read()).problems;
+    return checkConnections(this.settings.value).problems;
   }
 
   byName(name: string): AwsConnection | undefined {
@@ -103,20 +93,11 @@ export class Connections implements Disposable {
     return source;
   }
 
-  readonly onDidChange = (listener: () => void): Disposable => {
-    this.listeners.add(listener);
-    return { dispose: () => this.listeners.delete(listener) };
-  };
-
-  dispose(): void {
-    this.subscription.dispose();
-    this.listeners.clear();
-    this.open.clear();
-  }
+  readonly onDidChange = (listener: () => void) => this.settings.onDidChange(listener);
 
   private change(edit: (entries: readonly unknown[]) => readonly unknown[]): Promise<void> {
     const changed = this.changes.then(() => {
-      const entries = this.settings.read() ?? [];
+      const entries = this.settings.value ?? [];
       if (!Array.isArray(entries)) {
         const [problem = ''] = this.problems();
         throw new HumanError(problem, 'editConnection');

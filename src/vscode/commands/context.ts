@@ -22,16 +22,12 @@ import type { ClusterTree } from '../sidebar/clusterTree';
 import type { AwsProfile } from '../../sources/cloudwatch/profiles';
 import type { TeamRules } from './record/teamRules';
 import type { Connections } from '../../sources/connections/connections';
-
-export interface SampleSetting {
-  readonly value: boolean;
-  write(shown: boolean): Promise<void>;
-}
+import type { ConfigValue } from '../configValue';
 
 /** Everything a command depends on. Tests pass a fake. */
 export interface Context {
   readonly connections: Connections;
-  readonly sample: SampleSetting;
+  readonly sample: ConfigValue<boolean>;
   readonly tree: ClusterTree;
   readonly streams: StreamDocuments;
   readonly decoded: DecodedDocuments;

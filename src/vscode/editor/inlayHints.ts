@@ -12,11 +12,7 @@ import type { LabelSource } from './reading/labelSource';
 import { handleIn } from '../../cluster/describe/describeLabel';
 import type { ClusterNames } from '../../cluster/names/clusterNames';
 import { shownLabel } from '../../log/listings/keyLabel';
-
-export interface HintSetting {
-  readonly value: 'on' | 'off';
-  readonly onDidChange: vscode.Event<void>;
-}
+import type { ConfigValue } from '../configValue';
 
 /** Longer hints are truncated; the tooltip has the full text. */
 const maxLength = 72;
@@ -30,7 +26,7 @@ export class InlayHints implements vscode.InlayHintsProvider {
 
   constructor(
     private readonly documents: AuditDocuments,
-    private readonly setting: HintSetting,
+    private readonly setting: Pick<ConfigValue<'on' | 'off'>, 'value' | 'onDidChange'>,
     private readonly labels?: LabelSource,
   ) {
     const sources = [setting, ...(labels ? [labels] : [])];

@@ -1,15 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import type { Suggestion } from '../../log/search/suggestions';
 import { printable } from '../../log/text/printable';
+import type { ConfigValue } from '../configValue';
 
 const maxOffered = 50;
 
 /** The setting `cloudhsm.savedSearches`. It is edited by hand, and comes with any workspace. */
-export interface SearchSetting {
-  readonly value: unknown;
-  /** Changes the workspace's own value, or the user's if no folder is open. */
-  share(change: (own: unknown) => unknown): Promise<void>;
-}
+export type SearchSetting = Pick<ConfigValue<unknown>, 'value' | 'share'>;
 
 /** Searches that a team keeps by name. */
 export class SavedSearches {

@@ -29,7 +29,9 @@ describe('a connection that is added or moved to another region', () => {
 
   const connections = new Connections(
     {
-      read: () => stored,
+      get value() {
+        return stored;
+      },
       write: (list) => Promise.resolve(void (stored = list)),
       onDidChange: () => ({ dispose: () => undefined }),
     },

@@ -36,7 +36,9 @@ describe('what is stored', () => {
       let setting: unknown = [];
       const connections = new Connections(
         {
-          read: () => setting,
+          get value() {
+            return setting;
+          },
           write: (list) => {
             setting = list;
             return Promise.resolve();

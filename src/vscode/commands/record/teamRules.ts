@@ -5,15 +5,10 @@ import { RulesError } from '../../../cluster/findings/rules/ruleReader';
 import { exists, sha256 } from '../../documents/files/atomicFiles';
 import { findingSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../../sources/humanError';
+import type { ConfigValue } from '../../configValue';
 
 /** The default of the setting. Only this file may be missing without an error. */
 export const defaultRulesFile = 'cloudhsm-rules.json';
-
-interface PathSetting {
-  readonly value: unknown;
-  readonly onDidChange: vscode.Event<unknown>;
-  write(path: string): Promise<void>;
-}
 
 /** The rules, levels and exceptions of a team: the file that `cloudhsm-logs audit --rules` takes. */
 export class TeamRules implements vscode.Disposable {
@@ -25,7 +20,7 @@ export class TeamRules implements vscode.Disposable {
   /** Why `current` last fell back to the bundled rules. */
   fault: string | undefined;
 
-  constructor(private readonly setting: PathSetting) {}
+  constructor(private readonly setting: ConfigValue<unknown>) {}
 
   /** The rules file, which need not exist; undefined if there is no trusted folder to look in. */
   get uri(): vscode.Uri | undefined {

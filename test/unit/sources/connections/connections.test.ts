@@ -14,10 +14,6 @@ class FakeSettings implements ConnectionSettings {
 
   constructor(public value: unknown) {}
 
-  read(): unknown {
-    return this.value;
-  }
-
   async write(list: readonly unknown[]): Promise<void> {
     await Promise.resolve();
     this.set(list);
@@ -207,7 +203,6 @@ describe('connections', () => {
     listening.dispose();
     settings.set([]);
     assert.equal(changes, 1);
-    connections.dispose();
     assert.equal(settings.listeners.size, 0);
   });
 });
