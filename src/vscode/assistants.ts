@@ -4,6 +4,7 @@ import type { Connections } from '../sources/connections/connections';
 import type { TeamRules } from './commands/record/teamRules';
 import { ConfigValue } from './configValue';
 import { sharedKey } from './serverProvider';
+import { exists } from './documents/files/atomicFiles';
 
 const consentKey = 'cloudhsm.assistants.isAgreed';
 
@@ -57,7 +58,9 @@ export class Assistants {
   /** Leaves out the clusters of connections that were removed. */
   async launches(shared = this.shared): Promise<readonly ServerLaunch[]> {
     const program = vscode.Uri.joinPath(this.host.extensionUri, 'dist/cli.js').fsPath;
-    const rules = await this.rulesOption();
+    const { uri } = this.rules;
+    // The default rules file need not exist.
+    const rules = uri?.scheme === 'file' && (await exists(uri)) ? ['--rules', uri.fsPath] : [];
     const proxy = new ConfigValue('proxy', '', 'http').value;
     const noProxy = new ConfigValue<readonly string[]>('noProxy', [], 'http').value;
     const env = {
@@ -82,14 +85,5 @@ export class Assistants {
       connection[name] === undefined ? [] : `--${name}=${connection[name]}`,
     );
     return [...options, ...(connection.linkedAccounts ? ['--linked-accounts'] : []), logs.logGroup];
-  }
-
-  private async rulesOption(): Promise<readonly string[]> {
-    const { uri } = this.rules;
-    if (uri?.scheme !== 'file') return [];
-    return vscode.workspace.fs.stat(uri).then(
-      () => ['--rules', uri.fsPath],
-      () => [], // the default file need not exist
-    );
   }
 }

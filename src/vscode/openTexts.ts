@@ -29,3 +29,20 @@ export function onEachDocument(look: (document: vscode.TextDocument) => void): v
   for (const document of vscode.workspace.textDocuments) look(document);
   return subscription;
 }
+
+/** Resolves at the first wanted event, or after the timeout. */
+export function waitFor<Value>(
+  event: vscode.Event<Value>,
+  timeoutMs: number,
+  isWanted: (value: Value) => boolean,
+): Promise<void> {
+  return new Promise((resolve) => {
+    const done = (): void => {
+      clearTimeout(timer);
+      subscription.dispose();
+      resolve();
+    };
+    const timer = setTimeout(done, timeoutMs);
+    const subscription = event((value) => isWanted(value) && done());
+  });
+}

@@ -19,6 +19,7 @@ import { explorerUri } from '../documents/explorerAddress';
 import type { SourceLog } from '../documents/asText/sourceLogs';
 import { clusterInPath } from '../../log/containers/streamNames';
 import { activeTabUri } from '../openTexts';
+import { statOf } from '../documents/files/atomicFiles';
 
 /** The events a command acts on. */
 export interface ChosenEvents {
@@ -170,12 +171,8 @@ export function activeFile(): vscode.Uri | undefined {
  */
 async function noLogError(otherwise: string): Promise<HumanError> {
   const file = vscode.window.activeTextEditor === undefined ? activeFile() : undefined;
-  if (file === undefined) return new HumanError(otherwise);
-  const size = await vscode.workspace.fs.stat(file).then(
-    (found) => found.size,
-    () => 0, // deleted
-  );
-  if (size <= maxSyncedBytes) return new HumanError(otherwise);
+  const stat = file && (await statOf(file));
+  if (stat === undefined || stat.size <= maxSyncedBytes) return new HumanError(otherwise);
   return new HumanError(
     vscode.l10n.t(
       'This file is larger than 50 MB: VS Code does not let extensions read its text. The explorer reads any size.',

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { waitFor } from '../openTexts';
 
 /** How long to wait for an editor to show new text. */
 const timeoutMs = 5000;
@@ -9,11 +10,7 @@ const timeoutMs = 5000;
  * @param grow announces the new text, which editors show asynchronously
  */
 export async function keepingPlaces(uris: readonly vscode.Uri[], grow: () => void): Promise<void> {
-  const keys = new Set(uris.map(String));
-  const editors = vscode.window.visibleTextEditors.filter(({ document }) =>
-    keys.has(document.uri.toString()),
-  );
-  const kept = Promise.all(editors.map(keepPlace));
+  const kept = Promise.all(editorsOf(uris).map(keepPlace));
   grow();
   await kept;
 }
@@ -39,11 +36,8 @@ async function keepPlace(editor: vscode.TextEditor): Promise<void> {
  * @param grow announces the new text, which editors show asynchronously
  */
 export async function keepingCursors(uris: readonly vscode.Uri[], grow: () => void): Promise<void> {
-  const keys = new Set(uris.map(String));
-  const atEnd = vscode.window.visibleTextEditors.filter(
-    ({ document, selections }) =>
-      keys.has(document.uri.toString()) &&
-      selections.some(({ end }) => end.line === document.lineCount - 1),
+  const atEnd = editorsOf(uris).filter(({ document, selections }) =>
+    selections.some(({ end }) => end.line === document.lineCount - 1),
   );
   const kept = Promise.all(atEnd.map(keepCursor));
   grow();
@@ -69,15 +63,14 @@ export async function waitForLineCount(
 
 /** Waits for the next change, with a timeout because the text may turn out to be the same. */
 function changed(document: vscode.TextDocument): Promise<void> {
-  return new Promise((resolve) => {
-    const done = (): void => {
-      clearTimeout(timer);
-      subscription.dispose();
-      resolve();
-    };
-    const timer = setTimeout(done, timeoutMs);
-    const subscription = vscode.workspace.onDidChangeTextDocument((event) => {
-      if (event.document === document && event.contentChanges.length > 0) done();
-    });
-  });
+  return waitFor(
+    vscode.workspace.onDidChangeTextDocument,
+    timeoutMs,
+    (event) => event.document === document && event.contentChanges.length > 0,
+  );
+}
+
+function editorsOf(uris: readonly vscode.Uri[]): vscode.TextEditor[] {
+  const keys = new Set(uris.map(String));
+  return vscode.window.visibleTextEditors.filter(({ document }) => keys.has(String(document.uri)));
 }

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
 import { getOrAdd } from '../../log/maps';
 import { parseSearch } from '../../log/search/parseSearch';
@@ -11,11 +10,11 @@ import { mergedName } from '../documents/files/tabName';
 import type { KnownListings } from '../documents/knownListings';
 import { explorerScheme } from '../documents/schemes';
 import { HumanError } from '../../sources/humanError';
-import { tabIcon } from '../tabIcon';
-import { pageHtml } from '../../webview/pageHtml';
 import { openExplorerSource, type ExplorerSource, type ExplorerSourceHost } from './explorerSource';
 import { ExplorerTab, type TabHost, type TabRequest } from './explorerTab';
 import { type Audience, ReadAction } from '../../answers/reading/readableLogs';
+import { sameUri } from '../openTexts';
+import { showPage } from '../panelPage';
 
 /** The document behind one or more explorer tabs. */
 export interface ExplorerDocument extends vscode.CustomDocument {
@@ -90,7 +89,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   /** Looks up the `incident:` terms of a search in a tab that has these logs, if there is one. */
   withIncidents(search: Search, sources: readonly vscode.Uri[]): Search {
     const tab = [...this.tabs.values()].find(({ document }) =>
-      sources.some((source) => source.toString() === explorerUri(document.address).toString()),
+      sources.some((source) => sameUri(source, explorerUri(document.address))),
     );
     return tab?.withIncidents(search) ?? search;
   }
@@ -151,9 +150,6 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
 
   resolveCustomEditor(document: ExplorerDocument, panel: vscode.WebviewPanel): void {
     const { uri } = document;
-    const { extensionUri } = this.host;
-    const { webview } = panel;
-    const scripts = vscode.Uri.joinPath(extensionUri, 'dist');
     const tab = new ExplorerTab(panel, document, this.host);
     tab.request(this.requests.get(uri.toString()) ?? {});
     this.requests.delete(uri.toString());
@@ -165,13 +161,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       for (const [text, origin] of this.origins) if (origin === tab) this.origins.delete(text);
       tab.dispose();
     });
-    panel.iconPath = tabIcon(extensionUri);
-    webview.options = { enableScripts: true, localResourceRoots: [scripts] };
-    webview.html = pageHtml(
-      webview.asWebviewUri(vscode.Uri.joinPath(scripts, 'explorer.js')).toString(),
-      randomBytes(16).toString('hex'),
-      vscode.env.language,
-    );
+    showPage(panel, this.host.extensionUri, 'explorer.js');
   }
 
   /** Finds a tab by URI, preferring the given column. */
@@ -179,9 +169,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     uri: vscode.Uri,
     column: vscode.ViewColumn,
   ): [vscode.WebviewPanel, ExplorerTab] | undefined {
-    const its = [...this.tabs].filter(
-      ([, { document }]) => document.uri.toString() === uri.toString(),
-    );
+    const its = [...this.tabs].filter(([, { document }]) => sameUri(document.uri, uri));
     return its.find(([{ viewColumn }]) => viewColumn === column) ?? its[0];
   }
 }

@@ -29,6 +29,7 @@ import { LogReading } from './logReading';
 import { type ReadableLogs, type ReadLog, ReadAction } from '../../answers/reading/readableLogs';
 import { WatchedSafety } from './watchedSafety';
 import type { FileInput } from '../../answers/reading/fileReading';
+import { openDocument } from '../openTexts';
 
 /** The logs opened for an explorer address. */
 export interface ExplorerSource {
@@ -173,10 +174,7 @@ export function inputOf(
   { documents, streams }: Pick<ExplorerSourceHost, 'documents' | 'streams'>,
 ): FileInput {
   const origin = source.toString();
-  const isEdited = vscode.workspace.textDocuments.some(
-    ({ uri, isDirty }) => isDirty && uri.toString() === origin,
-  );
-  if (source.scheme === 'file' && !isEdited) return source.fsPath;
+  if (source.scheme === 'file' && openDocument(source)?.isDirty !== true) return source.fsPath;
   return async () => {
     const log = await documents.open(source);
     const fileName = baseName(source);

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
 import { csvByteOrderMark } from '../../log/export/csv';
 import { printable } from '../../log/text/printable';
@@ -6,8 +5,6 @@ import { clusterId } from '../../sources/clusterHealth/healthSource';
 import { asHumanError } from '../../sources/humanError';
 import { type LogSource, healthOf } from '../../sources/logSource';
 import { offerRemedy, showError } from '../remedies';
-import { tabIcon } from '../tabIcon';
-import { pageHtml } from '../../webview/pageHtml';
 import {
   spans,
   type FromPage,
@@ -22,6 +19,7 @@ import type { HealthExport, ViewActions, ViewedCluster } from './healthViews';
 import { loadParts } from './pageLoading';
 import { loadEvents } from './timelineLoading';
 import { timelineEvents, type TimelineEvents } from './timelineEvents';
+import { showPage } from '../panelPage';
 
 export interface HealthViewHost {
   readonly actions: ViewActions;
@@ -43,28 +41,20 @@ export class HealthView implements vscode.Disposable {
     private readonly source: () => LogSource,
     private readonly host: HealthViewHost,
   ) {
-    const scripts = vscode.Uri.joinPath(extensionUri, 'dist');
     this.panel = vscode.window.createWebviewPanel(
       'cloudhsm.health',
       vscode.l10n.t('Health of {0}', printable(of.cluster.name)),
       vscode.ViewColumn.Active,
-      { enableScripts: true, localResourceRoots: [scripts], retainContextWhenHidden: true },
+      { retainContextWhenHidden: true },
     );
-    const { webview } = this.panel;
-    this.panel.iconPath = tabIcon(extensionUri);
-    webview.onDidReceiveMessage((message: FromPage) => {
+    this.panel.webview.onDidReceiveMessage((message: FromPage) => {
       this.receive(message).catch((error: unknown) => this.failed(error));
     });
     this.panel.onDidDispose(() => {
       this.abort.abort();
       host.closed();
     });
-    const script = webview.asWebviewUri(vscode.Uri.joinPath(scripts, 'health.js'));
-    webview.html = pageHtml(
-      script.toString(),
-      randomBytes(16).toString('hex'),
-      vscode.env.language,
-    );
+    showPage(this.panel, extensionUri, 'health.js');
   }
 
   /** Reveals and reloads the view. */

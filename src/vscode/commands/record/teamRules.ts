@@ -6,6 +6,8 @@ import { exists, sha256 } from '../../documents/files/atomicFiles';
 import { findingSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../../sources/humanError';
 import type { ConfigValue } from '../../configValue';
+import { watchFile } from '../../documents/asText/sourceWatch';
+import { sameUri } from '../../openTexts';
 
 /** The default of the setting. Only this file may be missing without an error. */
 export const defaultRulesFile = 'cloudhsm-rules.json';
@@ -125,19 +127,10 @@ export class TeamRules implements vscode.Disposable {
       workspace.onDidChangeWorkspaceFolders(moved),
     );
     if (uri === undefined) return place;
-    const touched = (file: vscode.Uri): void => {
-      if (file.toString() === uri.toString()) changed();
-    };
-    const watcher = workspace.createFileSystemWatcher(
-      new vscode.RelativePattern(vscode.Uri.joinPath(uri, '..'), '*'),
-    );
     return vscode.Disposable.from(
       place,
-      watcher,
-      watcher.onDidCreate(touched),
-      watcher.onDidChange(touched),
-      watcher.onDidDelete(touched),
-      workspace.onDidSaveTextDocument((document) => touched(document.uri)),
+      watchFile(uri, changed, { orDeleted: true }),
+      workspace.onDidSaveTextDocument((document) => sameUri(document.uri, uri) && changed()),
     );
   }
 }

@@ -20,6 +20,7 @@ import { inUsecs, allTime } from '../../../sources/timeRange';
 import { activeFile } from '../activeLog';
 import type { Context } from '../context';
 import { pickClusterRow } from '../pickers/rowPick';
+import { statOf } from '../../documents/files/atomicFiles';
 
 /** The argument that a menu passes to a command. */
 export type Chosen = vscode.Uri | ClusterNode | StreamNode;
@@ -104,11 +105,8 @@ async function editorUri(uri: vscode.Uri): Promise<vscode.Uri> {
   if (address?.kind !== 'logs') return uri;
   const [only, ...others] = address.sources;
   if (only?.scheme !== 'file' || others.length > 0) return logsUri(address.sources);
-  const isFolder = await vscode.workspace.fs.stat(only).then(
-    ({ type }) => (type & vscode.FileType.Directory) !== 0,
-    () => false, // the explorer reports the error
-  );
-  return isFolder ? logsUri([only]) : only;
+  const stat = await statOf(only); // the explorer reports a missing file
+  return stat && (stat.type & vscode.FileType.Directory) !== 0 ? logsUri([only]) : only;
 }
 
 /** The active text tab's URI, if it holds a log. */

@@ -5,9 +5,7 @@ import * as vscode from 'vscode';
  * confirmed that.
  */
 export async function writeFileAtomically(uri: vscode.Uri, bytes: Uint8Array): Promise<void> {
-  await atomically(uri, async (unfinished) => {
-    await vscode.workspace.fs.writeFile(unfinished, bytes);
-  });
+  await atomically(uri, async (unfinished) => vscode.workspace.fs.writeFile(unfinished, bytes));
 }
 
 /**
@@ -46,17 +44,16 @@ async function atomically(
   }
 }
 
+/** Undefined if the file is missing or cannot be reached. */
+export function statOf(uri: vscode.Uri): Thenable<vscode.FileStat | undefined> {
+  return vscode.workspace.fs.stat(uri).then(undefined, () => undefined);
+}
+
 export async function exists(uri: vscode.Uri): Promise<boolean> {
-  try {
-    await vscode.workspace.fs.stat(uri);
-    return true;
-  } catch {
-    return false;
-  }
+  return (await statOf(uri)) !== undefined;
 }
 
 /** The digest in hexadecimal. */
 export async function sha256(bytes: Uint8Array): Promise<string> {
-  const digest = await crypto.subtle.digest('SHA-256', bytes);
-  return [...new Uint8Array(digest)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+  return Buffer.from(await crypto.subtle.digest('SHA-256', bytes)).toString('hex');
 }

@@ -1,6 +1,9 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { safeFileName } from '../../../log/text/printable';
-import { temporaryFile } from '../../../sources/files/temporaryFile';
+import { allTabs, sameUri } from '../../openTexts';
 
 /**
  * Writes a private temporary file that is deleted when its last tab closes. Unlike an untitled
@@ -12,15 +15,14 @@ export async function scratchText(
   text: string,
   report: (error: Error) => void,
 ): Promise<vscode.Uri> {
-  const file = await temporaryFile(safeFileName(name), text);
-  const uri = vscode.Uri.file(file.path);
-  const shows = (tab: vscode.Tab): boolean =>
-    urisOf(tab).some((one) => one.toString() === uri.toString());
-  const { tabGroups } = vscode.window;
-  const closing = tabGroups.onDidChangeTabs(({ closed }) => {
-    if (!closed.some(shows) || tabGroups.all.some(({ tabs }) => tabs.some(shows))) return;
+  const folder = await mkdtemp(join(tmpdir(), 'cloudhsm-')); // only this user can read it
+  const uri = vscode.Uri.file(join(folder, safeFileName(name)));
+  await writeFile(uri.fsPath, text);
+  const shows = (tab: vscode.Tab): boolean => urisOf(tab).some((one) => sameUri(one, uri));
+  const closing = vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {
+    if (!closed.some(shows) || allTabs().some(shows)) return;
     closing.dispose();
-    file.remove().catch(report);
+    rm(folder, { recursive: true, force: true }).catch(report);
   });
   return uri;
 }

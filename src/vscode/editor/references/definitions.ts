@@ -1,14 +1,14 @@
 import * as vscode from 'vscode';
 import { unknownSessionMessage } from '../../../cluster/describe/describeHandle';
 import { sessionOf } from '../../../cluster/subjects/relations';
-import { subjectAt, type Subject } from '../../../cluster/subjects/subject';
+import { subjectAt } from '../../../cluster/subjects/subject';
 import { opcodePlace, subjectPlaces } from '../../../cluster/subjects/subjectPlaces';
 import { originKinds, originOf } from '../../../cluster/subjects/subjectRows';
 import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { eventRange, rangeOf } from '../eventRange';
 import { notice } from '../statusBar/notice';
-import { noOthers, othersOfCluster, openLog, reportSkippedLogs, type OpenLog } from './openLogs';
+import { noOthers, othersOfCluster, reportSkippedLogs } from './openLogs';
 
 /**
  * Goes from a key to its creation or import, from a user to their creation, and from a session to
@@ -31,11 +31,11 @@ export class Definitions implements vscode.DefinitionProvider {
     if (printed === undefined) return [];
     const { subject } = printed;
     const asOf = own.table.time(own.rowAt(offset) ?? 0);
-    const here = openLog({ uri: document.uri, log: own });
+    const here = { uri: document.uri, log: own };
     // Session handles are local to an HSM.
     const origin = originOf(own, subject, asOf);
     const isHere = subject.kind === 'session' || origin?.kind === 'made';
-    const others = isHere ? noOthers : await othersOfCluster(this.documents, this.views, here);
+    const others = isHere ? noOthers : await othersOfCluster(this.documents, this.views, here.uri);
     const origins = [
       { open: here, origin },
       ...others.logs.map((open) => ({ open, origin: originOf(open.log, subject, asOf) })),
@@ -46,25 +46,21 @@ export class Definitions implements vscode.DefinitionProvider {
       if (subject.kind === 'session') {
         notice([vscode.l10n.t('Inferred: the last login of the same client connection.')]);
       } else reportSkippedLogs(others);
-      const place = target(found.open, found.origin.row, subject);
-      return [{ originSelectionRange: rangeOf(printed.span), ...place }];
+      const { uri, log } = found.open;
+      const { row } = found.origin;
+      const [place = opcodePlace(log, row)] = subjectPlaces(log, row, subject);
+      return [
+        {
+          originSelectionRange: rangeOf(printed.span),
+          targetUri: uri,
+          targetRange: eventRange(log, row),
+          targetSelectionRange: rangeOf(place),
+        },
+      ];
     }
     if (subject.kind === 'session' && sessionOf(own, subject.row) === undefined) {
       notice([unknownSessionMessage()]);
     } else reportSkippedLogs(others);
     return [];
   }
-}
-
-function target(
-  { uri, log }: OpenLog,
-  row: number,
-  subject: Subject,
-): Pick<vscode.LocationLink, 'targetUri' | 'targetRange' | 'targetSelectionRange'> {
-  const [place = opcodePlace(log, row)] = subjectPlaces(log, row, subject);
-  return {
-    targetUri: uri,
-    targetRange: eventRange(log, row),
-    targetSelectionRange: rangeOf(place),
-  };
 }

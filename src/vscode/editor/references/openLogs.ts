@@ -5,17 +5,11 @@ import type { ViewedLog, ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { isAudit } from '../languages';
 import { notice } from '../statusBar/notice';
-import { textUris } from '../../openTexts';
-
-/** A log that is open raw, decoded or both. */
-export interface OpenLog extends ViewedLog {
-  /** The cluster named in its log group, file name or folder. */
-  readonly cluster: string | undefined;
-}
+import { textUris, waitFor } from '../../openTexts';
 
 /** The logs to search. */
 export interface OpenLogs {
-  readonly logs: readonly OpenLog[];
+  readonly logs: readonly ViewedLog[];
   /** The number of log tabs that could not be searched. */
   readonly unread: number;
   /** Whether logs were skipped because a cluster is unknown. */
@@ -25,23 +19,23 @@ export interface OpenLogs {
 export const noOthers: OpenLogs = { logs: [], unread: 0 };
 
 /** Every open log, including files in restored tabs that were never shown. */
-export function openLogs(documents: AuditDocuments, views: ViewedLogs): Promise<OpenLogs> {
-  return logsWhere(documents, views, () => true);
-}
-
-async function logsWhere(
+export async function openLogs(
   documents: AuditDocuments,
   views: ViewedLogs,
-  isWanted: (uri: vscode.Uri) => boolean,
+  isWanted: (uri: vscode.Uri) => boolean = () => true,
 ): Promise<OpenLogs> {
   const { opened, unread } = await unseenTabs(views, isWanted);
   const shown = vscode.workspace.textDocuments.filter(
     (document) => isAudit(document) && isWanted(document.uri),
   );
-  const read = await logsOf(documents, [...new Set([...shown, ...opened])]);
+  const read: ViewedLog[] = [];
+  for (const document of new Set([...shown, ...opened])) {
+    const log = await documents.read(document);
+    if (log !== undefined) read.push({ uri: document.uri, log }); // else it was closed
+  }
   const known = new Set(read.map(({ uri }) => uri.toString()));
   const decodedOnly = views.logs().filter(({ uri }) => isWanted(uri) && !known.has(uri.toString()));
-  return { logs: [...read, ...decodedOnly.map(openLog)], unread };
+  return { logs: [...read, ...decodedOnly], unread };
 }
 
 /**
@@ -51,10 +45,11 @@ async function logsWhere(
 export async function othersOfCluster(
   documents: AuditDocuments,
   views: ViewedLogs,
-  { cluster, uri: own }: OpenLog,
+  own: vscode.Uri,
 ): Promise<OpenLogs> {
+  const cluster = clusterInPath(own.path);
   const isOther = (uri: vscode.Uri): boolean => uri.toString() !== own.toString();
-  const { logs, unread } = await logsWhere(
+  const { logs, unread } = await openLogs(
     documents,
     views,
     (uri) => cluster !== undefined && clusterInPath(uri.path) === cluster && isOther(uri),
@@ -65,10 +60,6 @@ export async function othersOfCluster(
     return isOther(uri) && (named === undefined || cluster === undefined);
   });
   return { logs, unread, areLeftOut };
-}
-
-export function openLog({ uri, log }: ViewedLog): OpenLog {
-  return { uri, log, cluster: clusterInPath(uri.path) };
 }
 
 /** Reports skipped logs in the status bar: those with an unknown cluster or an unloaded tab. */
@@ -92,19 +83,6 @@ export function skippedTabMessages(unread: number): readonly string[] {
           unread,
         ),
   ];
-}
-
-/** Skips documents that close meanwhile. */
-async function logsOf(
-  documents: AuditDocuments,
-  of: readonly vscode.TextDocument[],
-): Promise<readonly OpenLog[]> {
-  const found: OpenLog[] = [];
-  for (const document of of) {
-    const log = await documents.read(document);
-    if (log !== undefined) found.push(openLog({ uri: document.uri, log }));
-  }
-  return found;
 }
 
 /** Tabs that failed to open are not retried. */
@@ -164,16 +142,7 @@ async function isRecognised(document: vscode.TextDocument): Promise<boolean> {
   if (isAudit(document)) return true;
   const head = new vscode.Range(document.positionAt(0), document.positionAt(headLength));
   if (!looksLikeAuditLog(document.getText(head))) return false;
-  return new Promise((resolve) => {
-    const done = (): void => {
-      clearTimeout(timer);
-      subscription.dispose();
-      resolve(isAudit(document));
-    };
-    // Detection never fires if the user chose another language.
-    const timer = setTimeout(done, languageMs);
-    const subscription = vscode.workspace.onDidOpenTextDocument((other) => {
-      if (other === document && isAudit(document)) done();
-    });
-  });
+  // Detection never fires if the user chose another language.
+  await waitFor(vscode.workspace.onDidOpenTextDocument, languageMs, () => isAudit(document));
+  return isAudit(document);
 }

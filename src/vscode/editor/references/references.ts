@@ -8,7 +8,7 @@ import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOf } from '../eventRange';
 import { notice } from '../statusBar/notice';
-import { noOthers, othersOfCluster, openLog, reportSkippedLogs } from './openLogs';
+import { noOthers, othersOfCluster, reportSkippedLogs } from './openLogs';
 
 /**
  * Finds the events of a key, user or session in all open logs of the cluster. Results point at the
@@ -31,15 +31,14 @@ export class References implements vscode.ReferenceProvider {
     // This reads all over the log. VS Code has usually joined the lines by now, which beats loading
     // chunks.
     own.content.toString();
-    const here = openLog({ uri: document.uri, log: own });
+    const here = { uri: document.uri, log: own };
     // Session handles are local to an HSM.
     const others =
       subject.kind === 'session'
         ? noOthers
-        : await othersOfCluster(this.documents, this.views, here);
-    const found = [here, ...others.logs].map((open) => ({ open, rows: rowsOf(open.log, subject) }));
-    const locations = found.flatMap(({ open, rows }) =>
-      rows.map((row) => new vscode.Location(open.uri, rangeOf(opcodePlace(open.log, row)))),
+        : await othersOfCluster(this.documents, this.views, here.uri);
+    const locations = [here, ...others.logs].flatMap(({ uri, log }) =>
+      rowsOf(log, subject).map((row) => new vscode.Location(uri, rangeOf(opcodePlace(log, row)))),
     );
     reportSkippedLogs(others);
     if (subject.kind === 'session') {

@@ -2,10 +2,10 @@ import * as vscode from 'vscode';
 import { opcodePlace, subjectPlaces } from '../../../cluster/subjects/subjectPlaces';
 import { originOf, rowsOf } from '../../../cluster/subjects/subjectRows';
 import type { Subject } from '../../../cluster/subjects/subject';
-import type { ViewedLogs } from '../decoded/decodedViews';
+import type { ViewedLogs, ViewedLog } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOf } from '../eventRange';
-import { openLogs, skippedTabMessages, type OpenLog } from '../references/openLogs';
+import { openLogs, skippedTabMessages } from '../references/openLogs';
 import { notice } from '../statusBar/notice';
 import { plainLabel } from '../plainLabel';
 
@@ -46,13 +46,13 @@ function reportOmitted(count: number, unread: number): void {
 
 /** A key or user and its label. */
 interface Found {
-  readonly open: OpenLog;
+  readonly open: ViewedLog;
   readonly subject: Subject;
   readonly text: string;
 }
 
 /** Users come first: there are few, and one log's keys could crowd them out. */
-function* subjects(logs: readonly OpenLog[]): Generator<Found> {
+function* subjects(logs: readonly ViewedLog[]): Generator<Found> {
   for (const open of logs) {
     for (const name of open.log.lookups.users())
       yield { open, subject: { kind: 'user', name }, text: name };
