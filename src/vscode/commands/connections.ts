@@ -15,6 +15,7 @@ import { withCancellableProgress } from './progress';
 import { pickConnectionRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
 import { sampleUri } from './views/explore';
+import { pickName } from './pickers/namePick';
 
 const steps = 3;
 
@@ -32,10 +33,16 @@ export const addConnection: CommandFactory = (context) => async () => {
   if (profile === undefined) return;
   const region = await askForRegion(stepTitle(2), await defaultRegion(profile.name));
   if (region === undefined) return;
-  const name = await askForName(defaultName(profile.name, region), (text) => {
-    const others = connections.all();
-    const [problem] = checkConnections([...others, { name: text, region }]).problems;
-    return problem === undefined ? undefined : withoutLinks(problem);
+  const name = await vscode.window.showInputBox({
+    title: stepTitle(3),
+    prompt: vscode.l10n.t('The name to show in the sidebar.'),
+    value: defaultName(profile.name, region),
+    ignoreFocusOut: true,
+    validateInput: (text) => {
+      const others = connections.all();
+      const [problem] = checkConnections([...others, { name: text, region }]).problems;
+      return problem === undefined ? undefined : withoutLinks(problem);
+    },
   });
   if (name === undefined) return;
   const connection: AwsConnection = {
@@ -117,20 +124,6 @@ function askForRegion(title: string, preferred: string | undefined): Promise<str
   });
 }
 
-/** @param problem returns the validation message for a name */
-function askForName(
-  value: string,
-  problem: (name: string) => string | undefined,
-): Thenable<string | undefined> {
-  return vscode.window.showInputBox({
-    title: stepTitle(3),
-    prompt: vscode.l10n.t('The name to show in the sidebar.'),
-    value,
-    ignoreFocusOut: true,
-    validateInput: problem,
-  });
-}
-
 export const editConnections: CommandFactory = () => () =>
   vscode.commands.executeCommand('workbench.action.openSettings', 'cloudhsm.connections');
 
@@ -156,14 +149,10 @@ async function chooseConnection(names: readonly string[]): Promise<string | unde
     );
     return undefined;
   }
-  const chosen = await vscode.window.showQuickPick(
-    names.map((name) => ({ label: plainLabel(name), name })),
-    {
-      title: vscode.l10n.t('Remove a connection'),
-      placeHolder: vscode.l10n.t('Which connection?'),
-    },
-  );
-  return chosen?.name;
+  return pickName(names, {
+    title: vscode.l10n.t('Remove a connection'),
+    placeHolder: vscode.l10n.t('Which connection?'),
+  });
 }
 
 /** Shows the bundled sample in the sidebar and the explorer, turning its setting on if needed. */

@@ -1,18 +1,19 @@
 import * as vscode from 'vscode';
 import { decodedAddress } from '../documents/asText/decodedAddress';
 import { keepingCursors, keepingPlaces } from '../documents/readingPlaces';
-import { type StreamAddress, streamUri } from '../documents/streams/streamAddress';
+import { streamAddress } from '../documents/streams/streamAddress';
 import type { StreamDocuments } from '../documents/streams/streamDocuments';
 import { trailAddress } from '../documents/cluster/trailAddress';
 import { plainLabel } from '../editor/plainLabel';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
-import { connectionOf, type StreamNode } from '../sidebar/nodes';
+import type { StreamNode } from '../sidebar/nodes';
 import { HumanError } from '../../sources/humanError';
 import type { TimeRange } from '../../sources/timeRange';
 import type { Command, CommandFactory, Context } from './context';
 import { withCancellableProgress } from './progress';
 import { pickStreamRow } from './pickers/rowPick';
 import { activeTabUri, allTabs, sameUri, textUris } from '../openTexts';
+import { rowUri } from './views/explorerTarget';
 
 /** Opens a stream at its newest events, as the text that the HSM wrote. */
 export const openStream: CommandFactory =
@@ -20,11 +21,7 @@ export const openStream: CommandFactory =
   async (chosen?: StreamNode) => {
     const node = chosen ?? (await pickStreamRow(context, vscode.l10n.t('Open which log stream?')));
     if (node === undefined) return;
-    const uri = streamUri({
-      connection: connectionOf(node).name,
-      logGroup: node.parent.cluster.logGroup,
-      stream: node.stream.name,
-    });
+    const uri = rowUri(node);
     await withCancellableProgress(
       vscode.l10n.t('Fetching the newest events of {0}', node.stream.name),
       (signal) => context.streams.open(uri, signal),
@@ -59,12 +56,12 @@ export const reloadStream: CommandFactory =
       );
     } else {
       const targets = fetchedTargets(streams, shown);
-      for (const { uri } of targets) streams.forget(uri);
+      for (const uri of targets) streams.forget(uri);
       await withCancellableProgress(
         vscode.l10n.t('Fetching the newest events of {0}', targetName(targets)),
-        (signal) => Promise.all(targets.map(({ uri }) => streams.open(uri, signal))),
+        (signal) => Promise.all(targets.map((uri) => streams.open(uri, signal))),
       );
-      for (const { uri } of targets) streams.announce(uri);
+      for (const uri of targets) streams.announce(uri);
     }
     if (unopened !== undefined) await openAgain(unopened);
   };
@@ -105,7 +102,7 @@ export const openNewerEvents: CommandFactory =
     };
     await withCancellableProgress(
       vscode.l10n.t('Fetching newer events of {0}', targetName(targets)),
-      (signal) => Promise.all(targets.map(({ uri }) => load(uri, signal))),
+      (signal) => Promise.all(targets.map((uri) => load(uri, signal))),
     );
     // `missing` quotes an error, in which the status bar would render `$(…)` as icons.
     const message =
@@ -127,7 +124,6 @@ export const openOlderEvents: CommandFactory =
   ({ decoded, streams }) =>
   async (target?: vscode.Uri) => {
     const targets = fetchedTargets(streams, target);
-    const uris = targets.map(({ uri }) => uri);
     let count = 0;
     let total = 0;
     const grown: vscode.Uri[] = [];
@@ -145,7 +141,7 @@ export const openOlderEvents: CommandFactory =
     try {
       await withCancellableProgress(
         vscode.l10n.t('Fetching older events of {0}', targetName(targets)),
-        (signal) => Promise.all(uris.map((uri) => load(uri, signal))),
+        (signal) => Promise.all(targets.map((uri) => load(uri, signal))),
       );
     } finally {
       // Show what arrived, even if another stream failed.
@@ -155,13 +151,13 @@ export const openOlderEvents: CommandFactory =
         await keepingPlaces(shown, () => grown.forEach((uri) => streams.announce(uri)));
       }
     }
-    const isRange = targets.every(({ address }) => address.range !== undefined);
+    const isRange = targets.every((uri) => streamAddress(uri)?.range !== undefined);
     const sentence =
       count > 0
         ? olderEventsMessage(count)
         : isRange
           ? vscode.l10n.t('This is a time range. Open another one for older events.')
-          : uris.length > 1
+          : targets.length > 1
             ? vscode.l10n.t('These are the whole streams, {0} events.', total)
             : vscode.l10n.t('This is the whole stream, {0} events.', total);
     vscode.window.setStatusBarMessage(`$(check) ${sentence}`, 8000);
@@ -226,31 +222,20 @@ async function gapAtCursor(): Promise<readonly [vscode.Uri, TimeRange]> {
   return found as [vscode.Uri, TimeRange];
 }
 
-interface FetchedTarget {
-  readonly uri: vscode.Uri;
-  readonly address: StreamAddress;
-}
-
 /** The streams behind `target` or the active editor, whether raw, decoded or merged. */
-function fetchedTargets(
-  streams: StreamDocuments,
-  target: vscode.Uri | undefined,
-): readonly FetchedTarget[] {
+function fetchedTargets(streams: StreamDocuments, target: vscode.Uri | undefined): vscode.Uri[] {
   const shown = target ?? vscode.window.activeTextEditor?.document.uri;
   const uris = shown === undefined ? [] : (decodedAddress(shown)?.sources ?? [shown]);
-  const targets = uris.flatMap((uri): FetchedTarget[] => {
-    const address = streams.get(uri)?.address;
-    return address === undefined ? [] : [{ uri, address }];
-  });
+  const targets = uris.filter((uri) => streams.get(uri) !== undefined);
   if (targets.length === 0)
     throw new HumanError(vscode.l10n.t('Open a log stream from the CloudHSM sidebar first.'));
   return targets;
 }
 
 /** Names the streams for a notification. */
-function targetName(targets: readonly FetchedTarget[]): string {
-  const [first] = targets;
-  if (targets.length === 1 && first !== undefined) return first.address.stream;
+function targetName(targets: readonly vscode.Uri[]): string {
+  const [first] = targets.map(streamAddress);
+  if (targets.length === 1 && first !== undefined) return first.stream;
   return vscode.l10n.t('{0} log streams', targets.length);
 }
 

@@ -18,6 +18,17 @@ function selectedLog({ tree: { selected } }: Context): ClusterNode | StreamNode 
   return selected?.kind === 'cluster' || selected?.kind === 'stream' ? selected : undefined;
 }
 
+/** A command on the log that was clicked, or else is selected, or else is picked. */
+function onLog(
+  title: () => string,
+  act: (node: ClusterNode | StreamNode, context: Context) => Thenable<unknown>,
+): CommandFactory {
+  return (context) => async (chosen?: ClusterNode | StreamNode) => {
+    const node = chosen ?? selectedLog(context) ?? (await pickLogRow(context, title()));
+    if (node !== undefined) await act(node, context);
+  };
+}
+
 /** Reloads a node's list, or the whole tree. */
 export const refresh: CommandFactory =
   ({ tree }) =>
@@ -76,13 +87,10 @@ export const clearNameFilter: CommandFactory =
     if (list !== undefined) await context.tree.filter(list, undefined);
   };
 
-export const addFavourite: CommandFactory =
-  (context): Command =>
-  async (chosen?: ClusterNode | StreamNode) => {
-    const title = vscode.l10n.t('Show which log first?');
-    const node = chosen ?? selectedLog(context) ?? (await pickLogRow(context, title));
-    if (node !== undefined) await context.tree.setFavourite(node, true);
-  };
+export const addFavourite = onLog(
+  () => vscode.l10n.t('Show which log first?'),
+  (node, { tree }) => tree.setFavourite(node, true),
+);
 
 export const removeFavourite: CommandFactory =
   (context): Command =>
@@ -97,41 +105,30 @@ export const removeFavourite: CommandFactory =
   };
 
 /** Copies a cluster's log group name or a stream's name. */
-export const copyName: CommandFactory =
-  (context): Command =>
-  async (chosen?: ClusterNode | StreamNode) => {
-    const node =
-      chosen ??
-      selectedLog(context) ??
-      (await pickLogRow(context, vscode.l10n.t('Copy the name of which log?')));
-    if (node === undefined) return;
+export const copyName = onLog(
+  () => vscode.l10n.t('Copy the name of which log?'),
+  async (node) => {
     const name = node.kind === 'cluster' ? node.cluster.logGroup : node.stream.name;
     await vscode.env.clipboard.writeText(name);
-  };
+  },
+);
 
 /** Copies the ARN of a cluster's log group or of a stream, as AWS gave it. */
-export const copyArn: CommandFactory =
-  (context): Command =>
-  async (chosen?: ClusterNode | StreamNode) => {
-    const node =
-      chosen ??
-      selectedLog(context) ??
-      (await pickLogRow(context, vscode.l10n.t('Copy the ARN of which log?')));
-    if (node === undefined) return;
+export const copyArn = onLog(
+  () => vscode.l10n.t('Copy the ARN of which log?'),
+  async (node) => {
     const arn = node.kind === 'cluster' ? node.cluster.arn : node.stream.arn;
     if (arn === undefined) {
       throw new HumanError(vscode.l10n.t('The sample is not in AWS: it has no ARN to copy.'));
     }
     await vscode.env.clipboard.writeText(arn);
-  };
+  },
+);
 
 /** Opens the log group of a cluster, or a stream, in the AWS console of its partition. */
-export const openInConsole: CommandFactory =
-  (context): Command =>
-  async (chosen?: ClusterNode | StreamNode) => {
-    const title = vscode.l10n.t('Open which log in the AWS console?');
-    const node = chosen ?? selectedLog(context) ?? (await pickLogRow(context, title));
-    if (node === undefined) return;
+export const openInConsole = onLog(
+  () => vscode.l10n.t('Open which log in the AWS console?'),
+  async (node) => {
     const arn = node.kind === 'cluster' ? node.cluster.arn : node.stream.arn;
     const link = arn === undefined ? undefined : consoleLink(arn);
     if (link === undefined) {
@@ -143,4 +140,5 @@ export const openInConsole: CommandFactory =
     }
     // A string is passed on unchanged. A `Uri` would escape the `$` that the console needs.
     await vscode.env.openExternal(link as unknown as vscode.Uri);
-  };
+  },
+);

@@ -102,12 +102,13 @@ const noneBefore: Readonly<Record<Kind, () => string>> = {
 /** Asks for a sequence number: `0x1d`, `29`, or `0xe8:0x1d` with the reboot counter. */
 export const goToSequence: CommandFactory = (context) => async () => {
   const { events, at, show } = await activeLog(context);
+  const here = events.at(at);
   const typed = await vscode.window.showInputBox({
     title: vscode.l10n.t('Go to Event by Sequence Number'),
     prompt: vscode.l10n.t(
       'Hexadecimal (0x1d) or decimal (29). You can prefix the reboot counter: 0xe8:0x1d',
     ),
-    value: sequenceAt(events, at),
+    value: formatHex(here?.of.table.sequence(here.row)) ?? '',
     validateInput: (text) => {
       const asked = parseSequence(text);
       if (asked === undefined) return vscode.l10n.t('Type a number such as 0x1d or 29.');
@@ -129,12 +130,6 @@ function parseSequence(text: string): AskedSequence | undefined {
     sequence: BigInt(parts[2]),
     reboot: parts[1] === undefined ? undefined : BigInt(parts[1]),
   };
-}
-
-function sequenceAt(events: ShownEvents, at: number): string {
-  const event = events.at(at);
-  const sequence = event?.of.table.sequence(event.row);
-  return formatHex(sequence) ?? '';
 }
 
 /** Asks for a time and goes to the first event shown at or after it. */

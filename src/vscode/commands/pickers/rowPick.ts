@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
 import type { ClusterNode, ConnectionNode, StreamNode } from '../../sidebar/nodes';
-import { allItems, type Cluster } from '../../../sources/logSource';
+import { allItems } from '../../../sources/logSource';
 import type { Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import { clustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';
@@ -30,7 +30,7 @@ export async function pickStreamRow(
   title: string,
 ): Promise<StreamNode | undefined> {
   const cluster = await pickClusterRow(context, title);
-  return cluster && pickOne(title, (await streamsOf(context, cluster)).map(itemIn(context)));
+  return cluster && pickOne(context, title, await streamsOf(context, cluster));
 }
 
 /** Asks for a cluster, then for the cluster itself or one of its streams. */
@@ -40,8 +40,7 @@ export async function pickLogRow(
 ): Promise<ClusterNode | StreamNode | undefined> {
   const cluster = await pickClusterRow(context, title);
   if (cluster === undefined) return undefined;
-  const rows = [cluster, ...(await streamsOf(context, cluster))];
-  return pickOne<ClusterNode | StreamNode>(title, rows.map(itemIn(context)));
+  return pickOne(context, title, [cluster, ...(await streamsOf(context, cluster))]);
 }
 
 /**
@@ -55,7 +54,7 @@ export async function pickConnectionRow(
 ): Promise<ConnectionNode | undefined> {
   const rows = context.tree.connectionNodes().filter(({ aws }) => withSample || aws !== undefined);
   if (rows.length === 0) throw noConnectionError();
-  return rows.length === 1 ? rows[0] : pickOne(title, rows.map(itemIn(context)));
+  return rows.length === 1 ? rows[0] : pickOne(context, title, rows);
 }
 
 /**
@@ -82,14 +81,11 @@ export async function pickListRow(
       };
     },
   );
-  const item = itemIn(context);
-  const clusterRow = (cluster: Cluster): RowItem<ClusterNode> =>
-    item(tree.clusterNode(connection.name, cluster));
-  return pickOne<ConnectionNode | ClusterNode>(title, [
-    { ...item(connection), description: vscode.l10n.t('all clusters') },
-    ...clusters.map(clusterRow),
-    ...unlogged.map((one) => ({ ...clusterRow(one), description: vscode.l10n.t('no logs') })),
-  ]);
+  const rows = [...clusters, ...unlogged].map((one) => tree.clusterNode(connection.name, one));
+  return pickOne(context, title, [connection, ...rows], (row, at) => {
+    if (row === connection) return vscode.l10n.t('all clusters');
+    return at > clusters.length ? vscode.l10n.t('no logs') : undefined;
+  });
 }
 
 /** Asks for one of `rows`, each shown with its parent, unless there is only one. */
@@ -98,28 +94,16 @@ export async function pickAmong<One extends Row>(
   rows: readonly One[],
   title: string,
 ): Promise<One | undefined> {
-  const item = itemIn(context);
-  const placed = rows.map((row) => {
-    const parent = context.tree.getParent(row) as Row | undefined;
-    return { ...item(row), description: parent === undefined ? '' : item(parent).label };
+  if (rows.length === 1) return rows[0];
+  return pickOne(context, title, rows, (row) => {
+    const parent = context.tree.getParent(row);
+    return parent === undefined ? '' : plainText(context.tree.getTreeItem(parent).label);
   });
-  return rows.length === 1 ? rows[0] : pickOne(title, placed);
 }
 
-type RowItem<One extends Row> = vscode.QuickPickItem & { readonly row: One };
-
 /** Labels rows as the tree does. */
-function itemIn({
-  tree,
-}: Pick<RowPickContext, 'tree'>): <One extends Row>(row: One) => RowItem<One> {
-  return (row) => {
-    const { label, description } = tree.getTreeItem(row);
-    return {
-      label: plainLabel(typeof label === 'string' ? label : ''),
-      description: plainLabel(typeof description === 'string' ? description : ''),
-      row,
-    };
-  };
+function plainText(text: unknown): string {
+  return plainLabel(typeof text === 'string' ? text : '');
 }
 
 async function streamsOf(
@@ -134,10 +118,17 @@ async function streamsOf(
   return streams.map((stream) => ({ kind: 'stream', parent, stream }));
 }
 
+/** Shows the rows as the tree does, unless `describe` gives another description. */
 async function pickOne<One extends Row>(
+  { tree }: Pick<RowPickContext, 'tree'>,
   title: string,
-  items: readonly RowItem<One>[],
+  rows: readonly One[],
+  describe?: (row: One, at: number) => string | undefined,
 ): Promise<One | undefined> {
-  const chosen = await vscode.window.showQuickPick(items, { title, matchOnDescription: true });
-  return chosen?.row;
+  const items = rows.map((row, at) => {
+    const item = tree.getTreeItem(row);
+    const description = describe?.(row, at) ?? plainText(item.description);
+    return { label: plainText(item.label), description, row };
+  });
+  return (await vscode.window.showQuickPick(items, { title, matchOnDescription: true }))?.row;
 }

@@ -33,18 +33,15 @@ export interface ExplorerTarget {
 
 /** The logs behind a row of the tree, a file or a tab. */
 export function addressOf(chosen: Chosen): DecodedAddress {
-  if (chosen instanceof vscode.Uri)
-    return decodedAddress(chosen) ?? { sources: [chosen], search: '' };
-  const connection = connectionOf(chosen).name;
-  const source =
-    chosen.kind === 'cluster'
-      ? clusterUri(connection, chosen.cluster.logGroup)
-      : streamUri({
-          connection,
-          logGroup: chosen.parent.cluster.logGroup,
-          stream: chosen.stream.name,
-        });
-  return { sources: [source], search: '' };
+  const uri = chosen instanceof vscode.Uri ? chosen : rowUri(chosen);
+  return decodedAddress(uri) ?? { sources: [uri], search: '' };
+}
+
+export function rowUri(row: ClusterNode | StreamNode): vscode.Uri {
+  const connection = connectionOf(row).name;
+  return row.kind === 'cluster'
+    ? clusterUri(connection, row.cluster.logGroup)
+    : streamUri({ connection, logGroup: row.parent.cluster.logGroup, stream: row.stream.name });
 }
 
 /** Streams open in their cluster's explorer, so that a search covers more than one tab holds. */

@@ -16,9 +16,9 @@ import { HumanError } from '../../../sources/humanError';
 import { requireSelection } from '../activeLog';
 import { chosenEvents } from '../export/chosenEvents';
 import type { CommandFactory } from '../context';
-import { plainLabel } from '../../editor/plainLabel';
 import { showState } from './explore';
 import { openText } from './openAsText';
+import { pickName } from '../pickers/namePick';
 
 /**
  * Creates a command that narrows the search by a field of the selected event.
@@ -76,12 +76,9 @@ export const filterByUser = filteringBy(
     const names = [table.user(row), table.targetUser(row)].filter((name) => name !== undefined);
     const [first = user] = names;
     if (names.length < 2) return first === undefined ? undefined : termOf('user', first);
-    const chosen = await vscode.window.showQuickPick(
-      names.map((name) => ({ label: plainLabel(name), name })),
-      { title: vscode.l10n.t('Filter by which user?') },
-    );
+    const chosen = await pickName(names, { title: vscode.l10n.t('Filter by which user?') });
     if (chosen === undefined) throw new vscode.CancellationError();
-    return termOf('user', chosen.name);
+    return termOf('user', chosen);
   },
   () => vscode.l10n.t('This event names no user. Put the cursor on one that does.'),
 );

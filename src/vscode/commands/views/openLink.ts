@@ -9,6 +9,7 @@ import { type ClusterLink, connectionsFor, readLink } from '../../explorer/explo
 import { plainLabel } from '../../editor/plainLabel';
 import type { CommandFactory, Context } from '../context';
 import { addressOf, askForLogs, explorerTarget } from './explorerTarget';
+import { pickName } from '../pickers/namePick';
 
 /**
  * Opens a link from **Copy Link**. It reads what a click on the logs reads, and passes on only the
@@ -53,21 +54,13 @@ async function linkedCluster(context: Context, link: ClusterLink): Promise<vscod
         region,
       ),
     );
-  const connection = names.includes(link.connection)
-    ? link.connection
-    : (
-        await vscode.window.showQuickPick(
-          names.map((name) => ({ label: plainLabel(name), description: region, name })),
-          {
-            // After its question about the link, VS Code gives the focus back to an open explorer.
-            ignoreFocusOut: true,
-            placeHolder: vscode.l10n.t(
-              'The link names "{0}". Which of your connections has {1}?',
-              named,
-              group,
-            ),
-          },
-        )
-      )?.name;
+  if (names.includes(link.connection)) return clusterUri(link.connection, logGroup);
+  const placeHolder = vscode.l10n.t(
+    'The link names "{0}". Which of your connections has {1}?',
+    named,
+    group,
+  );
+  // After its question about the link, VS Code gives the focus back to an open explorer.
+  const connection = await pickName(names, { ignoreFocusOut: true, placeHolder }, region);
   return connection === undefined ? undefined : clusterUri(connection, logGroup);
 }

@@ -1,0 +1,12 @@
+import * as vscode from 'vscode';
+import { plainLabel } from '../../editor/plainLabel';
+
+/** Shows untrusted names as plain text. Returns undefined on Escape. */
+export async function pickName(
+  names: readonly string[],
+  options: vscode.QuickPickOptions,
+  description = '',
+): Promise<string | undefined> {
+  const items = names.map((name) => ({ label: plainLabel(name), description, name }));
+  return (await vscode.window.showQuickPick(items, options))?.name;
+}
