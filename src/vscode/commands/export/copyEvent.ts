@@ -1,15 +1,16 @@
 import * as vscode from 'vscode';
-import { type ShownEvent } from '../../../answers/namedLog';
-import type { SenderLookup } from '../../../cluster/record/senderLookup';
 import { hostSlicing, inSlices } from '../../../log/slices';
 import { markdownText, oneLine } from '../../../log/export/markdown';
 import { jsonText } from '../../../log/export/ndjson';
-import { originOf, type EventList } from '../../documents/export/exportedEvents';
+import { originOf } from '../../documents/export/exportedEvents';
 import { HumanError } from '../../../sources/humanError';
 import { requireSelection } from '../activeLog';
 import { chosenEvents } from './chosenEvents';
 import type { CommandFactory } from '../context';
 import { LogSet } from '../../../answers/logSet';
+import type { EventContext } from '../../../log/export/decodedCell';
+import type { EventOrigin } from '../../../log/export/exportedEvent';
+import type { LogEvent } from '../../../log/event/auditEvent';
 
 /** More events belong in a file, and overflow the clipboard on some systems. */
 const maxCopiedEvents = 1000;
@@ -32,8 +33,14 @@ function copying(text: (events: readonly CopiedEvent[]) => string): CommandFacto
       );
     }
     const who = await inSlices(new LogSet(logs).senderLookup(), hostSlicing);
-    const list = { sources: logs.map(({ source }) => source), logs, who };
-    await vscode.env.clipboard.writeText(text(events.map((one) => ({ list, event: one }))));
+    const list = { sources: logs.map(({ source }) => source), logs };
+    const copied = events.flatMap(({ log: number, row }) => {
+      const log = logs[number]?.log;
+      const origin = originOf(list, { log: number, row });
+      const known = { origin, stream: origin.stream, who: who.of(number, row) };
+      return log ? { ...known, event: log.eventAlone(row), text: log.eventText(row) } : [];
+    });
+    await vscode.env.clipboard.writeText(text(copied));
     const sentence =
       events.length === 1
         ? vscode.l10n.t('1 event copied.')
@@ -42,36 +49,22 @@ function copying(text: (events: readonly CopiedEvent[]) => string): CommandFacto
   };
 }
 
-interface CopiedEvent {
-  readonly list: Pick<EventList, 'sources' | 'logs'> & { readonly who: SenderLookup };
-  readonly event: ShownEvent;
+interface CopiedEvent extends EventContext {
+  readonly event: LogEvent;
+  readonly text: string;
+  readonly origin: EventOrigin;
 }
 
 /** Copies an object, or an array for several events. */
 export const copyEventAsJson = copying((events) => {
-  const objects = events.map(({ list, event }) => {
-    const log = list.logs[event.log]?.log;
-    return log === undefined
-      ? ''
-      : jsonText(log.eventAlone(event.row), log.eventText(event.row), originOf(list, event));
-  });
+  const objects = events.map(({ event, text, origin }) => jsonText(event, text, origin));
   return `${objects.length === 1 ? objects.join('') : `[\n${objects.join(',\n')}\n]`}\n`;
 });
 
-export const copyEventAsMarkdown = copying((events) => eachEvent(events, markdownText).join('\n'));
-
-export const copyEventAsLine = copying((events) =>
-  eachEvent(events, (event, details) => `${oneLine(event, details)}\n`).join(''),
+export const copyEventAsMarkdown = copying((events) =>
+  events.map((one) => markdownText(one.event, one)).join('\n'),
 );
 
-function eachEvent(events: readonly CopiedEvent[], write: typeof markdownText): readonly string[] {
-  return events.map(({ list, event }) => {
-    const log = list.logs[event.log]?.log;
-    return log === undefined
-      ? ''
-      : write(log.eventAlone(event.row), {
-          stream: originOf(list, event).stream,
-          who: list.who.of(event.log, event.row),
-        });
-  });
-}
+export const copyEventAsLine = copying((events) =>
+  events.map((one) => `${oneLine(one.event, one)}\n`).join(''),
+);

@@ -28,7 +28,10 @@ export const exportEvents: CommandFactory = (context) => async () => {
   const list = await inSlices(withClientRows(choice.list, clients), hostSlicing);
   const format = await askForFormat();
   if (format === undefined) return;
-  const target = await targetOf(chosen.address.sources, format);
+  const [source, second] = chosen.address.sources;
+  const stem = `${source ? bareName(source) : 'events'}${second ? '-merged' : ''}`;
+  const file = `${stem}-events${format.description}`;
+  const target = await askForTarget(vscode.l10n.t('Export events'), folderOf(source), file);
   if (target === undefined) return;
   await withCancellableProgress(
     vscode.l10n.t('Exporting {0} events', list.events.length.toLocaleString(vscode.env.language)),
@@ -87,33 +90,28 @@ async function acceptsPart({ logs }: EventList): Promise<boolean> {
   );
 }
 
-interface Format {
-  readonly format: ExportFormat;
-  readonly extension: string;
-}
+/** The description is the file's extension. */
+type Format = vscode.QuickPickItem & { format: ExportFormat; description: string };
 
 async function askForFormat(): Promise<Format | undefined> {
-  const items = [
+  const items: Format[] = [
     {
       label: vscode.l10n.t('JSON lines'),
       description: '.ndjson',
       detail: vscode.l10n.t('One JSON object per event, as the command line writes it'),
-      format: 'ndjson' as const,
-      extension: 'ndjson',
+      format: 'ndjson',
     },
     {
       label: vscode.l10n.t('JSON lines with who did it'),
       description: '.ndjson',
       detail: vscode.l10n.t('Format version 2, as “cloudhsm-logs decode --who” writes it'),
-      format: 'ndjson-who' as const,
-      extension: 'ndjson',
+      format: 'ndjson-who',
     },
     {
       label: vscode.l10n.t('CSV'),
       description: '.csv',
       detail: vscode.l10n.t('For spreadsheets; nothing in it runs as a formula'),
-      format: 'csv' as const,
-      extension: 'csv',
+      format: 'csv',
     },
     {
       label: vscode.l10n.t('Raw text'),
@@ -121,8 +119,7 @@ async function askForFormat(): Promise<Format | undefined> {
       detail: vscode.l10n.t(
         'The text of the events as it is stored, in UTF-8, with a blank line after each',
       ),
-      format: 'raw' as const,
-      extension: 'log',
+      format: 'raw',
     },
   ];
   // When the palette closes, an explorer takes the focus back, sometimes after this has opened.
@@ -130,14 +127,4 @@ async function askForFormat(): Promise<Format | undefined> {
     title: vscode.l10n.t('Export as'),
     ignoreFocusOut: true,
   });
-}
-
-async function targetOf(
-  sources: readonly vscode.Uri[],
-  { extension }: Format,
-): Promise<vscode.Uri | undefined> {
-  const [source] = sources;
-  const name = source === undefined ? 'events' : bareName(source);
-  const file = `${name}${sources.length > 1 ? '-merged' : ''}-events.${extension}`;
-  return askForTarget(vscode.l10n.t('Export events'), folderOf(source), file);
 }

@@ -23,25 +23,22 @@ export const exportResult: CommandFactory =
           label: vscode.l10n.t('CSV'),
           description: '.csv',
           detail: vscode.l10n.t('For spreadsheets; nothing in it runs as a formula'),
-          extension: 'csv',
           write: (table: InsightsTable) => csvByteOrderMark + resultCsv(table),
         },
         {
           label: vscode.l10n.t('JSON lines'),
           description: '.ndjson',
           detail: vscode.l10n.t('One JSON object per row, with the values that AWS returned'),
-          extension: 'ndjson',
           write: resultNdjson,
         },
       ],
       { title: vscode.l10n.t('Export as') },
     );
     if (format === undefined) return;
-    const name = bareName(uri);
     const target = await askForTarget(
       vscode.l10n.t('Export the result'),
       folderOf(undefined),
-      `${name}.${format.extension}`,
+      `${bareName(uri)}${format.description}`,
     );
     if (target === undefined) return;
     await writeFileAtomically(target, new TextEncoder().encode(format.write(result.table)));

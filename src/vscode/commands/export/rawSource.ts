@@ -14,6 +14,7 @@ import { streamAddress, type StreamAddress } from '../../documents/streams/strea
 import { HumanError } from '../../../sources/humanError';
 import { endOfTime, type TimeRange } from '../../../sources/timeRange';
 import type { Context } from '../context';
+import { getOrAdd } from '../../../log/maps';
 
 type Sources = Pick<Context, 'arnOf'> & {
   readonly streams: Pick<Context['streams'], 'open'>;
@@ -38,14 +39,11 @@ export async function rawSources(
   }
   const read = new Map<string, Promise<RawSource>>();
   return Promise.all(
-    logs.map((log) => {
-      const key = log.source.toString();
-      const raw =
-        read.get(key) ??
-        rawSource(context, log.source, signal, log.isExplored === true ? log : undefined);
-      read.set(key, raw);
-      return raw;
-    }),
+    logs.map((log) =>
+      getOrAdd(read, log.source.toString(), () =>
+        rawSource(context, log.source, signal, log.isExplored === true ? log : undefined),
+      ),
+    ),
   );
 }
 

@@ -3,7 +3,7 @@ import type * as vscode from 'vscode';
 import { type LoadedRules, defaultRules } from '../../../cluster/findings/rules/rule';
 import { baseName } from '../files/tabName';
 import { exportSteps, type EventList, type ExportFormat } from './exportedEvents';
-import { inSlices, type Slicing, type Run } from '../../../log/slices';
+import { inSlices, type Slicing } from '../../../log/slices';
 import { completeness, recordOf, reportOn } from './evidenceRecord';
 import { sha256 } from '../files/atomicFiles';
 import {
@@ -72,6 +72,8 @@ export async function evidenceFiles(
   { slicing, signal, progress }: EvidenceRun,
 ): Promise<ReadonlyMap<string, Uint8Array>> {
   const { list, raw, search, isSelection, now, version } = request;
+  const run = <Result>(steps: Generator<unknown, Result, undefined>) =>
+    inSlices(steps, slicing, signal);
   const encoder = new TextEncoder();
   const files = new Map<string, Uint8Array>();
   const add = async (file: string, bytes: Uint8Array): Promise<EvidenceFile> => {
@@ -82,7 +84,7 @@ export async function evidenceFiles(
   const set = new LogSet(list.logs);
   // The raw bytes were read after the events.
   await set.assertUnchanged();
-  const record = await inSlices(recordOf(set, raw), slicing, signal);
+  const record = await run(recordOf(set, raw));
   const sources: EvidenceSource[] = [];
   const ofLogs: EvidenceSource[] = [];
   for (const one of new Set(raw)) {
@@ -109,19 +111,14 @@ export async function evidenceFiles(
   }
 
   const exported = (format: ExportFormat, before: number): Promise<Uint8Array> =>
-    inSlices(
-      exportSteps(list, format, (part) => progress(before + part / 2)),
-      slicing,
-      signal,
-    );
+    run(exportSteps(list, format, (part) => progress(before + part / 2)));
   const decoded = await add(names.decoded, await exported('ndjson', 0));
   const table = await add(names.table, await exported('csv', 0.5));
   const { rules = defaultRules, safety } = request;
-  const run: Run = (steps) => inSlices(steps, slicing, signal);
   const report = Number.isFinite(record?.first)
     ? await add(names.report, await reportOn(set, ofLogs, { ...rules, safety }, version, run))
     : undefined;
-  const hashes = record && (await inSlices(checkpointOfSet(set, now), slicing, signal));
+  const hashes = record && (await run(checkpointOfSet(set, now)));
   const checkpoint =
     hashes && (await add(names.checkpoint, encoder.encode(checkpointText(hashes))));
   const manifest: Manifest = {

@@ -45,15 +45,14 @@ export function completeness(
 }
 
 function gapFacts({ hsm, rebootCounter, first, last, from, to }: Gap): EvidenceGap {
-  const [after, before] = [isoMicroseconds(from), isoMicroseconds(to)];
   return {
     hsm,
-    ...(rebootCounter !== undefined && { rebootCounter: formatHex(rebootCounter) }),
+    rebootCounter: formatHex(rebootCounter),
     first: formatHex(first),
     last: formatHex(last),
     count: Number(last - first + 1n),
-    ...(after !== undefined && { after }),
-    ...(before !== undefined && { before }),
+    after: isoMicroseconds(from),
+    before: isoMicroseconds(to),
   };
 }
 

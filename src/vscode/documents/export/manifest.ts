@@ -7,8 +7,8 @@ export interface EventCounts {
   readonly events: number;
   readonly failures: number;
   /** ISO 8601 with microseconds; absent if no event has a time. */
-  readonly first?: string;
-  readonly last?: string;
+  readonly first?: string | undefined;
+  readonly last?: string | undefined;
 }
 
 export interface EvidenceFile {
@@ -19,30 +19,30 @@ export interface EvidenceFile {
 
 /** ISO 8601; an open end is omitted. `to` is exclusive for a stream and inclusive for a file. */
 export interface SourceRange {
-  readonly from?: string;
-  readonly to?: string;
+  readonly from?: string | undefined;
+  readonly to?: string | undefined;
 }
 
 /** A run of missing sequence numbers. */
 export interface EvidenceGap {
   readonly hsm: string;
   /** Hexadecimal, like `first` and `last`. */
-  readonly rebootCounter?: string;
+  readonly rebootCounter?: string | undefined;
   readonly first: string;
   readonly last: string;
   readonly count: number;
   /** The times of the events on either side, in ISO 8601. */
-  readonly after?: string;
-  readonly before?: string;
+  readonly after?: string | undefined;
+  readonly before?: string | undefined;
 }
 
 /** An unmodified copy of a log. */
 export interface EvidenceSource extends EvidenceFile, EventCounts {
   /** Its URI in VS Code. */
   readonly address: string;
-  readonly stream?: string;
-  readonly logGroup?: string;
-  readonly arn?: string;
+  readonly stream?: string | undefined;
+  readonly logGroup?: string | undefined;
+  readonly arn?: string | undefined;
   /**
    * Whether this is everything the stream held when fetched; absent if unknown. False for a range,
    * an excerpt, or a stream with unfetched or unreadable events.
@@ -56,11 +56,11 @@ export interface EvidenceSource extends EvidenceFile, EventCounts {
   /** Gaps in the sequence numbers; absent if none is known. */
   readonly gaps?: readonly EvidenceGap[];
   /** How an excerpt was selected: `search: …`, or `time range` for a file. */
-  readonly excerpt?: string;
+  readonly excerpt?: string | undefined;
   /** The requested time range. */
   readonly range?: SourceRange;
   /** A sentence describing what could not be read. */
-  readonly missing?: string;
+  readonly missing?: string | undefined;
   /** Whether these bytes, read as UTF-8, are the text that was decoded. */
   readonly decodedFromTheseBytes: boolean;
 }
@@ -78,7 +78,7 @@ export interface Manifest {
   /** Absent where the report is, and for logs that have lost their original text. */
   readonly checkpoint?: EvidenceFile;
   /** The search; absent if the export is unfiltered. */
-  readonly filter?: string;
+  readonly filter?: string | undefined;
   /** Whether only selected events were exported. */
   readonly selection: boolean;
   readonly verify: string;
@@ -87,12 +87,7 @@ export interface Manifest {
 /** Counts events and finds the first and the last time among them. */
 export function eventCounts(logs: readonly NamedLog[], events: Iterable<ShownEvent>): EventCounts {
   const { first, last, ...counts } = eventTally(logs, events);
-  return { ...counts, ...moment('first', first), ...moment('last', last) };
-}
-
-function moment<Name extends string>(name: Name, usecs: number): Partial<Record<Name, string>> {
-  const iso = isoMicroseconds(usecs);
-  return iso === undefined ? {} : ({ [name]: iso } as Record<Name, string>);
+  return { ...counts, first: isoMicroseconds(first), last: isoMicroseconds(last) };
 }
 
 /**
