@@ -24,7 +24,7 @@ import {
   resultLanguage,
   trailLanguage,
 } from './editor/languages';
-import { LargeTabs } from './editor/largeTabs';
+import { watchLargeTabs } from './editor/largeTabs';
 import type { ExplorerDocument } from './explorer/explorerEditors';
 import { lazy, nextTurn } from './lazy';
 import { registerServers } from './serverProvider';
@@ -178,9 +178,7 @@ export async function activate({
       (made) => made.results,
       vscode.l10n.t('A query result is read-only. Save As makes a copy.'),
     ),
-    new LargeTabs(async (uri) => {
-      await (await workbench()).run('offerExplorer', [uri]);
-    }, report),
+    watchLargeTabs(async (uri) => (await workbench()).run('offerExplorer', [uri]), report),
     sharing,
     registerServers(workspaceState, sharing.event, async () =>
       (await workbench()).assistants.launches(),

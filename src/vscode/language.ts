@@ -8,8 +8,8 @@ import { DecodedHover } from './editor/decoded/decodedHover';
 import { DecodedNavigation } from './editor/decoded/decodedNavigation';
 import { DecodedOutline } from './editor/decoded/decodedOutline';
 import { Definitions } from './editor/references/definitions';
-import { EndLenses, type FetchedLookup } from './editor/endLenses';
-import { FailureMarks } from './editor/decoded/failureMarks';
+import { EndLenses } from './editor/endLenses';
+import { markFailures } from './editor/decoded/failureMarks';
 import { Folding } from './editor/symbols/folding';
 import { Highlights } from './editor/references/highlights';
 import { InlayHints } from './editor/inlayHints';
@@ -55,7 +55,7 @@ export function registerLanguage(workbench: Workbench): vscode.Disposable {
       new DecodedColours(viewOf),
       colourLegend,
     ),
-    new FailureMarks(viewOf),
+    markFailures(viewOf),
     new SelectionStatus(workbench.audit, viewOf, workbench.report),
   );
 }
@@ -67,7 +67,7 @@ function registerReading(workbench: Workbench): vscode.Disposable {
   const { languages } = vscode;
   const hintSetting = new ConfigValue<'on' | 'off'>('inlayHints', 'on');
   const hints = new InlayHints(audit, hintSetting, labels);
-  const lenses = new EndLenses(fetchedIn(streams), streams.onDidChange);
+  const lenses = new EndLenses((uri) => streams.get(uri), streams.onDidChange);
   const colours = new ViewportColours(audit);
   return vscode.Disposable.from(
     labels,
@@ -118,12 +118,8 @@ function registerTrail({ trail }: Workbench): vscode.Disposable {
   );
 }
 
-function registerQueries({
-  queries,
-  results,
-  rowEvents,
-  connections,
-}: Workbench): vscode.Disposable {
+function registerQueries(workbench: Workbench): vscode.Disposable {
+  const { queries, results, connections } = workbench;
   return vscode.Disposable.from(
     vscode.languages.registerCompletionItemProvider(
       insightsLanguage,
@@ -133,7 +129,7 @@ function registerQueries({
     vscode.languages.registerCodeLensProvider(insightsLanguage, new QueryLenses(queries)),
     vscode.languages.registerDefinitionProvider(
       resultLanguage,
-      new ResultDefinitions(results, rowEvents),
+      new ResultDefinitions(results, workbench),
     ),
     vscode.languages.registerDocumentRangeSemanticTokensProvider(
       resultLanguage,
@@ -155,7 +151,7 @@ function registerProblems({
   teamRules,
 }: Workbench): vscode.Disposable {
   const ruleSetting = new ConfigValue<unknown>('check.rules', {});
-  const fetched = fetchedIn(streams);
+  const fetched = (uri: vscode.Uri) => streams.get(uri);
   const rules: ProblemRules = {
     levels: (uri) => ruleSetting.valueFor(uri),
     isHidden: (uri, code) => hiddenProblems.isHidden(uri, code),
@@ -197,8 +193,4 @@ function excerptsIn(streams: Workbench['streams']): Excerpts {
   };
   const isOneStream: Excerpts['isOneStream'] = (uri) => streams.get(uri) !== undefined;
   return { of, isOneStream, onDidChange: streams.onDidChange };
-}
-
-function fetchedIn(streams: Workbench['streams']): FetchedLookup {
-  return (uri) => streams.get(uri);
 }

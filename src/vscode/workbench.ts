@@ -6,7 +6,6 @@ import { askForMfaCode } from './commands/credentialPrompts';
 import type { Command, Context } from './commands/context';
 import { TeamRules, defaultRulesFile } from './commands/record/teamRules';
 import { withErrorReporting } from './commands/errorReporting';
-import { remedyButton } from './remedies';
 import { ConfigValue } from './configValue';
 import { AddedListings } from './documents/addedListings';
 import { KnownListings } from './documents/knownListings';
@@ -28,7 +27,6 @@ import { LargeLogStatus } from './editor/statusBar/largeLogStatus';
 import { lazy } from './lazy';
 import { QueryDocuments } from './queries/queryDocuments';
 import { QueryRuns } from './queries/queryRuns';
-import { RowEvents } from './queries/rowEvents';
 import { ResultDocuments } from './queries/resultDocuments';
 import { ClusterTree } from './sidebar/clusterTree';
 import { Favourites } from './sidebar/favourites';
@@ -44,6 +42,7 @@ import { openSavedText } from '../sources/files/savedText';
 import { LazySource } from '../sources/lazySource';
 import type { StreamName } from '../sources/logSource';
 import { LogListings } from './documents/logListings';
+import { getOrAdd } from '../log/maps';
 
 /** In ms. VS Code waits five seconds for `deactivate`. */
 const shutdownTimeoutMs = 4000;
@@ -235,7 +234,6 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
         const region = connections.byName(connection)?.region ?? '';
         return writeLink(base, { connection, region, logGroup, search, event });
       },
-      remedy: remedyButton,
       report,
     }));
   });
@@ -282,7 +280,6 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     queries,
     queryRuns,
     results,
-    rowEvents: new RowEvents(sourceOf, streams),
     askAbove: () => askAbove.value * 1e9,
     arnOf: (address, signal) => streamArn(connections.source(address.connection), address, signal),
     clock,
@@ -303,8 +300,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     run: async (name, args) => {
       const factory = (await commandTable()).commands[name];
       if (factory === undefined) throw new Error(`There is no command "${name}".`);
-      const command = made.get(name) ?? withErrorReporting(factory(workbench), report);
-      made.set(name, command);
+      const command = getOrAdd(made, name, () => withErrorReporting(factory(workbench), report));
       return await command(...(args as never[]));
     },
     shutDown: () => Promise.race([queryRuns.stop(), systemClock.sleep(shutdownTimeoutMs)]),

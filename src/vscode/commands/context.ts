@@ -16,7 +16,6 @@ import type { ExplorerTab } from '../explorer/explorerTab';
 import type { HealthViews } from '../health/healthViews';
 import type { QueryDocuments } from '../queries/queryDocuments';
 import type { QueryRuns } from '../queries/queryRuns';
-import type { RowEvents } from '../queries/rowEvents';
 import type { ResultDocuments } from '../queries/resultDocuments';
 import type { ClusterTree } from '../sidebar/clusterTree';
 import type { AwsProfile } from '../../sources/cloudwatch/profiles';
@@ -41,7 +40,6 @@ export interface Context {
   readonly queries: QueryDocuments;
   readonly queryRuns: QueryRuns;
   readonly results: ResultDocuments;
-  readonly rowEvents: RowEvents;
   /** Queries that may scan this many bytes or more need confirmation. */
   readonly askAbove: () => number;
   /** A stream's ARN, if known. */

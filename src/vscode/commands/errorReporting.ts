@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { asHumanError, HumanError } from '../../sources/humanError';
 import { showError } from '../remedies';
-import type { Command, CommandFactory, Context } from './context';
+import type { CommandFactory, Context } from './context';
 
 function isCancellation(error: unknown): boolean {
   return (
@@ -15,8 +15,11 @@ function isCancellation(error: unknown): boolean {
  * with a link to the log. Cancellation is ignored.
  * @param report logs an error
  */
-export function withErrorReporting(command: Command, report: (error: unknown) => void): Command {
-  const reported: Command = async (...args: never[]) => {
+export function withErrorReporting<Args extends unknown[], Result>(
+  command: (...args: Args) => Result,
+  report: (error: unknown) => void,
+) {
+  const reported = async (...args: Args): Promise<Awaited<Result> | undefined> => {
     try {
       return await command(...args);
     } catch (error) {

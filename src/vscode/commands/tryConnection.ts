@@ -18,7 +18,7 @@ export function tryConnection(context: TryContext, name: string): Promise<unknow
     () => announceClusters(context, name),
     (error) => context.log.warn(error instanceof Error ? error.message : String(error)),
   );
-  return Promise.resolve(attempt());
+  return attempt();
 }
 
 async function announceClusters(

@@ -21,7 +21,8 @@ export class FolderListings implements vscode.Disposable {
   listings: readonly NamedListing[] = [];
   /** Grows whenever a file changes. */
   version = 0;
-  private readonly paths = new Set<string>();
+  /** The files that were looked at: listings, logs and others. */
+  files: readonly string[] = [];
   private readonly unread = new Set<string>();
   private readonly lifetime = new AbortController();
   private readonly watch: vscode.Disposable;
@@ -37,11 +38,10 @@ export class FolderListings implements vscode.Disposable {
     const watcher = vscode.workspace.createFileSystemWatcher(
       new vscode.RelativePattern(folder, '*'),
     );
-    const changed = (): void => this.changed();
     const touched = ({ fsPath }: vscode.Uri): void => {
       if (!textFile.test(path.basename(fsPath))) return;
       this.unread.add(fsPath);
-      this.debounce ??= setTimeout(changed, debounceMs);
+      this.debounce ??= setTimeout(() => this.changed(), debounceMs);
     };
     this.watch = vscode.Disposable.from(
       watcher,
@@ -50,11 +50,6 @@ export class FolderListings implements vscode.Disposable {
       watcher.onDidDelete(touched),
     );
     this.reading = this.read();
-  }
-
-  /** The files that were looked at: listings, logs and others. */
-  get files(): readonly string[] {
-    return [...this.paths];
   }
 
   dispose(): void {
@@ -73,12 +68,12 @@ export class FolderListings implements vscode.Disposable {
     const touched = new Set(this.unread);
     this.unread.clear();
     const files = await textFilesIn(this.folder.fsPath);
+    const before = new Set(this.files);
     const known = new Map(this.listings.map((listing) => [listing.file, listing]));
     const found: NamedListing[] = [];
     const look = (at: number): void => {
       const file = files[at] ?? '';
-      const listing =
-        this.paths.has(file) && !touched.has(file) ? known.get(file) : listingIn(file);
+      const listing = before.has(file) && !touched.has(file) ? known.get(file) : listingIn(file);
       if (listing !== undefined) found.push(listing);
     };
     try {
@@ -87,8 +82,7 @@ export class FolderListings implements vscode.Disposable {
       if (!signal.aborted) this.report(error);
       return;
     }
-    this.paths.clear();
-    for (const file of files) this.paths.add(file);
+    this.files = files;
     this.version++;
     if (isSameList(found, this.listings)) return;
     this.listings = found;

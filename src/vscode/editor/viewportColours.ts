@@ -92,7 +92,7 @@ function* valueTokens(field: AuditField): Generator<Token> {
     case 'time':
       yield [field.textSpan, 'cloudhsmNumber'];
       if (field.usecsSpan !== undefined) {
-        yield [between(field.textSpan, field.valueSpan), 'cloudhsmAside'];
+        yield [after(field.textSpan, ', '.length, field.valueSpan), 'cloudhsmAside'];
       }
       break;
     case 'number':
@@ -104,7 +104,7 @@ function* valueTokens(field: AuditField): Generator<Token> {
     case 'named':
       yield [field.nameSpan, nameType(field)];
       if (field.codeSpan !== undefined) {
-        yield [inParentheses(field.nameSpan, field.valueSpan), 'cloudhsmNumber'];
+        yield [after(field.nameSpan, ' '.length, field.valueSpan), 'cloudhsmNumber'];
       }
       break;
     case 'response': {
@@ -125,12 +125,7 @@ function responseParts({ codeSpan, value, valueSpan }: ResponseField): readonly 
   if (codeSpan === undefined) return [valueSpan];
   const behind = codeSpan.offset + codeSpan.length - valueSpan.offset;
   const gap = /^[\s:]*/.exec(value.slice(behind))?.[0].length ?? 0;
-  const { offset, length, column } = valueSpan;
-  const start = behind + gap;
-  return [
-    codeSpan,
-    { ...valueSpan, offset: offset + start, column: column + start, length: length - start },
-  ];
+  return [codeSpan, after(codeSpan, gap, valueSpan)];
 }
 
 function isKey({ id }: AuditField): boolean {
@@ -152,18 +147,10 @@ function textType({ id, value }: AuditField): ColourType {
   return !isName && /^(?:0x[0-9a-f]+|\d+)$/i.test(value) ? 'cloudhsmNumber' : 'cloudhsmText';
 }
 
-/** The `usecs:1513717277140812` after the date and comma. */
-function between(words: Span, whole: Span): Span {
+/** The rest of a value, from `gap` characters after its first part: `usecs:…` or `(0xd)`. */
+function after(first: Span, gap: number, whole: Span): Span {
   const end = whole.offset + whole.length;
-  const gap = 2; // `, `
-  const offset = Math.min(words.offset + words.length + gap, end);
-  return { ...whole, offset, length: end - offset, column: whole.column + offset - whole.offset };
-}
-
-/** The `(0xd)` after a name and a space. */
-function inParentheses(name: Span, whole: Span): Span {
-  const offset = name.offset + name.length + 1;
-  const end = whole.offset + whole.length;
+  const offset = Math.min(first.offset + first.length + gap, end);
   return { ...whole, offset, length: end - offset, column: whole.column + offset - whole.offset };
 }
 

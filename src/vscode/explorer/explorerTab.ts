@@ -18,7 +18,6 @@ import type { AddedListings } from '../documents/addedListings';
 import type { ColumnSetting } from '../documents/asText/decodedDocuments';
 import type { SourceLog } from '../documents/asText/sourceLogs';
 import { ChangedFile } from '../../sources/files/fileBytes';
-import type { HumanError } from '../../sources/humanError';
 import type {
   FromPage,
   PageCommand,
@@ -61,11 +60,6 @@ export interface TabHost {
   readonly savedSearches: SearchSetting;
   /** The link to a search and an event. */
   readonly linkTo: (address: ExplorerAddress, search: string, event: string) => string;
-  /** The button for an error's remedy. */
-  readonly remedy: (
-    error: HumanError,
-    retry: () => void,
-  ) => { readonly title: string; readonly run: () => unknown } | undefined;
   /** Logs an error. */
   readonly report: (error: unknown) => void;
 }
@@ -171,7 +165,6 @@ export class ExplorerTab implements vscode.Disposable {
       copyLink: (search) => this.actions.copyLink(search, ''),
     });
     this.subscriptions = vscode.Disposable.from(
-      this.views,
       this.work,
       this.outbox,
       live,

@@ -12,6 +12,7 @@ import type { LiveSwitch } from './liveSwitch';
 import type { TabSearches } from './tabSearches';
 import type { TabTable } from './tabTable';
 import type { TabLink } from './tabView';
+import { remedyButton } from '../remedies';
 
 interface ActionParts {
   readonly document: ExplorerDocument;
@@ -29,14 +30,14 @@ export class TabActions {
   ) {}
 
   /** The button beside the reader's error. */
-  get remedy(): ReturnType<TabHost['remedy']> {
-    const { document, host, live } = this.parts;
+  get remedy(): ReturnType<typeof remedyButton> {
+    const { document, live } = this.parts;
     const { error } = document.explored.reading;
     const run = (): void => {
       live.set();
       this.tab.request({ readAction: ReadAction.reload });
     };
-    return error && (host.remedy(error, run) ?? { title: vscode.l10n.t('Try Again'), run });
+    return error && (remedyButton(error, run) ?? { title: vscode.l10n.t('Try Again'), run });
   }
 
   /** Runs an `Action` by its id. */

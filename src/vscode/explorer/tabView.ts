@@ -1,5 +1,4 @@
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
-import type { Search } from '../../log/search/search';
 import type { Steps } from '../../log/slices';
 import type { Badge, ToPage } from '../../webview/explorer/messages';
 import type { ExplorerDocument } from './explorerEditors';
@@ -21,8 +20,6 @@ export interface TabLink {
 export interface ViewContext<Posted = unknown> extends Omit<TabLink, 'send'> {
   readonly document: ExplorerDocument;
   readonly host: TabHost;
-  /** The search that the page shows. */
-  readonly search: () => Search;
   /** Whether the view is on screen. A hidden view need only keep its badge up to date. */
   readonly isVisible: () => boolean;
   /** Posts a message to the view's `PageView`, unless the page is unloaded. */
@@ -42,5 +39,4 @@ export interface TabView<Received = unknown, Kept = unknown> {
   update(): void;
   /** Receives what the view's `PageView` sends. */
   receive(message: Received): void;
-  dispose?(): void;
 }

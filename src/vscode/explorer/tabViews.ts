@@ -11,7 +11,7 @@ import { InventoryTab } from './inventoryTab';
 import type { TabLink, TabView, ViewContext } from './tabView';
 
 /** The views beside Events. The page lists their other halves in `pageViews`. */
-const modules: Readonly<Partial<Record<ModuleViewId, (context: ViewContext) => TabView>>> = {
+const modules: Readonly<Record<ModuleViewId, (context: ViewContext) => TabView>> = {
   findings: (context) => new FindingsTab(context),
   users: (context) => new InventoryTab('users', context),
   keys: (context) => new InventoryTab('keys', context),
@@ -35,26 +35,20 @@ export class TabViews {
     private readonly tab: TabLink,
     private readonly input: ViewsInput,
   ) {
-    const { model } = tab;
     const send = (message: ToPage): void => {
       if (input.isReady()) tab.send(message);
     };
     for (const view of viewIds) {
       if (view === 'events') continue;
-      const made = modules[view]?.({
+      const made = modules[view]({
         ...tab,
         ...input,
-        search: () => model.parse(model.overview.search),
         isVisible: () => this.isVisible(view),
         post: (message) => send({ type: 'view', view, message }),
         setBadge: (badge) => send({ type: 'badge', view, badge }),
       });
-      if (made !== undefined) this.views.set(view, made);
+      this.views.set(view, made);
     }
-  }
-
-  dispose(): void {
-    for (const view of this.views.values()) view.dispose?.();
   }
 
   /** The view that the page shows, or is about to. */

@@ -128,11 +128,7 @@ function gapped(times: readonly number[], periodMs: number): readonly number[] {
 
 function aligned(
   hsm: string,
-  own: readonly {
-    readonly name: string;
-    readonly times: readonly number[];
-    readonly values: readonly number[];
-  }[],
+  own: readonly (Pick<MetricSeries, 'times' | 'values'> & { readonly name: string })[],
   times: readonly number[],
 ): ChartSeries {
   const one = own.find(({ name }) => name === hsm);

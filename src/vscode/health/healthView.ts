@@ -15,7 +15,7 @@ import {
 import { pageWords } from '../../webview/health/pageWords';
 import { healthCsv, pngBytes } from './healthExport';
 import { healthPage, spanLength } from './healthPage';
-import type { HealthExport, ViewActions, ViewedCluster } from './healthViews';
+import type { ViewActions, ViewedCluster } from './healthViews';
 import { loadParts } from './pageLoading';
 import { loadEvents } from './timelineLoading';
 import { timelineEvents, type TimelineEvents } from './timelineEvents';
@@ -90,14 +90,14 @@ export class HealthView implements vscode.Disposable {
       }
       case 'csv':
         if (this.page !== undefined) {
-          await this.save({
+          await this.host.actions.save(this.of, {
             extension: 'csv',
             bytes: new TextEncoder().encode(csvByteOrderMark + healthCsv(this.page)),
           });
         }
         return;
       case 'png':
-        await this.save({ extension: 'png', bytes: pngBytes(message.url) });
+        await this.host.actions.save(this.of, { extension: 'png', bytes: pngBytes(message.url) });
     }
   }
 
@@ -155,10 +155,6 @@ export class HealthView implements vscode.Disposable {
       offerRemedy(result.causes[0], () => this.retry());
       show(result);
     }
-  }
-
-  private save(exported: HealthExport): Promise<void> {
-    return this.host.actions.save(this.of, exported);
   }
 
   private send(message: ToPage): void {

@@ -37,12 +37,12 @@ export class HealthViews {
   ) {}
 
   /** Opens a cluster's health view, or reveals and reloads the existing one. */
-  show(of: ViewedCluster, actions: ViewActions): HealthView {
+  show(of: ViewedCluster, actions: ViewActions): void {
     const key = JSON.stringify([of.connection, of.cluster.logGroup]);
     const known = this.views.get(key);
     if (known !== undefined) {
       known.showAgain();
-      return known;
+      return;
     }
     const view = new HealthView(of, this.extensionUri, () => this.findSource(of.connection), {
       actions,
@@ -50,7 +50,6 @@ export class HealthViews {
       closed: () => this.views.delete(key),
     });
     this.views.set(key, view);
-    return view;
   }
 
   dispose(): void {

@@ -154,27 +154,17 @@ function addLog(entries: Entry[], { table }: AuditLog, place: number): void {
 
 function columns(entries: readonly Entry[], places: readonly string[]): Timeline {
   const kinds = new Map<string, number>();
-  const timeline: Timeline = {
+  return {
     lanes: lanes.map(laneLabel),
-    times: new Float64Array(entries.length),
-    lane: new Uint8Array(entries.length),
-    failed: new Uint8Array(entries.length),
-    kind: new Uint32Array(entries.length),
-    place: new Uint16Array(entries.length),
-    again: new Uint8Array(entries.length),
+    times: new Float64Array(entries.map(({ time }) => time)),
+    lane: new Uint8Array(entries.map(({ lane }) => lane)),
+    failed: new Uint8Array(entries.map(({ failed }) => Number(failed))),
+    kind: new Uint32Array(entries.map(({ kind }) => getOrAdd(kinds, kind, () => kinds.size))),
+    place: new Uint16Array(entries.map(({ place }) => place)),
+    again: new Uint8Array(entries.map(({ again }) => Number(again))),
     places: places.map((place) => printable(place)),
-    kinds: [],
+    kinds: [...kinds.keys()].map((kind) => printable(kind)),
   };
-  for (const [row, { time, lane, failed, kind, place, again }] of entries.entries()) {
-    const number = getOrAdd(kinds, kind, () => kinds.size);
-    timeline.times[row] = time;
-    timeline.lane[row] = lane;
-    timeline.failed[row] = failed ? 1 : 0;
-    timeline.kind[row] = number;
-    timeline.place[row] = place;
-    timeline.again[row] = again ? 1 : 0;
-  }
-  return { ...timeline, kinds: [...kinds.keys()].map((kind) => printable(kind)) };
 }
 
 function laneLabel(lane: Lane): string {

@@ -49,11 +49,10 @@ export class QueryCompletion implements vscode.CompletionItemProvider {
       position.with({ character: start + blanks }),
       document.lineAt(position.line).range.end,
     );
-    return this.values(key).map(({ name, meaning }, index) => {
-      const item = new vscode.CompletionItem(name, Kind.Value);
-      item.detail = meaning;
+    return this.values(key).map((word, index) => {
+      const item = itemOf(word, Kind.Value);
       item.range = value;
-      item.insertText = blanks === 0 ? ` ${name}` : name;
+      item.insertText = blanks === 0 ? ` ${word.name}` : word.name;
       item.filterText = item.insertText;
       item.sortText = String(index).padStart(3, '0');
       return item;
@@ -87,11 +86,9 @@ function keyItems(): vscode.CompletionItem[] {
 }
 
 function opcodeItems(): vscode.CompletionItem[] {
-  return opcodes.map(({ name, short }) => {
-    const item = new vscode.CompletionItem(name, Kind.EnumMember);
-    item.detail = vscode.l10n.t(short);
-    return item;
-  });
+  return opcodes.map(({ name, short }) =>
+    itemOf({ name, meaning: vscode.l10n.t(short) }, Kind.EnumMember),
+  );
 }
 
 function commandItems(): vscode.CompletionItem[] {

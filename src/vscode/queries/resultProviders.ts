@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { none } from '../../log/export/decodedCell';
 import { colourLegend } from '../editor/viewportColours';
 import type { ResultDocuments } from './resultDocuments';
-import type { RowEvents } from './rowEvents';
+import { eventOfRow, type RowSources } from './rowEvents';
 import { cellsOf } from '../../log/text/tableCells';
 
 /** Far more lines than any viewport shows. */
@@ -41,7 +41,7 @@ export class ResultColours implements vscode.DocumentRangeSemanticTokensProvider
 export class ResultDefinitions implements vscode.DefinitionProvider {
   constructor(
     private readonly results: ResultDocuments,
-    private readonly events: RowEvents,
+    private readonly sources: RowSources,
   ) {}
 
   async provideDefinition(
@@ -54,12 +54,10 @@ export class ResultDefinitions implements vscode.DefinitionProvider {
     const abort = new AbortController();
     const subscription = token.onCancellationRequested(() => abort.abort());
     try {
-      const place = await this.events.find(row, abort.signal);
+      const place = await eventOfRow(this.sources, row, abort.signal);
       if (place === undefined) return [];
-      const { uri, position } = place;
       const originSelectionRange = document.lineAt(line).range;
-      const targetRange = new vscode.Range(position, position);
-      return [{ targetUri: uri, targetRange, originSelectionRange }];
+      return [{ targetUri: place.uri, targetRange: place.range, originSelectionRange }];
     } catch (error) {
       if (token.isCancellationRequested) return [];
       throw error;

@@ -5,38 +5,34 @@ import type { FindSource, StreamDocuments } from '../documents/streams/streamDoc
 import { rangeAround } from '../../sources/timeRange';
 import type { ResultRow } from './resultDocuments';
 
-export interface EventPlace {
-  readonly uri: vscode.Uri;
-  readonly position: vscode.Position;
+export interface RowSources {
+  readonly sourceOf: FindSource;
+  readonly streams: StreamDocuments;
 }
 
-/** Locates the event behind a result row in its stream. */
-export class RowEvents {
-  constructor(
-    private readonly findSource: FindSource,
-    private readonly streams: StreamDocuments,
-  ) {}
-
-  /**
-   * Fetches a row's event and the events around it.
-   * @returns undefined for an aggregated row
-   */
-  async find({ result, index }: ResultRow, signal: AbortSignal): Promise<EventPlace | undefined> {
-    const { query, table } = result;
-    const pointer = table.pointers[index];
-    const insights = this.findSource(query.connection).insights;
-    if (pointer === undefined || insights === undefined) return undefined;
-    const { logGroup, stream, event } = await insights.record(pointer, signal);
-    const uri = streamUri({
-      connection: query.connection,
-      logGroup: logGroup ?? query.logGroups[0] ?? '',
-      stream,
-      range: rangeAround(event.timestamp),
-    });
-    const { text, missing } = await this.streams.openWith(uri, event.message, signal);
-    const at = text.indexOf(event.message);
-    if (at < 0) throw eventGone(missing);
-    const line = text.slice(0, at).split('\n').length - 1;
-    return { uri, position: new vscode.Position(line, 0) };
-  }
+/**
+ * Locates the event behind a result row in its stream, and fetches the events around it.
+ * @returns undefined for an aggregated row
+ */
+export async function eventOfRow(
+  { sourceOf, streams }: RowSources,
+  { result, index }: ResultRow,
+  signal: AbortSignal,
+): Promise<vscode.Location | undefined> {
+  const { query, table } = result;
+  const pointer = table.pointers[index];
+  const insights = sourceOf(query.connection).insights;
+  if (pointer === undefined || insights === undefined) return undefined;
+  const { logGroup, stream, event } = await insights.record(pointer, signal);
+  const uri = streamUri({
+    connection: query.connection,
+    logGroup: logGroup ?? query.logGroups[0] ?? '',
+    stream,
+    range: rangeAround(event.timestamp),
+  });
+  const { text, missing } = await streams.openWith(uri, event.message, signal);
+  const at = text.indexOf(event.message);
+  if (at < 0) throw eventGone(missing);
+  const line = text.slice(0, at).split('\n').length - 1;
+  return new vscode.Location(uri, new vscode.Position(line, 0));
 }

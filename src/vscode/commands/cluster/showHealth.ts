@@ -36,14 +36,8 @@ export const showHealth: CommandFactory =
   };
 
 function viewActions(context: Context): ViewActions {
-  const reported =
-    <Args extends readonly unknown[]>(act: (...args: Args) => Promise<void>) =>
-    async (...args: Args): Promise<void> => {
-      await withErrorReporting(
-        () => act(...args),
-        (error) => context.log.error(error as Error),
-      )();
-    };
+  const reported = <Args extends unknown[]>(act: (...args: Args) => Promise<void>) =>
+    withErrorReporting(act, (error) => context.log.error(error as Error));
   return {
     event: reported((of, place) =>
       place.kind === 'audit'

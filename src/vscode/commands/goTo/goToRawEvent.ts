@@ -17,6 +17,7 @@ import type { CommandFactory, Context } from '../context';
 import { chosenEvents } from '../export/chosenEvents';
 import { withCancellableProgress } from '../progress';
 import { showAt, showInText } from './showAt';
+import { eventOfRow } from '../../queries/rowEvents';
 
 /** Goes from an explorer row, decoded line, search result or query result to the raw event. */
 export const goToRawEvent: CommandFactory = (context) => async () => {
@@ -102,16 +103,16 @@ async function showInStream(
 
 /** Goes from the query result row at the cursor to the event in its stream. */
 async function goToRowEvent(
-  { results, rowEvents }: Pick<Context, 'results' | 'rowEvents'>,
+  context: Context,
   { document, selection }: vscode.TextEditor,
 ): Promise<void> {
-  const row = await results.rowAt(document.uri, selection.active.line);
+  const row = await context.results.rowAt(document.uri, selection.active.line);
   if (row === undefined) {
     throw new HumanError(vscode.l10n.t('Put the cursor on a row of the result first.'));
   }
   const place = await withCancellableProgress(
     vscode.l10n.t('Fetching the event and its context'),
-    (signal) => rowEvents.find(row, signal),
+    (signal) => eventOfRow(context, row, signal),
   );
   if (place === undefined) {
     throw new HumanError(
@@ -120,5 +121,5 @@ async function goToRowEvent(
       ),
     );
   }
-  await showAt(place.uri, place.position);
+  await showAt(place.uri, place.range.start);
 }

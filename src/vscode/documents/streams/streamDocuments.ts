@@ -8,6 +8,7 @@ import { FetchedStream } from './fetchedStream';
 import type { FileContent, FileContents } from '../files/readonlyFiles';
 import { streamAddress } from './streamAddress';
 import type { StreamStore } from './streamStore';
+import { getOrAdd } from '../../../log/maps';
 
 /** Finds a connection's source by name. Throws `HumanError` if there is none. */
 export type FindSource = (connection: string) => LogSource;
@@ -32,15 +33,11 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
   get(uri: vscode.Uri): FetchedLog | undefined {
     const address = streamAddress(uri);
     if (address === undefined) return undefined;
-    const key = uri.toString();
-    let stream = this.streams.get(key);
-    if (stream === undefined) {
+    return getOrAdd(this.streams, uri.toString(), () => {
       const source = (): LogSource => this.findSource(address.connection);
       const Fetched = address.range === undefined ? FetchedStream : FetchedRange;
-      stream = new Fetched(address, source, this.store, this.clock);
-      this.streams.set(key, stream);
-    }
-    return stream;
+      return new Fetched(address, source, this.store, this.clock);
+    });
   }
 
   /** Fetches a stream's newest events, or a whole range, unless already loaded. */

@@ -15,15 +15,11 @@ export class StreamText {
   private recent: readonly StoredEvent[] = [];
   private recentFrom: number | undefined;
   private joined: string | undefined;
-  private events = 0;
+  eventCount = 0;
 
   get text(): string {
     this.joined ??= this.texts.join('') + eventTexts(this.recent);
     return this.joined;
-  }
-
-  get eventCount(): number {
-    return this.events;
   }
 
   /** Where the next request for newer events starts, in Unix ms. It overlaps the known events. */
@@ -40,7 +36,7 @@ export class StreamText {
     if (first === undefined) return;
     const sorted = inOrder(events);
     this.joined = undefined;
-    this.events += events.length;
+    this.eventCount += events.length;
     if (this.recentFrom !== undefined) {
       this.texts.unshift(eventTexts(sorted));
       return;
@@ -61,7 +57,7 @@ export class StreamText {
       const fresh = unknown(page);
       if (fresh.length === 0) return 0;
       this.joined = undefined;
-      this.events += fresh.length;
+      this.eventCount += fresh.length;
       this.recent = inOrder([...this.recent, ...fresh]);
       this.settle();
       return fresh.length;
