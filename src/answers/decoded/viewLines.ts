@@ -1,4 +1,5 @@
 import type { DecodedParts, DecodedView } from './decodedView';
+import { widened } from '../../log/typedArrays';
 
 /** How many lines are joined at a time. */
 const chunkLength = 512;
@@ -13,7 +14,7 @@ export class ViewLines {
   private entries = new Int32Array(1024);
   private lines = 0;
   private readonly lineOfEntry: Int32Array;
-  private events = 0;
+  eventCount = 0;
 
   /**
    * @param most the maximum number of events
@@ -30,18 +31,14 @@ export class ViewLines {
     return this.characters > this.maxCharacters;
   }
 
-  get eventCount(): number {
-    return this.events;
-  }
-
   addNote(text: string): void {
     this.addLine(text, -1);
   }
 
   /** Adds the line of the next entry. */
   addEvent(text: string): void {
-    this.lineOfEntry[this.events] = this.lines;
-    this.addLine(text, this.events++);
+    this.lineOfEntry[this.eventCount] = this.lines;
+    this.addLine(text, this.eventCount++);
   }
 
   /**
@@ -57,7 +54,7 @@ export class ViewLines {
       const entry = parts.entryOfLine[line] ?? -1;
       this.starts[this.lines] = (parts.lineStarts[line] ?? 0) + moved;
       this.entries[this.lines] = entry < 0 ? -1 : entry + shift;
-      if (entry >= 0) this.lineOfEntry[this.events++] = this.lines;
+      if (entry >= 0) this.lineOfEntry[this.eventCount++] = this.lines;
       this.lines++;
     }
     this.closeChunk();
@@ -72,7 +69,7 @@ export class ViewLines {
       text: this.pieces.join(''),
       lineStarts: this.starts.slice(0, this.lines),
       entryOfLine: this.entries.slice(0, this.lines),
-      lineOfEntry: this.lineOfEntry.slice(0, this.events),
+      lineOfEntry: this.lineOfEntry.slice(0, this.eventCount),
     };
   }
 
@@ -94,11 +91,7 @@ export class ViewLines {
     const needed = this.lines + lines;
     if (needed <= this.starts.length) return;
     const length = Math.max(needed, this.starts.length * 2);
-    const starts = new Uint32Array(length);
-    starts.set(this.starts);
-    this.starts = starts;
-    const entries = new Int32Array(length);
-    entries.set(this.entries);
-    this.entries = entries;
+    this.starts = widened(this.starts, length);
+    this.entries = widened(this.entries, length);
   }
 }

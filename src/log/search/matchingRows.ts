@@ -10,6 +10,8 @@ import {
   type TermTest,
   startTest,
 } from './termPredicates';
+import { widened } from '../typedArrays';
+import { getOrAdd } from '../maps';
 
 /** Which events of a shape match. `some` needs a test per row. */
 const Plan = { unknown: 0, none: 1, all: 2, some: 3 } as const;
@@ -35,13 +37,10 @@ export function* matchingRowsInSteps(
   // The table may grow between two steps.
   for (const { piece, rows } of [...log.table.parts()]) {
     const { vocabulary } = piece;
-    const plans =
-      plansOf.get(vocabulary) ??
-      new ShapePlans(
-        vocabulary,
-        terms.map((term) => termTest(term, log, vocabulary)),
-      );
-    plansOf.set(vocabulary, plans);
+    const plans = getOrAdd(plansOf, vocabulary, () => {
+      const tests = terms.map((term) => termTest(term, log, vocabulary));
+      return new ShapePlans(vocabulary, tests);
+    });
     if (terms.every((term) => mayFindInPiece(term, piece)))
       yield* inBatches(0, rows, (from, to) => found.add(plans, piece, first, from, to), size);
     first += rows;
@@ -60,9 +59,7 @@ class FoundRows {
 
   private makeRoom(more: number): void {
     const { rows, count } = this;
-    if (count + more <= rows.length) return;
-    this.rows = new Uint32Array(rows.length * 2 + more);
-    this.rows.set(rows);
+    if (count + more > rows.length) this.rows = widened(rows, rows.length * 2 + more);
   }
 
   /** Tests a piece's rows [start, end). `first` is the piece's first row in its table. */

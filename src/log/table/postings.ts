@@ -1,3 +1,5 @@
+import { widened } from '../typedArrays';
+
 /** Calls `add` for each value that a row has. */
 type VisitValues<Value> = (row: number, add: (value: Value) => void) => void;
 
@@ -41,11 +43,7 @@ export class Postings<Value> {
       lastNumber = number;
       lastRows[number] = row;
       counts[number] = (counts[number] ?? 0) + 1;
-      if (end === entries.length) {
-        const longer = new Uint32Array(2 * end);
-        longer.set(entries);
-        entries = longer;
-      }
+      if (end === entries.length) entries = widened(entries, 2 * end);
       entries[end++] = row;
       entries[end++] = number;
     };

@@ -1,3 +1,5 @@
+import { widened } from '../../../log/typedArrays';
+
 /**
  * Interns tuples of five signed 32-bit integers as numbers from 0. There is one lookup per event,
  * and a `Map` is several times slower.
@@ -30,11 +32,8 @@ export class Combinations {
   }
 
   private add(slot: number, ...combination: readonly number[]): void {
-    if ((this.count + 1) * width > this.values.length) {
-      const wider = new Int32Array(this.values.length * 2);
-      wider.set(this.values);
-      this.values = wider;
-    }
+    if ((this.count + 1) * width > this.values.length)
+      this.values = widened(this.values, this.values.length * 2);
     this.values.set(combination, this.count * width);
     this.slots[slot] = ++this.count;
     if (this.count * 2 > this.slots.length) this.widen();

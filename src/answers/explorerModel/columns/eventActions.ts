@@ -13,6 +13,8 @@ import { hsmOf } from '../../../cluster/record/replay/startEvents';
 import { exportOfStep, wrappingStepOf } from '../../../cluster/record/wrappingKeys';
 import type { EventColumns } from './eventColumns';
 import { inBatches } from '../../../log/batches';
+import { widened } from '../../../log/typedArrays';
+import { addTo } from '../../../log/maps';
 
 /** About a millisecond of work. */
 const eventsPerStep = 1024;
@@ -56,9 +58,7 @@ export class EventActions {
   *explain(record: ClusterRecord): Generator<undefined, void, undefined> {
     const { events } = this;
     yield* events.named.loadLives(record.keys);
-    const made = new Uint32Array(events.named.length);
-    made.set(this.made);
-    this.made = made;
+    this.made = widened(this.made, events.named.length);
     const afterGaps = new Set(record.gaps.map(({ before }) => before));
     yield* inBatches(
       this.length,
@@ -126,7 +126,7 @@ export class EventActions {
       const first = this.placeOf(logOf(original), rowOf(original), place);
       if (first !== undefined) this.join(first, place, place);
       else if (record.tableOf(original).time(rowOf(original)) >= log.table.time(row))
-        this.earlyCopies.set(original, [...(this.earlyCopies.get(original) ?? []), place]);
+        addTo(this.earlyCopies, original, place);
     } else if (this.earlyCopies.size > 0) {
       const own = placeOf(number, row);
       for (const copy of this.earlyCopies.get(own) ?? []) this.join(copy, place, place);

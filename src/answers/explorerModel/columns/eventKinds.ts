@@ -140,13 +140,10 @@ export class EventKinds {
       ended,
     ]);
     const own = JSON.stringify([log, isInferred, isTimed, hsm, facts.logType ?? null]);
-    const text = `${own} ${common}`;
-    const number = this.byText.get(text);
-    if (number !== undefined) return number;
-    const alike = getOrAdd(this.alike, common, () => this.alike.size);
-    this.all.push({ ...kind, alike });
-    this.byText.set(text, this.all.length - 1);
-    return this.all.length - 1;
+    return getOrAdd(this.byText, `${own} ${common}`, () => {
+      const alike = getOrAdd(this.alike, common, () => this.alike.size);
+      return this.all.push({ ...kind, alike }) - 1;
+    });
   }
 }
 

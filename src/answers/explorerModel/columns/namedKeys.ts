@@ -41,14 +41,11 @@ export class NamedKeys {
     if (first === undefined) return 0;
     if (second === undefined) return this.numberOf(first);
     for (const handle of handles) this.numberOf(handle);
-    const name = handles.join();
-    let number = this.byHandles.get(name);
-    if (number === undefined) {
-      number = this.first.push(first) - 1;
-      this.byHandles.set(name, number);
+    return getOrAdd(this.byHandles, handles.join(), () => {
+      const number = this.first.push(first) - 1;
       this.several.set(number, [...handles]);
-    }
-    return number;
+      return number;
+    });
   }
 
   /** By number: 1 if it includes one of the handles. */

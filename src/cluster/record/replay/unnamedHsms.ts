@@ -5,6 +5,7 @@ import { Kind, type EventTable } from '../../../log/table/eventTable';
 import { tallyOf } from '../../../log/table/pieceTally';
 import type { RecordLog } from '../recordLog';
 import { formatHex } from '../../../log/text/exactNumber';
+import { widened } from '../../../log/typedArrays';
 
 /** The events of one start whose session handles share their first byte. */
 interface Part {
@@ -89,9 +90,8 @@ export class UnnamedHsms {
     }
     if (this.streams.size > 0) return false;
     if (table.length > this.partitions.length) {
-      const wider = new Uint8Array(Math.max(table.length, 2 * this.partitions.length));
-      wider.set(this.partitions);
-      this.partitions = wider;
+      const length = Math.max(table.length, 2 * this.partitions.length);
+      this.partitions = widened(this.partitions, length);
     }
     const hasWide = tally.kinds.some(({ shape }) => shape.sessionHigh >= 0);
     for (let row = from; row < end; row++) {

@@ -1,4 +1,5 @@
 import { lastNotAbove } from '../../../log/ordering/binarySearch';
+import { widened } from '../../../log/typedArrays';
 
 /** The index that means "no row". */
 export const none = -1;
@@ -18,10 +19,7 @@ export class NumberList {
   }
 
   reserve(length: number): void {
-    if (length <= this.buffer.length) return;
-    const wider = new Float64Array(length);
-    wider.set(this.buffer);
-    this.buffer = wider;
+    if (length > this.buffer.length) this.buffer = widened(this.buffer, length);
   }
 
   /** The index must already exist. */
@@ -61,10 +59,7 @@ export class IntegerList {
   }
 
   reserve(length: number): void {
-    if (length <= this.buffer.length) return;
-    const wider = new Int32Array(length);
-    wider.set(this.buffer);
-    this.buffer = wider;
+    if (length > this.buffer.length) this.buffer = widened(this.buffer, length);
   }
 
   at(index: number): number {
