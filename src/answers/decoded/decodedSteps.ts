@@ -7,7 +7,6 @@ import {
   columnTitle,
   mergedColumns,
   maxColumnWidths,
-  type DecodedColumn,
   type EventColumn,
 } from '../../log/export/decodedColumns';
 import { noteBefore, noteLine } from './decodedNote';
@@ -118,7 +117,7 @@ export function* decodedSteps(
   if (same.first > 0 && older !== undefined) {
     lines.takeFrom(older, 0, older.parts.lineOfEntry[same.first - 1] ?? 0, 0);
   } else {
-    lines.addNote(row(columns.map(columnTitle), widths, columns));
+    lines.addNote(row(columns.map(columnTitle), widths));
     for (const note of [...missingNotes(logs), ...unclear]) lines.addNote(noteLine(note));
     if (search !== '') {
       lines.addNote(noteLine(l10n.t('Only these events are shown: {0}', printable(search, 240))));
@@ -135,7 +134,7 @@ export function* decodedSteps(
     if (entry % (stepLength * 8) === 0) yield;
     addNote(logs[order.logs[entry] ?? 0], order.rows[entry] ?? 0);
     const at = (entry - same.first) * columns.length;
-    lines.addEvent(row(cells.slice(at, at + columns.length), widths, columns));
+    lines.addEvent(row(cells.slice(at, at + columns.length), widths));
   }
   if (older !== undefined && same.last > 0 && !lines.isFull && fits === end) {
     addNote(logs[order.logs[end] ?? 0], order.rows[end] ?? 0);
@@ -186,17 +185,9 @@ function noEvents(logs: readonly NamedLog[]): string {
     : l10n.t('There are no audit events in it. Check that it is a CloudHSM audit log.');
 }
 
-function row(
-  cells: readonly string[],
-  widths: readonly number[],
-  columns: readonly DecodedColumn[],
-): string {
-  let line = '';
-  const last = columns.length - 1;
-  cells.forEach((cell, index) => {
-    line += index === last ? cell : `${cell.padEnd(widths[index] ?? 0)}  `;
-  });
-  return line;
+function row(cells: readonly string[], widths: readonly number[]): string {
+  const last = cells.length - 1;
+  return cells.map((cell, at) => (at === last ? cell : cell.padEnd(widths[at] ?? 0))).join('  ');
 }
 
 function isLaidOutLike(view: DecodedView, widths: readonly number[]): boolean {

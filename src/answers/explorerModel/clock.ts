@@ -69,13 +69,15 @@ export class Clock {
   /** `Saturday, 18 April`, with the year unless it is the current one. */
   day(usecs: number): string {
     if (!isDate(usecs)) return l10n.t('Without a time');
-    const ms = usecs / 1000;
-    const isThisYear = this.year(ms) === this.year(this.now());
-    return (isThisYear ? this.dayFormat : this.dayOfYearFormat).format(ms);
+    return (this.isThisYear(usecs) ? this.dayFormat : this.dayOfYearFormat).format(usecs / 1000);
   }
 
   private year(ms: number): number {
     return new Date(this.days.dayOf(ms * 1000).number * 86_400_000).getUTCFullYear();
+  }
+
+  private isThisYear(usecs: number): boolean {
+    return this.year(usecs / 1000) === this.year(this.now());
   }
 
   /** The day, followed by `today` or `yesterday` if that applies. */
@@ -130,22 +132,19 @@ export class Clock {
   /** `12 March`, with the year unless it is the current one. */
   date(usecs: number): string {
     if (!isDate(usecs)) return l10n.t('an unknown day');
-    const ms = usecs / 1000;
-    const isThisYear = this.year(ms) === this.year(this.now());
-    return (isThisYear ? this.shortDayFormat : this.dateFormat).format(ms);
+    return (this.isThisYear(usecs) ? this.shortDayFormat : this.dateFormat).format(usecs / 1000);
   }
 
   /** For a narrow column: `12 Mar`, with the year unless it is the current one. */
   shortDate(usecs: number): string {
     if (!isDate(usecs)) return '';
-    const ms = usecs / 1000;
     const [own, other] = (this.briefFormats ??= [this.briefFormat(), this.briefFormat('numeric')]);
-    return (this.year(ms) === this.year(this.now()) ? own : other)?.format(ms) ?? '';
+    return (this.isThisYear(usecs) ? own : other)?.format(usecs / 1000) ?? '';
   }
 
   /** `12 Mar 03:12`, or only the date if that needs a year. */
   shortMoment(usecs: number): string {
-    const isThisYear = isDate(usecs) && this.year(usecs / 1000) === this.year(this.now());
+    const isThisYear = isDate(usecs) && this.isThisYear(usecs);
     return isThisYear ? `${this.shortDate(usecs)} ${this.minute(usecs)}` : this.shortDate(usecs);
   }
 

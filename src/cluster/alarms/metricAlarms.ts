@@ -7,17 +7,9 @@ import {
   type Threshold,
   type Metric,
   type MetricName,
+  type PublishedMetric,
 } from '../../log/reference/metrics';
 import { maxMetrics, type Alarm, type WatchedMetric } from './alarmPlan';
-
-/** A metric of the cluster with the dimensions that it is published with. */
-export interface PublishedMetric {
-  readonly metric: MetricName;
-  /** Undefined for a metric of the whole cluster. */
-  readonly hsm: string | undefined;
-  /** `{ ClusterId: …, HsmId: … }` */
-  readonly dimensions: Readonly<Record<string, string>>;
-}
 
 interface MetricsOfCluster {
   readonly id: string;

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { maxMetrics, type AlarmPlace, type AlarmPlan } from './alarmPlan';
-import { hsmsOf, metricAlarms, type PublishedMetric } from './metricAlarms';
+import { hsmsOf, metricAlarms } from './metricAlarms';
 import { auditAlarms } from './auditAlarms';
-import { newerHsmType } from '../../log/reference/metrics';
+import { newerHsmType, type PublishedMetric } from '../../log/reference/metrics';
 
 export interface WatchedCluster {
   readonly id: string;

@@ -27,14 +27,11 @@ export function opcodePlace(log: AuditLog, row: number): Span {
   const places = placesIn(log, row, text);
   const plain = plainOpcode(text);
   if (plain !== undefined) return places.span(plain.valueStart, plain.valueEnd);
-  let start = -1;
-  let end = -1;
+  let found: Span | undefined;
   visitLines(text, 0, text.length, (field) => {
-    if (start >= 0 || field?.label?.id !== 'opcode') return;
-    start = field.valueStart;
-    end = field.valueEnd;
+    if (field?.label?.id === 'opcode') found ??= places.span(field.valueStart, field.valueEnd);
   });
-  return start < 0 ? firstLine(log, row) : places.span(start, end);
+  return found ?? firstLine(log, row);
 }
 
 /** A longer Time line may hold other fields, as in text copied from a web page. */

@@ -214,3 +214,12 @@ export function rates({ times, values }: Points): Points {
   }
   return { times: rateTimes, values: rateValues };
 }
+
+/** A metric that CloudWatch lists for a cluster. */
+export interface PublishedMetric {
+  readonly metric: MetricName;
+  /** Undefined for a metric of the whole cluster. */
+  readonly hsm: string | undefined;
+  /** `{ ClusterId: …, HsmId: … }`. An alarm gets data only with exactly these. */
+  readonly dimensions: Readonly<Record<string, string>>;
+}

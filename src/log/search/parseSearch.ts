@@ -19,34 +19,31 @@ export function parseSearch(text: string, clock: SearchClock): Search {
   for (const token of searchTokens(text)) {
     const { from, to, isNot } = token;
     const place = { from, to };
+    const warn = (sentence: string) => faults.push({ ...place, isLeftOut: false, sentence });
+    const leaveOut = (sentence: string) => faults.push({ ...place, isLeftOut: true, sentence });
     if (text.slice(from, to) === 'OR') {
-      faults.push({ ...place, isLeftOut: true, sentence: noOr() });
+      leaveOut(
+        l10n.t('There is no OR. Separate the values of a field with commas: user:alice,bob.'),
+      );
       continue;
     }
-    if (token.isOpen)
-      faults.push({
-        ...place,
-        isLeftOut: false,
-        sentence: l10n.t('The closing quote is missing.'),
-      });
+    if (token.isOpen) warn(l10n.t('The closing quote is missing.'));
     const id = incidentIn(token);
     if (id !== undefined) {
       terms.push({ ...place, isNot, wanted: { kind: 'incident', id } });
-      faults.push({ ...place, isLeftOut: true, sentence: onlyInExplorer() });
+      leaveOut(onlyInExplorer());
       continue;
     }
     const field = token.field === undefined ? undefined : searchFieldOf(token.field);
     if (field === 'since' || field === 'until') {
-      if (isNot) faults.push({ ...place, isLeftOut: true, sentence: noOtherTimes(field) });
+      if (isNot) leaveOut(noOtherTimes(field));
       else times.push({ field, token });
       continue;
     }
-    if (token.field !== undefined && field === undefined) {
-      faults.push({ ...place, isLeftOut: false, sentence: noField(token.field) });
-    }
+    if (token.field !== undefined && field === undefined) warn(noField(token.field));
     const wanted = field === undefined ? wordOf(token) : valuesOf(field, token);
     if (wanted === undefined) continue;
-    if (typeof wanted === 'string') faults.push({ ...place, isLeftOut: true, sentence: wanted });
+    if (typeof wanted === 'string') leaveOut(wanted);
     else terms.push({ ...place, isNot, wanted });
   }
   return { text, terms, time: timeOf(times, clock, faults), faults };
@@ -113,7 +110,7 @@ function valuesOf(
       return { kind: field, numbers, ...(labels.length > 0 && { labels }) };
     }
     default: {
-      const numbers = values.map(({ text }) => exactNumberOf(text) ?? bareHex(text));
+      const numbers = values.map(({ text }) => exactNumberOf(text) ?? parseHex(`0x${text}`));
       const odd = values.find((_, index) => numbers[index] === undefined);
       if (odd !== undefined) {
         return l10n.t(
@@ -126,10 +123,6 @@ function valuesOf(
       return { kind: field, numbers: numbers.filter((number) => number !== undefined) };
     }
   }
-}
-
-function bareHex(text: string): bigint | undefined {
-  return parseHex(`0x${text}`);
 }
 
 function timeOf(
@@ -172,10 +165,6 @@ function noTime(field: string, typed: string): string {
         '{0} is not a time. Use 2h, 03:05, 2026-03-12 or 2026-03-12T03:12:07Z, and quote a time that contains spaces.',
         quoted(typed, 32),
       );
-}
-
-function noOr(): string {
-  return l10n.t('There is no OR. Separate the values of a field with commas: user:alice,bob.');
 }
 
 function noOtherTimes(field: 'since' | 'until'): string {

@@ -289,17 +289,10 @@ function numberTest(
   if (!hasSequence && !hasSession && keys.length === 0) return false;
   if (sequenceHigh >= 0 || sessionHigh >= 0 || wideKeys) {
     // Slow path for the rare numbers wider than 32 bits.
-    return (_piece, _at, row) => {
-      let isThere =
-        (hasSequence && wanted.includes(table.exactSequence(row) ?? NaN)) ||
-        (hasSession && wanted.includes(table.exactSession(row) ?? NaN));
-      if (keys.length > 0) {
-        table.visitKeys(row, (handle) => {
-          isThere ||= wanted.includes(handle);
-        });
-      }
-      return isThere;
-    };
+    return (_piece, _at, row) =>
+      (hasSequence && wanted.includes(table.exactSequence(row) ?? NaN)) ||
+      (hasSession && wanted.includes(table.exactSession(row) ?? NaN)) ||
+      (keys.length > 0 && table.hasKey(row, (handle) => wanted.includes(handle)));
   }
   const [first, ...others] = wanted;
   const more = new Set(others);

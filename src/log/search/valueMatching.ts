@@ -48,17 +48,13 @@ export function partsOf(value: Value): readonly string[] {
   return hasWildcard(value) ? value.text.split('*') : [value.text];
 }
 
-function anyTest(tests: readonly TextTest[]): TextTest {
-  return (text) => tests.some((test) => test(text));
-}
-
 /**
  * Matches a whole name against any of the values. Without quotes, `*` stands for any characters.
  * @param fold makes the spellings of a name equal; by default, case is ignored
  */
 export function wholeNameTest(values: readonly Value[], fold = lowerCase): TextTest {
-  const test = anyTest(values.map((value) => wildcardTest(partsOf(value).map(fold))));
-  return (name) => test(fold(name));
+  const tests = values.map((value) => wildcardTest(partsOf(value).map(fold)));
+  return (name) => tests.some((test) => test(fold(name)));
 }
 
 /** Matches the values of `user:` or `by:`. */

@@ -90,8 +90,8 @@ export class AuditLog {
 
   /** The row of the event at an offset (UTF-16 code units); undefined for text between events. */
   rowAt(offset: number): number | undefined {
-    const row = this.table.rowAt(offset);
-    return row < 0 ? undefined : row;
+    const row = this.rowAtOrBefore(offset);
+    return row !== undefined && this.table.end(row) >= offset ? row : undefined;
   }
 
   /** The row of the event at an offset, or else of the one before it; undefined before the first. */

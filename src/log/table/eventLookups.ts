@@ -59,25 +59,23 @@ export class EventLookups {
   }
 
   private byKey(): Postings<ExactNumber> {
-    return this.once('key', () => Postings.of(this.table.length, this.visitKeys));
+    return this.once('key', () =>
+      Postings.of(this.table.length, (row, add) =>
+        this.table.visitKeys(row, (handle) => handle !== 0 && add(handle)),
+      ),
+    );
   }
-
-  private readonly visitKeys = (row: number, add: (handle: ExactNumber) => void): void => {
-    this.table.visitKeys(row, (handle) => {
-      if (handle !== 0) add(handle);
-    });
-  };
 
   private byUser(): Postings<string> {
-    return this.once('user', () => Postings.of(this.table.length, this.visitUsers));
+    return this.once('user', () =>
+      Postings.of(this.table.length, (row, add) => {
+        const user = this.table.user(row);
+        if (user !== undefined) add(user);
+        const target = this.table.targetUser(row);
+        if (target !== undefined) add(target);
+      }),
+    );
   }
-
-  private readonly visitUsers = (row: number, add: (name: string) => void): void => {
-    const user = this.table.user(row);
-    if (user !== undefined) add(user);
-    const target = this.table.targetUser(row);
-    if (target !== undefined) add(target);
-  };
 
   /** Whether `once` has a value under this name for the table as it is now. */
   has(name: string): boolean {

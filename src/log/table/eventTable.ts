@@ -240,12 +240,6 @@ export class EventTable {
     return piece?.vocabulary.startKey(piece.reboots[row - this.first] ?? 0) ?? '';
   }
 
-  /** The row whose event contains the offset, or -1. */
-  rowAt(offset: number): number {
-    const row = this.rowAtOrBefore(offset);
-    return row >= 0 && this.end(row) >= offset ? row : -1;
-  }
-
   /** The last row that starts at or before the offset, or -1. */
   rowAtOrBefore(offset: number): number {
     return lastNotAbove(this.length, (row) => this.start(row), offset);

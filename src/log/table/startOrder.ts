@@ -17,10 +17,7 @@ export class StartOrder {
 
   /** The rows of the start that a row belongs to, by sequence number. */
   rowsOf(row: number): Uint32Array {
-    return this.rows(this.table.startKey(row));
-  }
-
-  private rows(start: string): Uint32Array {
+    const start = this.table.startKey(row);
     return getOrAdd(this.sorted, start, () => this.inOrder(this.starts.of(start)));
   }
 

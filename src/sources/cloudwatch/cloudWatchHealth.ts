@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Metric } from '@aws-sdk/client-cloudwatch';
-import { metricNamespace } from '../../log/reference/metrics';
+import { metricNamespace, type PublishedMetric } from '../../log/reference/metrics';
 import { trailEventSource } from '../../log/reference/trailEvents';
 import { HumanError } from '../humanError';
 import type { AwsConnection } from '../connections/connection';
@@ -12,7 +12,6 @@ import {
   type ClusterMetrics,
   type HealthSource,
   type ClusterAlarm,
-  type PublishedMetric,
   type TrailOptions,
   type TrailPage,
 } from '../clusterHealth/healthSource';

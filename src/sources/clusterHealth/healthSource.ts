@@ -1,4 +1,4 @@
-import type { MetricName } from '../../log/reference/metrics';
+import type { MetricName, PublishedMetric } from '../../log/reference/metrics';
 import type { AlarmTime } from './alarms';
 import type { Cluster, ListPage } from '../logSource';
 import type { TimeRange } from '../timeRange';
@@ -28,15 +28,6 @@ export interface ClusterMetrics {
   readonly unread: readonly Pick<MetricSeries, 'metric' | 'hsm'>[];
   /** Messages that explain what is missing and what to do. */
   readonly notes: readonly string[];
-}
-
-/** A metric as an alarm must reference it. */
-export interface PublishedMetric {
-  readonly metric: MetricName;
-  /** Undefined for a cluster-wide metric. */
-  readonly hsm: string | undefined;
-  /** The exact published dimensions: `{ ClusterId: …, HsmId: … }`. */
-  readonly dimensions: Readonly<Record<string, string>>;
 }
 
 /** A CloudWatch alarm on the cluster's metrics, logs or other alarms. */

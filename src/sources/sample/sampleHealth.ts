@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { metricNames, type MetricName } from '../../log/reference/metrics';
+import { metricNames, type MetricName, type PublishedMetric } from '../../log/reference/metrics';
 import { computedAlarmTimes, type AlarmTime } from '../clusterHealth/alarms';
 import {
   clusterId,
@@ -8,7 +8,6 @@ import {
   type ClusterMetrics,
   type HealthSource,
   type ClusterAlarm,
-  type PublishedMetric,
   type TrailOptions,
   type TrailPage,
   type MetricSeries,

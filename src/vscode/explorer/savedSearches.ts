@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Suggestion } from '../../log/search/suggestions';
 import { printable } from '../../log/text/printable';
 import type { ConfigValue } from '../configValue';
+import { membersOf } from '../../log/containers/json/parsedJson';
 
 const maxOffered = 50;
 
@@ -14,7 +15,7 @@ export class SavedSearches {
 
   /** The searches by name. */
   get all(): ReadonlyMap<string, string> {
-    const entries = entriesOf(this.setting.value);
+    const entries = Object.entries(membersOf(this.setting.value) ?? {});
     return new Map(
       entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
     );
@@ -22,7 +23,7 @@ export class SavedSearches {
 
   /** Keeps the other entries, also those that are not valid. */
   save(name: string, search: string): Promise<void> {
-    return this.setting.share((own) => Object.fromEntries([...entriesOf(own), [name, search]]));
+    return this.setting.share((own) => ({ ...membersOf(own), [name]: search }));
   }
 
   /** Those whose name contains the typed text. */
@@ -38,10 +39,4 @@ export class SavedSearches {
         replacesAll: true,
       }));
   }
-}
-
-function entriesOf(value: unknown): readonly [string, unknown][] {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? Object.entries(value)
-    : [];
 }

@@ -1,5 +1,5 @@
 import type { AlarmPlan } from '../../../../src/cluster/alarms/alarmPlan';
-import type { PublishedMetric } from '../../../../src/cluster/alarms/metricAlarms';
+import type { PublishedMetric } from '../../../../src/log/reference/metrics';
 import { recommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
 import { hostileTexts } from '../../../fixtures/hostileTexts';
 import { metricNames } from '../../../../src/log/reference/metrics';
