@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { commonOptions } from './colours';
 import type { Command, Option } from './command';
+import { wrappedLines } from '../log/text/wrappedLines';
 
 const lineWidth = 80;
 
@@ -79,14 +80,6 @@ function rows(pairs: readonly Row[]): string {
 
 /** @param indent the column at which every line starts */
 function wrapped(text: string, indent = 0): string {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const line = lines.at(-1);
-    if (line !== undefined && indent + line.length + 1 + word.length <= lineWidth) {
-      lines[lines.length - 1] = `${line} ${word}`;
-    } else {
-      lines.push(word);
-    }
-  }
+  const lines = wrappedLines(text, (line) => indent + line.length <= lineWidth);
   return lines.join(`\n${' '.repeat(indent)}`);
 }

@@ -4,6 +4,7 @@ import { isInService, type ClusterFacts } from '../clusterHealth/healthSource';
 import type { HumanError } from '../humanError';
 import type { Cluster, LogStream, StreamName } from '../logSource';
 import { blockedStep, type Attempt, type StepResult, type Command } from './checkStep';
+import { formatUtc } from '../../log/time/moments';
 
 /** Checks that a cluster's events exist and can be read. */
 
@@ -80,7 +81,7 @@ export function newestStep(
     };
   }
   const newest = Math.max(...times);
-  const time = new Date(newest).toISOString().replace('T', ' ').slice(0, 19);
+  const time = formatUtc(newest * 1000);
   const days = Math.floor((now - newest) / dayMs);
   const retention = 'error' in group ? undefined : group.value?.retentionDays;
   if (retention !== undefined && days >= retention) {

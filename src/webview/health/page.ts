@@ -205,7 +205,7 @@ class Page {
       button(words.zoomRange, () => show(range)),
       showAll,
     );
-    this.say(this.rangeBar.firstElementChild?.textContent ?? '');
+    this.live.textContent = this.rangeBar.firstElementChild?.textContent ?? '';
   }
 
   private showNotes(notes: readonly string[]): void {
@@ -244,10 +244,6 @@ class Page {
   private resize(): void {
     for (const chart of this.charts) chart.resize();
     this.timeline?.draw();
-  }
-
-  private say(text: string): void {
-    this.live.textContent = text;
   }
 
   private sendPicture(): void {

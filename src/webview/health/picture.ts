@@ -3,6 +3,7 @@ import type { Chart, HealthPage } from './messages';
 import { alarmDash, type Theme } from './theme';
 import type { TimeRange } from './timelineScale';
 import { ownMarks, timeText } from './values';
+import { wrappedLines } from '../../log/text/wrappedLines';
 
 /** In CSS pixels. */
 const margin = 16;
@@ -48,7 +49,8 @@ export function drawPicture(parts: PictureParts): string {
   if (context === null) return picture.toDataURL('image/png');
   context.font = theme.font;
   const widthOf = (text: string): number => context.measureText(text).width;
-  const notes = parts.notes.flatMap((note) => wrapped(note, contentWidth, widthOf));
+  const fits = (text: string): boolean => widthOf(text) <= contentWidth;
+  const notes = parts.notes.flatMap((note) => wrappedLines(note, fits));
   const keys = flow(page.hsms, contentWidth, widthOf);
   const timelineTop = margin + line * (1 + notes.length);
   const timelineHeight = timeline === undefined ? 0 : timeline.height / ratio + margin;
@@ -132,24 +134,6 @@ export function drawPicture(parts: PictureParts): string {
     write(key.name, x + keyGap, y + 9, theme.foreground);
   }
   return picture.toDataURL('image/png');
-}
-
-/** Word-wraps text to a width. */
-function wrapped(
-  text: string,
-  width: number,
-  widthOf: (text: string) => number,
-): readonly string[] {
-  const lines: string[] = [];
-  let own = '';
-  for (const word of text.split(' ')) {
-    const longer = own === '' ? word : `${own} ${word}`;
-    if (own !== '' && widthOf(longer) > width) {
-      lines.push(own);
-      own = word;
-    } else own = longer;
-  }
-  return [...lines, own];
 }
 
 /** A legend entry. */

@@ -55,7 +55,9 @@ export class TimelineView implements TimelineMarks {
     canvas.addEventListener('pointermove', (event) => this.move(event));
     canvas.addEventListener('pointerup', (event) => this.release(event));
     canvas.addEventListener('pointerleave', () => this.leave());
-    canvas.addEventListener('keydown', (event) => this.key(event));
+    canvas.addEventListener('keydown', (event) => {
+      if (this.handleKey(event.key, event.shiftKey)) event.preventDefault();
+    });
     canvas.addEventListener('blur', () => this.leave());
   }
 
@@ -218,17 +220,10 @@ export class TimelineView implements TimelineMarks {
 
   private counts(): string {
     const { lanes, lane } = this.timeline;
-    const counts = lanes.map((name, index) => {
-      let count = 0;
-      for (const own of lane) if (own === index) count += 1;
-      return `${name}: ${countText(count)}`;
-    });
+    const counts = lanes.map(
+      (name, index) => `${name}: ${countText(lane.filter((own) => own === index).length)}`,
+    );
     return counts.join(', ');
-  }
-
-  private key(event: KeyboardEvent): void {
-    if (!this.handleKey(event.key, event.shiftKey)) return;
-    event.preventDefault();
   }
 
   private handleKey(key: string, shift: boolean): boolean {

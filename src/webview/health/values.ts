@@ -1,4 +1,4 @@
-import { formatAxisValue, formatDecimal } from '../../log/text/quantities';
+import { formatDecimal, formatMetricValue } from '../../log/text/quantities';
 import type { Chart, Words } from './messages';
 
 /** Formats a value: `412`, `48.3 °C`, `1.2 kB/s`, `no`, or `-` for none. */
@@ -8,16 +8,8 @@ export function valueText(
   words: Pick<Words, 'yes' | 'no'>,
 ): string {
   if (value === undefined) return '-';
-  switch (format) {
-    case 'yes or no':
-      return value > 0 ? words.yes : words.no;
-    case '°C':
-      return `${formatDecimal(value, 1)} °C`;
-    case 'count':
-      return formatDecimal(value, 1);
-    case 'bytes/s':
-      return formatAxisValue({ unit: format }, value);
-  }
+  if (format === 'yes or no') return value > 0 ? words.yes : words.no;
+  return format === 'count' ? formatDecimal(value, 1) : formatMetricValue({ unit: format }, value);
 }
 
 /** The labels of a metric's own thresholds, without alarms, on one line. */
@@ -42,20 +34,8 @@ export function axisText(time: number, step: number): string {
 }
 
 /** Summary statistics of a series. */
-export function summary(values: readonly (number | null)[]): {
-  readonly newest: number | undefined;
-  readonly lowest: number | undefined;
-  readonly highest: number | undefined;
-  readonly points: number;
-} {
+export function summary(values: readonly (number | null)[]) {
   const known = values.filter((value) => value !== null);
-  if (known.length === 0) {
-    return { newest: undefined, lowest: undefined, highest: undefined, points: 0 };
-  }
-  return {
-    newest: known.at(-1),
-    lowest: known.reduce((least, value) => Math.min(least, value)),
-    highest: known.reduce((most, value) => Math.max(most, value)),
-    points: known.length,
-  };
+  const sorted = known.toSorted((one, other) => one - other);
+  return { newest: known.at(-1), lowest: sorted[0], highest: sorted.at(-1), points: known.length };
 }

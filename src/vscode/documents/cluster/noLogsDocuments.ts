@@ -9,6 +9,7 @@ import { noLogsAddress, type NoLogsAddress } from './noLogsAddress';
 import type { FileContent } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
 import { LoadedDocuments } from './loadedDocuments';
+import { formatUtc } from '../../../log/time/moments';
 
 export type NoLogsDocuments = LoadedDocuments<NoLogsAddress, FileContent>;
 
@@ -60,7 +61,7 @@ export function reportText(
   now: number,
   steps: readonly CheckStep[],
 ): string {
-  const time = new Date(now).toISOString().replace('T', ' ').slice(0, 19);
+  const time = formatUtc(now * 1000);
   const head = [
     `# ${escapeMarkdown(l10n.t('Logs of {0}', name))}`,
     escapeMarkdown(
