@@ -1,4 +1,5 @@
 import { fstatSync } from 'node:fs';
+import { compileWasm, instantiateWasm } from '../log/wasm';
 
 const everyMs = 250;
 
@@ -28,17 +29,9 @@ export function onReaderGone(gone: () => void): void {
 }
 
 /** The parts of WebAssembly used here, which the Node.js types lack. */
-interface Engine {
-  readonly Module: new (bytes: Uint8Array) => object;
-  readonly Instance: new (
-    module: object,
-    imports: object,
-  ) => {
-    readonly exports: {
-      readonly memory: { readonly buffer: ArrayBuffer };
-      readonly poll: (asked: number, events: number, count: number, found: number) => number;
-    };
-  };
+interface PollExports {
+  readonly memory: { readonly buffer: ArrayBuffer };
+  readonly poll: (asked: number, events: number, count: number, found: number) => number;
 }
 
 /** @returns a function that checks whether standard output has lost its reader */
@@ -47,12 +40,9 @@ function pipeLook(): () => boolean {
     const { WASI } = process.getBuiltinModule('node:wasi');
     return new WASI({ version: 'preview1' });
   });
-  const { Module, Instance } = (globalThis as unknown as { readonly WebAssembly: Engine })
-    .WebAssembly;
-  const module = new Module(Buffer.from(pollModule, 'base64'));
-  const instance = new Instance(module, wasi.getImportObject());
-  wasi.start(instance);
-  const { memory, poll } = instance.exports;
+  const program = instantiateWasm(compileWasm(pollModule), wasi.getImportObject());
+  wasi.start({ exports: program });
+  const { memory, poll } = program as PollExports;
   const view = new DataView(memory.buffer);
   // Two 48-byte subscriptions: descriptor 1 is writable, and a 1 ms timeout in case the pipe is
   // full.

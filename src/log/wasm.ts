@@ -3,7 +3,7 @@ import { fromBase64 } from './text/base64';
 /** The part of the WebAssembly API used here. Node and browser typings differ. */
 interface Engine {
   readonly Module: new (bytes: Uint8Array) => object;
-  readonly Instance: new (module: object) => { readonly exports: unknown };
+  readonly Instance: new (module: object, imports?: object) => { readonly exports: unknown };
 }
 
 function engine(): Engine {
@@ -19,6 +19,6 @@ export function compileWasm(binary: string): object {
 }
 
 /** Instantiates a compiled module and returns its exports. */
-export function instantiateWasm(module: object): unknown {
-  return new (engine().Instance)(module).exports;
+export function instantiateWasm(module: object, imports?: object): unknown {
+  return new (engine().Instance)(module, imports).exports;
 }

@@ -33,12 +33,7 @@ function exactPlace(event: StoredEvent): ExactPlace {
 export function compareEvents(one: StoredEvent, other: StoredEvent): number {
   if (one.timestamp !== other.timestamp) return one.timestamp - other.timestamp;
   const [left, right] = [exactPlace(one), exactPlace(other)];
-  return compareNumbers(left.usecs, right.usecs) || compareNumbers(left.sequence, right.sequence);
-}
-
-function compareNumbers(left: bigint, right: bigint): number {
-  if (left === right) return 0;
-  return left < right ? -1 : 1;
+  return Math.sign(Number(left.usecs - right.usecs || left.sequence - right.sequence));
 }
 
 /** Sorts events. Returns the same array if it is already sorted, as it nearly always is. */

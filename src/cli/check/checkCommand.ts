@@ -3,7 +3,6 @@ import type { CheckOptions } from '../../cluster/check/findings';
 import { formatInteger } from '../../log/text/quantities';
 import { systemClock } from '../../sources/clock';
 import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
-import type { FileResult } from '../../answers/input/inputNotes';
 import { InputProblems } from '../inputProblems';
 import { fileStreamOption, reportFormatOption, sampleOption, validateFiles } from '../inputOptions';
 import { namedLogs } from '../../answers/input/logFile';
@@ -11,7 +10,7 @@ import { tell, writeAll, type Io } from '../io';
 import { formatEventProgress, Progress, readingProgress, watched, watching } from '../progress';
 import { whereInLogs, whereOption } from '../where/whereOption';
 import { reportJson, reportSarif, reportText } from './reports';
-import { checkOf, type Checked } from '../../answers/questions/check';
+import { checkOf } from '../../answers/questions/check';
 import { shapesOf } from '../../answers/questions/shapes';
 import { readCluster } from '../record/readCluster';
 import { version } from '../version';
@@ -74,7 +73,12 @@ export const check: Command = {
     });
     if (matches === 0 && events > 0) tell(io, l10n.t('No event matches.'));
     const files = complaints.fileResults;
-    const parts = report(stringValue(words, 'format'), { findings, events }, files, io);
+    const format = stringValue(words, 'format');
+    const report = format === 'json' ? reportJson : reportText;
+    const parts =
+      format === 'sarif'
+        ? reportSarif(findings, files, io)
+        : report({ findings, events }, files, io);
     await writeAll(io, withProgress(parts, findings.length, io));
     // Stray text may be an event damaged beyond recognition.
     const hasOther = files.some(({ places }) => places > 0);
@@ -95,26 +99,12 @@ async function printShapes(words: CommandArgs, io: Io): Promise<number> {
   return complaints.exitCode;
 }
 
-type Parts = Iterable<string> | AsyncIterable<string>;
-
-function report(
-  format: string | undefined,
-  checked: Checked,
-  files: readonly FileResult[],
-  io: Io,
-): Parts {
-  switch (format) {
-    case 'json':
-      return reportJson(checked, files);
-    case 'sarif':
-      return reportSarif(checked.findings, files, io);
-    default:
-      return reportText(checked, files, io);
-  }
-}
-
 /** @param parts about one for each finding */
-async function* withProgress(parts: Parts, findings: number, io: Io): AsyncIterable<string> {
+async function* withProgress(
+  parts: Iterable<string> | AsyncIterable<string>,
+  findings: number,
+  io: Io,
+): AsyncIterable<string> {
   const progress = new Progress(io, systemClock, (count) =>
     l10n.t('{0} findings', formatInteger(count)),
   );

@@ -4,7 +4,7 @@ import type { Cluster, LogSource } from '../../sources/logSource';
 import type { TimeRange } from '../../sources/timeRange';
 import { type CommandArgs, type Option, exitCodes } from '../command';
 import { matchExitCode } from '../inputOptions';
-import type { Io } from '../io';
+import { type Io, tell } from '../io';
 import { complain, sourceOf, namedStreams } from './connectionOptions';
 import { clusterOf } from './groupOperands';
 import { EventPrinter } from './eventPrinter';
@@ -72,14 +72,8 @@ export async function untilInterrupted(
     return exitCodeOf(words, await run(stopping));
   } catch (error) {
     const isInterrupted = stopping.signal.aborted && !(error instanceof HumanError);
-    complain(
-      io,
-      isInterrupted
-        ? new HumanError(l10n.t('Interrupted before anything was read.'), undefined, {
-            cause: error,
-          })
-        : error,
-    );
+    if (isInterrupted) tell(io, l10n.t('Interrupted before anything was read.'));
+    else complain(io, error);
     return exitCodeOf(words, { isWhole: false, hasMatch: false });
   } finally {
     ends();

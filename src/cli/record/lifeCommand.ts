@@ -87,13 +87,9 @@ export const life: Command = {
   },
 };
 
-function validateSubject(words: CommandArgs): string | undefined {
-  const key = stringValue(words, 'key');
-  const user = stringValue(words, 'user');
-  if ((key === undefined) === (user === undefined)) {
-    return l10n.t('specify either --key KEY or --user NAME');
-  }
-  return undefined;
+function validateSubject({ values: { key, user } }: CommandArgs): string | undefined {
+  const hasOne = (key === undefined) !== (user === undefined);
+  return hasOne ? undefined : l10n.t('specify either --key KEY or --user NAME');
 }
 
 function subjectOf(words: CommandArgs): HistorySubject {

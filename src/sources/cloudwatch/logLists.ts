@@ -44,12 +44,8 @@ export class LogLists {
 
   clusters(signal?: AbortSignal, start = ''): AsyncIterable<ListPage<Cluster>> {
     const { prefix } = this;
-    const request = {
-      // A pasted full name already has the prefix.
-      logGroupNamePrefix: start.startsWith(prefix) ? start : `${prefix}${start}`,
-      limit: listPageSize,
-      ...(this.isLinked && { includeLinkedAccounts: true }),
-    };
+    // A pasted full name already has the prefix.
+    const request = this.groupRequest(start.startsWith(prefix) ? start : `${prefix}${start}`);
     return this.client.pages(
       { operation: 'DescribeLogGroups' },
       request,
@@ -110,12 +106,6 @@ export class LogLists {
     );
   }
 
-  /** Returns undefined if the log group does not exist. */
-  async arnOf(logGroup: string, signal?: AbortSignal): Promise<string | undefined> {
-    const group = await this.group(logGroup, signal);
-    return group && this.arnIn(group);
-  }
-
   /** Returns the request parameter for a log group. Linked accounts require the ARN. */
   async named(
     logGroup: string,
@@ -146,11 +136,7 @@ export class LogLists {
    * @throws HumanError if the group was named by an ARN that the connection does not see
    */
   async group(logGroup: string, signal?: AbortSignal): Promise<LogGroup | undefined> {
-    const request = {
-      logGroupNamePrefix: logGroup,
-      limit: listPageSize,
-      ...(this.isLinked && { includeLinkedAccounts: true }),
-    };
+    const request = this.groupRequest(logGroup);
     const what = { operation: 'DescribeLogGroups', logGroup } as const;
     const { logGroups = [] } = await this.client.call(what, request, signal);
     const named = logGroups.filter(({ logGroupName }) => logGroupName === logGroup);
@@ -169,7 +155,8 @@ export class LogLists {
     const pin = this.pinOf(logGroup);
     const known = (pin === undefined ? listed : undefined) ?? this.arns.get(logGroup);
     if (known !== undefined) return known;
-    if (pin === undefined) return (await this.arnOf(logGroup, signal)) ?? logGroup;
+    if (pin === undefined)
+      return this.arnIn((await this.group(logGroup, signal)) ?? {}) ?? logGroup;
     try {
       await this.group(logGroup, signal);
     } catch (error) {
@@ -182,6 +169,11 @@ export class LogLists {
 
   private needsArn(logGroup: string): boolean {
     return this.isLinked || this.pinOf(logGroup) !== undefined;
+  }
+
+  private groupRequest(logGroupNamePrefix: string) {
+    const linked = this.isLinked && { includeLinkedAccounts: true };
+    return { logGroupNamePrefix, limit: listPageSize, ...linked };
   }
 
   private pinOf(name: string): LogGroupArn | undefined {

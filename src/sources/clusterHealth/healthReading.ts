@@ -247,10 +247,7 @@ function isConcerning(concern: Threshold | undefined, value: number): boolean {
   return concern.side === 'above' ? value >= concern.at : value <= concern.at;
 }
 
-function worstOf(metric: Metric, hsms: readonly HsmPoint[]): HsmPoint | undefined {
-  const [first, ...rest] = hsms;
-  if (first === undefined) return undefined;
-  const isWorse = (one: HsmPoint, other: HsmPoint): boolean =>
-    metric.statistic === 'Minimum' ? one.value < other.value : one.value > other.value;
-  return rest.reduce((worst, one) => (isWorse(one, worst) ? one : worst), first);
+function worstOf({ statistic }: Metric, hsms: readonly HsmPoint[]): HsmPoint | undefined {
+  const sign = statistic === 'Minimum' ? 1 : -1;
+  return hsms.toSorted((one, other) => sign * (one.value - other.value))[0];
 }

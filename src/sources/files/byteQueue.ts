@@ -54,11 +54,8 @@ export class ByteQueue {
   /** Streams the remaining bytes, then closes the source. */
   async *all(): AsyncGenerator<Uint8Array, void, undefined> {
     try {
-      for (
-        let next = await this.some(Infinity);
-        next.length > 0;
-        next = await this.some(Infinity)
-      ) {
+      while ((await this.some(1)).length > 0) {
+        const next = this.rest;
         this.take(next.length);
         yield next;
       }

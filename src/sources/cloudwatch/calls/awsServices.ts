@@ -23,15 +23,6 @@ export type AwsOperation = keyof typeof operations;
 /** The service prefix of an IAM action. */
 export type AwsServicePrefix = (typeof operations)[AwsOperation];
 
-/** AWS product names, not translated. */
-const names: Readonly<Record<AwsServicePrefix, string>> = {
-  logs: 'CloudWatch Logs',
-  cloudwatch: 'CloudWatch',
-  cloudtrail: 'CloudTrail',
-  cloudhsm: 'AWS CloudHSM',
-  iam: 'IAM',
-};
-
 /**
  * Service names in environment variables and configuration files. Source: the service models'
  * `serviceId`.
@@ -43,6 +34,9 @@ export const serviceIds: Readonly<Record<AwsServicePrefix, string>> = {
   cloudhsm: 'CloudHSM V2',
   iam: 'IAM',
 };
+
+/** AWS product names, not translated. */
+const names = { ...serviceIds, cloudhsm: 'AWS CloudHSM' };
 
 export const serviceTitles = Object.entries(names) as readonly (readonly [
   AwsServicePrefix,
