@@ -1,7 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { ofCluster } from '../cluster/names/keyStore';
 import { ClusterRecord } from '../cluster/record/clusterRecord';
-import { ClusterRecords, type ClusterLog } from '../cluster/record/clusterRecords';
+import { ClusterRecords } from '../cluster/record/clusterRecords';
+import type { RecordLog } from '../cluster/record/recordLog';
 import { SenderLookup } from '../cluster/record/senderLookup';
 import type { NamedListing } from '../log/listings/listing';
 import { atOnce, type Steps } from '../log/slices';
@@ -86,7 +87,7 @@ export class LogSet {
       );
     }
     // The objects of an archive count as one HSM each until their events are compared.
-    const areFew = (logs: readonly ClusterLog[]): boolean => hsmCount(logs) <= maxHsms;
+    const areFew = (logs: readonly RecordLog[]): boolean => hsmCount(logs) <= maxHsms;
     if (areFew(this.logs.map(clusterLog)) || areFew(atOnce(this.recordLogs()))) return undefined;
     return l10n.t(
       'These logs come from more than {0} HSMs, too many for one cluster. A file that names no HSM counts as one: name it after its HSM, or use --stream.',
@@ -190,7 +191,7 @@ export class LogSet {
     for (const { input } of this.logs) await input?.assertUnchanged();
   }
 
-  private *recordLogs(): Steps<readonly ClusterLog[]> {
+  private *recordLogs(): Steps<readonly RecordLog[]> {
     const logs = this.logs.map(clusterLog);
     if (logs.length < 2 || !logs.some(isUnnamed)) return logs;
     return yield* withHsmNames(logs, (this.overlap ??= yield* overlapOf(this.logs)));
@@ -204,7 +205,7 @@ export function unreadOf(log: NamedLog): readonly string[] {
 }
 
 /** Leaves out logs that were split by partition, of which there are at most 255. */
-function hsmCount(logs: readonly ClusterLog[]): number {
+function hsmCount(logs: readonly RecordLog[]): number {
   const hsms = logs.flatMap(({ table, name, streamOf }) =>
     streamOf === undefined ? Array.from(streamsOf(table), (stream) => stream ?? name) : [],
   );

@@ -1,4 +1,4 @@
-import type { ClusterLog } from '../cluster/record/clusterRecords';
+import type { RecordLog } from '../cluster/record/recordLog';
 import type { NamedListing } from '../log/listings/listing';
 import type { AuditLog } from '../log/table/auditLog';
 import type { EventPlace } from '../log/table/logPart';
@@ -24,7 +24,7 @@ export interface NamedLog {
   readonly isPart?: boolean;
   /** For a log that was fetched from AWS up to the present: when, Unix ms. */
   readonly readAt?: number | undefined;
-  readonly expired?: ClusterLog['expired'];
+  readonly expired?: RecordLog['expired'];
   /** The file, pipe or log group that it was read from. */
   readonly input?: LogInput;
   /** For a log extracted from JSON or CSV: an event's offset there, in UTF-16 code units. */
@@ -93,7 +93,7 @@ export function placeIn({ log: { table }, placeOf, isOnDisk }: NamedLog, row: nu
 }
 
 /** Adapts a log as input for a record. */
-export function clusterLog(log: NamedLog, number: number): ClusterLog {
+export function clusterLog(log: NamedLog, number: number): RecordLog {
   const [cluster = log.cluster] = log.clusters ?? [];
   return {
     table: log.log.table,

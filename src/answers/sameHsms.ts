@@ -1,6 +1,6 @@
 /** A file that names no HSM counts as one HSM, unless its events show whose they are. */
 import { addTo } from '../log/maps';
-import type { ClusterLog } from '../cluster/record/clusterRecords';
+import type { RecordLog } from '../cluster/record/recordLog';
 import { UnnamedHsms } from '../cluster/record/replay/unnamedHsms';
 import { inBatches } from '../log/batches';
 import { partitionOf } from '../log/event/sessionHandle';
@@ -66,15 +66,15 @@ export function* overlapOf(logs: readonly NamedLog[]): Steps<Overlap> {
   return { repeats: distinct.repeats, shared: [...shared.values()] };
 }
 
-export function isUnnamed({ table, name }: ClusterLog): boolean {
+export function isUnnamed({ table, name }: RecordLog): boolean {
   return !writerOf(name).isStream && streamsOf(table).has(undefined);
 }
 
 /** Gives one name to the exports, rotated files or archived objects of one HSM. */
 export function* withHsmNames(
-  logs: readonly ClusterLog[],
+  logs: readonly RecordLog[],
   { shared }: Overlap,
-): Steps<readonly ClusterLog[]> {
+): Steps<readonly RecordLog[]> {
   const unnamed = logs
     .filter((log) => isUnnamed(log) && streamsOf(log.table).size === 1)
     .sort((one, other) => one.table.time(0) - other.table.time(0) || 0);
@@ -121,7 +121,7 @@ interface Edge {
   readonly time: number;
 }
 
-function edgeOf({ table, name }: ClusterLog, isEnd: boolean): Edge | undefined {
+function edgeOf({ table, name }: RecordLog, isEnd: boolean): Edge | undefined {
   const [row, step] = isEnd ? [table.length - 1, -1] : [0, 1];
   const sequence = table.sequence(row);
   if (sequence === undefined) return undefined;
@@ -133,7 +133,7 @@ function edgeOf({ table, name }: ClusterLog, isEnd: boolean): Edge | undefined {
 }
 
 /** Links each log to the one whose last event its first event follows. */
-function linkContinued(logs: readonly ClusterLog[], same: SameHsms): void {
+function linkContinued(logs: readonly RecordLog[], same: SameHsms): void {
   const ends = new Map<string, Edge | undefined>();
   for (const log of logs) {
     const [first, last] = [edgeOf(log, false), edgeOf(log, true)];
@@ -152,7 +152,7 @@ function linkContinued(logs: readonly ClusterLog[], same: SameHsms): void {
  * or HSMs cannot be told apart. All logs that could be involved get one name, and the replay
  * decides as it does within a file.
  */
-function linkInterrupted(logs: readonly ClusterLog[], same: SameHsms): void {
+function linkInterrupted(logs: readonly RecordLog[], same: SameHsms): void {
   const byStart = new Map<string, Edge[]>();
   for (const edge of logs.flatMap((log) => [edgeOf(log, false), edgeOf(log, true)])) {
     if (edge === undefined || Number.isNaN(edge.time)) continue;
@@ -182,7 +182,7 @@ function isInterrupted(edges: readonly Edge[]): boolean {
 /** Logs whose events were assigned to HSMs by their partitions. */
 interface Split {
   /** The HSM of each row. */
-  readonly logs: ReadonlyMap<ClusterLog, (row: number) => string | undefined>;
+  readonly logs: ReadonlyMap<RecordLog, (row: number) => string | undefined>;
   /** By partition. */
   readonly hsms: ReadonlyMap<number, string | undefined>;
   /** The number of HSM starts. */
@@ -196,7 +196,7 @@ interface Split {
  * apart. Together they are one such log.
  * @returns undefined unless the HSMs can be told apart
  */
-function* splitTogether(logs: readonly ClusterLog[]): Steps<Split | undefined> {
+function* splitTogether(logs: readonly RecordLog[]): Steps<Split | undefined> {
   const [{ name } = { name: '' }] = logs;
   const table = new EventTable();
   const firsts = logs.map((log) => {

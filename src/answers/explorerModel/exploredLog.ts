@@ -1,10 +1,10 @@
-import type { ClusterLog } from '../../cluster/record/clusterRecords';
+import type { RecordLog } from '../../cluster/record/recordLog';
 import type { AuditLog } from '../../log/table/auditLog';
 import { clusterLog, clustersOf, type NamedLog } from '../namedLog';
 
 /** A log of one or more HSMs. An explorer's logs may overlap and come in any order. */
 export interface ExploredLog
-  extends Omit<ClusterLog, 'streamOf'>, Omit<NamedLog, 'name' | 'cluster'> {
+  extends Omit<RecordLog, 'streamOf'>, Omit<NamedLog, 'name' | 'cluster'> {
   /** Provides event text on demand. */
   readonly log: AuditLog;
   /** The stream that it is named after, if any. */

@@ -18,7 +18,7 @@ import { foldFailedAssumptions } from './reduce/failedAssumptions';
 import { cutToPeriod } from './reduce/period';
 import { backgroundWork, sameLoginWork } from './reduce/related';
 import { foldRepeats } from './reduce/repeats';
-import type { Rule, RuleSet } from './rules/rule';
+import { isOfCluster, type Rule, type RuleSet } from './rules/rule';
 import { flatMapInSteps } from './series';
 import { ranked, type Verdict, type VerdictScope } from './verdict';
 import { DescribedFinding } from './words/describedFinding';
@@ -40,7 +40,9 @@ export function* verdictInSteps(
     method !== 'observation' ||
     id === 'assumption-fails' ||
     observed.some((one) => one.rules.includes(id));
-  const rules = { ...given, rules: given.rules.filter(hasInput) };
+  const { ids } = record;
+  const reviews = given.reviews?.filter((review) => isOfCluster(review, ids)) ?? [];
+  const rules = { ...given, reviews, rules: given.rules.filter(hasInput) };
   const context = yield* readContext(facts, rules, scope.readAt);
   const notes = [
     ...(facts.lacksResults ? [unreadableResults(facts)] : []),
@@ -73,7 +75,6 @@ export function* verdictInSteps(
     context,
   );
 
-  const { reviews = [] } = rules;
   const grouped = yield* groupFindings(findings, reviews, context);
   const described = yield* flatMapInSteps(cutToPeriod(grouped.findings, from), (one) => [
     new DescribedFinding(one),

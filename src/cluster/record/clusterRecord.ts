@@ -1,3 +1,5 @@
+import { clusterIn } from '../../log/containers/streamNames';
+import { hsmIdIn } from '../../log/event/hsmId';
 import type { NamedListing } from '../../log/listings/listing';
 import { ClusterNames } from '../names/clusterNames';
 import { actorOf, hsmLoginOf, type Actor } from './actors';
@@ -64,6 +66,13 @@ export class ClusterRecord {
       this,
       Number.isFinite(this.last) ? this.listings : [],
     ));
+  }
+
+  /** The ids of the cluster and its HSMs, as far as the logs name them. */
+  get ids(): readonly string[] {
+    const hsms = this.hsms.toSorted((one, other) => one.last - other.last);
+    const cluster = clusterIn(this.logs.find((log) => log.cluster !== undefined)?.cluster);
+    return [cluster, ...hsms.map(({ name }) => hsmIdIn(name))].filter((id) => id !== undefined);
   }
 
   /** The same record with one more listing. */

@@ -3,11 +3,6 @@ import type { Actor } from './actors';
 import { ClusterRecord } from './clusterRecord';
 import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
 
-/** A log and its cluster, if known. */
-export interface ClusterLog extends RecordLog {
-  readonly cluster?: string | undefined;
-}
-
 /** The record of one cluster. */
 interface Part {
   readonly record: ClusterRecord;
@@ -31,7 +26,7 @@ export class ClusterRecords {
    * @param before earlier records of the same logs; do not use them afterwards
    */
   static *inSteps(
-    logs: readonly ClusterLog[],
+    logs: readonly RecordLog[],
     before?: ClusterRecords,
   ): Generator<undefined, ClusterRecords, undefined> {
     const parts: Part[] = [];
@@ -106,7 +101,7 @@ function among({ logs }: Part, event: Place): Place {
  * Groups log numbers by cluster. Logs without one join the only known cluster, or else form their
  * own group.
  */
-function byCluster(logs: readonly ClusterLog[]): readonly (readonly number[])[] {
+function byCluster(logs: readonly RecordLog[]): readonly (readonly number[])[] {
   const known = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
   const [only] = known.size === 1 ? known : [];
   return [...groupedBy(logs.keys(), (number) => logs[number]?.cluster ?? only).values()];

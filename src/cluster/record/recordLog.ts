@@ -5,6 +5,7 @@ export interface RecordLog {
   readonly table: EventTable;
   /** The default HSM name: the stream that the file is named after, or else the file name. */
   readonly name: string;
+  readonly cluster?: string | undefined;
   /** An event's HSM, if the table lacks it. The replay sets it where it can tell: see `UnnamedHsms`. */
   readonly streamOf?: ((row: number) => string | undefined) | undefined;
   /** A time (Unix µs) within each gap whose events are known to have expired. */

@@ -1,9 +1,10 @@
 import { nobody, type Certainty, type EventName, type Who } from '../../log/event/who';
-import type { ClusterLog, ClusterRecords } from './clusterRecords';
+import type { ClusterRecords } from './clusterRecords';
+import type { RecordLog } from './recordLog';
 import { logOf, rowOf, type Place } from './recordLog';
 import { formatHex } from '../../log/text/exactNumber';
 
-export interface SenderLog extends Pick<ClusterLog, 'table'> {
+export interface SenderLog extends Pick<RecordLog, 'table'> {
   /** The stream that the log is named after, for events that name none. */
   readonly stream?: string | undefined;
 }

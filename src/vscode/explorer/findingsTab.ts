@@ -63,8 +63,10 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
       this.context.copyLink(incidentTerm(message.incident));
       return;
     }
-    const incident = model.facts.verdict?.incidents.find(({ id }) => id === message.incident);
-    if (incident !== undefined)
-      vscode.commands.executeCommand('cloudhsm.addException', { incident }).then(undefined, report);
+    const ids = message.type === 'review' ? message.incidents : [message.incident];
+    const incidents = model.facts.verdict?.incidents.filter(({ id }) => ids.includes(id)) ?? [];
+    const subject = message.type === 'review' ? incidents : { normal: incidents[0] };
+    if (incidents.length > 0)
+      vscode.commands.executeCommand('cloudhsm.addException', subject).then(undefined, report);
   }
 }

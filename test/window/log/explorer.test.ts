@@ -1,6 +1,7 @@
 import * as path from 'node:path';
 import * as assert from 'node:assert/strict';
 import { appendFile, readFile, rm, writeFile } from 'node:fs/promises';
+import { readRules } from '../../../src/cluster/findings/rules/readRules';
 import { loginOf } from '../../extension/auditTexts';
 import { keyList, plainKey } from '../../fixtures/listings';
 import { tellStory } from '../../fixtures/sample/story';
@@ -27,6 +28,13 @@ describe('the explorer in the window', () => {
   }));
 
   const explorer = new ExplorerPage(window);
+
+  const rulesFile = (): string => path.join(window().folder ?? '', 'cloudhsm-rules.json');
+
+  async function answer(prompt: string, text: string): Promise<void> {
+    await window().page.getByText(prompt).first().waitFor();
+    await window().enter(text);
+  }
 
   async function exploreFolder(): Promise<void> {
     await rowMenu(window(), 'exported', 'Explore Logs…');
@@ -65,12 +73,79 @@ describe('the explorer in the window', () => {
       .locator('.banners', { hasText: 'payments_app was refused 68 times, after' })
       .waitFor();
     await picture(window(), 'explorer-folder');
+    // The banner has room for one incident, and an outage that is still going on comes first.
+    await explorer.page.getByRole('button', { name: /^and \d+ more$/ }).click();
+    const attention = explorer.findings.getByRole('region', { name: 'Needs attention' });
+    assert.match(
+      await attention.locator('.headline').first().innerText(),
+      /signing_app exported key 262155/,
+    );
+  });
+
+  it('reviews the ticked changes with one reason, and marks one that has reopened', async () => {
+    await exploreFolder();
+    const { findings, page } = explorer;
+    await page.getByRole('tab', { name: /^Findings/ }).click();
+    const boxes = findings
+      .getByRole('region', { name: 'Changes to confirm' })
+      .getByRole('checkbox');
+    await boxes.first().click();
+    const count = await boxes.count();
+    await boxes.nth(1).press('Space');
+    await boxes.nth(1).and(page.locator(':focus:checked')).waitFor();
+    await findings.getByRole('button', { name: 'Mark 2 as reviewed…' }).click();
+    await answer('2 changes. What did the review find?', 'Change 12');
+    await answer('Who reviewed it?', 'Security');
+    await findings.getByRole('button', { name: /^Reviewed\s*2 incidents/ }).waitFor();
+    assert.equal(await boxes.count(), count - 2);
+    const text = await readFile(rulesFile(), 'utf8');
+    assert.deepEqual(
+      readRules(text).reviews?.map(({ reason }) => reason),
+      ['Change 12', 'Change 12'],
+    );
+    await writeFile(rulesFile(), text.replace(/"findings": \d+/, '"findings": 0'));
+    await findings.getByRole('button', { name: /Reopened: /, expanded: false }).waitFor();
+    assert.equal(await findings.locator(':checked').count(), 0);
+  });
+
+  it('excepts only the ticked findings, says what that silences, and opens no file', async () => {
+    await exploreFolder();
+    const { findings, page } = explorer;
+    await page.getByRole('tab', { name: /^Findings/ }).click();
+    const stolen = findings.locator('.incident', { hasText: 'signing_app exported key 262155' });
+    await stolen.getByRole('button', { name: 'This is normal here…' }).click();
+    const silenced = '“A key was exported” for commands by signing_app on key 262155';
+    const picker = window().page.locator('.quick-input-widget');
+    await picker.locator('.monaco-list-row', { hasText: silenced }).click();
+    await picture(window(), 'findings-normal');
+    await picker.getByRole('button', { name: 'OK' }).click();
+    await answer('Why is this expected?', 'Escrow');
+    await answer(
+      `From 2026-04-16 through this day (UTC), this silences ${silenced}.`,
+      '2026-06-30',
+    );
+    await findings
+      .getByRole('region', { name: 'Exceptions' })
+      .getByText('Reason: Escrow')
+      .waitFor();
+    assert.deepEqual(JSON.parse(await readFile(rulesFile(), 'utf8')), {
+      exceptions: [
+        {
+          rule: 'key-exported',
+          where: { by: 'signing_app', key: '262155' },
+          reason: 'Escrow',
+          since: '2026-04-16',
+          until: '2026-06-30',
+        },
+      ],
+    });
+    assert.equal(await window().page.locator('.tab', { hasText: '.json' }).count(), 0);
   });
 
   it('marks an incident as reviewed, and says if the rules file is broken', async () => {
     await exploreFolder();
     const { findings, page } = explorer;
-    const rules = path.join(window().folder ?? '', 'cloudhsm-rules.json');
+    const rules = rulesFile();
     const rulesTab = window().page.locator('.tab', { hasText: 'cloudhsm-rules.json' });
     await page.getByRole('tab', { name: /^Findings/ }).click();
     await findings.getByRole('button', { name: /logged in after 7 refusals/ }).click();

@@ -5,6 +5,7 @@ import type { Verdict } from '../../../cluster/findings/verdict';
 import type { Incident } from '../../../cluster/findings/words/incident';
 import { incidentChart } from '../../../cluster/findings/words/incidentChart';
 import { formatReview, frameOf } from '../../../cluster/findings/words/incidentFrame';
+import { exceptableFindings } from '../../../cluster/findings/words/proposedExceptions';
 import { capitalised } from '../../../log/text/printable';
 import type { ClientFinding } from '../client/clientFindings';
 import type { Clock } from '../clock';
@@ -26,6 +27,8 @@ export function incidentStory(
     ...{ id, level, headline, group, remarks, isOfVerdict: true },
     levelName: capitalised(formatLevel(level)),
     reason: review && formatReview(review),
+    reopened: incident.lapsedReview && l10n.t('Reopened: {0}', incident.news.join('; ')),
+    canBeNormal: review === undefined && exceptableFindings(incident).length > 0,
     when: formatWhen(incident, clock),
     steps: stepsOf(incident, linked, clock),
     chart: chartOf(incident, verdict, clock),

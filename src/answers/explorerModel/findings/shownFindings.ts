@@ -47,6 +47,9 @@ export interface ShownIncident {
   readonly headline: string;
   /** The reason of its review; undefined while it is open. */
   readonly reason: string | undefined;
+  /** `Reopened: keys 7 and 8`, if it has grown since a review. */
+  readonly reopened?: string | undefined;
+  readonly canBeNormal?: boolean;
   /** `12 April, 03:12 – 03:20` */
   readonly when: string;
   readonly group: Group;

@@ -35,13 +35,17 @@ export function extentOf(members: readonly Finding[], context: AuditContext): Ex
 
 interface Reviewable {
   readonly id: string;
+  readonly cluster: readonly string[];
   readonly extent: Extent;
 }
 
 /** The review that closes an incident as it stands, as a rules file writes it. */
-export function writtenReview({ id, extent }: Reviewable, reason: string): object {
+export function writtenReview({ id, cluster, extent }: Reviewable, reason: string): object {
   const through = `${formatUtc(extent.through).replace(' ', 'T')}Z`;
-  return { incident: id, findings: extent.findings, through, covers: extent.covers, reason };
+  // The oldest and newest are enough where HSMs are replaced often.
+  const ids = cluster.length > 0 && { cluster: cluster.toSpliced(3, cluster.length - 6) };
+  const { findings, covers } = extent;
+  return { incident: id, ...ids, findings, through, covers, reason };
 }
 
 /**

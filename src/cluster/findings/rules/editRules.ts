@@ -1,7 +1,7 @@
 /** Adds exceptions and reviews to the text of a rules file, and removes reviews from it. */
 import { applyEdits, findNodeAtLocation, modify, parseTree, type Node } from 'jsonc-parser';
 import { readRules } from './readRules';
-import type { Exception } from './rule';
+import { isOfCluster, type Exception } from './rule';
 
 /** An exception as written in a rules file, with dates such as `2026-03-12`. */
 interface WrittenException extends Pick<Exception, 'rule' | 'where' | 'reason'> {
@@ -23,12 +23,15 @@ export function withException(text: string, exception: WrittenException): string
  */
 export function withoutReviews(
   text: string,
-  { id, formerIds }: { readonly id: string; readonly formerIds: readonly string[] },
+  ids: readonly string[],
+  cluster: readonly string[],
 ): string {
   const { reviews = [] } = readRules(text);
   return reviews.reduceRight(
-    (rest, { incident }, at) =>
-      incident === id || formerIds.includes(incident) ? withoutReview(rest, at) : rest,
+    (rest, review, at) =>
+      ids.includes(review.incident) && isOfCluster(review, cluster)
+        ? withoutReview(rest, at)
+        : rest,
     text,
   );
 }

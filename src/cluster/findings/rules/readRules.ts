@@ -89,7 +89,7 @@ function readThresholds(reader: RuleReader, node: Node | undefined): Partial<Thr
 function reviewOf(reader: RuleReader, node: Node): Review {
   const members = reader.members(
     node,
-    ['incident', 'findings', 'through', 'covers', 'reason', 'by', 'date'],
+    ['incident', 'cluster', 'findings', 'through', 'covers', 'reason', 'by', 'date'],
     ['incident', 'reason'],
   );
   const [findings, through, by, date] = ['findings', 'through', 'by', 'date'].map((name) =>
@@ -110,6 +110,7 @@ function reviewOf(reader: RuleReader, node: Node): Review {
   return {
     incident: reader.string(members.get('incident')),
     reason,
+    ...(members.has('cluster') && { cluster: reader.strings(members.get('cluster')) }),
     by: by && reader.string(by),
     ...(date && { date: formatUtcDay(dayOf(reader, date).from) }),
     findings: findings && reader.count(findings),

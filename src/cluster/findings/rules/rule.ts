@@ -117,6 +117,8 @@ export interface Review {
   /** The id of the incident. */
   readonly incident: string;
   readonly reason: string;
+  /** Ids of its cluster and of that cluster's HSMs. */
+  readonly cluster?: readonly string[];
   /** Who reviewed it. */
   readonly by?: string | undefined;
   /** The UTC day of the review: `2026-04-02`. */
@@ -126,6 +128,13 @@ export interface Review {
   /** The end of the time that was reviewed, Unix µs, exclusive. */
   readonly through?: number | undefined;
   readonly covers?: Covers | undefined;
+}
+
+/** A review is another cluster's only if both name a cluster, or both name HSMs, and no id is shared. */
+export function isOfCluster({ cluster = [] }: Review, ids: readonly string[]): boolean {
+  const kinds = new Set(ids.map((id) => id.startsWith('hsm-')));
+  const comparable = cluster.filter((id) => kinds.has(id.startsWith('hsm-')));
+  return comparable.length === 0 || comparable.some((id) => ids.includes(id));
 }
 
 export interface Threshold {

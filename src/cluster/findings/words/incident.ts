@@ -47,6 +47,10 @@ export class Incident implements ReviewState {
     this.isOngoing = findings.some(({ isOngoing }) => isOngoing);
   }
 
+  get cluster(): readonly string[] {
+    return this.context.facts.record.ids;
+  }
+
   get extent(): Extent {
     return this.record.extent();
   }

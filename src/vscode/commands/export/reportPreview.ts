@@ -66,7 +66,7 @@ async function askForReviews(incidents: readonly Incident[]): Promise<void> {
     });
     if (picked === undefined) return;
     const { incident } = picked;
-    const isDone = await vscode.commands.executeCommand('cloudhsm.addException', { incident });
+    const isDone = await vscode.commands.executeCommand('cloudhsm.addException', [incident]);
     if (isDone === true) items = items.filter((item) => item !== picked);
   }
 }

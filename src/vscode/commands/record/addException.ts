@@ -2,9 +2,15 @@ import * as vscode from 'vscode';
 import { withReview } from '../../../cluster/findings/incidents/reviews';
 import { withException, withoutReviews } from '../../../cluster/findings/rules/editRules';
 import { RulesError } from '../../../cluster/findings/rules/ruleReader';
+import { distinct } from '../../../cluster/findings/series';
+import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import type { Incident } from '../../../cluster/findings/words/incident';
+import {
+  exceptableFindings,
+  formatSilenced,
+} from '../../../cluster/findings/words/proposedExceptions';
 import { formatUtcDay } from '../../../log/time/moments';
-import type { FindingCase } from '../../editor/problems/findingDiagnostic';
+import { plainLabel } from '../../editor/plainLabel';
 import { HumanError } from '../../../sources/humanError';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { openDocument } from '../../openTexts';
@@ -13,73 +19,78 @@ import { askForTarget, folderOf } from '../export/exportTarget';
 import { defaultRulesFile, unusableRules, unwrittenRules, type TeamRules } from './teamRules';
 
 type RulesEdit = (text: string) => string;
+type Subject = Incident[] | { readonly normal: Incident } | { readonly finding: DescribedFinding };
 
 const reviewerKey = 'reviewer';
 
 /**
- * Edits the rules file: adds an exception for a finding, reviews an open incident or reopens a closed one.
+ * Edits the rules file: reviews open incidents, reopens a closed one, or adds exceptions.
  * @returns whether it did
  */
-export const addException: CommandFactory =
-  (context) => async (subject?: FindingCase | { readonly incident: Incident }) => {
-    const { teamRules } = context;
-    if (subject === undefined) {
-      throw new HumanError(vscode.l10n.t('Select a finding in Problems and use its quick fix.'));
-    }
-    if (teamRules.uri === undefined && !vscode.workspace.isTrusted) {
-      throw new HumanError(
-        vscode.l10n.t(
-          'The rules file of a folder is not used in Restricted Mode. Trust the folder to add an exception or a review.',
-        ),
-      );
-    }
-    await teamRules.read(); // a broken file is reported before anything is typed
-    const edit = await ('incident' in subject
-      ? subject.incident.review === undefined
-        ? askForReview(context, subject.incident)
-        : askToReopen(subject.incident)
-      : askForException(subject));
-    if (edit === undefined) return false;
-    const uri = teamRules.uri ?? (await askForFile(teamRules));
-    if (uri === undefined) return false;
-    try {
-      // The editor keeps unsaved changes, and shows an exception, which may need narrowing.
-      if ('incident' in subject && openDocument(uri)?.isDirty !== true)
-        await teamRules.edit(uri, edit);
-      else await editFile(uri, edit);
-      return true;
-    } catch (error) {
-      throw error instanceof RulesError ? unusableRules(uri, error) : error;
-    }
-  };
+export const addException: CommandFactory = (context) => async (subject?: Subject) => {
+  const { teamRules } = context;
+  if (subject === undefined) {
+    throw new HumanError(vscode.l10n.t('Select a finding in Problems and use its quick fix.'));
+  }
+  if (teamRules.uri === undefined && !vscode.workspace.isTrusted) {
+    throw new HumanError(
+      vscode.l10n.t(
+        'The rules file of a folder is not used in Restricted Mode. Trust the folder to add an exception or a review.',
+      ),
+    );
+  }
+  await teamRules.read(); // a broken file is reported before anything is typed
+  const edit = await (Array.isArray(subject)
+    ? askForReviews(context, subject)
+    : askForExceptions('finding' in subject ? [subject.finding] : await pick(subject.normal)));
+  if (edit === undefined) return false;
+  const uri = teamRules.uri ?? (await askForFile(teamRules));
+  if (uri === undefined) return false;
+  try {
+    // The editor keeps unsaved changes, and shows an exception from Problems, which may need narrowing.
+    if (!('finding' in subject) && openDocument(uri)?.isDirty !== true)
+      await teamRules.edit(uri, edit);
+    else await editFile(uri, edit);
+    return true;
+  } catch (error) {
+    throw error instanceof RulesError ? unusableRules(uri, error) : error;
+  }
+};
 
-async function askForException({ rule, where, time }: FindingCase): Promise<RulesEdit | undefined> {
-  const title = vscode.l10n.t('Add an Exception to “{0}”', rule);
-  const reason = await askForReason(
-    title,
-    vscode.l10n.t('Why is this expected? The reason appears in the audit report.'),
-  );
-  if (reason === undefined) return undefined;
-  const since = formatUtcDay(time);
-  const until = await askForLastDay(title, since);
-  if (until === undefined) return undefined;
-  return (text) => withException(text, { rule, where, reason, since, until });
+async function pick(incident: Incident): Promise<readonly DescribedFinding[]> {
+  const items = exceptableFindings(incident).map((finding) => ({
+    label: plainLabel(finding.headline, 200),
+    detail: plainLabel(vscode.l10n.t('Silences {0}', formatSilenced(finding)), 500),
+    finding,
+  }));
+  const title = vscode.l10n.t('Tick What Is Normal Here');
+  const ticked = await vscode.window.showQuickPick(items, { title, canPickMany: true });
+  return ticked?.map(({ finding }) => finding) ?? [];
 }
 
-async function askForReview(
+async function askForExceptions(all: readonly DescribedFinding[]): Promise<RulesEdit | undefined> {
+  if (all.length === 0) return undefined;
+  const title = vscode.l10n.t('Add an Exception');
+  const prompt = vscode.l10n.t('Why is this expected? The reason appears in the audit report.');
+  const reason = await askForReason(title, prompt);
+  const until = reason === undefined ? undefined : await askForLastDay(title, all);
+  if (reason === undefined || until === undefined) return undefined;
+  const add = (text: string, { rule, subject: where, time }: DescribedFinding): string =>
+    withException(text, { rule: rule.id, where, reason, since: formatUtcDay(time), until });
+  return (text) => all.reduce(add, text);
+}
+
+async function askForReviews(
   { memory, clock }: Context,
-  incident: Incident,
+  incidents: readonly Incident[],
 ): Promise<RulesEdit | undefined> {
+  const [first, second] = incidents;
+  if (first === undefined) return undefined;
+  if (first.review !== undefined) return askToReopen(first);
   const title = vscode.l10n.t('Mark as Reviewed');
-  const reason = await askForReason(
-    title,
-    withoutLinks(
-      vscode.l10n.t(
-        '{0}. What did the review find? The answer appears in the report.',
-        incident.headline,
-      ),
-    ),
-  );
+  const what = second ? vscode.l10n.t('{0} changes', incidents.length) : first.headline;
+  const question = vscode.l10n.t('What did the review find? The answer appears in the report.');
+  const reason = await askForReason(title, withoutLinks(`${what}. ${question}`));
   if (reason === undefined) return undefined;
   const name = await vscode.window.showInputBox({
     title,
@@ -91,7 +102,7 @@ async function askForReview(
   if (name === undefined) return undefined;
   const signed = { by: name.trim(), date: formatUtcDay(clock() * 1000) };
   await memory.update(reviewerKey, signed.by);
-  return (text) => withReview(text, incident, reason, signed);
+  return (text) => incidents.reduce((all, one) => withReview(all, one, reason, signed), text);
 }
 
 async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
@@ -101,7 +112,8 @@ async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
     { modal: true, detail: incident.headline },
     reopen,
   );
-  return chosen === reopen ? (text) => withoutReviews(text, incident) : undefined;
+  const ids = [incident.id, ...incident.formerIds];
+  return chosen === reopen ? (text) => withoutReviews(text, ids, incident.cluster) : undefined;
 }
 
 function askForReason(title: string, prompt: string): Thenable<string | undefined> {
@@ -113,11 +125,14 @@ function askForReason(title: string, prompt: string): Thenable<string | undefine
   });
 }
 
-function askForLastDay(title: string, first: string): Thenable<string | undefined> {
+function askForLastDay(title: string, all: readonly DescribedFinding[]) {
+  const times = all.map(({ time }) => time);
+  const [since, first] = [formatUtcDay(Math.min(...times)), formatUtcDay(Math.max(...times))];
+  const what = withoutLinks(distinct(all.map(formatSilenced)).join('; '));
   return vscode.window.showInputBox({
     title,
-    prompt: vscode.l10n.t('The exception covers events from {0} through this day (UTC).', first),
-    value: first,
+    prompt: vscode.l10n.t('From {0} through this day (UTC), this silences {1}.', since, what),
+    value: formatUtcDay(Math.max(...all.map(({ last }) => last))),
     ignoreFocusOut: true,
     validateInput: (text) => {
       const ms = Date.parse(text);

@@ -2,8 +2,7 @@ import * as vscode from 'vscode';
 import { callRules } from '../../../cluster/findings/detect/calls/callRules';
 import { isRule } from '../../../cluster/findings/rules/rule';
 import { formatLevel } from '../../../cluster/findings/rules/ruleWords';
-import type { Where } from '../../../cluster/findings/rules/values';
-import type { Verdict } from '../../../cluster/findings/verdict';
+import { openIncidents, type Verdict } from '../../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import type { Incident } from '../../../cluster/findings/words/incident';
 import { logOf, placeOf, rowOf } from '../../../cluster/record/recordLog';
@@ -16,14 +15,6 @@ import { findingSource } from './problemSource';
 /** The limit per log. The highest-ranked findings win. */
 const maxFindings = 200;
 
-/** The parts of a finding needed to add an exception. */
-export interface FindingCase {
-  readonly rule: string;
-  readonly where: Where;
-  /** Unix µs. */
-  readonly time: number;
-}
-
 /** An open incident and its position in the verdict, from 1. */
 interface RankedIncident {
   readonly incident: Incident;
@@ -32,13 +23,13 @@ interface RankedIncident {
 
 /** A finding in Problems. Never an error, because a finding only calls for review. */
 export class FindingDiagnostic extends vscode.Diagnostic {
-  readonly finding: FindingCase;
+  readonly finding: DescribedFinding;
   /** Undefined for a mere change. */
   readonly incident: Incident | undefined;
 
   constructor(range: vscode.Range, finding: DescribedFinding, ranked: RankedIncident | undefined) {
     const { Warning, Information } = vscode.DiagnosticSeverity;
-    const { rule, gaps, subject, time } = finding;
+    const { rule, gaps } = finding;
     const { level } = ranked?.incident ?? finding;
     const words = ranked === undefined ? changeMessage(finding) : incidentMessage(finding, ranked);
     super(
@@ -49,7 +40,7 @@ export class FindingDiagnostic extends vscode.Diagnostic {
     this.source = findingSource;
     const page = rule.references.find((reference) => reference.startsWith('https://'));
     this.code = page === undefined ? rule.id : { value: rule.id, target: vscode.Uri.parse(page) };
-    this.finding = { rule: rule.id, where: subject, time };
+    this.finding = finding;
     this.incident = ranked?.incident;
   }
 }
@@ -97,9 +88,9 @@ export function* verdictProblems(
   const ids = [...new Set(findings.map(({ rule }) => rule.id))];
   const off = new Set(ids.filter((id) => isOff(id)));
   const groups = [
-    ...incidents
-      .filter(({ review }) => review === undefined)
-      .map((incident, index) => [incident.findings, { incident, rank: index + 1 }] as const),
+    ...openIncidents({ incidents }).map(
+      (incident, index) => [incident.findings, { incident, rank: index + 1 }] as const,
+    ),
     [changes, undefined] as const,
   ];
   const listed: (readonly [DescribedFinding, number, RankedIncident | undefined])[] = [];

@@ -38,9 +38,9 @@ export class ProblemFixes implements vscode.CodeActionProvider {
       .filter((problem) => problem instanceof FindingDiagnostic)
       .flatMap((problem) => [
         ...reviewFix(problem),
-        action(vscode.l10n.t('Add an exception to “{0}”…', problem.finding.rule), problem, {
+        action(vscode.l10n.t('Add an exception to “{0}”…', problem.finding.rule.id), problem, {
           command: 'cloudhsm.addException',
-          arguments: [problem.finding],
+          arguments: [{ finding: problem.finding }],
         }),
         hideFix(uri, problem),
       ]);
@@ -92,7 +92,7 @@ function reviewFix(problem: FindingDiagnostic): readonly vscode.CodeAction[] {
   const { incident } = problem;
   if (incident === undefined) return [];
   const title = vscode.l10n.t('Mark incident {0} as reviewed…', incident.id);
-  return [action(title, problem, { command: 'cloudhsm.addException', arguments: [{ incident }] })];
+  return [action(title, problem, { command: 'cloudhsm.addException', arguments: [[incident]] })];
 }
 
 /** A command that fetches more events, and the problems it may resolve. */

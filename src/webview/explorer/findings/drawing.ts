@@ -3,7 +3,7 @@ import type { Words } from '../../../answers/explorerModel/shown';
 import { button, element } from '../../rendering';
 import { icon } from '../icon';
 import { renderParagraph, type LinkHost } from '../wording';
-import type { FindingsWords } from './findingsMessages';
+import type { FindingsWords, FromFindings } from './findingsMessages';
 
 /** What the parts of the Findings view are drawn with. */
 export interface Drawing {
@@ -14,8 +14,7 @@ export interface Drawing {
   isLengthened(list: ListName): boolean;
   /** @param length undefined for the list's first length */
   setLength(list: ListName, length: number | undefined): void;
-  review(incident: string): void;
-  copyLink(incident: string): void;
+  send(message: FromFindings): void;
 }
 
 /**

@@ -14,7 +14,8 @@ export interface ToFindings {
 
 export type FromFindings =
   | { readonly type: 'lengths'; readonly lengths: ListLengths }
-  | { readonly type: 'review' | 'copyLink'; readonly incident: string };
+  | { readonly type: 'review'; readonly incidents: readonly string[] }
+  | { readonly type: 'normal' | 'copyLink'; readonly incident: string };
 
 /** The state that survives a reload. */
 export interface FindingsState {

@@ -1,9 +1,10 @@
 import type {
   ShownFindings,
+  ShownIncident,
   ShownVerdict,
 } from '../../../answers/explorerModel/findings/shownFindings';
 import { type Note, type Overview, textOf } from '../../../answers/explorerModel/shown';
-import { button, element } from '../../rendering';
+import { button, element, fillPlaceholders } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
 import { actionButton, renderWords } from '../wording';
 import { disclosure, lengthLinks, type Drawing } from './drawing';
@@ -26,6 +27,8 @@ class FindingsView implements PageView<ToFindings> {
   private readonly wide = matchMedia(wideQuery);
   private state: FindingsState;
   private shown: ToFindings | undefined;
+  /** The ids of the changes that are to be reviewed together. */
+  private ticked: readonly string[] = [];
   private announced = '';
   private revealed: string | undefined;
   /** The part that last had the focus, which a return from its events gives back. */
@@ -122,8 +125,7 @@ class FindingsView implements PageView<ToFindings> {
         host.send({ type: 'lengths', lengths });
         this.draw();
       },
-      review: (incident) => host.send({ type: 'review', incident }),
-      copyLink: (incident) => host.send({ type: 'copyLink', incident }),
+      send: (message) => host.send(message),
     };
   }
 
@@ -139,15 +141,20 @@ class FindingsView implements PageView<ToFindings> {
   private open(drawing: Drawing, findings: ShownFindings): readonly HTMLElement[] {
     const { verdict, failures, groups, chosen } = findings;
     const all = [...(verdict?.incidents.items ?? []), ...failures.items];
+    this.ticked = this.ticked.filter((id) =>
+      all.some((one) => one.id === id && one.group === 'confirm'),
+    );
     const sections = groups.map(({ group, title, note }) => {
       const own = all.filter((one) => one.group === group);
       const cards = own.map((one, rank) => {
         const isExpanded = group !== 'confirm' && (rank === 0 || this.wide.matches);
         const card = incidentCard(drawing, one, isExpanded);
         card.classList.toggle('isChosen', one.id === chosen);
+        if (group === 'confirm') card.prepend(this.checkbox(one));
         return card;
       });
-      const header = element('header', {}, element('h2', {}, title));
+      const header = element('header', { 'data-key': group }, element('h2', {}, title));
+      if (group === 'confirm') header.append(drawing.words.confirmHelp, this.reviewButton(drawing));
       const list = cards.length > 0 ? element('div', { class: 'cards' }, ...cards) : (note ?? '');
       return element('section', { class: group, 'aria-label': title }, header, list);
     });
@@ -156,6 +163,22 @@ class FindingsView implements PageView<ToFindings> {
       ...(verdict === undefined ? [] : lengthLinks(drawing, 'incidents', verdict.incidents)),
       ...lengthLinks(drawing, 'failures', failures),
     ];
+  }
+
+  private checkbox({ id, headline }: ShownIncident): HTMLElement {
+    const box = element('input', { type: 'checkbox', 'aria-label': headline });
+    box.checked = this.ticked.includes(id);
+    box.addEventListener('change', () => {
+      this.ticked = box.checked ? [...this.ticked, id] : this.ticked.filter((one) => one !== id);
+      this.draw();
+    });
+    return box;
+  }
+
+  private reviewButton({ words }: Drawing): HTMLElement | '' {
+    const label = fillPlaceholders(words.reviewTicked, this.ticked.length);
+    const review = (): void => this.host.send({ type: 'review', incidents: this.ticked });
+    return this.ticked.length === 0 ? '' : button(label, review, { class: 'action primary' });
   }
 
   /** That no incident is open, if so, and those that are reviewed. */
@@ -187,15 +210,16 @@ class FindingsView implements PageView<ToFindings> {
   private rememberFocus(): () => void {
     const { root } = this;
     const { activeElement: focused } = document;
-    if (!(focused instanceof HTMLButtonElement) || !root.contains(focused)) return () => undefined;
+    const controls = 'button, input';
+    if (focused?.matches(controls) !== true || !root.contains(focused)) return () => undefined;
     const part = focused.closest<HTMLElement>('[data-key]');
-    const at = [...(part?.querySelectorAll('button') ?? [])].indexOf(focused);
+    const at = [...(part?.querySelectorAll(controls) ?? [])].indexOf(focused);
     const heading = this.toggles().findLastIndex(
       (toggle) => !(toggle.compareDocumentPosition(focused) & Node.DOCUMENT_POSITION_PRECEDING),
     );
     return () => {
       const same = this.partOf(part?.dataset.key);
-      const buttons = same?.querySelectorAll('button');
+      const buttons = same?.querySelectorAll<HTMLElement>(controls);
       const toggles = this.toggles();
       const next = buttons?.[at] ?? buttons?.[0] ?? toggles[heading] ?? toggles[0] ?? root;
       next.focus({ preventScroll: true });

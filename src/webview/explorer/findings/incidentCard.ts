@@ -15,7 +15,7 @@ export function incidentCard(
   incident: ShownIncident,
   isExpanded: boolean,
 ): HTMLElement {
-  const { id, level, levelName, headline, reason, when } = incident;
+  const { id, level, levelName, headline, reason, reopened, when } = incident;
   const tone = level === 'informational' ? 'low' : level;
   const title = [
     element('span', { class: 'level' }, shape(tone), levelName),
@@ -24,6 +24,7 @@ export function incidentCard(
       { class: 'headline' },
       headline,
       ...(reason === undefined ? [] : [' ', element('span', { class: 'reason' }, reason)]),
+      reopened ? element('span', { class: 'reopened' }, reopened) : '',
     ),
     element('span', { class: 'when' }, when),
   ];
@@ -77,15 +78,16 @@ function actions(drawing: Drawing, incident: ShownIncident): HTMLElement {
   const { id, headline, events, reason, isOfVerdict, steps } = incident;
   const action = (label: string, run: () => void, look = 'secondary'): HTMLElement =>
     button(label, run, { class: `action ${look}`, 'aria-description': headline });
+  const review = (): void => drawing.send({ type: 'review', incidents: [id] });
+  const ask = (type: 'normal' | 'copyLink') => (): void => drawing.send({ type, incident: id });
   const isDotted = steps.some((step) => step.words.some(({ look }) => look === 'inferred'));
   return element(
     'div',
     { class: 'actions' },
     events === undefined ? '' : action(events.label, () => links.follow(events.search), 'primary'),
-    isOfVerdict
-      ? action(reason === undefined ? words.review : words.reopen, () => drawing.review(id))
-      : '',
-    isOfVerdict ? action(words.copyLink, () => drawing.copyLink(id)) : '',
+    isOfVerdict ? action(reason === undefined ? words.review : words.reopen, review) : '',
+    incident.canBeNormal === true ? action(words.normal, ask('normal')) : '',
+    isOfVerdict ? action(words.copyLink, ask('copyLink')) : '',
     isDotted ? element('span', { class: 'inferred' }, words.inferredHelp) : '',
   );
 }

@@ -185,7 +185,7 @@ describe('a review', () => {
     for (const ids of [['a', 'b', 'a', 'former'], ['a', 'b'], ['b', 'a'], ['a']]) {
       for (const indent of [0, 2]) {
         const text = `// ours\n${JSON.stringify({ reviews: ids.map(review) }, undefined, indent)}`;
-        const rest = withoutReviews(text, { id: 'a', formerIds: ['former'] });
+        const rest = withoutReviews(text, ['a', 'former'], []);
         assert.match(rest, /^\/\/ ours\n/);
         assert.deepEqual(
           readRules(rest).reviews?.map(({ incident }) => incident),

@@ -35,9 +35,9 @@ describe('the Findings view', () => {
   const audit = (options?: AuditOptions) =>
     atOnce(verdictOf(new LogSet(logs), readRules('{}'), options));
 
-  function explore(rules = '{}', now = Date.UTC(2026, 3, 18)): ExplorerModel {
+  function explore(rules = '{}', now = Date.UTC(2026, 3, 18), own = logs): ExplorerModel {
     const model = new ExplorerModel({ now: () => now, locale: 'en-GB' });
-    atOnce(model.setLogs(logs.map(exploredLog)));
+    atOnce(model.setLogs(own.map(exploredLog)));
     atOnce(model.explain());
     atOnce(model.checkRules(readRules(rules)));
     return model;
@@ -194,6 +194,27 @@ describe('the Findings view', () => {
     assert.match(now(reviewed)?.note ?? '', /^Reviewed, but unresolved .* log, yesterday at 18:/);
     const exceptions = [{ rule: failing?.rule.id, reason: 'Known', until: '2026-12-31' }];
     assert.match(now(explore(JSON.stringify({ exceptions })))?.note ?? '', /^Excepted, but unre/);
+  });
+
+  it('offers no exception for missing events, without a subject, or after a review @slow', () => {
+    const unoffered = (rules: string, own = logs) => {
+      const { incidents, reviewed } = shownFindings(explore(rules, undefined, own)).verdict!;
+      return [...incidents.items, ...reviewed.items]
+        .filter(({ canBeNormal }) => canBeNormal !== true)
+        .map(({ headline }) => headline)
+        .join('\n');
+    };
+    assert.equal(unoffered('{}'), '');
+    const [first] = audit().incidents;
+    assert.equal(unoffered(withReview('{}', first!, 'Known')), first?.headline);
+    const rule = { id: 'own', title: 'Any cluster', level: 'high', table: 'cluster', where: {} };
+    assert.match(unoffered(JSON.stringify({ rules: [rule] })), /^.+$/);
+    const { name, events } = tellStory(1)[0]!;
+    const text = events.toSpliced(100, 30).map(({ message }) => `${message}\n\n`);
+    assert.match(
+      unoffered('{}', logs.with(0, { name, log: AuditLog.of(text.join('')) })),
+      /30 events .*missing/,
+    );
   });
 
   it('says what a part of a cluster cannot show, and offers the rest', () => {
