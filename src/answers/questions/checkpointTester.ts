@@ -39,9 +39,10 @@ export class CheckpointTester {
   }
 
   /** @throws ChangedFile */
-  async result(notes: InputNotes, run: Run): Promise<CheckpointTest> {
+  async result(notes: InputNotes, run: Run, now: number): Promise<CheckpointTest> {
     const { name, saved } = this;
-    const about = { name, sha256: saved.sha256, made: saved.checkpoint.made };
+    const { made } = saved.checkpoint;
+    const about = { name, sha256: saved.sha256, made, age: now - made };
     try {
       if (this.refusal !== undefined) throw new HumanError(this.refusal);
       assertApart(saved, this.operands, [...this.files]);

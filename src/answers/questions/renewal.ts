@@ -43,8 +43,9 @@ export async function renewalOf(
     const next = logs.hasUnread
       ? undefined
       : await checkpointOfFiled(logs, files, { now, previous: saved, run });
+    const { made } = reference;
     return {
-      test: { name, sha256, made: reference.made, result, events, ranges, shortened },
+      test: { name, sha256, made, age: now - made, result, events, ranges, shortened },
       next: next?.checkpoint,
     };
   } finally {

@@ -17,6 +17,8 @@ export interface ReportOptions extends Pick<
   readonly format: ReportFormat;
   /** How the report names the source of a log; null for a log group. */
   readonly nameOf: (log: number) => string | null;
+  /** Where the logs are; null for what is not a file. Their folder can be the title. */
+  readonly paths?: readonly (string | null)[];
   /** Defaults to the sources of the logs, with their checksums. */
   readonly files?: readonly ReportFile[];
 }
@@ -31,7 +33,7 @@ const eventsPerPiece = 4096;
  */
 export async function* reportOf(
   set: LogSet,
-  { format, nameOf, files, ...request }: ReportOptions,
+  { format, nameOf, paths = [], files, ...request }: ReportOptions,
   run: Run,
 ): AsyncGenerator<string, void, undefined> {
   const record = await run(set.record(), l10n.t('Replaying the events'));
@@ -39,7 +41,7 @@ export async function* reportOf(
   const listed = files ?? (await filesOf(set, nameOf, run));
   const eventCounts = await run(eventCountsOf(set, record, request.verdict), task);
   const damagedEvents = await run(damagedEventsOf(set), task);
-  const [subject, rulesHash] = [subjectOf(set), rulesHashOf(request.verdict)];
+  const [subject, rulesHash] = [subjectOf(set, paths), rulesHashOf(request.verdict)];
   const whole = { ...request, subject, rulesHash, files: listed, eventCounts, damagedEvents };
   const writer = await run(reportWriter(whole, format), task);
   const { evidence } = writer;

@@ -1,5 +1,6 @@
 /** What a report says about the logs that it was made from. */
 import { createHash } from 'node:crypto';
+import { resolve, sep } from 'node:path';
 import { eachInSteps } from '../../cluster/findings/series';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { RecordLog } from '../../cluster/record/recordLog';
@@ -15,10 +16,19 @@ import { type LogSet, unreadOf } from '../logSet';
 import { type Checksum, clustersOf, logName } from '../namedLog';
 
 /** The account and region are known only for logs that were fetched. */
-export function subjectOf({ logs }: LogSet): ReportSubject {
+export function subjectOf({ logs }: LogSet, paths: readonly (string | null)[]): ReportSubject {
   const arn = logs.find((log) => log.arn !== undefined)?.arn ?? '';
   const { account, region } = parseLogGroupArn(arn.replace(/:log-stream:.*/s, '')) ?? {};
-  return { cluster: clustersOf(logs)[0], account, region };
+  return { cluster: clustersOf(logs)[0], account, region, folder: folderOf(paths) };
+}
+
+/** The name of the innermost folder that holds all logs. A pipe is in none. */
+function folderOf(paths: readonly (string | null)[]): string | undefined {
+  const [first = [], ...others] = paths.map((one) =>
+    one === null || /^(?:-$|\/dev\/|\/proc\/)/.test(one) ? [] : resolve(one, '..').split(sep),
+  );
+  const end = first.findIndex((name, at) => others.some((other) => other[at] !== name));
+  return (end < 0 ? first : first.slice(0, end)).slice(1).findLast((name) => name !== '');
 }
 
 /** @param nameOf names the source of a log; null for a log group */

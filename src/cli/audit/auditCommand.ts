@@ -110,7 +110,8 @@ export const audit: Command = {
       tell(io, noteText({ file: earlier, sentence: refusal }));
       return exitCodes.failed;
     }
-    const period = periodOf(words, io.now?.() ?? Date.now());
+    const now = io.now?.() ?? Date.now();
+    const period = periodOf(words, now);
     if (!(record.first < period.to && record.last >= period.from)) {
       const isEmpty = !Number.isFinite(record.first);
       const why = isEmpty ? whyNoRecord(set.logs) : l10n.t('there are no events in this period.');
@@ -122,7 +123,7 @@ export const audit: Command = {
     try {
       const where = whereInLogs(words, record, record.names, io);
       tellIfNothingMatches(set, where, io);
-      const checkpoint = await verifying.tester?.result(complaints, watching(io));
+      const checkpoint = await verifying.tester?.result(complaints, watching(io), now);
       const safety = await safetyOf(set);
       const steps = verdictOf(set, given.rules, { ...period, where, checkpoint, safety });
       const verdict = watched(steps, l10n.t('Applying the rules'), io);
@@ -145,14 +146,9 @@ export const audit: Command = {
           const { input } = set.logs[log] ?? {};
           return input?.isFile === true ? input.name : null;
         };
-        const options = {
-          verdict,
-          checkpoint,
-          format,
-          nameOf,
-          rulesFile: given.rulesFile,
-          version,
-        };
+        const paths = set.logs.map((_, log) => nameOf(log));
+        const { rulesFile } = given;
+        const options = { verdict, checkpoint, format, nameOf, paths, rulesFile, version };
         await writeAll(io, reportOf(set, options, watching(io)));
       } else if (format === 'sarif') {
         await writeAll(io, findingsSarif(verdict, baseline, set, complaints.fileResults, io));

@@ -51,7 +51,7 @@ export const checkpoint: Command = {
       const since = sinceOf(words);
       const logs = await comparedLogs(words.words, words, io, complaints, since);
       const made = await checkpointOf(logs, complaints, {
-        now: Date.now(),
+        now: io.now?.() ?? Date.now(),
         previous,
         since,
         onBatch: await readingProgress(io, logs),

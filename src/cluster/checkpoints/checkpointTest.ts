@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { formatHex } from '../../log/text/exactNumber';
 import { formatInteger } from '../../log/text/quantities';
 import { isoTime } from '../../log/time/moments';
-import { formatName } from '../findings/phrases';
+import { formatLength, formatName } from '../findings/phrases';
 import type { Observation, Observed } from '../findings/detect/observations';
 import type { NewHash } from './canonicalForm';
 import { bootKey, formatDay } from './checkpoint';
@@ -18,6 +18,8 @@ export interface CheckpointTest {
   readonly sha256: string;
   /** When the checkpoint was made, Unix ms. */
   readonly made: number;
+  /** How old it was when it was compared, in ms. */
+  readonly age: number;
   readonly result: 'unchanged' | 'changed' | 'incomplete';
   readonly events: Readonly<Record<Verdict, number>>;
   readonly ranges: readonly Range[];
@@ -108,6 +110,17 @@ function checkpointName({ made }: CheckpointTest): string {
   return l10n.t('the checkpoint of {0}', isoTime(made).slice(0, 10));
 }
 
+/** A checkpoint that was made for this very audit only compares the log with itself. */
+export function isTooNew({ age }: CheckpointTest): boolean {
+  return age < 3_600_000;
+}
+
+/** `the checkpoint of 2 April (91 days old)` */
+export function agedName(test: CheckpointTest, day = isoTime(test.made).slice(0, 10)): string {
+  const age = isTooNew(test) ? l10n.t('less than an hour') : formatLength(test.age * 1000);
+  return l10n.t('the checkpoint of {0} ({1} old)', day, age);
+}
+
 /** The result, in sentences. */
 export function checkpointNotes(test: CheckpointTest): readonly string[] {
   const checkpoint = checkpointName(test);
@@ -116,7 +129,7 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
       l10n.t(
         'Verified: {0} events are unchanged since {1}. This is proof only if somebody else keeps that checkpoint.',
         formatInteger(test.events.same),
-        checkpoint,
+        agedName(test),
       ),
     ],
     changed: [l10n.t('Changed: the log differs from {0}.', checkpoint)],

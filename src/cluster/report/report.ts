@@ -20,6 +20,8 @@ export interface ReportFile {
 /** Whose logs these are, as far as the input says. Untrusted. */
 export interface ReportSubject {
   readonly cluster: string | undefined;
+  /** Only for the title, where the logs name no cluster. It identifies nothing. */
+  readonly folder: string | undefined;
   readonly account: string | undefined;
   readonly region: string | undefined;
 }

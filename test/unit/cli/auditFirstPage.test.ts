@@ -19,6 +19,7 @@ const sample: Logs = Object.fromEntries(
     ]),
 );
 const [oldest, deleted] = ['hsm-a4tzqk7wnme.log', 'hsm-b6jx3rfdhyu.log'];
+const now = Date.UTC(2026, 6, 18);
 const quietDays = ['--since', '2026-03-20', '--until', '2026-03-24'];
 
 const eventsOf = (text = ''): string[] => text.split(/(?=^Time:)/m);
@@ -42,8 +43,12 @@ function keeping(isKept: (time: number, file: string) => boolean): Logs {
   );
 }
 
-async function checkpointOf(logs: Logs): Promise<Logs> {
-  return { 'kept.json': (await runCommand(['checkpoint', ...Object.keys(logs)], logs)).output };
+async function checkpointOf(logs: Logs, age = 90 * 86_400_000): Promise<Logs> {
+  return {
+    'kept.json': (
+      await runCommand(['checkpoint', ...Object.keys(logs)], logs, { now: () => now - age })
+    ).output,
+  };
 }
 
 async function report(
@@ -53,7 +58,7 @@ async function report(
 ): Promise<string> {
   const kept = 'kept.json' in others ? ['--checkpoint', 'kept.json'] : [];
   const all = ['audit', '--format', 'md', ...kept, ...words, ...Object.keys(logs)];
-  return (await runCommand(all, { ...logs, ...others })).output;
+  return (await runCommand(all, { ...logs, ...others }, { now: () => now })).output;
 }
 
 async function page(...request: Parameters<typeof report>): Promise<string> {
@@ -67,10 +72,9 @@ describe('the first page of a report on the sample', () => {
     kept = await checkpointOf(sample);
   });
 
-  it('tells certificate events from those of the HSMs, so that its figures agree', async () => {
+  it('leaves out certificate events, so that its figures agree', async () => {
     const text = await page(sample, [], kept);
-    const [, same] =
-      /(\d+) events \(2 March – 17 April\) and 11 certificate events are unch/.exec(text) ?? [];
+    const [, same] = /(\d+) events \(2 March – 17 April\) are unch/.exec(text) ?? [];
     assert.match(text, new RegExp(` ${same} events from 3 HSMs`));
   });
 
@@ -102,7 +106,7 @@ describe('the first page of a report on the sample', () => {
     const early = await checkpointOf(keeping((time) => time < Date.parse('2026-03-09')));
     assert.match(
       await page(sample, ['--since', '2026-04-01'], early),
-      /this period was not verified:\*\* no sequence number is missing in this period, .*\(2–8 March\)/,
+      /This period was not verified:\*\* the checkpoint of .* has none of its events\./,
     );
   });
 
@@ -119,18 +123,50 @@ describe('the first page of a report on the sample', () => {
     }
   });
 
+  it('counts only the verified events of the period, and none if it cuts a day @slow', async () => {
+    const text = await page(sample, ['--period', '2026-03'], kept);
+    const [, same] = /(\d+) events \(2–31 March\) are unchanged/.exec(text) ?? [];
+    assert.match(text, new RegExp(` ${same} events from \\d HSMs`));
+    assert.match(
+      await page(sample, ['--since', '2026-04-02T12:00Z'], kept),
+      /its events \(2–17 April\) are unchanged/,
+    );
+  });
+
+  it('says if the log has changed only outside the period', async () => {
+    const cut = { ...sample, ...keeping((time) => time < Date.parse('2026-04-10')) };
+    assert.match(await page(cut, ['--period', '2026-03'], kept), /changed outside this period:/);
+  });
+
+  it('gives the age of the checkpoint, and does not trust one of a minute ago @slow', async () => {
+    assert.match(await page(sample, [], kept), /is verified.* of 19 April \(90 days old\)\.$/m);
+    const fresh = await page(sample, [], await checkpointOf(sample, 60_000));
+    assert.match(fresh, /too new to prove anything:.*\(less than an hour old\)/);
+    assert.doesNotMatch(fresh, /is verified/);
+  });
+
+  it('is titled after the folder if the logs name no cluster, which JSON does not repeat @slow', async () => {
+    const logs = Object.fromEntries(
+      Object.entries(late).map(([file, text], at) => [`logs/custody/${at}/${file}`, text]),
+    );
+    assert.match(await page(logs), /^# custody\n/);
+    const { output } = await runCommand(['audit', '--format', 'json', ...Object.keys(logs)], logs);
+    assert.equal('cluster' in (JSON.parse(output) as object), false);
+    assert.match(await page({ '-': late[oldest]! }), /^# AWS CloudHSM audit report\n/);
+  });
+
   it('says when nothing could be compared', async () => {
     const other = { 'kept.json': kept['kept.json']!.replace('sampledemo2', 'otherclust2') };
     assert.match(
       await page(sample, [], other),
-      /and nothing could be compared with the checkpoint/,
+      /not verified:\*\* nothing could be compared with the checkpoint/,
     );
   });
 
   it('does not call a log complete whose beginning is gone', async () => {
     assert.match(
       await page(late, [], await checkpointOf(late)),
-      /The log has no gaps, and is verified/,
+      /The log has no gaps:.*\n\n\*\*This period is verified/,
     );
     const one = keeping((time, file) => file !== oldest || time >= Date.parse('2026-04-01'));
     assert.match(
@@ -144,7 +180,7 @@ describe('the first page of a report on the sample', () => {
     const text = await page(late, halfYear);
     assert.match(
       text,
-      /only part of the requested period:\*\* its events go from 1 April to 17 April,/,
+      /only part of the requested period:\*\* its events go from 1 April to 17 April\./,
     );
     assert.match(
       text,

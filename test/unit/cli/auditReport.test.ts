@@ -38,7 +38,11 @@ function firstPage(markdown: string): string {
 describe('the first page of a report', () => {
   let checkpoint = '';
   before(async () => {
-    checkpoint = (await runCommand(['checkpoint', ...Object.keys(story)], story)).output;
+    checkpoint = (
+      await runCommand(['checkpoint', ...Object.keys(story)], story, {
+        now: () => Date.UTC(2026, 4, 1),
+      })
+    ).output;
   });
   const events = story[first]!.split(/(?=^Time:)/m);
   const holed = { ...story, [first]: events.toSpliced(30, 4).join('') };
@@ -47,12 +51,12 @@ describe('the first page of a report', () => {
   it('says that a log without a checkpoint was not verified, and counts its gaps', async () => {
     assert.match(
       firstPage(await report('md', story)),
-      /\*\*The log has no gaps, but was not verified:/,
+      /\*\*The log has no gaps:.*\n\n\*\*This period was not verified:/,
     );
     const page = firstPage(await report('md', holed));
     assert.match(
       page,
-      /\*\*The log is incomplete:\*\* 4 sequence numbers are missing, and the log was not verified/,
+      /\*\*The log is incomplete:\*\* 4 sequence numbers are missing\.\n\n\*\*This period was not verified/,
     );
     assert.match(
       page,
@@ -64,7 +68,7 @@ describe('the first page of a report', () => {
     const page = firstPage(await report('md', story, checkpoint));
     assert.match(
       page,
-      /\*\*The log is complete, and verified up to its checkpoint:\*\* .* \d+ events \(.*\) are unchanged since/,
+      /\*\*The log has no gaps:.*\n\n\*\*This period is verified up to the checkpoint:\*\* \d+ events \(.*\) are unchanged since/,
     );
     assert.match(page, /only if somebody else keeps it/);
     const failed = firstPage(await report('md', cut, checkpoint));

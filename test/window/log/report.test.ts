@@ -34,7 +34,7 @@ describe('the audit report in the editor', () => {
     const page = window()
       .page.frameLocator('iframe.webview.ready >> nth=-1')
       .frameLocator('iframe#active-frame');
-    await page.locator('h1', { hasText: 'AWS CloudHSM audit report' }).waitFor();
+    await page.locator('h1', { hasText: path.basename(window().folder!) }).waitFor();
     await picture(window(), 'report');
     await page.locator('a[href="#e1"]').first().click();
     const event = page.locator('#e1');
@@ -70,6 +70,15 @@ describe('the printed audit report', () => {
         files,
       );
       assert.equal(await pagesOf(output, 'main > section'), 1);
+      await page.setViewportSize({ width: 658, height: 964 });
+      await page.emulateMedia({ media: 'print' });
+      const free = await page.evaluate<string>(
+        "getComputedStyle(document.querySelector('.attestation')).marginTop",
+      );
+      assert.ok(
+        !output.includes('in full from page 2') || parseFloat(free) < 100,
+        `${free} are free`,
+      );
       const pages = await pagesOf(output, '.appendix');
       assert.ok(pages > 3 && pages <= 12, `${pages} pages`);
     });

@@ -16,19 +16,22 @@ import { type FrontPage, inlinesOf, type Section, type Text } from './document';
 import { type DocumentFacts, isDated } from './documentFacts';
 import { incidentLines } from './incidents';
 import { keyCount } from './inventory';
-import { daysWithoutLog, isOneOfSeveral, isPartlyRead, logSentence } from './logSentence';
+import { daysWithoutLog, isOneOfSeveral, isPartlyRead, logSentences } from './logSentence';
 import { rulesTurnedOff, testedRules } from './rules';
-import { counted, muted, note } from './wording';
+import { counted, muted } from './wording';
 
-/** The page has room for so many lines of incidents and HSMs, of so many characters. */
-const maxLines = 11;
-const lineLength = 72;
-/** That is beside a verdict of so many lines, of so many characters. */
-const verdictLines = 10;
-const verdictLineLength = 80;
-const maxIncidents = 5;
+/** Printed heights, in rem. The verdict, the incidents and the HSMs share `page`. */
+const heights = { page: 47, paragraph: 0.4, verdictLine: 1.45, row: 0.4, line: 1.38 };
+/** In characters. */
+const lineLength = 70;
+const verdictLineLength = 98;
+const maxIncidents = 15;
 const maxHeadline = 160;
 const maxRoutine = 3;
+
+export function folderTitle({ cluster, folder }: DocumentFacts['subject']): string | undefined {
+  return cluster === undefined && folder !== undefined ? printable(folder, 36) : undefined;
+}
 
 export function frontPage(known: DocumentFacts): FrontPage {
   const { subject, calendar, begin, facts } = known;
@@ -38,7 +41,7 @@ export function frontPage(known: DocumentFacts): FrontPage {
   const given = (term: string, text: string | undefined): FrontPage['scope'] =>
     text === undefined ? [] : [[term, printable(text, 40)]];
   const lacking = formatList(daysWithoutLog(known));
-  const leading = [incidentSentence(known), logSentence(known)];
+  const leading = [incidentSentence(known), ...logSentences(known)];
   const verdict = [
     // All else rests on the log.
     ...(known.checkpoint?.result === 'changed' ? leading.toReversed() : leading),
@@ -48,7 +51,9 @@ export function frontPage(known: DocumentFacts): FrontPage {
   ];
   return {
     scope: [
-      ...given(l10n.t('Cluster'), subject.cluster ?? l10n.t('Not named in the logs')),
+      ...(folderTitle(subject) === undefined
+        ? given(l10n.t('Cluster'), subject.cluster ?? l10n.t('Not named in the logs'))
+        : given(l10n.t('Report'), l10n.t('AWS CloudHSM audit'))),
       ...given(l10n.t('Account'), subject.account),
       ...given(l10n.t('Region'), subject.region),
       [l10n.t('Period'), [`${calendar.days(begin, facts.end, true)} `, muted(`(${days})`)]],
@@ -57,7 +62,7 @@ export function frontPage(known: DocumentFacts): FrontPage {
         : [[l10n.t('Requested, but not in the log'), { kind: 'alarm', text: lacking }] as const]),
     ],
     verdict,
-    sections: [incidentList(known, extraLines(verdict, known)), completenessSection(known)],
+    sections: [incidentList(known, roomBeside(verdict, known)), completenessSection(known)],
     attestation: l10n.t(
       'I have reviewed this report on the period above: its incidents, the log’s completeness and what was not tested.',
     ),
@@ -108,24 +113,16 @@ function incidentSentence(known: DocumentFacts): Text {
     ? l10n.t('on {0}, {1}.', calendar.day(first.time), headline)
     : `${headline}.`;
   return [
-    { kind: urgent > 0 ? 'alarm' : 'strong', text: attention(open.length, urgent) },
+    { kind: urgent > 0 ? 'alarm' : 'strong', text: openCount(open.length, urgent) },
     ` ${rest}`,
   ];
 }
 
-function attention(open: number, urgent: number): string {
-  const count = formatInteger(open);
+function openCount(open: number, urgent: number): string {
   if (open === 1)
-    return urgent === 0
-      ? l10n.t('One incident needs attention:')
-      : l10n.t('One incident needs urgent attention:');
-  if (urgent === 0) return l10n.t('{0} incidents need attention:', count);
-  if (urgent === open) return l10n.t('{0} incidents need urgent attention:', count);
-  return l10n.t(
-    '{0} incidents need attention, {1} of them urgently:',
-    count,
-    formatInteger(urgent),
-  );
+    return urgent ? l10n.t('One urgent incident is open:') : l10n.t('One incident is open:');
+  const lead = l10n.t('{0} incidents are open', formatInteger(open));
+  return urgent ? l10n.t('{0}, {1} of them urgent:', lead, formatInteger(urgent)) : `${lead}:`;
 }
 
 function inventorySentence(known: DocumentFacts): Text {
@@ -191,22 +188,13 @@ function routineSentence({ verdict }: DocumentFacts): Text {
   const told = [...busiest.values()]
     .slice(0, maxRoutine)
     .map(({ who, what, howOften }) => `${continued(printable(who, 32))} ${what} (${howOften})`);
-  const { length } = verdict.changes;
-  const changes = counted(length, l10n.t('1 minor change'), (all) =>
-    l10n.t('{0} minor changes', all),
-  );
   if (told.length === 0) {
     return statement(
       l10n.t('Nothing counts as routine:'),
       l10n.t('no work in this period has been repeated for long enough.'),
     );
   }
-  return statement(
-    length === 0
-      ? l10n.t('The rest is mostly routine:')
-      : l10n.t('The rest is mostly routine, with {0}:', changes),
-    `${formatList(told)}.`,
-  );
+  return statement(l10n.t('The rest is mostly routine:'), `${formatList(told)}.`);
 }
 
 function unknownCommands({ verdict }: DocumentFacts): readonly Text[] {
@@ -228,45 +216,50 @@ function weightOf({ verb, count }: Routine): number {
   return count * (verb === 'export' ? 4 : verb === 'login' ? 0.25 : 1);
 }
 
-/** The lines that a long verdict, and the remarks on what the log lacks, take from the incidents. */
-function extraLines(verdict: readonly Text[], known: DocumentFacts): number {
+/** The height that the verdict, the HSMs and the remarks on what the log lacks leave for incidents. */
+function roomBeside(verdict: readonly Text[], known: DocumentFacts): number {
   const { facts } = known;
-  const lines = verdict.map((sentence) => {
+  const { page, paragraph, verdictLine, row, line } = heights;
+  const sentences = verdict.map((sentence) => {
     const parts = inlinesOf(sentence).map((one) =>
       typeof one === 'string' ? one : 'text' in one ? one.text : '',
     );
-    return Math.ceil(parts.join('').length / verdictLineLength);
+    return paragraph + verdictLine * Math.ceil(parts.join('').length / verdictLineLength);
   });
   const beginsLate = facts
     .gapsBetween(facts.from, facts.end)
     .some(({ isBeginning }) => isBeginning);
-  const remarks = Number(beginsLate) + 2 * Math.sign(daysWithoutLog(known).length);
-  return Math.max(0, lines.reduce((sum, count) => sum + count, remarks) - verdictLines);
+  const remarks =
+    Number(beginsLate) +
+    Number(known.checkpoint !== undefined) +
+    2 * Math.sign(daysWithoutLog(known).length);
+  const others = remarks * line + hsmLines(known) * (row + line);
+  return page - sentences.reduce((sum, height) => sum + height, others);
 }
 
-function incidentList(known: DocumentFacts, extra: number): Section {
+function incidentList(known: DocumentFacts, room: number): Section {
   const open = openIncidents(known.verdict);
   const reviewed = known.verdict.incidents.length - open.length;
   const excepted = known.verdict.findings.filter(({ exception }) => exception !== undefined).length;
+  const minor = known.verdict.changes.length;
   const remarks = [
-    open.length > 0 ? l10n.t('Details follow on the next page.') : l10n.t('No open incidents.'),
+    open.length > 0 ? l10n.t('Details follow.') : l10n.t('No open incidents.'),
     reviewed > 0 && l10n.t('Already reviewed: {0}.', formatInteger(reviewed)),
+    minor > 0 && l10n.t('Minor changes: {0}.', formatInteger(minor)),
     excepted > 0 && l10n.t('Excepted findings: {0}.', formatInteger(excepted)),
   ];
-  let lines = hsmLines(known) + extra;
+  const { row, line } = heights;
+  const headings = distinct(['now', ...open.map(({ group }) => group)]).length;
+  let left = room - headings * (row + line) - (open[0]?.group === 'now' ? 0 : line);
   const shown = open
     .slice(0, maxIncidents)
     .filter(
       ({ headline }, at) =>
-        (lines += Math.ceil(headline.length / lineLength)) <= maxLines || at === 0,
+        (left -= row + line * Math.ceil(headline.length / lineLength)) >= 0 || at === 0,
     );
-  const more = open.length - shown.length;
   return {
     title: l10n.t('Incidents'),
     aside: remarks.filter((remark) => remark !== false).join(' '),
-    blocks: [
-      ...incidentLines(known, 0, shown.length),
-      ...(more > 0 ? [note(l10n.t('And {0} more.', formatInteger(more)))] : []),
-    ],
+    blocks: incidentLines(known, 0, shown.length),
   };
 }

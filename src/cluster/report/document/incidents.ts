@@ -49,10 +49,13 @@ export function incidentLines(known: DocumentFacts, from: number, to?: number): 
     muted(daysOf(incident, known)),
   ];
   const clock = (time: number): string => calendar.moment(time);
-  return inGroups(open, verdict, clock).flatMap(({ group, title, note: text }) => {
+  return inGroups(open, verdict, clock).flatMap(({ group, title, members, note: text }) => {
     const own = open.slice(from, to).filter((one) => one.group === group);
-    if (own.length > 0) return [heading(title), ...tableOf(columns, own, line, maxListed)];
-    return from > 0 ? [] : [heading(title), note(text ?? l10n.t('See the next pages.'))];
+    if (own.length === 0 && from > 0) return [];
+    const isCut = from === 0 && own.length < members.length;
+    const top = heading(isCut ? l10n.t('{0}, listed in full from page 2', title) : title);
+    if (text !== undefined) return [top, note(text)];
+    return own.length === 0 ? [top] : [top, ...tableOf(columns, own, line, maxListed)];
   });
 }
 

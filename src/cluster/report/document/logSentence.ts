@@ -1,58 +1,42 @@
-/** The sentence of the first page that says how far the log can be trusted. */
+/** The sentences of the first page that say how far the log can be trusted. */
 import * as l10n from '@vscode/l10n';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
-import { formatInteger } from '../../../log/text/quantities';
-import { type CheckpointTest, lackedEvents } from '../../checkpoints/checkpointTest';
+import { agedName, differs, isTooNew, lackedEvents } from '../../checkpoints/checkpointTest';
 import type { Range } from '../../checkpoints/ranges';
-import { day, dayOf } from '../../findings/series';
+import { day } from '../../findings/series';
 import { missingEvents } from '../../record/tables/hsms';
 import type { Text } from './document';
 import type { DocumentFacts } from './documentFacts';
 import { counted, eventCount, hsmName } from './wording';
 
-/** What the log lacks: the lead of the sentence, and its first clause. */
-type Fault = readonly [lead: string, clause: string];
+/** The lead of a sentence, and the rest without its full stop. A fault unless it is marked sound. */
+type Claim = readonly [lead: string, clause: string, isSound?: boolean];
 
-export function logSentence(known: DocumentFacts): Text {
-  const { facts, checkpoint } = known;
+/** Whether the period's events are all there, and whether they are unchanged. */
+export function logSentences(known: DocumentFacts): readonly [complete: Text, verified: Text] {
   const fault =
     lackingResults(known) ??
     editedCopies(known) ??
     missingNumbers(known) ??
     partRead(known) ??
     lackingLogs(known);
-  const [own, numbers] = fault ?? [
-    gaplessLead(known),
-    facts.from > facts.first || facts.end < facts.record.last
-      ? l10n.t('no sequence number is missing in this period')
-      : l10n.t('no sequence number is missing'),
-  ];
-  const hasChanged = checkpoint?.result === 'changed';
-  const lacked = lackedByCheckpoint(known);
-  const isSound =
-    fault === undefined &&
-    (checkpoint?.result ?? 'unchanged') === 'unchanged' &&
-    lacked === undefined;
-  const compared =
-    checkpoint !== undefined
-      ? comparison(checkpoint, known)
-      : fault === undefined
-        ? l10n.t('without a checkpoint, a changed event or a cut end would go unnoticed')
-        : l10n.t('the log was not verified against a checkpoint');
-  const rest =
-    hasChanged && fault === undefined
-      ? l10n.t('{0}, although {1}.', compared, numbers)
-      : l10n.t('{0}, and {1}.', ...(hasChanged ? [compared, numbers] : [numbers, compared]));
-  const lead = hasChanged ? l10n.t('The log has changed:') : own;
-  return [
+  const gapless = l10n.t('no sequence number is missing in this period');
+  const sentence = ([lead, clause, isSound = false]: Claim): Text => [
     { kind: isSound ? 'strong' : 'alarm', text: lead },
-    ` ${rest}${lacked === undefined ? '' : ` ${lacked}`}`,
+    ` ${clause}.`,
+  ];
+  return [
+    sentence(fault ?? [l10n.t('The log has no gaps:'), gapless, true]),
+    sentence(verification(known)),
   ];
 }
 
-function lackedByCheckpoint({ checkpoint, calendar }: DocumentFacts): string | undefined {
-  const lacked = lackedEvents(checkpoint?.ranges ?? []);
+function lackedByCheckpoint(
+  ranges: readonly Range[],
+  { calendar }: DocumentFacts,
+): string | undefined {
+  const lacked = lackedEvents(ranges);
   if (lacked === undefined) return undefined;
   const {
     events,
@@ -67,7 +51,7 @@ function lackedByCheckpoint({ checkpoint, calendar }: DocumentFacts): string | u
       ? l10n.t('{0} HSMs', hsms.length)
       : formatList(hsms.map((hsm) => printable(hsmName(hsm), 24)));
   return l10n.t(
-    'The checkpoint lacks {0} ({1}).',
+    'The checkpoint lacks {0} ({1})',
     hsms.length === 0 ? count : l10n.t('{0} of {1}', count, whose),
     calendar.days(first * day, last * day),
   );
@@ -83,13 +67,13 @@ export function isOneOfSeveral({ facts }: DocumentFacts): boolean {
   return facts.record.hsms.length === 1 && facts.lacksOtherHsms(facts.end);
 }
 
-function lackingResults({ facts: { lacksResults, scan } }: DocumentFacts): Fault | undefined {
+function lackingResults({ facts: { lacksResults, scan } }: DocumentFacts): Claim | undefined {
   if (!lacksResults) return undefined;
   const clause = l10n.t('the result cannot be read in {0}', eventCount(scan.results.unreadable));
   return [l10n.t('The log could not be audited:'), clause];
 }
 
-function editedCopies({ verdict: { differingCopies } }: DocumentFacts): Fault | undefined {
+function editedCopies({ verdict: { differingCopies } }: DocumentFacts): Claim | undefined {
   if (differingCopies === 0) return undefined;
   return [
     l10n.t('The log contradicts itself:'),
@@ -99,7 +83,7 @@ function editedCopies({ verdict: { differingCopies } }: DocumentFacts): Fault | 
   ];
 }
 
-function missingNumbers({ facts }: DocumentFacts): Fault | undefined {
+function missingNumbers({ facts }: DocumentFacts): Claim | undefined {
   const missing = Number(missingEvents(facts.gapsBetween(facts.from, facts.end)));
   if (missing > 0) {
     return [
@@ -116,7 +100,7 @@ function missingNumbers({ facts }: DocumentFacts): Fault | undefined {
   ];
 }
 
-function partRead(known: DocumentFacts): Fault | undefined {
+function partRead(known: DocumentFacts): Claim | undefined {
   if (!isPartlyRead(known)) return undefined;
   const isOnlyDamaged = !isPartlyRead({ ...known, damagedEvents: 0 });
   return [
@@ -145,7 +129,7 @@ export function daysWithoutLog({ facts, begin, calendar }: DocumentFacts): reado
 }
 
 /** What leaves no gap. */
-function lackingLogs(known: DocumentFacts): Fault | undefined {
+function lackingLogs(known: DocumentFacts): Claim | undefined {
   const { facts, begin, calendar } = known;
   const doubt = l10n.t('The log may be incomplete:');
   if (isOneOfSeveral(known))
@@ -171,66 +155,61 @@ function lackingLogs(known: DocumentFacts): Fault | undefined {
   return [doubt, l10n.t('it lacks the events of {0} before {1}', hsm, calendar.day(late.to))];
 }
 
-function gaplessLead({ facts, begin, checkpoint }: DocumentFacts): string {
-  if (checkpoint?.result !== 'unchanged')
-    return l10n.t('The log has no gaps, but was not verified:');
-  const [first, last] = [dayOf(begin), dayOf(facts.end)];
-  if (!unchanged(checkpoint).some((range) => range.day >= first && range.day <= last))
-    return l10n.t('The log has no gaps, but this period was not verified:');
-  if (lackedEvents(checkpoint.ranges) !== undefined)
-    return l10n.t('The log has no gaps, but was verified only in part:');
-  return facts.gapsBetween(facts.from, facts.end).length > 0
-    ? l10n.t('The log has no gaps, and is verified up to its checkpoint:')
-    : l10n.t('The log is complete, and verified up to its checkpoint:');
-}
-
-/** Without certificate events, which the page does not count elsewhere. */
-function unchanged({ ranges }: CheckpointTest): readonly Range[] {
-  return ranges.filter(({ verdict, boot }) => verdict === 'same' && boot.kind !== 'certificates');
-}
-
-function comparison(test: CheckpointTest, known: DocumentFacts): string {
-  const { result, events } = test;
-  const checkpoint = l10n.t('the checkpoint of {0}', known.calendar.day(test.made * 1000));
-  if (result === 'unchanged') return unchangedEvents(test, checkpoint, known);
-  if (result === 'incomplete') {
-    return events.same === 0
-      ? l10n.t('nothing could be compared with {0}', checkpoint)
-      : l10n.t('the log could not be fully compared with {0}', checkpoint);
+function verification(known: DocumentFacts): Claim {
+  const { checkpoint: test, facts, calendar } = known;
+  const unverified = l10n.t('This period was not verified:');
+  if (test === undefined) {
+    const risk = l10n.t('without a checkpoint, an edit or a cut end would go unnoticed');
+    return [unverified, risk, true];
   }
-  if (events.missing === 0) return l10n.t('events differ from {0}', checkpoint);
-  if (events.changed > 0)
+  const checkpoint = agedName(test, calendar.day(test.made * 1000));
+  const own = test.ranges.filter(
+    (one) => (one.day + 1) * day > facts.from && one.day * day < facts.to,
+  );
+  if (test.result === 'changed') {
+    return own.some(differs)
+      ? [l10n.t('The log has changed:'), difference(own, checkpoint)]
+      : [l10n.t('The log has changed outside this period:'), difference(test.ranges, checkpoint)];
+  }
+  if (test.result === 'incomplete') {
+    return test.events.same === 0
+      ? [unverified, l10n.t('nothing could be compared with {0}', checkpoint)]
+      : [unverified, l10n.t('the log could not be fully compared with {0}', checkpoint)];
+  }
+  // The page does not count certificate events elsewhere.
+  const same = own.filter(
+    ({ verdict, boot }) => verdict === 'same' && boot.kind !== 'certificates',
+  );
+  if (same.length === 0) return [unverified, l10n.t('{0} has none of its events', checkpoint)];
+  const verb = countOf(same, 'same') === 1 ? l10n.t('is unchanged') : l10n.t('are unchanged');
+  const unchanged = l10n.t('{0} {1} since {2}', eventsOf(same, known), verb, checkpoint);
+  const lacked = lackedByCheckpoint(own, known);
+  const clause = lacked === undefined ? unchanged : `${unchanged}. ${lacked}`;
+  if (isTooNew(test)) return [l10n.t('The checkpoint is too new to prove anything:'), clause];
+  if (lacked !== undefined) return [l10n.t('This period was verified only in part:'), clause];
+  return [l10n.t('This period is verified up to the checkpoint:'), clause, true];
+}
+
+function countOf(ranges: readonly Range[], wanted: Range['verdict']): number {
+  return ranges.reduce((sum, { verdict, events }) => sum + (verdict === wanted ? events : 0), 0);
+}
+
+function difference(ranges: readonly Range[], checkpoint: string): string {
+  const missing = countOf(ranges, 'missing');
+  if (missing === 0) return l10n.t('events differ from {0}', checkpoint);
+  if (countOf(ranges, 'changed') > 0)
     return l10n.t('events have been edited and removed since {0}', checkpoint);
-  return counted(events.missing, l10n.t('1 event in {0} is gone', checkpoint), (all) =>
+  return counted(missing, l10n.t('1 event in {0} is gone', checkpoint), (all) =>
     l10n.t('{0} events in {1} are gone', all, checkpoint),
   );
 }
 
-/** A checkpoint rarely covers just the period, so its days are named. */
-function unchangedEvents(
-  test: CheckpointTest,
-  checkpoint: string,
-  { calendar }: DocumentFacts,
-): string {
-  const ranges = unchanged(test).toSorted((one, other) => one.day - other.day);
-  const count = ranges.reduce((sum, { events }) => sum + events, 0);
-  const [first, last] = [ranges[0], ranges.at(-1)];
-  const { same, expired } = test.events;
-  const what = [
-    first === undefined || last === undefined
-      ? []
-      : `${eventCount(count)} (${calendar.days(first.day * day, last.day * day)})`,
-    same === count
-      ? []
-      : counted(same - count, l10n.t('1 certificate event'), (all) =>
-          l10n.t('{0} certificate events', all),
-        ),
-  ].flat();
-  const clause =
-    same === 1
-      ? l10n.t('{0} is unchanged since {1}', formatList(what), checkpoint)
-      : l10n.t('{0} are unchanged since {1}', formatList(what) || eventCount(0), checkpoint);
-  return expired === 0
-    ? clause
-    : l10n.t('{0} ({1} more have expired)', clause, formatInteger(expired));
+/** A checkpoint counts whole days, so there is no number if the period cuts one. */
+function eventsOf(same: readonly Range[], { facts, calendar }: DocumentFacts): string {
+  const starts = same.map((one) => one.day * day).sort((one, other) => one - other);
+  const [first = 0, last = 0] = [starts[0], starts.at(-1)];
+  const { from, to, record } = facts;
+  const isCut = from > Math.max(first, record.first) || to <= Math.min(last + day - 1, record.last);
+  const events = isCut ? l10n.t('its events') : eventCount(countOf(same, 'same'));
+  return `${events} (${calendar.days(first, last)})`;
 }

@@ -8,7 +8,7 @@ import { type ReportRequest, shortHash } from '../report';
 import { acceptedSections, changesSection, routineSection } from './activity';
 import type { ReportDocument, Section } from './document';
 import { Evidence } from './documentFacts';
-import { frontPage } from './frontPage';
+import { folderTitle, frontPage } from './frontPage';
 import { historyAppendix } from './history';
 import { incidentsSection } from './incidents';
 import { keysSection, usersSection } from './inventory';
@@ -51,7 +51,7 @@ export function* reportDocument(request: ReportRequest): Steps<ReportDocument> {
     },
   ];
   return {
-    title: l10n.t('AWS CloudHSM audit report'),
+    title: folderTitle(subject) ?? l10n.t('AWS CloudHSM audit report'),
     cluster: subject.cluster,
     period: calendar.days(begin, facts.end, true),
     footer: l10n.t(

@@ -40,7 +40,7 @@ export function notTestedSection({ verdict, checkpoint }: DocumentFacts): Sectio
     ...verdict.rulesWithoutInput.map((rule) => ({ rule, reason: lackingInput(rule) })),
     ...rulesTurnedOff(verdict).map((rule) => ({ rule, reason: off })),
   ].map(({ rule, reason }) => [l10n.t(rule.title), reason]);
-  const onFirstPage = checkpoint === undefined ? [] : checkpointNotes(checkpoint);
+  const onFirstPage = checkpoint === undefined ? [] : checkpointNotes(checkpoint).slice(0, 1);
   return {
     id: 'not-tested',
     title: l10n.t('Not tested'),

@@ -35,7 +35,7 @@ export function sourcesAppendix(known: DocumentFacts): Section {
         ),
   ];
   const promise = l10n.t(
-    'This version gives the same report, byte for byte, for the same period, options and files, if the files have the same names and order. That includes the rules file and the checkpoint. A report on a log group also depends on when it was read.',
+    'This version gives the same report, byte for byte, for the same period, options and files, if the files have the same names, folder and order. That includes the rules file and the checkpoint. A checkpoint’s age, and a report on a log group, also depend on when the log was read.',
   );
   const inEffect = l10n.t(
     'The rules, levels, thresholds and exceptions in effect have the SHA-256',

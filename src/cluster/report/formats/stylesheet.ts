@@ -14,7 +14,7 @@ h1, h2, h3, p, dl, dd { margin: 0; }
 b, h1, h2, h3, .alarm, .level { font-weight: 600; }
 a, a:hover { color: #0550ae; text-decoration: none; }
 a:hover { text-decoration: underline; }
-h1 { font-size: 2.2rem; line-height: 1.2; letter-spacing: -.01em; }
+h1 { font-size: 1.8rem; line-height: 1.2; letter-spacing: -.01em; }
 h2 { font-size: 1.2rem; }
 h3 { margin-top: 1.4rem; font-size: 1.02rem; }
 section { margin-top: 2.2rem; }
@@ -47,18 +47,18 @@ td:not([class]) { min-width: 6.5rem; }
 .evidence { width: 7.5rem; min-width: 5.5rem; overflow-wrap: normal; }
 .spark { display: inline-block; width: 8rem; height: 1rem; vertical-align: middle; fill: var(--new); border-bottom: 1px solid var(--rule); }
 .front { display: flex; flex-direction: column; }
-.front section { margin-top: 1.5rem; }
-.front h3 { margin-top: .6rem; font-size: .88rem; }
+.front section { margin-top: 1rem; }
+.front h3 { margin-top: .5rem; font-size: .88rem; }
 .front h3 + p { margin-top: 0; }
-.front .table td { padding-block: .25rem; }
+.front .table td { padding-block: .16rem; }
 .front .table td:first-child { min-width: 2.3rem; }
 .front .table td:nth-child(2) { min-width: 6.4rem; }
-.scope { display: flex; flex-wrap: wrap; gap: .4rem 2.6rem; margin-top: 1.3rem; padding: .8rem 0; border-top: 1px solid var(--ink); border-bottom: 1px solid var(--rule); }
+.scope { display: flex; flex-wrap: wrap; gap: .4rem 2.6rem; margin-top: .7rem; padding: .5rem 0; border-top: 1px solid var(--ink); border-bottom: 1px solid var(--rule); }
 .scope dt { font-size: .84rem; }
 .scope dd { font-size: 1.05rem; }
-.verdict { margin-top: 1rem; font-size: 1.14rem; }
-.verdict p { margin-top: .8rem; }
-.bars :is(th, td) { border: 0; vertical-align: middle; padding-block: .25rem; }
+.verdict { margin-top: .5rem; }
+.verdict p { margin-top: .4rem; }
+.bars :is(th, td) { border: 0; vertical-align: middle; padding-block: .2rem; }
 .bars th { padding-top: .6rem; }
 .bars td:nth-child(2) { min-width: 14rem; }
 .scale { position: relative; display: flex; justify-content: space-between; }

@@ -55,6 +55,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Cho
         verdict: await run(verdictOf(set, rules, { ...period, checkpoint, safety }), ''),
         format: 'html',
         nameOf: (log) => fileNameOf(sources[log]),
+        paths: sources.map((source) => fileNameOf(source) && source.fsPath),
         checkpoint,
         rulesFile,
         version: context.version,

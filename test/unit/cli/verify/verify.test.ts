@@ -247,8 +247,9 @@ describe('verify', () => {
         event: await checkpointOf(rawFiles(without(5))),
         end: await checkpointOf(rawFiles(events.slice(0, -10))),
       };
+      const later = { now: () => Date.now() + 86_400_000 };
       const report = async (saved: string): Promise<string> =>
-        (await runCommand(['audit', 'logs', '--checkpoint', saved, '--format', 'md'], files))
+        (await runCommand(['audit', 'logs', '--checkpoint', saved, '--format', 'md'], files, later))
           .output;
       assert.match(
         await report('hsm'),
@@ -258,7 +259,7 @@ describe('verify', () => {
         await report('event'),
         /only in part:.* lacks 1 earlier event of hsm-a4tz\w+ \(2 March/,
       );
-      assert.match(await report('end'), /complete, and verified up to its checkpoint/);
+      assert.match(await report('end'), /no gaps:.*\n\n.*is verified up to the checkpoint/);
       const { output } = await runCommand(['verify', 'logs', '--against', 'event'], files);
       assert.match(output, /checkpoint lacks are not verified: 1 \(hsm-a4tzqk7wnme, 2026-03-02\)/);
     });
