@@ -23,7 +23,7 @@ import {
 import { failureStory, incidentStory } from './incidentStory';
 import { LocatedVerdict } from './locatedVerdict';
 import { assumptionRow, changeRow, routineRow, untestedRows } from './quietSections';
-import type { Listed, ListLengths, ShownFindings, ShownVerdict } from './shownFindings';
+import type { Listed, ListLengths, ListName, ShownFindings, ShownVerdict } from './shownFindings';
 
 /** How many items a list has at first, and how many each request adds. */
 const pageLength = 50;
@@ -49,18 +49,13 @@ export class FindingsModel {
     const faults = rulesFault === undefined ? [] : [rulesFaultNote(rulesFault)];
     const obstacle = whyNoVerdict(explored, refusal);
     const count = counter(clock);
+    const listed = lister(lengths, clock);
     const failed = clientFindings(explored, selection.clientRows, selection.search.text);
     const groupsOf = (open: readonly OpenIncident[], judged?: Verdict) =>
       inGroups([...open.map(({ incident }) => incident), ...failed], judged, (end) =>
         clock.dated(end),
       ).map(({ members: _members, ...heading }) => heading);
-    const failures = listed(
-      failed,
-      (one) => failureStory(one, clock),
-      lengths.failures,
-      count.failures,
-      clock,
-    );
+    const failures = listed('failures', failed, (one) => failureStory(one, clock));
     const id = searchedIncident(search);
     const chosen = incidentWith(id, explored);
     const common = { failures, chosen: chosen?.incident.id ?? id };
@@ -73,14 +68,8 @@ export class FindingsModel {
       this.located = new LocatedVerdict(verdict, explored);
     const { located } = this;
     const { open, reviewed, changes, excepted, routine } = yield* located.searched(selection);
-    const stories = (all: readonly OpenIncident[], length = pageLength) =>
-      listed(
-        all,
-        (one) => incidentStory(one, verdict, clock),
-        Math.max(length, all.findIndex((one) => one === chosen) + 1),
-        count.incidents,
-        clock,
-      );
+    const stories = (name: ListName, all: readonly OpenIncident[]) =>
+      listed(name, all, (one) => incidentStory(one, verdict, clock), chosen);
     const lookedFor = silentRules(verdict).map(({ title }) => ruleText(title));
     return {
       ...common,
@@ -96,23 +85,14 @@ export class FindingsModel {
           open.length > 0
             ? undefined
             : allClear(verdict, explored, isEmptySearch(selection.search)),
-        incidents: stories(open, lengths.incidents),
-        reviewed: stories(reviewed, lengths.reviewed),
-        changes: changeList(changes, lengths.changes, clock),
-        excepted: listed(
-          excepted,
-          (one) => changeRow(one, 1, clock),
-          lengths.excepted ?? 5,
-          count.findings,
-          clock,
-        ),
-        routine: listed(
-          routine,
-          (one) => routineRow(one, verdict.facts.record, clock),
-          lengths.routine,
-          count.activities,
-          clock,
-        ),
+        incidents: stories('incidents', open),
+        reviewed: stories('reviewed', reviewed),
+        changes:
+          lengths.changes === undefined
+            ? latestList(changes, clock)
+            : listed('changes', changes, (one) => changeRow(one, 1, clock)),
+        excepted: listed('excepted', excepted, (one) => changeRow(one, 1, clock)),
+        routine: listed('routine', routine, (one) => routineRow(one, verdict.facts.record, clock)),
         notTested: {
           total: count.rules(verdict.notTested.length),
           items: untestedRows(verdict.notTested),
@@ -164,24 +144,29 @@ function counter(clock: Clock) {
   return {
     incidents: counted(l10n.t('1 incident'), l10n.t('{0} incidents', '{0}')),
     failures: counted(l10n.t('1 client failure'), l10n.t('{0} client failures', '{0}')),
-    findings: counted(l10n.t('1 finding'), l10n.t('{0} findings', '{0}')),
+    excepted: counted(l10n.t('1 finding'), l10n.t('{0} findings', '{0}')),
     changes: counted(l10n.t('1 low finding'), l10n.t('{0} low findings', '{0}')),
-    activities: counted(l10n.t('1 activity'), l10n.t('{0} activities', '{0}')),
+    routine: counted(l10n.t('1 activity'), l10n.t('{0} activities', '{0}')),
     rules: counted(l10n.t('1 rule'), l10n.t('{0} rules', '{0}')),
   };
 }
 
-function listed<Item, Shown>(
-  all: readonly Item[],
-  show: (item: Item) => Shown,
-  length = pageLength,
-  total: (count: number) => string,
-  clock: Clock,
-): Listed<Shown> {
-  return {
-    total: total(all.length),
-    items: all.slice(0, length).map(show),
-    more: moreOf(all.length, length, clock),
+/** Cuts each list to the length that was asked for, but not before its `chosen` item. */
+function lister(lengths: ListLengths, clock: Clock) {
+  return <Item, Shown>(
+    name: ListName,
+    all: readonly Item[],
+    show: (item: Item) => Shown,
+    chosen?: Item,
+  ): Listed<Shown> => {
+    const asked = lengths[name] ?? (name === 'excepted' ? 5 : pageLength);
+    const length = Math.max(asked, all.findIndex((one) => one === chosen) + 1);
+    const total = counter(clock)[name === 'reviewed' ? 'incidents' : name](all.length);
+    return {
+      total,
+      items: all.slice(0, length).map(show),
+      more: moreOf(all.length, length, clock),
+    };
   };
 }
 
@@ -196,19 +181,12 @@ function moreOf(total: number, length: number, clock: Clock): Listed<unknown>['m
 }
 
 /** Begins as `audit` does, with the latest change of each rule. */
-function changeList(
-  changes: readonly DescribedFinding[],
-  length: number | undefined,
-  clock: Clock,
-): ShownVerdict['changes'] {
-  const total = counter(clock).changes;
-  if (length !== undefined)
-    return listed(changes, (one) => changeRow(one, 1, clock), length, total, clock);
+function latestList(changes: readonly DescribedFinding[], clock: Clock): ShownVerdict['changes'] {
   const items = latestChanges(changes).map(({ latest, count }) => changeRow(latest, count, clock));
   const label =
     changes.length <= pageLength ? l10n.t('Show all') : l10n.t('Show the latest {0}', pageLength);
   const more = items.length < changes.length ? { label, length: pageLength } : undefined;
-  return { total: total(changes.length), items, more };
+  return { total: counter(clock).changes(changes.length), items, more };
 }
 
 function allClear(

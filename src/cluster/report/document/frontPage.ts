@@ -163,18 +163,11 @@ function inventorySentence(known: DocumentFacts): Text {
       lead,
       l10n.t('changes cannot be counted, because the HSMs cannot be told apart.'),
     );
+  const second = made === '' ? l10n.t('none was created') : ended || l10n.t('none was deleted');
   const changes =
     made === '' && ended === ''
       ? l10n.t('none was created or deleted in this period')
-      : l10n.t(
-          'in this period, {0}, and {1}',
-          made === '' ? ended : made,
-          made === ''
-            ? l10n.t('none was created')
-            : ended === ''
-              ? l10n.t('none was deleted')
-              : ended,
-        );
+      : l10n.t('in this period, {0}, and {1}', made || ended, second);
   return statement(
     lead,
     facts.sessionKeys === 0 ? `${changes}.` : l10n.t('{0}, not counting session keys.', changes),

@@ -16,11 +16,7 @@ const maxListed = 100;
 export function incidentsSection(known: DocumentFacts): Section {
   const open = openIncidents(known.verdict);
   const blocks: Block[] = open.slice(0, maxTold).map((one, index) => story(one, index + 1, known));
-  if (open.length === 0)
-    blocks.push({
-      kind: 'paragraph',
-      text: l10n.t('The rules that were tested leave no incident open.'),
-    });
+  if (open.length === 0) blocks.push(note(l10n.t('The tested rules leave no incident open.')));
   if (open.length > maxTold) blocks.push(...incidentLines(known, maxTold));
   const key = note([
     `${l10n.t('E1, E2 and so on are the events in')} `,

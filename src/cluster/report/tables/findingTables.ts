@@ -161,15 +161,7 @@ function assumptionTable({ verdict }: TableFacts): ReportTable {
     name: 'assumptions',
     columns: forms('id', 'claim', 'result', 'occasions', 'held', 'missedDays', 'unit'),
     added: 'all',
-    rows: verdict.assumptions.map(({ id, claim, result, occasions, held, missedDays, unit }) => ({
-      id,
-      claim,
-      result,
-      occasions,
-      held,
-      missedDays,
-      unit,
-    })),
+    rows: verdict.assumptions.map(({ explains: _explains, ...row }) => row),
   };
 }
 

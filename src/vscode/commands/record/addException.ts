@@ -72,7 +72,7 @@ async function askForExceptions(all: readonly DescribedFinding[]): Promise<Rules
   if (all.length === 0) return undefined;
   const title = vscode.l10n.t('Add an Exception');
   const prompt = vscode.l10n.t('Why is this expected? The reason appears in the audit report.');
-  const reason = await askForReason(title, prompt);
+  const reason = await askForText(title, prompt);
   const until = reason === undefined ? undefined : await askForLastDay(title, all);
   if (reason === undefined || until === undefined) return undefined;
   const add = (text: string, { rule, subject: where, time }: DescribedFinding): string =>
@@ -90,15 +90,10 @@ async function askForReviews(
   const title = vscode.l10n.t('Mark as Reviewed');
   const what = second ? vscode.l10n.t('{0} changes', incidents.length) : first.headline;
   const question = vscode.l10n.t('What did the review find? The answer appears in the report.');
-  const reason = await askForReason(title, withoutLinks(`${what}. ${question}`));
+  const reason = await askForText(title, withoutLinks(`${what}. ${question}`));
   if (reason === undefined) return undefined;
-  const name = await vscode.window.showInputBox({
-    title,
-    prompt: vscode.l10n.t('Who reviewed it? The report prints the name with today’s date.'),
-    value: memory.get<string>(reviewerKey) ?? '',
-    ignoreFocusOut: true,
-    validateInput: (text) => (text.trim() === '' ? vscode.l10n.t('Type a name.') : undefined),
-  });
+  const who = vscode.l10n.t('Who reviewed it? The report prints the name with today’s date.');
+  const name = await askForText(title, who, memory.get<string>(reviewerKey));
   if (name === undefined) return undefined;
   const signed = { by: name.trim(), date: formatUtcDay(clock() * 1000) };
   await memory.update(reviewerKey, signed.by);
@@ -116,12 +111,13 @@ async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
   return chosen === reopen ? (text) => withoutReviews(text, ids, incident.cluster) : undefined;
 }
 
-function askForReason(title: string, prompt: string): Thenable<string | undefined> {
+function askForText(title: string, prompt: string, value = ''): Thenable<string | undefined> {
   return vscode.window.showInputBox({
     title,
     prompt,
+    value,
     ignoreFocusOut: true,
-    validateInput: (text) => (text.trim() === '' ? vscode.l10n.t('Type a reason.') : undefined),
+    validateInput: (text) => (text.trim() === '' ? vscode.l10n.t('Type an answer.') : undefined),
   });
 }
 
