@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { isOpen } from '../../cluster/findings/detect/finding';
 import { coversOf, newsSince } from '../../cluster/findings/incidents/coverage';
 import {
+  expiredReportOf,
   isCovered,
   noveltyOf,
   type Novelty,
@@ -16,6 +17,7 @@ import { formerIncidentNotes } from '../../cluster/findings/words/formerIncident
 import { formatNews } from '../../cluster/findings/words/incidentFrame';
 import { groupedBy } from '../../log/maps';
 import { fingerprinter } from '../sarif/sarifLog';
+import { judgedBy, judgedTest } from './judgedEvents';
 import type { Audited, Baseline, WrittenResult } from './sarifBaseline';
 
 /** An open finding, with what recognises it in a later run. */
@@ -29,8 +31,10 @@ export interface Alert {
   readonly news: readonly string[];
 }
 
-export function auditedOf({ facts }: Verdict, clusters: readonly string[]): Audited {
-  return { clusters, hsms: facts.record.hsms.map(({ name }) => name), endUsecs: facts.end };
+export function auditedOf(verdict: Verdict, clusters: readonly string[]): Audited {
+  const { record, end } = verdict.facts;
+  const judged = verdict.isNarrowed === true ? undefined : judgedBy(verdict);
+  return { clusters, hsms: record.hsms.map(({ name }) => name), endUsecs: end, judged };
 }
 
 /** Says why a baseline cannot be used, if it records another cluster. */
@@ -52,10 +56,9 @@ export function baselineRefusal(
  * event. A finding without a time, such as a locked user, has the same fingerprint in every cluster.
  */
 function isTied(baseline: Baseline, verdict: Verdict, clusters: readonly string[]): boolean {
-  const { hsms } = auditedOf(verdict, clusters);
   return (
     clusters.some((id) => baseline.clusters.includes(id)) ||
-    hsms.some((name) => baseline.hsms.includes(name)) ||
+    verdict.facts.record.hsms.some(({ name }) => baseline.hsms.includes(name)) ||
     verdict.findings.some(
       ({ isState, identity }) => !isState && baseline.results.has(fingerprinter()(identity)),
     )
@@ -91,30 +94,39 @@ export function alertsOf(
       ),
     ]),
   );
+  const byRule = groupedBy([...(results?.values() ?? [])], ({ rule }) => rule);
+  const wasJudged = judgedTest(verdict, results && baseline?.judged, baseline?.endUsecs ?? NaN);
   return open.map((finding, at): Alert => {
-    const { otherIdentities, level, last, isState, incident } = finding;
+    const { otherIdentities, rule, level, last, isState, incident, plain } = finding;
     const fingerprint = fingerprints[at] ?? '';
     const through = isState ? undefined : byId.get(incident ?? '')?.extent.latest;
-    const reported = { level, last, through, incident, covers: coversOf([finding.plain], context) };
+    const covers = coversOf([plain], context);
+    const reported = { rule: rule.id, level, last, through, incident, covers };
     const alert = { finding, fingerprint, reported, news: [] };
     if (baseline === undefined) return { ...alert, novelty: undefined };
     // Another rule may have told the same commands.
-    const before =
+    const same =
       [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))]
         .map((one) => results?.get(one))
         .find((one) => one !== undefined) ??
-      (isState || finding.rule.method === undefined ? undefined : unclaimed.get(endOf(reported)));
+      (isState || rule.method === undefined ? undefined : unclaimed.get(endOf(reported)));
+    // A baseline has no results for an incident that a review closed at the time.
+    const isJudged =
+      wasJudged(plain) && (same !== undefined || !byId.get(incident ?? '')?.lapsedReview);
+    const { refusals } = (same?.level === level ? same.covers : undefined) ?? {};
+    const before = isJudged
+      ? { ...reported, covers: refusals === undefined ? undefined : { ...covers, refusals } }
+      : (expiredReportOf(plain, same, byRule.get(rule.id) ?? [], context) ?? same);
     if (before === undefined) {
-      const isKnown = isCovered(finding.plain, known.get(incident ?? '') ?? []);
+      const isKnown = isCovered(plain, known.get(incident ?? '') ?? []);
       return { ...alert, novelty: isKnown ? 'unchanged' : 'new' };
     }
     const seen = { through: baseline.endUsecs + 1, covers: before.covers };
-    const news = newsSince(seen, [finding.plain], context);
-    const novelty = news.length > 0 ? 'updated' : noveltyOf(finding.plain, reported, before);
+    const news = newsSince(seen, [plain], context);
+    const novelty = news.length > 0 ? 'updated' : noveltyOf(plain, reported, before);
     // Refusals are compared with their number when they were last news, or they could creep up for ever.
-    const { refusals } = before.covers ?? {};
-    if (novelty === 'unchanged' && refusals !== undefined)
-      reported.covers = { ...reported.covers, refusals };
+    if (novelty === 'unchanged' && before.covers?.refusals !== undefined)
+      reported.covers = { ...covers, refusals: before.covers.refusals };
     return { ...alert, novelty, news };
   });
 }

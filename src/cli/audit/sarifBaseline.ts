@@ -9,6 +9,7 @@ import { readErrorMessage } from '../../sources/files/readErrors';
 import { textOf } from '../../sources/files/textEncoding';
 import { type Io, tell } from '../io';
 import { toolName, type WholeResult } from '../sarif/sarifLog';
+import type { Judged } from './judgedEvents';
 
 /** Which logs an audit read. It is stored in the properties of a SARIF run. */
 export interface Audited {
@@ -16,6 +17,8 @@ export interface Audited {
   readonly hsms: readonly string[];
   /** The end of its period, Unix µs, inclusive. */
   readonly endUsecs: number;
+  /** Undefined up to version 0.2.0, and if `--where` left out findings. */
+  readonly judged?: Judged | undefined;
 }
 
 /** What an earlier audit reported. For the first version, its results stand in for `Audited`. */
@@ -81,11 +84,16 @@ export function baselineOf(text: string): Baseline {
         clusters: stringsIn(properties.clusters),
         hsms: stringsIn(properties.hsms),
         endUsecs: Number(properties.endUsecs),
+        judged: properties.judged as Judged | undefined,
       };
   return { ...audited, isOfFirstVersion, results: reported, written: results };
 }
 
-function reportedOf({ partialFingerprints, properties }: WrittenResult): [string, Reported] {
+function reportedOf({
+  ruleId,
+  partialFingerprints,
+  properties,
+}: WrittenResult): [string, Reported] {
   if (partialFingerprints === undefined) throw new NoFingerprints();
   const { lastUsecs, throughUsecs, ongoing } = properties;
   const level = levels.find((one) => one === properties.level);
@@ -93,6 +101,7 @@ function reportedOf({ partialFingerprints, properties }: WrittenResult): [string
   return [
     partialFingerprints.primaryLocationLineHash,
     {
+      rule: ruleId,
       level,
       last: Number(lastUsecs),
       through: typeof throughUsecs === 'number' ? throughUsecs : undefined,

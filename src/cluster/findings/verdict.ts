@@ -58,6 +58,8 @@ export interface Verdict {
   readonly notes: readonly string[];
   /** Whether findings that were reported before are left out. */
   readonly isNews?: boolean;
+  /** Whether findings that a search did not match are left out. */
+  readonly isNarrowed?: boolean;
   /** What it was derived from. Only the reports and baselines read these. */
   readonly facts: RecordFacts;
   readonly history: History;
@@ -105,7 +107,7 @@ export function narrowed(verdict: Verdict, hasEvent: (place: Place) => boolean):
   );
   const records = verdict.incidents.map(({ record }) => record);
   const routine = verdict.routine.filter(({ events }) => events.some(hasEvent));
-  return { ...verdict, ...ranked(findings, records, verdict.context), routine };
+  return { ...verdict, ...ranked(findings, records, verdict.context), routine, isNarrowed: true };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { OutcomeCode } from '../../log/event/outcome';
 import { connectionOf } from '../../log/event/sessionHandle';
-import type { LoginStart } from './tables/connections';
+import { verbOf } from './commands';
+import type { ConnectionSession, LoginStart } from './tables/connections';
 import type { EventReader } from './replay/eventReader';
 import { none, unlessNaN, Timeline } from './tables/columns';
 import type { Place } from './recordLog';
@@ -32,6 +33,28 @@ export function printedId({ userId: id }: EventReader): string | undefined {
   return isNumber || !noId.test(id) ? id : undefined;
 }
 
+/** The service's own commands carry a user id too, such as those of an HSM that is starting up. */
+function isOfService({ facts, sequence }: EventReader, start: LoginStart | undefined): boolean {
+  return facts.isOfService || (start !== undefined && sequence < start.firstPossibleLogin);
+}
+
+/**
+ * What tells apart senders without a name: the user id, or else the connection. The service copies keys
+ * too, and only successful work on keys and users shows that someone is logged in on a connection.
+ */
+export function traceOf(
+  event: EventReader,
+  start: LoginStart | undefined,
+): string | ConnectionSession | undefined {
+  const { facts, session, sequence, time } = event;
+  const isWork = verbOf(facts.opcode) !== undefined;
+  if (isOfService(event, start) || !(isWork || facts.command === 'other')) return undefined;
+  const id = printedId(event);
+  if (id !== undefined && id !== '0') return id;
+  if (!isWork || session === undefined || facts.ended !== OutcomeCode.success) return undefined;
+  return start?.sessionAt(connectionOf(session), sequence, time);
+}
+
 /** The sender that an event prints, by name or by an id whose name is known. */
 function recordedActor(
   event: EventReader,
@@ -40,8 +63,7 @@ function recordedActor(
 ): string | undefined {
   const printed = event.facts.namesSender ? event.user : undefined;
   if (printed !== undefined || start === undefined) return printed;
-  // The service's own commands carry a user id too, such as those of an HSM that is starting up.
-  const id = event.sequence < start.firstPossibleLogin ? undefined : printedId(event);
+  const id = isOfService(event, start) ? undefined : printedId(event);
   return id === undefined ? undefined : userIds.nameOf(start.hsmNumber, id, event.time);
 }
 
@@ -92,10 +114,14 @@ export class UserIds {
   private readonly hsms: (Map<string, Timeline<string>> | undefined)[] = [];
   /** Cluster-wide; undefined for an id that belonged to several users. */
   private readonly everywhere = new Map<string, string | undefined>();
+  /** When each name was first created, and when it was deleted for good. Its id is then given out again. */
+  private readonly lives = new Map<string, { readonly from: number; readonly to: number }>();
   /** Counts learned names. Each also applies to earlier events. */
   learned = 0;
 
   learn(hsm: number, id: string, name: string, time: number): void {
+    // The user exists, even if it was deleted on another HSM.
+    if (this.lives.get(name)?.to !== Infinity) this.change(name, -Infinity, true);
     const ids = (this.hsms[hsm] ??= new Map<string, Timeline<string>>());
     let names = ids.get(id);
     if (names === undefined) ids.set(id, (names = new Timeline()));
@@ -106,10 +132,18 @@ export class UserIds {
     this.everywhere.set(id, known === name ? name : undefined);
   }
 
+  /** Notes that a user was created or deleted. */
+  change(name: string, time: number, isCreated: boolean): void {
+    const from = this.lives.get(name)?.from ?? (isCreated ? time : -Infinity);
+    this.lives.set(name, { from, to: isCreated ? Infinity : time });
+  }
+
   /** The name that an id had at a time, if known. */
   nameOf(hsm: number, id: string, time: number): string | undefined {
     const names = this.hsms[hsm]?.get(id);
-    if (names === undefined) return this.everywhere.get(id);
-    return names.values[Math.max(0, names.indexAt(time))];
+    const at = names?.indexAt(time) ?? none;
+    const name = names === undefined ? this.everywhere.get(id) : names.values[Math.max(0, at)];
+    const life = this.lives.get(name ?? '');
+    return life && (time > life.to || (at === none && time < life.from)) ? undefined : name;
   }
 }

@@ -2,7 +2,7 @@ import { clusterIn } from '../../log/containers/streamNames';
 import { hsmIdIn } from '../../log/event/hsmId';
 import type { NamedListing } from '../../log/listings/listing';
 import { ClusterNames } from '../names/clusterNames';
-import { actorOf, hsmLoginOf, type Actor } from './actors';
+import { actorOf, hsmLoginOf, traceOf, type Actor } from './actors';
 import type { Gap, Hsm } from './tables/hsms';
 import type { ConnectionSession, LoginStart } from './tables/connections';
 import { KeyLives } from './tables/keyLives';
@@ -145,6 +145,13 @@ export class ClusterRecord {
     const witness = witnesses.get(placeOf(log, row));
     const name = witness === undefined ? undefined : this.nameOnHsm(witness);
     return name === undefined ? own : { name, sure: 'inferred', login: undefined };
+  }
+
+  /** For a command whose sender has no name: its user id or its connection, if either can be relied on. */
+  traceOf(event: Place): string | ConnectionSession | undefined {
+    const { fields, start } = this.eventAt(logOf(event), rowOf(event));
+    const trace = traceOf(fields, start);
+    return typeof trace === 'object' && this.layout.isOther ? undefined : trace;
   }
 
   /** How well the session handles fit what inferred senders rest on. */

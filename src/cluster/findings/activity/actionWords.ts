@@ -5,6 +5,7 @@ import { commandOf, verbOf } from '../../record/commands';
 import { formatKeys, nameOf, type MentionedKey } from '../keyWords';
 import { formatLength, formatName, formatNames, formatSome, formatTimes } from '../phrases';
 import { distinct, lengthOf, type Timed } from '../series';
+import type { Sender } from './senders';
 import { describeClause, formatDoer, type Doer, type Wording } from './wording';
 
 /** Describes a run of commands of one kind. Names from the log are quoted where needed. */
@@ -14,6 +15,7 @@ export interface Action extends Timed {
   readonly opcode: string;
   readonly createsAdmin: boolean;
   readonly hsm: string;
+  readonly sender?: Sender;
   readonly by: string | undefined;
   readonly user: string | undefined;
   readonly isOwnAccount: boolean | undefined;
@@ -87,6 +89,8 @@ export function formatUsers(names: readonly string[], isShort: boolean): string 
 
 /** Who sent some commands. Names are given only if they are known for every command. */
 export function sendersOf(rows: readonly Action[]): Doer {
+  const [only, ...others] = new Set(rows.map(({ sender }) => sender));
+  if (typeof only === 'symbol' && others.length === 0) return { phrase: only.description ?? '' };
   const names = rows.map(({ by }) => by);
   return names.includes(undefined)
     ? { phrase: l10n.t('someone') }

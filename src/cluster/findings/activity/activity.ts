@@ -7,6 +7,7 @@ import { IntegerList, none } from '../../record/tables/columns';
 import type { Login } from '../../record/tables/loginColumns';
 import { arePairs } from './actionWords';
 import type { RecordFacts } from './recordFacts';
+import type { Sender } from './senders';
 import { ActionRow } from './tables/actionTable';
 import { loginRow, type LoginRow } from './tables/loginTable';
 import { Tally } from './tally';
@@ -43,8 +44,7 @@ export interface Family {
   readonly isShortLived: boolean;
 }
 
-/** An account by its name, or a family. Undefined for the service and for unknown senders. */
-export type Subject = string | Family | undefined;
+export type Subject = Sender | Family;
 
 /** How many acts are sampled to find the kind of their keys. */
 const maxSample = 64;
@@ -121,6 +121,10 @@ export class Activity implements Act {
   /** The account, unless the subject is something else. */
   get user(): string | undefined {
     return typeof this.subject === 'string' ? this.subject : undefined;
+  }
+
+  get isUnnamed(): boolean {
+    return this.subject === undefined || typeof this.subject === 'symbol';
   }
 
   /** A key that is equal for all activities with the same kind of act. */

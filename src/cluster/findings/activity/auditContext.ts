@@ -75,8 +75,8 @@ export class AuditContext {
     return this.facts.shared(compute, this);
   }
 
-  subjectOf(user: string | undefined): Subject {
-    return this.input.families.get(user ?? '') ?? user;
+  subjectOf(sender: Subject): Subject {
+    return typeof sender === 'string' ? (this.input.families.get(sender) ?? sender) : sender;
   }
 
   activitiesOf(subject: Subject): readonly Activity[] {

@@ -4,10 +4,10 @@ import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { commandOf, verbOf } from '../../record/commands';
-import { logOf, rowOf, type Place } from '../../record/recordLog';
+import { rowOf, type Place } from '../../record/recordLog';
 import { NumberList } from '../../record/tables/columns';
 import { distinct, eachInSteps } from '../series';
-import { Activity, type Act, type ObjectClass } from './activity';
+import { Activity, type Act, type ObjectClass, type Subject } from './activity';
 import type { TimedEvents } from './eventScan';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
@@ -137,14 +137,14 @@ function* bySender(
   actOf: (place: Place, time: number) => Act,
   facts: RecordFacts,
 ): Steps<Activity[]> {
-  const byAct = new Map<Act, Map<string | undefined, Activity>>();
+  const byAct = new Map<Act, Map<Subject, Activity>>();
   const activities: Activity[] = [];
   const read = (from: number, to: number): void => {
     for (let at = from; at < to; at++) {
       const place = places[at] ?? 0;
       const time = times[at] ?? 0;
       const act = actOf(place, time);
-      const user = facts.record.by(logOf(place), rowOf(place), false).name;
+      const user = facts.senders.of(place);
       const byUser = getOrAdd(byAct, act, () => new Map());
       const activity = getOrAdd(byUser, user, () => new Activity(facts, user, act));
       if (activity.tally.count === 0) activities.push(activity);

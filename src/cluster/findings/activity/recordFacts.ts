@@ -15,8 +15,9 @@ import type { Login } from '../../record/tables/loginColumns';
 import type { Change } from '../../record/tables/presence';
 import type { UserLife } from '../../record/tables/users';
 import type { MentionedKey } from '../keyWords';
-import { distinct, eachInSteps } from '../series';
+import { day, distinct, eachInSteps } from '../series';
 import { EventScan } from './eventScan';
+import { Senders } from './senders';
 import { WrongPasswords } from './wrongPasswords';
 
 const officerType = 'CN_CRYPTO_OFFICER';
@@ -56,6 +57,9 @@ export class RecordFacts {
   sessionKeys = 0;
   /** When a quorum was first set; Infinity if none was. */
   readonly firstQuorum: number;
+  readonly senders: Senders;
+  /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
+  readonly expiredUntil: number;
   private failedCopies: ReadonlyMap<Place, readonly Place[]> | undefined;
   private wholeFrom: number | undefined;
   private readonly results = new Map<unknown, unknown>();
@@ -71,6 +75,9 @@ export class RecordFacts {
     readonly wrongPasswords: WrongPasswords,
   ) {
     this.first = record.first;
+    const lost = record.gaps.filter((gap) => gap.isBeginning && gap.to < this.first + 3 * day);
+    this.expiredUntil = Math.max(this.first, ...lost.map((gap) => gap.to));
+    this.senders = new Senders(record);
     this.end = Math.min(to - 1, record.last);
     this.firstQuorum = record.quorums.reduce((least, { time }) => Math.min(least, time), Infinity);
   }

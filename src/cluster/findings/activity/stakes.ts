@@ -51,6 +51,7 @@ export function isHarmful(act: Act): boolean {
 export function mergeKeyOf(activity: Activity): string | undefined {
   const { object, kind, subject } = activity;
   if (object === 'cluster') return undefined;
+  if (typeof subject === 'symbol') return `${kind} ${subject.toString()}`;
   if (object === 'persistent keys' && isHarmful(activity)) return kind;
   return JSON.stringify([kind, subject]);
 }
@@ -70,10 +71,10 @@ export function isOnOwnNewKeys(
   rows: readonly ActionRow[],
   { facts, thresholds }: AuditContext,
 ): boolean {
-  return rows.every(({ key, by, time }) => {
-    if (key?.made === undefined || by === undefined) return false;
+  return rows.every(({ key, sender, time }) => {
+    if (key?.made === undefined || sender === undefined) return false;
     return (
-      time - key.made.time < thresholds.newKeyAge && facts.record.actor(key.made.event).name === by
+      time - key.made.time < thresholds.newKeyAge && facts.senders.of(key.made.event) === sender
     );
   });
 }

@@ -39,7 +39,7 @@ function* bySubject(
   context: AuditContext,
 ): Steps<readonly Activity[]> {
   const joined: Activity[] = [];
-  for (const [subject, own] of groupedBy(activities, ({ user }) => context.subjectOf(user))) {
+  for (const [subject, own] of groupedBy(activities, (one) => context.subjectOf(one.subject))) {
     for (const [first, ...rest] of groupedBy(own, ({ kind }) => kind).values())
       joined.push(yield* Activity.merged(first, rest, subject));
   }
@@ -58,7 +58,7 @@ function* withoutLogEffects(
   const sessionUsers = new Set(ofSessions.map(({ subject }) => subject));
   const kept = activities.flatMap((activity) => {
     const { object, subject, verb } = activity;
-    const hasSessions = subject === undefined ? sessionUsers.size > 0 : sessionUsers.has(subject);
+    const hasSessions = activity.isUnnamed ? sessionUsers.size > 0 : sessionUsers.has(subject);
     if (object !== 'persistent keys' || verb === 'create' || !hasSessions) return activity;
     // One account of a family creates too few keys for the record to infer their kind.
     const isOfFamily =
@@ -72,10 +72,16 @@ function* withoutLogEffects(
     });
     return own.tally.count === 0 ? [] : own;
   });
-  const all: Activity[][] = [];
-  for (const alike of groupedBy(kept, ({ kind }) => kind).values())
-    all.push(yield* withUnknownSender(alike, context));
-  return all.flat();
+  const all: Activity[] = [];
+  for (const alike of groupedBy(kept, ({ kind }) => kind).values()) {
+    const named = alike
+      .filter((one) => !one.isUnnamed)
+      .sort((one, other) => other.tally.count - one.tally.count);
+    const hostOf = (one: Activity): Activity => continuedRoutine(one, named, context) ?? one;
+    for (const [host, [first, ...rest]] of groupedBy(alike, hostOf))
+      all.push(yield* Activity.merged(first, rest, host.subject));
+  }
+  return all;
 }
 
 /**
@@ -95,22 +101,29 @@ function isStraySessionKey(row: ActionRow, { facts, thresholds }: AuditContext):
  * If an application's login is older than the log or lost in a gap, its commands have no sender for a
  * while. They are counted with the named routine that they continue, so that neither half looks new. No
  * finding attributes them to that user.
- * @param alike activities of one kind
+ * @param named the activities of the same kind whose senders have names, the largest first
  */
-function* withUnknownSender(alike: Activity[], context: AuditContext): Steps<Activity[]> {
-  const unknown = alike.find(({ subject }) => subject === undefined);
-  if (unknown === undefined || unknown.verb === 'fail') return alike;
-  const { first, last } = unknown.tally;
-  const pause = Math.max(day, context.thresholds.alikeFactor * longestPause(unknown.times));
+function continuedRoutine(
+  unknown: Activity,
+  named: readonly Activity[],
+  context: AuditContext,
+): Activity | undefined {
+  const { facts, thresholds } = context;
+  const { first, last, places } = unknown.tally;
+  if (!unknown.isUnnamed || unknown.verb === 'fail') return undefined;
+  // If a user id were that of a named user, it would have that name.
+  if (typeof facts.record.traceOf(places.at(0)) === 'string') return undefined;
+  const pause = Math.max(day, thresholds.alikeFactor * longestPause(unknown.times));
   const isRoutine = context.isRegular(unknown.times);
-  const continues = ({ subject, tally, times }: Activity): boolean => {
-    if (subject === undefined) return false;
-    if (tally.first <= first) return context.isRegular(times);
+  // A gap may only have cast doubt on a login that the log has.
+  const mayBeNamed =
+    unknown.subject === undefined || facts.record.hsmLoginOf(places.at(0)) !== undefined;
+  return named.find(({ tally, times }) => {
+    // A connection that starts such work long after the log's start or a gap continues nothing.
+    const since = first - Math.max(pause, (tally.last - tally.first) / tally.count);
+    const wasAtWork = mayBeNamed || facts.gapsBetween(since, first).length > 0;
+    if (tally.first <= first) return wasAtWork && context.isRegular(times);
     const takesOver = Math.abs(tally.first - last) <= pause;
     return takesOver && (isRoutine || (context.isEarly(first) && context.isRegular(times)));
-  };
-  const [host] = alike.filter(continues).sort((one, other) => other.tally.count - one.tally.count);
-  if (host === undefined) return alike;
-  const both = yield* Activity.merged(host, [unknown], host.subject);
-  return [both, ...alike.filter((one) => one !== host && one !== unknown)];
+  });
 }

@@ -131,7 +131,7 @@ function* matchingRows({ table, where }: Rule, { facts }: AuditContext): Steps<r
 /** Rows with the same subject can be one occasion. */
 function subjectOf(row: FactRow): string {
   if (!(row instanceof ActionRow)) return row.involved.users?.[0] ?? '';
-  return JSON.stringify([row.by, kindOf(row), row.verb ?? row.hsm]);
+  return JSON.stringify([row.sender?.toString(), kindOf(row), row.verb ?? row.hsm]);
 }
 
 function kindOf({ verb, opcode, keyKind }: ActionRow): string {

@@ -132,6 +132,16 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
         formatNames(expired),
       ),
     );
+  const unnamed = context.history.activities
+    .filter(({ isUnnamed }) => isUnnamed)
+    .reduce((sum, { tally }) => sum + tally.between(facts.from, Infinity), 0);
+  if (unnamed > 0)
+    notes.push(
+      l10n.t(
+        'Commands on keys and users whose sender has no name in the log: {0}.',
+        formatInteger(unnamed),
+      ),
+    );
   if (context.isTooShort && !facts.isPart) {
     const [needed, length] = [thresholds.routineSpan, context.length].map(formatLength);
     notes.push(

@@ -10,7 +10,7 @@ import { actsOf, hasActs, isState, laterRowsOf, type Finding } from '../detect/f
 import { formatKeys } from '../keyWords';
 import { formatNames } from '../phrases';
 import { isRule, type Covers } from '../rules/rule';
-import { byTime, distinct, endOf, timesOf } from '../series';
+import { byTime, distinct, timesOf } from '../series';
 
 export interface Seen {
   /** The end of the time that was seen, Unix µs, exclusive. */
@@ -54,7 +54,7 @@ function mark(
   };
   const subjectOf = (name: string | undefined): string | undefined => {
     const subject = context.subjectOf(name);
-    return typeof subject === 'object' ? subject.label : subject;
+    return typeof subject === 'object' ? subject.label : name;
   };
   if (joins === 'hsm') {
     const hsm = row.value('hsm');
@@ -94,6 +94,12 @@ function allRowsOf(finding: Finding): readonly FactRow[] {
   return (finding.whole ?? finding).rows;
 }
 
+/** When each row of a finding ended, with the repeats of its habit. Unix µs; none for a state. */
+export function eventTimesOf(finding: Finding): readonly number[] {
+  const rows = isState(finding) ? [] : [...allRowsOf(finding), ...laterRowsOf(finding)];
+  return rows.map(({ time, last = time }) => last);
+}
+
 /** What a row adds to the sums. A command that failed counts as a refusal. */
 function amountsOf({ question }: Finding, row: FactRow): NonNullable<FactRow['amounts']> {
   return row.amounts ?? (question === 'failing' && row instanceof ActionRow ? { refusals: 1 } : {});
@@ -121,19 +127,6 @@ export function coversOf(findings: readonly Finding[], context: AuditContext): C
   const { keys, users, hsms } = marks;
   const all = { keys: keys.size, users: users.size, hsms: hsms.size, ...covers };
   return Object.fromEntries(Object.entries(all).filter(([, count]) => count > 0));
-}
-
-/** The time of the last event of some findings, with the repeats of their habits. Unix µs. */
-export function lastOf(findings: readonly Finding[]): number {
-  return findings.reduce(
-    (most, one) =>
-      Math.max(
-        most,
-        isState(one) ? -Infinity : endOf(one.rows),
-        endOf(laterRowsOf(one)) || -Infinity,
-      ),
-    -Infinity,
-  );
 }
 
 /** What is new in some findings since they were seen, in phrases such as `keys 7 and 8`. */
@@ -199,10 +192,10 @@ export function newsSince(
       ? l10n.t('further keys')
       : formatKeys(handles.map((handle) => ({ handle, label: undefined })));
   };
-  const [refusals, missing] = [
-    covers?.refusals ?? seenSums.refusals,
-    sums.missing - (covers === undefined ? seenSums.missing : (covers.missing ?? 0)),
-  ];
+  const refusals = covers?.refusals ?? seenSums.refusals;
+  // Gaps that have expired must not make up for new ones.
+  const missing =
+    sums.missing - Math.min(seenSums.missing, covers ? (covers.missing ?? 0) : Infinity);
   const [days = Infinity, daysBefore = 0] = [now?.retentionDays, covers?.retentionDays];
   return [
     phrase('keys', nameKeys, (more) => l10n.t('further keys ({0})', more)),

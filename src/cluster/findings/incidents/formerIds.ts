@@ -4,7 +4,9 @@
  */
 import type { AuditContext } from '../activity/auditContext';
 import { involvedIn, timeOf, type Finding } from '../detect/finding';
+import type { Review } from '../rules/rule';
 import { distinct, startOf, timesOf } from '../series';
+import { eventTimesOf } from './coverage';
 import { idAfter, idAt } from './incidentIds';
 
 /** Limits the logins, and the acts on either side of the start of a surge, that are tried. */
@@ -32,4 +34,15 @@ export function possibleIdsOf(
     return [idAfter(finding, context), ...times.map((time) => idAt(time))];
   };
   return distinct(findings.flatMap(idsOf));
+}
+
+/** The ids of those reviews whose last event is in these findings. Reviews give it to the second. */
+export function idsEndingIn(
+  findings: readonly Finding[],
+  reviews: readonly Review[],
+): readonly string[] {
+  const times = reviews.length === 0 ? [] : findings.flatMap(eventTimesOf);
+  return reviews.flatMap(({ incident, through = NaN }) =>
+    times.some((time) => time < through && time >= through - 1e6) ? incident : [],
+  );
 }

@@ -50,6 +50,8 @@ export function* linkFindings(
     const { logins, users, keys, hsms } = involvedIn(finding);
     for (const { event } of logins) share(`login ${event}`, Infinity);
     for (const user of users) share(`user ${user.toLowerCase()}`);
+    const sender = finding.activity?.subject;
+    if (typeof sender === 'symbol') share(sender.toString());
     for (const key of keys) share(`key ${key}`);
     for (const hsm of hsms) {
       if (joins === 'hsm') {

@@ -1,10 +1,13 @@
+import type { AuditContext } from '../activity/auditContext';
 import { timeOf, type Finding } from '../detect/finding';
-import { rankOf, type Covers, type Level } from '../rules/rule';
+import { isSerious, rankOf, type Covers, type Level } from '../rules/rule';
 import { endOf } from '../series';
-import { isOfRefusals } from './coverage';
+import { eventTimesOf, isOfRefusals } from './coverage';
+import { timeOfId } from './incidentIds';
 
 /** The state of a finding when a baseline reported it. */
 export interface Reported {
+  readonly rule: string;
   readonly level: Level;
   /** The time of its last event, Unix µs. */
   readonly last: number;
@@ -32,6 +35,27 @@ export function noveltyOf(finding: Finding, now: Reported, before: Reported): No
   const level = isRegraded ? (finding.lastingLevel ?? now.level) : now.level;
   const hasRisen = rankOf(level) > rankOf(before.level) && (hasGrown || !isRegraded);
   return hasRecurred || hasRisen ? 'updated' : 'unchanged';
+}
+
+/**
+ * The report of a finding or habit whose first event has since expired. It is recognised by its last.
+ * @param same the report that has the finding's fingerprint, which may be that of a mere repeat
+ * @param ofRule all reports of the finding's rule
+ */
+export function expiredReportOf(
+  finding: Finding,
+  same: Reported | undefined,
+  ofRule: readonly Reported[],
+  { facts }: AuditContext,
+): Reported | undefined {
+  const isAsHigh = ({ level }: Reported): boolean => rankOf(level) >= rankOf(finding.level);
+  if (same !== undefined && (isAsHigh(same) || finding.isOngoing === true)) return undefined;
+  const hasExpired = (one: Reported): boolean => timeOfId(one.incident ?? '') < facts.expiredUntil;
+  const isRepeat = finding.repeatOf !== undefined && !isSerious(finding.level);
+  if (!isRepeat && !ofRule.some((one) => isAsHigh(one) && hasExpired(one))) return undefined;
+  const times = new Set(eventTimesOf(finding));
+  const rest = ofRule.find(({ last }) => times.has(last));
+  return rest && { ...rest, level: finding.level, covers: undefined };
 }
 
 /**

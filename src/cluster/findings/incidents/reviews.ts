@@ -1,13 +1,14 @@
 /** Decides whether a review still closes its incident. */
+import * as l10n from '@vscode/l10n';
 import { formatUtc } from '../../../log/time/moments';
 import type { AuditContext } from '../activity/auditContext';
-import { timeOf, type Finding } from '../detect/finding';
+import { isState, laterRowsOf, timeOf, type Finding } from '../detect/finding';
 import { withItem } from '../rules/editRules';
-import type { Covers, Review } from '../rules/rule';
+import { byLevel, isSerious, type Covers, type Review } from '../rules/rule';
 import { distinct, endOf, startOf } from '../series';
-import { coversOf, isOfRefusals, lastOf, newsSince } from './coverage';
+import { coversOf, eventTimesOf, isOfRefusals, newsSince } from './coverage';
 import { possibleIdsOf } from './formerIds';
-import { latestOf } from './incidentIds';
+import { latestOf, timeOfId } from './incidentIds';
 
 export interface ReviewState {
   /** The review that closes the incident, if any. */
@@ -29,7 +30,9 @@ export interface Extent {
 
 export function extentOf(members: readonly Finding[], context: AuditContext): Extent {
   const latest = members.reduce((most, one) => Math.max(most, latestOf(one, context)), -Infinity);
-  const through = Math.max(latest, lastOf(members));
+  const through = members
+    .flatMap(eventTimesOf)
+    .reduce((most, time) => Math.max(most, time), latest);
   return { findings: members.length, through, latest, covers: coversOf(members, context) };
 }
 
@@ -91,15 +94,60 @@ function newsFor(
 ): readonly string[] | undefined {
   const through = Math.max(...reviews.map((one) => one.through ?? Infinity));
   const unseen = unseenFindings(reviews, through, members, context);
-  const covers = reviews.length === 1 ? reviews[0]?.covers : undefined;
+  const expired = reviews.filter(
+    ({ incident }) =>
+      timeOfId(incident) < context.facts.expiredUntil &&
+      !possibleIdsOf(members, context).includes(incident),
+  );
+  // The counts of a review say nothing about a merged incident, or about what is left of one.
+  const covers = reviews.length === 1 && expired.length === 0 ? reviews[0]?.covers : undefined;
   const isStart =
     reviews.some((one) => one.covers === undefined) &&
     members.some((one) => beginsAt(one, through, context));
   const news =
     through === Infinity ? [] : newsSince({ through, covers, isStart }, members, context);
-  if (unseen === undefined) return news.length === 0 ? undefined : news;
   if (news.length > 0) return news;
-  return distinct(unseen.slice(0, maxNews).map((one) => one.describe(one.rows).headline));
+  const headlinesOf = (some: readonly Finding[]): readonly string[] =>
+    distinct(some.slice(0, maxNews).map((one) => one.describe(one.rows).headline));
+  const further = [...skippedFindings(reviews, expired, through, members), ...(unseen ?? [])];
+  if (further.length > 0) return headlinesOf(further);
+  // A review has only the number of its findings, so the new one cannot be singled out.
+  return (
+    unseen && [
+      l10n.t(
+        'more findings than were reviewed, among these: {0}',
+        headlinesOf(members.toSorted(byLevel)).join('; '),
+      ),
+    ]
+  );
+}
+
+/**
+ * The serious findings before or between the reviewed parts of an incident that has grown together.
+ * @param expired the reviews whose first event has expired
+ */
+function skippedFindings(
+  reviews: readonly Review[],
+  expired: readonly Review[],
+  through: number,
+  members: readonly Finding[],
+): readonly Finding[] {
+  const isIn = (review: Review, one: Finding): boolean => {
+    const { incident, covers, through: end = Infinity } = review;
+    const last = endOf(one.rows);
+    // The review of a habit does not cover whatever else happened during one of its repeats.
+    if (expired.includes(review) && laterRowsOf(one).length === 0)
+      if (members.every(({ rows }) => endOf(rows) < end - 1e6)) return false;
+    // Growth after the latest review is judged elsewhere, and version 0.1.0 did not write the last event.
+    const hasEnded = end === through || (covers && !isOfRefusals(one) ? last : timeOf(one)) < end;
+    return hasEnded && !(last < timeOfId(incident));
+  };
+  const serious = members.filter((one) => isSerious(one.level) && !isState(one));
+  const seen = new Set(serious.filter((one) => reviews.some((review) => isIn(review, one))));
+  const rules = new Set([...seen].map(({ rule }) => rule));
+  return serious.filter(
+    (one) => !seen.has(one) && (one.isCircumstantial !== true || rules.has(one.rule)),
+  );
 }
 
 /**
@@ -137,8 +185,10 @@ function unseenFindings(
     latestOf(one, context) < through ||
     (timeOf(one) < through && isOfRefusals(one)) ||
     (one.question === 'more' && latestOf(one, context) === timeOf(one) && isNamed(one));
+  // Minor findings in the reviewed time come and go as the log shows more or less of what is routine.
+  const counts = ({ level }: Finding): boolean => through === Infinity || isSerious(level);
   const areCovered = (some: readonly Finding[]): boolean =>
-    some.length <= count && some.every(isSeen);
+    some.filter(counts).length <= count && some.every(isSeen);
   if (areCovered(members)) return undefined;
   const core = members.filter((one) => one.isCircumstantial !== true);
   const seen = new Set(core.length > 0 ? core : members.filter(isNamed).slice(0, 1));

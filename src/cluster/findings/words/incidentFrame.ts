@@ -38,7 +38,7 @@ export function frameOf(incident: Incident): Frame {
 
 /** `keys 7 and 8; user mallory.` */
 export function formatNews(news: readonly string[]): string {
-  return `${news.join('; ') || l10n.t('further findings')}.`;
+  return `${news.join('; ')}.`;
 }
 
 /** `Ticket 4711 (Security, 2026-04-02)` */

@@ -33,6 +33,10 @@ export class SenderEvents {
     const { command } = facts;
     if (facts.ended !== OutcomeCode.success || facts.isOfService) return;
     if (facts.namesId) this.learnId(event);
+    if (command === 'create-user' || command === 'delete-user') {
+      const { user = '', targetUser = user } = event.fields;
+      this.tables.userIds.change(targetUser, event.time, command === 'create-user');
+    }
     const changesLogin =
       command === 'login' ||
       command === 'logout' ||

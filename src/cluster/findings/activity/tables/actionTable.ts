@@ -4,7 +4,7 @@ import type { ExactNumber } from '../../../../log/text/exactNumber';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Actor } from '../../../record/actors';
 import { createdTypeOf, documentedName, verbOf } from '../../../record/commands';
-import { logOf, rowOf, type Place } from '../../../record/recordLog';
+import { rowOf, type Place } from '../../../record/recordLog';
 import type { KeyLife } from '../../../record/tables/keys';
 import { wrappingKeyOf } from '../../../record/wrappingKeys';
 import type { MentionedKey } from '../../keyWords';
@@ -13,6 +13,7 @@ import { testOf, type Value, type Where } from '../../rules/values';
 import { distinct } from '../../series';
 import { actionSentence } from '../actionWords';
 import type { RecordFacts } from '../recordFacts';
+import type { Sender } from '../senders';
 import { noFailures, type Failures } from '../wrongPasswords';
 import type { FactRow, Involved, LoginEvent, TableRows } from './factRow';
 
@@ -25,7 +26,7 @@ export function* actionRows(facts: RecordFacts, { opcode = '*' }: Where): TableR
 
 /** One command. */
 export class ActionRow implements FactRow<Columns> {
-  private sender: string | undefined | null = null;
+  private knownSender: Sender | null = null;
   private life: KeyLife | undefined | null = null;
   private wrapping: ExactNumber | undefined | null = null;
 
@@ -52,11 +53,13 @@ export class ActionRow implements FactRow<Columns> {
     return this.facts.record.actor(this.event);
   }
 
+  get sender(): Sender {
+    if (this.knownSender === null) this.knownSender = this.facts.senders.of(this.event);
+    return this.knownSender;
+  }
+
   get by(): string | undefined {
-    const { event } = this;
-    if (this.sender === null)
-      this.sender = this.facts.record.by(logOf(event), rowOf(event), false).name;
-    return this.sender;
+    return typeof this.sender === 'string' ? this.sender : undefined;
   }
 
   get hsm(): string {

@@ -136,5 +136,7 @@ function* isRareVisit(
   const isOdd = hours.days >= pastDays && hours.isUnusual(time);
   if (isAdmin(logins)) return !isOdd;
   if (daysOf(later) >= routineDays && pauseFactor * longestPause(later) >= measured) return true;
-  return !isOdd && days === 0 && measured < unusedAfter;
+  // One login does not show the pauses of an account whose earlier logins have expired.
+  const isUnknown = days === 0 || (days === 1 && !context.facts.record.isFromStart);
+  return !isOdd && isUnknown && measured < unusedAfter;
 }

@@ -128,7 +128,7 @@ function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wordi
   const command = formatNames(distinct(rows.map(({ opcode }) => opcode)));
   const times = formatTimes(rows.length);
   const failed =
-    rows[0]?.by === undefined
+    rows[0]?.sender === undefined
       ? l10n.t('{0} failed {1}', command, times)
       : l10n.t('{0} from {1} failed {2}', command, formatSenders(rows), times);
   const keys = rows.flatMap((row) => row.labelledKeys);

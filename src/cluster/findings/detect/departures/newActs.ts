@@ -75,20 +75,21 @@ export const firstOccasions: Detector<NewAct> = {
       };
     }
   },
-  describe({ occasions, rows: own }, rows) {
+  describe({ occasions, rows: own }, rows, context) {
     const wording = describeActions(rows);
     const since = (occasions?.() ?? 0) - 1;
     if (since < 1 || startOf(rows) > endOf(own)) return wording;
-    const routine = l10n.t(
-      'It has become routine, and has happened {0} since.',
-      formatTimes(since),
-    );
+    const routine = mayBeOlder(own, context)
+      ? l10n.t('It is routine, and has happened {0} since.', formatTimes(since))
+      : l10n.t('It has become routine, and has happened {0} since.', formatTimes(since));
     return { ...wording, sentence: `${wording.sentence} ${routine}` };
   },
   why({ activity, occasions, rows }, context) {
     if (occasions === undefined) return formatRarity(activity, rows.length, context);
     return l10n.t(
-      'A routine begins here: {0} {1}, {2}.',
+      mayBeOlder(rows, context)
+        ? 'This routine may be older than the log: {0} {1}, {2}.'
+        : 'A routine begins here: {0} {1}, {2}.',
       formatSubject(activity),
       formatActivity(activity),
       formatUsualRate(activity, context),
@@ -224,8 +225,22 @@ export const sessionKeys: Detector<Detection<ActionRow>> = {
   needs: ['whole log'],
   *find(context) {
     const all = context.history.activities.filter(({ object }) => object === 'session keys');
-    for (const [first] of groupedBy(all, ({ user }) => context.subjectOf(user)).values())
+    for (const [first] of groupedBy(all, ({ subject }) => context.subjectOf(subject)).values())
       yield { rule: 'session-keys', question: 'new', rows: [first.rowAt(0)] };
   },
-  describe: (_, rows) => describeClause(sendersOf(rows), l10n.t('began to work with session keys')),
+  describe: (_, rows, context) =>
+    describeClause(
+      sendersOf(rows),
+      mayBeOlder(rows, context)
+        ? l10n.t('worked with session keys')
+        : l10n.t('began to work with session keys'),
+    ),
 };
+
+/** Whether work that the log first shows in these acts may have begun before the log. */
+function mayBeOlder(rows: readonly ActionRow[], context: AuditContext): boolean {
+  const { facts } = context;
+  const user = context.subjectOf(rows[0]?.by);
+  const isNewUser = typeof user === 'string' && facts.usersNamed(user)[0]?.made !== undefined;
+  return !facts.record.isFromStart && !isNewUser && context.isEarly(startOf(rows));
+}

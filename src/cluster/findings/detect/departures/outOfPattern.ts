@@ -129,11 +129,16 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
     512,
   );
   let adopted = 0;
-  for (const newValue of yield* newValuesOf(activity, values, false, context)) {
+  for (const newValue of yield* newValuesOf(
+    activity,
+    values,
+    activity.object === 'session keys',
+    context,
+  )) {
     const [first = 0] = newValue.indexes;
     const key = values[first] ?? none;
     // Unknown senders may be several applications.
-    if (activity.object === 'session keys' && activity.rowAt(first).by === undefined) continue;
+    if (activity.object === 'session keys' && activity.rowAt(first).sender === undefined) continue;
     // No one outside knows a key that was generated in an HSM, so it is a rotation. For exports of persistent
     // keys, the routine must also have changed its wrapping key before.
     const isRotation =

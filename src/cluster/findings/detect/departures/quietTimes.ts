@@ -30,7 +30,7 @@ export function isExplained(
   context: AuditContext,
 ): boolean {
   const { facts } = context;
-  const { subject, kind, verb } = activity;
+  const { isUnnamed, kind, verb } = activity;
   const lost = [...facts.gapsBetween(from, to), ...unseen].reduce(
     (most, gap) => Math.max(most, Math.min(to, gap.to) - Math.max(from, gap.from)),
     0,
@@ -40,13 +40,12 @@ export function isExplained(
   const deleted = deletionOf(activity, from, context);
   if (deleted > from + day && deleted <= to + context.thresholds.occasionPause) return true;
   if (verb === 'backup') return facts.membersAt(from + (to - from) / 2).length === 0;
-  const others = subject === undefined ? context.activities : context.activitiesOf(undefined);
-  return others.some(
+  return context.activities.some(
     (other) =>
       other !== activity &&
       other.kind === kind &&
       other.tally.between(from, to) > 0 &&
-      (subject !== undefined || other.tally.first > activity.tally.first),
+      (isUnnamed ? other.tally.first > activity.tally.first : other.isUnnamed),
   );
 }
 

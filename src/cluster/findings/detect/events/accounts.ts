@@ -3,10 +3,11 @@ import * as l10n from '@vscode/l10n';
 import { formatUtc } from '../../../../log/time/moments';
 import { copyDelay } from '../../../record/tables/copies';
 import type { Change } from '../../../record/tables/presence';
+import { formatSenders, sendersOf } from '../../activity/actionWords';
 import { ActionRow } from '../../activity/tables/actionTable';
 import type { LoginRow } from '../../activity/tables/loginTable';
-import { describeClause } from '../../activity/wording';
-import { formatLength, formatName, formatSender } from '../../phrases';
+import { describeClause, formatDoer } from '../../activity/wording';
+import { formatLength, formatName } from '../../phrases';
 import { distinct } from '../../series';
 import type { Detection, Detector } from '../detector';
 
@@ -40,18 +41,18 @@ export const shortLivedUsers: Detector<ShortLife> = {
           began: made.time,
         },
         measure: { unit: 'µs', measured, limit: thresholds.shortLife },
-        repeatKey: typeof subject === 'object' ? subject : String(creation.by),
+        repeatKey: typeof subject === 'object' ? subject : (creation.sender ?? ''),
         lowered: [context.isSetUp(ended.time) && 'set-up'],
       };
     }
   },
   describe({ name, creation, deletion }) {
     const [user, life] = [formatName(name), formatLength(deletion.time - creation.time)];
-    const [creator, deleter] = [formatSender(creation.by), formatSender(deletion.by)];
+    const [creator, deleter] = [formatDoer(sendersOf([creation]), true), formatSenders([deletion])];
     return {
       ...describeClause(user, l10n.t('existed for only {0}', life)),
       sentence:
-        creation.by !== undefined && creation.by === deletion.by
+        creation.sender !== undefined && creation.sender === deletion.sender
           ? l10n.t('{0} created {1} and deleted it {2} later.', creator, user, life)
           : l10n.t('{0} created {1}, and {2} deleted it {3} later.', creator, user, deleter, life),
       events: distinct([...creation.events, ...deletion.events]),

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import { newsSince, type Seen } from '../../../../../src/cluster/findings/incidents/coverage';
+import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
 import {
   noveltyOf,
   isCovered,
@@ -57,6 +58,13 @@ describe('what is new since a review', () => {
     assert.deepEqual(
       [5, 4, 3].map((missing) => news([counted(1, { missing: 5 })], { covers: { missing } })),
       [[], ['1 more missing event'], ['2 more missing events']],
+    );
+  });
+
+  it('includes a new gap although a larger one has expired', () => {
+    assert.deepEqual(
+      news([counted(1, { missing: 1 }), counted(11, { missing: 2 })], { covers: { missing: 9 } }),
+      ['2 more missing events'],
     );
   });
 
@@ -142,6 +150,41 @@ describe('the reviews of an incident', () => {
     assert.ok(holds(two, { through: at(1.5) }, { through: at(2.5) }));
   });
 
+  describe('that has grown together', () => {
+    const of = (hours: number) => ({
+      incident: idAt(at(hours)),
+      through: at(hours) + 1e6,
+      findings: 9,
+      covers: {},
+    });
+
+    for (const isCircumstantial of [false, true])
+      it(`must cover each of its ${isCircumstantial ? 'circumstances of one rule' : 'parts'}`, () => {
+        const parts = [1, 2, 3].map((hours) => finding('burst', [hours], { isCircumstantial }));
+        assert.deepEqual(
+          [[3], [2, 3], [1, 3], [1, 2], [1, 2, 3]].map((some) => holds(parts, ...some.map(of))),
+          [false, false, false, false, true],
+        );
+      });
+
+    it('do not cover what the earlier part gained before the later one', () => {
+      assert.ok(!holds([finding('burst', [1, 1.5]), finding('flood', [2])], of(1), of(2)));
+    });
+  });
+
+  it('cover a further minor finding in their time, and name the candidates for a serious one', () => {
+    const news = (level: Finding['level']) =>
+      reviewStateOf(
+        [finding('burst', [1]), finding('flood', [2], { level })],
+        [[review({ findings: 1, through: at(3) })]],
+        quietContext(),
+      ).news;
+    assert.deepEqual(
+      [news('low'), news('medium')],
+      [[], ['more findings than were reviewed, among these: burst; flood']],
+    );
+  });
+
   it('do not cover a further occasion, unless it consists of refusals', () => {
     const again = (amounts: FactRow['amounts']) =>
       holds([finding('burst', [counted(1, amounts), counted(1.1, amounts), counted(9, amounts)])], {
@@ -190,6 +233,7 @@ describe('the reviews of an incident', () => {
 
 describe('a finding that a baseline has reported', () => {
   const before: Reported = {
+    rule: 'burst',
     level: 'medium',
     last: at(2),
     through: at(1),

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
-import { opcodes } from '../../../../fixtures/sample/codes';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import {
   anHour,
-  command,
   daily,
   exportKeys,
   guess,
   judge,
   makeKeys,
   times,
+  play,
+  verdictOn,
   visit,
   type Scenario,
 } from '../scenarios';
@@ -126,18 +126,23 @@ describe('the tables that a rule can query', () => {
 });
 
 describe('the commands without a known sender', () => {
-  /** The subjects of the exports, if payments_app exports for some days and then an unknown sender does. */
-  const subjectsAfter = (days: number) =>
-    judge((cluster) => {
+  /** The users who export, if payments_app does for some days, and then once more with its login lost. */
+  const usersAfter = (days: number) => {
+    let lost: readonly number[] = [];
+    const { events } = play((cluster) => {
       daily(cluster, days, () => exportKeys(cluster, [7], 77));
-      command(cluster, opcodes.wrapKey, 7);
-    })
+      const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
+      lost = cluster.events.map(({ length }) => length - 1);
+      client.exportKey(7, 77);
+    });
+    return verdictOn(events.map((own, at) => own.toSpliced(lost[at]!, 1)))
       .context.activities.filter(({ verb }) => verb === 'export')
-      .map(({ subject }) => subject);
+      .map(({ user }) => user);
+  };
 
   it('continue the work of a user only if that is routine', () => {
     assert.deepEqual(
-      [subjectsAfter(8), subjectsAfter(2)],
+      [usersAfter(8), usersAfter(2)],
       [['payments_app'], ['payments_app', undefined]],
     );
   });

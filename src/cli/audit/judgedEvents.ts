@@ -1,0 +1,70 @@
+/**
+ * As a log loses its beginning, old events look different: a repeat becomes the first occasion, and a
+ * routine becomes rare. The baseline judged the same events with more history, so its verdict stands.
+ */
+import { rulesHashOf } from '../../answers/questions/rulesHash';
+import { isState, timeOf, type Finding } from '../../cluster/findings/detect/finding';
+import { dayOf, endOf, hashOf } from '../../cluster/findings/series';
+import type { Verdict } from '../../cluster/findings/verdict';
+
+/** Which events an audit judged, and by which rules. */
+export interface Judged {
+  /** The times of the log's first event, and of the first of the stream that had lost most. Unix µs. */
+  readonly firstUsecs: number;
+  readonly expiredUsecs: number;
+  /** The number of events on each day of the audited period, by days since 1970. */
+  readonly events: Readonly<Record<number, number>>;
+  /** The number of reviews, and a hash of them and the rules. Appending a review changes no finding. */
+  readonly reviews: number;
+  readonly rules: string;
+}
+
+export function judgedBy(
+  verdict: Verdict,
+  end = verdict.facts.end,
+  reviews = verdict.rules.reviews?.length ?? 0,
+): Judged {
+  const { record, from, first, expiredUntil } = verdict.facts;
+  const events: Record<number, number> = {};
+  for (const { table } of record.logs)
+    for (const { piece, rows } of table.parts())
+      for (const time of piece.times.subarray(0, rows))
+        if (time >= from && time <= end) events[dayOf(time)] = (events[dayOf(time)] ?? 0) + 1;
+  const reviewed = verdict.rules.reviews?.slice(0, reviews).map(({ incident }) => incident) ?? [];
+  const rules = hashOf([rulesHashOf(verdict), ...reviewed].join());
+  return { firstUsecs: first, expiredUsecs: expiredUntil, events, reviews, rules };
+}
+
+/**
+ * Tests whether an audit of an earlier-starting log has judged all events of a finding by the same rules.
+ * @param end the end of that audit's period, Unix µs
+ */
+export function judgedTest(
+  verdict: Verdict,
+  then: Judged | undefined,
+  end: number,
+): (finding: Finding) => boolean {
+  const { facts, thresholds, isTooShort } = verdict.context;
+  if (!then?.events || !(facts.first > then.firstUsecs || facts.expiredUntil > then.expiredUsecs))
+    return () => false;
+  const now = judgedBy(verdict, end, then.reviews);
+  const edge = isTooShort ? NaN : dayOf(Math.max(facts.expiredUntil, facts.from));
+  // Events have arrived late or were removed on these days. Only the first may lose some by expiry.
+  const changed = Object.keys({ ...then.events, ...now.events })
+    .map(Number)
+    .filter((day) => {
+      const gain = (now.events[day] ?? 0) - (then.events[day] ?? 0);
+      return day <= edge ? gain > 0 : gain !== 0;
+    });
+  // The newest events were still waiting for what follows them, such as a copy on another HSM.
+  const settled = end - thresholds.occasionPause - thresholds.deliveryDelay;
+  return (finding) => {
+    const { anchor, isOngoing, rows, question, measure } = finding;
+    if (now.rules !== then.rules || anchor || isOngoing === true || isState(finding)) return false;
+    // A long login lasts beyond its event.
+    const last = endOf(rows) + (question === 'longer' ? (measure?.measured ?? 0) : 0);
+    return (
+      last <= settled && !changed.some((day) => day >= dayOf(timeOf(finding)) && day <= dayOf(last))
+    );
+  };
+}

@@ -1,0 +1,34 @@
+import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../../log/maps';
+import type { ClusterRecord } from '../../record/clusterRecord';
+import { logOf, rowOf, type Place } from '../../record/recordLog';
+import { formatName } from '../phrases';
+
+/**
+ * A user's name. Without one, a symbol that is described as `user id 8` or `connection 0xc01`, and so
+ * cannot be mistaken for a name. Undefined for the service, and where the log shows neither.
+ */
+export type Sender = string | symbol | undefined;
+
+/** Says who sent a command. A sender without a name always gets the same symbol. */
+export class Senders {
+  /** By the start of an HSM, which numbers its connections afresh. User ids are under `undefined`. */
+  private readonly unnamed = new Map<object | undefined, Map<string, symbol>>();
+
+  constructor(private readonly record: ClusterRecord) {}
+
+  of(event: Place): Sender {
+    const { name } = this.record.by(logOf(event), rowOf(event), false);
+    const trace = name === undefined ? this.record.traceOf(event) : undefined;
+    if (trace === undefined) return name;
+    const isId = typeof trace === 'string';
+    const known = getOrAdd(this.unnamed, isId ? undefined : trace.start, () => new Map());
+    return getOrAdd(known, isId ? trace : `${trace.connection} ${trace.number}`, () =>
+      Symbol(
+        isId
+          ? l10n.t('user id {0}', formatName(trace))
+          : l10n.t('connection 0x{0}', trace.connection.toString(16)),
+      ),
+    );
+  }
+}

@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { UserIds } from '../../../../src/cluster/record/actors';
+import { daily, play, verdictOn, visit } from './scenarios';
+
+/** One application exports a new key every day, and another does so once. The log lacks the logins. */
+function twoApplications(hsm: number, isFirstNamed = false) {
+  let starts: readonly number[] = [];
+  const { events } = play((cluster) => {
+    const connect = (user: string) => cluster.connect(cluster.hsms[hsm]).logIn(user);
+    const [early, other] = [connect('payments_app'), connect('signing_app')];
+    starts = cluster.events.map(({ length }) => length);
+    const steady = isFirstNamed ? connect('payments_app') : early;
+    daily(cluster, 20, (day) => {
+      visit(cluster, 'archive_app');
+      steady.exportKey(steady.makeTokenKey(), 77);
+      cluster.pass(7200);
+      if (day === 16) other.exportKey(other.makeTokenKey(), 77);
+    });
+  });
+  return verdictOn(events.map((own, at) => own.slice(starts[at])));
+}
+
+describe('senders who logged in before the log', () => {
+  for (const [trait, hsm, headline] of [
+    ['user id', 2, /^User id \d+ .*exported/],
+    ['connection', 0, /^Connection 0x[\da-f]+ .*exported/],
+  ] as const)
+    it(`are told apart by their ${trait}, from one another and from named users`, () => {
+      for (const isFirstNamed of [false, true]) {
+        const { incidents } = twoApplications(hsm, isFirstNamed);
+        assert.deepEqual(
+          incidents.map(({ users }) => users),
+          [[]],
+        );
+        assert.match(incidents[0]!.headline, headline);
+      }
+    });
+
+  it('have no name for programs, and their commands are counted', () => {
+    const { routine, notes } = twoApplications(2);
+    const { user, who } = routine.find(({ verb }) => verb === 'export')!;
+    assert.equal(user, undefined);
+    assert.match(who, /^User id \d+$/);
+    assert.match(notes.join(), /whose sender has no name in the log: 42\./);
+  });
+
+  it('are not said to begin their work where the log begins', () => {
+    const text = twoApplications(2)
+      .changes.map(({ sentence, why }) => `${sentence} ${why}`)
+      .join();
+    assert.match(text, /may be older than the log/);
+    assert.doesNotMatch(text, /begins|began|become/);
+  });
+});
+
+describe('a user id that is given out again', () => {
+  it('has a name only while that user exists', () => {
+    const ids = new UserIds();
+    ids.change('bob', 10, true);
+    ids.learn(0, '8', 'bob', 20);
+    ids.change('bob', 30, false);
+    for (const hsm of [0, 1])
+      assert.deepEqual(
+        [5, 15, 25, 35].map((time) => ids.nameOf(hsm, '8', time)),
+        [undefined, 'bob', 'bob', undefined],
+      );
+  });
+});
