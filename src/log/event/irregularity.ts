@@ -127,7 +127,7 @@ export function irregularityMessage(
       );
     case 'unread-time':
       return l10n.t(
-        'the time of {0} could not be read. A date like 12/03/2026 is ambiguous: write it as 2026-03-12.',
+        'the time of {0} could not be read. Its date or its zone may be ambiguous, like 12/03/2026 or CST: write it as 2026-03-12 10:00:00+01:00.',
         where,
       );
     case 'short-time':

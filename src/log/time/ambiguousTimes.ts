@@ -2,16 +2,21 @@ import * as l10n from '@vscode/l10n';
 import { quoted } from '../text/printable';
 import { numericDates, normaliseTimeText } from './typedDate';
 
-/** Common time zone abbreviations. */
-export const zoneLetters =
-  'ACDT ACST ADT AEDT AEST AKDT AKST AST AWST BRT BST CDT CEST CET CST EAT EDT EEST EET EST HKT HST IDT IST JST KST MDT MESZ MEZ MSK MST NDT NST NZDT NZST PDT PKT PST SAST SGT WAT WEST WET WIB';
+/** Hours ahead of UTC, by abbreviation. NaN for one that stands for several zones. */
+export const zoneHours: Readonly<Partial<Record<string, number>>> = {
+  ...{ WET: 0, WEST: 1, CET: 1, MEZ: 1, CEST: 2, MESZ: 2, EET: 2, EEST: 3, MSK: 3 },
+  ...{ WAT: 1, SAST: 2, EAT: 3, IDT: 3, PKT: 5, WIB: 7, SGT: 8, HKT: 8, JST: 9, KST: 9 },
+  ...{ AWST: 8, ACST: 9.5, ACDT: 10.5, AEST: 10, AEDT: 11, NZST: 12, NZDT: 13, HST: -10 },
+  ...{ NDT: -2.5, NST: -3.5, BRT: -3, EDT: -4, EST: -5, CDT: -5, MDT: -6, MST: -7, PDT: -7 },
+  ...{ PST: -8, AKDT: -8, AKST: -9, ADT: NaN, AST: NaN, BST: NaN, CST: NaN, IST: NaN },
+};
 const zoneAfterTime = new RegExp(
-  `(?:\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?|\\d\\s?[ap]\\.?m\\.?)\\s*[([]?(${zoneLetters.replaceAll(' ', '|')})[)\\]]?(?:\\s+\\d{4})?\\W*$`,
+  `(?:\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?|\\d\\s?[ap]\\.?m\\.?)\\s*[([]?(${Object.keys(zoneHours).join('|')})[)\\]]?(?:\\s+\\d{4})?\\W*$`,
   'i',
 );
 
 /**
- * The zone abbreviation after a time at the end of the text. Such times are rejected: `CST` is used
+ * The zone abbreviation after a time at the end of the text. Typed times reject it: `CST` is used
  * in the US, China and Cuba, and `PDT` is meaningless for a winter date.
  */
 export function zoneAbbreviation(text: string): string | undefined {

@@ -174,7 +174,7 @@ function hourOf(hour: number | undefined, half: string | undefined): number | un
 /** The largest UTC offset in either direction, in minutes. */
 const maxAhead = 14 * 60;
 
-function minutesOf(offset = '+00'): number {
+export function minutesOf(offset = '+00'): number {
   const [, sign, hours, minutes = '0'] = /^([+-])(\d\d?):?(\d\d)?$/.exec(offset) ?? [];
   const ahead = Number(hours) * 60 + Number(minutes);
   return sign === '-' ? -ahead : ahead;

@@ -1,4 +1,5 @@
-import { zoneLetters } from '../../time/ambiguousTimes';
+import { zoneHours } from '../../time/ambiguousTimes';
+import { minutesOf } from '../../time/typedDate';
 import { withoutDecoration } from './looksLikeClientLog';
 import { isJsonLine, recordsIn, type WrappedRecord } from './wrappedRecords';
 
@@ -22,13 +23,7 @@ export interface Stamp {
 }
 
 const clock = String.raw`(?<hour>\d\d?):(?<minute>\d\d):(?<second>\d\d)(?:[.,](?<fraction>\d{1,9}))?`;
-/** Hours ahead of UTC. Abbreviations that stand for several zones, such as CST and IST, are missing. */
-const zoneHours: Readonly<Partial<Record<string, number>>> = {
-  ...{ Z: 0, UTC: 0, GMT: 0, WET: 0, WEST: 1, CET: 1, MEZ: 1, CEST: 2, MESZ: 2, EET: 2, EEST: 3 },
-  ...{ MSK: 3, SGT: 8, HKT: 8, JST: 9, KST: 9, AEST: 10, AEDT: 11, NZST: 12, NZDT: 13 },
-  ...{ EDT: -4, EST: -5, CDT: -5, MDT: -6, MST: -7, PDT: -7, PST: -8 },
-};
-const zone = String.raw`(?: ?(?<zone>Z|[+-]\d\d:?\d\d|(?:UTC|GMT|${zoneLetters.replaceAll(' ', '|')})\b))?`;
+const zone = String.raw`(?: ?(?<zone>Z|[+-]\d\d:?\d\d|(?:UTC|GMT|${Object.keys(zoneHours).join('|')})\b))?`;
 const iso = String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)[T ]${clock}${zone}`;
 const monthName = String.raw`(?<month>\p{L}{3,4})\.?`;
 
@@ -201,9 +196,7 @@ function lastBefore(latest: number, inYear: (year: number) => number): number {
 
 /** NaN for an ambiguous abbreviation. */
 function offsetOf(zone: string): number {
-  if (!/^[+-]/.test(zone)) return (zoneHours[zone] ?? NaN) * 3_600_000;
-  const minutes = Number(zone.slice(1, 3)) * 60 + Number(zone.slice(-2));
-  return (zone.startsWith('-') ? -minutes : minutes) * 60_000;
+  return /^[+-]/.test(zone) ? minutesOf(zone) * 60_000 : (zoneHours[zone] ?? 0) * 3_600_000;
 }
 
 const recordTime = /\d{4}-\d\d-\d\dT[\d:.]{8,18}(Z|[+-]\d\d:\d\d) +[A-Z]{4,5} +\[\d+\] ThreadId\(/;

@@ -1,3 +1,4 @@
+import { zoneHours } from '../../time/ambiguousTimes';
 import { normaliseTimeText, typedDate } from '../../time/typedDate';
 import { timeText } from './eventLines';
 
@@ -39,12 +40,15 @@ export function parseBoolean(text: string): boolean | undefined {
  * @param isUtc whether to assume UTC if no zone is given
  */
 export function typedTime(text: string, isUtc: boolean): string | undefined {
-  const typed = typedDate(normaliseTimeText(text));
-  const { year, month, day, hour, minute = 0, second, micros = 0, offset } = typed ?? {};
+  const plain = normaliseTimeText(text);
+  const zone = plain.match(/[A-Z]{3,4}\b/g)?.find((word) => word in zoneHours) ?? '';
+  const typed = typedDate(plain.replace(zone, ''));
+  const { year, month, day, hour, minute = 0, second, micros = 0 } = typed ?? {};
+  const offset = typed?.offset ?? (zoneHours[zone] ?? (isUtc ? 0 : NaN)) * 60;
   if (year === undefined || month === undefined || day === undefined || hour === undefined)
     return undefined;
-  if (offset === undefined && !isUtc) return undefined;
-  const ms = Date.UTC(year, month - 1, day, hour, minute - (offset ?? 0), second ?? 0);
+  if (Number.isNaN(offset)) return undefined;
+  const ms = Date.UTC(year, month - 1, day, hour, minute - offset, second ?? 0);
   const digits = micros === 0 ? 0 : micros % 1000 === 0 ? 3 : 6;
   const line = timeText(BigInt(ms) * 1000n + BigInt(micros), digits);
   return line?.replace(second === undefined ? /:\d\d,.*/ : /,.*/, '');

@@ -56,7 +56,7 @@ function momentText(text: string, isUtc: boolean): string | undefined {
 
 /** Parses a time that is in UTC unless it says otherwise, to Unix ms; NaN if it is ambiguous. */
 export function utcMs(text: string): number {
-  if (text.endsWith('Z')) return Date.parse(text);
+  if (/\dZ$/.test(text)) return Date.parse(text);
   return Number(parseTime(momentText(text, true) ?? '').textUsecs) / 1000;
 }
 

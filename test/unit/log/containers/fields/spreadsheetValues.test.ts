@@ -28,11 +28,16 @@ describe('values that a spreadsheet has written', () => {
       ['Mar 2, 2026 9:21 PM', '03/02/26 21:21'],
       ['26/03/2026 09:21', '03/26/26 09:21'],
       ['2026-03-02 00:21:33 +01:00', '03/01/26 23:21:33'],
+      ['2026-07-02 10:00:00.123456 CEST', '07/02/26 08:00:00.123456'],
+      ['Thu Jul 2 10:00:00 ACST 2026', '07/02/26 00:30:00'],
+      ['2026-07-02 10:00:00 +0800 CST', '07/02/26 02:00:00'],
+      ['2026-07-02 10:00:00 CST', undefined],
       ['12/03/2026 09:21', undefined],
       ['2026-03-02', undefined],
     ] as const) {
       assert.equal(typedTime(text, true), time, text);
     }
     assert.equal(typedTime('2026/3/2 9:21:33', false), undefined);
+    assert.equal(typedTime('2026/3/2 9:21:33 CET', false), '03/02/26 08:21:33');
   });
 });
