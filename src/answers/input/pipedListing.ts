@@ -3,9 +3,8 @@ import type { Listing } from '../../log/listings/listing';
 import { otherOutput } from '../../log/listings/otherOutput';
 import { readListing } from '../../log/listings/readListing';
 import { mayBeTrail } from '../../log/listings/trailListing';
-import { maxListingBytes, tooLarge } from '../../sources/files/listingFile';
+import { maxListingBytes, savedText, tooLarge } from '../../sources/files/listingFile';
 import type { OpenedLog } from '../../sources/files/openLog';
-import { textOf } from '../../sources/files/textEncoding';
 import { DamagedFile } from './inputErrors';
 
 /**
@@ -15,7 +14,7 @@ import { DamagedFile } from './inputErrors';
 export async function pipedListing(
   opened: OpenedLog,
 ): Promise<{ readonly listing: Listing | undefined; readonly again: OpenedLog }> {
-  const head = textOf(opened.head);
+  const head = savedText(Buffer.from(opened.head)).text;
   if (readListing(head) === undefined) return { listing: otherOutput(head), again: opened };
   const chunks: Uint8Array[] = [];
   const source = opened.text()[Symbol.asyncIterator]();
@@ -30,8 +29,8 @@ export async function pipedListing(
     yield* chunks;
     yield* { [Symbol.asyncIterator]: () => source };
   }
-  const listing =
-    size > maxListingBytes ? tooLarge(head) : readListing(textOf(Buffer.concat(chunks)));
+  const whole = size > maxListingBytes ? undefined : savedText(Buffer.concat(chunks));
+  const listing = whole ? readListing(whole.text, whole.isCut) : tooLarge(head);
   // An archive of many log groups may begin with CloudTrail's.
   if (listing === undefined && !mayBeTrail(head)) throw new DamagedFile([mixedMessage()]);
   return { listing, again: { ...opened, text } };

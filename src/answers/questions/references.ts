@@ -103,7 +103,9 @@ export function assertNotItself(
 async function isCheckpoint(file: string, disk: Pick<Disk, 'read' | 'identify'>): Promise<boolean> {
   if (file === '-' || disk.identify?.(file)?.isPipe === true) return true;
   return readWhole(file, disk, () => false)
-    .then((head) => beginsCheckpoint(savedText(head.subarray(0, headBytes)).slice(0, headBytes)))
+    .then((head) =>
+      beginsCheckpoint(savedText(head.subarray(0, headBytes)).text.slice(0, headBytes)),
+    )
     .catch(() => false); // reading it as a log reports the error
 }
 
@@ -122,7 +124,7 @@ export async function readCheckpoint(
     hash.update(bytes);
     const folder = path.dirname(file);
     const place = (await manifestIn(folder, disk)) === undefined ? undefined : folder;
-    const checkpoint = parseCheckpoint(savedText(bytes, maxUnpacked));
+    const checkpoint = parseCheckpoint(savedText(bytes, maxUnpacked).text);
     return { checkpoint, sha256: hash.digest('hex'), place };
   } catch (cause) {
     const sentence =

@@ -40,14 +40,14 @@ const maxClientLength = 1 << 20;
  * Reads the answers of the CloudHSM CLI, alone or among the prompts of a terminal.
  * @returns undefined if there are audit events beside them. A label may imitate one.
  */
-export function readCliOutput(text: string): Listing | undefined {
+export function readCliOutput(text: string, isCut: boolean): Listing | undefined {
   const { parts, rest, damage } = unwrapObjects(text, answers);
   if (hasEvents(rest)) return undefined;
   const output = new CliOutput();
   for (const part of parts)
     if (typeof part === 'string') output.readText(part);
     else output.readAnswer(part);
-  output.isDamaged = damage !== undefined || listingMarks.test(rest);
+  output.isDamaged = isCut || damage !== undefined || listingMarks.test(rest);
   if (userTableMark.test(rest)) output.readTables(rest);
   return output.end(text);
 }

@@ -113,7 +113,7 @@ function plainNumber(cell: string): string {
   return wholeNumber(text.replaceAll('’', "'")) ?? text;
 }
 
-export function readLabelTable(text: string, header: Header): Listing {
+export function readLabelTable(text: string, header: Header, isCut: boolean): Listing {
   const keys: ListedKey[] = [];
   let [row, bad, firstRow, firstCell] = [0, 0, 0, ''];
   for (const cells of rowsOf(text, header.separator)) {
@@ -124,7 +124,7 @@ export function readLabelTable(text: string, header: Header): Listing {
       keys.push({ handle, source: 'table', facts: label === '' ? {} : { label } });
     else if (bad++ === 0) [firstRow, firstCell] = [row, cell];
   }
-  const problems: string[] = [];
+  const problems = isCut ? [l10n.t('it is cut off, so labels may be missing. Save it again.')] : [];
   if (header.isGuessed)
     problems.push(
       l10n.t(

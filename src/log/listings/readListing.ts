@@ -21,11 +21,12 @@ function mayBeCliOutput(text: string): boolean {
  * Reads the output of the CloudHSM CLI or of `listUsers`, a table of labels, or CloudTrail events.
  * @returns undefined for any other text, and for one with audit events
  */
-export function readListing(text: string): Listing | undefined {
+export function readListing(text: string, isCut = false): Listing | undefined {
   const header = labelHeader(text);
-  if (header !== undefined) return readLabelTable(text, header);
+  if (header !== undefined) return readLabelTable(text, header, isCut);
   const listing =
-    readTrailListing(text) ?? (mayBeCliOutput(text) ? readCliOutput(text) : undefined);
+    readTrailListing(text, isCut) ??
+    (mayBeCliOutput(text) ? readCliOutput(text, isCut) : undefined);
   return listing && isEmptyListing(listing) && listing.problems.length === 0 ? undefined : listing;
 }
 

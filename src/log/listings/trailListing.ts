@@ -19,13 +19,14 @@ export function mayBeTrail(text: string): boolean {
 }
 
 /** @returns undefined unless the text is from CloudTrail. Its calls may be of any service. */
-export function readTrailListing(text: string): Listing | undefined {
+export function readTrailListing(text: string, endsEarly = false): Listing | undefined {
   if (!mayBeTrail(text)) return undefined;
   const { records, rest, damage } = trailContents(text);
   if (hasEvents(rest) || listingMarks.test(rest)) return undefined;
   const isClientLog = looksLikeClientLog(rest);
   // A record that has lost its beginning is left as text.
-  const isCut = damage !== undefined || (records.length > 0 && /eventTime\W{1,4}:/.test(rest));
+  const isCut =
+    endsEarly || damage !== undefined || (records.length > 0 && /eventTime\W{1,4}:/.test(rest));
   const isTrail = noCalls.test(text) || (isCut && trailStart.test(text) && !isClientLog);
   if (records.length === 0 && !isTrail) return undefined;
   // Decoding the others would take most of the time.

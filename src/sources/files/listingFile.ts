@@ -31,7 +31,7 @@ export function readListingFile(path: string): Listing | undefined {
     const buffer = Buffer.allocUnsafe(Math.min(size, headLength));
     const head = buffer.subarray(0, readSync(file, buffer, 0, buffer.length, 0));
     const isPacked = isGzip(head);
-    text = savedText(isPacked ? head.subarray(0, packedHeadLength) : head);
+    text = savedText(isPacked ? head.subarray(0, packedHeadLength) : head).text;
     if (!mayBeListing(text)) {
       if (!isPacked && size <= head.length) return otherOutput(text);
       if (isPacked || size > maxSearchedBytes || hasEvents(text)) return undefined;
@@ -54,20 +54,43 @@ export function readListingFile(path: string): Listing | undefined {
 
 /** @param bytes a whole file */
 export function listingIn(bytes: Buffer): Listing | undefined {
-  const listing = readListing(savedText(bytes));
+  const { text, isCut } = savedText(bytes);
+  const listing = readListing(text, isCut);
   return listing && { ...listing, sha256: createHash('sha256').update(bytes).digest('hex') };
 }
 
+/** Records of a subscription or of Kinesis in base64: under `data`, or bare. */
+const base64 = /(?<="[dD]ata": ?)"(?:H4sI|eyJ)[\w+/=\\]*(?:"|$)|(?<!.)H4sI[\w+/=\s]*?(?=\sH4sI|$)/g;
+
 /**
- * The text of a whole file, or of its beginning.
+ * The text of a whole file, or of its beginning. Records in base64 become JSON strings.
  * @throws HumanError if it is damaged gzip, or unpacks to more than the limit
  */
-export function savedText(bytes: Buffer, maxOutputLength = maxListingBytes): string {
-  if (!isGzip(bytes)) return textOf(bytes);
+export function savedText(
+  bytes: Buffer,
+  limit = maxListingBytes,
+): { text: string; isCut: boolean } {
+  let [isCut, maxOutputLength] = [false, limit];
+  const unpack = (packed: Buffer, isCompressed: boolean): string => {
+    if (!isCompressed) return textOf(packed);
+    const plain = gunzipSync(packed, { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength });
+    maxOutputLength = Math.max(1, maxOutputLength - plain.length);
+    // Gzip ends with the length of its text.
+    isCut ||= packed.length < 4 || packed.readUInt32LE(packed.length - 4) > plain.length;
+    return textOf(plain);
+  };
+  const decode = (data: string): string => {
+    try {
+      return JSON.stringify(unpack(Buffer.from(data, 'base64'), !data.startsWith('"eyJ')));
+    } catch (error) {
+      if (error instanceof RangeError) throw error;
+      isCut = true;
+      return '""';
+    }
+  };
   try {
-    const plain = gunzipSync(bytes, { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength });
-    // Gzip ends with the length of its text. If it is cut between two lines, a brace shows the cut.
-    return textOf(plain) + (bytes.readUInt32LE(bytes.length - 4) > plain.length ? '\n{' : '');
+    const text = unpack(bytes, isGzip(bytes));
+    return { text: mayBeListing(text) ? text : text.replace(base64, decode), isCut };
   } catch (cause) {
     const message = l10n.t('The file cannot be fully decompressed. Copy it again, or unpack it.');
     throw new HumanError(message, undefined, { cause });

@@ -107,7 +107,8 @@ function noEvent(cluster: string | undefined, isPart: boolean): string {
 
 async function fileText(file: vscode.Uri): Promise<TrailText> {
   const bytes = Buffer.from(await vscode.workspace.fs.readFile(file));
-  const { events, otherLines, damage } = trailRecords(savedText(bytes, 500_000_000));
+  const saved = savedText(bytes, 500_000_000);
+  const { events, otherLines, damage } = trailRecords(saved.text);
   const [firstOther] = otherLines;
   if (events.length === 0) {
     throw new HumanError(
@@ -124,7 +125,7 @@ async function fileText(file: vscode.Uri): Promise<TrailText> {
       l10n.t('{0} of the {1} events are from services other than CloudHSM.', others, events.length),
     );
   }
-  if (damage === 'cut') {
+  if (saved.isCut || damage === 'cut') {
     notes.push(l10n.t('The file ends in the middle of a record. Download it again.'));
   }
   if (firstOther !== undefined) {

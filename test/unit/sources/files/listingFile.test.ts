@@ -2,11 +2,12 @@ import assert from 'node:assert/strict';
 import { constants, gzipSync } from 'node:zlib';
 import { listingIn, savedText, tooLarge } from '../../../../src/sources/files/listingFile';
 import { trailRecords } from '../../../fixtures/sample/trailStory';
+import { runCommand } from '../../cli/fakeIo';
 
 describe('a packed file that is read whole', () => {
   it('is unpacked, unless it is damaged or would fill the memory', () => {
     const packed = gzipSync('a'.repeat(100_000));
-    assert.equal(savedText(packed).length, 100_000);
+    assert.equal(savedText(packed).text.length, 100_000);
     assert.throws(() => savedText(packed, 10_000), /cannot be fully decompressed.*unpack/);
     assert.throws(() => savedText(packed.fill(255, 10, 20)), /cannot be fully decompressed/);
   });
@@ -16,6 +17,58 @@ describe('a packed file that is read whole', () => {
     assert.equal(listingIn(gzipSync(line))?.fault, undefined);
     const cut = gzipSync(line, { finishFlush: constants.Z_SYNC_FLUSH });
     assert.equal(listingIn(cut)?.fault, 'unread');
+  });
+});
+
+describe('a packed list that is cut between two lines', () => {
+  it('is reported as cut off', () => {
+    const users =
+      '{"error_code":0,"data":{"users":[{"username":"a","role":"admin","locked":"false"}]}}\n';
+    for (const text of ['handle,label\n262152,signing\n', users]) {
+      assert.deepEqual(listingIn(gzipSync(text))?.problems, []);
+      const cut = listingIn(gzipSync(text, { finishFlush: constants.Z_SYNC_FLUSH }));
+      assert.match(cut?.problems.join() ?? '', /cut off/);
+    }
+  });
+});
+
+describe('CloudTrail in base64', () => {
+  const messages = trailRecords().map((record) => JSON.stringify(record));
+  const packed = messages.map((message) =>
+    gzipSync(JSON.stringify({ messageType: 'DATA_MESSAGE', logEvents: [{ message }] })).toString(
+      'base64',
+    ),
+  );
+  const read = (text: string) => listingIn(Buffer.from(text));
+
+  for (const [form, text] of Object.entries({
+    'the events of Lambda': packed.map((data) => JSON.stringify({ awslogs: { data } })).join('\n'),
+    'uncompressed records of Kinesis': JSON.stringify({
+      Records: messages.map((one) => ({ Data: Buffer.from(one).toString('base64') })),
+    }),
+    'bare, wrapped lines': packed.join('\n').replace(/.{76}/g, '$&\r\n'),
+  })) {
+    it(`is read from ${form}`, () => {
+      const { calls } = read(messages.join('\n')) ?? assert.fail();
+      assert.ok(calls && calls.events.length > 0);
+      assert.deepEqual(read(text)?.calls, calls);
+    });
+  }
+
+  it('is a fault if a record is damaged or cut off', () => {
+    assert.equal(read([`H4sI${'/'.repeat(40)}`, ...packed].join('\n'))?.fault, 'unread');
+    assert.equal(read(packed.join('\n').slice(0, -40))?.fault, 'unread');
+  });
+
+  it('is read from a pipe', async () => {
+    const { complaints } = await runCommand(['summary', '-'], { '-': packed.join('\n') });
+    assert.match(complaints, /It has CloudTrail events/);
+  });
+
+  it('has one limit for all its records', () => {
+    const record = `${gzipSync('a'.repeat(600)).toString('base64')}\n`;
+    assert.equal(savedText(Buffer.from(record), 1000).isCut, false);
+    assert.throws(() => savedText(Buffer.from(record + record), 1000), /cannot be fully/);
   });
 });
 
