@@ -244,10 +244,17 @@ const library =
   /(?:pkcs11|hsm)[\w-]{0,32}\.(?:so|dll|dylib)\b|pkcs ?#?11 (?:lib|module|token)|(?<![\w/.-]|::)(?:hsm1|cavium)(?![\w/.:-])/i;
 /** `user:password`, with seven characters or more. Not a named field, an address, a path, a version or an ARN. */
 const pinShape =
-  /((?:(?<![^\s"'=(,[{])|(?<=[\s{]\w{1,32}:))[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:true|false)\b)(?:[^\s:"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
+  /((?:(?<![^\s"'=(,[{])(?!(?=\w{1,32}:[a-z][\w.-]{0,63}:[^\s"',\]}]{7})(?<=\{\w{1,32}:[^{}]{0,256}))|(?<=[\s{](?!arn:)\w{1,32}:))[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:true|false)\b)(?:[^\s"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
+/** With more colons: an ARN, a module, a URL, a position, an address, a version, a time, or OpenSSL's error. */
+const colonName =
+  /^[au]rn:|^jdbc:|::|:\/|\.[a-z]\w*:\d|^[\w-]+:[\da-f]{1,4}:[\da-f:]+$|:\d+\.\d+\.|\d:\d\d:\d\d|:$|^(?:routines|module|library):/i;
+
+function maskedPin(found: string, user: string): string {
+  return found.includes(':', user.length) && colonName.test(found) ? found : user + hidden;
+}
 
 function masked(text: string): string {
-  const line = library.test(text) ? text.replace(pinShape, `$1${hidden}`) : text;
+  const line = library.test(text) ? text.replace(pinShape, maskedPin) : text;
   if (!clue.test(line)) return line;
   let shown = /loginHSM|pkpspeed/.test(line) ? line.replace(loginOption, `$1${hidden}`) : line;
   for (const pattern of secrets) shown = shown.replace(pattern, `$1${hidden}`);
@@ -309,6 +316,7 @@ export function announcesSecret(line: string): boolean {
  * @param above the result for the line before
  */
 export function announcer(line: string, above: string | undefined): string | undefined {
+  if (above === undefined && !clue.test(`${withoutCodes(line).trimEnd()} `)) return undefined;
   const goingOn = above === undefined ? undefined : stillAnnounced(line, above);
   if (goingOn !== undefined || !announcesSecret(line)) return goingOn ?? openedValue(line, above);
   const shown = withoutSecrets(line, above);

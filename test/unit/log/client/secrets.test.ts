@@ -146,3 +146,26 @@ describe('a password or PIN', () => {
     }
   });
 });
+
+describe('text with several colons beside a PKCS #11 library', () => {
+  const beside = (text: string): string => `&{libcloudhsm_pkcs11.so hsm1 ${text} 0}`;
+
+  it('is masked whole if it has the shape of a PIN', () => {
+    for (const password of ['Xk3:9fjq2', 'a:b:c:long', 'summer:Holidays', '2026:Winter!'])
+      assert.equal(withoutSecrets(beside(`app_user:${password}`)), beside('app_user:****'));
+  });
+
+  it('stays if it is a name, an address or a position', () => {
+    for (const text of [
+      'arn:aws:cloudhsm:eu-west-1:111122223333:cluster/cluster-abcdefghij2',
+      'arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab',
+      'fd00:ec2:0:1:a:b:c:254',
+      'signer.js:1204:117',
+      'cloudhsm_pkcs11::session',
+      'com.amazonaws:cloudhsm-jce:5.16.2',
+      'routines:ENGINE_by_id:no such engine',
+      'Started:2026-03-12T03:12:07Z',
+    ])
+      assert.equal(withoutSecrets(beside(text)), beside(text));
+  });
+});
