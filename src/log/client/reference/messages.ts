@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../maps';
 import { table } from '../../reference/table';
 import { spellingsOf } from './spellings';
 import { callMessages } from './callMessages';
@@ -67,12 +68,9 @@ const anyClue = new RegExp(
 const candidates = new Map<string, readonly number[]>();
 
 function candidatesFor(found: string): readonly number[] {
-  let indices = candidates.get(found);
-  if (indices === undefined) {
-    indices = wordings.flatMap(({ clue }, index) => (found.startsWith(clue) ? index : []));
-    candidates.set(found, indices);
-  }
-  return indices;
+  return getOrAdd(candidates, found, () =>
+    wordings.flatMap(({ clue }, index) => (found.startsWith(clue) ? index : [])),
+  );
 }
 
 /** Finds a known message anywhere in a line. */

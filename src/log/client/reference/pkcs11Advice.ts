@@ -28,10 +28,10 @@ function advice(
 
 type Cause = Pick<ClientFact, 'usualCause' | 'whatToDo'>;
 
-/** The advice on a code that has several causes, from the first sentence of each one’s own entry. */
+/** The advice on a code that has several causes, from each one’s own entry. */
 function candidates(check: string, ...causes: readonly Cause[]): Cause & { guessesAt: 'call' } {
   const numbered = (part: keyof Cause): string =>
-    causes.map((cause, at) => `(${at + 1}) ${cause[part]?.replace(/(?<=\.) .*/, '')}`).join(' ');
+    causes.map((cause, at) => `(${at + 1}) ${cause[part]}`).join(' ');
   const whatToDo = `${check} ${numbered('whatToDo')}`;
   return { usualCause: numbered('usualCause'), whatToDo, guessesAt: 'call' };
 }
