@@ -34,7 +34,7 @@ const webWords =
 
 /** As Java, .NET, Node.js, Python, Go and Ruby print a frame, and a crashed JVM that of a library. */
 const frame =
-  /(?:^|\s)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|\S{1,256}\.go:\d+ \+0x|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|^\s+(?:raise|throw) /;
+  /(?<!\S)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|\S\.go:\d+ \+0x|^\s+(?:raise|throw) /;
 const exception =
   /(?:Exception|\wError)(?:: |\s*$)|\.(?:exceptions|errors)\.\w+(?::|\s*$)|\w\.error: |`Err` value: /;
 /** With its package, it counts at any level: servers log standard output as INFO. */
@@ -50,6 +50,7 @@ const toolWord = new RegExp(
   String.raw`(?:^\s*|: |"(?:msg|error)": ?")${errorWord}|\b${errorWord}:`,
   'i',
 );
+const lastError = new RegExp(String.raw`\n(?:[a-z][\w.-]{0,32}: )?${errorWord}(?:[: ].*)?$`, 'i');
 /** Too common to make an error of a line that does not name the HSM. */
 const ownTrouble =
   /\bnot (?:supported|available|present)|\bun(?:supported|available)|\btimed out|\bseg(?:mentation )?fault|\bErr\b|^warning:/i;
@@ -71,9 +72,9 @@ function hasTrouble(text: string): boolean {
 }
 
 /** Without the container's name, which says nothing about the line. */
-function ownText({ message }: ClientLine): string {
-  return message.replace(/^[\w.-]{1,128} +\| |^\[pod\/\S{1,256}\] /, '');
-}
+const ownText = perSample(({ message }) =>
+  message.replace(/^[\w.-]{1,128} +\| |^\[pod\/\S{1,256}\] /, ''),
+);
 
 /** The form of an application's or a tool's line, if it is part of an error. */
 export const formOfLine = perSample((line) =>
@@ -98,7 +99,7 @@ export function namesHsm(line: ClientLine): boolean {
   );
 }
 
-/** Whether a text has an error or a frame that names PKCS #11, the provider, the SDK or an HSM. */
+/** Whether a text names PKCS #11, the provider, the SDK or an HSM in an error, in a frame, or above a tool's last error. */
 export function hasOwnError(text: string): boolean {
   let end = -1;
   for (const { index } of text.matchAll(ownName)) {
@@ -110,5 +111,5 @@ export function hasOwnError(text: string): boolean {
     if (form === 'printed' ? toolWord.test(line) : form !== 'indented') return true;
     end = index + after.length;
   }
-  return false;
+  return end >= 0 && lastError.test(text.slice(-1024).trimEnd());
 }

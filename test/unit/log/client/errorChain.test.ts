@@ -195,3 +195,17 @@ describe('a log of several containers', () => {
     });
   }
 });
+
+describe('the output of a tool that names PKCS #11 only above its last error', () => {
+  const lines = ['Loading the PKCS#11 engine', 'Found 2 slots', 'Error: cannot sign a.xml', ''];
+
+  it('is a client log with that failure', async () => {
+    const { output } = await runCommand(['summary', 'a.log'], { 'a.log': lines.join('\n') });
+    assert.match(output, /\(1\)\s+Error: cannot sign a\.xml/);
+  });
+
+  it('is no client log without that name, or if it goes on', () => {
+    assert.equal(looksLikeClientLog(lines.slice(1).join('\n')), false);
+    assert.equal(looksLikeClientLog([...lines, 'Done'].join('\n')), false);
+  });
+});
