@@ -16,7 +16,7 @@ export * from './clientMemory';
 export { addClue, plainIds } from './plainLines';
 
 /** Learning a pattern costs about as much as decoding this many lines. */
-const missesToLearn: u32 = 16;
+const missesToLearn: u32 = 8;
 /** A plain line is not decoded, so its pattern pays off later. */
 const plainMissesToLearn: u32 = 255;
 const maxChainLength: u32 = 48;

@@ -13,7 +13,7 @@ import { addRowsOfKinds } from './indexing/pieceColumns';
 import { failureKey, isReturn, roleOf, type Role } from './lineRoles';
 import { processOf, type ClientLine } from './lines/clientLine';
 import { explanationOf } from './lines/describeClientLine';
-import { isSameSource } from './lines/lineSource';
+import { isSameSource, sourceOf } from './lines/lineSource';
 
 /** All occurrences of one failure. */
 export interface ClientFailure {
@@ -21,13 +21,13 @@ export interface ClientFailure {
   readonly last: Pick<PlacedLine, 'at'> & Pick<ClientLine, 'time'>;
   readonly count: number;
   /** The call that failed as a result, if a later line reports it. */
-  readonly result: PlacedLine | undefined;
+  readonly result?: PlacedLine | undefined;
   /** The error next to its first occurrence, if that says why it happened. */
   readonly cause: ClientLine | undefined;
   /** Other lines of its first occurrence: the log message above an exception, its causes, the frame that names the HSM. */
   readonly related: readonly PlacedLine[];
   /** After repeated connection attempts, the line that reports success. */
-  readonly connected: PlacedLine | undefined;
+  readonly connected?: PlacedLine | undefined;
 }
 
 /** Bounds memory by limiting distinct unknown failures and tracked threads. */
@@ -44,8 +44,8 @@ interface Counted extends NewFailure {
   first: PlacedLine;
   readonly last: { at: number; time: number; thread: number };
   count: number;
-  result: PlacedLine | undefined;
-  connected: PlacedLine | undefined;
+  result?: PlacedLine | undefined;
+  connected?: PlacedLine | undefined;
 }
 
 /** Attempts of one process to connect to one HSM. */
@@ -87,7 +87,7 @@ export class ClientFailures {
 
   private readonly tally: Tally = {
     count: (seen) => {
-      const failure = this.failure(seen, roleOf(seen.line)?.key ?? '', undefined);
+      const failure = this.failure(seen, seen.role?.key ?? '', undefined);
       return failure.first.at === seen.at && failure.count === 1 ? failure : undefined;
     },
     nameCall: (failure, call) => this.nameCall(failure, call),
@@ -140,7 +140,7 @@ export class ClientFailures {
       const thread = threads[row] ?? 0;
       const sample = piece.sample(row);
       const time = times[row] ?? NaN;
-      const seen = { line: sample, piece, row, at: piece.lineNumber(row) - 1, time, thread };
+      const seen = { line: sample, role, piece, row, at: piece.lineNumber(row) - 1, time, thread };
       if (role.is === 'connecting') {
         this.connecting(seen, role.key);
         setRecent(this.tried, thread, sample.hsm);
@@ -161,7 +161,7 @@ export class ClientFailures {
 
   private chainOf(thread: number): ErrorChain {
     const { chains } = this;
-    const source = (this.source = thread - Math.floor(thread) || this.source);
+    const source = (this.source = sourceOf(thread) || this.source);
     let chain = chains.get(source);
     if (chain === undefined) {
       if (chains.size === most) chains.values().next().value?.end();
@@ -180,6 +180,7 @@ export class ClientFailures {
       ...unnamed.last,
       at: first.at,
       line,
+      role: roleOf(line),
       piece: undefined,
       row: 0,
     });
@@ -237,16 +238,7 @@ export class ClientFailures {
       return known;
     }
     const last = { at: seen.at, time: seen.time, thread: seen.thread };
-    const [first, cause] = [placed(seen), this.causeOf(seen)];
-    const made = {
-      first,
-      last,
-      cause,
-      related: [],
-      count: 1,
-      result: undefined,
-      connected: undefined,
-    };
+    const made = { first: placed(seen), last, cause: this.causeOf(seen), related: [], count: 1 };
     this.found.set(key, made);
     return made;
   }

@@ -1,7 +1,7 @@
 /** Joins the lines that tell of one error, where no thread of the SDK does. */
 import { givesCause } from './failureCauses';
 import type { ClientPiece } from './indexing/clientPiece';
-import { asOurs, isBareAnswer, isCause, roleOf, sameness } from './lineRoles';
+import { asOurs, isBareAnswer, isCause, roleOf, sameness, type Role } from './lineRoles';
 import { answerText, hasErrorCode } from './lines/cliAnswers';
 import type { ClientLine } from './lines/clientLine';
 import { explanationOf } from './lines/describeClientLine';
@@ -17,6 +17,7 @@ export interface PlacedLine {
 export interface SeenLine {
   /** While `piece` is set, only a line with the same meaning. */
   line: ClientLine;
+  role: Role;
   piece: ClientPiece | undefined;
   readonly row: number;
   readonly at: number;
@@ -87,14 +88,14 @@ export class ErrorChain {
       this.release();
     } else {
       // The line that names the HSM stands for the error, or else the last. A frame yields to its exception.
-      if (isFrame(held)) seen.line = asOurs(seen.line);
+      if (isFrame(held)) claim(seen);
       const isKept = isFailure(held) && !isFailure(seen);
       this.related = withLine(this.related, isKept ? seen : held);
       if (isKept) return;
     }
     if (!isFailure(seen)) {
       this.told = this.fresh = undefined;
-      if (this.isAllOurs) seen.line = asOurs(seen.line);
+      if (this.isAllOurs) claim(seen);
     }
     this.held = seen;
     if (isFailure(seen) && !isOpen(seen.line)) this.release();
@@ -106,11 +107,12 @@ export class ErrorChain {
     if (seen.line.message.includes('File "')) {
       // The last frame that names the HSM stands for a traceback whose exception is not recognised.
       if (held === undefined || !isFrame(held) || !isNear(held, seen)) this.release();
-      this.held = { ...seen, line: asOurs(seen.line) };
+      this.held = seen;
+      claim(seen);
     } else if (held === undefined) {
       if (fresh !== undefined && seen.at - fresh.first.at <= maxRepeatLines) this.nameCall(call);
     } else if (!isFailure(held) && isTraceOf(held, seen)) {
-      held.line = asOurs(held.line);
+      claim(held);
       this.related = withLine(this.related, seen);
     }
   }
@@ -123,7 +125,7 @@ export class ErrorChain {
 
   /** Counts the last error. One without a time or a level is what a tool ended with. */
   end(): void {
-    if (this.held !== undefined && isUntimed(this.held)) this.held.line = asOurs(this.held.line);
+    if (this.held !== undefined && isUntimed(this.held)) claim(this.held);
     this.release();
   }
 
@@ -152,7 +154,7 @@ export class ErrorChain {
   /** Counts a failure, unless it repeats the last. */
   private tell(seen: SeenLine, related: readonly SeenLine[]): void {
     const { told, fresh } = this;
-    const { mayRepeat = false, isException = false } = roleOf(seen.line) ?? {};
+    const { mayRepeat = false, isException = false } = seen.role ?? {};
     const isNext = told !== undefined && isNear(told.seen, seen);
     const isTold = isNext && sameness(seen.line) === told.key;
     if (isTold && mayRepeat) return;
@@ -204,8 +206,8 @@ function isTraceOf(error: SeenLine, seen: SeenLine): boolean {
   return isNear(error, seen) && (isFrame(seen) || seen.at - error.at <= maxLines);
 }
 
-function isFrame({ line }: SeenLine): boolean {
-  return formOfLine(line) === 'frame';
+function isFrame({ line, role }: SeenLine): boolean {
+  return role?.is !== 'error' && formOfLine(line) === 'frame';
 }
 
 /** Whether a line is the cause or the exception of an error above it, or more of a tool's error. */
@@ -215,7 +217,7 @@ function continues(error: SeenLine, last: SeenLine | undefined, seen: SeenLine):
   if (isCause(seen.line)) return true;
   if (seen.at - Math.max(error.at, last?.at ?? 0) > 1) return false;
   if (isUntimed(seen)) return isUntimed(error) && !(isFailure(error) && isFailure(seen));
-  const isException = formOfLine(seen.line) === 'exception' && !hasLevel(seen.line);
+  const isException = !hasLevel(seen.line) && formOfLine(seen.line) === 'exception';
   return isException && formOfLine(error.line) !== 'exception';
 }
 
@@ -224,6 +226,12 @@ function isUntimed({ line, time }: SeenLine): boolean {
   return Number.isNaN(time) && formOfLine(line) === 'printed';
 }
 
-function isFailure({ line }: SeenLine): boolean {
-  return roleOf(line)?.is === 'failure';
+function isFailure({ role }: SeenLine): boolean {
+  return role?.is === 'failure';
+}
+
+/** Makes a line a failure of the client, although its own words do not show it. */
+function claim(seen: SeenLine): void {
+  seen.line = asOurs(seen.line);
+  seen.role = roleOf(seen.line);
 }

@@ -1,6 +1,7 @@
 import { lastNotAbove } from '../../ordering/binarySearch';
 import { looksLikeAuditLog } from '../../text/looksLikeAuditLog';
 import { ClientFailures } from '../clientFailures';
+import { sourceOf } from '../lines/lineSource';
 import { looksLikeClientLog } from '../lines/looksLikeClientLog';
 import { ClientKinds } from './clientKinds';
 import type { ClientLog } from '../clientLog';
@@ -72,7 +73,7 @@ export class ClientIndex {
       lines,
       kinds,
       patterns,
-      threads: columns.threads.every(Number.isInteger) ? undefined : columns.threads.slice(),
+      threads: columns.threads.some(sourceOf) ? columns.threads.slice() : undefined,
       texts: textsOf(piece, bytes),
     });
     this.length += piece.length;
@@ -132,18 +133,13 @@ class PartCursor {
 
   read<Value>(row: number, value: (at: number, texts: RowTexts, part: Part) => Value): Value {
     if (this.open === undefined || !hasRow(this.open.part, row)) {
-      const part = this.find(row);
+      const { parts } = this;
+      const part = parts[lastNotAbove(parts.length, (at) => parts[at]?.firstRow ?? 0, row)];
+      if (part === undefined || !hasRow(part, row)) throw new RangeError(`no row ${row}`);
       this.open = { part, texts: part.texts() };
     }
     const { part, texts } = this.open;
     return value(row - part.firstRow, texts, part);
-  }
-
-  private find(row: number): Part {
-    const { parts } = this;
-    const part = parts[lastNotAbove(parts.length, (at) => parts[at]?.firstRow ?? 0, row)];
-    if (part === undefined || !hasRow(part, row)) throw new RangeError(`no row ${row}`);
-    return part;
   }
 }
 

@@ -1,5 +1,6 @@
 import { threadKey, type ClientLine } from '../lines/clientLine';
 import type { LineContext } from '../lines/lineContext';
+import { sourceOf } from '../lines/lineSource';
 import type { ClientPiece } from './clientPiece';
 import type { MatchedLines } from './lineMatcher';
 import type { LinePattern } from './linePattern';
@@ -48,7 +49,7 @@ export function recordRows(
       if (time !== undefined) columns.times[at] = time;
       if (context !== undefined) contexts.set(at, context);
       columns.threads[at] =
-        threadKey(line.process, line.thread) + (source || (columns.threads[at] ?? 0) % 1);
+        threadKey(line.process, line.thread) + (source || sourceOf(columns.threads[at] ?? 0));
       next = at + 1;
     }
   }

@@ -1,4 +1,5 @@
 import type { ClientLine } from '../lines/clientLine';
+import { sourceOf } from '../lines/lineSource';
 import { dayMs } from '../lines/lineTimes';
 import type { MatchedLines } from './lineMatcher';
 import type { PieceColumns } from './pieceColumns';
@@ -38,8 +39,8 @@ export class RowTimes {
     let { stream } = this;
     for (let row = 0; row < threads.length; row++) {
       const key = threads[row] ?? 0;
-      if (Number.isInteger(key)) threads[row] = key + stream;
-      else stream = key - Math.floor(key);
+      if (sourceOf(key) === 0) threads[row] = key + stream;
+      else stream = sourceOf(key);
     }
     this.stream = stream;
   }

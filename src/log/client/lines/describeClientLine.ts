@@ -233,7 +233,7 @@ export function isFailedRecord({ kind, level = '' }: ClientLine): boolean {
 }
 
 /** Whether a line without a level of the SDK says that something failed there, in known words or not. */
-export function reportsFailure(line: ClientLine): boolean {
+export const reportsFailure = perSample((line): boolean => {
   const { kind, level, message, codes } = line;
   if (level !== undefined || kind === 'command') return false;
   if (kind === 'server' && /\bfailed\b/.test(message)) return true;
@@ -241,7 +241,7 @@ export function reportsFailure(line: ClientLine): boolean {
   if (kind === 'answer' || line.isOurs === true || reportsError(message)) return true;
   // An audit event's response is no line of a client.
   return isError(line) && namesHsm(line) && !/\d:HSM Error: /.test(message);
-}
+});
 
 /** The components of Client SDK 5, by the words that name them, each with its log. */
 const components = [

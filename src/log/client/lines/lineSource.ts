@@ -42,7 +42,10 @@ export function sourceKey(name: string | undefined): number {
   return ((hash >>> 14) | 1) / 2 ** 18;
 }
 
+/** The `sourceKey` in a thread's key. */
+export const sourceOf = (key: number): number => key - Math.floor(key);
+
 /** Whether two keys may be of one source: most lines do not name theirs. */
 export function isSameSource(one: number, other: number): boolean {
-  return Number.isInteger(one) || Number.isInteger(other) || Number.isInteger(one - other);
+  return sourceOf(one) === 0 || sourceOf(other) === 0 || sourceOf(one) === sourceOf(other);
 }
