@@ -23,7 +23,7 @@ import { readRulesFile, rulesOption } from './rulesOption';
 import { baselineRefusal, newsOf } from './alerts';
 import { readBaseline } from './sarifBaseline';
 import { trailOutage } from '../../answers/questions/lookedUpCalls';
-import { safetyOf, verdictOf, whyNoRecord } from '../../answers/questions/audit';
+import { safetyOf, verdictOf } from '../../answers/questions/audit';
 import { reportOf } from '../../answers/questions/report';
 
 export const audit: Command = {
@@ -113,9 +113,7 @@ export const audit: Command = {
     const now = io.now?.() ?? Date.now();
     const period = periodOf(words, now);
     if (!(record.first < period.to && record.last >= period.from)) {
-      const isEmpty = !Number.isFinite(record.first);
-      const why = isEmpty ? whyNoRecord(set.logs) : l10n.t('there are no events in this period.');
-      if (complaints.events > 0) tell(io, why);
+      if (Number.isFinite(record.first)) tell(io, l10n.t('there are no events in this period.'));
       complaints.raise(exitCodes.found);
       complaints.end(false);
       return complaints.exitCode;

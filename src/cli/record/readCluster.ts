@@ -14,6 +14,7 @@ import { reportFormatOption, sampleOption } from '../inputOptions';
 import type { LogSet } from '../../answers/logSet';
 import { listedAtOption, listedSet } from '../listings';
 import type { NamedLog } from '../../answers/namedLog';
+import { whyNoRecord } from '../../answers/questions/audit';
 import { readLog } from '../../answers/input/readLog';
 import { TextSpill } from '../../sources/files/textSpill';
 import { atOnce } from '../../log/slices';
@@ -124,5 +125,6 @@ export async function readCluster(
   const record = watched(set.record(), l10n.t('Replaying the events'), io);
   for (const { code, file, sentence } of atOnce(set.recordNotes()))
     complaints.add(code, file, sentence);
+  if (complaints.events > 0 && !Number.isFinite(record.first)) tell(io, whyNoRecord(set.logs));
   return { set, record };
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { auditLog, certificateText } from '../../extension/auditTexts';
 import { parseCommandLine } from '../../../src/cli/commandLine';
 import { commands } from '../../../src/cli/commands';
 import { isoMicroseconds } from '../../../src/log/time/moments';
@@ -346,4 +347,15 @@ describe('the logs of more than 1,000 HSMs', () => {
     assert.match((await runCommand(['state', 'fewer'], files)).output, /HSMs \(1000\)/);
     assert.equal((await runCommand(['decode', 'all'], files)).code, 0);
   });
+});
+
+describe('certificate events alone', () => {
+  for (const words of [['state'], ['life', '--user', 'admin']]) {
+    it(`make ${words[0]} ask for the logs of the HSMs`, async () => {
+      const { complaints } = await runCommand([...words, 'a.log'], {
+        'a.log': auditLog(certificateText),
+      });
+      assert.match(complaints, /only certificate storage events\. Add the logs of/);
+    });
+  }
 });
