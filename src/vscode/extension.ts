@@ -129,7 +129,8 @@ export async function activate({
     tree,
     view,
     view.onDidChangeSelection(({ selection }) => void tree.select(selection[0]).catch(report)),
-    view.onDidExpandElement(({ element }) => void tree.expanded(element).catch(report)),
+    view.onDidExpandElement(({ element }) => void tree.expanded(element, true).catch(report)),
+    view.onDidCollapseElement(({ element }) => void tree.expanded(element, false).catch(report)),
     loadFor(
       [auditLanguage, decodedLanguage, trailLanguage, insightsLanguage, resultLanguage],
       language,

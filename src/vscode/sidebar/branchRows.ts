@@ -1,5 +1,7 @@
+import * as vscode from 'vscode';
+import { printable } from '../../log/text/printable';
 import { nextTurn } from '../lazy';
-import type { ClusterAlarm } from '../../sources/clusterHealth/healthSource';
+import { groupedBy } from '../../log/maps';
 import { asHumanError } from '../../sources/humanError';
 import { clusterState, unloggedClusters, noLogsReasons, hsmsWithoutStreams } from './resourceState';
 import type { Favourites } from './favourites';
@@ -142,8 +144,9 @@ export class BranchRows {
     const { items, hasMore, error: cause } = await list.shown();
     if (list.isStopped) return [];
     const error = cause === undefined ? undefined : asHumanError(cause);
-    const connection = connectionOf(parent).name;
-    this.options.message.set(nodeId(parent), error && { connection, error });
+    const connection = printable(connectionOf(parent).name);
+    const failure = error && vscode.l10n.t('{0}: {1}', connection, printable(error.message, 2048));
+    this.options.message.set(nodeId(parent), failure);
     const { filter: text } = list;
     const head: readonly FilterNode[] =
       text === undefined ? [] : [{ kind: 'filter', parent, text, count: items.length }];
@@ -163,6 +166,8 @@ export class BranchRows {
     // Update the "as of" time. Defer, or VS Code would drop these rows.
     if (health !== before) void nextTurn().then(() => this.options.changed(node));
     for (const cause of health.causes) this.options.report(cause);
+    // The source lists an alarm once for each of its metrics.
+    const byName = groupedBy(health.alarms, ({ name }) => name).values();
     return [
       ...health.errors.map((error, index): MessageNode => ({
         kind: 'message',
@@ -176,11 +181,7 @@ export class BranchRows {
         reading,
         health,
       })),
-      ...alarmsByName(health.alarms).map((alarms): AlarmNode => ({
-        kind: 'alarm',
-        parent: node,
-        alarms,
-      })),
+      ...Array.from(byName, (alarms): AlarmNode => ({ kind: 'alarm', parent: node, alarms })),
     ];
   }
 }
@@ -193,15 +194,4 @@ function withOffer(message: MessageNode): MessageNode[] {
   return offers === 'signIn' || offers === 'changeRegion'
     ? [message, { ...message, offers }]
     : [message];
-}
-
-/** Groups by name: the source lists an alarm once for each of its metrics. */
-function alarmsByName(listed: readonly ClusterAlarm[]): readonly AlarmNode['alarms'][] {
-  const alarms = new Map<string, [ClusterAlarm, ...ClusterAlarm[]]>();
-  for (const alarm of listed) {
-    const same = alarms.get(alarm.name);
-    if (same === undefined) alarms.set(alarm.name, [alarm]);
-    else same.push(alarm);
-  }
-  return [...alarms.values()];
 }

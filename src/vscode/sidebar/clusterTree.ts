@@ -12,7 +12,6 @@ import {
   type MessageNode,
   type Node,
   type StreamNode,
-  parentOf,
   listOf,
   listOwner,
 } from './nodes';
@@ -29,11 +28,6 @@ export interface TreeConnections {
   problems(): readonly string[];
   /** The source of a connection or of the sample; throws `HumanError`. */
   source(name: string): LogSource;
-}
-
-/** Whether the bundled sample is shown. */
-export interface SampleSetting {
-  readonly value: boolean;
 }
 
 /** VS Code registers children a moment after it gets them, and has no event for that. */
@@ -53,7 +47,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   private roots: readonly ConnectionNode[] | undefined;
   /** Nodes whose children VS Code has requested but not yet registered. */
   private readonly registering = new Map<Node, Promise<void>>();
-  /** The ids of the nodes whose children have been shown. */
+  /** The ids of the nodes that are expanded. */
   private readonly opened = new Set<string>();
 
   /**
@@ -62,7 +56,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
    */
   constructor(
     private readonly connections: TreeConnections,
-    private readonly showSample: SampleSetting,
+    private readonly showSample: { readonly value: boolean },
     private readonly openLog: vscode.Command,
     report: (error: unknown) => void,
     private readonly time: TreeTimeFormat,
@@ -87,10 +81,6 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     return node.kind === 'cluster' || node.kind === 'stream'
       ? this.favourites.mark(node, item)
       : item;
-  }
-
-  getParent(node: Node): Node | undefined {
-    return parentOf(node);
   }
 
   async getChildren(node?: Node): Promise<Node[]> {
@@ -172,9 +162,11 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     await this.redraw(node.kind === 'cluster' ? node.connection : node.parent);
   }
 
-  /** Reloads stale health when its node is expanded again. */
-  async expanded(node: Node): Promise<void> {
-    if (node.kind === 'health' && (await node.list.expire())) this.changes.fire(node);
+  /** Follows which nodes are expanded, and reloads stale health when it is shown again. */
+  async expanded(node: Node, isExpanded = true): Promise<void> {
+    if (isExpanded) this.opened.add(nodeId(node));
+    else this.opened.delete(nodeId(node));
+    if (isExpanded && node.kind === 'health' && (await node.list.expire())) this.changes.fire(node);
   }
 
   /** Follows the settings. A connection that has not changed keeps its rows. */
@@ -195,18 +187,13 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
         await Promise.all(this.connectionNodes().map((root) => this.refresh(root)));
         return;
       case 'connection':
-        for (const cluster of owner.clusters.loaded) this.stop(cluster);
-        owner.clusters.reset();
-        owner.facts.reset();
-        break;
       case 'cluster':
-        owner.streams.reset();
-        owner.health?.list.reset();
+        this.stop(owner);
+        listOf(owner).reset();
         break;
       case 'health':
         owner.list.reset();
     }
-    this.message.set(nodeId(owner), undefined);
     await this.redraw(owner);
   }
 
@@ -231,7 +218,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     this.changes.dispose();
   }
 
-  /** Aborts the fetches of a discarded node and clears its error message. */
+  /** Aborts the fetches of a node and clears its error message. */
   private stop(node: ConnectionNode | ClusterNode): void {
     if (node.kind === 'connection') {
       for (const cluster of node.clusters.loaded) this.stop(cluster);

@@ -38,10 +38,7 @@ export class Favourites {
 
   /** Moves favourites to the front, otherwise keeping the order. */
   first<Item extends ClusterNode | StreamNode>(items: readonly Item[]): readonly Item[] {
-    const ids = new Set(this.ids());
-    if (ids.size === 0) return items;
-    const isFavourite = (item: Item): boolean => ids.has(nodeId(item));
-    return [...items.filter(isFavourite), ...items.filter((item) => !isFavourite(item))];
+    return items.toSorted((one, other) => Number(this.has(other)) - Number(this.has(one)));
   }
 
   mark(node: ClusterNode | StreamNode, item: vscode.TreeItem): vscode.TreeItem {
@@ -58,11 +55,9 @@ export class Favourites {
 
   /** The names of the favourites directly under the node with this id. */
   under(id: string): readonly string[] {
-    const parent = JSON.parse(id) as readonly string[];
     return this.ids().flatMap((one) => {
       const parts = JSON.parse(one) as readonly string[];
-      const isChild = parts.length === parent.length + 1;
-      return isChild && parent.every((part, at) => parts[at] === part) ? parts.slice(-1) : [];
+      return JSON.stringify(parts.slice(0, -1)) === id ? parts.slice(-1) : [];
     });
   }
 

@@ -12,13 +12,9 @@ export class HealthList {
   private known: ClusterHealth | undefined;
 
   constructor(
-    private readonly open: () => Promise<HealthSource>,
+    readonly source: () => Promise<HealthSource>,
     private readonly cluster: () => Cluster,
   ) {}
-
-  source(): Promise<HealthSource> {
-    return this.open();
-  }
 
   get last(): ClusterHealth | undefined {
     return this.known;
@@ -27,7 +23,7 @@ export class HealthList {
   /** @returns undefined if reset in the meantime */
   async read(): Promise<ClusterHealth | undefined> {
     const { signal } = this.abort;
-    this.reading ??= this.open().then((health) => readHealth(health, this.cluster(), signal));
+    this.reading ??= this.source().then((health) => readHealth(health, this.cluster(), signal));
     try {
       const health = await this.reading;
       if (signal.aborted) return undefined;
@@ -44,7 +40,7 @@ export class HealthList {
   async expire(): Promise<boolean> {
     const { known } = this;
     if (known === undefined) return false;
-    const now = (await this.open()).now();
+    const now = (await this.source()).now();
     if (known !== this.known || now - known.now < freshMs) return false;
     this.reset();
     return true;

@@ -19,12 +19,8 @@ export class LazyTree implements vscode.TreeDataProvider<Node>, vscode.Disposabl
     return (await this.tree()).getChildren(node);
   }
 
-  async getParent(node: Node): Promise<Node | undefined> {
-    return (await this.tree()).getParent(node);
-  }
-
-  async expanded(node: Node): Promise<void> {
-    await (await this.tree()).expanded(node);
+  async expanded(node: Node, isExpanded: boolean): Promise<void> {
+    await (await this.tree()).expanded(node, isExpanded);
   }
 
   async select(node: Node | undefined): Promise<void> {

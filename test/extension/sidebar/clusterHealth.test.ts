@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
 import { ClusterTree } from '../../../src/vscode/sidebar/clusterTree';
 import { Favourites } from '../../../src/vscode/sidebar/favourites';
-import type { Node } from '../../../src/vscode/sidebar/nodes';
+import { parentOf, type Node } from '../../../src/vscode/sidebar/nodes';
 import { TreeTimeFormat } from '../../../src/vscode/sidebar/itemText';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import type { LogSource } from '../../../src/sources/logSource';
@@ -32,12 +32,12 @@ function treeOf(source: LogSource) {
     const [cluster] = await children(connection);
     const found = (await children(cluster)).find(({ kind }) => kind === 'health');
     assert.ok(found);
-    assert.equal(tree.getParent(found), cluster);
+    assert.equal(parentOf(found), cluster);
     return found;
   };
   const rows = async (node: Node): Promise<readonly string[]> =>
     (await children(node)).map((child) => {
-      assert.equal(tree.getParent(child), node);
+      assert.equal(parentOf(child), node);
       const { label, description } = item(child);
       assert.equal(typeof label, 'string');
       return `${label as string}: ${description as string}`;

@@ -150,6 +150,20 @@ describe('the tree of clusters', () => {
     assert.deepEqual(closed.asked, []);
   });
 
+  it('reloads the streams of a cluster only while it is expanded', async () => {
+    const source = new FakeSource([['cluster-a']], [[{ name: 'hsm-a' }]]);
+    const { tree, row, rows } = treeOf({ prod: source });
+    const cluster = await row('cluster-a', await row('prod'));
+    await rows(cluster);
+    source.asked.length = 0;
+    await tree.expanded(cluster.node, false);
+    await tree.refresh();
+    assert.deepEqual(source.asked.splice(0), ['clusters 0']);
+    await tree.expanded(cluster.node, true);
+    await tree.refresh();
+    assert.deepEqual(source.asked, ['clusters 0', 'streams cluster-a 0']);
+  });
+
   it('expands a connection that was just added, and keeps the rows of the others', async () => {
     const sources = { prod: new FakeSource([['cluster-a']]), test: new FakeSource([]) };
     const settings = [{ name: 'prod', region: 'us-east-1' }];

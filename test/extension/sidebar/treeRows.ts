@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { ClusterTree } from '../../../src/vscode/sidebar/clusterTree';
 import { Favourites } from '../../../src/vscode/sidebar/favourites';
-import type { Node } from '../../../src/vscode/sidebar/nodes';
+import { parentOf, type Node } from '../../../src/vscode/sidebar/nodes';
 import { TreeTimeFormat } from '../../../src/vscode/sidebar/itemText';
 import { checkConnections } from '../../../src/sources/connections/connectionCheck';
 import { HumanError } from '../../../src/sources/humanError';
@@ -66,7 +66,7 @@ export function treeOf(
     (await tree.getChildren(parent?.node)).map((node) => {
       const item = tree.getTreeItem(node);
       assert.equal(typeof item.label, 'string', 'a label with highlights');
-      assert.equal(tree.getParent(node), parent?.node);
+      assert.equal(parentOf(node), parent?.node);
       return { node, item, label: item.label as string };
     });
   const row = async (label: string, parent?: Row): Promise<Row> => {

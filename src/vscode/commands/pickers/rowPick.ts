@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
 import type { ClusterNode, ConnectionNode, StreamNode } from '../../sidebar/nodes';
+import { parentOf } from '../../sidebar/nodes';
 import { allItems } from '../../../sources/logSource';
 import type { Context } from '../context';
 import { withCancellableProgress } from '../progress';
@@ -96,7 +97,7 @@ export async function pickAmong<One extends Row>(
 ): Promise<One | undefined> {
   if (rows.length === 1) return rows[0];
   return pickOne(context, title, rows, (row) => {
-    const parent = context.tree.getParent(row);
+    const parent = parentOf(row);
     return parent === undefined ? '' : plainText(context.tree.getTreeItem(parent).label);
   });
 }
