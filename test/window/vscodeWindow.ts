@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { mkdir } from 'node:fs/promises';
 import * as path from 'node:path';
 import { errors, type Locator, type Page } from 'playwright-core';
@@ -267,21 +268,31 @@ export class VSCodeWindow {
       .locator('.monaco-hover:not(.hidden):not(.workbench-hover) .hover-contents')
       .filter({ hasNotText: /^Loading\.\.\.$/ });
     // The editor asks once per position, so retry while the extension starts.
-    for (let left = waitMs; left > 0 && !(await hover.first().isVisible()); left -= retryMs) {
-      await this.pointAt(text);
-      await hover.first().waitFor({ timeout: retryMs }).catch(ignoreTimeout);
+    for (let left = waitMs; left > 0; left -= retryMs) {
+      // A hover that is still open belongs to wherever the mouse was before.
+      await this.page.mouse.move(1, 1);
+      await hover.first().waitFor({ state: 'hidden' });
+      const box = await this.pointAt(text);
+      const isShown = await hover
+        .first()
+        .waitFor({ timeout: retryMs })
+        .then(() => true, ignoreTimeout);
+      // A code lens or an inlay hint may have moved another text under the mouse.
+      if (isShown && isDeepStrictEqual(box, await boxOfText(await this.line(text), text))) break;
     }
     await hover.first().waitFor({ timeout: retryMs });
     return (await hover.allInnerTexts()).map((part) => plainText(part).trim()).join('\n');
   }
 
-  /** Moves the mouse to the middle of a text in a rendered line of the editor. */
-  async pointAt(text: string): Promise<void> {
+  /** Moves the mouse to the middle of a text in a rendered line of the editor, and returns its box. */
+  async pointAt(text: string): ReturnType<typeof boxOfText> {
     const box = await boxOfText(await this.line(text), text);
     if (!box) throw new Error(`"${text}" is not in one rendered line.`);
-    // Move twice: the editor shows hovers only for a moving mouse.
-    await this.page.mouse.move(box.x - 40, box.y + box.height * 3);
-    await this.page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 4 });
+    // The editor shows hovers only for a moving mouse. A longer way would cross other lines.
+    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+    await this.page.mouse.move(x - 1, y);
+    await this.page.mouse.move(x, y);
+    return box;
   }
 
   /** Shows a container of the activity bar by its title. */

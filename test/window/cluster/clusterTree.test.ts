@@ -8,6 +8,7 @@ const id = 'cluster-abcdefghij2';
 const silent = 'cluster-klmnopqrst2';
 const busy = 'cluster-uvwxyz23452';
 const logGroup = `/aws/cloudhsm/${id}`;
+const star = '.custom-view-tree-node-item-icon.codicon-star-full';
 const at = Date.UTC(2026, 2, 1, 3, 12);
 
 describe('the tree of clusters in the window', () => {
@@ -106,7 +107,7 @@ describe('the tree of clusters in the window', () => {
     await picture(window(), 'tree-filter');
 
     await rowMenu(window(), 'hsm-007', 'Add to Favourites');
-    await (await window().treeRow('hsm-007')).locator('.codicon-star-full').waitFor();
+    await (await window().treeRow('hsm-007')).locator(star).waitFor();
 
     // Stale rows stay visible until the new ones load.
     const { store, surroundings } = endpoint;
@@ -125,5 +126,9 @@ describe('the tree of clusters in the window', () => {
     const shown = rows.slice(first, first + 3).map(({ label }) => label);
     assert.deepEqual(shown, ['Health', 'hsm-007', 'hsm-119']);
     await picture(window(), 'tree-favourites');
+
+    // Favourites last as long as the window, which the next test shares.
+    await rowMenu(window(), 'hsm-007', 'Remove from Favourites');
+    await window().page.locator(star).waitFor({ state: 'detached' });
   });
 });

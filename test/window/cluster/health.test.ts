@@ -54,6 +54,11 @@ describe('the health of a cluster in the window', () => {
     assert.match(row('Connections') ?? '', /^\d+ connections? of 2,048$/);
     assert.match(row('payments-hsm-no-clients') ?? '', /^in alarm since Apr 17/);
     await picture(window(), 'health-tree');
+
+    // The next test shares the sample's rows.
+    const metric = await window().treeRow('Temperature');
+    await (await window().treeRow('Health')).locator('.monaco-tl-twistie').click();
+    await metric.waitFor({ state: 'detached' });
   });
 
   it('opens as charts under a timeline', async () => {

@@ -86,14 +86,7 @@ describe('decoded views in a window of usual width', () => {
     const copy = await window().line('login of ');
     assert.match(plainText(await copy.innerText()), /\+\d+\.\d ms/);
     await picture(window(), 'merged-end');
-    const hover = page.locator('.monaco-hover', { hasText: 'Inferred, not logged' });
-    // A slow window may still show the previous hover.
-    for (let tries = 0; tries < 5 && !(await hover.isVisible()); tries++) {
-      await page.keyboard.press('Escape');
-      await page.mouse.move(0, 0);
-      await window().hover('login of ');
-    }
-    await hover.waitFor();
+    assert.match(await window().hover('login of '), /Inferred, not logged/);
     await picture(window(), 'merged-hover');
   });
 
