@@ -33,6 +33,7 @@ export function inGroups<Item extends { readonly group: Group }>(
 function atEnd({ failing, facts, isPart }: Verdict, clock: (usecs: number) => string): string {
   const whole = facts.end < facts.record.last ? l10n.t('the period') : l10n.t('the audit log');
   const end = `${isPart ? l10n.t('the loaded part') : whole}, ${clock(facts.end)}`;
+  if (facts.lacksResults) return l10n.t('Unknown, because results in the log cannot be read.');
   if (failing === undefined) return l10n.t('Nothing is failing at the end of {0}.', end);
   const { review, exception, headline } = failing;
   const why = review ? l10n.t('Reviewed') : exception ? l10n.t('Excepted') : l10n.t('Not listed');

@@ -43,6 +43,17 @@ describe('the three groups of an audit @slow', () => {
     assert.match(await audit([...march, '--format', 'md']), /Nothing is failing .*, 31 Mar 23/);
   });
 
+  it('does not say so if results cannot be read', async () => {
+    const text = tellStory(1)[0]!
+      .events.slice(0, 100)
+      .map(({ message }) => `${message}\n\n`)
+      .join('');
+    const { output } = await runCommand(['audit', 'a.log'], {
+      'a.log': text.replace(/^Response.*\n/gm, ''),
+    });
+    assert.match(output, /^Happening now\n {2}Unknown, because results/m);
+  });
+
   it('names a failure that a baseline or a search hides', async () => {
     const baseline = { 'old.sarif': await audit(['--format', 'sarif']) };
     for (const words of [

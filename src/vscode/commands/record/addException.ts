@@ -125,9 +125,15 @@ function askForLastDay(title: string, all: readonly DescribedFinding[]) {
   const times = all.map(({ time }) => time);
   const [since, first] = [formatUtcDay(Math.min(...times)), formatUtcDay(Math.max(...times))];
   const what = withoutLinks(distinct(all.map(formatSilenced)).join('; '));
+  const also = vscode.l10n.t('That includes related findings, such as a burst or refused logins.');
   return vscode.window.showInputBox({
     title,
-    prompt: vscode.l10n.t('From {0} through this day (UTC), this silences {1}.', since, what),
+    prompt: vscode.l10n.t(
+      'From {0} through this day (UTC), this silences {1}. {2}',
+      since,
+      what,
+      also,
+    ),
     value: formatUtcDay(Math.max(...all.map(({ last }) => last))),
     ignoreFocusOut: true,
     validateInput: (text) => {
