@@ -40,7 +40,7 @@ export function* verdictInSteps(
     method !== 'observation' ||
     id === 'assumption-fails' ||
     observed.some((one) => one.rules.includes(id));
-  const { ids } = record;
+  const ids = record.ids();
   const reviews = given.reviews?.filter((review) => isOfCluster(review, ids)) ?? [];
   const rules = { ...given, reviews, rules: given.rules.filter(hasInput) };
   const context = yield* readContext(facts, rules, scope.readAt);

@@ -68,9 +68,10 @@ export class ClusterRecord {
     ));
   }
 
-  /** The ids of the cluster and its HSMs, as far as the logs name them. */
-  get ids(): readonly string[] {
-    const hsms = this.hsms.toSorted((one, other) => one.last - other.last);
+  /** The ids of the cluster and its HSMs, as far as the logs name them; nearest to a time first. */
+  ids(time = this.last): readonly string[] {
+    const distance = ({ first, last }: Hsm): number => Math.max(first - time, time - last);
+    const hsms = this.hsms.toSorted((one, other) => distance(one) - distance(other));
     const cluster = clusterIn(this.logs.find((log) => log.cluster !== undefined)?.cluster);
     return [cluster, ...hsms.map(({ name }) => hsmIdIn(name))].filter((id) => id !== undefined);
   }

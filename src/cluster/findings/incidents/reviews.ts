@@ -45,8 +45,8 @@ interface Reviewable {
 /** The review that closes an incident as it stands, as a rules file writes it. */
 export function writtenReview({ id, cluster, extent }: Reviewable, reason: string): object {
   const through = `${formatUtc(extent.through).replace(' ', 'T')}Z`;
-  // The oldest and newest are enough where HSMs are replaced often.
-  const ids = cluster.length > 0 && { cluster: cluster.toSpliced(3, cluster.length - 6) };
+  // Where HSMs are replaced often, those around the incident are enough.
+  const ids = cluster.length > 0 && { cluster: cluster.slice(0, 6) };
   const { findings, covers } = extent;
   return { incident: id, ...ids, findings, through, covers, reason };
 }

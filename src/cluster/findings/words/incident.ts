@@ -48,7 +48,7 @@ export class Incident implements ReviewState {
   }
 
   get cluster(): readonly string[] {
-    return this.context.facts.record.ids;
+    return this.context.facts.record.ids(this.extent.through);
   }
 
   get extent(): Extent {

@@ -36,6 +36,19 @@ describe('the cluster of a review @slow', () => {
     assert.ok(!closes(rules, 'file', other[1]));
   });
 
+  it('is named first by the HSMs that it had at the time', () => {
+    const { incidents, facts } = audit('{}', own[0]);
+    for (const { cluster, extent } of incidents) {
+      const present = facts.record.hsms.filter(
+        ({ first, last }) => first <= extent.through && extent.through <= last,
+      );
+      assert.deepEqual(
+        cluster.slice(0, present.length).sort(),
+        present.map(({ name }) => name).sort(),
+      );
+    }
+  });
+
   it('is any cluster if the review names none', () => {
     const rules = reviewed('{}', 'file');
     assert.doesNotMatch(rules, /"cluster"/);
