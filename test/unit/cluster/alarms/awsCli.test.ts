@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { devNull } from 'node:os';
 import { awsCli } from '../../../../src/cluster/alarms/awsCli';
 import { recommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
 import {
@@ -13,6 +12,7 @@ import {
 } from './alarmPlans';
 import { isInstalled } from './isInstalled';
 import { skipOnWindows } from '../../../host/skips';
+import { hermeticAws } from '../../../host/hermeticAws';
 
 /** The argument lists of every `aws` that a script calls. */
 function callsOf(script: string, environment: NodeJS.ProcessEnv = {}): readonly string[][] {
@@ -72,7 +72,6 @@ describe('alarms as AWS CLI', () => {
   });
 
   it('are taken by the AWS command line where it is installed @slow', function () {
-    if (!isInstalled('aws')) this.skip();
     const plan = plans[2]!;
     const short = {
       ...plan,
@@ -84,8 +83,15 @@ describe('alarms as AWS CLI', () => {
     const checking = 'aws() { command aws "$@" --generate-cli-skeleton output; }\n';
     const checked = spawnSync('bash', ['-c', checking + awsCli(short)], {
       encoding: 'utf8',
-      env: { PATH: process.env.PATH, HOME: process.env.HOME, AWS_CONFIG_FILE: devNull },
+      env: {
+        PATH: process.env.PATH,
+        HOME: process.env.HOME,
+        ...hermeticAws,
+        AWS_PROFILE: undefined,
+        AWS_ENDPOINT_URL: 'http://127.0.0.1:9',
+      },
     });
+    if (checked.status !== 0 && !isInstalled('aws')) this.skip();
     assert.equal(checked.stderr, '');
     assert.equal(checked.status, 0);
   });

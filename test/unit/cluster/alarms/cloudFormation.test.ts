@@ -125,12 +125,12 @@ describe('alarms as CloudFormation', () => {
   });
 
   it('pass cfn-lint where it is installed @slow', function () {
-    if (!isInstalled('cfn-lint')) this.skip();
     // Its alarms are on a metric and on several, with and without dimensions.
     const linted = spawnSync('cfn-lint', ['--non-zero-exit-code', 'informational'], {
       input: cloudFormation(plans[2]!),
       encoding: 'utf8',
     });
+    if (linted.status !== 0 && !isInstalled('cfn-lint')) this.skip();
     assert.equal(linted.stdout + linted.stderr, '');
     assert.equal(linted.status, 0);
   });
