@@ -183,7 +183,8 @@ export function before({ after = [], needs = [] }) {
  * @param {readonly string[]} names empty for all but `quick` and `release`
  */
 export function chosenParts(names) {
-  if (names.length === 0) return parts.filter((part) => !/^(quick|release)-/.test(part.name));
+  if (names.length === 0)
+    return parts.filter((part) => !/^(quick|release)-/.test(part.name)).map(withBundle);
   const chosen = new Set();
   const choose = (part) => {
     chosen.add(part);
@@ -198,4 +199,10 @@ export function chosenParts(names) {
     meant.forEach(choose);
   }
   return parts.filter((part) => chosen.has(part));
+}
+
+/** A whole run builds the bundles anyway, so its unit tests can start the faster command line. */
+function withBundle(part) {
+  if (part.name !== 'unit') return part;
+  return { ...part, needs: ['build'], env: { ...part.env, CLOUDHSM_TEST_BUNDLED: 'yes' } };
 }

@@ -13,6 +13,8 @@ export const testEnvironment = {
   seed: 'CLOUDHSM_TEST_SEED',
   /** How many innocent clusters the property test of the findings composes. */
   clusters: 'CLOUDHSM_TEST_CLUSTERS',
+  /** If set, dist/ is up to date, and unit tests start its command line, which loads faster. */
+  bundled: 'CLOUDHSM_TEST_BUNDLED',
   /** Comma-separated path prefixes to skip in test/extension/. */
   without: 'CLOUDHSM_TEST_WITHOUT',
   /** If set, a served VS Code does not compress what it sends to its page. */

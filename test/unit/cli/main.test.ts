@@ -7,8 +7,7 @@ import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
 import { skip, skipOnWindows } from '../../host/skips';
-
-const program = path.resolve(__dirname, '../../../src/cli/main.js');
+import { program } from './program';
 
 const event = (sequence: number, opcode: string) =>
   `Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x${sequence.toString(16)}\nOpcode : ${opcode} (0xd)\n\n`;

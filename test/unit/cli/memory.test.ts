@@ -6,8 +6,7 @@ import { auditLogText } from '../../bench/fixtures/auditLog';
 import { sampleEvents } from '../../fixtures/containers/storedEvents';
 import { supervisedVariable } from '../../../src/cli/tightLimits';
 import { skip } from '../../host/skips';
-
-const program = path.join(__dirname, '../../../src/cli/main.js');
+import { program } from './program';
 
 const sampleLog = path.join(
   __dirname,

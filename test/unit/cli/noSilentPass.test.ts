@@ -11,6 +11,7 @@ import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
 import { runCommand, runOnDisk } from './fakeIo';
 import { sampleTexts } from '../../fixtures/sample/sampleTexts';
+import { program } from './program';
 
 const hsms = clusterStory().hsms.map(({ name, events }) => ({
   name,
@@ -359,7 +360,6 @@ describe('an answer on files', () => {
 
   for (const format of ['text', 'html']) {
     it(`keeps to --fail-on when nobody reads its ${format} @slow`, async () => {
-      const program = path.resolve(__dirname, '../../../src/cli/main.js');
       const child = spawn(process.execPath, [
         program,
         'audit',

@@ -9,8 +9,8 @@ import { clusterStory, work } from '../../../fixtures/cluster/clusterStory';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand } from '../fakeIo';
+import { program } from '../program';
 
-const program = path.resolve(__dirname, '../../../../src/cli/main.js');
 const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
 
 describe('--cache @slow', () => {

@@ -21,6 +21,7 @@ import {
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand } from '../fakeIo';
 import { skipOnWindows } from '../../../host/skips';
+import { program } from '../program';
 
 const group = '/aws/cloudhsm/cluster-a';
 const start = 1_600_000_000_000;
@@ -395,7 +396,6 @@ describe('the CloudWatch commands', () => {
   });
 
   describe('as a process @slow', () => {
-    const program = path.resolve(__dirname, '../../../../src/cli/main.js');
     let folder: TemporaryFolder;
     before(async () => (folder = await temporaryFolder('cloudhsm-cli-fetch')));
     after(() => folder.remove());

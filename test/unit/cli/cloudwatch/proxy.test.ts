@@ -12,6 +12,7 @@ import { temporaryFolder } from '../../../host/temporaryFolder';
 import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand } from '../fakeIo';
 import { skipOnWindows } from '../../../host/skips';
+import { program } from '../program';
 
 const group = '/aws/cloudhsm/cluster-a';
 const region = ['--region', 'eu-central-1'];
@@ -129,7 +130,6 @@ describe('the CloudWatch commands behind a proxy', () => {
     await once(silent.listen(0, '127.0.0.1'), 'listening');
     const { port } = silent.address() as AddressInfo;
     try {
-      const program = path.resolve(__dirname, '../../../../src/cli/main.js');
       const isAsked = once(asked, 'tunnel');
       const child = spawn(process.execPath, [program, 'fetch', group, ...region], {
         env: { ...process.env, HTTPS_PROXY: `http://127.0.0.1:${port}`, NODE_NO_WARNINGS: '1' },

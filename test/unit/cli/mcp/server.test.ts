@@ -24,6 +24,7 @@ import {
 } from '../../../host/temporaryFolder';
 import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand, runOnDisk } from '../fakeIo';
+import { program } from '../program';
 
 describe('the server for assistants', () => {
   let scratch: TemporaryFolder;
@@ -398,7 +399,6 @@ describe('the server for assistants', () => {
     it('leaves no events on the disk if the assistant closes the output @slow', async () => {
       const temporary = folderWith({});
       const env = { ...process.env, [temporaryVariable]: temporary };
-      const program = path.resolve('out/src/cli/main.js');
       const server = spawn(process.execPath, [program, 'mcp', ...operands], { env });
       server.stdin.write('{}\n');
       await once(server.stdout, 'data');
