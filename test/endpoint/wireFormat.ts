@@ -55,11 +55,13 @@ function withTimes(value: unknown, write: (time: Date) => unknown): unknown {
   if (value instanceof Date) return write(value);
   if (Array.isArray(value)) return value.map((item) => withTimes(item, write));
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(
-    Object.entries(value)
-      .filter(([, member]) => member !== undefined)
-      .map(([name, member]) => [name, withTimes(member, write)]),
-  );
+  // A plain loop, because answers have tens of thousands of objects.
+  const members: Record<string, unknown> = {};
+  for (const name of Object.keys(value)) {
+    const member = (value as typeof members)[name];
+    if (member !== undefined) members[name] = withTimes(member, write);
+  }
+  return members;
 }
 
 /** CBOR times are tagged seconds. */

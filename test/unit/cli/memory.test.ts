@@ -20,7 +20,7 @@ describe('a command that runs out of memory', () => {
       .join('');
     const { status, stderr } = spawnSync(
       process.execPath,
-      ['--max-old-space-size=32', program, 'check', '-'],
+      ['--max-old-space-size=20', program, 'check', '-'],
       { input: records.repeat(60_000_000 / records.length), encoding: 'utf8' },
     );
     assert.match(stderr, /^cloudhsm-logs: these logs need more than .*max-old-space-size=\d+\.\n$/);

@@ -251,6 +251,8 @@ describe('client lines that are recognised by a pattern', () => {
     }
   });
 
+  /** What the decoder makes of each line, which is the same for every format. */
+  let decoded: readonly ReturnType<ClientBatch['client']>[] | undefined;
   for (const [name, format] of Object.entries({
     'JSON lines': ndjsonFormat,
     CSV: csvFormat,
@@ -274,11 +276,11 @@ describe('client lines that are recognised by a pattern', () => {
       const printed = written.split(/(?<=\n)/);
       assert.equal(printed.length, batch.length);
       const log = indexed();
-      printed.forEach((shown, row) => {
+      decoded ??= printed.map((_, row) => {
         const { line, source } = batch.client(row);
-        const alone = withRemedy(line, remedyFromAbove(line, log, row));
-        assert.equal(shown, format.client({ line: alone, source }));
+        return { line: withRemedy(line, remedyFromAbove(line, log, row)), source };
       });
+      decoded.forEach((alone, row) => assert.equal(printed[row], format.client(alone)));
     });
   }
 });

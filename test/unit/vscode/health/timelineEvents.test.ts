@@ -133,13 +133,12 @@ describe('the timeline of a health view', () => {
 
   it('has room for as many names as there are events @slow', () => {
     const count = 70_000;
-    const events = Array.from({ length: count }, (_, index) =>
-      trailEvent({
-        eventName: `Call${index}`,
-        eventSource: 'x',
-        eventTime: new Date(index * 1000).toISOString(),
-      }),
-    );
+    const call = trailEvent({ eventName: 'Call', eventSource: 'x' });
+    const events = Array.from({ length: count }, (_, index) => ({
+      ...call,
+      name: `Call${index}`,
+      time: index * 1000,
+    }));
     const { kind, kinds } = timelineEvents([], events).timeline;
     assert.equal(kinds[kind[count - 1]!], `Call${count - 1}`);
   });
