@@ -1,5 +1,6 @@
 import type { Steps } from '../../log/slices';
 import type { ClusterRecord } from '../record/clusterRecord';
+import { deliveryOf } from './activity/delivery';
 import { RecordFacts } from './activity/recordFacts';
 import { routineOf } from './activity/routine';
 import { readContext } from './activity/subjects';
@@ -18,7 +19,8 @@ import { foldFailedAssumptions } from './reduce/failedAssumptions';
 import { cutToPeriod } from './reduce/period';
 import { backgroundWork, sameLoginWork } from './reduce/related';
 import { foldRepeats } from './reduce/repeats';
-import { isOfCluster, type Rule, type RuleSet } from './rules/rule';
+import { dropWaiting } from './reduce/waiting';
+import { isOfCluster, thresholdsOf, type Rule, type RuleSet } from './rules/rule';
 import { flatMapInSteps } from './series';
 import { ranked, type Verdict, type VerdictScope } from './verdict';
 import { DescribedFinding } from './words/describedFinding';
@@ -33,8 +35,10 @@ export function* verdictInSteps(
   given: RuleSet,
   scope: VerdictScope = {},
 ): Steps<Verdict> {
-  const { from = -Infinity, to = Infinity, isPart = false, differingCopies = 0 } = scope;
-  const facts = yield* RecordFacts.read(record, from, to, isPart);
+  const { from = -Infinity, to = Infinity, isPart = false, differingCopies = 0, readAt } = scope;
+  const { deliveryDelay } = thresholdsOf(given);
+  const delivery = readAt && !isPart ? deliveryOf(record, readAt, deliveryDelay) : undefined;
+  const facts = yield* RecordFacts.read(record, from, to, isPart, delivery);
   const observed = [...(scope.observed ?? []), ...observedInListings(facts)];
   const hasInput = ({ id, method }: Rule): boolean =>
     method !== 'observation' ||
@@ -43,7 +47,7 @@ export function* verdictInSteps(
   const ids = record.ids();
   const reviews = given.reviews?.filter((review) => isOfCluster(review, ids)) ?? [];
   const rules = { ...given, reviews, rules: given.rules.filter(hasInput) };
-  const context = yield* readContext(facts, rules, scope.readAt);
+  const context = yield* readContext(facts, rules, readAt);
   const notes = [
     ...(facts.lacksResults ? [unreadableResults(facts)] : []),
     ...observed.flatMap((one) => one.notes ?? []),
@@ -55,7 +59,7 @@ export function* verdictInSteps(
   let findings: readonly Finding[] = [...conditions.findings, ...(yield* runDetectors(context))];
   const assumptions = yield* assumptionsOf(context);
 
-  findings = yield* dropDuplicates(findings, context);
+  findings = yield* dropDuplicates(dropWaiting(findings, context), context);
   findings = foldRepeats(findings, exceptionOf, context);
   findings = [...findings, ...sameLoginWork(findings, context)];
   // From here on, descriptions and later occasions of a routine leave out the acts of incidents.

@@ -16,6 +16,7 @@ import type { Change } from '../../record/tables/presence';
 import type { UserLife } from '../../record/tables/users';
 import type { MentionedKey } from '../keyWords';
 import { day, distinct, eachInSteps } from '../series';
+import type { Delivery } from './delivery';
 import { EventScan } from './eventScan';
 import { Senders } from './senders';
 import { WrongPasswords } from './wrongPasswords';
@@ -49,6 +50,8 @@ export class RecordFacts {
   private lives: ReadonlyMap<string, readonly UserLife[]> | undefined;
   /** The last moment of the audited period, at which state is evaluated. */
   readonly end: number;
+  /** The time up to which the events of all HSMs have arrived; Infinity for files. */
+  readonly caughtUp: number;
   /** The time of the first event of the logs. */
   readonly first: number;
   /** The indexes of all keys other than session keys, which are usually far more. */
@@ -73,7 +76,9 @@ export class RecordFacts {
     readonly scan: EventScan,
     readonly isPart: boolean,
     readonly wrongPasswords: WrongPasswords,
+    readonly delivery: Delivery,
   ) {
+    this.caughtUp = Math.min(...delivery.values());
     this.first = record.first;
     const lost = record.gaps.filter((gap) => gap.isBeginning && gap.to < this.first + 3 * day);
     this.expiredUntil = Math.max(this.first, ...lost.map((gap) => gap.to));
@@ -92,10 +97,11 @@ export class RecordFacts {
     from: number,
     to: number,
     isPart = false,
+    delivery: Delivery = new Map(),
   ): Generator<undefined, RecordFacts, undefined> {
     const scan = yield* EventScan.of(record, from, to);
     const wrongPasswords = yield* WrongPasswords.read(record, scan);
-    const facts = new RecordFacts(record, from, to, scan, isPart, wrongPasswords);
+    const facts = new RecordFacts(record, from, to, scan, isPart, wrongPasswords, delivery);
     yield* facts.readCopies();
     yield* inBatches(0, record.keys.length, (first, end) => facts.readKeys(first, end), 4096);
     return facts;
@@ -195,11 +201,12 @@ export class RecordFacts {
 
   /**
    * Whether an HSM kept logging after a time without restarting. Sequence numbers reset at a restart, so
-   * events that are lost just before one leave no gap. Only later events prove that the log is complete.
+   * events that are lost just before one leave no gap. Only later events prove that the log is complete,
+   * or, in a log group, that `deliveryDelay` has passed.
    */
   wroteAfter(hsm: Hsm, time: number): boolean {
     const restart = hsm.restarts.find((one) => one > time);
-    if (restart === undefined) return hsm.last > time + copyDelay;
+    if (restart === undefined) return (this.delivery.get(hsm) ?? hsm.last) > time + copyDelay;
     const last = getOrAdd(
       this.lastEvents,
       `${restart} ${hsm.name}`,

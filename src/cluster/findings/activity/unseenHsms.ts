@@ -39,6 +39,7 @@ export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]
   });
   return found
     .map((event) => facts.timeOf(event))
+    .filter((time) => time <= facts.caughtUp)
     .filter((time) => facts.gapsBetween(time - copyDelay, time + copyDelay).length === 0)
     .sort((one, other) => one - other);
 }

@@ -152,6 +152,16 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
       ),
     );
   }
+  const late = [...facts.delivery].flatMap(([{ name }, until]) => (until < facts.end ? name : []));
+  if (late.length > 0)
+    notes.push(
+      l10n.t(
+        'Key copies, session keys, approvals, silences and differences between HSMs after {0} UTC are waiting for the events of {1}, for at most {2}.',
+        formatUtc(facts.caughtUp),
+        formatNames(late),
+        formatLength(thresholds.deliveryDelay),
+      ),
+    );
   if (context.horizon > facts.end && !facts.isPart) {
     const until = formatUtc(context.horizon).slice(0, 16);
     notes.push(

@@ -78,6 +78,8 @@ export interface Rule {
   readonly isBackground?: boolean;
   /** Whether its findings cannot be avoided while a cluster is being set up. */
   readonly isNormalInSetUp?: boolean;
+  /** Whether an event that another HSM has yet to deliver can explain its findings. */
+  readonly waitsForHsms?: boolean;
   /** What its commands amount to, if that is not the verb of their opcode. */
   readonly amountsTo?: Verb;
 }

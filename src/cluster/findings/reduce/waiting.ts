@@ -1,0 +1,34 @@
+import type { AuditContext } from '../activity/auditContext';
+import { ActionRow } from '../activity/tables/actionTable';
+import type { FactRow } from '../activity/tables/factRow';
+import { timeOf, withRows, type Finding } from '../detect/finding';
+
+/** Holds back what the events of a late HSM may yet explain. A later audit reports what they did not. */
+export function dropWaiting(
+  findings: readonly Finding[],
+  context: AuditContext,
+): readonly Finding[] {
+  const { caughtUp } = context.facts;
+  if (caughtUp === Infinity) return findings;
+  return findings.flatMap((finding) => {
+    if (finding.question === 'stopped') return timeOf(finding) < caughtUp ? finding : [];
+    const rows = finding.rows.filter(
+      (row) => !(row.time > caughtUp && needsOthers(finding, row, context)),
+    );
+    if (rows.length === finding.rows.length) return finding;
+    return rows.length === 0 ? [] : withRows(finding, rows);
+  });
+}
+
+function needsOthers({ rule, activity }: Finding, row: FactRow, context: AuditContext): boolean {
+  if (rule.waitsForHsms === true || 'approvals' in rule.where) return true;
+  if (activity === undefined || !(row instanceof ActionRow)) return false;
+  const { record, caughtUp } = context.facts;
+  const { key, wrappingKey, time } = row;
+  const keys = [key, record.keys.withHandleAt(wrappingKey ?? 0, time)];
+  // Routine work on a key that has only just arrived looks unusual until its creation arrives too.
+  const hasNewKey = keys.some((one) => (one?.appeared?.time ?? 0) > caughtUp);
+  if (hasNewKey && context.isRoutine(activity)) return true;
+  // Unless its own connection deleted it, a key may yet turn up on another HSM.
+  return activity.object === 'session keys' && (key?.ended === undefined || key.wentUnseen);
+}
