@@ -48,12 +48,13 @@ describe('the results of commands', () => {
       const { code, output, complaints } = await run(gate, edit);
       assert.equal(code, 2);
       assert.match(output, /^From .*\nThe result cannot be read in (\d+) of \1 events/);
-      assert.doesNotMatch(output, /No open incidents/);
+      assert.doesNotMatch(output, /No open incidents|Nothing is failing/);
       assert.match(complaints, /The result cannot be read/);
       assert.match((await run(['check', '--shapes'], edit)).output, cause);
       const report = await run(['audit', '--format', 'md'], edit);
       assert.equal(report.code, 0);
       assert.match(report.output, /The log could not be audited/);
+      assert.doesNotMatch(report.output, /No open incidents/);
     });
 
   it('fail the gate from a tenth on, and are counted below that', async () => {

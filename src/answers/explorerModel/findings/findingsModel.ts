@@ -190,7 +190,7 @@ function latestList(changes: readonly DescribedFinding[], clock: Clock): ShownVe
 }
 
 function allClear(
-  { rules, notTested, isPart, facts: { record } }: Verdict,
+  { rules, notTested, isPart, facts: { record, lacksResults } }: Verdict,
   { incidents, clock }: Explored,
   isUnsearched: boolean,
 ): ShownVerdict['allClear'] {
@@ -203,7 +203,7 @@ function allClear(
   const [all, span] = [rules.rules.length, clock.span(record.first, record.last)];
   const tested = all - new Set(notTested.map(({ rule }) => rule.id)).size;
   return {
-    title,
+    title: lacksResults ? l10n.t('Incidents cannot be ruled out') : title,
     text: l10n.t('Rules tested: {0} of {1}. Period: {2}.', tested, all, span),
   };
 }

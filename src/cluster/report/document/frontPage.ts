@@ -236,7 +236,8 @@ function incidentList(known: DocumentFacts, room: number): Section {
   const excepted = known.verdict.findings.filter(({ exception }) => exception !== undefined).length;
   const minor = known.verdict.changes.length;
   const remarks = [
-    open.length > 0 ? l10n.t('Details follow.') : l10n.t('No open incidents.'),
+    open.length > 0 && l10n.t('Details follow.'),
+    open.length === 0 && !known.facts.lacksResults && l10n.t('No open incidents.'),
     reviewed > 0 && l10n.t('Already reviewed: {0}.', formatInteger(reviewed)),
     minor > 0 && l10n.t('Minor changes: {0}.', formatInteger(minor)),
     excepted > 0 && l10n.t('Excepted findings: {0}.', formatInteger(excepted)),
