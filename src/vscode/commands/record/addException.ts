@@ -125,15 +125,11 @@ function askForLastDay(title: string, all: readonly DescribedFinding[]) {
   const times = all.map(({ time }) => time);
   const [since, first] = [formatUtcDay(Math.min(...times)), formatUtcDay(Math.max(...times))];
   const what = withoutLinks(distinct(all.map(formatSilenced)).join('; '));
+  const effect = vscode.l10n.t('From {0} through this day (UTC), this silences {1}.', since, what);
   const also = vscode.l10n.t('That includes related findings, such as a burst or refused logins.');
   return vscode.window.showInputBox({
     title,
-    prompt: vscode.l10n.t(
-      'From {0} through this day (UTC), this silences {1}. {2}',
-      since,
-      what,
-      also,
-    ),
+    prompt: `${effect} ${also}`,
     value: formatUtcDay(Math.max(...all.map(({ last }) => last))),
     ignoreFocusOut: true,
     validateInput: (text) => {
