@@ -175,7 +175,8 @@ export class EventScan {
         if (!isTied && seen.size > 0) seen.clear();
         // Overlapping logs have an event twice, and the record knows only the first as a copy.
         const mayRepeat = isTied || (at + 1 < all.times.length && time === all.times[at + 1]);
-        if (mayRepeat && seen.size === seen.add(this.idOf(place)).size) continue;
+        if (mayRepeat && seen.has(this.idOf(place))) continue;
+        if (mayRepeat) seen.add(this.idOf(place));
         if (this.record.copyOf(logOf(place), rowOf(place)) !== undefined) continue;
         kept.places[count] = place;
         kept.times[count++] = time;

@@ -187,7 +187,8 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
   const excluded: Stretch[] = [];
   // Every HSM records a login, but any other command may be on an HSM whose log is silent.
   const unseen = activity.verb === 'login' ? [] : yield* context.shared(unseenTimes);
-  for (const pause of yield* pausesOf(times, horizon, Math.min(dense, missed), context)) {
+  const least = Math.min(dense, missed, activity.verb === 'backup' ? day : Infinity);
+  for (const pause of yield* pausesOf(times, horizon, Math.max(stopLength, least))) {
     const length = pause.to - pause.from;
     if (isExplained(activity, pause, unseen, context)) continue;
     // The work before and after it may be early or late.
@@ -258,24 +259,15 @@ function areBackupsOverdue(
   );
 }
 
-/** The pauses of at least some length, and those that are far longer than any before. */
-function* pausesOf(
-  times: Float64Array,
-  horizon: number,
-  least: number,
-  { thresholds }: AuditContext,
-): Steps<readonly Pause[]> {
+/** The pauses of at least some length. */
+function* pausesOf(times: Float64Array, horizon: number, least: number): Steps<readonly Pause[]> {
   const pauses: Pause[] = [];
   let longest = 0;
   yield* inBatches(0, times.length, (first, end) => {
     for (let index = first; index < end; index++) {
       const from = times[index] ?? 0;
       const to = times[index + 1] ?? horizon;
-      if (
-        to - from >=
-        Math.max(thresholds.stopLength, Math.min(least, thresholds.pauseFactor * longest))
-      )
-        pauses.push({ from, to, index, longest });
+      if (to - from >= least) pauses.push({ from, to, index, longest });
       longest = Math.max(longest, to - from);
     }
   });

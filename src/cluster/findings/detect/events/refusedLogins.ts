@@ -1,7 +1,6 @@
 /** Finds guessed, outdated and sprayed passwords. */
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../../log/maps';
-import { lastNotAbove } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
@@ -9,20 +8,10 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatSender, formatTimes } from '../../phrases';
-import type { RuleId } from '../../rules/rule';
-import {
-  byTime,
-  day,
-  distinct,
-  endOf,
-  lengthOf,
-  runsOf,
-  startOf,
-  timesOf,
-  week,
-} from '../../series';
+import { byTime, distinct, endOf, lengthOf, runsOf, startOf, timesOf } from '../../series';
 import { surgesOf } from '../departures/surges';
 import type { Detection, Detector } from '../detector';
+import { changeBefore, isOutage, linksOf } from './refusalCauses';
 import {
   describeLogin,
   describeRefusals,
@@ -138,27 +127,6 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
       : refusalGuidance(refusals, facts, login !== undefined && isOngoing !== true),
 };
 
-/**
- * Ties refusals to the deletion or the new password that explains them. Admins who are refused one
- * after another have one cause too.
- */
-function linksOf(
-  rule: RuleId,
-  refusals: readonly Refusal[],
-  { facts }: AuditContext,
-  change?: Change,
-): Pick<Refusals, 'cause' | 'causedBy' | 'mergeKey'> {
-  const [first] = refusals;
-  if (first === undefined || rule === 'password-spray') return {};
-  const isAdmin = first.value('role') === 'crypto officer';
-  // A person may not need a new password for weeks, so that says nothing about who was refused.
-  const reason = facts.deletionOf(first.user, first.time) ?? (isAdmin ? undefined : change);
-  return {
-    cause: isAdmin ? { key: 'refused admins', until: endOf(refusals) } : undefined,
-    ...(rule === 'refused-logins' && { causedBy: reason?.event, mergeKey: 'refusals' }),
-  };
-}
-
 function claim(series: readonly Series[], reported: Set<Series>): readonly Refusal[] {
   for (const one of series) reported.add(one);
   return series.flatMap(({ rows }) => rows).sort(byTime);
@@ -176,14 +144,6 @@ function failingOf(
     question: 'failing',
     measure: { unit: 'logins', measured: size, limit },
   };
-}
-
-/** The last change of a user's password before a time. */
-function changeBefore(user: string, time: number, { facts }: AuditContext): Change | undefined {
-  const { passwords = [], activated } = facts.userAt(user, time) ?? {};
-  const change = passwords[lastNotAbove(passwords.length, (at) => passwords[at]?.time ?? 0, time)];
-  // No client has a password from before the cluster's activation.
-  return change === activated ? undefined : change;
 }
 
 function oldPasswords(
@@ -320,22 +280,6 @@ function guesses(
     });
   }
   return found;
-}
-
-/**
- * Whether refusals kept an account from its work, so that the next login is a repair and no lucky guess.
- * Either the user had been deleted, or it did nothing for a long time in which it usually works.
- */
-function isOutage({ user, time, last, rows }: Series, context: AuditContext): boolean {
-  const { stopLength, refusalsWithoutLogin: least } = context.thresholds;
-  if (context.facts.deletionOf(user, time) !== undefined) return true;
-  if (last - time < stopLength || rows.length < least) return false;
-  const work = context.activitiesOf(context.subjectOf(user)).filter(({ verb }) => verb !== 'fail');
-  const countAt = (from: number, back: number): number =>
-    work.reduce((sum, { tally }) => sum + tally.between(from - back, last - back), 0);
-  // Connections that were open may finish their work.
-  const isIdle = countAt((time + last) / 2, 0) === 0;
-  return isIdle && [last - time, day, week].some((back) => countAt(time, back) >= least);
 }
 
 /** The login that ends a series, or else the one within it that follows the most refusals in a row. */

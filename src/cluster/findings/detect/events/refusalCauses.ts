@@ -1,0 +1,57 @@
+/** What explains refused logins, other than someone guessing. */
+import { lastNotAbove } from '../../../../log/ordering/binarySearch';
+import type { Change } from '../../../record/tables/presence';
+import type { AuditContext } from '../../activity/auditContext';
+import type { RuleId } from '../../rules/rule';
+import { day, endOf, week } from '../../series';
+import type { Finding } from '../finding';
+import type { Refusal, Series } from './refusals';
+
+/** The last change of a user's password before a time. */
+export function changeBefore(
+  user: string,
+  time: number,
+  { facts }: AuditContext,
+): Change | undefined {
+  const { passwords = [], activated } = facts.userAt(user, time) ?? {};
+  const change = passwords[lastNotAbove(passwords.length, (at) => passwords[at]?.time ?? 0, time)];
+  // No client has a password from before the cluster's activation.
+  return change === activated ? undefined : change;
+}
+
+/**
+ * Ties refusals to the deletion or the new password that explains them. Admins who are refused one
+ * after another have one cause too.
+ */
+export function linksOf(
+  rule: RuleId,
+  refusals: readonly Refusal[],
+  { facts }: AuditContext,
+  change?: Change,
+): Pick<Finding, 'cause' | 'causedBy' | 'mergeKey'> {
+  const [first] = refusals;
+  if (first === undefined || rule === 'password-spray') return {};
+  const isAdmin = first.value('role') === 'crypto officer';
+  // A person may not need a new password for weeks, so that says nothing about who was refused.
+  const reason = facts.deletionOf(first.user, first.time) ?? (isAdmin ? undefined : change);
+  return {
+    cause: isAdmin ? { key: 'refused admins', until: endOf(refusals) } : undefined,
+    ...(rule === 'refused-logins' && { causedBy: reason?.event, mergeKey: 'refusals' }),
+  };
+}
+
+/**
+ * Whether refusals kept an account from its work, so that the next login is a repair and no lucky guess.
+ * Either the user had been deleted, or it did nothing for a long time in which it usually works.
+ */
+export function isOutage({ user, time, last, rows }: Series, context: AuditContext): boolean {
+  const { stopLength, refusalsWithoutLogin: least } = context.thresholds;
+  if (context.facts.deletionOf(user, time) !== undefined) return true;
+  if (last - time < stopLength || rows.length < least) return false;
+  const work = context.activitiesOf(context.subjectOf(user)).filter(({ verb }) => verb !== 'fail');
+  const countAt = (from: number, back: number): number =>
+    work.reduce((sum, { tally }) => sum + tally.between(from - back, last - back), 0);
+  // Connections that were open may finish their work.
+  const isIdle = countAt((time + last) / 2, 0) === 0;
+  return isIdle && [last - time, day, week].some((back) => countAt(time, back) >= least);
+}
