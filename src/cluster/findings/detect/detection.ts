@@ -41,7 +41,7 @@ function findingOf(
   const isExport = ruleOfAct === 'key-exported';
   const isSetUp =
     activity !== undefined && !isExport && !isOngoing && context.isSetUp(endOf(found.rows));
-  const grade = gradeOf(rule, [...lowered, isSetUp && 'set-up']);
+  const grade = gradeOf(rule, [...lowered, isSetUp && 'set-up'], found.level);
   const isRaised = isOngoing && rule.isLevelSet !== true;
   return {
     alsoExcusedBy: ruleOfAct,

@@ -2,7 +2,7 @@ import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
 import type { Wording } from '../activity/wording';
 import type { Grade, Lowering } from '../rules/levels';
-import type { RuleId } from '../rules/rule';
+import type { Level, RuleId } from '../rules/rule';
 import type { Guidance } from '../rules/ruleWords';
 import type { Finding, Reasons } from './finding';
 import type { Need } from './needs';
@@ -13,6 +13,8 @@ export interface Detection<Row extends FactRow = FactRow> extends Omit<
   keyof Grade | 'describe' | 'why' | 'guidance'
 > {
   readonly rule: RuleId;
+  /** The level before any lowering, if it is not that of the rule. */
+  readonly level?: Level | undefined;
   /** The reasons for a lower level that apply. */
   readonly lowered?: readonly (Lowering | false)[] | undefined;
 }

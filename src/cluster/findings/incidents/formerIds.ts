@@ -6,7 +6,7 @@ import type { AuditContext } from '../activity/auditContext';
 import { involvedIn, timeOf, type Finding } from '../detect/finding';
 import type { Review } from '../rules/rule';
 import { distinct, startOf, timesOf } from '../series';
-import { eventTimesOf } from './coverage';
+import { eventTimesOf, isOfRefusals } from './coverage';
 import { idAfter, idAt } from './incidentIds';
 
 /** Limits the logins, and the acts on either side of the start of a surge, that are tried. */
@@ -20,7 +20,14 @@ export function possibleIdsOf(
   const { burstWindow, spreeWindow } = context.thresholds;
   const idsOf = (finding: Finding): readonly string[] => {
     const { activity, question, rows, measure } = finding;
-    const times = [startOf(rows), ...timesOf(involvedIn(finding).logins.slice(0, maxNeighbours))];
+    // Each series of refusals may have been an incident of its own.
+    const parts = isOfRefusals(finding)
+      ? context.occasionsOf(rows).slice(0, maxNeighbours)
+      : [rows];
+    const times = [
+      ...parts.map(startOf),
+      ...timesOf(involvedIn(finding).logins.slice(0, maxNeighbours)),
+    ];
     if (question === 'more' && activity !== undefined) {
       const start = timeOf(finding);
       const at = activity.tally.indexAt(start);

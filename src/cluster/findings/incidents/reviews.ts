@@ -104,8 +104,11 @@ function newsFor(
   const isStart =
     reviews.some((one) => one.covers === undefined) &&
     members.some((one) => beginsAt(one, through, context));
+  // A minor change that led up to the reviewed incident may have joined it only since.
+  const start = Math.min(...reviews.map(({ incident }) => timeOfId(incident)));
+  const counted = members.filter((one) => isSerious(one.level) || !(endOf(one.rows) < start));
   const news =
-    through === Infinity ? [] : newsSince({ through, covers, isStart }, members, context);
+    through === Infinity ? [] : newsSince({ through, covers, isStart }, counted, context);
   if (news.length > 0) return news;
   const headlinesOf = (some: readonly Finding[]): readonly string[] =>
     distinct(some.slice(0, maxNews).map((one) => one.describe(one.rows).headline));

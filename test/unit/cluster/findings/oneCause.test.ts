@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { writtenReview } from '../../../../src/cluster/findings/incidents/reviews';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../fixtures/sample/codes';
 import {
@@ -82,6 +83,46 @@ describe('findings with one cause', () => {
   });
 });
 
+describe('a review of refusals alone', () => {
+  it('still closes them together with the deletion that led up to them', () => {
+    const { events } = play((cluster) => {
+      visit(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
+      cluster.pass(5 * anHour);
+      guess(cluster, 'signing_app', 6);
+      cluster.pass(aDay);
+    });
+    const [alone] = verdictOn(events, { levels: { 'user-changed': 'off' } }).incidents;
+    const { incidents } = verdictOn(events, { reviews: [writtenReview(alone!, 'Known')] });
+    assert.deepEqual(
+      incidents.map(({ findings, review }) => [findings.length, review?.reason]),
+      [[2, 'Known']],
+    );
+  });
+});
+
+describe('rare exports on many occasions', () => {
+  const exported = (count: number) =>
+    alarms(
+      judge((cluster) =>
+        times(count, (key) => {
+          visit(cluster, 'payments_app', (client) => client.exportKey(100 + key, 77));
+          cluster.pass(2 * anHour);
+        }),
+      ),
+    );
+
+  it('are one finding from the sixth on', () => {
+    assert.deepEqual(
+      exported(9),
+      times(6, () => 'high key-exported'),
+    );
+  });
+
+  it('are one high spree after the first, if there are ten', () => {
+    assert.deepEqual(exported(12).toSorted(), ['high key-exported', 'high spree']);
+  });
+});
+
 describe('deleted keys that were still in use', () => {
   const after = (restored: number) =>
     judge((cluster) => {
@@ -134,6 +175,15 @@ describe('an outage', () => {
     assert.deepEqual(alarms(verdict), ['medium refused-logins']);
     assert.equal(verdict.incidents[0]?.headline, 'payments_app was refused 13 times in 2 hours');
     assert.match(verdict.incidents[0].advice, /^payments_app can log in again\./);
+  });
+
+  it('is reported for a server that had been logged in until then', () => {
+    const verdict = judge((cluster) => {
+      visit(cluster, 'payments_app', () => cluster.pass(aDay));
+      everyTenMinutes(cluster, 13, () => guess(cluster, 'payments_app', 1));
+      visit(cluster, 'payments_app', () => cluster.pass(aDay));
+    });
+    assert.deepEqual(alarms(verdict), ['medium refused-logins']);
   });
 
   it('is a guessed password if the account had no work to do, or kept working', () => {

@@ -124,7 +124,7 @@ describe('routine', () => {
   });
 
   it('can be measured with other thresholds', () => {
-    assert.equal(alarms(judge(escrow, { thresholds: { routineSpan: '30d' } })).length, 9);
+    assert.equal(alarms(judge(escrow, { thresholds: { routineSpan: '30d' } })).length, 6);
     const burst = (cluster: SimulatedCluster): void =>
       exportKeys(cluster, makeKeys(cluster, 10), 77);
     assert.deepEqual(alarms(judge(burst, { thresholds: { burstKeys: 11 } })), [

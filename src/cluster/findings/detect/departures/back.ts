@@ -115,8 +115,8 @@ function lastLogout(logins: Activity, index: number): number {
 
 /**
  * Whether the account may simply be one that is seldom needed. That does not excuse a login at an hour
- * at which neither it nor the admins work. An application is excused only if it has just been put to
- * use, or if its later pauses are as long.
+ * at which neither it nor the admins work. A crypto user is excused only for a few weeks,
+ * or if its later pauses are as long.
  */
 function* isRareVisit(
   logins: Activity,
@@ -124,7 +124,7 @@ function* isRareVisit(
   { measured, days = 0 }: Measure,
   context: AuditContext,
 ): Steps<boolean> {
-  const { pauseFactor, routineDays, pastDays, unusedAfter } = context.thresholds;
+  const { pauseFactor, routineDays, pastDays, rhythmDays, unusedAfter } = context.thresholds;
   const later = logins.times.subarray(index);
   const [time = 0] = later;
   const hours = new UsualHours(context.thresholds);
@@ -138,5 +138,6 @@ function* isRareVisit(
   if (daysOf(later) >= routineDays && pauseFactor * longestPause(later) >= measured) return true;
   // One login does not show the pauses of an account whose earlier logins have expired.
   const isUnknown = days === 0 || (days === 1 && !context.facts.record.isFromStart);
-  return !isOdd && isUnknown && measured < unusedAfter;
+  // Someone who works on and off may have been on holiday.
+  return !isOdd && (isUnknown || days >= rhythmDays) && measured < unusedAfter;
 }

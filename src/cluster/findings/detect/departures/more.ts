@@ -159,7 +159,12 @@ export const sprees: Detector<More> = {
           from: occasions[surge.from]?.from ?? 0,
           to: occasions[surge.to - 1]?.to ?? 0,
         };
-        yield moreOf('spree', activity, { ...surge, ...acts }, 'occasions', window, context);
+        // Rare exports are serious one by one, so a spree that stands for them is too.
+        const isRareExport = verb === 'export' && !context.isRoutine(activity);
+        yield {
+          ...moreOf('spree', activity, { ...surge, ...acts }, 'occasions', window, context),
+          level: isRareExport ? context.rule('key-exported')?.level : undefined,
+        };
       }
     }
   },

@@ -102,13 +102,16 @@ export const laterOccasions: Detector<NewAct> = {
   rules,
   needs: ['whole log'],
   *find(context) {
-    const { occasionPause, routineSpan, burstKeys } = context.thresholds;
+    const { occasionPause, routineSpan, toldOccasions, burstKeys } = context.thresholds;
     for (const work of workOf(context)) {
       const { activity } = work;
       const { verb, times } = activity;
       if (context.isRoutine(activity)) continue;
       for (const run of activity.runs(routineSpan)) {
         const occasions = [...activity.runs(occasionPause, run)];
+        // The rest of a long run is one finding. Stored reviews and baselines count it so.
+        const [next] = occasions.splice(toldOccasions);
+        if (next !== undefined) occasions.push({ from: next.from, to: run.to });
         for (const [at, range] of occasions.entries()) {
           if (range.from === 0) continue;
           const found = { ...work, ...measured(activity, range, context) };

@@ -45,7 +45,7 @@ export function linksOf(
  * Either the user had been deleted, or it did nothing for a long time in which it usually works.
  */
 export function isOutage({ user, time, last, rows }: Series, context: AuditContext): boolean {
-  const { stopLength, refusalsWithoutLogin: least } = context.thresholds;
+  const { stopLength, occasionPause, refusalsWithoutLogin: least } = context.thresholds;
   if (context.facts.deletionOf(user, time) !== undefined) return true;
   if (last - time < stopLength || rows.length < least) return false;
   const work = context.activitiesOf(context.subjectOf(user)).filter(({ verb }) => verb !== 'fail');
@@ -53,5 +53,12 @@ export function isOutage({ user, time, last, rows }: Series, context: AuditConte
     work.reduce((sum, { tally }) => sum + tally.between(from - back, last - back), 0);
   // Connections that were open may finish their work.
   const isIdle = countAt((time + last) / 2, 0) === 0;
-  return isIdle && [last - time, day, week].some((back) => countAt(time, back) >= least);
+  // A server that stays logged in may leave no other trace of its work.
+  const logins = context.history.logins.get(user);
+  const before = (logins?.tally.indexAt(time) ?? 0) - 1;
+  const { known = 0, until = Infinity } = (before < 0 ? undefined : logins?.loginOf(before)) ?? {};
+  const wasServing = until - known >= occasionPause && Math.abs(time - until) <= occasionPause;
+  return (
+    isIdle && (wasServing || [last - time, day, week].some((back) => countAt(time, back) >= least))
+  );
 }

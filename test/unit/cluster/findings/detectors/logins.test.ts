@@ -27,9 +27,13 @@ describe('an account that returns', () => {
     [20.9, ''],
     [21.1, unusual],
   ]);
-  cases('must have been away three times as long as ever before', afterLogins(7, 6), [
-    [17.9, ''],
-    [18.1, unusual],
+  cases('must have been away three times as long as ever before', afterLogins(7, 11), [
+    [32.9, ''],
+    [33.1, unusual],
+  ]);
+  cases('may be on holiday for 30 days if it works only now and then', afterLogins(7, 6), [
+    [29.9, ''],
+    [30.1, unusual],
   ]);
   cases('must have been away seven times as long if it has little history', afterLogins(3, 4), [
     [27.9, ''],
