@@ -10,6 +10,8 @@ import { DamagedFile, SkippedFile } from './inputErrors';
 
 /** How `audit` begins its reports, which quote events, and its SARIF. */
 const reportStarts = [
+  /^<!doctype html>[^]{0,600}<meta name="generator" content="cloudhsm-logs">/,
+  /^# .*\s+- Report: AWS CloudHSM audit/,
   /^<!doctype html>\s*<html[^]{0,600}<title>[^<]*(?:audit report[^<]*CloudHSM|CloudHSM[^<]*audit report)/i,
   /^# .*(?:audit report.*CloudHSM|CloudHSM.*audit report)/i,
   /^\{\s*"v":\s*\d+,\s*"version":\s*"[^"]*",\s*"from":/,

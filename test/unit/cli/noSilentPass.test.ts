@@ -176,7 +176,9 @@ describe('an answer on files', () => {
         write(`both/${name}`, joined(all.slice(100)));
         const both = path.join(scratch.path, 'both');
         const { output } = await runOnDisk(['audit', both, keyListFile, userListFile, trailFile]);
-        assert.equal(output, (await runOnDisk(['audit', '--sample'])).output);
+        // Only the sample's folder names its cluster, which the proposed review gives.
+        const sample = await runOnDisk(['audit', '--sample']);
+        assert.equal(output, sample.output.replace('["cluster-sampledemo2",', '['));
       });
     }
   });

@@ -33,6 +33,7 @@ function* head(report: ReportDocument): Generator<string, void, undefined> {
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <meta name="viewport" content="width=device-width">
+<meta name="generator" content="cloudhsm-logs">
 <title>${html(cluster === undefined ? title : `${title}: ${cluster}`)}</title>
 <style>
 ${stylesheet}${pageMargins(report)}</style>
