@@ -16,14 +16,14 @@ const hsm = 'hsm-aaaaaaaaaaa';
 /** Within CloudTrail's history. Unix ms. */
 const start = Math.floor(Date.now() / 1000) * 1000 - 86_400_000;
 
-function eventsOf(user: string): readonly { timestamp: number; message: string }[] {
+function eventsOf(user: string, from = start): readonly { timestamp: number; message: string }[] {
   const lines = [
     `1 a 1.1 LOGIN ${user}`,
     '100 a 1.1 GENERATE_KEY 7',
     '200 a 1.1 GENERATE_KEY 8',
     '300 a 1.1 TOMBSTONE_OBJECT 7',
   ];
-  const [text = ''] = scriptedTexts(lines, start * 1000).values();
+  const [text = ''] = scriptedTexts(lines, from * 1000).values();
   return text
     .trim()
     .split('\n\n')
@@ -132,6 +132,19 @@ describe('the audit of a KMS key store', () => {
     it('does not ask without a kmsuser @slow', async () => {
       assert.doesNotMatch((await audit('bob')).output, /KMS/i);
       assert.doesNotMatch(JSON.stringify(endpoint.requests), /CreateKey/);
+    });
+
+    it('mentions CloudTrail’s 90 days only if the audited period is longer @slow', async () => {
+      endpoint.store.seed(
+        logGroup,
+        'hsm-bbbbbbbbbbb',
+        eventsOf('kmsuser', start - 100 * 86_400_000),
+      );
+      const limit = /kms-material-left: .*only the last 90 days/;
+      assert.match((await audit('kmsuser', '--since', '120d')).output, limit);
+      const { output } = await group.run(['audit', '--since', '30d']);
+      assert.match(output, /AWS KMS could not delete the material/);
+      assert.doesNotMatch(output, limit);
     });
 
     it('is not tested if CloudTrail refuses', async () => {

@@ -146,6 +146,11 @@ describe('the pass for repeats', () => {
     ]);
   });
 
+  it('compares a repeat with the largest earlier occasion, not the latest', () => {
+    const findings = onDays([0, 3, 7], (day) => ({ size: day === 3 ? 1 : 10 }));
+    assert.deepEqual(levels(findings), ['medium', 'low', 'low']);
+  });
+
   it('merges more than three repeats into one finding that joins no incident', () => {
     const [, merged, ...others] = run(onDays([0, 2, 4, 6, 8]));
     assert.deepEqual([others, merged!.joins], [[], 'none']);
@@ -293,6 +298,12 @@ describe('the pass for the period', () => {
     const cut = run(finding('spree', [1, 9.9]), whole, finding('flood', [12]));
     assert.deepEqual(summaries(cut), ['high burst 10,11', 'medium flood 12']);
     assert.deepEqual([cut[0]!.whole, timeOf(cut[0]!)], [whole, at(10)]);
+  });
+
+  it('keeps a silence that began before the period and lasts into it', () => {
+    const until = (hours: number) =>
+      summaries(run(finding('hsm-silent', [{ ...row(5), last: at(hours) }], { level: 'medium' })));
+    assert.deepEqual([until(9.9), until(10)], [[], ['medium hsm-silent 5']]);
   });
 
   it('keeps related work only if it is in an incident', () => {

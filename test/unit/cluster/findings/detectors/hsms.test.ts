@@ -59,6 +59,16 @@ describe('a silent HSM', () => {
     [[3, '']],
   );
   cases(
+    'is found even if events of another HSM are missing',
+    (cluster, lost) =>
+      withoutThird(cluster, () => {
+        logIn(cluster, 3, 90);
+        lose(cluster, () => logIn(cluster, lost, 1));
+        visit(cluster, user);
+      }),
+    [[2, 'hsm-silent']],
+  );
+  cases(
     'is found in a part of the log only if it did not restart',
     (cluster, restarts) => {
       withoutThird(cluster, () => logIn(cluster, 3, 90));

@@ -114,6 +114,21 @@ describe('the wrong passwords before a login', () => {
     };
   });
 
+  it('cite no attempt from before the previous login', () => {
+    const { facts, history } = judge((cluster) => {
+      for (const count of [2, 3]) {
+        guess(cluster, 'signing_app', count);
+        visit(cluster, 'signing_app');
+      }
+    });
+    const [previous, login] = history.logins.get('signing_app')!.times;
+    const { events } = facts.wrongPasswords.before('signing_app', login!);
+    assert.deepEqual(
+      events.map((event) => facts.timeOf(event) > previous!),
+      [true, true, true],
+    );
+  });
+
   it('go back to the login before, and cite the last twenty', () => {
     assert.deepEqual(
       played().failures.map(({ count, events }) => [count(), events.length]),

@@ -124,6 +124,15 @@ describe('the background of a step', () => {
     assert.equal(backgroundAfter(silentFor(13.99)), '');
   });
 
+  it('measures a silence from the last logout', () => {
+    const background = backgroundAfter((cluster) => {
+      visit(cluster, 'signing_app', () => cluster.pass(5 * aDay));
+      cluster.pass(15 * aDay);
+      visit(cluster, 'signing_app');
+    });
+    assert.equal(background, 'Before this login, signing_app had been silent for 15 days.');
+  });
+
   it('mentions no silence if another step does, or if only a part of the logs was loaded', () => {
     assert.deepEqual(
       [backgroundAfter(silentFor(20), true), backgroundAfter(silentFor(20), false, true)],
