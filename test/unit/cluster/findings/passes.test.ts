@@ -34,7 +34,7 @@ describe('the passes over findings', () => {
   it('name no rule', () => {
     const folder = path.join(projectRoot, 'src/cluster/findings/reduce');
     const source = readdirSync(folder).map((file) => readFileSync(path.join(folder, file), 'utf8'));
-    assert.equal(source.length, 6);
+    assert.equal(source.length, 7);
     assert.deepEqual(
       bundledRules.filter(({ id }) => source.join().includes(`'${id}'`)),
       [],
