@@ -25,7 +25,7 @@ export interface Wording {
   readonly did?: string;
   /** `who` in the middle of a sentence, if that differs: `someone`. */
   readonly laterWho?: string;
-  /** A shorter `did`, for a headline that also gives the change of password. */
+  /** A shorter `did`, for a headline that also gives the change to the user. */
   readonly didAfterChange?: string;
   /** What follows “after” in a headline about the same user: `4 refused logins`. */
   readonly asCause?: string;

@@ -49,13 +49,18 @@ function companionOf(
 ): DescribedFinding | undefined {
   const candidates = topics.filter((one) => {
     const { event, time, rule, users, plain } = one;
-    if (event === main.event || time === main.time || isAlike(one, main)) return false;
+    if (isAlike(one, main)) return false;
     // An oddity, such as an unusual hour, is left to the steps unless a few words say it.
-    if (harmOf(plain) < 0 && one.wording.asCause === undefined) return false;
+    if (
+      harmOf(plain) < 0
+        ? one.wording.asCause === undefined
+        : event === main.event || time === main.time
+    )
+      return false;
     // Of the minor findings, only what an admin did to another user is worth a mention.
     return isNotable(plain) || (rule.isBackground === true && users.length > 1);
   });
-  const before = candidates.filter(({ time }) => time < main.time).sort(byTime);
+  const before = candidates.filter(({ time }) => time <= main.time).sort(byTime);
   const users = new Set(main.users);
   return (
     candidates.find(({ time, plain }) => time > main.time && harmOf(plain) > 0) ??
@@ -91,6 +96,8 @@ function joinHeadlines(main: DescribedFinding, other: DescribedFinding | undefin
 }
 
 function didBeside({ wording }: DescribedFinding, { plain }: DescribedFinding): string | undefined {
-  const isChange = actionsIn(plain.rows)[0]?.verb === 'resetPassword';
+  const { verb } = actionsIn(plain.rows)[0] ?? {};
+  const isChange =
+    verb === 'resetPassword' || (verb !== undefined && plain.question === 'differing');
   return (isChange ? wording.didAfterChange : undefined) ?? wording.did;
 }

@@ -1,6 +1,8 @@
 import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
+import { ActionRow } from '../activity/tables/actionTable';
 import type { IncidentStep } from '../activity/wording';
+import { hasActs } from '../detect/finding';
 import type { IncidentRecord } from '../incidents/grouping';
 import { groupOf } from '../incidents/rank';
 import type { Extent, ReviewState } from '../incidents/reviews';
@@ -91,7 +93,14 @@ export class Incident implements ReviewState {
   }
 
   get innocent(): string {
-    return this.lead?.innocent ?? '';
+    const { lead } = this;
+    // That a change was planned does not excuse the failures that it caused.
+    const hasFailures = this.findings.some(
+      ({ plain }) => plain.causedBy !== undefined && !hasActs(plain),
+    );
+    return lead === undefined || (hasFailures && lead.plain.rows[0] instanceof ActionRow)
+      ? ''
+      : lead.innocent;
   }
 
   get users(): readonly string[] {

@@ -145,6 +145,7 @@ describe('deleted keys that were still in use', () => {
     );
     assert.match(incident!.steps.at(-1)!.sentence, /inserted 4 keys .* again/);
     assert.match(incident!.advice, /^The keys are back\./);
+    assert.equal(incident!.innocent, '');
   });
 
   it('must be restored as far as they are not back', () => {

@@ -109,9 +109,13 @@ export const differing: Detector<Detection<PartialRow>> = {
           l10n.t('{0} logins of {1}', formatInteger(rows.length), formatSenders(rows)),
           l10n.t('have no matching event on {0}', hsms),
         );
-    if (rows.length === 1) return wording;
     const length = formatLength(lengthOf(rows));
-    return { ...wording, sentence: l10n.t('{0}, within {1}.', wording.headline, length) };
+    const didAfterChange = l10n.t('was refused {0} by {1}', formatTimes(rows.length), hsms);
+    return {
+      ...wording,
+      ...(rows.length > 1 && { sentence: l10n.t('{0}, within {1}.', wording.headline, length) }),
+      ...(rows[0].isRefused && { didAfterChange }),
+    };
   },
   why: ({ rows: [first] }) =>
     first?.isRefused === true

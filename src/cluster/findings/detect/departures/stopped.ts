@@ -95,6 +95,15 @@ export const stopped: Detector<Silence> = {
     ];
     return { ...wording, sentence: sentences.filter(Boolean).join(' ') };
   },
+  guidance: ({ isAbsence, stretch }, context) =>
+    isAbsence === true && areAllCutOff(stretch, context)
+      ? {
+          advice: l10n.t(
+            'Check CloudTrail for changes to the cluster’s security groups, network ACLs and routes at that time.',
+          ),
+          innocent: l10n.t('Planned downtime.'),
+        }
+      : undefined,
   why({ activity, measure: { usual = 0, days = 0 }, compared, isAbsence, stretch }, context) {
     if (isAbsence === true)
       return usual === 0
