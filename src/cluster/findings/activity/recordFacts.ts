@@ -14,7 +14,7 @@ import type { KeyLife } from '../../record/tables/keys';
 import type { Login } from '../../record/tables/loginColumns';
 import type { Change } from '../../record/tables/presence';
 import type { UserLife } from '../../record/tables/users';
-import type { MentionedKey } from '../keyWords';
+import type { MentionedKey } from './keyWords';
 import { day, distinct, eachInSteps } from '../series';
 import type { Delivery } from './delivery';
 import { EventScan } from './eventScan';

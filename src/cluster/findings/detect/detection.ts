@@ -4,7 +4,7 @@ import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { mergeKeyOf, ruleOf } from '../activity/stakes';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
-import { formatKeys } from '../keyWords';
+import { formatKeys } from '../activity/keyWords';
 import { gradeOf } from '../rules/levels';
 import { atLeast, isRule } from '../rules/rule';
 import { guidanceOf, ruleText } from '../rules/ruleWords';

@@ -6,7 +6,7 @@ import { inventoryAtEnd, type Inventory } from '../../names/inventory';
 import { listCommand } from '../../names/listingNotes';
 import type { RecordFacts } from '../activity/recordFacts';
 import { currentKeys, type CurrentKeyRow } from '../activity/tables/currentKeyTable';
-import { formatKeys } from '../keyWords';
+import { formatKeys } from '../activity/keyWords';
 import type { Rule } from '../rules/rule';
 import { mayTest, rowTest, testOf, type Value, type Where } from '../rules/values';
 import { visitInSteps } from '../series';

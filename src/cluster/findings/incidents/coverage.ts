@@ -7,7 +7,7 @@ import { isOnOwnNewKeys } from '../activity/stakes';
 import { ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import { actsOf, hasActs, isState, laterRowsOf, type Finding } from '../detect/finding';
-import { formatKeys } from '../keyWords';
+import { formatKeys } from '../activity/keyWords';
 import { formatNames } from '../phrases';
 import { isRule, type Covers } from '../rules/rule';
 import { byTime, distinct, timesOf } from '../series';

@@ -9,7 +9,7 @@ import { objectOf } from '../activity/history';
 import type { RecordFacts } from '../activity/recordFacts';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import { actsOf, laterRowsOf } from '../detect/finding';
-import { formatKeys, maxNamedKeys } from '../keyWords';
+import { formatKeys, maxNamedKeys } from '../activity/keyWords';
 import { isRule, isSerious } from '../rules/rule';
 import { byTime, distinct, startOf } from '../series';
 import type { DescribedFinding } from './describedFinding';

@@ -4,7 +4,7 @@ import { capitalised } from '../../../log/text/printable';
 import type { AuditContext } from '../activity/auditContext';
 import type { LoginEvent } from '../activity/tables/factRow';
 import { actsOf } from '../detect/finding';
-import { formatKeys } from '../keyWords';
+import { formatKeys } from '../activity/keyWords';
 import { formatLength, formatName } from '../phrases';
 import { firstOfEach } from '../series';
 import type { DescribedFinding } from './describedFinding';

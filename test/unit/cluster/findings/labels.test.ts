@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { formatKeys } from '../../../../src/cluster/findings/keyWords';
+import { formatKeys } from '../../../../src/cluster/findings/activity/keyWords';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import { keyList, plainKey, verboseKey } from '../../../fixtures/listings';
 import { aDay, alarms, exportKeys, judgeListed, makeKeys, play, visit } from './scenarios';

@@ -7,7 +7,7 @@ import { createdTypeOf, documentedName, verbOf } from '../../../record/commands'
 import { rowOf, type Place } from '../../../record/recordLog';
 import type { KeyLife } from '../../../record/tables/keys';
 import { wrappingKeyOf } from '../../../record/wrappingKeys';
-import type { MentionedKey } from '../../keyWords';
+import type { MentionedKey } from '../keyWords';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { testOf, type Value, type Where } from '../../rules/values';
 import { distinct } from '../../series';

@@ -4,7 +4,7 @@ import { copyDelay } from '../../../record/tables/copies';
 import type { Gap, Hsm } from '../../../record/tables/hsms';
 import type { KeyLife } from '../../../record/tables/keys';
 import type { Change } from '../../../record/tables/presence';
-import { formatKeys } from '../../keyWords';
+import { formatKeys } from '../keyWords';
 import { formatNames, formatSender } from '../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { testOf, type Value, type Where } from '../../rules/values';

@@ -17,7 +17,7 @@ import { busyResponses } from '../../activity/eventScan';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatKeys } from '../../keyWords';
+import { formatKeys } from '../../activity/keyWords';
 import { formatLength, formatNames, formatTimes } from '../../phrases';
 import type { Guidance } from '../../rules/ruleWords';
 import { daysOf, distinct, endOf, lengthOf } from '../../series';

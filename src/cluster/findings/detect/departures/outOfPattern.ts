@@ -9,7 +9,7 @@ import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { keyRules, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
-import { formatKeys } from '../../keyWords';
+import { formatKeys } from '../../activity/keyWords';
 import { formatLength } from '../../phrases';
 import { dayOf, eachInSteps, startOf, timesOf } from '../../series';
 import type { Detection, Detector, Search } from '../detector';

@@ -9,7 +9,7 @@ import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatKeys } from '../../keyWords';
+import { formatKeys } from '../../activity/keyWords';
 import type { RuleId } from '../../rules/rule';
 import { day, daysOf, once } from '../../series';
 import { extractionTimes, isNear, isUnknownOpcode } from '../assumptions/measures';

@@ -3,7 +3,7 @@ import { groupedBy } from '../../../../log/maps';
 import type { ComparedListing } from '../../../names/comparedListings';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Wording } from '../../activity/wording';
-import { formatKeys, type MentionedKey } from '../../keyWords';
+import { formatKeys, type MentionedKey } from '../../activity/keyWords';
 import { formatNames } from '../../phrases';
 import { distinct } from '../../series';
 import type { Member, ObservationGroup, Observed } from '../observations';

@@ -6,7 +6,7 @@ import {
 } from '../../../../../src/cluster/findings/activity/actionWords';
 import { formatRate } from '../../../../../src/cluster/findings/activity/rates';
 import { unseenHsmNotes } from '../../../../../src/cluster/findings/activity/unseenHsms';
-import { formatKeys } from '../../../../../src/cluster/findings/keyWords';
+import { formatKeys } from '../../../../../src/cluster/findings/activity/keyWords';
 import { formatLength, formatName, formatNames } from '../../../../../src/cluster/findings/phrases';
 import { at } from '../madeUpFindings';
 import { times } from '../scenarios';

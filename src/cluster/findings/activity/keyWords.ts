@@ -5,10 +5,10 @@ import {
   labelledHandle,
   quotedLabel,
   shownLabel,
-} from '../../log/listings/keyLabel';
-import { formatInteger } from '../../log/text/quantities';
-import { formatSome } from './phrases';
-import { firstOfEach } from './series';
+} from '../../../log/listings/keyLabel';
+import { formatInteger } from '../../../log/text/quantities';
+import { formatSome } from '../phrases';
+import { firstOfEach } from '../series';
 
 /** A key as a sentence names it. */
 export interface MentionedKey {
