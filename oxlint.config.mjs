@@ -97,7 +97,7 @@ export const layerRules = [
       },
     ]),
   ),
-  restricted('cluster/findings/{series,phrases,keyWords}', [
+  restricted('cluster/findings/{series,phrases}', [
     ...restrictionsOf('cluster'),
     {
       regex: '^\\./(\\w+/|verdict$|findings$)',

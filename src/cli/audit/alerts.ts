@@ -33,7 +33,8 @@ export interface Alert {
 
 export function auditedOf(verdict: Verdict, clusters: readonly string[]): Audited {
   const { record, end } = verdict.facts;
-  const judged = verdict.isNarrowed === true ? undefined : judgedBy(verdict);
+  const judged =
+    verdict.isNarrowed === true || verdict.facts.lacksResults ? undefined : judgedBy(verdict);
   return { clusters, hsms: record.hsms.map(({ name }) => name), endUsecs: end, judged };
 }
 

@@ -3,7 +3,8 @@
  * routine becomes rare. The baseline judged the same events with more history, so its verdict stands.
  */
 import { rulesHashOf } from '../../answers/questions/rulesHash';
-import { isState, timeOf, type Finding } from '../../cluster/findings/detect/finding';
+import type { ActionRow } from '../../cluster/findings/activity/tables/actionTable';
+import { actsOf, isState, timeOf, type Finding } from '../../cluster/findings/detect/finding';
 import { dayOf, endOf, hashOf } from '../../cluster/findings/series';
 import type { Verdict } from '../../cluster/findings/verdict';
 
@@ -58,9 +59,16 @@ export function judgedTest(
     });
   // The newest events were still waiting for what follows them, such as a copy on another HSM.
   const settled = end - thresholds.occasionPause - thresholds.deliveryDelay;
+  // A new key that only one HSM had may have passed for a session key until a later event.
+  const wasUnsure = ({ key }: ActionRow): boolean =>
+    key?.made !== undefined &&
+    key.kind === 'token' &&
+    (key.ended?.time ?? Infinity) > end &&
+    key.marks.every(({ hsm, time }) => time > end || hsm === key.marks[0]?.hsm);
   return (finding) => {
     const { anchor, isOngoing, rows, question, measure } = finding;
     if (now.rules !== then.rules || anchor || isOngoing === true || isState(finding)) return false;
+    if (actsOf(finding).some(wasUnsure)) return false;
     // A long login lasts beyond its event.
     const last = endOf(rows) + (question === 'longer' ? (measure?.measured ?? 0) : 0);
     return (

@@ -139,3 +139,30 @@ describe('a log of 30 days @slow', () => {
     assert.equal((await audit(logs(0, 30))).code, 0);
   });
 });
+
+describe('events without a result @slow', () => {
+  const logs = logsOf((cluster, day) => day === 20 && exportKeys(cluster, [7], 77));
+  const stripped = (files: Files, before: Files = {}): Files =>
+    Object.fromEntries(
+      Object.entries(files).map(([name, text]) => [
+        name,
+        (before[name] ?? '') + text.replace(/^Response.*\n/gm, ''),
+      ]),
+    );
+
+  it('do not count as judged by a baseline', async () => {
+    const baseline = await sarif(stripped(logs(0, 30)));
+    assert.equal((await audit({ ...logs(1, 31), baseline })).code, 1);
+  });
+
+  it('are not taken for a job that has stopped', async () => {
+    const { output } = await audit(stripped(logs(39, 43), logs(0, 39)));
+    assert.match(output, /Nothing is failing/);
+  });
+
+  it('keep the report from giving an all-clear', async () => {
+    const { output } = await audit(stripped(logs(0, 30)), '--format', 'md');
+    assert.match(output, /Incidents cannot be ruled out/);
+    assert.doesNotMatch(output, /No incident needs attention|none was created/);
+  });
+});

@@ -127,6 +127,14 @@ export class Activity implements Act {
     return this.subject === undefined || typeof this.subject === 'symbol';
   }
 
+  /** What tells a sender without a name from others, if anything does. */
+  get knownBy(): 'id' | 'connection' | undefined {
+    if (typeof this.subject !== 'symbol') return undefined;
+    return typeof this.facts.record.traceOf(this.tally.places.at(0)) === 'string'
+      ? 'id'
+      : 'connection';
+  }
+
   /** A key that is equal for all activities with the same kind of act. */
   get kind(): string {
     return `${this.verb} ${this.object} ${this.detail ?? ''}`;

@@ -135,6 +135,11 @@ export class EventScan {
     return yield* merged(all);
   }
 
+  /** The events that show neither success nor failure, as they were read. */
+  withoutResult(): Float64Array {
+    return this.unreadable.places.values();
+  }
+
   refusedLogins(): Steps<TimedEvents> {
     return this.inOrder(this.refused);
   }

@@ -77,11 +77,33 @@ function* withoutLogEffects(
     const named = alike
       .filter((one) => !one.isUnnamed)
       .sort((one, other) => other.tally.count - one.tally.count);
-    const hostOf = (one: Activity): Activity => continuedRoutine(one, named, context) ?? one;
+    const hosts = new Map(alike.map((one) => [one, continuedRoutine(one, named, context)]));
+    const pools = poolsOf(
+      alike.filter((one) => !hosts.get(one)),
+      context,
+    );
+    const hostOf = (one: Activity): Activity => hosts.get(one) ?? pools.get(one) ?? one;
     for (const [host, [first, ...rest]] of groupedBy(alike, hostOf))
-      all.push(yield* Activity.merged(first, rest, host.subject));
+      all.push(yield* Activity.merged(first, rest, pools.has(host) ? undefined : host.subject));
   }
   return all;
+}
+
+/**
+ * Connections that briefly do the same at the same time may be one client's pool, so their acts are
+ * counted together. Maps each member of a pool to its first.
+ */
+function poolsOf(
+  alike: readonly Activity[],
+  context: AuditContext,
+): ReadonlyMap<Activity, Activity | undefined> {
+  const brief = alike
+    .filter(({ knownBy, tally }) => knownBy === 'connection' && tally.last - tally.first < day)
+    .map((activity) => ({ activity, time: activity.tally.first, last: activity.tally.last }));
+  const pools = context.occasionsOf(brief).filter(({ length }) => length > 1);
+  return new Map(
+    pools.flatMap((pool) => pool.map(({ activity }) => [activity, pool[0]?.activity])),
+  );
 }
 
 /**
@@ -112,7 +134,7 @@ function continuedRoutine(
   const { first, last, places } = unknown.tally;
   if (!unknown.isUnnamed || unknown.verb === 'fail') return undefined;
   // If a user id were that of a named user, it would have that name.
-  if (typeof facts.record.traceOf(places.at(0)) === 'string') return undefined;
+  if (unknown.knownBy === 'id') return undefined;
   const pause = Math.max(day, thresholds.alikeFactor * longestPause(unknown.times));
   const isRoutine = context.isRegular(unknown.times);
   // A gap may only have cast doubt on a login that the log has.

@@ -45,8 +45,7 @@ export function frontPage(known: DocumentFacts): FrontPage {
   const verdict = [
     // All else rests on the log.
     ...(known.checkpoint?.result === 'changed' ? leading.toReversed() : leading),
-    inventorySentence(known),
-    routineSentence(known),
+    ...(facts.lacksResults ? [] : [inventorySentence(known), routineSentence(known)]),
     ...unknownCommands(known),
   ];
   return {
@@ -80,7 +79,12 @@ function continued(text: string): string {
 }
 
 function quietSentence(known: DocumentFacts): Text {
-  const { verdict } = known;
+  const { verdict, facts } = known;
+  if (facts.lacksResults)
+    return statement(
+      l10n.t('Incidents cannot be ruled out:'),
+      l10n.t('too many events have no readable result.'),
+    );
   const lead = isPartlyRead(known)
     ? l10n.t('No incident needs attention in the part that was read:')
     : l10n.t('No incident needs attention:');

@@ -124,14 +124,14 @@ describe('rare exports on many occasions', () => {
 });
 
 describe('deleted keys that were still in use', () => {
-  const after = (restored: number) =>
+  const after = (restored: number, hours = 5) =>
     judge((cluster) => {
       const keys = makeKeys(cluster, 4);
       cluster.pass(3 * aDay);
       visit(cluster, 'payments_app', (client) => keys.forEach((key) => client.deleteKey(key)));
       cluster.pass(5 * anHour);
       times(12, () => command(cluster, opcodes.aesWrap, keys[0]!, 168));
-      cluster.pass(5 * anHour);
+      cluster.pass(hours * anHour);
       for (const key of keys.slice(0, restored)) command(cluster, opcodes.insertMaskedObject, key);
       cluster.pass(anHour);
     }).incidents;
@@ -146,6 +146,12 @@ describe('deleted keys that were still in use', () => {
     assert.match(incident!.steps.at(-1)!.sentence, /inserted 4 keys .* again/);
     assert.match(incident!.advice, /^The keys are back\./);
     assert.equal(incident!.innocent, '');
+  });
+
+  it('are not back if their handles turn up weeks later', () => {
+    const [deletion, insertion] = after(4, 500);
+    assert.match(deletion!.advice, /restore the 4 keys/);
+    assert.match(insertion!.headline, /inserted 4 keys from outside/);
   });
 
   it('must be restored as far as they are not back', () => {
@@ -172,10 +178,10 @@ describe('an outage', () => {
     });
 
   it('is reported for an application that is refused for two hours', () => {
-    const verdict = refused(20);
+    const verdict = refused(150);
     assert.deepEqual(alarms(verdict), ['medium refused-logins']);
     assert.equal(verdict.incidents[0]?.headline, 'payments_app was refused 13 times in 2 hours');
-    assert.match(verdict.incidents[0].advice, /^payments_app can log in again\./);
+    assert.match(verdict.incidents[0].advice, /^payments_app logged in again afterwards\./);
   });
 
   it('is reported for a server that had been logged in until then', () => {
@@ -187,9 +193,23 @@ describe('an outage', () => {
     assert.deepEqual(alarms(verdict), ['medium refused-logins']);
   });
 
+  it('is a guessed password for an admin, and just after a working day', () => {
+    for (const [user, hours] of [
+      ['security_officer', 30],
+      ['payments_app', 8],
+    ] as const) {
+      const verdict = judge((cluster) => {
+        visit(cluster, user, () => cluster.pass(hours * anHour));
+        everyTenMinutes(cluster, 13, () => guess(cluster, user, 1));
+        visit(cluster, user, () => cluster.pass(aDay));
+      });
+      assert.deepEqual(alarms(verdict), ['high login-after-failures'], user);
+    }
+  });
+
   it('is a guessed password if the account had no work to do, or kept working', () => {
     assert.deepEqual(alarms(refused(0)), ['high login-after-failures']);
-    assert.deepEqual(alarms(refused(20, true)), ['high login-after-failures']);
+    assert.deepEqual(alarms(refused(150, true)), ['high login-after-failures']);
   });
 
   it('is said to hit all clients only if none stayed connected', () => {

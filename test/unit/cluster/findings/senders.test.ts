@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { UserIds } from '../../../../src/cluster/record/actors';
-import { daily, play, verdictOn, visit } from './scenarios';
+import type { SimulatedClient } from '../../../fixtures/cluster/simulatedClient';
+import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { aDay, anHour, daily, play, times, verdictOn, visit } from './scenarios';
 
 /** One application exports a new key every day, and another does so once. The log lacks the logins. */
 function twoApplications(hsm: number, isFirstNamed = false) {
@@ -50,6 +52,56 @@ describe('senders who logged in before the log', () => {
       .join();
     assert.match(text, /may be older than the log/);
     assert.doesNotMatch(text, /begins|began|become/);
+  });
+});
+
+describe('several senders without a name', () => {
+  /** Connects some users to one HSM, and audits only what follows. */
+  function headlinesAfter(
+    hsm: number,
+    users: readonly string[],
+    work: (cluster: SimulatedCluster, clients: readonly SimulatedClient[]) => unknown,
+  ) {
+    let starts: readonly number[] = [];
+    const { events } = play((cluster) => {
+      const clients = users.map((user) => cluster.connect(cluster.hsms[hsm]).logIn(user));
+      starts = cluster.events.map(({ length }) => length);
+      work(cluster, clients);
+    });
+    return verdictOn(events.map((own, at) => own.slice(starts[at]))).incidents.map(
+      ({ level, headline }) => `${level}: ${headline}`,
+    );
+  }
+
+  it('are counted together if their connections do the same at once', () => {
+    const found = headlinesAfter(
+      0,
+      times(4, () => 'payments_app'),
+      (_, pool) => times(24, (key) => pool[key % 4]!.exportKey(100 + key, 77)),
+    );
+    assert.deepEqual(found, ['high: Someone exported 24 keys']);
+  });
+
+  it('do not hide that one of them has stopped', () => {
+    const found = headlinesAfter(2, ['payments_app', 'signing_app'], (cluster, clients) =>
+      daily(cluster, 25, (day) =>
+        clients.slice(day < 21 ? 0 : 1).map((client) => client.makeTokenKey()),
+      ),
+    );
+    assert.match(found.join(), /^high: User id \d+ has stopped creating/);
+  });
+
+  it('show by their work that not all clients were cut off', () => {
+    const found = headlinesAfter(2, ['signing_app'], (cluster, [steady]) => {
+      const others = times(2, () => cluster.connect().logIn('payments_app'));
+      cluster.pass(6 * aDay);
+      for (const client of others) client.leave();
+      cluster.pass(2 * anHour);
+      steady!.makeSessionKey();
+      cluster.pass(2 * anHour);
+      cluster.connect().logIn('payments_app');
+    });
+    assert.deepEqual(found, ['medium: payments_app was not logged in for 4 hours']);
   });
 });
 

@@ -228,7 +228,9 @@ export const sessionKeys: Detector<Detection<ActionRow>> = {
   needs: ['whole log'],
   *find(context) {
     const all = context.history.activities.filter(({ object }) => object === 'session keys');
-    for (const [first] of groupedBy(all, ({ subject }) => context.subjectOf(subject)).values())
+    const subjectOf = ({ knownBy, subject }: Activity): unknown =>
+      knownBy === 'connection' || context.subjectOf(subject);
+    for (const [first] of groupedBy(all, subjectOf).values())
       yield { rule: 'session-keys', question: 'new', rows: [first.rowAt(0)] };
   },
   describe: (_, rows, context) =>

@@ -1,8 +1,11 @@
 /** The harmless explanations for a silence. */
+import { groupedBy } from '../../../../log/maps';
 import { median } from '../../../../log/ordering/median';
-import type { Steps } from '../../../../log/slices';
+import { atOnce, type Steps } from '../../../../log/slices';
+import type { Place } from '../../../record/recordLog';
 import type { Activity, Subject } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
+import { ActionRow } from '../../activity/tables/actionTable';
 import { day, dayOf, endOf, isMost, startOf, week } from '../../series';
 import { silencesOf } from '../events/silentHsms';
 import { overdueAfter, usualWork, type Stretch } from './usualWork';
@@ -20,7 +23,7 @@ export function* unseenTimes(context: AuditContext): Steps<readonly Stretch[]> {
 }
 
 /**
- * Whether a silence is explained by missing events, by commands without a known sender, or by the
+ * Whether a silence is explained by missing or unreadable events, by commands without a known sender, or by the
  * deletion of the account.
  */
 export function isExplained(
@@ -30,7 +33,7 @@ export function isExplained(
   context: AuditContext,
 ): boolean {
   const { facts } = context;
-  const { isUnnamed, kind, verb } = activity;
+  const { isUnnamed, knownBy, subject, kind, verb } = activity;
   const lost = [...facts.gapsBetween(from, to), ...unseen].reduce(
     (most, gap) => Math.max(most, Math.min(to, gap.to) - Math.max(from, gap.from)),
     0,
@@ -40,13 +43,30 @@ export function isExplained(
   const deleted = deletionOf(activity, from, context);
   if (deleted > from + day && deleted <= to + context.thresholds.occasionPause) return true;
   if (verb === 'backup') return facts.membersAt(from + (to - from) / 2).length === 0;
-  return context.activities.some(
-    (other) =>
-      other !== activity &&
-      other.kind === kind &&
-      other.tally.between(from, to) > 0 &&
-      (isUnnamed ? other.tally.first > activity.tally.first : other.isUnnamed),
-  );
+  const isOwn = (event: Place): boolean => {
+    const time = facts.timeOf(event);
+    if (time < from || time > to) return false;
+    const { sender, user } = new ActionRow(facts, event, time);
+    return context.subjectOf(verb === 'login' ? user : sender) === subject;
+  };
+  if (facts.scan.withoutResult().some(isOwn)) return true;
+  // Another user id is another user, but a connection may be anyone's.
+  const mayBeSame = (other: Activity): boolean => {
+    if (knownBy === 'id') return other.knownBy !== 'id' && other.tally.first > from - day;
+    return isUnnamed
+      ? other.tally.first > activity.tally.first
+      : other.isUnnamed && other.knownBy !== 'id';
+  };
+  const alike = atOnce(context.shared(latestFirst)).get(kind) ?? [];
+  return alike.some((other) => mayBeSame(other) && other.tally.between(from, to) > 0);
+}
+
+/** The activities of each kind, those that began last first: they are the likeliest successors. */
+function* latestFirst({
+  activities,
+}: AuditContext): Steps<ReadonlyMap<string, readonly Activity[]>> {
+  yield;
+  return groupedBy(activities.toReversed(), ({ kind }) => kind);
 }
 
 /**

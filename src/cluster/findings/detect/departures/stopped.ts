@@ -126,8 +126,11 @@ export const stopped: Detector<Silence> = {
   },
 };
 
-/** Whether several connections ended as a silence began, and no crypto user was logged in during it. */
-function areAllCutOff({ from, to }: Stretch, { facts, thresholds }: AuditContext): boolean {
+/** Whether several connections ended as a silence began, and no crypto user was logged in or at work during it. */
+function areAllCutOff(
+  { from, to }: Stretch,
+  { facts, history, thresholds }: AuditContext,
+): boolean {
   const { logins } = facts.record;
   const { graceTime } = thresholds;
   let ended = 0;
@@ -137,7 +140,9 @@ function areAllCutOff({ from, to }: Stretch, { facts, thresholds }: AuditContext
     if (until > from + graceTime) return false;
     if (until > from - graceTime) ended++;
   }
-  return ended > 1;
+  const isAtWork = ({ object, tally }: Activity): boolean =>
+    object.endsWith('keys') && tally.between(from + graceTime, to - graceTime) > 0;
+  return ended > 1 && !history.activities.some(isAtWork);
 }
 
 /** How often an account was refused while it was silent. A slow job is refused too rarely for a finding. */
@@ -199,7 +204,6 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
   const least = Math.min(dense, missed, activity.verb === 'backup' ? day : Infinity);
   for (const pause of yield* pausesOf(times, horizon, Math.max(stopLength, least))) {
     const length = pause.to - pause.from;
-    if (isExplained(activity, pause, unseen, context)) continue;
     // The work before and after it may be early or late.
     const margin = Math.min(Math.min(length, day) / stopCount, missed / (2 * stopRuns + 1));
     const compared = Math.min(length, Math.max(ongoingLimit, missed === Infinity ? 0 : missed));
@@ -227,6 +231,9 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
         : [];
     });
     yield;
+    const isOverdue = activity.verb === 'backup' && areBackupsOverdue(activity, pause, context);
+    if ((usual === undefined && !isOverdue) || isExplained(activity, pause, unseen, context))
+      continue;
     if (usual !== undefined) {
       excluded.push(pause);
       const isHoliday = pause.to < horizon && mayBeHoliday(activity, pause, context);
@@ -244,7 +251,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
         lowered: [isHoliday && 'holiday'],
         ...(isHandover(activity, pause, context) && handedOver),
       };
-    } else if (activity.verb === 'backup' && areBackupsOverdue(activity, pause, context)) {
+    } else {
       const measure = { unit: 'µs', measured: length, usual: pause.longest } as const;
       yield { ...silenceOf(activity, pause, pause.from, context), measure };
     }

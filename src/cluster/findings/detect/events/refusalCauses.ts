@@ -31,34 +31,43 @@ export function linksOf(
 ): Pick<Finding, 'cause' | 'causedBy' | 'mergeKey'> {
   const [first] = refusals;
   if (first === undefined || rule === 'password-spray') return {};
-  const isAdmin = first.value('role') === 'crypto officer';
+  const isAdmin = isOfAdmin(refusals);
   // A person may not need a new password for weeks, so that says nothing about who was refused.
   const reason = facts.deletionOf(first.user, first.time) ?? (isAdmin ? undefined : change);
   return {
     cause: isAdmin ? { key: 'refused admins', until: endOf(refusals) } : undefined,
-    ...(rule === 'refused-logins' && { causedBy: reason?.event, mergeKey: 'refusals' }),
+    ...(rule === 'refused-logins' && {
+      causedBy: reason?.event,
+      mergeKey: isAdmin && !reason ? 'refused admins' : `refusals ${first.user}`,
+    }),
   };
 }
 
 /**
  * Whether refusals kept an account from its work, so that the next login is a repair and no lucky guess.
- * Either the user had been deleted, or it did nothing for a long time in which it usually works.
+ * Either the user had been deleted, or an application did nothing for a long time in which it usually works.
  */
 export function isOutage({ user, time, last, rows }: Series, context: AuditContext): boolean {
-  const { stopLength, occasionPause, refusalsWithoutLogin: least } = context.thresholds;
+  const { stopLength, refusalsWithoutLogin: least } = context.thresholds;
   if (context.facts.deletionOf(user, time) !== undefined) return true;
-  if (last - time < stopLength || rows.length < least) return false;
+  if (last - time < stopLength || rows.length < least || isOfAdmin(rows)) return false;
   const work = context.activitiesOf(context.subjectOf(user)).filter(({ verb }) => verb !== 'fail');
   const countAt = (from: number, back: number): number =>
     work.reduce((sum, { tally }) => sum + tally.between(from - back, last - back), 0);
-  // Connections that were open may finish their work.
-  const isIdle = countAt((time + last) / 2, 0) === 0;
-  // A server that stays logged in may leave no other trace of its work.
   const logins = context.history.logins.get(user);
-  const before = (logins?.tally.indexAt(time) ?? 0) - 1;
-  const { known = 0, until = Infinity } = (before < 0 ? undefined : logins?.loginOf(before)) ?? {};
-  const wasServing = until - known >= occasionPause && Math.abs(time - until) <= occasionPause;
-  return (
-    isIdle && (wasServing || [last - time, day, week].some((back) => countAt(time, back) >= least))
-  );
+  const isLoggedIn = (at: number): boolean =>
+    logins !== undefined &&
+    logins.tally.first < at &&
+    (logins.loginOf(logins.tally.indexAt(at) - 1).until ?? Infinity) > at;
+  // Connections that were open may finish their work.
+  const middle = (time + last) / 2;
+  if (countAt(middle, 0) > 0) return false;
+  // A server that stays logged in may leave no other trace of its work.
+  const wasAtWork = (back: number): boolean =>
+    countAt(time, back) >= least || (isLoggedIn(middle - back) && !isLoggedIn(middle));
+  return (time - day < context.facts.first ? [last - time] : [day, week]).some(wasAtWork);
+}
+
+function isOfAdmin([first]: readonly Refusal[]): boolean {
+  return first?.value('role') === 'crypto officer';
 }

@@ -116,7 +116,7 @@ export function refusalGuidance(
   if (isAbsent ? isCreated : isOver) {
     const repair = isAbsent
       ? l10n.t('{0} has since been created. Check that it has its keys.', formatName(user))
-      : l10n.t('{0} can log in again. Check that all its clients do.', formatName(user));
+      : l10n.t('{0} logged in again afterwards. Check that all its clients can.', formatName(user));
     const advice = l10n.t('{0} Find out what caused the outage, and what work was lost.', repair);
     return { advice, innocent: l10n.t('Planned downtime.') };
   }

@@ -109,7 +109,13 @@ export const insertedKeys: Detector<Strange> = {
         if (found === undefined) continue;
         const { rows, lowered = [] } = found;
         const isCopy = rows.every(({ time }) => explained.has(time));
-        const isRepair = rows.every(({ keyDeletion }) => keyDeletion !== undefined);
+        // Handles are given out again, so another user's key, or a much later one, need not be the same.
+        const isRepair = rows.every(
+          ({ keyDeletion, time, by }) =>
+            keyDeletion !== undefined &&
+            time - facts.timeOf(keyDeletion) < context.thresholds.routineSpan &&
+            (by === undefined || by === facts.senders.of(keyDeletion)),
+        );
         const causedBy = isRepair ? rows[0]?.keyDeletion : undefined;
         yield { ...found, causedBy, lowered: [...lowered, isCopy && 'unseen-hsm'] };
       }
