@@ -9,6 +9,7 @@ export type Need =
   | 'separate HSMs'
   | 'named HSMs'
   | 'two HSMs'
+  | 'first day'
   | ((thresholds: Thresholds) => number);
 
 /** A rule that could not be applied, wholly or in part. */
@@ -37,6 +38,8 @@ export function unmetNeed(needs: readonly Need[], context: AuditContext): string
         return facts.canCompareHsms ? undefined : mixedReason();
       case 'two HSMs':
         return facts.record.hsms.length < 2 ? aloneReason() : undefined;
+      case 'first day':
+        return facts.isWhole ? undefined : firstDayReason();
       default:
         return lengthReason(need(thresholds), length);
     }
@@ -50,7 +53,9 @@ export const mixedReason = (): string => l10n.t('The logs do not say which HSM w
 /** A copy does not prove that the cluster has another HSM: it may be from or for another cluster. */
 export const oneHsmReason = (): string =>
   l10n.t('The logs show only one HSM at that time, but keys were copied, so there may be others.');
-export const aloneReason = (): string => l10n.t('It needs the logs of at least two HSMs.');
+export const firstDayReason = (): string =>
+  l10n.t('It needs the complete log from the cluster’s first day.');
+const aloneReason = (): string => l10n.t('It needs the logs of at least two HSMs.');
 
 export function lengthReason(needed: number, length: number): string | undefined {
   if (length >= needed) return undefined;

@@ -11,13 +11,12 @@ import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '..
 import { amount, isList } from '../rules/values';
 import { distinct } from '../series';
 import {
-  aloneReason,
   lengthReason,
-  mixedReason,
   oneHsmReason,
   partReason,
   unmetNeed,
   type NotTested,
+  type Need,
 } from './needs';
 import { detectors } from './registry';
 import { undecidedKeys } from './undecidedKeys';
@@ -56,38 +55,33 @@ function lackOfLog(rule: Rule, context: AuditContext): string | undefined {
 function undecidedColumn(
   { where }: Rule,
   column: string,
-  { facts }: AuditContext,
+  context: AuditContext,
 ): string | undefined {
-  const { record, isPart, end } = facts;
-  const mixed = record.isMixed ? mixedReason() : undefined;
-  const unnamed = facts.canCompareHsms ? undefined : mixedReason();
-  const part = isPart ? partReason() : undefined;
+  const { facts } = context;
+  const { record, end } = facts;
+  const unmet = (...needs: readonly Need[]) => unmetNeed(needs, context);
   const condition = where[column];
   const isRange = typeof condition === 'object' && !isList(condition);
   const least = isRange ? amount(condition.atLeast ?? 0) : 0;
   switch (column) {
     case 'silence':
-      return mixed ?? part ?? lengthReason(least, end - Math.max(facts.first, facts.wholeSince));
-    case 'officers':
       return (
-        mixed ??
-        part ??
-        (facts.isWhole
-          ? undefined
-          : l10n.t('It needs the complete log from the cluster’s first day.'))
+        unmet('separate HSMs', 'whole log') ??
+        lengthReason(least, end - Math.max(facts.first, facts.wholeSince))
       );
+    case 'officers':
+      return unmet('separate HSMs', 'whole log', 'first day');
     case 'hsms':
-      return unnamed ?? part;
+      return unmet('named HSMs', 'whole log');
     case 'missingOn':
-      return unnamed ?? (record.hsms.length < 2 ? aloneReason() : undefined);
+      return unmet('named HSMs', 'two HSMs');
     case 'takenIn':
       return (
-        unnamed ??
-        part ??
+        unmet('named HSMs', 'whole log') ??
         (record.hsms.length < 2 && facts.lacksOtherHsms(end) ? oneHsmReason() : undefined)
       );
     case 'approvals':
-      return mixed;
+      return unmet('separate HSMs');
     case 'quorumAge':
       return facts.firstQuorum <= end
         ? undefined
@@ -114,68 +108,54 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
     facts.record.gaps.map(({ isBeginning, hsm }) => (isBeginning ? hsm : undefined)),
   );
   const notes = [...unseenHsmNotes(context.history.unseenCopies)];
+  const note = (sentence: string, ...values: string[]) => notes.push(l10n.t(sentence, ...values));
   const retired = Object.entries(bundledThresholds).flatMap(([name, { status }]) =>
     status === 'retired' && context.isSet(name as keyof Thresholds) ? name : [],
   );
   if (retired.length > 0)
-    notes.push(l10n.t('These thresholds no longer have an effect: {0}.', retired.join(', ')));
+    note('These thresholds no longer have an effect: {0}.', retired.join(', '));
   if (facts.isPart)
-    notes.push(
-      l10n.t(
-        'Only a part of the logs is loaded, so findings that the rest could explain are left out.',
-      ),
+    note(
+      'Only a part of the logs is loaded, so findings that the rest could explain are left out.',
     );
   else if (expired.length > 0)
-    notes.push(
-      l10n.t(
-        'The beginning of the log has expired or was not read for {0}. Those events are not counted as missing.',
-        formatNames(expired),
-      ),
+    note(
+      'The beginning of the log has expired or was not read for {0}. Those events are not counted as missing.',
+      formatNames(expired),
     );
   const unnamed = context.history.activities
     .filter(({ isUnnamed }) => isUnnamed)
     .reduce((sum, { tally }) => sum + tally.between(facts.from, Infinity), 0);
   if (unnamed > 0)
-    notes.push(
-      l10n.t(
-        'Commands on keys and users whose sender has no name in the log: {0}.',
-        formatInteger(unnamed),
-      ),
+    note(
+      'Commands on keys and users whose sender has no name in the log: {0}.',
+      formatInteger(unnamed),
     );
   if (context.isTooShort && !facts.isPart) {
-    const [needed, length] = [thresholds.routineSpan, context.length].map(formatLength);
-    notes.push(
-      l10n.t(
-        'Routine takes {0} to show, and the log covers {1}, so nothing on persistent keys counts as routine.',
-        needed ?? '',
-        length ?? '',
-      ),
+    note(
+      'Routine takes {0} to show, and the log covers {1}, so nothing on persistent keys counts as routine.',
+      formatLength(thresholds.routineSpan),
+      formatLength(context.length),
     );
   }
   const late = [...facts.delivery].flatMap(([{ name }, until]) => (until < facts.end ? name : []));
   if (late.length > 0)
-    notes.push(
-      l10n.t(
-        'Key copies, session keys, approvals, silences and differences between HSMs after {0} UTC are waiting for the events of {1}, for at most {2}.',
-        formatUtc(facts.caughtUp),
-        formatNames(late),
-        formatLength(thresholds.deliveryDelay),
-      ),
+    note(
+      'Key copies, session keys, approvals, silences and differences between HSMs after {0} UTC are waiting for the events of {1}, for at most {2}.',
+      formatUtc(facts.caughtUp),
+      formatNames(late),
+      formatLength(thresholds.deliveryDelay),
     );
   if (context.horizon > facts.end && !facts.isPart) {
     const until = formatUtc(context.horizon).slice(0, 16);
-    notes.push(
-      l10n.t('The log group has no later event, so silences are measured until {0} UTC.', until),
-    );
+    note('The log group has no later event, so silences are measured until {0} UTC.', until);
   }
   if (facts.scan.results.unreadable > 0 && !facts.lacksResults)
     notes.push(unreadableResults(facts));
   if (differingCopies > 0) {
-    notes.push(
-      l10n.t(
-        'Events that occur twice with different content: {0}. One copy may have been edited, and only one was audited. “cloudhsm-logs check” shows them.',
-        formatInteger(differingCopies),
-      ),
+    note(
+      'Events that occur twice with different content: {0}. One copy may have been edited, and only one was audited. “cloudhsm-logs check” shows them.',
+      formatInteger(differingCopies),
     );
   }
   return notes;

@@ -78,7 +78,7 @@ export interface Observed {
   groups?(found: readonly Finding[], context: AuditContext): readonly ObservationGroup[];
   /** Regular work that it has shown, which is no finding. */
   routine?(context: AuditContext): readonly Routine[];
-  /** The cause is `log` by default, which does not fail a gate. */
+  /** An empty reason means that it was tested. The cause is `log` by default, which does not fail a gate. */
   readonly notTested?: readonly {
     readonly rule: string;
     readonly reason: string;
@@ -108,7 +108,6 @@ export function observedFindings(
     value: (column) => one[column],
     events: one.events ?? [],
     sure,
-    gaps: [],
   });
   const all = observed.flatMap((one) => [
     ...one.observations.map(groupOfOne),
@@ -147,7 +146,7 @@ export function observedNotTested(
     .flatMap(({ notTested = [] }) => notTested)
     .flatMap(({ rule: id, reason, cause = 'log' }) => {
       const rule = observingRule(rules, id);
-      return rule === undefined ? [] : { rule, cause, reason };
+      return rule === undefined || reason === '' ? [] : { rule, cause, reason };
     });
 }
 

@@ -78,7 +78,6 @@ function failureOf(
     value: (column) => (column === 'subject' ? id : undefined),
     amounts: { missing },
     sure: 'recorded',
-    gaps: [],
   };
   return {
     ...gradeOf(rule, [], level),

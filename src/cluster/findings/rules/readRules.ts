@@ -60,8 +60,7 @@ export function readRules(text: string): RuleSet {
   const exceptions = reader
     .items(root.get('exceptions'))
     .map((node) => exceptionOf(reader, node, ids, rules));
-  const given = root.get('levels');
-  for (const [id, node] of given === undefined ? [] : reader.members(given, ids)) {
+  for (const [id, node] of reader.members(root.get('levels'), ids)) {
     const rule = rules.get(id);
     const level = reader.word(node, [...levels, off]);
     if (level === off || rule === undefined) rules.delete(id);
@@ -74,8 +73,7 @@ export function readRules(text: string): RuleSet {
 
 function readThresholds(reader: RuleReader, node: Node | undefined): Partial<Thresholds> {
   const thresholds: Partial<Record<keyof Thresholds, number>> = {};
-  const members = node === undefined ? [] : reader.members(node, Object.keys(bundledThresholds));
-  for (const [key, value] of members) {
+  for (const [key, value] of reader.members(node, Object.keys(bundledThresholds))) {
     const name = key as keyof Thresholds;
     const kind = typeof bundledThresholds[name].default === 'string' ? 'length' : 'number';
     const number = amount(valueOf(reader, value, kind) as string | number);
@@ -149,7 +147,7 @@ function ruleOf(reader: RuleReader, node: Node): Rule {
     ...(raised && {
       raise: {
         level: reader.word(raised.get('level') ?? node, levels),
-        where: whereOf(reader, raised.get('where') ?? node, table),
+        where: whereOf(reader, raised.get('where'), table),
       },
     }),
   };
@@ -170,11 +168,10 @@ function exceptionOf(
   const reasonNode = members.get('reason') ?? node;
   const reason = reader.string(reasonNode);
   if (reason.trim() === '') reader.fail(reasonNode, l10n.t('an exception needs a reason'));
-  const where = members.get('where');
   const since = members.get('since');
   return {
     rule,
-    where: where === undefined ? {} : whereOf(reader, where, rules.get(rule)?.table ?? 'actions'),
+    where: whereOf(reader, members.get('where'), rules.get(rule)?.table ?? 'actions'),
     reason,
     until: dayOf(reader, members.get('until') ?? node).to,
     ...(since !== undefined && { since: dayOf(reader, since).from }),
@@ -201,7 +198,7 @@ function dayOf(reader: RuleReader, node: Node): { readonly from: number; readonl
   return { from, to: day.test(text) ? from + 86_400e6 : from };
 }
 
-function whereOf(reader: RuleReader, node: Node, table: string): Rule['where'] {
+function whereOf(reader: RuleReader, node: Node | undefined, table: string): Rule['where'] {
   const columns = tableSchemas[table]?.columns ?? {};
   const where: Record<string, Condition> = {};
   for (const [name, value] of reader.members(node, Object.keys(columns))) {

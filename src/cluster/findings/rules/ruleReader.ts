@@ -67,21 +67,22 @@ export class RuleReader {
 
   /**
    * The members of an object by name.
-   * @param known the allowed names; any by default
+   * @param known the allowed names
    * @param needed the required names
    */
   members(
-    node: Node,
-    known?: readonly string[],
+    node: Node | undefined,
+    known: readonly string[],
     needed: readonly string[] = [],
   ): ReadonlyMap<string, Node> {
+    if (node === undefined) return new Map();
     if (node.type !== 'object') this.fail(node, l10n.t('expected an object {…}'));
     const members = new Map<string, Node>();
     for (const { children } of node.children ?? []) {
       const [name, value] = children ?? [];
       if (name === undefined || value === undefined) continue;
       const key = String(name.value);
-      if (known?.includes(key) === false) {
+      if (!known.includes(key)) {
         this.fail(
           name,
           l10n.t('{0} is not allowed here; expected one of: {1}', quoted(key), known.join(', ')),

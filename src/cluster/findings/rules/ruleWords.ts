@@ -27,13 +27,7 @@ export function guidanceOf({ advice = '', falsepositives }: Rule): Record<keyof 
 }
 
 export function formatLevel(level: Level): string {
-  return {
-    informational: l10n.t('informational'),
-    low: l10n.t('low'),
-    medium: l10n.t('medium'),
-    high: l10n.t('high'),
-    critical: l10n.t('critical'),
-  }[level];
+  return l10n.t(level);
 }
 
 /** `2 high, 1 low` */

@@ -111,11 +111,8 @@ export function exactValues(condition: Condition): readonly unknown[] | undefine
 }
 
 export function exactForm(value: Value): unknown {
-  return typeof value === 'string'
-    ? value.toLowerCase()
-    : typeof value === 'function'
-      ? value()
-      : value;
+  if (typeof value === 'string') return value.toLowerCase();
+  return typeof value === 'function' ? value() : value;
 }
 
 /** Escapes wildcards. */

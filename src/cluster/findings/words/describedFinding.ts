@@ -126,7 +126,7 @@ export class DescribedFinding implements IncidentStep {
 
   /** The gaps in the logs that could change the result. */
   get gaps(): readonly Gap[] {
-    return distinct(endsOf(this.plain).flatMap(({ gaps }) => gaps));
+    return distinct(endsOf(this.plain).flatMap(({ gaps = [] }) => gaps));
   }
 
   /** The evidence for its first and last command, in time order. */

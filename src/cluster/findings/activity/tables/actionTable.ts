@@ -234,10 +234,6 @@ export class ActionRow implements FactRow<Columns> {
     ]);
   }
 
-  get gaps(): readonly never[] {
-    return [];
-  }
-
   get sentence(): string {
     const count = this.failures.count();
     const summary = actionSentence([this]);

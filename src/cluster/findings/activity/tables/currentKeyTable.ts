@@ -36,7 +36,6 @@ interface Table {
 
 export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
   readonly sure = 'inferred';
-  readonly gaps = [];
 
   /** @param mentioned the columns that its sentence mentions */
   constructor(

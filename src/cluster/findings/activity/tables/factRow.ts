@@ -40,7 +40,7 @@ export interface FactRow<Column extends string = string> {
   readonly events: readonly Place[];
   readonly sure: 'recorded' | 'inferred';
   /** Gaps that could change the result. */
-  readonly gaps: readonly Gap[];
+  readonly gaps?: readonly Gap[];
   /** Only the rows of tables have one. Detectors describe their own rows. */
   readonly sentence?: string;
   /** The sentence in parts, if it is short enough for a headline. */

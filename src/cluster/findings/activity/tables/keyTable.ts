@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Place } from '../../../record/recordLog';
 import { copyDelay } from '../../../record/tables/copies';
-import type { Gap, Hsm } from '../../../record/tables/hsms';
+import type { Hsm } from '../../../record/tables/hsms';
 import type { KeyLife } from '../../../record/tables/keys';
 import type { Change } from '../../../record/tables/presence';
 import { formatKeys } from '../keyWords';
@@ -76,7 +76,6 @@ function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm
 class KeyRow implements FactRow<Columns> {
   readonly sure = 'inferred';
   readonly time: number;
-  readonly gaps: readonly Gap[] = [];
 
   constructor(
     private readonly facts: RecordFacts,
@@ -93,12 +92,12 @@ class KeyRow implements FactRow<Columns> {
 
   get involved(): Involved {
     const { facts, key, made } = this;
-    const missing = (missingOn(facts, key, made) ?? []).map(({ name }) => name);
-    return {
-      users: [this.by],
-      keys: [String(key.handle)],
-      hsms: [facts.hsmOf(made.event), ...missing],
-    };
+    const hsms = [facts.hsmOf(made.event), ...(this.missingOn ?? [])];
+    return { users: [this.by], keys: [String(key.handle)], hsms };
+  }
+
+  private get missingOn(): readonly string[] | undefined {
+    return missingOn(this.facts, this.key, this.made)?.map(({ name }) => name);
   }
 
   private get by(): string | undefined {
@@ -106,7 +105,7 @@ class KeyRow implements FactRow<Columns> {
   }
 
   value(column: Columns): Value {
-    const { key, facts, made } = this;
+    const { key, facts } = this;
     switch (column) {
       case 'key':
         return String(key.handle);
@@ -117,9 +116,7 @@ class KeyRow implements FactRow<Columns> {
       case 'by':
         return this.by;
       case 'missingOn':
-        return this.copying.everywhere * 2 > this.copying.all
-          ? missingOn(facts, key, made)?.length
-          : undefined;
+        return this.copying.everywhere * 2 > this.copying.all ? this.missingOn?.length : undefined;
     }
   }
 
@@ -128,14 +125,13 @@ class KeyRow implements FactRow<Columns> {
   }
 
   get sentence(): string {
-    const { by, key, facts, made } = this;
-    const missing = missingOn(facts, key, made) ?? [];
+    const { by, key, facts, made, missingOn: missing = [] } = this;
     const summary = l10n.t(
       '{0} created {1}.',
       formatSender(by),
       formatKeys([facts.labelled(key.handle, made.time)]),
     );
     if (missing.length === 0) return summary;
-    return `${summary} ${l10n.t('It was not seen on {0}.', formatNames(missing.map(({ name }) => name)))}`;
+    return `${summary} ${l10n.t('It was not seen on {0}.', formatNames(missing))}`;
   }
 }

@@ -48,10 +48,6 @@ export class LoginRow implements FactRow<Columns> {
     return this.login.hsm;
   }
 
-  get gaps(): readonly never[] {
-    return [];
-  }
-
   get involved(): Involved {
     const { user, hsm, time, event } = this;
     return { users: [user], hsms: [hsm], login: { user, time, event } };

@@ -28,7 +28,7 @@ interface Definition {
   readonly explains?: explained.Test;
   /** Whether its failure alone leaves the verdict sound. */
   readonly isMild?: boolean;
-  measure(context: AuditContext): Occasions | Steps<Occasions>;
+  readonly measure: (context: AuditContext) => Occasions | Steps<Occasions>;
 }
 
 const layout = {
@@ -149,25 +149,17 @@ export interface Assumption extends Required<Omit<Definition, 'measure'>> {
 export function* assumptionsOf(context: AuditContext): Steps<readonly Assumption[]> {
   const all: Assumption[] = [];
   for (const id of Object.keys(definitions) as AssumptionId[]) {
-    const definition: Definition = definitions[id];
-    const {
-      claim,
-      unit,
-      failure,
-      readings,
-      rules,
-      explains = () => true,
-      isMild = false,
-    } = definition;
-    const measured = definition.measure(context);
+    const { measure, ...definition }: Definition = definitions[id];
+    const measured = measure(context);
     const { count, held, missedDays, result } = 'result' in measured ? measured : yield* measured;
+    const counts = { occasions: count, held, missedDays, result };
     const words = {
-      claim: l10n.t(claim),
-      unit: l10n.t(unit),
-      failure: l10n.t(failure),
-      readings: l10n.t(readings),
+      claim: l10n.t(definition.claim),
+      unit: l10n.t(definition.unit),
+      failure: l10n.t(definition.failure),
+      readings: l10n.t(definition.readings),
     };
-    all.push({ id, ...words, rules, explains, isMild, occasions: count, held, missedDays, result });
+    all.push({ id, explains: () => true, isMild: false, ...definition, ...words, ...counts });
   }
   return all;
 }

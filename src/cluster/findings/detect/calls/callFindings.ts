@@ -21,11 +21,10 @@ export function observedCalls(facts: RecordFacts): readonly Observed[] {
   const [unread, uncounted] = [unreadReason(facts, calls), uncountedHsms(facts)];
   const isCounted = !calls.all.some(({ name }) => name === 'DeleteHsm');
   const elsewhere = unreadRegions(facts, calls);
-  const notTested = callRules.flatMap((rule) => {
+  const notTested = callRules.map((rule) => {
     const reason = unread ?? (rule === 'last-hsm-deleted' && !isCounted ? uncounted : undefined);
     const isOnCopies = rule === 'backup-shared' || rule === 'cluster-cloned';
-    const reasons = distinct([reason, isOnCopies ? elsewhere : undefined]);
-    return reasons.length === 0 ? [] : { rule, reason: reasons.join(' ') };
+    return { rule, reason: distinct([reason, isOnCopies ? elsewhere : undefined]).join(' ') };
   });
   const ruled = ruledCalls(facts, calls);
   const habits = (context: AuditContext): readonly Habit[] =>
@@ -39,12 +38,11 @@ export function observedCalls(facts: RecordFacts): readonly Observed[] {
 
 /** Says which part of the audited period CloudTrail was not read for. */
 function unreadReason(facts: RecordFacts, { sources }: ClusterCalls): string | undefined {
-  const [unread] = sources.flatMap(({ calls }) => calls.unread ?? []);
+  const all = sources.map(({ calls }) => calls);
+  const [unread] = all.flatMap((one) => one.unread ?? []);
   if (unread !== undefined) return unread;
   let covered = Math.max(facts.from, facts.first);
-  for (const { from, to, isLookUp } of sources
-    .map(({ calls }) => calls)
-    .sort((one, other) => one.from - other.from)) {
+  for (const { from, to, isLookUp } of all.toSorted((one, other) => one.from - other.from)) {
     // A file does not say which period it covers, so that is taken from its events.
     if (covered >= facts.end || from > to) continue;
     if (isLookUp && from > covered)
@@ -60,7 +58,7 @@ function unreadReason(facts: RecordFacts, { sources }: ClusterCalls): string | u
       );
     covered = Math.max(covered, to);
   }
-  return covered + day < facts.end || sources.every(({ calls }) => calls.from > calls.to)
+  return covered + day < facts.end || all.every(({ from, to }) => from > to)
     ? l10n.t(
         'The saved CloudTrail events have no call of CloudHSM after {0}, so that time may be missing.',
         formatUtcDay(covered),

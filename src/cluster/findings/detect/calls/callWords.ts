@@ -35,7 +35,7 @@ export function describeCalls(calls: readonly ClusterCall[], isLastHsm: boolean)
 
 /** What was done, and the same after “tried to”. */
 function phrasesOf(
-  { name, recipients, cluster, retentionDays: days, event }: ClusterCall,
+  { name, recipients, cluster, retentionDays: days }: ClusterCall,
   calls: readonly ClusterCall[],
   isLastHsm: boolean,
 ): readonly [done: string, attempt: string] {
@@ -76,9 +76,7 @@ function phrasesOf(
       return [l10n.t('added {0}', hsms), l10n.t('add an HSM')];
     case 'DeleteHsm':
       return [
-        isLastHsm && event.rejection === undefined
-          ? l10n.t('deleted the last HSM, {0}', hsms)
-          : l10n.t('deleted {0}', hsms),
+        isLastHsm ? l10n.t('deleted the last HSM, {0}', hsms) : l10n.t('deleted {0}', hsms),
         l10n.t('delete {0}', hsms),
       ];
   }

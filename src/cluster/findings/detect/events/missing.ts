@@ -39,7 +39,6 @@ export function absence(
     involved,
     value,
     sure: 'inferred',
-    gaps: [],
   };
 }
 

@@ -14,7 +14,6 @@ import { eachInSteps, endOf, lengthOf, startOf, type Timed } from '../../series'
 /** A refused login, with the columns of the `logins` table that exceptions can test. */
 export class Refusal implements FactRow {
   readonly sure = 'recorded';
-  readonly gaps = [];
 
   constructor(
     private readonly facts: RecordFacts,

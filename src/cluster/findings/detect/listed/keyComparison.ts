@@ -19,11 +19,16 @@ import type { KeyLife } from '../../../record/tables/keys';
 import { initialisation } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { day, dayOf } from '../../series';
-import { mixedReason, oneHsmReason, partReason } from '../needs';
+import { mixedReason, oneHsmReason, partReason, firstDayReason } from '../needs';
 import { mayBeFiltered } from './filteredLists';
 
 /** A cluster is busy if keys were created on this many of the log's last seven days. */
 const busyDays = 4;
+
+const noOwnersList =
+  'Some current keys are not listed. It needs the complete, unfiltered list of their owner.';
+const filtered =
+  'Some current keys are not listed, but the listed keys have one class, type or label, as after --filter. It needs an unfiltered list.';
 
 export interface Difference {
   readonly handle: ExactNumber;
@@ -42,7 +47,7 @@ export function notLogged(facts: RecordFacts, listing: ComparedListing): readonl
   const isWhole = record.isFromStart && initialisation(facts) > -Infinity;
   const reason = isWhole
     ? (blindSpot(facts, -Infinity, listing) ?? earlyEnd(facts, listing))
-    : l10n.t('It needs the complete log from the cluster’s first day.');
+    : firstDayReason();
   if (reason !== undefined) return [reason];
   // A handle that the log gives out later may mean that the listing is newer than its date.
   const isUncreated = ({ life, to }: ComparedKey): boolean =>
@@ -96,13 +101,13 @@ export function gone(
     const list = whole.find(({ owners }) => owners.some((name) => isSameUser(name, owner)));
     const reason =
       kind === undefined ? unknownKindReason() : (tooEarly ?? blindSpot(facts, seen, listing));
-    if (list === undefined) reasons.add(noOwnersListReason());
+    if (list === undefined) reasons.add(l10n.t(noOwnersList));
     else if (reason !== undefined) reasons.add(reason);
     else addTo(missing, list, life);
   }
   const differences = [...missing].flatMap(([list, lives]): readonly Compared[] => {
     const lifeOf = (key: ListedKey) => compareKey(record, key, listing.time).life;
-    if (mayBeFiltered(record, list, lives, lifeOf)) return [filterReason()];
+    if (mayBeFiltered(record, list, lives, lifeOf)) return [l10n.t(filtered)];
     const { size } = list.keys;
     const doubtOn = doubtOnMissing(facts, listing, size === 1 || lives.length > size);
     return lives.map((life) => ({ handle: life.handle, life, listing, doubt: doubtOn(life) }));
@@ -125,18 +130,6 @@ export function inconsistent(
       ? []
       : { handle, life, listing, doubt: undefined };
   });
-}
-
-function noOwnersListReason(): string {
-  return l10n.t(
-    'Some current keys are not listed. It needs the complete, unfiltered list of their owner.',
-  );
-}
-
-function filterReason(): string {
-  return l10n.t(
-    'Some current keys are not listed, but the listed keys have one class, type or label, as after --filter. It needs an unfiltered list.',
-  );
 }
 
 /** A session key ends without an event. */

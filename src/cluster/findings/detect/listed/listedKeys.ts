@@ -38,13 +38,22 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
   const compare = (
     rule: string,
     find: (listing: ComparedListing) => readonly Compared[],
-    describe: (members: readonly KeyMember[]) => Wording,
+    phrase: Phrase,
   ): readonly ObservationGroup<KeyMember>[] => {
     const all = usable.flatMap(find);
     const reasons = distinct([...unusable, ...all.filter((one) => typeof one === 'string')]);
-    if (reasons.length > 0) notTested.push({ rule, reason: reasons.slice(0, 3).join(' ') });
+    notTested.push({ rule, reason: reasons.slice(0, 3).join(' ') });
     const differences = all.filter((one) => typeof one !== 'string');
     const byDoubt = groupedBy(membersOf(facts, differences), ({ doubt }) => doubt);
+    const describe = (members: readonly KeyMember[]): Wording => {
+      const keys = members.map(({ named }) => named);
+      return phrase(
+        formatKeys(keys, true),
+        formatKeys(keys, false),
+        formatListings(members),
+        members,
+      );
+    };
     return Array.from(byDoubt, ([why, members]) => {
       const level = why === undefined ? undefined : 'low';
       return { rule, members, sure: 'inferred', level, why, describe };
@@ -77,58 +86,32 @@ function membersOf(facts: RecordFacts, differences: readonly Difference[]): read
   return [...members.values()];
 }
 
-function keysOf(members: readonly KeyMember[], isShort = false): string {
-  return formatKeys(
-    members.map(({ named }) => named),
-    isShort,
-  );
-}
+/** @param few the keys, short enough for a headline */
+type Phrase = (few: string, keys: string, lists: string, members: readonly KeyMember[]) => Wording;
 
-function describeNotLogged(members: readonly KeyMember[]): Wording {
-  return {
-    headline: l10n.t('The cluster has {0}, which the log never created', keysOf(members, true)),
-    sentence: l10n.t(
-      'The log never created {0}, found in {1}.',
-      keysOf(members),
-      formatListings(members),
-    ),
-  };
-}
+const describeNotLogged: Phrase = (few, keys, lists) => ({
+  headline: l10n.t('The cluster has {0}, which the log never created', few),
+  sentence: l10n.t('The log never created {0}, found in {1}.', keys, lists),
+});
 
-function describeUndeleted(members: readonly KeyMember[]): Wording {
-  return {
-    headline: l10n.t('The cluster still has {0}, which the log deleted', keysOf(members, true)),
-    sentence: l10n.t(
-      'The log deleted {0}, found later in {1}.',
-      keysOf(members),
-      formatListings(members),
-    ),
-  };
-}
+const describeUndeleted: Phrase = (few, keys, lists) => ({
+  headline: l10n.t('The cluster still has {0}, which the log deleted', few),
+  sentence: l10n.t('The log deleted {0}, found later in {1}.', keys, lists),
+});
 
-function describeGone(members: readonly KeyMember[]): Wording {
-  return {
-    headline: l10n.t('The cluster lacks {0}, which the log never deleted', keysOf(members, true)),
-    sentence: l10n.t(
-      'The log never deleted {0}, missing from {1}.',
-      keysOf(members),
-      formatListings(members),
-    ),
-  };
-}
+const describeGone: Phrase = (few, keys, lists) => ({
+  headline: l10n.t('The cluster lacks {0}, which the log never deleted', few),
+  sentence: l10n.t('The log never deleted {0}, missing from {1}.', keys, lists),
+});
 
-function describeInconsistent(members: readonly KeyMember[]): Wording {
+const describeInconsistent: Phrase = (few, keys, lists, members) => {
   const own = new Set(members.map(({ handle }) => handle));
-  const what = distinct(members.map(({ listing }) => listing))
-    .flatMap(({ keys }) => keys)
+  const attributes = distinct(members.map(({ listing }) => listing))
+    .flatMap((listing) => listing.keys)
     .flatMap(({ handle, facts }) => (own.has(handle) ? (facts.inconsistent ?? []) : []));
+  const what = formatNames(distinct(attributes));
   return {
-    headline: l10n.t('The HSMs disagree on {0}', keysOf(members, true)),
-    sentence: l10n.t(
-      'The HSMs disagree on {0} for {1}, according to {2}.',
-      formatNames(distinct(what)),
-      keysOf(members),
-      formatListings(members),
-    ),
+    headline: l10n.t('The HSMs disagree on {0}', few),
+    sentence: l10n.t('The HSMs disagree on {0} for {1}, according to {2}.', what, keys, lists),
   };
-}
+};

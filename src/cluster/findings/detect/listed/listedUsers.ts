@@ -8,7 +8,7 @@ import { formatNames } from '../../phrases';
 import { isSerious } from '../../rules/rule';
 import { distinct, endOf } from '../../series';
 import { involvedIn, timeOf, type Finding } from '../finding';
-import { mixedReason, partReason } from '../needs';
+import { mixedReason, partReason, firstDayReason } from '../needs';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import { earlyEnd } from './keyComparison';
 import { cutReasons, formatListings, unmatchedReason } from './listingWords';
@@ -42,22 +42,21 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
       rule: 'admin-without-mfa',
       members: users.filter(({ role, hasMfa }) => role === 'admin' && hasMfa === false),
       sure: 'recorded',
-      describe: (own) =>
-        describeUsers(own, (who) =>
-          own.length === 1
-            ? l10n.t('{0} is an admin without MFA', who)
-            : l10n.t('{0} are admins without MFA', who),
-        ),
+      describe: describer((who, own) =>
+        own.length === 1
+          ? l10n.t('{0} is an admin without MFA', who)
+          : l10n.t('{0} are admins without MFA', who),
+      ),
     },
     ...locks(facts, users, found),
     {
       rule: 'user-inconsistent',
       members: users.filter(({ inconsistent }) => inconsistent.length > 0),
       sure: 'recorded',
-      describe(own) {
+      describe: describer((who, own) => {
         const what = formatNames(distinct(own.flatMap(({ inconsistent }) => inconsistent)));
-        return describeUsers(own, (who) => l10n.t('The HSMs disagree on {0} for {1}', what, who));
-      },
+        return l10n.t('The HSMs disagree on {0} for {1}', what, who);
+      }),
     },
     ...notLogged(facts, comparable),
   ];
@@ -67,10 +66,9 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
       one.users.length > 0 || one.lists.length === 0 ? { ...one, lists: [] } : [],
     ),
   );
-  const notTested = rules.flatMap((rule) => {
+  const notTested = rules.map((rule) => {
     const blind = rule === 'user-not-logged' ? usable.map((one) => blindSpot(facts, one)) : [];
-    const reasons = distinct([...cut, ...blind]);
-    return reasons.length === 0 ? [] : { rule, reason: reasons.join(' ') };
+    return { rule, reason: distinct([...cut, ...blind]).join(' ') };
   });
   return { rules, observations: [], groups, notTested };
 }
@@ -79,9 +77,7 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
 function blindSpot(facts: RecordFacts, listing: ComparedListing): string | undefined {
   if (facts.isPart) return partReason();
   if (facts.record.isMixed) return mixedReason();
-  return facts.isWhole
-    ? earlyEnd(facts, listing)
-    : l10n.t('It needs the complete log from the cluster’s first day.');
+  return facts.isWhole ? earlyEnd(facts, listing) : firstDayReason();
 }
 
 /** The listed users whom the log never created, and those whom it had deleted. */
@@ -108,20 +104,15 @@ function notLogged(
         deleted.set(subject, member);
     }
   }
-  const group = { rule: 'user-not-logged', sure: 'inferred' } as const;
+  const group = (members: typeof deleted, clause: (who: string) => string) => ({
+    rule: 'user-not-logged',
+    sure: 'inferred' as const,
+    members: [...members.values()],
+    describe: describer(clause),
+  });
   return [
-    {
-      ...group,
-      members: [...uncreated.values()],
-      describe: (own) =>
-        describeUsers(own, (who) => l10n.t('The cluster has {0}, whom the log never created', who)),
-    },
-    {
-      ...group,
-      members: [...deleted.values()],
-      describe: (own) =>
-        describeUsers(own, (who) => l10n.t('The cluster still has {0}, whom the log deleted', who)),
-    },
+    group(uncreated, (who) => l10n.t('The cluster has {0}, whom the log never created', who)),
+    group(deleted, (who) => l10n.t('The cluster still has {0}, whom the log deleted', who)),
   ];
 }
 
@@ -141,19 +132,17 @@ function locks(
     )
     .map((one) => ({ users: involvedIn(one).users, time: timeOf(one), last: endOf(one.rows) }));
   const isExplained = ({ user, listing }: UserMember): boolean => {
-    const { event } = facts.lastLoginOf(user) ?? {};
-    const login = event === undefined ? -Infinity : facts.timeOf(event);
+    const login = lastLogin(facts, user);
     return refusals.some(
       (one) => one.users.includes(user) && one.last > login && one.time <= listing.time.at,
     );
   };
   const locked = users
-    .filter((one) => one.isLocked === true && !hasLoggedInSince(facts, one))
+    .filter((one) => one.isLocked === true && !(lastLogin(facts, one.user) > one.listing.time.at))
     .map((one) => ({ ...one, since: lastUnlocked(facts, one) }));
-  const describe = (own: readonly UserMember[]) =>
-    describeUsers(own, (who) =>
-      own.length === 1 ? l10n.t('{0} is locked', who) : l10n.t('{0} are locked', who),
-    );
+  const describe = describer((who, own) =>
+    own.length === 1 ? l10n.t('{0} is locked', who) : l10n.t('{0} are locked', who),
+  );
   const group = { rule: 'user-locked', sure: 'recorded', describe } as const;
   return [
     { ...group, members: locked.filter((one) => !isExplained(one)) },
@@ -173,15 +162,14 @@ function lastUnlocked(facts: RecordFacts, { user, listing, events = [] }: UserMe
   return Math.max(reset, ...events.map((event) => facts.timeOf(event)));
 }
 
-function describeUsers(members: readonly UserMember[], clause: (who: string) => string) {
-  const names = members.map(({ user }) => user);
-  return {
-    headline: clause(formatUsers(names, true)),
-    sentence: l10n.t(
-      '{0}, according to {1}.',
-      clause(formatUsers(names, false)),
-      formatListings(members),
-    ),
+function describer(clause: (who: string, members: readonly UserMember[]) => string) {
+  return (members: readonly UserMember[]) => {
+    const names = members.map(({ user }) => user);
+    const told = (isShort: boolean): string => clause(formatUsers(names, isShort), members);
+    return {
+      headline: told(true),
+      sentence: l10n.t('{0}, according to {1}.', told(false), formatListings(members)),
+    };
   };
 }
 
@@ -206,7 +194,7 @@ function newestUsers(
   return [...members.values()];
 }
 
-function hasLoggedInSince(facts: RecordFacts, { user, listing }: UserMember): boolean {
+function lastLogin(facts: RecordFacts, user: string): number {
   const { event } = facts.lastLoginOf(user) ?? {};
-  return event !== undefined && facts.timeOf(event) > listing.time.at;
+  return event === undefined ? -Infinity : facts.timeOf(event);
 }

@@ -42,7 +42,7 @@ export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeySto
         )
       : [],
   ].flat();
-  const notTested = reasons.length === 0 ? [] : [{ rule, reason: reasons.join(' ') }];
+  const notTested = [{ rule, reason: reasons.join(' ') }];
   // For a CloudTrail file, the notes on the input already say this.
   const notes =
     listing.lookUp === undefined || calls.length === 0
