@@ -1,6 +1,7 @@
 import type { LogGroup } from '@aws-sdk/client-cloudwatch-logs';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
+import { clusterId } from '../clusterHealth/healthSource';
 import { type AwsConnection, defaultLogGroupPrefix } from '../connections/connection';
 import { HumanError } from '../humanError';
 import type { Cluster, ListPage, LogStream } from '../logSource';
@@ -51,21 +52,19 @@ export class LogLists {
       request,
       signal,
       ({ logGroups = [] }) =>
-        logGroups.flatMap((group): Cluster[] => {
+        logGroups.flatMap((group): Cluster | [] => {
           const { logGroupName, retentionInDays, retentionPolicyName, storedBytes } = group;
           if (logGroupName === undefined) return [];
           this.learnClass(group);
           const arn = this.arnIn(group);
-          return [
-            {
-              logGroup: logGroupName,
-              name: clusterName(logGroupName, prefix),
-              arn,
-              ...(retentionInDays !== undefined && { retentionDays: retentionInDays }),
-              ...(retentionPolicyName && { retentionPolicy: retentionPolicyName }),
-              ...(storedBytes !== undefined && { storedBytes }),
-            },
-          ];
+          return {
+            logGroup: logGroupName,
+            name: clusterName(logGroupName, prefix),
+            arn,
+            ...(retentionInDays !== undefined && { retentionDays: retentionInDays }),
+            ...(retentionPolicyName && { retentionPolicy: retentionPolicyName }),
+            ...(storedBytes !== undefined && { storedBytes }),
+          };
         }),
     );
   }
@@ -86,22 +85,20 @@ export class LogLists {
     };
     const what = { operation: 'DescribeLogStreams', logGroup } as const;
     yield* this.client.pages(what, request, signal, ({ logStreams = [] }) =>
-      logStreams.flatMap((stream): LogStream[] => {
+      logStreams.flatMap((stream): LogStream | [] => {
         const { logStreamName: name, arn, creationTime, lastIngestionTime } = stream;
         if (name === undefined) return [];
         if (arn !== undefined) this.learn(arn);
         const made = cluster.arn === undefined ? undefined : logStreamArn(cluster.arn, name);
-        return [
-          {
-            cluster,
-            name,
-            kind: streamKind(name, cluster.name),
-            arn: arn ?? made,
-            lastEventTime: stream.lastEventTimestamp,
-            ...(creationTime !== undefined && { creationTime }),
-            ...(lastIngestionTime !== undefined && { lastIngestionTime }),
-          },
-        ];
+        return {
+          cluster,
+          name,
+          kind: streamKind(name, cluster.name),
+          arn: arn ?? made,
+          lastEventTime: stream.lastEventTimestamp,
+          ...(creationTime !== undefined && { creationTime }),
+          ...(lastIngestionTime !== undefined && { lastIngestionTime }),
+        };
       }),
     );
   }
@@ -235,6 +232,5 @@ function clusterName(logGroup: string, prefix: string): string {
  */
 export function streamKind(name: string, clusterName: string): LogStream['kind'] {
   if (name.startsWith('hsm-')) return 'hsm';
-  const clusterId = clusterName.slice(clusterName.lastIndexOf('/') + 1);
-  return name === clusterId ? 'certificates' : 'other';
+  return name === clusterId({ logGroup: clusterName }) ? 'certificates' : 'other';
 }

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { AwsCredentialIdentityProvider } from '@smithy/types';
+import { getOrAdd } from '../../log/maps';
 import { printable } from '../../log/text/printable';
 import type { AwsConnection } from '../connections/connection';
 import { HumanError } from '../humanError';
@@ -43,15 +44,13 @@ export class MfaSessions {
     const { defaultProvider } = await import(
       /* webpackChunkName: "aws-logs" */ '@aws-sdk/credential-provider-node'
     );
-    const known = this.sessions.get(name);
-    if (known !== undefined) return known;
-    const session = defaultProvider({
-      ...(profile !== undefined && { profile }),
-      ...(requestHandler !== undefined && { clientConfig: { requestHandler } }),
-      mfaCodeProvider: (device) => this.code(name, device),
-    });
-    this.sessions.set(name, session);
-    return session;
+    return getOrAdd(this.sessions, name, () =>
+      defaultProvider({
+        ...(profile !== undefined && { profile }),
+        ...(requestHandler !== undefined && { clientConfig: { requestHandler } }),
+        mfaCodeProvider: (device) => this.code(name, device),
+      }),
+    );
   }
 
   /** Identifies the connection's current session. Increments when the session ends. */

@@ -26,17 +26,13 @@ export interface RangeRequest {
  * disk.
  */
 export class FetchedRange {
-  private left: readonly Unread[] = [];
+  /** What could not be read. Valid once `events` has finished. */
+  unread: readonly Unread[] = [];
 
   constructor(private readonly asked: RangeRequest) {}
 
-  /** What could not be read. Valid once `events` has finished. */
-  get unread(): readonly Unread[] {
-    return this.left;
-  }
-
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
-    const { source, streams, range, signal, onTrouble, onProgress } = this.asked;
+    const { streams, range, onProgress } = this.asked;
     if (streams.length === 0) return;
     const folder = await scratchFolder();
     const remove = (): void => rmSync(folder, { recursive: true, force: true });
@@ -47,17 +43,14 @@ export class FetchedRange {
       const into = [];
       for (const stream of streams) into.push({ stream, spool: await spool.open([stream.name]) });
       const fetching = new RangeFetch({
-        source,
+        ...this.asked,
         streams: into,
-        range,
         spool,
         clock: systemClock,
         random: () => Math.random(),
-        signal,
-        ...(onTrouble && { onTrouble }),
       });
       yield* orderedFetch(fetching, into, range, onProgress);
-      this.left = fetching.unread;
+      this.unread = fetching.unread;
     } finally {
       process.off('exit', remove);
       remove();

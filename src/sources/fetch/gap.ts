@@ -92,7 +92,7 @@ function takeBackward(gap: Gap, { events, next }: EventPage): CoveredRange {
   return { events: inside(known, start, to), range: { from: start, to } };
 }
 
-function inside(events: readonly StoredEvent[], from: number, to: number): readonly StoredEvent[] {
+export function inside(events: readonly StoredEvent[], from: number, to: number): StoredEvent[] {
   return events.filter(({ timestamp }) => timestamp >= from && timestamp < to);
 }
 

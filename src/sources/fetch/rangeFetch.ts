@@ -8,7 +8,7 @@ import type { Spool } from '../spool/spool';
 import { isDiskFull } from '../spool/spoolFiles';
 import type { StreamSpool } from '../spool/streamSpool';
 import { type TimeRange, uncovered } from '../timeRange';
-import { type CoveredRange, isClosed } from './gap';
+import { type CoveredRange, isClosed, inside } from './gap';
 import { type FetchTarget, type Lane, LanePlan, laneRange } from './lanePlan';
 import { type OnTrouble, Retries } from './retries';
 
@@ -278,9 +278,7 @@ async function* withExpired(
   const times = new Set(page.events.map(({ timestamp }) => timestamp));
   const parts = spool.cut(page.range);
   for (const range of side === 'low' ? parts : parts.toReversed()) {
-    const events = page.events.filter(
-      ({ timestamp }) => timestamp >= range.from && timestamp < range.to,
-    );
+    const events = inside(page.events, range.from, range.to);
     for await (const cached of spool.events(range)) {
       for (const event of cached.filter(({ timestamp }) => !times.has(timestamp))) {
         events.push(event);

@@ -45,8 +45,6 @@ export interface OpenedLog {
   readonly mark: number;
   /** Everything found besides events. Complete once `parts` ends. */
   readonly reading: ReadResult;
-  /** Whether the text is in the HSM's own format. Its stray text is then not in `reading`. */
-  readonly isRaw: boolean;
   /**
    * Indexes the events in file order, in bounded memory. Can be iterated once.
    * @param least the minimum number of records in a part, except the last
@@ -133,7 +131,6 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
     mark,
     hasPlaces,
     reading,
-    isRaw,
     parts: (least) =>
       isRaw ? indexedChunks(all(), !isFile, hasPlaces ? mark : undefined) : indexed(records(least)),
     records,

@@ -26,7 +26,8 @@ export class SegmentWriter {
   private readonly pages: Rows[] = [];
   private covered: TimeRange | undefined;
   private readonly checksum = newChecksum();
-  private length = 0;
+  /** Bytes of text written so far. */
+  bytes = 0;
   private count = 0;
 
   /** @param readAt when the first request was sent, Unix ms */
@@ -36,11 +37,6 @@ export class SegmentWriter {
     readonly id: string,
     private readonly readAt: number,
   ) {}
-
-  /** Bytes of text written so far. */
-  get bytes(): number {
-    return this.length;
-  }
 
   /**
    * Prepends or appends a page.
@@ -55,11 +51,11 @@ export class SegmentWriter {
       const rows = {
         timestamps: events.map(({ timestamp }) => timestamp),
         lengths,
-        offset: this.length,
+        offset: this.bytes,
       };
       if (this.covered !== undefined && range.from < this.covered.from) this.pages.unshift(rows);
       else this.pages.push(rows);
-      this.length += bytes.length;
+      this.bytes += bytes.length;
       this.count += events.length;
     }
     const { from, to } = this.covered ?? range;
@@ -73,7 +69,7 @@ export class SegmentWriter {
       ...this.covered,
       readAt: Math.floor(this.readAt), // file names hold integers
       events: this.count,
-      bytes: this.length,
+      bytes: this.bytes,
       id: this.id,
     };
     const timestamps = new Float64Array(this.count);
@@ -100,11 +96,11 @@ export class SegmentWriter {
   private async append(bytes: Uint8Array): Promise<void> {
     const file = path.join(this.folder, textFileName(this));
     try {
-      if (this.length === 0) await this.files.makeFolder(this.folder);
+      if (this.bytes === 0) await this.files.makeFolder(this.folder);
       await this.files.append(file, bytes);
     } catch (error) {
       // Drop the partial page: the index may need the space.
-      await this.files.truncate(file, this.length).catch(() => undefined);
+      await this.files.truncate(file, this.bytes).catch(() => undefined);
       throw error;
     }
   }

@@ -1,6 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../log/maps';
 import { type Clock, systemClock } from '../clock';
 import { HumanError } from '../humanError';
 import { parseIndexFileName, sizeOf } from './segment';
@@ -67,14 +68,10 @@ export class Spool {
   async open(key: readonly string[], range: TimeRange = allTime): Promise<StreamSpool> {
     const { folder, files, clock, newId } = this.options;
     const name = folderName(key);
-    let entry = this.streams.get(name);
-    if (entry === undefined) {
-      entry = {
-        spool: new StreamSpool(files, path.join(folder, name), newId, () => clock.now()),
-        ranges: [],
-      };
-      this.streams.set(name, entry);
-    }
+    const entry = getOrAdd(this.streams, name, () => ({
+      spool: new StreamSpool(files, path.join(folder, name), newId, () => clock.now()),
+      ranges: [],
+    }));
     entry.ranges.push(range);
     await entry.spool.refresh();
     if (entry.spool.bytes > 0) await entry.spool.touch();

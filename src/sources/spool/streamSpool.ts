@@ -122,7 +122,7 @@ export class StreamSpool {
       /** Held back, so that reading can resume at a whole millisecond. */
       let held: readonly StoredEvent[] = [];
       try {
-        for await (const batch of this.piece(segment, { from, to })) {
+        for await (const batch of segmentEvents(this.files, this.folder, segment, { from, to })) {
           const events = [...held, ...batch];
           const last = events.at(-1)?.timestamp;
           const cut = events.findIndex(({ timestamp }) => timestamp === last);
@@ -145,12 +145,8 @@ export class StreamSpool {
 
   /** Cuts a range where its segments meet, so that the events of each part fit in memory. */
   cut({ from, to }: TimeRange): readonly TimeRange[] {
-    const starts = [
-      from,
-      ...this.pieces({ from, to })
-        .slice(1)
-        .map((piece) => piece.from),
-    ];
+    const [, ...later] = this.pieces({ from, to });
+    const starts = [from, ...later.map((piece) => piece.from)];
     return starts.map((start, at) => ({ from: start, to: starts[at + 1] ?? to }));
   }
 
@@ -228,7 +224,8 @@ export class StreamSpool {
       const writer = this.writer(Math.max(...run.map(({ segment: { readAt } }) => readAt)));
       for (const { segment, from, to } of run) {
         const events: StoredEvent[] = [];
-        for await (const batch of this.piece(segment, { from, to })) events.push(...batch);
+        for await (const batch of segmentEvents(this.files, this.folder, segment, { from, to }))
+          events.push(...batch);
         await writer.add(events, { from, to });
       }
       await this.commit(writer);
@@ -247,17 +244,11 @@ export class StreamSpool {
     return this.segments.flatMap((one) => overlap(one, { from: 0, to: endOf(one) }) ?? []);
   }
 
-  private piece(segment: SegmentName, range: TimeRange) {
-    return segmentEvents(this.files, this.folder, segment, range);
-  }
-
   private pieces(range: TimeRange): readonly Piece[] {
     const taken: TimeRange[] = [];
     const pieces: Piece[] = [];
     // On a tie, the segment written last wins.
-    const newestFirst = [...this.segments]
-      .reverse()
-      .sort((one, other) => other.readAt - one.readAt);
+    const newestFirst = this.segments.toReversed().sort((one, other) => other.readAt - one.readAt);
     for (const segment of newestFirst) {
       const inside = overlap(segment, range);
       if (inside === undefined) continue;

@@ -36,10 +36,6 @@ const throttledMs = 3000;
 /** Window for measuring the response rate, in ms. */
 const windowMs = 2000;
 
-interface Waiter {
-  readonly resolve: () => void;
-}
-
 /**
  * Rate limiter for one operation: speeds up while requests succeed and halves the rate on
  * throttling. The real quota, and how much of it other callers use, can only be discovered.
@@ -55,7 +51,7 @@ export class AdaptiveRate {
   private grownAt: number;
   private readonly answers: number[] = [];
   private answered = 0;
-  private readonly waiters: Waiter[] = [];
+  private readonly waiters: (() => void)[] = [];
   private pumping = false;
 
   /** @param quota documented requests per second, if known */
@@ -89,17 +85,16 @@ export class AdaptiveRate {
     signal?.throwIfAborted();
     if (this.waiters.length === 0 && this.take()) return;
     await new Promise<void>((resolve, reject) => {
-      const waiter = { resolve: () => settle(resolve) };
-      const settle = (then: () => void): void => {
+      const waiter = (): void => {
         signal?.removeEventListener('abort', abort);
-        then();
+        resolve();
       };
       const abort = (): void => {
         const at = this.waiters.indexOf(waiter);
         if (at >= 0) this.waiters.splice(at, 1);
-        settle(() => reject(signal?.reason as Error));
+        reject(signal?.reason as Error);
       };
-      signal?.addEventListener('abort', abort);
+      signal?.addEventListener('abort', abort, { once: true });
       this.waiters.push(waiter);
       void this.pump();
     });
@@ -162,7 +157,7 @@ export class AdaptiveRate {
     if (this.pumping) return;
     this.pumping = true;
     while (this.waiters.length > 0) {
-      if (this.take()) this.waiters.shift()?.resolve();
+      if (this.take()) this.waiters.shift()?.();
       else await this.clock.sleep(Math.max(1, this.nextAt - this.clock.now()));
     }
     this.pumping = false;

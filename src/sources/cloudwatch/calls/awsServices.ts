@@ -1,27 +1,29 @@
-/** Every operation we call, and its service. All are read-only. */
+import * as l10n from '@vscode/l10n';
+
+/** Every operation we call, its service and what it provides. All are read-only. */
 const operations = {
-  DescribeLogGroups: 'logs',
-  DescribeLogStreams: 'logs',
-  FilterLogEvents: 'logs',
-  GetLogEvents: 'logs',
-  GetLogRecord: 'logs',
-  GetQueryResults: 'logs',
-  StartLiveTail: 'logs',
-  StartQuery: 'logs',
-  StopQuery: 'logs',
-  GetMetricData: 'cloudwatch',
-  ListMetrics: 'cloudwatch',
-  DescribeAlarms: 'cloudwatch',
-  DescribeAlarmHistory: 'cloudwatch',
-  LookupEvents: 'cloudtrail',
-  DescribeClusters: 'cloudhsm',
-  GetRole: 'iam',
+  DescribeLogGroups: { service: 'logs', data: 'the list of log groups' },
+  DescribeLogStreams: { service: 'logs', data: 'the list of log streams' },
+  FilterLogEvents: { service: 'logs', data: 'search results' },
+  GetLogEvents: { service: 'logs', data: 'events' },
+  GetLogRecord: { service: 'logs', data: 'events' },
+  GetQueryResults: { service: 'logs', data: 'the result of the query' },
+  StartLiveTail: { service: 'logs', data: 'the Live Tail session' },
+  StartQuery: { service: 'logs', data: 'the result of the query' },
+  StopQuery: { service: 'logs', data: 'the result of the query' },
+  GetMetricData: { service: 'cloudwatch', data: 'metrics' },
+  ListMetrics: { service: 'cloudwatch', data: 'metrics' },
+  DescribeAlarms: { service: 'cloudwatch', data: 'alarms' },
+  DescribeAlarmHistory: { service: 'cloudwatch', data: 'the history of alarms' },
+  LookupEvents: { service: 'cloudtrail', data: 'CloudTrail events' },
+  DescribeClusters: { service: 'cloudhsm', data: 'the state of clusters and their HSMs' },
+  GetRole: { service: 'iam', data: 'the service-linked role' },
 } as const;
 
 export type AwsOperation = keyof typeof operations;
 
 /** The service prefix of an IAM action. */
-export type AwsServicePrefix = (typeof operations)[AwsOperation];
+export type AwsServicePrefix = (typeof operations)[AwsOperation]['service'];
 
 /**
  * Service names in environment variables and configuration files. Source: the service models'
@@ -44,14 +46,19 @@ export const serviceTitles = Object.entries(names) as readonly (readonly [
 ])[];
 
 export function servicePrefix(operation: AwsOperation): AwsServicePrefix {
-  return operations[operation];
+  return operations[operation].service;
 }
 
 export function serviceTitle(operation: AwsOperation): string {
-  return names[operations[operation]];
+  return names[operations[operation].service];
 }
 
 /** Returns the IAM action: `cloudhsm:DescribeClusters`. */
 export function awsAction(operation: AwsOperation): string {
-  return `${operations[operation]}:${operation}`;
+  return `${operations[operation].service}:${operation}`;
+}
+
+/** Describes what an operation provides. */
+export function dataOf(operation: AwsOperation): string {
+  return l10n.t(operations[operation].data);
 }

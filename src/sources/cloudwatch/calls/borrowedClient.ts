@@ -16,16 +16,11 @@ import {
 } from './clientSettings';
 import type { ServiceConnection } from './serviceConnection';
 
-interface SignedFor {
-  readonly signingName: string;
-  readonly signingRegion: string;
-}
-
 /** A service that we call without its own SDK client. Values come from its service model. */
 export interface BorrowedService {
   readonly prefix: AwsServicePrefix;
-  /** SigV4 signing name and region. */
-  readonly signedFor: (region: string) => SignedFor;
+  /** For SigV4, whose signing name is the prefix. */
+  readonly signingRegion: (region: string) => string;
   /**
    * Returns the default endpoint.
    * @param trail CloudTrail's endpoint in the region
@@ -49,7 +44,7 @@ interface EndpointInstructions {
 export async function borrowedOperation<Request extends object, Answer extends object>(
   connection: ServiceConnection,
   options: ClientOptions | undefined,
-  { prefix, signedFor, address, protocol }: BorrowedService,
+  { prefix, signingRegion, address, protocol }: BorrowedService,
   operation: StaticOperationSchema,
 ): Promise<Operation<Request, Answer>> {
   const [{ CloudTrailClient }, protocols, { Command }, { getEndpointPlugin }] = await Promise.all([
@@ -65,7 +60,7 @@ export async function borrowedOperation<Request extends object, Answer extends o
     httpAuthSchemeProvider: () => [
       {
         schemeId: 'aws.auth#sigv4',
-        signingProperties: { ...signedFor(region) },
+        signingProperties: { signingName: prefix, signingRegion: signingRegion(region) },
         propertiesExtractor: (config, context) => ({ signingProperties: { config, context } }),
       },
     ],

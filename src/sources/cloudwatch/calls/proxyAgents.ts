@@ -23,15 +23,14 @@ export class ProxyAgent extends Agent {
     super(); // only routes: the delegate agents pool the connections
   }
 
-  override connect(_request: http.ClientRequest, to: AgentConnectOpts): Promise<http.Agent> {
+  override connect(_request: http.ClientRequest, to: AgentConnectOpts): http.Agent {
     const scheme = to.secureEndpoint ? 'https' : 'http';
     const host = to.host ?? 'localhost';
     const name = host.includes(':') ? `[${host}]` : host;
     const proxy = this.proxyFor(new URL(`${scheme}://${name}:${to.port}`));
-    if (proxy === undefined) return Promise.resolve(this.direct[scheme]);
+    if (proxy === undefined) return this.direct[scheme];
     const key = `${scheme} ${proxy}`;
-    const agent = getOrAdd(this.proxies, key, () => proxyAgent(scheme, proxy));
-    return Promise.resolve(agent);
+    return getOrAdd(this.proxies, key, () => proxyAgent(scheme, proxy));
   }
 
   override destroy(): void {

@@ -53,7 +53,9 @@ export function humanAwsError(thrown: unknown, call: AwsCall, profile?: ProfileI
   if (thrown instanceof HumanError || isAbort(thrown)) return thrown;
   const error = awsErrorOf(thrown);
   const kind = awsErrorKind(error, call.connection);
-  const { message, remedy, terminal } = advice(kind, error, call, profile);
+  const given = advice(kind, error, call, profile);
+  const { message, remedy, terminal } =
+    typeof given === 'string' ? { message: given, remedy: 'retry' as const } : given;
   // Names come from files and settings and may contain anything.
   return new HumanError(printable(message, maxSentenceLength), remedy, {
     cause: thrown,
@@ -118,19 +120,13 @@ function advice(
         remedy: 'changeRegion',
       };
     case 'wrongSignature':
-      return {
-        message: l10n.t(
-          'AWS does not accept the signature: the secret key does not belong to the access key, or the clock of this computer is wrong. Check the clock, then renew the credentials.',
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'AWS does not accept the signature: the secret key does not belong to the access key, or the clock of this computer is wrong. Check the clock, then renew the credentials.',
+      );
     case 'clockSkew':
-      return {
-        message: l10n.t(
-          'The clock of this computer differs too much from that of AWS. Set the clock, then try again.',
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'The clock of this computer differs too much from that of AWS. Set the clock, then try again.',
+      );
     case 'accessDenied':
       return accessDenied(error, call);
     case 'noSuchRegion':
@@ -153,23 +149,17 @@ function advice(
       };
     case 'noNetwork':
       if (isMissingAddress(error, call)) return noService(call);
-      return {
-        message: l10n.t(
-          '{0} cannot be reached. Check the network, the VPN and the proxy, then try again.',
-          service,
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        '{0} cannot be reached. Check the network, the VPN and the proxy, then try again.',
+        service,
+      );
     case 'refused':
       return refused(error, connection, service);
     case 'noAnswer':
-      return {
-        message: l10n.t(
-          '{0} did not answer in time. Check the network, the VPN and the proxy, then try again.',
-          service,
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        '{0} did not answer in time. Check the network, the VPN and the proxy, then try again.',
+        service,
+      );
     case 'untrustedCertificate':
       return {
         message: l10n.t(
@@ -189,42 +179,30 @@ function advice(
         remedy: endpointRemedy(connection),
       };
     case 'throttled':
-      return {
-        message: l10n.t(
-          '{0} is throttling requests because this account sends too many in region {1}. Wait a minute, then try again.',
-          title,
-          connection.region,
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        '{0} is throttling requests because this account sends too many in region {1}. Wait a minute, then try again.',
+        title,
+        connection.region,
+      );
     case 'logGroupGone':
-      return {
-        message: l10n.t(
-          'Log group {0} does not exist in region {1}. It may have been deleted, or belong to another account or region: check {2}.',
-          call.logGroup ?? '',
-          connection.region,
-          connection.byOptions === true
-            ? l10n.t('{0} and {1}', '--profile', '--region')
-            : l10n.t('the connection'),
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'Log group {0} does not exist in region {1}. It may have been deleted, or belong to another account or region: check {2}.',
+        call.logGroup ?? '',
+        connection.region,
+        connection.byOptions === true
+          ? l10n.t('{0} and {1}', '--profile', '--region')
+          : l10n.t('the connection'),
+      );
     case 'logStreamGone':
-      return {
-        message: l10n.t(
-          'Log stream {0} does not exist in {1}. Its name may be misspelt, or it may have been deleted: look at the list of streams.',
-          call.logStream ?? '',
-          call.logGroup ?? '',
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'Log stream {0} does not exist in {1}. Its name may be misspelt, or it may have been deleted: look at the list of streams.',
+        call.logStream ?? '',
+        call.logGroup ?? '',
+      );
     case 'placeExpired':
-      return {
-        message: l10n.t(
-          'CloudWatch Logs page tokens last 24 hours, and this one has expired. Open the log again.',
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'CloudWatch Logs page tokens last 24 hours, and this one has expired. Open the log again.',
+      );
     case 'serviceFailure':
       return serviceFailure(call);
     case 'unknownCall':
@@ -232,16 +210,13 @@ function advice(
     case 'gatewayFailure':
       return gatewayFailure(call, error);
     case 'proxyLogin':
-      return {
-        message: l10n.t(
-          'The proxy for {0} asks for a user name and a password (HTTP status 407). Add them to the address in {1}: http://NAME:PASSWORD@HOST:PORT',
-          service,
-          connection.byOptions === true
-            ? 'HTTPS_PROXY'
-            : l10n.t('the setting {0} or in {1}', 'http.proxy', 'HTTPS_PROXY'),
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'The proxy for {0} asks for a user name and a password (HTTP status 407). Add them to the address in {1}: http://NAME:PASSWORD@HOST:PORT',
+        service,
+        connection.byOptions === true
+          ? 'HTTPS_PROXY'
+          : l10n.t('the setting {0} or in {1}', 'http.proxy', 'HTTPS_PROXY'),
+      );
     case 'notCloudWatch':
       return {
         message: l10n.t(
@@ -255,12 +230,9 @@ function advice(
       };
     case 'other':
       if (error.name === 'InvalidParameterException' && call.operation === 'FilterLogEvents') {
-        return {
-          message: l10n.t(
-            'CloudWatch Logs rejected this filter pattern. Put terms with characters other than letters, digits and _ in double quotes: "HSM Error".',
-          ),
-          remedy: 'retry',
-        };
+        return l10n.t(
+          'CloudWatch Logs rejected this filter pattern. Put terms with characters other than letters, digits and _ in double quotes: "HSM Error".',
+        );
       }
       return {
         message:

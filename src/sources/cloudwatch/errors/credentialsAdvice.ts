@@ -5,8 +5,11 @@ import type { Remedy } from '../../humanError';
 import type { AwsError } from './awsErrorKind';
 import type { ProfileInUse } from '../profiles';
 
+/** An error message. On its own, it comes with the button to try again. */
+export type Advice = string | AdviceWithRemedy;
+
 /** An error message and the button to offer with it. */
-export interface Advice {
+interface AdviceWithRemedy {
   readonly message: string;
   readonly remedy: Remedy;
   /** A command to run in a terminal. */
@@ -16,7 +19,7 @@ export interface Advice {
 export function noSuchProfile(
   connection: Pick<AwsConnection, 'byOptions' | 'name'>,
   name: string,
-): Advice {
+): AdviceWithRemedy {
   return {
     message: l10n.t(
       'The AWS configuration files have no profile "{0}". Correct {1}, or add it with: aws configure --profile {2}',
@@ -48,34 +51,22 @@ export function missingCredentials(
         remedy: 'editConnection',
       };
     case 'process':
-      return {
-        message: l10n.t(
-          'The credential process of profile "{0}" returned no credentials. Run it in a terminal to see why, then try again.',
-          named,
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'The credential process of profile "{0}" returned no credentials. Run it in a terminal to see why, then try again.',
+        named,
+      );
     case 'webIdentity':
-      return {
-        message: l10n.t(
-          'The web identity provides no credentials. Check the file that AWS_WEB_IDENTITY_TOKEN_FILE or web_identity_token_file names, then try again.',
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'The web identity provides no credentials. Check the file that AWS_WEB_IDENTITY_TOKEN_FILE or web_identity_token_file names, then try again.',
+      );
     case 'container':
-      return {
-        message: l10n.t(
-          'The container provides no credentials. Check that its task or pod has a role, then try again.',
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'The container provides no credentials. Check that its task or pod has a role, then try again.',
+      );
     case 'instance':
-      return {
-        message: l10n.t(
-          'The instance provides no credentials. Check that it has a role and that its metadata service is on, then try again.',
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'The instance provides no credentials. Check that it has a role and that its metadata service is on, then try again.',
+      );
     case 'keys':
     case 'environment':
     case undefined:
@@ -141,44 +132,32 @@ export function expiredCredentials(
     case 'login':
       return signedOut(error, connection, profile);
     case 'process':
-      return {
-        message: l10n.t(
-          'The credentials of profile "{0}" have expired. Renew what its credential process reads, then try again.',
-          sourceOf(profile),
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'The credentials of profile "{0}" have expired. Renew what its credential process reads, then try again.',
+        sourceOf(profile),
+      );
     case 'webIdentity':
-      return {
-        message: l10n.t(
-          'The web identity has expired. Renew the file that AWS_WEB_IDENTITY_TOKEN_FILE or web_identity_token_file names, then try again.',
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'The web identity has expired. Renew the file that AWS_WEB_IDENTITY_TOKEN_FILE or web_identity_token_file names, then try again.',
+      );
     case 'environment':
-      return {
-        message: l10n.t(
-          'The AWS credentials of the environment have expired. Put new ones into {0}, {1} and {2}, and start again.',
-          'AWS_ACCESS_KEY_ID',
-          'AWS_SECRET_ACCESS_KEY',
-          'AWS_SESSION_TOKEN',
-        ),
-        remedy: 'retry',
-      };
+      return l10n.t(
+        'The AWS credentials of the environment have expired. Put new ones into {0}, {1} and {2}, and start again.',
+        'AWS_ACCESS_KEY_ID',
+        'AWS_SECRET_ACCESS_KEY',
+        'AWS_SESSION_TOKEN',
+      );
     case 'container':
     case 'instance':
     case 'keys':
     case undefined:
   }
-  return {
-    message: profile?.named
-      ? l10n.t(
-          'The credentials of profile "{0}" have expired. Renew them, then try again.',
-          sourceOf(profile),
-        )
-      : l10n.t('The AWS credentials in use have expired. Renew them, then try again.'),
-    remedy: 'retry',
-  };
+  return profile?.named
+    ? l10n.t(
+        'The credentials of profile "{0}" have expired. Renew them, then try again.',
+        sourceOf(profile),
+      )
+    : l10n.t('The AWS credentials in use have expired. Renew them, then try again.');
 }
 
 export function mfaNeeded(connection: AwsConnection, profile: ProfileInUse | undefined): Advice {
@@ -193,13 +172,10 @@ export function mfaNeeded(connection: AwsConnection, profile: ProfileInUse | und
 }
 
 export function mfaRefused(connection: AwsConnection, profile: ProfileInUse | undefined): Advice {
-  return {
-    message: l10n.t(
-      'AWS rejected the MFA code of profile "{0}". A code works only once: wait for the next one, then try again.',
-      profileName(connection, profile),
-    ),
-    remedy: 'retry',
-  };
+  return l10n.t(
+    'AWS rejected the MFA code of profile "{0}". A code works only once: wait for the next one, then try again.',
+    profileName(connection, profile),
+  );
 }
 
 export function roleRefused(connection: AwsConnection, profile: ProfileInUse | undefined): Advice {

@@ -1,3 +1,4 @@
+import type { MalformedQueryException } from '@aws-sdk/client-cloudwatch-logs';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
 import { HumanError } from '../../humanError';
@@ -92,12 +93,8 @@ function tooManyQueries({ cause }: HumanError): HumanError {
 }
 
 function placeOf(thrown: unknown): QuerySyntaxError['place'] {
-  const { queryCompileError } = Object(thrown) as { readonly queryCompileError?: unknown };
-  const { location } = Object(queryCompileError) as { readonly location?: unknown };
-  const { startCharOffset: from, endCharOffset: to } = Object(location) as {
-    readonly startCharOffset?: unknown;
-    readonly endCharOffset?: unknown;
-  };
+  const { queryCompileError } = Object(thrown) as Partial<MalformedQueryException>;
+  const { startCharOffset: from, endCharOffset: to } = queryCompileError?.location ?? {};
   if (typeof from !== 'number') return undefined;
   return { from, to: typeof to === 'number' && to > from ? to : from + 1 };
 }

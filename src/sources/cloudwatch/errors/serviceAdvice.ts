@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatSetting } from '../../connections/connection';
 import type { Remedy } from '../../humanError';
-import { servicePrefix, serviceTitle, type AwsOperation } from '../calls/awsServices';
+import { servicePrefix, serviceTitle, dataOf } from '../calls/awsServices';
 import type { ServiceConnection } from '../calls/serviceConnection';
 import type { AwsError, AwsCall } from './awsErrorKind';
 import type { Advice } from './credentialsAdvice';
@@ -11,14 +11,11 @@ export function refused(error: AwsError, connection: ServiceConnection, service:
   const address = error.address ?? service;
   // If the refusing port is not the endpoint's, it belongs to a proxy.
   if (connection.endpoint === undefined || !address.endsWith(`:${portOf(connection.endpoint)}`)) {
-    return {
-      message: l10n.t(
-        'Cannot reach {0}: {1} refuses the connection. Check the proxy and the firewall, then try again.',
-        service,
-        address,
-      ),
-      remedy: 'retry',
-    };
+    return l10n.t(
+      'Cannot reach {0}: {1} refuses the connection. Check the proxy and the firewall, then try again.',
+      service,
+      address,
+    );
   }
   return {
     message: l10n.t(
@@ -83,7 +80,7 @@ export function serviceFailure(call: AwsCall): Advice {
   );
   const dashboard = l10n.t('The AWS Health Dashboard shows whether a region is affected.');
   const isAws = call.connection.endpoint === undefined;
-  return { message: isAws ? `${sentence} ${dashboard}` : sentence, remedy: 'retry' };
+  return isAws ? `${sentence} ${dashboard}` : sentence;
 }
 
 /** The endpoint, typically an emulator, does not implement the operation. */
@@ -102,46 +99,9 @@ export function unknownCall(call: AwsCall): Advice {
 
 /** A proxy or gateway could not reach the service. */
 export function gatewayFailure(call: AwsCall, { status }: AwsError): Advice {
-  return {
-    message: l10n.t(
-      'A proxy or gateway could not reach {0} (HTTP status {1}). Try again in a minute. If it still fails, check the proxy and its access to that address.',
-      serviceName(call),
-      status ?? '',
-    ),
-    remedy: 'retry',
-  };
-}
-
-/** Describes what an operation provides. */
-function dataOf(operation: AwsOperation): string {
-  switch (operation) {
-    case 'DescribeLogGroups':
-      return l10n.t('the list of log groups');
-    case 'DescribeLogStreams':
-      return l10n.t('the list of log streams');
-    case 'GetLogEvents':
-    case 'GetLogRecord':
-      return l10n.t('events');
-    case 'StartLiveTail':
-      return l10n.t('the Live Tail session');
-    case 'FilterLogEvents':
-      return l10n.t('search results');
-    case 'StartQuery':
-    case 'GetQueryResults':
-    case 'StopQuery':
-      return l10n.t('the result of the query');
-    case 'GetMetricData':
-    case 'ListMetrics':
-      return l10n.t('metrics');
-    case 'DescribeAlarms':
-      return l10n.t('alarms');
-    case 'DescribeAlarmHistory':
-      return l10n.t('the history of alarms');
-    case 'LookupEvents':
-      return l10n.t('CloudTrail events');
-    case 'DescribeClusters':
-      return l10n.t('the state of clusters and their HSMs');
-    case 'GetRole':
-      return l10n.t('the service-linked role');
-  }
+  return l10n.t(
+    'A proxy or gateway could not reach {0} (HTTP status {1}). Try again in a minute. If it still fails, check the proxy and its access to that address.',
+    serviceName(call),
+    status ?? '',
+  );
 }

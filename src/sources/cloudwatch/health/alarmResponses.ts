@@ -12,6 +12,7 @@ import {
 } from '../../../log/reference/metrics';
 import type { AlarmChange } from '../../clusterHealth/alarms';
 import type { ClusterAlarm } from '../../clusterHealth/healthSource';
+import { dimensionValue } from './metricQueries';
 
 /** Returns the alarm's metric, or the inputs of its expression. */
 function metricsOf(
@@ -73,15 +74,13 @@ export function alarmOf(alarm: Answer, cluster: string): readonly ClusterAlarm[]
   const all = metricsOf(alarm);
   const watched = all.flatMap<Pick<ClusterAlarm, 'metric' | 'metricName' | 'hsm'>>(
     ({ Namespace, MetricName = '', Dimensions = [] }) => {
-      const value = (name: string): string | undefined =>
-        Dimensions.find((dimension) => dimension.Name === name)?.Value;
       if (Namespace === auditMetricNamespace(cluster)) {
         return [{ metric: undefined, metricName: MetricName, hsm: undefined }];
       }
       const metric = metricByName(MetricName)?.name;
       if (Namespace !== metricNamespace || metric === undefined) return [];
-      return value('ClusterId') === cluster
-        ? [{ metric, metricName: metric, hsm: value('HsmId') }]
+      return dimensionValue(Dimensions, 'ClusterId') === cluster
+        ? [{ metric, metricName: metric, hsm: dimensionValue(Dimensions, 'HsmId') }]
         : [];
     },
   );
@@ -128,20 +127,18 @@ export function alarmChange({
  */
 
 /** Converts a log alarm. Returns nothing if it does not query the log group. */
-export function logAlarmOf(alarm: LogAlarm, logGroup: string): readonly ClusterAlarm[] {
+export function logAlarmOf(alarm: LogAlarm, logGroup: string): ClusterAlarm | [] {
   const { LogGroupIdentifiers = [], AggregationExpression } =
     alarm.ScheduledQueryConfiguration ?? {};
   const names = LogGroupIdentifiers.map((one) => one.replace(/^arn:.*?:log-group:|:\*$/g, ''));
   if (!names.includes(logGroup)) return [];
-  return [
-    {
-      ...common(alarm),
-      type: 'LogAlarm',
-      comparison: alarm.ComparisonOperator ?? '',
-      threshold: alarm.Threshold,
-      ...(AggregationExpression !== undefined && { expression: AggregationExpression }),
-    },
-  ];
+  return {
+    ...common(alarm),
+    type: 'LogAlarm',
+    comparison: alarm.ComparisonOperator ?? '',
+    threshold: alarm.Threshold,
+    ...(AggregationExpression !== undefined && { expression: AggregationExpression }),
+  };
 }
 
 /**

@@ -86,7 +86,7 @@ export async function openClustersApi(
   );
   const cloudHsm: BorrowedService = {
     prefix: 'cloudhsm',
-    signedFor: (region) => ({ signingName: 'cloudhsm', signingRegion: region }),
+    signingRegion: (region) => region,
     // The host differs in its first label only, in every partition.
     address: (trail) => {
       const url = new URL(trail);
@@ -106,33 +106,29 @@ export async function openClustersApi(
 }
 
 /** Converts a cluster from the response. Returns nothing if it has no ID. */
-export function clusterFacts(answer: ClusterAnswer): readonly ClusterFacts[] {
+export function clusterFacts(answer: ClusterAnswer): ClusterFacts | [] {
   const { ClusterId, Hsms = [] } = answer;
   if (ClusterId === undefined) return [];
-  return [
-    {
-      id: ClusterId,
-      state: answer.State,
-      stateMessage: answer.StateMessage,
-      hsmType: answer.HsmType,
-      mode: answer.Mode,
-      created: answer.CreateTimestamp?.getTime(),
-      networkType: answer.NetworkType,
-      typeRollbackUntil: answer.HsmTypeRollbackExpiration?.getTime(),
-      hsms: Hsms.flatMap(({ HsmId, State, StateMessage, AvailabilityZone, EniIp, EniIpV6 }) =>
-        HsmId === undefined
-          ? []
-          : [
-              {
-                id: HsmId,
-                state: State,
-                stateMessage: StateMessage,
-                zone: AvailabilityZone,
-                address: EniIp,
-                addressV6: EniIpV6,
-              },
-            ],
-      ),
-    },
-  ];
+  return {
+    id: ClusterId,
+    state: answer.State,
+    stateMessage: answer.StateMessage,
+    hsmType: answer.HsmType,
+    mode: answer.Mode,
+    created: answer.CreateTimestamp?.getTime(),
+    networkType: answer.NetworkType,
+    typeRollbackUntil: answer.HsmTypeRollbackExpiration?.getTime(),
+    hsms: Hsms.flatMap(({ HsmId, State, StateMessage, AvailabilityZone, EniIp, EniIpV6 }) =>
+      HsmId === undefined
+        ? []
+        : {
+            id: HsmId,
+            state: State,
+            stateMessage: StateMessage,
+            zone: AvailabilityZone,
+            address: EniIp,
+            addressV6: EniIpV6,
+          },
+    ),
+  };
 }

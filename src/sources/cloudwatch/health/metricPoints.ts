@@ -62,18 +62,16 @@ export class MetricPoints {
   }
 
   series(): readonly MetricSeries[] {
-    return this.ids.flatMap(({ metric, hsm }, index): readonly MetricSeries[] => {
+    return this.ids.flatMap(({ metric, hsm }, index): MetricSeries | [] => {
       const values = this.points[index]?.values ?? new Map<number, number>();
       if (values.size === 0) return [];
       const points = [...values].sort(([one], [other]) => one - other);
-      return [
-        {
-          metric,
-          hsm,
-          times: points.map(([time]) => time),
-          values: points.map(([, value]) => value),
-        },
-      ];
+      return {
+        metric,
+        hsm,
+        times: points.map(([time]) => time),
+        values: points.map(([, value]) => value),
+      };
     });
   }
 

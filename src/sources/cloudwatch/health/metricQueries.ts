@@ -52,8 +52,8 @@ export function metricIds(
   };
   for (const { MetricName, Dimensions = [] } of listed) {
     const metric = metricByName(MetricName ?? '');
-    if (metric === undefined || valueOf(Dimensions, 'ClusterId') !== cluster) continue;
-    const hsm = valueOf(Dimensions, 'HsmId');
+    if (metric === undefined || dimensionValue(Dimensions, 'ClusterId') !== cluster) continue;
+    const hsm = dimensionValue(Dimensions, 'HsmId');
     // The maximum of several counters is not a counter: it jumps between HSMs.
     if (metric.isCounter && hsm === undefined) continue;
     add(metric.name, hsm, Dimensions);
@@ -71,7 +71,7 @@ export function metricIds(
   return [...found.values()];
 }
 
-function valueOf(dimensions: readonly Dimension[], name: string): string | undefined {
+export function dimensionValue(dimensions: readonly Dimension[], name: string): string | undefined {
   return dimensions.find(({ Name }) => Name === name)?.Value;
 }
 

@@ -57,7 +57,7 @@ function homeOf(region: string) {
 
 const iam: BorrowedService = {
   prefix: 'iam',
-  signedFor: (region) => ({ signingName: 'iam', signingRegion: homeOf(region).region }),
+  signingRegion: (region) => homeOf(region).region,
   address: (trail, region) => {
     const { region: home, host, dualStack } = homeOf(region);
     const chosen = trail.host.includes('.api.') ? dualStack : host;
