@@ -51,15 +51,7 @@ export class BranchRows {
         return this.healthNodes(node);
       case 'metric':
         return node.reading.hsms.map((reading) => ({ kind: 'reading', parent: node, reading }));
-      case 'stream':
-      case 'reading':
-      case 'alarm':
-      case 'hsm':
-      case 'noLogs':
-      case 'filter':
-      case 'endpoint':
-      case 'more':
-      case 'message':
+      default:
         return [];
     }
   }

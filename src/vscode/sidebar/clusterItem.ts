@@ -5,7 +5,7 @@ import type { ClusterFacts, HsmFacts } from '../../sources/clusterHealth/healthS
 import { clusterState } from './resourceState';
 import type { ClusterNode, HsmNode, NoLogsNode } from './nodes';
 import { formatBytes } from '../../log/text/quantities';
-import { setAccessibleLabel } from './itemText';
+import { setAccessibleLabel, icon } from './itemText';
 
 /** Audit logs must often be kept for a year or more, so shorter retention gets a warning. */
 const shortRetentionDays = 365;
@@ -33,7 +33,10 @@ export function clusterItem(
   if (node.hasLogGroup) item.command = openLog;
   const facts = connection.facts.of(cluster);
   const expiresSoon = (cluster.retentionDays ?? Infinity) < shortRetentionDays;
-  item.iconPath = clusterIcon(node, facts, { expiresSoon, isGone });
+  const isWarning = facts?.state === 'DEGRADED' || !node.hasLogGroup || expiresSoon;
+  const usualColour = isGone ? 'disabledForeground' : undefined;
+  const colour = isWarning ? 'problemsWarningIcon.foreground' : usualColour;
+  item.iconPath = icon('server-environment', colour);
   const short = descriptionParts(node, facts, isGone);
   if (short.length > 0) item.description = short.join(' · ');
   item.tooltip = tooltip(node, facts, { isGone, now }).join('\n');
@@ -44,11 +47,7 @@ export function clusterItem(
 /** An HSM without a log stream. Other HSMs appear as their streams. */
 export function hsmItem({ hsm }: HsmNode): vscode.TreeItem {
   const item = new vscode.TreeItem(printable(hsm.id));
-  item.contextValue = 'hsm';
-  item.iconPath = new vscode.ThemeIcon(
-    'circuit-board',
-    new vscode.ThemeColor('disabledForeground'),
-  );
+  item.iconPath = icon('circuit-board', 'disabledForeground');
   item.description = vscode.l10n.t('no log stream yet');
   item.tooltip = [
     printable(hsm.id),
@@ -63,8 +62,7 @@ export function hsmItem({ hsm }: HsmNode): vscode.TreeItem {
 export function noLogsItem(node: NoLogsNode): vscode.TreeItem {
   const { label, sentence } = noLogsMessage(node);
   const item = new vscode.TreeItem(label);
-  item.contextValue = 'noLogs';
-  item.iconPath = new vscode.ThemeIcon(node.reason === 'check' ? 'checklist' : 'info');
+  item.iconPath = icon(node.reason === 'check' ? 'checklist' : 'info');
   item.description = sentence;
   item.tooltip = `${label} ${sentence}`;
   item.accessibilityInformation = { label: item.tooltip };
@@ -93,21 +91,6 @@ export function hsmTooltipLines({
     ...(address === undefined ? [] : [vscode.l10n.t('IP address: {0}', printable(address))]),
     ...(addressV6 === undefined ? [] : [vscode.l10n.t('IPv6 address: {0}', printable(addressV6))]),
   ];
-}
-
-function clusterIcon(
-  node: ClusterNode,
-  facts: ClusterFacts | undefined,
-  { expiresSoon, isGone }: { readonly expiresSoon: boolean; readonly isGone: boolean },
-): vscode.ThemeIcon {
-  const warning = new vscode.ThemeColor('problemsWarningIcon.foreground');
-  if (facts?.state === 'DEGRADED' || !node.hasLogGroup || expiresSoon) {
-    return new vscode.ThemeIcon('server-environment', warning);
-  }
-  return new vscode.ThemeIcon(
-    'server-environment',
-    isGone ? new vscode.ThemeColor('disabledForeground') : undefined,
-  );
 }
 
 /** The parts of the row's description, most important first. */

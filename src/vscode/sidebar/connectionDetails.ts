@@ -13,8 +13,9 @@ import { allItems, type Cluster } from '../../sources/logSource';
 export class ClusterFactsList {
   private abort = new AbortController();
   private reading: Promise<boolean> | undefined;
-  private known: readonly ClusterFacts[] | undefined;
-  private failure: HumanError | undefined;
+  /** All clusters in the account and region; undefined until read successfully. */
+  all: readonly ClusterFacts[] | undefined;
+  error: HumanError | undefined;
 
   /**
    * @param open returns undefined if the source only has logs
@@ -25,19 +26,10 @@ export class ClusterFactsList {
     private readonly report: (error: unknown) => void,
   ) {}
 
-  /** All clusters in the account and region; undefined until read successfully. */
-  get all(): readonly ClusterFacts[] | undefined {
-    return this.known;
-  }
-
-  get error(): HumanError | undefined {
-    return this.failure;
-  }
-
   /** A log group's cluster; undefined if it is unknown or deleted. */
   of(cluster: Pick<Cluster, 'logGroup'>): ClusterFacts | undefined {
     const id = clusterId(cluster);
-    return this.known?.find((facts) => facts.id === id);
+    return this.all?.find((facts) => facts.id === id);
   }
 
   /**
@@ -55,8 +47,8 @@ export class ClusterFactsList {
     this.abort.abort();
     this.abort = new AbortController();
     this.reading = undefined;
-    this.known = undefined;
-    this.failure = undefined;
+    this.all = undefined;
+    this.error = undefined;
   }
 
   private async readAll(signal: AbortSignal): Promise<boolean> {
@@ -68,11 +60,11 @@ export class ClusterFactsList {
     } catch (error) {
       if (signal.aborted) return false;
       this.report(error);
-      this.failure = asHumanError(error);
+      this.error = asHumanError(error);
       return true;
     }
     if (signal.aborted) return false;
-    this.known = all;
+    this.all = all;
     return true;
   }
 }

@@ -11,15 +11,14 @@ import type {
 } from '../../sources/clusterHealth/healthReading';
 import type { ClusterAlarm } from '../../sources/clusterHealth/healthSource';
 import type { AlarmNode, HealthNode, MetricNode, ReadingNode } from './nodes';
-import { type TreeTimeFormat, setAccessibleLabel } from './itemText';
+import { type TreeTimeFormat, setAccessibleLabel, icon } from './itemText';
 
 export function healthItem({ list }: HealthNode, time: TreeTimeFormat): vscode.TreeItem {
   const item = new vscode.TreeItem(
     vscode.l10n.t('Health'),
     vscode.TreeItemCollapsibleState.Collapsed,
   );
-  item.contextValue = 'health';
-  item.iconPath = new vscode.ThemeIcon('pulse');
+  item.iconPath = icon('pulse');
   item.tooltip = vscode.l10n.t(
     "The metrics of the cluster and its HSMs, and CloudWatch's alarms on them.",
   );
@@ -40,7 +39,6 @@ export function metricItem({ reading, health }: MetricNode, time: TreeTimeFormat
   );
   const value = formatReading(reading);
   const state = formatState(reading.state);
-  item.contextValue = 'metric';
   item.iconPath = stateIcon(reading.state);
   item.description = value;
   item.tooltip = tooltip(reading, health, time);
@@ -54,7 +52,6 @@ export function readingItem(
 ): vscode.TreeItem {
   const { metric } = parent.reading;
   const item = new vscode.TreeItem(formatHsm(reading.hsm));
-  item.contextValue = 'reading';
   item.iconPath = stateIcon(reading.state);
   item.description = formatHsmReading(metric, reading, time);
   item.tooltip = [
@@ -74,25 +71,20 @@ export function alarmItem({ alarms }: AlarmNode, time: TreeTimeFormat): vscode.T
   const [alarm] = alarms;
   const item = new vscode.TreeItem(printable(alarm.name));
   const state = alarmState(alarm.state);
-  item.contextValue = 'alarm';
-  item.iconPath = new vscode.ThemeIcon(
-    alarm.state === 'ALARM' ? 'bell-dot' : 'bell',
-    alarm.state === 'ALARM' ? new vscode.ThemeColor('problemsErrorIcon.foreground') : undefined,
-  );
-  const since =
+  item.iconPath =
+    alarm.state === 'ALARM' ? icon('bell-dot', 'problemsErrorIcon.foreground') : icon('bell');
+  const since = (form: 'short' | 'long'): string =>
     alarm.changed === undefined
       ? state
-      : vscode.l10n.t('{0} since {1}', state, time.short(alarm.changed));
-  item.description = since;
+      : vscode.l10n.t('{0} since {1}', state, time[form](alarm.changed));
+  item.description = since('short');
   item.tooltip = [
     vscode.l10n.t('Alarm {0}', printable(alarm.name)),
     alarmCondition(alarms),
-    alarm.changed === undefined
-      ? state
-      : vscode.l10n.t('{0} since {1}', state, time.long(alarm.changed)),
+    since('long'),
   ].join('\n');
   item.accessibilityInformation = {
-    label: vscode.l10n.t('Alarm {0}, {1}', printable(alarm.name), since),
+    label: vscode.l10n.t('Alarm {0}, {1}', printable(alarm.name), item.description),
   };
   return item;
 }
@@ -187,19 +179,16 @@ function formatState(state: HealthState): string {
 function stateIcon(state: HealthState): vscode.ThemeIcon {
   switch (state) {
     case 'alarm':
-      return new vscode.ThemeIcon('error', new vscode.ThemeColor('problemsErrorIcon.foreground'));
+      return icon('error', 'problemsErrorIcon.foreground');
     case 'concern':
-      return new vscode.ThemeIcon(
-        'warning',
-        new vscode.ThemeColor('problemsWarningIcon.foreground'),
-      );
+      return icon('warning', 'problemsWarningIcon.foreground');
     case 'fine':
-      return new vscode.ThemeIcon('pass', new vscode.ThemeColor('testing.iconPassed'));
+      return icon('pass', 'testing.iconPassed');
     case 'unknown':
-      return new vscode.ThemeIcon('question');
+      return icon('question');
     case 'unpublished':
     case 'gone':
-      return new vscode.ThemeIcon('circle-slash');
+      return icon('circle-slash');
   }
 }
 

@@ -9,25 +9,21 @@ const freshMs = 5 * 60 * 1000;
 export class HealthList {
   private abort = new AbortController();
   private reading: Promise<ClusterHealth> | undefined;
-  private known: ClusterHealth | undefined;
+  last: ClusterHealth | undefined;
 
   constructor(
     readonly source: () => Promise<HealthSource>,
-    private readonly cluster: () => Cluster,
+    private readonly cluster: Cluster,
   ) {}
-
-  get last(): ClusterHealth | undefined {
-    return this.known;
-  }
 
   /** @returns undefined if reset in the meantime */
   async read(): Promise<ClusterHealth | undefined> {
     const { signal } = this.abort;
-    this.reading ??= this.source().then((health) => readHealth(health, this.cluster(), signal));
+    this.reading ??= this.source().then((health) => readHealth(health, this.cluster, signal));
     try {
       const health = await this.reading;
       if (signal.aborted) return undefined;
-      this.known = health;
+      this.last = health;
       return health;
     } catch (error) {
       if (signal.aborted) return undefined;
@@ -38,10 +34,10 @@ export class HealthList {
 
   /** Resets if the cache is stale, and returns whether it did. */
   async expire(): Promise<boolean> {
-    const { known } = this;
-    if (known === undefined) return false;
+    const { last } = this;
+    if (last === undefined) return false;
     const now = (await this.source()).now();
-    if (known !== this.known || now - known.now < freshMs) return false;
+    if (last !== this.last || now - last.now < freshMs) return false;
     this.reset();
     return true;
   }
@@ -51,6 +47,6 @@ export class HealthList {
     this.abort.abort();
     this.abort = new AbortController();
     this.reading = undefined;
-    this.known = undefined;
+    this.last = undefined;
   }
 }

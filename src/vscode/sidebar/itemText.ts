@@ -1,4 +1,4 @@
-import type * as vscode from 'vscode';
+import * as vscode from 'vscode';
 
 const date = { month: 'short', day: 'numeric', timeZone: 'UTC' } as const;
 const time = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
@@ -43,4 +43,8 @@ export class TreeTimeFormat {
 export function setAccessibleLabel(item: vscode.TreeItem, ...more: readonly string[]): void {
   const words = [item.label, item.description, ...more].filter((one) => typeof one === 'string');
   item.accessibilityInformation = { label: words.join(', ') };
+}
+
+export function icon(id: string, colour?: string): vscode.ThemeIcon {
+  return new vscode.ThemeIcon(id, colour === undefined ? undefined : new vscode.ThemeColor(colour));
 }

@@ -13,7 +13,7 @@ import type {
   Node,
   StreamNode,
 } from './nodes';
-import { type TreeTimeFormat, setAccessibleLabel } from './itemText';
+import { type TreeTimeFormat, setAccessibleLabel, icon } from './itemText';
 
 /** Renders a node. Names are untrusted and always shown as plain text. */
 export function treeItem(
@@ -23,6 +23,7 @@ export function treeItem(
 ): vscode.TreeItem {
   const item = itemOf(node, openLog, time);
   item.id = nodeId(node);
+  item.contextValue ??= node.kind;
   return item;
 }
 
@@ -71,7 +72,9 @@ export function nodeId(node: Node): string {
         node.stream.name,
       ]);
     case 'health':
-      return `health ${nodeId(node.parent)}`;
+    case 'filter':
+    case 'more':
+      return `${node.kind} ${nodeId(node.parent)}`;
     case 'metric':
       return `${node.reading.metric.name} ${nodeId(node.parent)}`;
     case 'reading':
@@ -82,12 +85,8 @@ export function nodeId(node: Node): string {
       return `hsm ${JSON.stringify(node.hsm.id)} ${nodeId(node.parent)}`;
     case 'noLogs':
       return `no logs ${node.reason} ${nodeId(node.parent)}`;
-    case 'filter':
-      return `filter ${nodeId(node.parent)}`;
     case 'endpoint':
       return `endpoint ${JSON.stringify([node.endpoint.url, node.endpoint.setBy])} ${nodeId(node.parent)}`;
-    case 'more':
-      return `more ${nodeId(node.parent)}`;
     case 'message': {
       if (node.parent === undefined) return `message ${node.index}`;
       const count = node.index === undefined ? '' : ` ${node.index}`;
@@ -107,7 +106,7 @@ function connectionItem(node: ConnectionNode): vscode.TreeItem {
   item.contextValue = aws === undefined ? 'sample' : 'connection';
   if (aws === undefined)
     item.command = { command: 'cloudhsm.showSample', title: vscode.l10n.t('Explore') };
-  item.iconPath = new vscode.ThemeIcon(aws === undefined ? 'beaker' : 'cloud');
+  item.iconPath = icon(aws === undefined ? 'beaker' : 'cloud');
   item.description =
     aws === undefined
       ? vscode.l10n.t('bundled, no network')
@@ -125,8 +124,7 @@ function connectionItem(node: ConnectionNode): vscode.TreeItem {
 /** Shown above the clusters because the settings do not reveal the override. */
 function endpointItem({ endpoint: { url, setBy, services } }: EndpointNode): vscode.TreeItem {
   const item = new vscode.TreeItem(printable(url));
-  item.contextValue = 'endpoint';
-  item.iconPath = new vscode.ThemeIcon('plug');
+  item.iconPath = icon('plug');
   item.description = printable(setBy);
   const sentence = vscode.l10n.t(
     'Requests to {0} go to {1}, because {2} says so.',
@@ -149,10 +147,7 @@ function streamItem(
   item.contextValue = stream.arn === undefined ? 'stream' : 'stream.arn';
   item.command = openLog;
   const isEnded = streamState(node, time.now()) === 'gone';
-  item.iconPath = new vscode.ThemeIcon(
-    streamIcon(stream.kind),
-    isEnded ? new vscode.ThemeColor('disabledForeground') : undefined,
-  );
+  item.iconPath = icon(streamIcons[stream.kind], isEnded ? 'disabledForeground' : undefined);
   const { lastEventTime } = stream;
   const none = vscode.l10n.t('no events');
   const last = lastEventTime === undefined ? none : time.long(lastEventTime);
@@ -182,16 +177,11 @@ function streamItem(
   return item;
 }
 
-function streamIcon(kind: StreamNode['stream']['kind']): string {
-  switch (kind) {
-    case 'hsm':
-      return 'circuit-board'; // a lock would suggest a read-only file
-    case 'certificates':
-      return 'verified';
-    case 'other':
-      return 'output';
-  }
-}
+const streamIcons = {
+  hsm: 'circuit-board', // a lock would suggest a read-only file
+  certificates: 'verified',
+  other: 'output',
+};
 
 function streamKind(kind: StreamNode['stream']['kind']): string {
   switch (kind) {
@@ -206,8 +196,7 @@ function streamKind(kind: StreamNode['stream']['kind']): string {
 
 function filterItem(node: FilterNode): vscode.TreeItem {
   const item = new vscode.TreeItem(vscode.l10n.t('Filter: {0}', printable(node.text)));
-  item.contextValue = 'filter';
-  item.iconPath = new vscode.ThemeIcon('filter-filled');
+  item.iconPath = icon('filter-filled');
   item.description = vscode.l10n.t('{0} found', node.count);
   item.tooltip = vscode.l10n.t('Only names with this text are shown. Click to change it.');
   setAccessibleLabel(item);
@@ -221,8 +210,7 @@ function filterItem(node: FilterNode): vscode.TreeItem {
 
 function moreItem(node: MoreNode): vscode.TreeItem {
   const item = new vscode.TreeItem(vscode.l10n.t('Load more…'));
-  item.contextValue = 'more';
-  item.iconPath = new vscode.ThemeIcon('ellipsis');
+  item.iconPath = icon('ellipsis');
   item.command = {
     command: 'cloudhsm.loadMore',
     title: vscode.l10n.t('Load more'),
@@ -237,21 +225,19 @@ function messageItem(node: MessageNode): vscode.TreeItem {
   const item = new vscode.TreeItem(sentence);
   item.contextValue = error === undefined ? 'message' : `error.${error.remedy ?? 'none'}`;
   item.iconPath =
-    error === undefined
-      ? new vscode.ThemeIcon('info')
-      : new vscode.ThemeIcon('error', new vscode.ThemeColor('problemsErrorIcon.foreground'));
+    error === undefined ? icon('info') : icon('error', 'problemsErrorIcon.foreground');
   item.tooltip = sentence;
   return item;
 }
 
 function offerItem(node: MessageNode): vscode.TreeItem {
-  const [title, icon] =
+  const [title, iconId] =
     node.offers === 'signIn'
       ? [vscode.l10n.t('Sign in…'), 'sign-in']
       : [vscode.l10n.t('Change the region…'), 'globe'];
   const item = new vscode.TreeItem(title);
   item.contextValue = 'offer';
-  item.iconPath = new vscode.ThemeIcon(icon);
+  item.iconPath = icon(iconId);
   item.command = { command: `cloudhsm.${node.offers}`, title, arguments: [node] };
   return item;
 }

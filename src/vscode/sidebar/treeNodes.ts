@@ -67,7 +67,7 @@ export class TreeNodes {
   cluster(connection: ConnectionNode, cluster: Cluster, hasLogGroup: boolean): ClusterNode {
     const { source, favourites, report } = this.options;
     const id = JSON.stringify([connection.name, cluster.logGroup]);
-    const node: ClusterNode = {
+    const node: ClusterNode & { health: HealthNode | undefined } = {
       kind: 'cluster',
       connection,
       cluster,
@@ -84,8 +84,11 @@ export class TreeNodes {
         filter: this.filters.get(id),
         report,
       }),
-      health: this.health(connection.name, () => node),
+      health: undefined,
     };
+    const own = source(connection.name);
+    const open = own.health?.bind(own);
+    node.health = open && { kind: 'health', parent: node, list: new HealthList(open, cluster) };
     return node;
   }
 
@@ -94,22 +97,6 @@ export class TreeNodes {
     return getOrAdd(this.unlogged, facts, () =>
       this.cluster(connection, unloggedCluster(facts), false),
     );
-  }
-
-  private health(connection: string, parent: () => ClusterNode): HealthNode | undefined {
-    const source = this.options.source(connection);
-    if (source.health === undefined) return undefined;
-    const list = new HealthList(
-      () => source.health?.() ?? Promise.reject(new Error('The source lost its health.')),
-      () => parent().cluster,
-    );
-    return {
-      kind: 'health',
-      get parent() {
-        return parent();
-      },
-      list,
-    };
   }
 }
 
