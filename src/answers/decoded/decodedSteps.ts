@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
+import type { Steps } from '../../log/slices';
 import { printable } from '../../log/text/printable';
 import { copyCells } from './copyCells';
 import { none, tableCell, type EventContext } from '../../log/export/decodedCell';
@@ -34,10 +35,7 @@ const stepLength = 64;
  * position. A filtered view has a note about the filter instead.
  * @param previous an earlier view of the same logs, whose unchanged lines are reused
  */
-export function* decodedSteps(
-  request: ViewRequest,
-  previous?: DecodedView,
-): Generator<undefined, DecodedView, undefined> {
+export function* decodedSteps(request: ViewRequest, previous?: DecodedView): Steps<DecodedView> {
   const { logs } = request;
   const search = request.search?.text ?? '';
   const isMerged = logs.length > 1;

@@ -49,6 +49,17 @@ export class Clock {
     return this.numberFormat.format(value);
   }
 
+  /** Translates one of two forms, in which `{0}` is the count. */
+  counted(value: number, one: string, many: string): string {
+    return l10n.t(value === 1 ? one : many, this.count(value));
+  }
+
+  /** `2 of 6`, or `6` if that is all. */
+  share(part: number, whole: number): string {
+    const all = this.count(whole);
+    return part === whole ? all : l10n.t('{0} of {1}', this.count(part), all);
+  }
+
   /** `03:14:13` */
   time(usecs: number): string {
     return isDate(usecs) ? this.timeFormat.format(usecs / 1000) : '';

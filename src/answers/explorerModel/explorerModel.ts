@@ -1,4 +1,4 @@
-import { type RuleSet, bundledRules } from '../../cluster/findings/rules/rule';
+import { defaultRules } from '../../cluster/findings/rules/rule';
 import { inBatches } from '../../log/batches';
 import { timeTerms } from '../../log/search/searchText';
 import type { Verdict } from '../../cluster/findings/verdict';
@@ -150,7 +150,7 @@ export class ExplorerModel {
     logs: readonly ExploredLog[],
     isRewritten = false,
     { clients = [], hsms }: ClientInput = {},
-  ): Generator<undefined, Overview, undefined> {
+  ): Steps<Overview> {
     const before = this.explored.clients;
     const clientRows = before.rows.isOf(clients) ? before.rows : yield* ClientTimeline.of(clients);
     const known = this.explored.events;
@@ -199,7 +199,7 @@ export class ExplorerModel {
    * Replays the logs to find actors, gaps and actions: about a second per million events. Until it
    * finishes, or if it is cancelled, lines show only what the events print.
    */
-  *explain(): Generator<undefined, Overview, undefined> {
+  *explain(): Steps<Overview> {
     const { record: before, logs, events } = this.explored;
     this.explored = { ...this.explored, record: undefined }; // the replay consumes it
     this.set = new LogSet(logs, before && this.set);
@@ -224,10 +224,7 @@ export class ExplorerModel {
   }
 
   /** Call after `explain`. On a large log this is the slowest step. */
-  *checkRules(
-    rules: RuleSet = { rules: bundledRules, exceptions: [] },
-    safety?: GroupSafety,
-  ): Generator<undefined, Overview, undefined> {
+  *checkRules(rules = defaultRules.rules, safety?: GroupSafety): Steps<Overview> {
     const { set } = this;
     const { record, state } = this.explored;
     if (set === undefined || record === undefined || set.refusal !== undefined) return this.current;
@@ -244,7 +241,7 @@ export class ExplorerModel {
   }
 
   /** Applies new facts, clears the caches and repeats the search. */
-  private *refresh(known: Partial<Explored>): Generator<undefined, Overview, undefined> {
+  private *refresh(known: Partial<Explored>): Steps<Overview> {
     const counts = yield* countKinds(this.explored.events);
     this.explored = { ...this.explored, ...known, counts };
     this.known = undefined;
@@ -253,7 +250,7 @@ export class ExplorerModel {
   }
 
   /** @param top lets a large result be shown before `finishTable` has folded all of it */
-  *search(text: string, top?: TableTop): Generator<undefined, Overview, undefined> {
+  *search(text: string, top?: TableTop): Steps<Overview> {
     const { explored } = this;
     const search = this.parse(text);
     const number = ++this.searches;
@@ -283,7 +280,7 @@ export class ExplorerModel {
   }
 
   /** Adds the lines below the top of the table, if they are missing. */
-  *finishTable(): Generator<undefined, void, undefined> {
+  *finishTable(): Steps<void> {
     const { selection, order } = this.table;
     if (selection.topLines === undefined) return;
     const whole = yield* foldedWhole(selection, this.explored, this.foldOptions(order));
@@ -346,7 +343,7 @@ export class ExplorerModel {
   }
 
   /** The first lines of the table as plain text. */
-  *text(most: number): Generator<undefined, string, undefined> {
+  *text(most: number): Steps<string> {
     const table = this.tableWith(Infinity);
     const lines: string[] = [];
     const add = (from: number, to: number): void =>
@@ -361,7 +358,7 @@ export class ExplorerModel {
   }
 
   /** The client rows that a search finds, unfolded. */
-  *findClients(search: string): Generator<undefined, ShownClients, undefined> {
+  *findClients(search: string): Steps<ShownClients> {
     const { clients } = this.explored;
     const { found, counts } = yield* findClientRows(clients, this.parse(search));
     return { rows: clients.rows, found, count: counts.reduce((sum, count) => sum + count, 0) };

@@ -81,12 +81,8 @@ export function nextGap(
   selected: string | undefined,
 ): { readonly id: string; readonly search: string } | undefined {
   const gaps = missingWithin(missing, search);
-  const gap = gaps.at(
-    Math.max(
-      0,
-      gaps.findIndex((one) => gapId(one) === selected),
-    ) - 1,
-  );
+  const at = gaps.findIndex((one) => gapId(one) === selected);
+  const gap = gaps.at(Math.max(0, at) - 1);
   return gap && { id: gapId(gap), search: timeTerms(gap.from, gap.to).join(' ') };
 }
 

@@ -81,13 +81,9 @@ export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): Dis
   };
 }
 
-async function filesOf(
-  word: string,
-  onSkipped?: (file: string) => void,
-  beside?: readonly string[],
-): Promise<readonly string[]> {
+async function filesOf(...request: Parameters<Disk['filesOf']>): Promise<readonly string[]> {
   const files: string[] = [];
-  for await (const file of logFiles(word, onSkipped, beside)) files.push(file);
+  for await (const file of logFiles(...request)) files.push(file);
   return files;
 }
 

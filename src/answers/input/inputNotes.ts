@@ -13,6 +13,7 @@ import {
   type NamedListing,
 } from '../../log/listings/listing';
 import { isEmptyListing } from '../../log/listings/readListing';
+import { getOrAdd } from '../../log/maps';
 import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../../log/text/otherEncoding';
 import { countLineEnds } from '../../log/text/linePlaces';
 import { printable } from '../../log/text/printable';
@@ -167,8 +168,11 @@ export class InputNotes {
     state.named += texts.length;
     state.skipped += skipped;
     state.ofOtherGroups += batch.rest.ofOtherGroups ?? 0;
+    // A file may change its encoding partway through.
+    const otherEncoding = (line: number | undefined): void =>
+      this.failed(file, new DamagedFile([otherEncodingMessage(line)]));
     const other = texts.find(({ text }) => isOtherEncoding(text));
-    if (other !== undefined) this.otherEncoding(file, other.line);
+    if (other !== undefined) otherEncoding(other.line);
     const events = texts.find(({ text }) => ofOtherForm.test(text));
     if (events !== undefined) this.otherForm(file, events.line);
     const isBeginning = state.events === batch.length;
@@ -185,7 +189,7 @@ export class InputNotes {
       const below = text.search(recordBelow);
       if (below >= 0) this.otherForm(file, line && line + countLineEnds(text, 0, below + 1));
       // UTF-16 embedded in other text is reported by the file reader.
-      if (isInUtf16(text)) this.otherEncoding(file, line);
+      if (isInUtf16(text)) otherEncoding(line);
     }
   }
 
@@ -202,11 +206,6 @@ export class InputNotes {
             line,
           );
     this.failed(file, new DamagedFile([sentence]));
-  }
-
-  /** Reports a file that changes encoding partway through. */
-  private otherEncoding(file: string, line: number | undefined): void {
-    this.failed(file, new DamagedFile([otherEncodingMessage(line)]));
   }
 
   /**
@@ -366,26 +365,21 @@ export class InputNotes {
   }
 
   private state(file: string): FileState {
-    let state = this.files.get(file);
-    if (state === undefined) {
-      state = {
-        file,
-        events: 0,
-        bytes: 0,
-        bytesBetween: 0,
-        hasClientText: false,
-        places: 0,
-        named: 0,
-        skipped: 0,
-        ofOtherGroups: 0,
-        firstLine: undefined,
-        firstText: '',
-        doubts: new Map(),
-        unread: [],
-      };
-      this.files.set(file, state);
-    }
-    return state;
+    return getOrAdd(this.files, file, () => ({
+      file,
+      events: 0,
+      bytes: 0,
+      bytesBetween: 0,
+      hasClientText: false,
+      places: 0,
+      named: 0,
+      skipped: 0,
+      ofOtherGroups: 0,
+      firstLine: undefined,
+      firstText: '',
+      doubts: new Map(),
+      unread: [],
+    }));
   }
 }
 

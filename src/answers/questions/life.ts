@@ -51,14 +51,9 @@ export function* historyOf(set: LogSet, subject: HistorySubject): Steps<History>
   const record = yield* set.record();
   const { names } = record;
   const hasListings = names.listings.length > 0;
-  const {
-    events,
-    lives,
-    note,
-    isUnknownLabel = false,
-  } = yield* 'label' in subject
-    ? ofLabel(set, record, subject.label)
-    : ofSubject(set, record, subject);
+  const found =
+    'label' in subject ? ofLabel(set, record, subject.label) : ofSubject(set, record, subject);
+  const { events, lives, note, isUnknownLabel = false } = yield* found;
   const isInLife = ({ from, to }: Gap): boolean =>
     lives.length === 0 ||
     lives.some(({ made, deleted }) => to >= (made ?? -Infinity) && from <= (deleted ?? Infinity));

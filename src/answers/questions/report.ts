@@ -1,10 +1,9 @@
 import * as l10n from '@vscode/l10n';
-import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { logOf, rowOf } from '../../cluster/record/recordLog';
 import { hsmOf } from '../../cluster/record/replay/startEvents';
-import type { EvidenceEvent, ReportFile, ReportRequest } from '../../cluster/report/report';
+import type { ReportFile, ReportRequest } from '../../cluster/report/report';
 import { reportWriter, type ReportFormat } from '../../cluster/report/reportWriter';
-import type { Run } from '../../log/slices';
+import type { Run, Steps } from '../../log/slices';
 import type { LogSet } from '../logSet';
 import { placeIn } from '../namedLog';
 import { damagedEventsOf, eventCountsOf, filesOf, subjectOf } from './reportInputs';
@@ -47,17 +46,22 @@ export async function* reportOf(
   const { evidence } = writer;
   await set.assertUnchanged();
   yield* writer.head();
-  function* quote(from: number): Generator<undefined, string, undefined> {
+  function* quote(from: number): Steps<string> {
     let text = '';
     for (const [at, place] of evidence.slice(from, from + eventsPerPiece).entries()) {
       const [named, row] = [set.logs[logOf(place)], rowOf(place)];
-      if (named === undefined) throw new RangeError(`no log ${logOf(place)}`);
+      const log = record.logs[logOf(place)];
+      if (named === undefined || log === undefined) throw new RangeError(`no log ${logOf(place)}`);
+      const time = log.table.time(row);
       const file = nameOf(logOf(place));
       const { line = null, record: number = null } = file === null ? {} : placeIn(named, row);
       const where = { file, line, record: line === null ? number : null };
       text += writer.event({
         event: from + at + 1,
-        ...printedFacts(record, place),
+        time: Number.isNaN(time) ? null : time,
+        hsm: hsmOf(log, row),
+        rebootCounter: log.table.rebootCounter(row) ?? null,
+        sequence: log.table.sequence(row) ?? null,
         ...where,
         text: named.log.eventText(row),
       });
@@ -78,20 +82,4 @@ export async function reportBytes(...request: Parameters<typeof reportOf>): Prom
   const pieces: Uint8Array[] = [];
   for await (const piece of reportOf(...request)) pieces.push(Buffer.from(piece));
   return Buffer.concat(pieces);
-}
-
-/** The fields that identify an event. */
-function printedFacts(
-  record: ClusterRecord,
-  place: number,
-): Pick<EvidenceEvent, 'time' | 'hsm' | 'rebootCounter' | 'sequence'> {
-  const log = record.logs[logOf(place)];
-  const row = rowOf(place);
-  const time = log?.table.time(row) ?? NaN;
-  return {
-    time: Number.isNaN(time) ? null : time,
-    hsm: log === undefined ? '' : hsmOf(log, row),
-    rebootCounter: log?.table.rebootCounter(row) ?? null,
-    sequence: log?.table.sequence(row) ?? null,
-  };
 }

@@ -53,7 +53,7 @@ export const tail: Command = {
       );
       const { cluster, streams, printer, source } = asked;
       printRange(words, io, asked.range);
-      const teller = new StateReporter(io);
+      let told: TailState | undefined;
       const events = tailEvents({
         source,
         cluster,
@@ -64,7 +64,10 @@ export const tail: Command = {
         clock: systemClock,
         signal: stopping.signal,
         whyNotLive: liveForOneSession(systemClock),
-        onState: (state) => teller.report(state),
+        onState(state) {
+          reportChange(io, told, state);
+          told = state;
+        },
       });
       for await (const batch of events) {
         const hasReported = printer.leftOut > 0;
@@ -78,42 +81,34 @@ export const tail: Command = {
 };
 
 /** Reports changes of the tail's state on standard error. */
-class StateReporter {
-  private told: TailState | undefined;
-
-  constructor(private readonly io: Io) {}
-
-  report(state: TailState): void {
-    const { told } = this;
-    this.told = state;
-    const { isSampled, reason, trouble, way } = state;
-    if (way !== told?.way) {
-      if (way === 'live') {
-        tell(this.io, l10n.t('Live Tail: events come as CloudWatch gets them. {0}', liveCost()));
-      }
-      if (way === 'polling') {
-        tell(
-          this.io,
-          l10n.t(
-            'Polling every two seconds, including for events up to an hour late. {0}',
-            reason ?? '',
-          ),
-        );
-      }
+function reportChange(io: Io, told: TailState | undefined, state: TailState): void {
+  const { isSampled, reason, trouble, way } = state;
+  if (way !== told?.way) {
+    if (way === 'live') {
+      tell(io, l10n.t('Live Tail: events come as CloudWatch gets them. {0}', liveCost()));
     }
-    if (trouble !== undefined && trouble !== told?.trouble) {
-      tell(this.io, l10n.t('Still trying: {0}', trouble.message));
-    }
-    if (trouble === undefined && told?.trouble !== undefined) {
-      tell(this.io, l10n.t('The log can be read again. Catching up.'));
-    }
-    if (isSampled && told?.isSampled !== true) {
+    if (way === 'polling') {
       tell(
-        this.io,
+        io,
         l10n.t(
-          'More than 500 events a second are arriving, so CloudWatch sends only a sample live. The rest follow within half a minute.',
+          'Polling every two seconds, including for events up to an hour late. {0}',
+          reason ?? '',
         ),
       );
     }
+  }
+  if (trouble !== undefined && trouble !== told?.trouble) {
+    tell(io, l10n.t('Still trying: {0}', trouble.message));
+  }
+  if (trouble === undefined && told?.trouble !== undefined) {
+    tell(io, l10n.t('The log can be read again. Catching up.'));
+  }
+  if (isSampled && told?.isSampled !== true) {
+    tell(
+      io,
+      l10n.t(
+        'More than 500 events a second are arriving, so CloudWatch sends only a sample live. The rest follow within half a minute.',
+      ),
+    );
   }
 }

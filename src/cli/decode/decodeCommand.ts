@@ -11,7 +11,7 @@ import {
   matchExitCode,
 } from '../inputOptions';
 import type { EventRun } from '../../answers/input/timeOrder';
-import type { EventBatch } from '../../answers/input/eventBatch';
+import type { EventBatch, Batch } from '../../answers/input/eventBatch';
 import { namedLogs, type LogFile } from '../../answers/input/logFile';
 import { mergedEvents } from '../../answers/input/mergedEvents';
 import type { Io } from '../io';
@@ -145,10 +145,7 @@ async function print(
 }
 
 /** A first pass over the file, because later events can reveal who sent earlier ones. */
-async function readBefore(
-  file: LogFile,
-  reading: (batch: { readonly size: number }) => void,
-): Promise<void> {
+async function readBefore(file: LogFile, reading: (batch: Batch) => void): Promise<void> {
   try {
     for await (const batch of file.batches()) {
       if (batch.client !== undefined) return;
@@ -163,7 +160,7 @@ async function readBefore(
 async function* fileRuns(
   file: LogFile,
   complaints: InputProblems,
-  reading: (batch: { readonly size: number }) => void,
+  reading: (batch: Batch) => void,
 ): AsyncGenerator<readonly EventRun[], void, undefined> {
   try {
     for await (const batch of file.batches()) {

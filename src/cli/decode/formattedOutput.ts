@@ -8,7 +8,8 @@ import type { Format } from './format';
 export class FormattedOutput {
   private readonly writer: EventWriter;
   private clientWriter: ClientWriter | undefined;
-  private hasHead = false;
+  /** Whether the header has been written. */
+  hasBegun = false;
 
   constructor(
     private readonly format: Format,
@@ -17,16 +18,11 @@ export class FormattedOutput {
     this.writer = new EventWriter(format);
   }
 
-  /** Whether the header has been written. */
-  get hasBegun(): boolean {
-    return this.hasHead;
-  }
-
   /** Writes the header once there are events. */
   begin(batch: Batch, from = 0, to = batch.length): void {
-    if (this.hasHead || to === from) return;
+    if (this.hasBegun || to === from) return;
     this.writer.add(this.format.head(batch, from, to));
-    this.hasHead = true;
+    this.hasBegun = true;
   }
 
   /**

@@ -1,5 +1,5 @@
 import type { AuditLog } from '../../log/table/auditLog';
-import { atOnce } from '../../log/slices';
+import { atOnce, type Steps } from '../../log/slices';
 import { checkContents } from './checkContents';
 import { checkOrder } from './checkOrder';
 import { eventKinds } from './eventKinds';
@@ -20,10 +20,7 @@ export function checkLog(log: AuditLog, options: CheckOptions = {}): CheckFindin
 }
 
 /** Like `checkLog`, but yields about every millisecond. */
-export function* checkSteps(
-  log: AuditLog,
-  options: CheckOptions = {},
-): Generator<undefined, CheckFinding[], undefined> {
+export function* checkSteps(log: AuditLog, options: CheckOptions = {}): Steps<CheckFinding[]> {
   const findings = new Findings(log.length, options);
   const kinds = yield* eventKinds(log.table);
   const streams = yield* streamRows(log.table, kinds, options.oneStream !== undefined);

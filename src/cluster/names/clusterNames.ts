@@ -169,14 +169,8 @@ export class ClusterNames {
   /**
    * The keys that have or had a whole label, which need not be unique. Case matters only if a label
    * matches exactly. The id of a KMS key, or its first eight characters or more, finds that key.
+   * It does not read the record, which may have moved on.
    */
-  withLabel(wanted: string): readonly NamedKey[] {
-    return this.labelled(wanted).flatMap(
-      ({ handle, to }) => this.key(handle, Math.min(to - 1, Number.MAX_VALUE)) ?? [],
-    );
-  }
-
-  /** Like `withLabel`, without the facts. It does not read the record, which may have moved on. */
   labelled(wanted: string): readonly LabelledKey[] {
     const lower = wanted.toLowerCase();
     const id = lower.replace(/^kms key |…$/g, '');

@@ -18,7 +18,7 @@ import type { RecordTables } from './tables/recordTables';
 import type { SessionLayout } from './tables/sessionLayout';
 import type { UserLife } from './tables/users';
 import { connectionOf } from '../../log/event/sessionHandle';
-import { atOnce } from '../../log/slices';
+import { atOnce, type Steps } from '../../log/slices';
 import type { EventTable } from '../../log/table/eventTable';
 import { tallyOf } from '../../log/table/pieceTally';
 import { hsmOf } from './replay/startEvents';
@@ -96,7 +96,7 @@ export class ClusterRecord {
     before?: ClusterRecord,
     scope: ReplayScope = 'all',
     listings: readonly NamedListing[] = [],
-  ): Generator<undefined, ClusterRecord, undefined> {
+  ): Steps<ClusterRecord> {
     return new ClusterRecord(logs, yield* replayOf(logs, scope, before?.replay), listings);
   }
 
@@ -285,20 +285,11 @@ export class ClusterRecord {
     const approval = this.tables.approvals.of(this.tables.copies.originalOf(command) ?? command);
     return approval === undefined ? [] : [approval];
   }
-
-  /** Always empty: approvers sign outside the HSM, so the log names none. */
-  approvedBy(_command: Place): readonly string[] {
-    return [];
-  }
 }
 
 const withheld: Actor = { name: undefined, sure: 'unknown', why: 'layout' };
 
-function* replayOf(
-  logs: readonly RecordLog[],
-  scope: ReplayScope,
-  before?: Replay,
-): Generator<undefined, Replay, undefined> {
+function* replayOf(logs: readonly RecordLog[], scope: ReplayScope, before?: Replay): Steps<Replay> {
   if (before !== undefined && (yield* before.readNew(logs))) return before;
   const replay = new Replay(scope);
   yield* replay.readNew(logs);

@@ -1,4 +1,5 @@
 import { groupedBy } from '../../log/maps';
+import type { Steps } from '../../log/slices';
 import type { Actor } from './actors';
 import { ClusterRecord } from './clusterRecord';
 import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
@@ -25,10 +26,7 @@ export class ClusterRecords {
    * Builds the records in steps of about a millisecond.
    * @param before earlier records of the same logs; do not use them afterwards
    */
-  static *inSteps(
-    logs: readonly RecordLog[],
-    before?: ClusterRecords,
-  ): Generator<undefined, ClusterRecords, undefined> {
+  static *inSteps(logs: readonly RecordLog[], before?: ClusterRecords): Steps<ClusterRecords> {
     const parts: Part[] = [];
     for (const numbers of byCluster(logs)) {
       const same = before?.parts.find((part) => part.logs.join() === numbers.join());

@@ -18,6 +18,7 @@ export interface UserState {
   readonly role: string | null;
   readonly made: number | null;
   readonly madeBy: string | null;
+  /** Always empty: approvers sign outside the HSM, so the log names none. */
   readonly approvedBy: readonly string[];
   readonly lastLogin: number | null;
   /** The HSMs that are known to have it. */
@@ -106,7 +107,7 @@ export function stateAt(record: ClusterRecord, at: number): ClusterState {
       .map(({ time, event }) => ({
         set: time,
         by: record.actor(event).name ?? null,
-        approvedBy: record.approvedBy(event),
+        approvedBy: [],
       })),
     gaps: record.gaps.filter(({ from }) => from <= at).map(gapState),
   };
@@ -134,7 +135,7 @@ function userState(
       role: roleOf(isActive ? user.type : 'CN_CRYPTO_PRE_OFFICER'),
       made,
       madeBy,
-      approvedBy: user.made === undefined ? [] : record.approvedBy(user.made.event),
+      approvedBy: [],
       // An earlier user may have had the same name.
       lastLogin: lastLogin !== null && lastLogin >= (made ?? -Infinity) ? lastLogin : null,
       on: namesOf(on),

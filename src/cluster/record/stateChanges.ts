@@ -1,7 +1,6 @@
 import type { Certainty } from '../../log/event/who';
 import type { ClusterRecord } from './clusterRecord';
 import { gapState, roleOf, type GapState } from './clusterState';
-import type { KeyLives } from './tables/keyLives';
 import type { Change } from './tables/presence';
 import type { Place } from './recordLog';
 
@@ -53,8 +52,6 @@ export interface QuorumChange extends Done {
 
 /** Each list is in time order. */
 export interface StateChanges {
-  readonly from: number;
-  readonly to: number;
   readonly users: readonly UserChange[];
   readonly keys: readonly KeyChange[];
   /** Only logins that are open at one of the two moments. */
@@ -67,14 +64,8 @@ export interface StateChanges {
 /**
  * @param from Unix µs, exclusive
  * @param to Unix µs, inclusive
- * @param keys the keys whose changes are listed
  */
-export function changesBetween(
-  record: ClusterRecord,
-  from: number,
-  to: number,
-  keys: Pick<KeyLives, 'flatMap'> = record.keys,
-): StateChanges {
+export function changesBetween(record: ClusterRecord, from: number, to: number): StateChanges {
   // The log's first event counts even if it is exactly at `from`.
   const isBetween = (time: number): boolean =>
     (time > from || (time === from && time === record.first)) && time <= to;
@@ -96,15 +87,11 @@ export function changesBetween(
       name,
       role: roleOf(type),
       ...done(change),
-      approvedBy: record.approvedBy(change.event),
+      approvedBy: [],
     });
     return [
       ...between(made).map((one) => row('made', one)),
-      ...between(appeared).map((one) => ({
-        ...row('appeared', one),
-        ...byUnknown,
-        approvedBy: [],
-      })),
+      ...between(appeared).map((one) => ({ ...row('appeared', one), ...byUnknown })),
       ...between(activated).map((one) => row('activated', one)),
       ...passwords
         .filter((one) => one !== activated && isBetween(one.time))
@@ -112,20 +99,16 @@ export function changesBetween(
       ...between(ended).map((one) => row('deleted', one)),
     ];
   });
-  const keyChanges = keys.flatMap(({ handle, kind = null, made, appeared, ended, wentUnseen }) => {
+  const keys = record.keys.flatMap(({ handle, kind = null, made, appeared, ended, wentUnseen }) => {
     const key = { handle: String(handle), kind };
+    const row = (change: KeyChange['change'], how: Done): KeyChange => ({ change, ...key, ...how });
     return [
-      ...between(made).map((one): KeyChange => ({ change: 'made', ...key, ...done(one) })),
-      ...between(appeared).map((one): KeyChange => ({
-        change: 'appeared',
-        ...key,
-        ...one,
-        ...byUnknown,
-      })),
-      ...between(ended).map((one): KeyChange =>
+      ...between(made).map((one) => row('made', done(one))),
+      ...between(appeared).map((one) => row('appeared', { ...one, ...byUnknown })),
+      ...between(ended).map((one) =>
         wentUnseen
-          ? { change: 'gone', ...key, ...one, by: null, sure: 'inferred' }
-          : { change: 'deleted', ...key, ...done(one) },
+          ? row('gone', { ...one, by: null, sure: 'inferred' })
+          : row('deleted', done(one)),
       ),
     ];
   });
@@ -151,15 +134,13 @@ export function changesBetween(
     ];
   });
   return {
-    from,
-    to,
     users: inOrder(users),
-    keys: inOrder(keyChanges),
+    keys: inOrder(keys),
     logins: inOrder(logins),
     hsms: inOrder(hsms),
     quorum: record.quorums
       .filter(({ time }) => isBetween(time))
-      .map((change) => ({ ...done(change), approvedBy: record.approvedBy(change.event) })),
+      .map((change) => ({ ...done(change), approvedBy: [] })),
     gaps: record.gaps.filter((gap) => gap.from <= to && gap.to > from).map(gapState),
   };
 }

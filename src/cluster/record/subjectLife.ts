@@ -35,8 +35,14 @@ export function lifeOf(
   const copies = new Map<Place, typeof found>();
   for (const [number, log] of record.logs.entries()) {
     const { table } = log;
+    const involves = (row: number, { key, user }: LifeSubject): boolean =>
+      user === undefined
+        ? namedKeysOf(table, row).includes(key)
+        : isSameUser(table.user(row), user) ||
+          isSameUser(table.targetUser(row), user) ||
+          isSameUser(record.by(number, row, false).name, user);
     for (const row of distinct?.[number] ?? rowsWithout(table.length, [])) {
-      if (row >= table.length || (subject && !isOn(record, log, number, row, subject))) continue;
+      if (row >= table.length || (subject && !involves(row, subject))) continue;
       const one = { event: placeOf(number, row), time: table.time(row), hsms: [hsmOf(log, row)] };
       const original = record.copyOf(number, row);
       if (original === undefined) found.push(one);
@@ -50,23 +56,6 @@ export function lifeOf(
   return found
     .concat([...copies.values()].flat())
     .sort((one, other) => one.time - other.time || one.event - other.event);
-}
-
-function isOn(
-  record: ClusterRecord,
-  { table }: RecordLog,
-  log: number,
-  row: number,
-  { key, user }: LifeSubject,
-): boolean {
-  if (user !== undefined) {
-    return (
-      isSameUser(table.user(row), user) ||
-      isSameUser(table.targetUser(row), user) ||
-      isSameUser(record.by(log, row, false).name, user)
-    );
-  }
-  return namedKeysOf(table, row).includes(key);
 }
 
 /** Every key handle that an event prints. */
@@ -132,10 +121,10 @@ function fateOf(
   const { sure, ...making } = creationOf(record, made, isFirst);
   return {
     ...making,
-    madeApprovedBy: made === undefined ? [] : record.approvedBy(made.event),
+    madeApprovedBy: [],
     deleted: ended?.time ?? null,
     deletedBy: ended === undefined ? null : (record.actor(ended.event).name ?? null),
-    deletedApprovedBy: ended === undefined ? [] : record.approvedBy(ended.event),
+    deletedApprovedBy: [],
     on: (hsmsHolding(life, record.hsms, record.last) ?? []).map(({ name }) => name),
     sure,
   };

@@ -1,5 +1,6 @@
 /** What both forms of the report say about the audited period. */
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../log/maps';
 import type { Steps } from '../../log/slices';
 import type { RecordFacts } from '../findings/activity/recordFacts';
 import { eachInSteps } from '../findings/series';
@@ -51,17 +52,14 @@ export interface Access {
 /** How often each name logged in or was refused, ordered by name. */
 export function* accessOf({ facts, history }: Verdict): Steps<readonly Access[]> {
   const names = new Map<string, Access>();
-  const of = (user: string, time: number, event: Place): Access => {
-    let access = names.get(user);
-    if (access === undefined) {
+  const of = (user: string, time: number, event: Place): Access =>
+    getOrAdd(names, user, () => {
       const claimed = facts.record.tableOf(event).userType(rowOf(event));
       const role = userRole(facts, user, time) ?? roleOf(claimed);
-      names.set(user, (access = { user, role, logins: 0, refused: 0, last: null }));
-    }
-    return access;
-  };
+      return { user, role, logins: 0, refused: 0, last: null };
+    });
   for (const [user, { tally }] of history.logins) {
-    const logins = countInPeriod(tally, facts);
+    const logins = tally.between(facts.from, Infinity);
     const { last, places, count } = tally;
     if (logins > 0) Object.assign(of(user, last, places.at(count - 1)), { logins, last });
   }
@@ -73,11 +71,6 @@ export function* accessOf({ facts, history }: Verdict): Steps<readonly Access[]>
       of(facts.record.userName(user), time, place).refused++;
   });
   return [...names.values()].sort((one, other) => (one.user < other.user ? -1 : 1));
-}
-
-/** A tally ends with the period. */
-export function countInPeriod(tally: Tally, { from }: RecordFacts): number {
-  return tally.between(from, Infinity);
 }
 
 export interface BackupEvent {

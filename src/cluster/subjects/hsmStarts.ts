@@ -3,7 +3,7 @@ import { OutcomeCode } from '../../log/event/outcome';
 import { connectionOf, partitionOf } from '../../log/event/sessionHandle';
 import { isSameUser } from '../../log/event/who';
 import { EventReader } from '../record/replay/eventReader';
-import { atOnce } from '../../log/slices';
+import { atOnce, type Steps } from '../../log/slices';
 import type { EventTable } from '../../log/table/eventTable';
 import type { StartOrder } from '../../log/table/startOrder';
 import type { ExactNumber } from '../../log/text/exactNumber';
@@ -69,10 +69,7 @@ export function areOfOneHsm(table: EventTable, rows: Uint32Array): boolean {
   return atOnce(areOfOneHsmInSteps(table, rows));
 }
 
-export function* areOfOneHsmInSteps(
-  table: EventTable,
-  rows: Uint32Array,
-): Generator<undefined, boolean, undefined> {
+export function* areOfOneHsmInSteps(table: EventTable, rows: Uint32Array): Steps<boolean> {
   const numbering = new Numbering();
   if (!(yield* allFit(table, rows, numbering))) return false;
   const { isWhole, isOnePartition } = numbering;
@@ -85,10 +82,7 @@ export function* areOfOneHsmInSteps(
  * Whether the events are consistent with a log name that says one HSM wrote them. Gaps are allowed.
  * @param rows from one boot, sorted by sequence number
  */
-export function* areAsNamed(
-  table: EventTable,
-  rows: Uint32Array,
-): Generator<undefined, boolean, undefined> {
+export function* areAsNamed(table: EventTable, rows: Uint32Array): Steps<boolean> {
   const numbering = new Numbering();
   return (
     (yield* allFit(table, rows, numbering)) && (numbering.isOnePartition || numbering.takesTurns)
@@ -103,11 +97,7 @@ interface RowTest {
 /** So many rows are tested between two steps. */
 const rowsPerStep = 16_384;
 
-function* allFit(
-  table: EventTable,
-  rows: Uint32Array,
-  test: RowTest,
-): Generator<undefined, boolean, undefined> {
+function* allFit(table: EventTable, rows: Uint32Array, test: RowTest): Steps<boolean> {
   const event = new EventReader();
   const fit = (from: number, to: number): boolean => {
     for (let at = from; at < to; at++) {

@@ -1,3 +1,4 @@
+import type { Steps } from '../../log/slices';
 // oxlint-disable-next-line no-restricted-imports -- hovers on one open document keep their own lookup
 import { ClusterRecord } from '../record/clusterRecord';
 import type { AuditLog } from '../../log/table/auditLog';
@@ -8,10 +9,7 @@ export function ownRecord({ table, lookups }: AuditLog): ClusterRecord {
 }
 
 /** Builds the record of `ownRecord` in steps of about 1 ms. */
-export function* ownRecordSteps({
-  table,
-  lookups,
-}: AuditLog): Generator<undefined, void, undefined> {
+export function* ownRecordSteps({ table, lookups }: AuditLog): Steps<void> {
   if (lookups.has('record')) return;
   const { length } = table;
   const record = yield* ClusterRecord.inSteps([{ table, name: '' }]);

@@ -40,29 +40,23 @@ export function readUserTables(text: string): {
     });
   }
   const all = [...tables.values()];
-  const whole = all.filter(({ users, total = Infinity }) => users.size >= total);
   const names = new Set(all.flatMap(({ users }) => [...users.keys()]));
   return {
-    users: [...names].map((name) => {
-      const rows = all.flatMap(({ users }) => users.get(name) ?? []);
-      return merged(
-        name,
-        rows,
-        whole.some(({ users }) => !users.has(name)),
-      );
-    }),
+    users: [...names].map((name) => merged(name, all)),
     isCut: all.some(({ users, total = 0 }) => users.size < total),
   };
 }
 
-function merged(name: string, rows: readonly ListedUser[], isMissing: boolean): ListedUser {
+function merged(name: string, tables: readonly UserTable[]): ListedUser {
+  const rows = tables.flatMap(({ users }) => users.get(name) ?? []);
+  const whole = tables.filter(({ users, total = Infinity }) => users.size >= total);
   const agreed = <Name extends keyof ListedUser>(member: Name): ListedUser[Name] | undefined =>
     rows.every((row) => row[member] === rows[0]?.[member]) ? rows[0]?.[member] : undefined;
   const [role, hasMfa] = [agreed('role'), agreed('hasMfa')];
   const inconsistent = [
     ...(role === undefined ? ['role'] : []),
     ...(hasMfa === undefined ? ['mfa'] : []),
-    ...(isMissing ? ['cluster-coverage'] : []),
+    ...(whole.some(({ users }) => !users.has(name)) ? ['cluster-coverage'] : []),
   ];
   return { name, role, hasMfa, isLocked: agreed('isLocked'), inconsistent };
 }

@@ -19,20 +19,19 @@ export function describeTrail(event: TrailEvent, column: TrailColumn): Descripti
     case 'meaning':
       return describeName(event);
     case 'outcome':
-      return event.rejection === undefined
-        ? plain(l10n.t('Outcome ok'), acceptedMessage(event))
-        : plain(
-            l10n.t('Rejected: {0}', event.rejection),
-            l10n.t(
-              'The call was rejected, and nothing was changed. CloudTrail records such calls too.',
-            ),
-            [
-              [
-                l10n.t('Message'),
-                event.errorMessage === event.rejection ? undefined : event.errorMessage,
-              ],
-            ],
-          );
+      if (event.rejection === undefined) return plain(l10n.t('Outcome ok'), acceptedMessage(event));
+      return plain(
+        l10n.t('Rejected: {0}', event.rejection),
+        l10n.t(
+          'The call was rejected, and nothing was changed. CloudTrail records such calls too.',
+        ),
+        [
+          [
+            l10n.t('Message'),
+            event.errorMessage === event.rejection ? undefined : event.errorMessage,
+          ],
+        ],
+      );
     case 'on':
       return plain(
         l10n.t('What the event is about'),
@@ -88,15 +87,11 @@ function describeName(event: TrailEvent): Description {
     return plain(kind, l10n.t('This event type is unknown; it is shown as recorded.'));
   }
   const { sentences, ...links } = factSentences(fact);
-  const stream = event.stream;
-  const where =
-    stream === undefined
-      ? []
-      : [
-          stream.end === 'begins'
-            ? l10n.t('Log stream {0} begins after it.', stream.hsm)
-            : l10n.t('Log stream {0} ends with it.', stream.hsm),
-        ];
+  const { end, hsm = '' } = event.stream ?? {};
+  const where = [
+    end === 'begins' && l10n.t('Log stream {0} begins after it.', hsm),
+    end === 'ends' && l10n.t('Log stream {0} ends with it.', hsm),
+  ].filter((sentence) => sentence !== false);
   return { title: kind, sentences: [...sentences, ...where], facts: [], ...links };
 }
 

@@ -1,6 +1,5 @@
 import * as l10n from '@vscode/l10n';
 import { printable, quoted } from '../text/printable';
-import { cellInLine, type TableCell } from '../text/tableCells';
 import { isoTime } from '../time/moments';
 import { trailEventByName } from '../reference/trailEvents';
 import { isCloudHsmEvent, type TrailEvent } from './trailEvent';
@@ -63,10 +62,6 @@ export function trailPlace(
   const line = eventOfLine.findIndex((event) => event !== undefined && event.id === id);
   if (line < 0) return undefined;
   return text.split('\n', line).reduce((before, { length }) => before + length + 1, 0);
-}
-
-export function trailCellAt(line: string, character: number): TableCell<TrailColumn> | undefined {
-  return cellInLine(trailColumns, line, character);
 }
 
 /** Events without a time come last. */

@@ -67,7 +67,7 @@ export function clientFindings(
       sentence: countMessage(group, count, since, clock),
       ...explained(group, clock),
       search: withTerm(search, incidentTerm(group.id), 'only'),
-      link: count === 1 ? l10n.t('Show 1 line') : l10n.t('Show {0} lines', clock.count(count)),
+      link: clock.counted(count, 'Show 1 line', 'Show {0} lines'),
     }));
 }
 
@@ -97,13 +97,13 @@ function headlineOf({ title, line }: FailureGroup, isOngoing: boolean): string {
 }
 
 function countMessage({ line }: FailureGroup, count: number, since: number, clock: Clock): string {
-  const [one, many] = isConnecting(line)
-    ? [l10n.t('1 attempt to connect'), l10n.t('{0} attempts to connect', clock.count(count))]
-    : [l10n.t('1 client line'), l10n.t('{0} client lines', clock.count(count))];
-  if (!Number.isFinite(since)) return `${count === 1 ? one : many}.`;
+  const rows = isConnecting(line)
+    ? clock.counted(count, '1 attempt to connect', '{0} attempts to connect')
+    : clock.counted(count, '1 client line', '{0} client lines');
+  if (!Number.isFinite(since)) return `${rows}.`;
   return count === 1
-    ? l10n.t('{0} {1}.', one, clock.at(since))
-    : l10n.t('{0} since {1}.', many, clock.moment(since));
+    ? l10n.t('{0} {1}.', rows, clock.at(since))
+    : l10n.t('{0} since {1}.', rows, clock.moment(since));
 }
 
 function explained(

@@ -130,22 +130,21 @@ export class EventColumns {
     return partitionPoint(this.length, (place) => (times[place] ?? 0) < time);
   }
 
-  /** The places of events of the wanted kinds in [from, to), Unix µs. */
+  /** The places of events of the wanted kinds from a time on, Unix µs. */
   *placesOf(
     isWanted: (kind: EventKind) => boolean,
     from = -Infinity,
-    to = Infinity,
   ): Generator<number, undefined, undefined> {
     const wanted = Uint8Array.from(this.kinds.all, (kind) => Number(isWanted(kind)));
     if (!wanted.includes(1)) return;
     const { kinds } = this.columns;
-    const end = this.placeAt(to);
+    const end = this.length;
     let place = nextWanted(kinds, wanted, this.placeAt(from), end);
     for (; place < end; place = nextWanted(kinds, wanted, place + 1, end)) yield place;
   }
 
   /** Adds the rows that have not been read yet. */
-  *read(logs: readonly ExploredLog[]): Generator<undefined, void, undefined> {
+  *read(logs: readonly ExploredLog[]): Steps<void> {
     let waiting: NewRows[] = [];
     let rows = 0;
     for (const [log, explored] of logs.entries()) {
@@ -167,7 +166,7 @@ export class EventColumns {
     logs: readonly ExploredLog[],
     all: readonly NewRows[],
     count: number,
-  ): Generator<undefined, Columns, undefined> {
+  ): Steps<Columns> {
     const added = new Columns(count);
     const sorted = [all.length === 1];
     for (const { explored, log, from, to, start } of all) {

@@ -120,24 +120,15 @@ export class EventKinds {
 
   private numberOf(kind: Omit<EventKind, 'alike'>): number {
     const { log, facts, hsm, user, target, who, isInferred, isTimed } = kind;
-    const {
-      isCertificate,
-      opcode,
-      opcodeCode,
-      commandType,
-      userType,
-      responseCode,
-      responseText,
-      ended,
-    } = facts;
+    const { opcode, commandType, userType, responseCode, responseText } = facts;
     const common = JSON.stringify([
-      isCertificate,
+      facts.isCertificate,
       // An absent value differs from an empty one.
       ...[opcode, commandType, userType, responseCode, responseText, user, target, who].map(
         (one) => one ?? null,
       ),
-      String(opcodeCode),
-      ended,
+      String(facts.opcodeCode),
+      facts.ended,
     ]);
     const own = JSON.stringify([log, isInferred, isTimed, hsm, facts.logType ?? null]);
     return getOrAdd(this.byText, `${own} ${common}`, () => {

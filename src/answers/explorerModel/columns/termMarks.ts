@@ -1,4 +1,6 @@
 import { inBatches } from '../../../log/batches';
+import { getOrAdd } from '../../../log/maps';
+import type { Steps } from '../../../log/slices';
 import type { EventColumns } from './eventColumns';
 import type { EventMarks } from './eventMarks';
 import type { TablePiece } from '../../../log/scan/tablePiece';
@@ -23,7 +25,7 @@ export function* keepMatching(
   { columns, kinds: { all }, named, length }: EventColumns,
   { kinds = new Uint8Array(all.length), keys = new Uint8Array(named.length), rows = [] }: TermMarks,
   isNot: boolean,
-): Generator<undefined, void, undefined> {
+): Steps<void> {
   const flip = Number(isNot);
   const hasKeys = keys.includes(1);
   if (rows.some((marks) => marks !== undefined) || (hasKeys && kinds.includes(1))) {
@@ -62,7 +64,7 @@ export function* rowMarks(
   searches: readonly Search[],
   logs: readonly ExploredLog[],
   userId?: bigint,
-): Generator<undefined, (Uint8Array | undefined)[], undefined> {
+): Steps<(Uint8Array | undefined)[]> {
   const ofLogs: (Uint8Array | undefined)[] = [];
   for (const { table } of logs) {
     let marks = userId === undefined ? undefined : yield* userIdMarks(table, userId);
@@ -79,21 +81,17 @@ function markAll(marks: Uint8Array, rows: Uint32Array): void {
   for (let at = rows.length - 1; at >= 0; at--) marks[rows[at] ?? 0] = 1;
 }
 
-function* userIdMarks(
-  table: EventTable,
-  id: bigint,
-): Generator<undefined, Uint8Array | undefined, undefined> {
+function* userIdMarks(table: EventTable, id: bigint): Steps<Uint8Array | undefined> {
   const numbersOfId = new Map<Vocabulary, readonly number[]>();
   let marks: Uint8Array | undefined;
   let first = 0;
   for (const { piece, rows } of [...table.parts()]) {
     const { vocabulary, extras } = piece;
-    const numbers =
-      numbersOfId.get(vocabulary) ??
+    const numbers = getOrAdd(numbersOfId, vocabulary, () =>
       [...vocabulary.nameNumbers].filter(
         (number) => parseDecimal(vocabulary.name(number) ?? '') === id,
-      );
-    numbersOfId.set(vocabulary, numbers);
+      ),
+    );
     for (const number of numbers.filter((one) => extras.includes(one))) {
       marks ??= new Uint8Array(table.length);
       markUserId(marks.subarray(first, first + rows), piece, number);

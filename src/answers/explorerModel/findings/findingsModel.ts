@@ -137,17 +137,14 @@ export function findingsBadge(
 }
 
 function counter(clock: Clock) {
-  const counted =
-    (one: string, many: string) =>
-    (count: number): string =>
-      count === 1 ? one : many.replace('{0}', clock.count(count));
+  const counted = (one: string, many: string) => (count: number) => clock.counted(count, one, many);
   return {
-    incidents: counted(l10n.t('1 incident'), l10n.t('{0} incidents', '{0}')),
-    failures: counted(l10n.t('1 client failure'), l10n.t('{0} client failures', '{0}')),
-    excepted: counted(l10n.t('1 finding'), l10n.t('{0} findings', '{0}')),
-    changes: counted(l10n.t('1 low finding'), l10n.t('{0} low findings', '{0}')),
-    routine: counted(l10n.t('1 activity'), l10n.t('{0} activities', '{0}')),
-    rules: counted(l10n.t('1 rule'), l10n.t('{0} rules', '{0}')),
+    incidents: counted('1 incident', '{0} incidents'),
+    failures: counted('1 client failure', '{0} client failures'),
+    excepted: counted('1 finding', '{0} findings'),
+    changes: counted('1 low finding', '{0} low findings'),
+    routine: counted('1 activity', '{0} activities'),
+    rules: counted('1 rule', '{0} rules'),
   };
 }
 

@@ -28,20 +28,13 @@ interface Subject {
  * Returns a function that turns the users, keys and HSMs in a finding's sentences into links. The
  * text stays as `audit` prints it.
  */
-export function linker({
-  users,
-  keys,
-  hsms,
-}: Pick<DescribedFinding, 'users' | 'keys' | 'hsms'>): (
-  sentence: string,
-  isInferred?: boolean,
-) => Words {
+export function linker({ users, keys, hsms }: Pick<DescribedFinding, 'users' | 'keys' | 'hsms'>) {
   const named = new Map<string, Subject>([
     ...hsms.map((name) => [formatName(name), { field: 'hsm', name }] as const),
     ...keys.map((name) => [name, { field: 'key', name }] as const),
     ...users.map((name) => [formatName(name), { field: 'user', name }] as const),
   ]);
-  return (sentence, isInferred = false) => {
+  return (sentence: string, isInferred = false): Words => {
     const parts: Part[] = [];
     let rest = sentence;
     // From the end, so that a key takes its label even if a user has the same name.

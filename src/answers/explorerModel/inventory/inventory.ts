@@ -59,7 +59,7 @@ export interface Column<Own> extends ShownColumn {
 export interface Group extends Omit<ShownGroup, 'title' | 'summary' | 'items' | 'search'> {
   readonly members: readonly Member[];
   /** Describes the members that a search has left. */
-  describe(members: readonly Member[]): Pick<ShownGroup, 'title' | 'summary' | 'search'>;
+  describe(members: readonly Member[]): Pick<ShownGroup, 'title' | 'search'> & { summary?: string };
 }
 
 export interface Member extends Subject {

@@ -262,13 +262,12 @@ function shownGroup(group: Group, test: SubjectTest, { clock }: Explored): reado
   if (more > 0)
     items.push([quiet(l10n.t('{0} more. Search for one to see it.', clock.count(more)))]);
   const { id, isCompact = false } = group;
-  return [{ id, isCompact, items, ...group.describe(members) }];
+  return [{ id, isCompact, items, summary: '', ...group.describe(members) }];
 }
 
 /** `6 keys`, `2 of 6 keys` */
 function countText(kind: InventoryKind, found: number, all: number, { clock }: Explored): string {
-  const count =
-    found === all ? clock.count(all) : l10n.t('{0} of {1}', clock.count(found), clock.count(all));
+  const count = clock.share(found, all);
   if (kind === 'keys') return all === 1 ? l10n.t('{0} key', count) : l10n.t('{0} keys', count);
   return all === 1 ? l10n.t('{0} user', count) : l10n.t('{0} users', count);
 }

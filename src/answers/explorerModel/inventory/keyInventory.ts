@@ -151,9 +151,7 @@ function* deletedKeys({ facts, state: { at }, clock }: InventoryFacts): Steps<Gr
     id: 'deleted',
     members: members.sort((one, other) => other.time - one.time),
     describe: ({ length }) => ({
-      title:
-        length === 1 ? l10n.t('1 deleted key') : l10n.t('{0} deleted keys', clock.count(length)),
-      summary: '',
+      title: clock.counted(length, '1 deleted key', '{0} deleted keys'),
     }),
   };
 }

@@ -57,8 +57,7 @@ export function sessionKeys({ history, state, clock }: InventoryFacts): Group {
       parts.push(left === 0 ? l10n.t('All gone') : l10n.t('{0} still there', clock.count(left)));
       const isNamed = users.length === members.length && users.length <= maxNamed;
       return {
-        title:
-          total === 1 ? l10n.t('1 session key') : l10n.t('{0} session keys', clock.count(total)),
+        title: clock.counted(total, '1 session key', '{0} session keys'),
         summary: parts.join(' · '),
         search: `${isNamed ? `${anyOf('by', users)} ` : ''}what:key`,
       };

@@ -61,9 +61,7 @@ function deletedUsers({ facts: { record }, state, clock }: InventoryFacts): Grou
     id: 'deleted',
     members,
     describe: ({ length }) => ({
-      title:
-        length === 1 ? l10n.t('1 deleted user') : l10n.t('{0} deleted users', clock.count(length)),
-      summary: '',
+      title: clock.counted(length, '1 deleted user', '{0} deleted users'),
     }),
   };
 }
@@ -85,10 +83,11 @@ function unknownNames({ facts, state, clock }: InventoryFacts, refusals: Refusal
       for (const times of members.map((one) => spans.get(one) ?? []))
         [first, last] = [Math.min(first, times[0] ?? first), Math.max(last, times.at(-1) ?? last)];
       return {
-        title:
-          members.length === 1
-            ? l10n.t('1 unknown name tried to log in')
-            : l10n.t('{0} unknown names tried to log in', clock.count(members.length)),
+        title: clock.counted(
+          members.length,
+          '1 unknown name tried to log in',
+          '{0} unknown names tried to log in',
+        ),
         summary: last - first < 60e6 ? clock.moment(first) : clock.span(first, last),
         search: 'opcode:CN_LOGIN is:failed',
       };
@@ -108,10 +107,7 @@ function openLogins({ state, clock }: InventoryFacts): Group {
   return {
     id: 'logins',
     members,
-    describe: ({ length }) => ({
-      title: length === 1 ? l10n.t('1 open login') : l10n.t('{0} open logins', clock.count(length)),
-      summary: '',
-    }),
+    describe: ({ length }) => ({ title: clock.counted(length, '1 open login', '{0} open logins') }),
   };
 }
 
@@ -129,9 +125,6 @@ function hsms({ state, clock }: InventoryFacts): Group {
   return {
     id: 'hsms',
     members,
-    describe: ({ length }) => ({
-      title: length === 1 ? l10n.t('1 HSM') : l10n.t('{0} HSMs', clock.count(length)),
-      summary: '',
-    }),
+    describe: ({ length }) => ({ title: clock.counted(length, '1 HSM', '{0} HSMs') }),
   };
 }

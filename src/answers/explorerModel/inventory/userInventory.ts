@@ -101,7 +101,7 @@ function shownColumns(
       width: 116,
       grow: 1,
       more: ({ owned }, { text = '' }) => {
-        const keys = owned === 1 ? l10n.t('1 key') : l10n.t('{0} keys', clock.count(owned));
+        const keys = clock.counted(owned, '1 key', '{0} keys');
         return { words: [{ text, look: 'strong' }], ...(owned > 0 && { below: [quiet(keys)] }) };
       },
     }),

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../log/ordering/binarySearch';
+import type { Steps } from '../../../log/slices';
 import { countClientRows } from '../client/clientSelection';
 import type { Clock } from '../clock';
 import type { EventMarks } from '../columns/eventMarks';
@@ -41,11 +42,7 @@ export function* barsOf(
   found: EventMarks,
   foundClientRows: Uint8Array,
   { from, to }: { readonly from: number; readonly to: number },
-): Generator<
-  undefined,
-  Pick<Chart, 'from' | 'to' | 'events' | 'failed' | 'labels' | 'ticks'>,
-  undefined
-> {
+): Steps<Pick<Chart, 'from' | 'to' | 'events' | 'failed' | 'labels' | 'ticks'>> {
   const timeOf = (bar: number): number => from + ((to - from) * bar) / bars;
   const placeAt = (ms: number): number => all.placeAt(ms * 1000);
   const events: number[] = [];

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { NotTested } from '../../../cluster/findings/detect/needs';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
+import { remark, warning } from '../../reading/readableLogs';
 import { clockNotes } from '../client/clientFindings';
 import type { Clock } from '../clock';
 import { spanSeveralClusters } from '../exploredLog';
@@ -36,11 +37,8 @@ export function coverageOf(
   const shown = counts.kinds.reduce((sum, count) => sum + count, 0);
   const shownClientRows = clientRows.counts.reduce((sum, count) => sum + count, 0);
   const notes: Note[] = [];
-  const add = (text: string, isWarning = false): void => {
-    notes.push({ words: [{ text }], isWarning });
-  };
   const addBrief = (text: string): void => {
-    notes.push({ words: [{ text }], isWarning: false, isBrief: true });
+    notes.push({ ...remark(text), isBrief: true });
   };
   if (all > 0) addBrief(formatSpan(explored, search.time));
   if (all > 0 && !reading.isReading) {
@@ -52,21 +50,21 @@ export function coverageOf(
   }
   if (all > 0 && verdict !== undefined) notes.push(...verdictNotes(verdict, clock));
   if (record?.isMixed === true) {
-    add(l10n.t('Missing events cannot be counted: a log mixes HSMs without naming them'), true);
-  }
-  if (events.repeats > 0) {
-    add(l10n.t('Duplicates left out: {0}', clock.count(events.repeats)));
-  }
-  if (spanSeveralClusters(logs)) {
-    add(
-      l10n.t(
-        'These logs are from several clusters. Explore one to see its findings, keys and users',
-      ),
-      true,
+    notes.push(
+      warning(l10n.t('Missing events cannot be counted: a log mixes HSMs without naming them')),
     );
   }
+  if (events.repeats > 0) {
+    notes.push(remark(l10n.t('Duplicates left out: {0}', clock.count(events.repeats))));
+  }
+  if (spanSeveralClusters(logs)) {
+    const text = l10n.t(
+      'These logs are from several clusters. Explore one to see its findings, keys and users',
+    );
+    notes.push(warning(text));
+  }
   if (clock.zone !== undefined && timeWithoutZone.test(search.text))
-    add(l10n.t('The times in the search are UTC. The rows show local time.'));
+    notes.push(remark(l10n.t('The times in the search are UTC. The rows show local time.')));
   notes.push(...clockNotes(clients));
   return {
     count: formatCount(explored, shown, shownClientRows),
@@ -80,8 +78,7 @@ export function coverageOf(
 /** Says why the banners may lack an incident. */
 function verdictNotes({ isPart, notTested }: Verdict, clock: Clock): readonly Note[] {
   const note = (text: string, rules: readonly NotTested[]): Note => ({
-    words: [{ text }],
-    isWarning: true,
+    ...warning(text),
     isOnFindings: true,
     title: rules.map(({ rule, reason }) => `${printable(rule.id, 64)}: ${reason}`).join('\n'),
   });
@@ -113,11 +110,7 @@ function formatCount(
   shownClientRows: number,
 ): string {
   const [all, { rows }] = [audit.length, clients];
-  const share = (part: number, whole: number): string =>
-    part === whole
-      ? clock.count(whole)
-      : l10n.t('{0} of {1}', clock.count(part), clock.count(whole));
-  const [events, lines] = [share(shown, all), share(shownClientRows, rows.length)];
+  const [events, lines] = [clock.share(shown, all), clock.share(shownClientRows, rows.length)];
   const ofAudit = all === 1 ? l10n.t('{0} event', events) : l10n.t('{0} events', events);
   if (rows.length === 0) return ofAudit;
   const ofClients =
@@ -154,10 +147,10 @@ function missingNote(
   const count = missing.reduce((sum, one) => sum + one.count, 0);
   if (count === 0) {
     if (logs.some(({ input }) => input !== undefined && input.unread.length > 0))
-      return { words: [{ text: l10n.t('Not everything could be read') }], isWarning: true };
+      return warning(l10n.t('Not everything could be read'));
     const isWhole = unread.length === 0 && logs.every((log) => log.missing === undefined);
     const text = isWhole ? l10n.t('None missing') : l10n.t('None missing in what was read');
-    return { words: [{ text }], isWarning: false };
+    return remark(text);
   }
   const words = [{ text: l10n.t('{0} missing', clock.count(count)), action: showGap }];
   const note = { words, isWarning: true, title: l10n.t('Go to the gap') };

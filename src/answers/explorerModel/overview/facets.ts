@@ -93,13 +93,8 @@ export function withValues(counted: CountedValues, more: CountedValues): Counted
 }
 
 function labelOf(field: FacetField, value: string): string {
-  if (field === 'is') {
-    return value === 'ok'
-      ? l10n.t('Succeeded')
-      : value === 'failed'
-        ? l10n.t('Failed')
-        : l10n.t('Unknown');
-  }
+  if (field === 'is')
+    return { ok: l10n.t('Succeeded'), failed: l10n.t('Failed') }[value] ?? l10n.t('Unknown');
   if (field === 'hsm') return shortHsm(value);
   const label = printable(value, 64);
   return field === 'what' ? capitalised(label) : label;

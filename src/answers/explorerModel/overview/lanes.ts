@@ -166,24 +166,15 @@ export function keyNotes(
     line: () => ({ kind: 'note', time: clock.time(ms * 1000), words: [{ text }] }),
   });
   const span = { from: search.time.from / 1000, to: search.time.to / 1000 };
-  return record.hsms.flatMap((hsm) =>
-    spansOf(life, hsm, span).flatMap(([from, to]) => [
-      ...(hsm.restores.some(({ at }) => at / 1000 === from)
-        ? [
-            note(
-              from,
-              l10n.t(
-                '{0} was restored from a backup, most likely with the key',
-                shortHsm(hsm.name),
-              ),
-            ),
-          ]
-        : []),
-      ...((hsm.ended ?? NaN) / 1000 === to
-        ? [note(to, l10n.t('Its copy was deleted with HSM {0}', shortHsm(hsm.name)))]
-        : []),
-    ]),
-  );
+  return record.hsms.flatMap((hsm) => {
+    const name = shortHsm(hsm.name);
+    const restored = l10n.t('{0} was restored from a backup, most likely with the key', name);
+    const deleted = l10n.t('Its copy was deleted with HSM {0}', name);
+    return spansOf(life, hsm, span).flatMap(([from, to]) => [
+      ...(hsm.restores.some(({ at }) => at / 1000 === from) ? [note(from, restored)] : []),
+      ...((hsm.ended ?? NaN) / 1000 === to ? [note(to, deleted)] : []),
+    ]);
+  });
 }
 
 /** The ranges in which an HSM held the key or user, Unix ms. */

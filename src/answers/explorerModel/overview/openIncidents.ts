@@ -41,7 +41,7 @@ export function* locateIncidents(
 /** The label of the link to an incident's `search`. */
 export function showEventsLabel({ events: { length } }: OpenIncident, clock: Clock): string {
   if (length === 0) return l10n.t('Show surrounding events');
-  return length === 1 ? l10n.t('Show 1 event') : l10n.t('Show {0} events', clock.count(length));
+  return clock.counted(length, 'Show 1 event', 'Show {0} events');
 }
 
 /** What a search needs to know of an incident or a finding. */

@@ -1,5 +1,6 @@
 import { columnTitle, maxColumnWidths } from '../../../log/export/decodedColumns';
 import { timeTerms } from '../../../log/search/searchText';
+import type { Steps } from '../../../log/slices';
 import { barsOf, chartSpan } from './chart';
 import { clientValues } from '../client/clientSelection';
 import { coverageOf } from './coverage';
@@ -33,7 +34,7 @@ export function* overviewOf(
   explored: Explored,
   selection: Selection,
   values: () => readonly KnownValue[],
-): Generator<undefined, OverviewContent, undefined> {
+): Steps<OverviewContent> {
   const { clock } = explored;
   const { search, facets } = selection;
   return {
@@ -69,10 +70,7 @@ export function loadingOverview(
   };
 }
 
-function* chartOf(
-  explored: Explored,
-  selection: Selection,
-): Generator<undefined, Chart | undefined, undefined> {
+function* chartOf(explored: Explored, selection: Selection): Steps<Chart | undefined> {
   const { record, missing, state, clock } = explored;
   const { search, foundEver, found, clientRows } = selection;
   const { time } = search;
@@ -84,13 +82,9 @@ function* chartOf(
   const isChosen =
     found !== foundEver && own.to - own.from >= (whole.to - whole.from) / maxTimesLonger;
   const span = isChosen ? whole : own;
+  const rows = isChosen ? clientRows.foundEver : clientRows.found;
   return {
-    ...(yield* barsOf(
-      explored,
-      isChosen ? foundEver : found,
-      isChosen ? clientRows.foundEver : clientRows.found,
-      span,
-    )),
+    ...(yield* barsOf(explored, isChosen ? foundEver : found, rows, span)),
     ...(isChosen && { chosen: [time.from / 1000, time.to / 1000] }),
     unread: (state.unread ?? []).map(({ from, to }) => [
       Math.max(from / 1000, span.from),

@@ -55,14 +55,11 @@ export function subjectFinding(
   const sentences = [madeWords(life, clock)];
   if (exports.length > 0) {
     const when = exports.slice(0, maxNamed).map((time) => clock.date(time));
-    sentences.push([
-      {
-        text:
-          exports.length > maxNamed
-            ? l10n.t('exported {0} times', exports.length)
-            : l10n.t('exported on {0}', [...new Set(when)].join(', ')),
-      },
-    ]);
+    const text =
+      exports.length > maxNamed
+        ? l10n.t('exported {0} times', exports.length)
+        : l10n.t('exported on {0}', [...new Set(when)].join(', '));
+    sentences.push([{ text }]);
   }
   if (life.deleted !== null) sentences.push(deletedWords(life, clock));
   const name: Part = {
@@ -72,14 +69,8 @@ export function subjectFinding(
         : labelledHandle(subject.key, keys[0] && labelOfLife(explored, keys[0])),
     look: 'strong',
   };
-  const on =
-    life.deleted !== null || life.on.length === 0
-      ? []
-      : [
-          {
-            text: `. ${life.on.length === 1 ? l10n.t('It is on 1 HSM') : l10n.t('It is on {0} HSMs', life.on.length)}`,
-          },
-        ];
+  const where = clock.counted(life.on.length, 'It is on 1 HSM', 'It is on {0} HSMs');
+  const on = life.deleted !== null || life.on.length === 0 ? [] : [{ text: `. ${where}` }];
   const about = subject.key === undefined ? l10n.t('User {0}: ') : l10n.t('Key {0}: ');
   const parts = sentences.flatMap((words, index) =>
     index === 0 ? words : [{ text: ', ' }, ...words],
@@ -118,10 +109,8 @@ function madeWords({ made, madeBy, role, origin }: SubjectLife, clock: Clock): W
   const date = clock.date(made);
   const isImported = origin === 'imported';
   if (madeBy === null) {
-    return [
-      ...kind,
-      { text: isImported ? l10n.t('imported on {0}', date) : l10n.t('created on {0}', date) },
-    ];
+    const text = isImported ? l10n.t('imported on {0}', date) : l10n.t('created on {0}', date);
+    return [...kind, { text }];
   }
   const by: Part = { text: printable(madeBy, 64), look: 'strong' };
   const sentence = isImported ? l10n.t('imported on {0} by {1}') : l10n.t('created on {0} by {1}');

@@ -64,8 +64,7 @@ export function eventDetails(
     ...cause,
     ...(outcomeOf(event) === 'failure' ? adviceOf(facts, cause.length > 0) : []),
   ];
-  const [actor] =
-    record === undefined ? [] : actorWords(record, kind, row, (usecs) => clock.time(usecs));
+  const actor = record && actorWords(record, kind, row, clock);
   const printed = log.eventText(row);
   const shown = eventWithoutSecrets(printed);
   const title = rawTitle(folds, index, clock);
@@ -150,9 +149,9 @@ function actorWords(
   record: ClusterRecord,
   kind: EventKind,
   row: number,
-  timeOf: (usecs: number) => string,
-): readonly Words[] {
-  if (kind.facts.isCertificate || kind.command === 'login') return [];
+  clock: Clock,
+): Words | undefined {
+  if (kind.facts.isCertificate || kind.command === 'login') return undefined;
   const actor = record.by(kind.log, row);
   if (actor.name === undefined) {
     const why = {
@@ -166,20 +165,20 @@ function actorWords(
         'The user is unknown: the log mixes events from several HSMs without naming them.',
       ),
     }[actor.why];
-    return why === undefined ? [] : [[{ text: why }]];
+    return why === undefined ? undefined : [{ text: why }];
   }
-  if (actor.sure !== 'inferred') return [];
+  if (actor.sure !== 'inferred') return undefined;
   const who = whoWords({ ...kind, who: actor.name, isInferred: true });
   const sentence = l10n.t('{0}, inferred from {1} on the same connection');
-  if (actor.login === undefined) return [filledWords(sentence, who, l10n.t('other events'))];
+  if (actor.login === undefined) return filledWords(sentence, who, l10n.t('other events'));
   const [table, login] = [record.tableOf(actor.login), rowOf(actor.login)];
-  const time = record.logs[logOf(actor.login)]?.table.time(login) ?? NaN;
+  const time = table.time(login);
   const sequence = termOf('seq', formatHex(table.exactSequence(login) ?? 0));
   const link = {
-    text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', timeOf(time)),
+    text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', clock.time(time)),
     search: [termOf('user', actor.name), sequence, ...timeTerms(time, time)].join(' '),
   };
-  return [filledWords(sentence, who, link)];
+  return filledWords(sentence, who, link);
 }
 
 /** @param actor stands in for the name if that is inferred or unknown */
@@ -195,39 +194,19 @@ function factsOf(
   const session = event.kind === 'audit' ? fieldOf(event, 'sessionHandle')?.value : undefined;
   const where = printable(kind.hsm);
   const { opcode, responseCode } = kind.facts;
+  const place =
+    session === undefined ? where : l10n.t('{0}, session {1}', where, printable(session));
+  const asRole = role === null ? [] : [{ text: `, ${termName(role)}` }];
+  const command: Words = [
+    { text: printable(opcode ?? '', 64), look: 'code' },
+    ...(responseCode === undefined ? [] : [{ text: l10n.t(', response {0}', responseCode) }]),
+  ];
   return [
     { label: l10n.t('When'), value: [{ text: time }] },
-    ...(who.length === 0
-      ? []
-      : [
-          {
-            label: l10n.t('Who'),
-            value: role === null ? who : [...who, { text: `, ${termName(role)}` }],
-          },
-        ]),
-    {
-      label: l10n.t('Where'),
-      value: [
-        {
-          text:
-            session === undefined ? where : l10n.t('{0}, session {1}', where, printable(session)),
-        },
-      ],
-    },
-    ...(opcode === undefined
-      ? []
-      : [
-          {
-            label: l10n.t('Opcode'),
-            value: [
-              { text: printable(opcode, 64), look: 'code' } as const,
-              ...(responseCode === undefined
-                ? []
-                : [{ text: l10n.t(', response {0}', responseCode) }]),
-            ],
-          },
-        ]),
-  ];
+    who.length > 0 && { label: l10n.t('Who'), value: [...who, ...asRole] },
+    { label: l10n.t('Where'), value: [{ text: place }] },
+    opcode !== undefined && { label: l10n.t('Opcode'), value: command },
+  ].filter((fact) => fact !== false);
 }
 
 /** Links to the incident that an event is part of, and says which step it is. */
@@ -272,14 +251,6 @@ function rawLines(kind: LogEvent['kind'], text: string): Details['raw'] {
 function lookOf(field: AuditField | CertificateField, event: LogEvent): RawLook {
   if (field.id === 'response') return outcomeOf(event) === 'failure' ? 'failed' : 'number';
   if (!('form' in field)) return /^[\d-]/.test(field.value) ? 'number' : 'string';
-  switch (field.form) {
-    case 'time':
-    case 'number':
-      return 'number';
-    case 'named':
-      return 'constant';
-    case 'response':
-    case 'text':
-      return 'string';
-  }
+  if (field.form === 'time' || field.form === 'number') return 'number';
+  return field.form === 'named' ? 'constant' : 'string';
 }

@@ -1,4 +1,5 @@
 import { lastAtOrBefore, lastNotAbove } from '../../../log/ordering/binarySearch';
+import type { Steps } from '../../../log/slices';
 import type { EventColumns } from '../columns/eventColumns';
 import type { Explored } from '../explored';
 import { Folding } from './folding';
@@ -38,7 +39,7 @@ export class EventFolds {
     { events, clock }: Explored,
     found: EventMarks,
     { order, alone }: FoldOptions,
-  ): Generator<undefined, EventFolds, undefined> {
+  ): Steps<EventFolds> {
     const shown = yield* shownEvents(events, found);
     const folding = new Folding(events, shown, (time) => clock.nextDay(time), alone);
     while (folding.next(eventsPerStep)) yield;
@@ -113,10 +114,7 @@ export class EventFolds {
  * The places of the matching events, sorted by time but with each action's events adjacent.
  * @param found from `foundEvents`
  */
-export function* shownEvents(
-  { columns }: EventColumns,
-  found: EventMarks,
-): Generator<undefined, Uint32Array, undefined> {
+export function* shownEvents({ columns }: EventColumns, found: EventMarks): Steps<Uint32Array> {
   const shown = yield* found.places();
   const gather = (from: number, to: number): void => {
     if (columns.mayHaveJoined(shown[from] ?? 0, shown[to - 1] ?? 0))

@@ -78,15 +78,11 @@ function eventLine(
   const time = folds.events.timeAt(place);
   const { opcode } = kind.facts;
   const who = whoWords(kind);
-  const what: Words = locked.has(place)
-    ? [
-        ...happened,
-        {
-          text: ` · ${l10n.t('probably locks the user on this HSM')}`,
-          look: 'failed',
-        },
-      ]
-    : happened;
+  const lock: Part = {
+    text: ` · ${l10n.t('probably locks the user on this HSM')}`,
+    look: 'failed',
+  };
+  const what = locked.has(place) ? [...happened, lock] : happened;
   const words = [clock.time(time), textOf(who), textOf(what), repeated?.times, repeated?.words];
   const event =
     columns.length === 0

@@ -87,17 +87,8 @@ export class ExplorerTable {
     for (let line = first; line < Math.min(first + count, index.length); line++) {
       const at = index.at(line);
       if (at === undefined) continue;
-      switch (at.kind) {
-        case 'day':
-          lines.push({ kind: 'day', words: clock.heading(at.time) });
-          break;
-        case 'inserted':
-          lines.push(at.line());
-          break;
-        case 'fold':
-        case 'inner':
-          lines.push(this.eventLine(this.rowOf(at)));
-      }
+      if (at.kind === 'day') lines.push({ kind: 'day', words: clock.heading(at.time) });
+      else lines.push(at.kind === 'inserted' ? at.line() : this.eventLine(this.rowOf(at)));
     }
     return lines;
   }
@@ -125,12 +116,8 @@ export class ExplorerTable {
     if (count === 1) return clientLine(explored, place, 'none');
     const time = explored.clients.rows.times[end] ?? NaN;
     const repeated = repetition({ actions: count, from: time, to: time }, 0, order, explored.clock);
-    return clientLine(
-      explored,
-      place,
-      this.openClientFolds.has(fold) ? 'open' : 'closed',
-      repeated,
-    );
+    const state = this.openClientFolds.has(fold) ? 'open' : 'closed';
+    return clientLine(explored, place, state, repeated);
   }
 
   private clientPlace({ fold, inner = -1 }: Row): number {

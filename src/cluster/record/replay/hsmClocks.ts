@@ -54,10 +54,7 @@ export class HsmClocks {
    * Reads new events, in steps.
    * @returns false if they contradict an earlier estimate
    */
-  *read(
-    starts: readonly StartEvents[],
-    logs: readonly RecordLog[],
-  ): Generator<undefined, boolean, undefined> {
+  *read(starts: readonly StartEvents[], logs: readonly RecordLog[]): Steps<boolean> {
     const { size } = this.logins;
     for (const { hsm, rebootCounter, rows, isOneHsm } of starts) {
       if (!isOneHsm) continue;

@@ -1,4 +1,6 @@
 import { hsmIdIn } from '../../../log/event/hsmId';
+import { getOrAdd } from '../../../log/maps';
+import type { Steps } from '../../../log/slices';
 import { CommandEvents } from './commandEvents';
 import { visitInOrder, type EventVisitor } from './eventMerge';
 import { HsmClocks } from './hsmClocks';
@@ -69,7 +71,7 @@ export class Replay implements EventVisitor {
    * @returns false if they do not continue the earlier ones; the caller must then start a new
    * replay
    */
-  *readNew(given: readonly RecordLog[]): Generator<undefined, boolean, undefined> {
+  *readNew(given: readonly RecordLog[]): Steps<boolean> {
     if (this.isReading || !this.isGrown(given)) return false;
     this.isReading = true; // stays set if the generator is abandoned halfway
     const logs: RecordLog[] = [];
@@ -169,17 +171,14 @@ export class Replay implements EventVisitor {
 
   private startFor({ hsm, rebootCounter, isOneHsm, isNamed }: StartEvents): ReplayStart {
     const id = startId(hsm, rebootCounter);
-    let start = this.starts.get(id);
-    if (start === undefined) {
-      const life = this.lives.get(hsm) ?? new HsmLife(hsm);
-      this.lives.set(hsm, life);
-      start = new ReplayStart(life, rebootCounter, isOneHsm, this.tables.logins.hsmLogins);
+    return getOrAdd(this.starts, id, () => {
+      const life = getOrAdd(this.lives, hsm, () => new HsmLife(hsm));
+      const start = new ReplayStart(life, rebootCounter, isOneHsm, this.tables.logins.hsmLogins);
       start.ahead = this.clocks.aheadOf(id);
       if (hsmIdIn(hsm) === hsm || (isNamed && !this.unnamed.some((log) => log.hasNamed(hsm))))
         this.identified.add(hsm);
-      this.starts.set(id, start);
-    }
-    return start;
+      return start;
+    });
   }
 
   get hasGuessedHsms(): boolean {

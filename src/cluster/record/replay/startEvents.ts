@@ -1,5 +1,6 @@
 import { getOrAdd } from '../../../log/maps';
 import { hsmIdIn } from '../../../log/event/hsmId';
+import type { Steps } from '../../../log/slices';
 import { areAsNamed, areOfOneHsmInSteps, minConsecutive } from '../../subjects/hsmStarts';
 import type { EventTable } from '../../../log/table/eventTable';
 import { logOf, rowOf, type RecordLog } from '../recordLog';
@@ -69,7 +70,7 @@ export function hsmOf({ table, name, streamOf }: RecordLog, row: number): string
 export function* startEvents(
   logs: readonly RecordLog[],
   from: readonly number[],
-): Generator<undefined, readonly StartEvents[], undefined> {
+): Steps<readonly StartEvents[]> {
   const starts = new Map<string, Start>();
   for (const [log, recordLog] of logs.entries()) {
     const reader = new StartReader(recordLog, (row) => startOf(recordLog, row, starts));
@@ -118,20 +119,11 @@ function startOf(
   return getOrAdd(starts, id, () => new Start(named ?? name, rebootCounter, named !== undefined));
 }
 
-function* inOrder(
-  start: Start,
-  logs: readonly RecordLog[],
-): Generator<undefined, StartEvents, undefined> {
+function* inOrder(start: Start, logs: readonly RecordLog[]): Steps<StartEvents> {
   const { hsm, rebootCounter, isNamed, closesSessions, rows } = start;
   if (start.isAscending) {
-    return {
-      hsm,
-      rebootCounter,
-      rows,
-      isOneHsm: yield* isOfOneHsm(start, rows, logs),
-      isNamed,
-      closesSessions,
-    };
+    const isOneHsm = yield* isOfOneHsm(start, rows, logs);
+    return { hsm, rebootCounter, isOneHsm, isNamed, closesSessions, rows };
   }
   const places = rows.places();
   let last = -1;
@@ -176,11 +168,7 @@ function* inOrder(
  * Whether one HSM wrote all events of a start. This is certain if they carry their stream. A log
  * named after an HSM is trusted unless its events contradict that.
  */
-function* isOfOneHsm(
-  start: Start,
-  all: RowRuns,
-  logs: readonly RecordLog[],
-): Generator<undefined, boolean, undefined> {
+function* isOfOneHsm(start: Start, all: RowRuns, logs: readonly RecordLog[]): Steps<boolean> {
   if (start.isNamed || (start.isWhole && all.length >= minConsecutive)) return true;
   const areOne = hsmIdIn(start.hsm) === start.hsm ? areAsNamed : areOfOneHsmInSteps;
   for (const { log, rows } of all.byLog()) {

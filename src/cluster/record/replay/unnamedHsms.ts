@@ -133,20 +133,10 @@ function areHsms(table: EventTable, partitions: Uint8Array): boolean {
     part.rows.push(row);
     part.last = sequence;
   }
+  const areOne = (rows: readonly number[]): boolean => areOfOneHsm(table, inOrder(table, rows));
   for (const parts of starts.values()) {
-    if (
-      parts.length > 1 &&
-      areOfOneHsm(
-        table,
-        inOrder(
-          table,
-          parts.flatMap(({ rows }) => rows),
-        ),
-      )
-    ) {
-      return false;
-    }
-    if (!parts.every(({ rows }) => areOfOneHsm(table, inOrder(table, rows)))) return false;
+    if (parts.length > 1 && areOne(parts.flatMap(({ rows }) => rows))) return false;
+    if (!parts.every(({ rows }) => areOne(rows))) return false;
   }
   return true;
 }

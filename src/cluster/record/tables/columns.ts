@@ -7,15 +7,11 @@ export const none = -1;
 /** A growable `Float64Array`. */
 export class NumberList {
   private buffer = new Float64Array(8);
-  private count = 0;
-
-  get length(): number {
-    return this.count;
-  }
+  length = 0;
 
   add(value: number): void {
-    if (this.count === this.buffer.length) this.reserve(2 * this.count);
-    this.buffer[this.count++] = value;
+    if (this.length === this.buffer.length) this.reserve(2 * this.length);
+    this.buffer[this.length++] = value;
   }
 
   reserve(length: number): void {
@@ -33,7 +29,7 @@ export class NumberList {
 
   /** A view that is valid until the next `add`. */
   values(): Float64Array {
-    return this.buffer.subarray(0, this.count);
+    return this.buffer.subarray(0, this.length);
   }
 }
 
@@ -41,20 +37,16 @@ export class NumberList {
 export class IntegerList {
   /** Stored inverted, so that new memory reads as `none`. */
   private buffer = new Int32Array(16);
-  private count = 0;
-
-  get length(): number {
-    return this.count;
-  }
+  length = 0;
 
   add(value: number): void {
-    this.set(this.count, value);
+    this.set(this.length, value);
   }
 
   /** @param index may be past the end */
   set(index: number, value: number): void {
     if (index >= this.buffer.length) this.reserve(2 * index);
-    if (index >= this.count) this.count = index + 1;
+    if (index >= this.length) this.length = index + 1;
     this.buffer[index] = ~value;
   }
 

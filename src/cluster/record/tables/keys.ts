@@ -104,18 +104,14 @@ export class Keys {
     all.setMaker(key, this.makerNumber(user ?? connection ?? connectionNumber(event)));
     if (connection === undefined) return;
     this.sessions.set(key, sessionInConnection(session));
-    this.addLoose(connection, key);
+    this.looseBefore.set(key, this.lastLoose.at(connection.index));
+    this.lastLoose.set(connection.index, key);
   }
 
   private makerNumber(maker: string | Connection | number): number {
     let number = this.makers.get(maker);
     if (number === undefined) this.makers.set(maker, (number = this.makers.size));
     return number;
-  }
-
-  private addLoose({ index }: Connection, key: number): void {
-    this.looseBefore.set(key, this.lastLoose.at(index));
-    this.lastLoose.set(index, key);
   }
 
   /** Marks a key as created after its copy was already read. */

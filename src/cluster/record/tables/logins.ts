@@ -255,12 +255,8 @@ export class Logins {
 
   private isRecordedOn(login: number, hsm: number): boolean {
     const { next, connection } = this.hsmLogins;
-    for (
-      let hsmLogin = this.all.firstHsmLogin.at(login);
-      hsmLogin !== none;
-      hsmLogin = next.at(hsmLogin)
-    ) {
-      if (this.connections[connection.at(hsmLogin)]?.start.hsmNumber === hsm) return true;
+    for (let one = this.all.firstHsmLogin.at(login); one !== none; one = next.at(one)) {
+      if (this.connections[connection.at(one)]?.start.hsmNumber === hsm) return true;
     }
     return false;
   }

@@ -85,11 +85,7 @@ export class TwinLogins {
       (one) => one !== stopping && hsmLogins.isOpen(one) && this.hasWorked(one),
     );
     if (all[0] !== stopping || next === undefined) return;
-    this.assign(
-      login,
-      next,
-      all.filter((one) => one !== next),
-    );
+    this.assign(login, next, all);
   }
 
   /** Makes `moved` the executing connection of `twin`, and `ending` that of its own login. */
@@ -103,7 +99,7 @@ export class TwinLogins {
       its.filter((one) => this.hsmOf(one) !== hsm),
     );
     this.assign(login, ending, [
-      ...own.filter((one) => one !== moved && one !== ending),
+      ...own.filter((one) => one !== moved),
       ...its.filter((one) => this.hsmOf(one) === hsm),
     ]);
   }
@@ -112,7 +108,7 @@ export class TwinLogins {
     const { hsmLogins } = this;
     hsmLogins.logins.hsm.set(login, this.hsmOf(executing));
     hsmLogins.logins.firstHsmLogin.set(login, executing);
-    const all = [executing, ...copies];
+    const all = [executing, ...copies.filter((one) => one !== executing)];
     for (const [index, one] of all.entries()) {
       hsmLogins.login.set(one, login);
       hsmLogins.next.set(one, all[index + 1] ?? none);

@@ -19,7 +19,6 @@ export interface UserLife extends Life {
 }
 
 class User implements UserLife {
-  type: string | undefined;
   appeared: Change | undefined;
   activated: Change | undefined;
   readonly passwords: Change[] = [];
@@ -30,12 +29,10 @@ class User implements UserLife {
 
   constructor(
     public name: string,
-    type: string | undefined,
+    public type: string | undefined,
     readonly made: Change | undefined,
     readonly isFirst: boolean,
-  ) {
-    this.type = type;
-  }
+  ) {}
 
   isOn(hsm: HsmLife, time: number): void {
     if (!isOn(this, hsm, time)) this.marks.push({ hsm, time, isThere: true });

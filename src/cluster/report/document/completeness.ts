@@ -28,9 +28,7 @@ export function completenessSection(known: DocumentFacts): Section {
   const { facts, checkpoint, verdict } = known;
   const hsms = hsmsOf(facts);
   const events = eventCount(eventsInPeriod(known));
-  const from = counted(hsms.length, l10n.t('{0} from 1 HSM', events), (all) =>
-    l10n.t('{0} from {1} HSMs', events, all),
-  );
+  const from = counted(hsms.length, '{1} from 1 HSM', '{1} from {0} HSMs', events);
   const left = facts.membersAt(facts.end).length;
   const remarks = [
     l10n.t(

@@ -131,15 +131,14 @@ function openCount(open: number, urgent: number): string {
 
 function inventorySentence(known: DocumentFacts): Text {
   const { facts, state } = known;
-  const users = (count: number): string =>
-    counted(count, l10n.t('1 user'), (all) => l10n.t('{0} users', all));
+  const users = (count: number): string => counted(count, '1 user', '{0} users');
   const changed = (end: 'made' | 'ended'): string => {
     const [ofUsers = 0, ofKeys = 0] = [facts.record.users, facts.lastingKeys].map(
       (lives: { filter(test: (life: Life) => boolean): readonly Life[] }) =>
         lives.filter((life) => facts.isInTime(life[end]?.time ?? NaN)).length,
     );
     if (ofUsers + ofKeys === 0) return '';
-    const keys = counted(ofKeys, l10n.t('1 key'), (all) => l10n.t('{0} keys', all));
+    const keys = counted(ofKeys, '1 key', '{0} keys');
     const what = formatList([ofUsers > 0 ? users(ofUsers) : [], ofKeys > 0 ? keys : []].flat());
     if (ofUsers + ofKeys === 1)
       return end === 'made' ? l10n.t('{0} was created', what) : l10n.t('{0} was deleted', what);
@@ -202,8 +201,10 @@ function unknownCommands({ verdict }: DocumentFacts): readonly Text[] {
     .filter(({ count }) => count > 0);
   if (all.length === 0) return [];
   const count = all.reduce((sum, one) => sum + one.count, 0);
-  const lead = counted(count, l10n.t('1 command is not in AWS’s reference:'), (many) =>
-    l10n.t('{0} commands are not in AWS’s reference:', many),
+  const lead = counted(
+    count,
+    '1 command is not in AWS’s reference:',
+    '{0} commands are not in AWS’s reference:',
   );
   return [statement(lead, `${formatNames(distinct(all.map(({ detail }) => detail)))}.`)];
 }

@@ -6,7 +6,7 @@ import { actionSentence } from '../../findings/activity/actionWords';
 import type { Activity } from '../../findings/activity/activity';
 import { day, distinct, hour, runsOf, startOf } from '../../findings/series';
 import type { ActionRow } from '../../findings/activity/tables/actionTable';
-import { backupsOf, countInPeriod } from '../periodFacts';
+import { backupsOf } from '../periodFacts';
 import type { Block, Inline, Section } from './document';
 import { type DocumentFacts, sentenceOf } from './documentFacts';
 import { furtherInventory } from './inventory';
@@ -81,7 +81,7 @@ function commands(activities: readonly Activity[], known: DocumentFacts): readon
   );
   const onSessionKeys = activities
     .filter(({ object }) => object === 'session keys')
-    .reduce((sum, { tally }) => sum + countInPeriod(tally, facts), 0);
+    .reduce((sum, { tally }) => sum + tally.between(facts.from, Infinity), 0);
   const remarks = [
     routine > 0 && l10n.t('Routine, and not listed: {0}.', formatInteger(routine)),
     onSessionKeys > 0 &&

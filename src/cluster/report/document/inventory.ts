@@ -90,6 +90,10 @@ function userTable(known: DocumentFacts, users: readonly InventoryUser[]): reado
     column(all[key].title, form),
     (user) => cell(key, user),
   ];
+  const count = (title: string, of: 'logins' | 'refused'): Field<InventoryUser> => [
+    column(title, 'number'),
+    ({ name }) => formatInteger(access.get(name)?.[of] ?? 0),
+  ];
   const rows = users.map((user) => ({
     ...user,
     role: userRole(facts, user.name, facts.end) ?? user.role,
@@ -101,14 +105,8 @@ function userTable(known: DocumentFacts, users: readonly InventoryUser[]): reado
     field('locked', 'short'),
     [column(all.made.title), (user) => creation(cell('made', user), cell('madeBy', user))],
     field('lastLogin', 'short'),
-    [
-      column(l10n.t('Logins'), 'number'),
-      ({ name }) => formatInteger(access.get(name)?.logins ?? 0),
-    ],
-    [
-      column(l10n.t('Refused'), 'number'),
-      ({ name }) => formatInteger(access.get(name)?.refused ?? 0),
-    ],
+    count(l10n.t('Logins'), 'logins'),
+    count(l10n.t('Refused'), 'refused'),
   ]);
 }
 
@@ -141,9 +139,8 @@ export function keysSection(known: DocumentFacts): Section {
 /** `3 persistent keys`, or `3 keys (1 known to be persistent)` if the others may be session keys. */
 export function keyCount(kinds: readonly (string | null | undefined)[]): string {
   const { length } = kinds.filter((kind) => kind === 'token');
-  if (length === kinds.length)
-    return counted(length, l10n.t('1 persistent key'), (all) => l10n.t('{0} persistent keys', all));
-  const keys = counted(kinds.length, l10n.t('1 key'), (all) => l10n.t('{0} keys', all));
+  if (length === kinds.length) return counted(length, '1 persistent key', '{0} persistent keys');
+  const keys = counted(kinds.length, '1 key', '{0} keys');
   return length === 0
     ? l10n.t('{0} (not known to be persistent)', keys)
     : l10n.t('{0} ({1} known to be persistent)', keys, formatInteger(length));
@@ -155,8 +152,7 @@ function keysCreated({ facts }: DocumentFacts): readonly string[] {
   const made = lastingKeys.filter((key) => facts.isInTime(key.made?.time ?? NaN));
   const counts = [
     made.length > 0 && keyCount(made.map((key) => record.names.kindOf(key))),
-    sessionKeys > 0 &&
-      counted(sessionKeys, l10n.t('1 session key'), (all) => l10n.t('{0} session keys', all)),
+    sessionKeys > 0 && counted(sessionKeys, '1 session key', '{0} session keys'),
   ].filter((count) => count !== false);
   if (counts.length === 0 || record.isMixed) return [];
   return [l10n.t('Created in this period: {0}.', formatList(counts))];

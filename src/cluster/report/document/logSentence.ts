@@ -38,14 +38,8 @@ function lackedByCheckpoint(
 ): string | undefined {
   const lacked = lackedEvents(ranges);
   if (lacked === undefined) return undefined;
-  const {
-    events,
-    hsms,
-    days: [first, last],
-  } = lacked;
-  const count = counted(events, l10n.t('1 earlier event'), (all) =>
-    l10n.t('{0} earlier events', all),
-  );
+  const { events, hsms, days } = lacked;
+  const count = counted(events, '1 earlier event', '{0} earlier events');
   const whose =
     hsms.length > 2
       ? l10n.t('{0} HSMs', hsms.length)
@@ -53,7 +47,7 @@ function lackedByCheckpoint(
   return l10n.t(
     'The checkpoint lacks {0} ({1})',
     hsms.length === 0 ? count : l10n.t('{0} of {1}', count, whose),
-    calendar.days(first * day, last * day),
+    calendar.days(days[0] * day, days[1] * day),
   );
 }
 
@@ -77,8 +71,10 @@ function editedCopies({ verdict: { differingCopies } }: DocumentFacts): Claim | 
   if (differingCopies === 0) return undefined;
   return [
     l10n.t('The log contradicts itself:'),
-    counted(differingCopies, l10n.t('1 event occurs twice with different content'), (all) =>
-      l10n.t('{0} events occur twice with different content', all),
+    counted(
+      differingCopies,
+      '1 event occurs twice with different content',
+      '{0} events occur twice with different content',
     ),
   ];
 }
@@ -88,9 +84,7 @@ function missingNumbers({ facts }: DocumentFacts): Claim | undefined {
   if (missing > 0) {
     return [
       l10n.t('The log is incomplete:'),
-      counted(missing, l10n.t('1 sequence number is missing'), (all) =>
-        l10n.t('{0} sequence numbers are missing', all),
-      ),
+      counted(missing, '1 sequence number is missing', '{0} sequence numbers are missing'),
     ];
   }
   if (!facts.record.isMixed) return undefined;
@@ -199,9 +193,7 @@ function difference(ranges: readonly Range[], checkpoint: string): string {
   if (missing === 0) return l10n.t('events differ from {0}', checkpoint);
   if (countOf(ranges, 'changed') > 0)
     return l10n.t('events have been edited and removed since {0}', checkpoint);
-  return counted(missing, l10n.t('1 event in {0} is gone', checkpoint), (all) =>
-    l10n.t('{0} events in {1} are gone', all, checkpoint),
-  );
+  return counted(missing, '1 event in {1} is gone', '{0} events in {1} are gone', checkpoint);
 }
 
 /** A checkpoint counts whole days, so there is no number if the period cuts one. */

@@ -53,13 +53,13 @@ function partsOf(time: number): { day: number; month: string; year: number } {
   return { day: date.getUTCDate(), month, year: date.getUTCFullYear() };
 }
 
-/** @param many is given the count as `{0}` would be */
-export function counted(count: number, one: string, many: (count: string) => string): string {
-  return count === 1 ? one : many(formatInteger(count));
+/** Translates one of two forms. `{0}` is the count, and `more` follows it. */
+export function counted(count: number, one: string, many: string, ...more: string[]): string {
+  return l10n.t(count === 1 ? one : many, formatInteger(count), ...more);
 }
 
 export function eventCount(count: number): string {
-  return counted(count, l10n.t('1 event'), (all) => l10n.t('{0} events', all));
+  return counted(count, '1 event', '{0} events');
 }
 
 /** An HSM that is known only by its file is named after that, without the folders. */

@@ -147,11 +147,10 @@ function notTestedTable({ verdict }: TableFacts): ReportTable {
     name: 'notTested',
     columns: forms('rule', 'title', 'cause', 'reason'),
     added: 'all',
-    rows: verdict.notTested.map(({ rule, cause, reason }) => ({
+    rows: verdict.notTested.map(({ rule, ...row }) => ({
+      ...row,
       rule: rule.id,
       title: l10n.t(rule.title),
-      cause,
-      reason,
     })),
   };
 }

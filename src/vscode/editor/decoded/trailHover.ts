@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
+import { cellInLine } from '../../../log/text/tableCells';
 import { describeTrail } from '../../../log/trail/describeTrail';
-import { trailCellAt, type TrailText } from '../../../log/trail/trailText';
+import { type TrailText, trailColumns } from '../../../log/trail/trailText';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 
 /** Returns the content of an open CloudTrail document. */
@@ -13,7 +14,7 @@ export class TrailHover implements vscode.HoverProvider {
   provideHover(document: vscode.TextDocument, position: vscode.Position): vscode.Hover | undefined {
     const event = this.lookup(document.uri)?.eventOfLine[position.line];
     if (event === undefined) return undefined;
-    const cell = trailCellAt(document.lineAt(position.line).text, position.character);
+    const cell = cellInLine(trailColumns, document.lineAt(position.line).text, position.character);
     if (cell === undefined) return undefined;
     return new vscode.Hover(
       descriptionMarkdown(describeTrail(event, cell.column)),

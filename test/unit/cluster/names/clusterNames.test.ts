@@ -55,17 +55,20 @@ describe('the names of a cluster', () => {
     assert.equal(names.label(8, at(3)), 'before');
     const key = names.key(8, at(2 * day));
     assert.deepEqual([key?.label, key?.type, key?.match], ['after', 'AES-256', 'owner']);
-    assert.equal(names.withLabel('before')[0]?.handle, 8);
+    assert.equal(names.labelled('before')[0]?.handle, 8);
   });
 
   it('tell living, deleted and unseen keys apart', () => {
     const keys = [8, 6, 5].map((handle) => verboseKey(handle, 'same', 'bob'));
     const names = namesOf({ 'a-2026-03-04': keyList(keys) });
     assert.deepEqual(
-      names.withLabel('SAME').map(({ inLog, match }) => `${inLog} ${match}`),
+      names
+        .labelled('SAME')
+        .flatMap(({ handle, to }) => names.key(handle, Math.min(to - 1, Number.MAX_VALUE)) ?? [])
+        .map(({ inLog, match }) => `${inLog} ${match}`),
       ['living owner', 'deleted owner', 'unseen handle'],
     );
-    assert.deepEqual(names.withLabel('sam'), []);
+    assert.deepEqual(names.labelled('sam'), []);
     assert.match(said(names), /matches 1 of 3 current keys in the log, and 1 that the log deleted/);
   });
 
@@ -165,7 +168,7 @@ describe('the names of a cluster', () => {
     const names = namesOf({ a: keyList([plainKey(8, arn), plainKey(9, 'a\n\u202eb')]) });
     assert.equal(names.text(8, at(9)), 'KMS key 7d1f0c52… 8');
     assert.equal(names.text(9, at(9)), 'a\\n\\u202eb 9');
-    for (const wanted of [arn, id, '7d1f0c52']) assert.equal(names.withLabel(wanted).length, 1);
+    for (const wanted of [arn, id, '7d1f0c52']) assert.equal(names.labelled(wanted).length, 1);
   });
 
   it('find a user in any case', () => {

@@ -1,15 +1,11 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
+import { cellInLine } from '../../../../src/log/text/tableCells';
 import { describeTrail } from '../../../../src/log/trail/describeTrail';
 import { trailCalls, trailServiceEvents } from '../../../../src/log/reference/trailEvents';
 import { trailEvent } from '../../../../src/log/trail/trailEvent';
 import { looksLikeTrail, trailRecords } from '../../../../src/log/trail/trailRecords';
-import {
-  trailCellAt,
-  trailColumns,
-  trailPlace,
-  trailText,
-} from '../../../../src/log/trail/trailText';
+import { trailColumns, trailPlace, trailText } from '../../../../src/log/trail/trailText';
 import { trailRecords as sampleRecords } from '../../../fixtures/sample/trailStory';
 
 const records = sampleRecords();
@@ -327,9 +323,9 @@ describe('a decoded event of CloudTrail', () => {
   it('is found by the place in its line', () => {
     const { text } = trailText([trailEvent(record({}))]);
     const line = text.split('\n')[1] ?? '';
-    assert.equal(trailCellAt(line, 3)?.column, 'time');
-    assert.equal(trailCellAt(line, line.indexOf('CreateHsm') + 2)?.column, 'event');
-    assert.equal(trailCellAt(line, line.length)?.column, 'meaning');
+    assert.equal(cellInLine(trailColumns, line, 3)?.column, 'time');
+    assert.equal(cellInLine(trailColumns, line, line.indexOf('CreateHsm') + 2)?.column, 'event');
+    assert.equal(cellInLine(trailColumns, line, line.length)?.column, 'meaning');
   });
 
   it('is found in its column, however many blanks a name has', () => {
@@ -342,7 +338,7 @@ describe('a decoded event of CloudTrail', () => {
     );
     const line = trailText([event]).text.split('\n')[1] ?? '';
     const columnOf = (text: string): string | undefined =>
-      trailCellAt(line, line.indexOf(text))?.column;
+      cellInLine(trailColumns, line, line.indexOf(text))?.column;
     assert.equal(columnOf('no way'), 'outcome');
     for (const part of ['" \\u0020a', 'a \\u0020\\u0020b', '\\"'])
       assert.equal(columnOf(part), 'who');
