@@ -402,18 +402,10 @@ export function strayTextMessage({
       ? l10n.t('text in it is not an audit event and is left out: “{0}”.', shown)
       : l10n.t('text on line {0} is not an audit event and is left out: “{1}”.', firstLine, shown);
   }
+  const leftOut = l10n.t('text in {0} places is not an audit event and is left out', places);
   return firstLine === undefined
-    ? l10n.t(
-        'text in {0} places is not an audit event and is left out, first “{1}”.',
-        places,
-        shown,
-      )
-    : l10n.t(
-        'text in {0} places is not an audit event and is left out, first on line {1}: “{2}”.',
-        places,
-        firstLine,
-        shown,
-      );
+    ? l10n.t('{0}, first “{1}”.', leftOut, shown)
+    : l10n.t('{0}, first on line {1}: “{2}”.', leftOut, firstLine, shown);
 }
 
 function unlistedTextMessage({ places, named }: FileState): string {

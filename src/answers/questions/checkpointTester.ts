@@ -45,12 +45,9 @@ export class CheckpointTester {
     const about = { name, sha256: saved.sha256, made, age: now - made };
     try {
       if (this.refusal !== undefined) throw new HumanError(this.refusal);
-      assertApart(saved, this.operands, [...this.files]);
-      const sides = {
-        reference: saved.checkpoint,
-        logs: this.filing.result(notes),
-        files: [...this.files],
-      };
+      const files = [...this.files];
+      assertApart(saved, this.operands, files);
+      const sides = { reference: saved.checkpoint, logs: this.filing.result(notes), files };
       const { result, events, ranges, shortened } = await verificationOfFiled(sides, {
         against: saved,
         run,

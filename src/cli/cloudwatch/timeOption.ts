@@ -124,15 +124,11 @@ export function clockNotes(
   );
   const minutes = Math.round(Math.abs(clockAhead) / 60_000);
   if (minutes === 0 || (one?.from === other?.from && one?.to === other?.to)) return [];
-  return [
+  const skew =
     clockAhead < 0
-      ? l10n.t(
-          "This machine's clock is {0} minutes ahead of CloudWatch, which shifts relative times. Correct the clock, or use absolute times.",
-          minutes,
-        )
-      : l10n.t(
-          "This machine's clock is {0} minutes behind CloudWatch, which shifts relative times. Correct the clock, or use absolute times.",
-          minutes,
-        ),
+      ? l10n.t("This machine's clock is {0} minutes ahead of CloudWatch", minutes)
+      : l10n.t("This machine's clock is {0} minutes behind CloudWatch", minutes);
+  return [
+    l10n.t('{0}, which shifts relative times. Correct the clock, or use absolute times.', skew),
   ];
 }

@@ -154,16 +154,11 @@ export function limitNotes(
   }
   if (!facts.record.isFromStart && !hasListing) {
     const first = clock.date(facts.first);
-    notes.push(
-      remark(
-        kind === 'keys'
-          ? l10n.t('The log begins on {0}. Older keys are here only if an event names them.', first)
-          : l10n.t(
-              'The log begins on {0}. Older users are here only if an event names them.',
-              first,
-            ),
-      ),
-    );
+    const older =
+      kind === 'keys'
+        ? l10n.t('Older keys are here only if an event names them.')
+        : l10n.t('Older users are here only if an event names them.');
+    notes.push(remark(l10n.t('The log begins on {0}. {1}', first, older)));
   }
   return notes;
 }

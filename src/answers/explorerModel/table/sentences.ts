@@ -46,8 +46,9 @@ export function whatHappened(kind: EventKind, keys: Words, life?: KeyLife): Word
       return [{ text: l10n.t('Activated the cluster') }];
     if (isSameUser(named, who)) return [{ text: l10n.t('Changed its own password') }];
   }
-  const ofSessionKey = life?.kind === 'session' ? sessionKeySentence(opcode) : undefined;
-  const words = done(ofSessionKey ?? l10n.t(known.done), subject);
+  const ofSessionKey =
+    life?.kind === 'session' ? doneToSessionKey[documentedName(opcode)] : undefined;
+  const words = done(l10n.t(ofSessionKey ?? known.done), subject);
   const { made, ended } = life ?? {};
   if (kind.command !== 'destroy-key' || made === undefined || ended === undefined) return words;
   const after = kind.isTimed ? lasted(made.time, ended.time) : [];
@@ -62,20 +63,13 @@ function lasted(from: number, to: number): readonly string[] {
   return Number.isFinite(to - from) ? [formatDuration(BigInt(Math.round(to - from)))] : [];
 }
 
-function sessionKeySentence(opcode: string): string | undefined {
-  switch (documentedName(opcode)) {
-    case 'CN_GENERATE_KEY':
-      return l10n.t('Created session key {0}');
-    case 'CN_UNWRAP_KEY':
-      return l10n.t('Imported session key {0}');
-    case 'CN_WRAP_KEY':
-      return l10n.t('Exported session key {0}');
-    case 'CN_DESTROY_OBJECT':
-      return l10n.t('Deleted session key {0}');
-    default:
-      return undefined;
-  }
-}
+/** Instead of `done`, by the documented name of the opcode. */
+const doneToSessionKey: Readonly<Record<string, string>> = {
+  CN_GENERATE_KEY: 'Created session key {0}',
+  CN_UNWRAP_KEY: 'Imported session key {0}',
+  CN_WRAP_KEY: 'Exported session key {0}',
+  CN_DESTROY_OBJECT: 'Deleted session key {0}',
+};
 
 /**
  * The sentence for the event at a place, with what the record knows of its key.

@@ -17,15 +17,11 @@ const moves: Partial<Record<Verb, () => string>> = {
 /** The keys and all that was done to them. */
 export function* keyTables(known: TableFacts): Steps<readonly ReportTable[]> {
   const { keys } = known.changes;
+  const sessionKeys = keys.filter((key) => !isLasting(key));
   return [
     ...endTables(known, 'keys', (state) => state.keys.filter(isLasting)),
     changeTable(known, 'keys', 'keyChanges', keys.filter(isLasting)),
-    changeTable(
-      known,
-      'keys',
-      'sessionKeys',
-      keys.filter((key) => !isLasting(key)),
-    ),
+    changeTable(known, 'keys', 'sessionKeys', sessionKeys),
     {
       name: 'keyMoves',
       columns: forms('time', 'change', 'keys', 'by', 'sure', 'evidence', 'wrappingKey'),

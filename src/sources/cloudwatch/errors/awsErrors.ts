@@ -61,30 +61,23 @@ export function humanAwsError(thrown: unknown, call: AwsCall, profile?: ProfileI
     cause: thrown,
     terminal,
     connection: call.connection.name,
-    nature: errorNature(kind),
+    nature: natures[kind],
   });
 }
 
-function errorNature(kind: AwsErrorKind): ErrorNature | undefined {
-  switch (kind) {
-    case 'throttled':
-    case 'serviceFailure':
-    case 'gatewayFailure':
-    case 'noAnswer':
-    case 'noNetwork':
-      return 'passing';
-    case 'placeExpired':
-      return 'placeLost';
-    case 'noCredentials':
-    case 'expiredCredentials':
-    case 'signedOut':
-    case 'unknownKey':
-    case 'mfaRefused':
-      return 'signIn';
-    default:
-      return undefined;
-  }
-}
+const natures: Partial<Record<AwsErrorKind, ErrorNature>> = {
+  throttled: 'passing',
+  serviceFailure: 'passing',
+  gatewayFailure: 'passing',
+  noAnswer: 'passing',
+  noNetwork: 'passing',
+  placeExpired: 'placeLost',
+  noCredentials: 'signIn',
+  expiredCredentials: 'signIn',
+  signedOut: 'signIn',
+  unknownKey: 'signIn',
+  mfaRefused: 'signIn',
+};
 
 function advice(
   kind: AwsErrorKind,
@@ -228,27 +221,19 @@ function advice(
         ),
         remedy: endpointRemedy(connection),
       };
-    case 'other':
+    case 'other': {
       if (error.name === 'InvalidParameterException' && call.operation === 'FilterLogEvents') {
         return l10n.t(
           'CloudWatch Logs rejected this filter pattern. Put terms with characters other than letters, digits and _ in double quotes: "HSM Error".',
         );
       }
-      return {
-        message:
-          connection.byOptions === true
-            ? l10n.t(
-                'Reading from {0} failed ({1}). Try the same call with the AWS CLI for details.',
-                service,
-                plainName(error),
-              )
-            : l10n.t(
-                'Reading from {0} failed ({1}). The log has the details.',
-                service,
-                plainName(error),
-              ),
-        remedy: 'showLog',
-      };
+      const details =
+        connection.byOptions === true
+          ? l10n.t('Try the same call with the AWS CLI for details.')
+          : l10n.t('The log has the details.');
+      const failure = l10n.t('Reading from {0} failed ({1}).', service, plainName(error));
+      return { message: `${failure} ${details}`, remedy: 'showLog' };
+    }
   }
 }
 
@@ -260,23 +245,11 @@ function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsC
       ? l10n.t('the log groups of region {0}', connection.region)
       : l10n.t('{0} in region {1}', serviceTitle(operation), connection.region);
   const place = logGroup ?? everything;
-  const denied = /explicit deny/i.test(error.message);
-  return {
-    message: denied
-      ? l10n.t(
-          'A policy denies {0} on {1}. Ask the account administrator, or change {2}.',
-          action,
-          place,
-          formatSetting(connection, 'profile'),
-        )
-      : l10n.t(
-          'The credentials in use do not allow {0} on {1}. Ask for that permission, or change {2}.',
-          action,
-          place,
-          formatSetting(connection, 'profile'),
-        ),
-    remedy: 'editConnection',
-  };
+  const sentence = /explicit deny/i.test(error.message)
+    ? 'A policy denies {0} on {1}. Ask the account administrator, or change {2}.'
+    : 'The credentials in use do not allow {0} on {1}. Ask for that permission, or change {2}.';
+  const message = l10n.t(sentence, action, place, formatSetting(connection, 'profile'));
+  return { message, remedy: 'editConnection' };
 }
 
 /** Returns the error's name or code if it looks like one. A server can send anything. */
