@@ -125,6 +125,7 @@ export async function readCluster(
   const record = watched(set.record(), l10n.t('Replaying the events'), io);
   for (const { code, file, sentence } of atOnce(set.recordNotes()))
     complaints.add(code, file, sentence);
-  if (complaints.events > 0 && !Number.isFinite(record.first)) tell(io, whyNoRecord(set.logs));
+  const hasEvents = set.logs.some(({ log }) => log.table.length > 0);
+  if (hasEvents && !Number.isFinite(record.first)) tell(io, whyNoRecord(set.logs));
   return { set, record };
 }
