@@ -11,7 +11,7 @@ const maxPageBytes = 9500;
 const maxKept = 3;
 const maxItems = 16;
 const maxValueLength = 128;
-export const maxSentenceLength = 500;
+export const maxSentenceLength = 700;
 const sentenceMembers =
   /^(?:notes|headline|sentences?|why|innocent|advice|reason|review|what|remedy|facts|link)$/;
 
