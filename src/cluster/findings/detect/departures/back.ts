@@ -29,7 +29,10 @@ export const returningAccounts: Detector<Return> = {
       days === 0
         ? l10n.t('logged in for the first time in at least {0}', length)
         : l10n.t('logged in after {0} of silence', length);
-    const asCause = l10n.t('{0} without a login', length);
+    const asCause = l10n.t(
+      days === 0 ? 'at least {0} without a login' : '{0} without a login',
+      length,
+    );
     return { ...describeClause(formatName(login?.user ?? ''), did), asCause };
   },
   why({ measure: { usual = 0, days = 0 } }) {

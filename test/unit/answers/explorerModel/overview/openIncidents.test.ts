@@ -79,7 +79,7 @@ describe('the incidents in the explorer', () => {
     assert.doesNotMatch(JSON.stringify(model.details(1)), /Incident|not known|unknown|"Who"/);
     atOnce(model.search('key:262155 opcode:CN_WRAP_KEY'));
     const fact = model.details(1)?.facts.find(({ label }) => label === 'Incident');
-    assert.match(textOf(fact?.value), /^Step (\d) of \1 · .* exported key 262155$/);
+    assert.match(textOf(fact?.value), /^Step (\d) of \1 · signing_app exported key 262155, after /);
   });
 
   it('are only those that the search touches', () => {
@@ -87,7 +87,10 @@ describe('the incidents in the explorer', () => {
     const found = (search: string) => bannerOf(atOnce(model.search(search)));
     assert.equal(found('opcode:CN_BACKUP_END'), '');
     assert.equal(found('since:2026-03-10 until:2026-03-11'), 'payments_app exported key 262152');
-    assert.match(found('key:262155'), /^backup_officer .* exported key 262155$/);
+    assert.equal(
+      found('key:262155'),
+      'signing_app exported key 262155, after backup_officer reset the password of signing_app',
+    );
   });
 
   it('leave out what was reviewed or excepted', () => {
