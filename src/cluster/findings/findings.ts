@@ -83,7 +83,6 @@ export function* verdictInSteps(
   const described = yield* flatMapInSteps(cutToPeriod(grouped.findings, from), (one) => [
     new DescribedFinding(one),
   ]);
-  facts.scan.release();
   const order = ranked(described, grouped.incidents, context);
   const notTested = [...conditions.notTested, ...observedNotTested(observed, rules.rules)];
   const reviewed = reviews.map(({ incident }) => incident);

@@ -123,7 +123,7 @@ function* lastExports(
   { keys, at }: NamedState,
 ): Steps<ReadonlyMap<ExactNumber, TimedEvent>> {
   const handles = new Set(keys.map(({ handle }) => exactOf(BigInt(handle))));
-  const { places, times } = yield* facts.scan.commands((opcode) => verbOf(opcode) === 'export');
+  const { places, times } = yield* facts.events.commands((opcode) => verbOf(opcode) === 'export');
   const found = new Map<ExactNumber, TimedEvent>();
   yield* eachInSteps(places.length, (index) => {
     const [place = 0, time = NaN] = [places[index], times[index]];

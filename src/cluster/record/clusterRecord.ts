@@ -5,6 +5,7 @@ import { ClusterNames } from '../names/clusterNames';
 import { actorOf, hsmLoginOf, traceOf, type Actor } from './actors';
 import type { Gap, Hsm } from './tables/hsms';
 import type { ConnectionSession, LoginStart } from './tables/connections';
+import type { EventLists } from './tables/eventLists';
 import { KeyLives } from './tables/keyLives';
 import type { HsmLogin } from './tables/loginColumns';
 import { LoginList } from './tables/loginList';
@@ -234,6 +235,11 @@ export class ClusterRecord {
     return this.logAt(logOf(event)).table;
   }
 
+  /** The printed time of an event, Unix µs; NaN if it has none. */
+  timeOf(event: Place): number {
+    return this.tableOf(event).time(rowOf(event));
+  }
+
   private logAt(number: number): RecordLog {
     const log = this.logs[number];
     if (log === undefined) throw new RangeError(`no log ${number}`);
@@ -248,6 +254,11 @@ export class ClusterRecord {
   /** Calls `visit` with each copy and its original. */
   visitCopies(visit: (copy: Place, original: Place) => void): void {
     this.tables.copies.visit(visit);
+  }
+
+  /** Empty if only the senders were replayed. */
+  get events(): EventLists {
+    return this.tables.events;
   }
 
   get users(): readonly UserLife[] {

@@ -63,7 +63,7 @@ export function* accessOf({ facts, history }: Verdict): Steps<readonly Access[]>
     const { last, places, count } = tally;
     if (logins > 0) Object.assign(of(user, last, places.at(count - 1)), { logins, last });
   }
-  const { places, times } = yield* facts.scan.refusedLogins();
+  const { places, times } = yield* facts.events.refusedLogins();
   yield* eachInSteps(places.length, (at) => {
     const [place = 0, time = NaN] = [places[at], times[at]];
     const user = facts.record.tableOf(place).user(rowOf(place));

@@ -16,7 +16,7 @@ import { type Group, type InventoryFacts, type Member, quiet, searchable } from 
 type Refusals = ReadonlyMap<string, { readonly name: string; readonly times: number[] }>;
 
 export function* refusalsByName({ facts }: InventoryFacts): Steps<Refusals> {
-  const { places, times } = yield* facts.scan.refusedLogins();
+  const { places, times } = yield* facts.events.refusedLogins();
   const all = new Map<string, { name: string; times: number[] }>();
   yield* eachInSteps(places.length, (at) => {
     const event = places[at] ?? 0;

@@ -1,10 +1,11 @@
-import { inBatches } from '../../../log/batches';
 import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
+import { orderByTime } from '../../../log/ordering/orderByTime';
 import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { Place } from '../../record/recordLog';
 import { IntegerList, none } from '../../record/tables/columns';
 import type { Login } from '../../record/tables/loginColumns';
+import { eachInSteps } from '../series';
 import { arePairs } from './actionWords';
 import type { RecordFacts } from './recordFacts';
 import type { Sender } from './senders';
@@ -77,28 +78,15 @@ export class Activity implements Act {
   }
 
   /** Merges activities of one kind into one activity of the given subject. */
-  static *merged(first: Activity, rest: readonly Activity[], subject: Subject): Steps<Activity> {
-    const middle = rest.length >> 1;
-    const second = rest[middle];
-    if (second === undefined)
-      return first.subject === subject ? first : first.filtered(() => true, subject);
-    const one = yield* Activity.merged(first, rest.slice(0, middle), subject);
-    const other = yield* Activity.merged(second, rest.slice(middle + 1), subject);
-    const both = new Activity(one.facts, subject, one);
-    const [own, others] = [one.times, other.times];
-    let taken = 0;
-    yield* inBatches(
-      0,
-      own.length + others.length,
-      (from, to) => {
-        for (let at = from; at < to; at++) {
-          if ((own[taken] ?? Infinity) <= (others[at - taken] ?? Infinity)) both.take(one, taken++);
-          else both.take(other, at - taken);
-        }
-      },
-      16_384,
-    );
-    return both;
+  static *merged(parts: readonly [Activity, ...Activity[]], subject: Subject): Steps<Activity> {
+    const [first] = parts;
+    if (parts.length === 1 && first.subject === subject) return first;
+    const joined = new Activity(first.facts, subject, first);
+    for (const part of parts) yield* eachInSteps(part.tally.count, (at) => joined.take(part, at));
+    const order = yield* orderByTime(joined.times);
+    const merged = new Activity(first.facts, subject, first);
+    yield* eachInSteps(order.length, (at) => merged.take(joined, order[at] ?? 0));
+    return merged;
   }
 
   /** @param login for a login, its index among the record's logins */
@@ -111,8 +99,8 @@ export class Activity implements Act {
     this.add(tally.places.at(index), tally.times.at(index), logins.at(index));
   }
 
-  filtered(isKept: (index: number) => boolean, subject = this.subject): Activity {
-    const kept = new Activity(this.facts, subject, this);
+  filtered(isKept: (index: number) => boolean): Activity {
+    const kept = new Activity(this.facts, this.subject, this);
     for (let index = 0; index < this.tally.count; index++)
       if (isKept(index)) kept.take(this, index);
     return kept;
@@ -190,18 +178,11 @@ export class Activity implements Act {
     if (this.knownKeys !== undefined) return this.knownKeys;
     const { facts, tally } = this;
     const keys = new Int32Array(tally.count);
-    yield* inBatches(
-      0,
-      tally.count,
-      (from, to) => {
-        for (let at = from; at < to; at++) {
-          const [handle] = facts.keysOf(tally.places.at(at));
-          keys[at] =
-            handle === undefined ? none : facts.record.keys.indexAt(handle, tally.times.at(at));
-        }
-      },
-      2048,
-    );
+    yield* eachInSteps(tally.count, (at) => {
+      const [handle] = facts.keysOf(tally.places.at(at));
+      keys[at] =
+        handle === undefined ? none : facts.record.keys.indexAt(handle, tally.times.at(at));
+    });
     return (this.knownKeys = keys);
   }
 

@@ -1,6 +1,5 @@
 import { addTo, getOrAdd, groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
-import { rowOf } from '../../record/recordLog';
 import { thresholdsOf, type Rule, type RuleId, type RuleSet, type Thresholds } from '../rules/rule';
 import { day, dayOf, daysOf, endOf, runsOf, startOf, type Timed } from '../series';
 import type { Activity, Family, Subject } from './activity';
@@ -192,10 +191,10 @@ export class AuditContext {
  * then restored from a backup, joins an older cluster.
  */
 export function initialisation(facts: RecordFacts): number {
-  const { record, scan } = facts;
+  const { record, events } = facts;
   const firstLogin = record.logins.length > 0 ? record.logins.at(0).known : Infinity;
-  for (const event of scan.unordered('CN_INIT_TOKEN')) {
-    const time = record.tableOf(event).time(rowOf(event));
+  for (const event of events.withCopies('CN_INIT_TOKEN')) {
+    const time = record.timeOf(event);
     if (!(time <= firstLogin)) continue;
     const hsm = record.hsms.find(({ name }) => name === facts.hsmOf(event));
     const isRestored = hsm?.restores.some(

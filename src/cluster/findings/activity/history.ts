@@ -1,4 +1,3 @@
-import { inBatches } from '../../../log/batches';
 import { getOrAdd } from '../../../log/maps';
 import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
@@ -6,9 +5,10 @@ import type { ExactNumber } from '../../../log/text/exactNumber';
 import { commandOf, verbOf } from '../../record/commands';
 import { rowOf, type Place } from '../../record/recordLog';
 import { NumberList } from '../../record/tables/columns';
+import { Unsuccessful } from '../../record/tables/eventLists';
 import { distinct, eachInSteps } from '../series';
 import { Activity, type Act, type ObjectClass, type Subject } from './activity';
-import type { TimedEvents } from './eventScan';
+import type { TimedEvents } from './auditedEvents';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
 import { copiesOfUnseenHsms } from './unseenHsms';
@@ -57,13 +57,13 @@ export function* readHistory(facts: RecordFacts): Steps<History> {
 
 function* ofService(wanted: string, facts: RecordFacts): Steps<Activity> {
   const activity = new Activity(facts, undefined, { verb: 'backup', object: 'cluster' });
-  const { places, times } = yield* facts.scan.commands((opcode) => opcode === wanted);
+  const { places, times } = yield* facts.events.originals(wanted);
   yield* eachInSteps(places.length, (at) => activity.add(places[at] ?? 0, times[at] ?? 0));
   return activity;
 }
 
 function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
-  const { scan, record } = facts;
+  const { events, record } = facts;
   const activities: Activity[][] = [];
   // Handles are reused, but most are only ever given to one kind of key. Those need no look-up for each command.
   const lasting = new Map<ExactNumber, number>();
@@ -75,7 +75,7 @@ function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
   const sure = new Set<ExactNumber>();
   for (const [handle, count] of lasting)
     if (record.keys.withHandle(handle).length === count) sure.add(handle);
-  for (const verb of distinct([...scan.opcodes.keys()].map(verbOf))) {
+  for (const verb of distinct([...events.opcodes.keys()].map(verbOf))) {
     const acts = new Map<ObjectClass, Act>();
     const actOf = (place: Place, time: number): Act => {
       const handle = record.tableOf(place).exactHandle(rowOf(place), 'privateKey');
@@ -86,8 +86,8 @@ function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
           : 'session keys';
       return getOrAdd(acts, object, () => ({ verb, object }));
     };
-    const events = yield* scan.commands((opcode) => verbOf(opcode) === verb);
-    activities.push(yield* bySender(events, actOf, facts));
+    const commands = yield* events.commands((opcode) => verbOf(opcode) === verb);
+    activities.push(yield* bySender(commands, actOf, facts));
   }
   return activities.flat().sort((one, other) => one.tally.first - other.tally.first);
 }
@@ -107,18 +107,16 @@ export function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): Object
  * not. Commands that are only a part of another act, such as a logout, are left out.
  */
 export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activity[]> {
-  const { scan, record } = facts;
+  const { events, record } = facts;
   const activities: Activity[][] = [];
-  for (const opcode of scan.opcodes.keys()) {
+  for (const opcode of events.opcodes.keys()) {
     const command = commandOf({ opcode });
     if (command !== 'other' && command !== 'insert-key' && command !== 'extract-key') continue;
     const act: Act =
       command === 'extract-key'
         ? { verb: 'copy', object: 'cluster' }
         : { verb: 'run', object: 'cluster', detail: opcode };
-    activities.push(
-      yield* bySender(yield* scan.commands((one) => one === opcode), () => act, facts),
-    );
+    activities.push(yield* bySender(yield* events.originals(opcode), () => act, facts));
   }
   const failures = new Map<string, Act>();
   const failureOf = (place: Place): Act => {
@@ -127,7 +125,7 @@ export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activit
     const detail = String(shape?.responseCode ?? shape?.responseText);
     return getOrAdd(failures, detail, () => ({ verb: 'fail', object: 'cluster', detail }));
   };
-  activities.push(yield* bySender(yield* scan.failures(), failureOf, facts));
+  activities.push(yield* bySender(yield* events.originals(Unsuccessful.failed), failureOf, facts));
   return activities.flat();
 }
 
@@ -139,18 +137,15 @@ function* bySender(
 ): Steps<Activity[]> {
   const byAct = new Map<Act, Map<Subject, Activity>>();
   const activities: Activity[] = [];
-  const read = (from: number, to: number): void => {
-    for (let at = from; at < to; at++) {
-      const place = places[at] ?? 0;
-      const time = times[at] ?? 0;
-      const act = actOf(place, time);
-      const user = facts.senders.of(place);
-      const byUser = getOrAdd(byAct, act, () => new Map());
-      const activity = getOrAdd(byUser, user, () => new Activity(facts, user, act));
-      if (activity.tally.count === 0) activities.push(activity);
-      activity.add(place, time);
-    }
-  };
-  yield* inBatches(0, places.length, read, 2048);
+  yield* eachInSteps(places.length, (at) => {
+    const place = places[at] ?? 0;
+    const time = times[at] ?? 0;
+    const act = actOf(place, time);
+    const user = facts.senders.of(place);
+    const byUser = getOrAdd(byAct, act, () => new Map());
+    const activity = getOrAdd(byUser, user, () => new Activity(facts, user, act));
+    if (activity.tally.count === 0) activities.push(activity);
+    activity.add(place, time);
+  });
   return activities;
 }

@@ -9,6 +9,7 @@ import { logOf, rowOf, type Place } from '../../record/recordLog';
 import { hsmOf } from '../../record/replay/startEvents';
 import { IntegerList, RowViews } from '../../record/tables/columns';
 import { copyDelay } from '../../record/tables/copies';
+import { Unsuccessful } from '../../record/tables/eventLists';
 import type { Gap, Hsm } from '../../record/tables/hsms';
 import type { KeyLife } from '../../record/tables/keys';
 import type { Login } from '../../record/tables/loginColumns';
@@ -17,7 +18,7 @@ import type { UserLife } from '../../record/tables/users';
 import type { MentionedKey } from './keyWords';
 import { day, distinct, eachInSteps } from '../series';
 import type { Delivery } from './delivery';
-import { EventScan } from './eventScan';
+import { AuditedEvents } from './auditedEvents';
 import { Senders } from './senders';
 import { WrongPasswords } from './wrongPasswords';
 
@@ -63,7 +64,8 @@ export class RecordFacts {
   readonly senders: Senders;
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
   readonly expiredUntil: number;
-  private failedCopies: ReadonlyMap<Place, readonly Place[]> | undefined;
+  /** The events of each failed command, by the first. */
+  private failures: ReadonlyMap<Place, readonly Place[]> | undefined;
   private wholeFrom: number | undefined;
   private readonly results = new Map<unknown, unknown>();
   private officers: readonly UserLife[] | undefined;
@@ -73,7 +75,7 @@ export class RecordFacts {
     readonly record: ClusterRecord,
     readonly from: number,
     readonly to: number,
-    readonly scan: EventScan,
+    readonly events: AuditedEvents,
     readonly isPart: boolean,
     readonly wrongPasswords: WrongPasswords,
     readonly delivery: Delivery,
@@ -99,9 +101,9 @@ export class RecordFacts {
     isPart = false,
     delivery: Delivery = new Map(),
   ): Generator<undefined, RecordFacts, undefined> {
-    const scan = yield* EventScan.of(record, from, to);
-    const wrongPasswords = yield* WrongPasswords.read(record, scan);
-    const facts = new RecordFacts(record, from, to, scan, isPart, wrongPasswords, delivery);
+    const events = yield* AuditedEvents.of(record, from, to);
+    const wrongPasswords = yield* WrongPasswords.read(record, events);
+    const facts = new RecordFacts(record, from, to, events, isPart, wrongPasswords, delivery);
     yield* facts.readCopies();
     yield* inBatches(0, record.keys.length, (first, end) => facts.readKeys(first, end), 4096);
     return facts;
@@ -122,14 +124,14 @@ export class RecordFacts {
   }
 
   private *readCopies(): Generator<undefined, void, undefined> {
-    const { record, scan } = this;
-    const copiesIn = scan.unordered(copyIn);
+    const { record, events } = this;
+    const copiesIn = events.withCopies(copyIn);
     yield* eachInSteps(copiesIn.length, (at) =>
       this.takenIn.add(this.originalOf(copiesIn[at] ?? 0)),
     );
     this.areOthersUnseen = record.hsms.length === 1 && copiesIn.length > 0;
     // Clients copy a new key only if the cluster has other HSMs.
-    const { places, times } = yield* scan.commands((opcode) => opcode === copyOut);
+    const { places, times } = yield* events.originals(copyOut);
     yield* eachInSteps(places.length, (at) => {
       if (this.areOthersUnseen) return;
       const [handle] = this.keysOf(places[at] ?? 0);
@@ -152,16 +154,12 @@ export class RecordFacts {
 
   /** Whether so many results cannot be read that finding nothing proves nothing. */
   get lacksResults(): boolean {
-    const { all, unreadable } = this.scan.results;
+    const { all, unreadable } = this.events.results;
     return unreadable > 0 && 10 * unreadable >= all;
   }
 
   isInTime(time: number): boolean {
     return time >= this.from && time < this.to;
-  }
-
-  timeOf(event: Place): number {
-    return this.record.tableOf(event).time(rowOf(event));
   }
 
   hsmOf(event: Place): string {
@@ -182,9 +180,12 @@ export class RecordFacts {
 
   /** The HSMs that recorded a refused login or a failed command. */
   refusersOf(event: Place): readonly string[] {
-    this.failedCopies ??= groupedBy(this.scan.failedCopies(), (copy) => this.originalOf(copy));
-    const all = [event, ...(this.failedCopies.get(event) ?? [])];
-    return distinct(all.map((one) => this.hsmOf(one)));
+    const { refusedLogin, failed } = Unsuccessful;
+    this.failures ??= groupedBy(
+      [...this.events.withCopies(refusedLogin), ...this.events.withCopies(failed)],
+      (one) => this.originalOf(one),
+    );
+    return distinct((this.failures.get(event) ?? [event]).map((one) => this.hsmOf(one)));
   }
 
   /** The HSMs that are in the cluster at a time. */
@@ -337,7 +338,7 @@ export class RecordFacts {
   isTakenIn(copy: Place): boolean | undefined {
     const { record } = this;
     if (this.takenIn.has(copy)) return true;
-    const time = this.timeOf(copy);
+    const time = record.timeOf(copy);
     const own = this.hsmOf(copy);
     // A new key that another HSM has was received, whatever that HSM's clock says.
     const key = record.keys.withHandleAt(this.keysOf(copy)[0] ?? 0, time);

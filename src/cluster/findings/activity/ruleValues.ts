@@ -62,7 +62,7 @@ function spellings(
       return [number?.toString() ?? text];
     case 'opcode': {
       if (text.includes('*')) return [text];
-      const printed = [...facts.scan.opcodes].filter(
+      const printed = [...facts.events.opcodes].filter(
         ([, code]) => number !== undefined && code === number,
       );
       const name = opcodeName(text);
@@ -95,11 +95,11 @@ function spellings(
 /** Every value that a column can have; undefined if there is no such list. */
 function vocabularyOf(
   kind: ColumnKind | undefined,
-  { scan, record }: RecordFacts,
+  { events, record }: RecordFacts,
 ): readonly string[] | undefined {
   switch (kind) {
     case 'opcode':
-      return distinct([...opcodeNames.map(documentedName), ...scan.opcodes.keys()]);
+      return distinct([...opcodeNames.map(documentedName), ...events.opcodes.keys()]);
     case 'role':
       return distinct([
         ...userTypes.map(({ role }) => role),

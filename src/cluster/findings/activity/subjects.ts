@@ -40,8 +40,8 @@ function* bySubject(
 ): Steps<readonly Activity[]> {
   const joined: Activity[] = [];
   for (const [subject, own] of groupedBy(activities, (one) => context.subjectOf(one.subject))) {
-    for (const [first, ...rest] of groupedBy(own, ({ kind }) => kind).values())
-      joined.push(yield* Activity.merged(first, rest, subject));
+    for (const alike of groupedBy(own, ({ kind }) => kind).values())
+      joined.push(yield* Activity.merged(alike, subject));
   }
   return joined.sort((one, other) => one.tally.first - other.tally.first);
 }
@@ -83,8 +83,8 @@ function* withoutLogEffects(
       context,
     );
     const hostOf = (one: Activity): Activity => hosts.get(one) ?? pools.get(one) ?? one;
-    for (const [host, [first, ...rest]] of groupedBy(alike, hostOf))
-      all.push(yield* Activity.merged(first, rest, pools.has(host) ? undefined : host.subject));
+    for (const [host, parts] of groupedBy(alike, hostOf))
+      all.push(yield* Activity.merged(parts, pools.has(host) ? undefined : host.subject));
   }
   return all;
 }

@@ -9,22 +9,22 @@ import type { RecordFacts } from './recordFacts';
 
 /** The times of such copies, ascending, in Unix µs. */
 export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]> {
-  const { record, scan } = facts;
+  const { record, events } = facts;
   if (facts.isPart || !facts.canCompareHsms) return [];
   const madeAt = (event: Place): number | undefined => {
     const [handle] = facts.keysOf(event);
     if (handle === undefined) return undefined;
-    return record.keys.withHandleAt(handle, facts.timeOf(event))?.made?.time;
+    return record.keys.withHandleAt(handle, facts.record.timeOf(event))?.made?.time;
   };
   const loginOf = (event: Place): Place | undefined => record.hsmLoginOf(event)?.login.event;
   const each = (events: ArrayLike<Place>, visit: (event: Place) => unknown): Steps<void> =>
     eachInSteps(events.length, (at) => visit(events[at] ?? 0));
   const found: Place[] = [];
   const inserted = new Set(facts.takenIn);
-  yield* each(scan.unordered('CN_EXTRACT_MASKED_OBJECT_USER'), (event) => {
+  yield* each(events.withCopies('CN_EXTRACT_MASKED_OBJECT_USER'), (event) => {
     if (inserted.delete(event)) return;
     // Clients copy a new key only if the cluster has other HSMs.
-    const time = facts.timeOf(event);
+    const time = facts.record.timeOf(event);
     if (time - (madeAt(event) ?? -Infinity) < copyDelay && facts.membersAt(time).length === 1)
       found.push(event);
   });
@@ -32,13 +32,13 @@ export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]
   // the key is from another cluster.
   const ended = new Set<Place | undefined>();
   if (inserted.size > 0)
-    yield* each(scan.unordered('CN_LOGOUT'), (event) => ended.add(loginOf(event)));
+    yield* each(events.withCopies('CN_LOGOUT'), (event) => ended.add(loginOf(event)));
   ended.delete(undefined);
   yield* each([...inserted], (event) => {
     if (madeAt(event) === undefined && !ended.has(loginOf(event))) found.push(event);
   });
   return found
-    .map((event) => facts.timeOf(event))
+    .map((event) => facts.record.timeOf(event))
     .filter((time) => time <= facts.caughtUp)
     .filter((time) => facts.gapsBetween(time - copyDelay, time + copyDelay).length === 0)
     .sort((one, other) => one - other);

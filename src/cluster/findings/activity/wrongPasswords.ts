@@ -7,7 +7,7 @@ import { rowOf, type Place, type TimedEvent } from '../../record/recordLog';
 import type { NumberList } from '../../record/tables/columns';
 import type { EarlierEvents } from '../rules/values';
 import { eachInSteps } from '../series';
-import type { EventScan } from './eventScan';
+import type { AuditedEvents } from './auditedEvents';
 
 /** Limits the evidence to the most recent attempts. */
 const maxEvents = 20;
@@ -38,8 +38,8 @@ export class WrongPasswords {
     private readonly logins: ReadonlyMap<string, NumberList>,
   ) {}
 
-  static *read(record: ClusterRecord, scan: EventScan): Steps<WrongPasswords> {
-    const { places, times } = yield* scan.refusedLogins();
+  static *read(record: ClusterRecord, events: AuditedEvents): Steps<WrongPasswords> {
+    const { places, times } = yield* events.refusedLogins();
     const attempts = new Map<string, TimedEvent[]>();
     yield* eachInSteps(places.length, (at) => {
       const place = places[at] ?? 0;

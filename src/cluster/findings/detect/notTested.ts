@@ -93,7 +93,7 @@ function undecidedColumn(
   }
 }
 
-export function unreadableResults({ scan: { results } }: RecordFacts): string {
+export function unreadableResults({ events: { results } }: RecordFacts): string {
   return l10n.t(
     'The result cannot be read in {0} of {1} events, so they were not audited. “cloudhsm-logs check --shapes” shows why.',
     formatInteger(results.unreadable),
@@ -150,7 +150,7 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
     const until = formatUtc(context.horizon).slice(0, 16);
     note('The log group has no later event, so silences are measured until {0} UTC.', until);
   }
-  if (facts.scan.results.unreadable > 0 && !facts.lacksResults)
+  if (facts.events.results.unreadable > 0 && !facts.lacksResults)
     notes.push(unreadableResults(facts));
   if (differingCopies > 0) {
     note(

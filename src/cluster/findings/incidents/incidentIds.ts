@@ -51,5 +51,5 @@ export function latestOf(finding: Finding, context: AuditContext): number {
   if (!isState(finding)) return startOf(context.occasionsOf(finding.rows).at(-1) ?? []);
   if (finding.began !== undefined) return finding.began;
   const event = evidenceOf(finding).at(-1);
-  return event === undefined ? context.facts.first : context.facts.timeOf(event);
+  return event === undefined ? context.facts.first : context.facts.record.timeOf(event);
 }

@@ -26,7 +26,9 @@ export class CommandEvents {
 
   /** @param isCopy whether another HSM already recorded this command */
   read(event: ReplayEvent, isCopy: boolean): void {
-    const { command, ended, opcode } = event.fields.facts;
+    const { facts, time } = event.fields;
+    const { command, ended, opcode } = facts;
+    if (!Number.isNaN(time)) this.tables.events.add(event.place, facts);
     if (ended !== OutcomeCode.success) {
       if (command === 'login' || command === 'create-user' || command === 'delete-user')
         this.refused(event);

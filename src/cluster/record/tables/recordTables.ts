@@ -4,6 +4,7 @@ import { Approvals } from './approvals';
 import { LoginStart, type Connection } from './connections';
 import { Copies } from './copies';
 import type { EventReader } from '../replay/eventReader';
+import { EventLists } from './eventLists';
 import type { HsmLife, Gap } from './hsms';
 import { Keys } from './keys';
 import type { HsmLoginColumns } from './loginColumns';
@@ -23,6 +24,7 @@ export class RecordTables {
   readonly logins = new Logins((connection, end) => this.keys.disconnect(connection, end));
   readonly approvals = new Approvals();
   readonly copies = new Copies();
+  readonly events = new EventLists();
   /**
    * Maps a command whose sender is hidden by a gap to the same command on an HSM that knows the
    * sender.

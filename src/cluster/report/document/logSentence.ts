@@ -61,9 +61,9 @@ export function isOneOfSeveral({ facts }: DocumentFacts): boolean {
   return facts.record.hsms.length === 1 && facts.lacksOtherHsms(facts.end);
 }
 
-function lackingResults({ facts: { lacksResults, scan } }: DocumentFacts): Claim | undefined {
+function lackingResults({ facts: { lacksResults, events } }: DocumentFacts): Claim | undefined {
   if (!lacksResults) return undefined;
-  const clause = l10n.t('the result cannot be read in {0}', eventCount(scan.results.unreadable));
+  const clause = l10n.t('the result cannot be read in {0}', eventCount(events.results.unreadable));
   return [l10n.t('The log could not be audited:'), clause];
 }
 

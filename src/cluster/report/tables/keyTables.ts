@@ -41,7 +41,9 @@ function* commandRows(
   { facts, citations }: TableFacts,
   isWanted: (verb: Verb) => boolean,
 ): Steps<readonly RecordRow[]> {
-  const { places, times } = yield* facts.scan.commands((one) => isWanted(verbOf(one) ?? 'create'));
+  const { places, times } = yield* facts.events.commands((one) =>
+    isWanted(verbOf(one) ?? 'create'),
+  );
   const rows: RecordRow[] = [];
   const add = (at: number): void => {
     const [event = 0, time = NaN] = [places[at], times[at]];

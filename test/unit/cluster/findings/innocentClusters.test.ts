@@ -49,7 +49,7 @@ function falseStatements(seed: number): readonly string[] {
       .map(({ sentence }) => `not at a printed time: ${sentence}`),
     ...steps
       .flatMap(({ events }) => events)
-      .filter((event) => facts.timeOf(event) !== Number(eventAt(event)?.usecs))
+      .filter((event) => facts.record.timeOf(event) !== Number(eventAt(event)?.usecs))
       .map((event) => `evidence at another time: ${eventAt(event)?.text}`),
     ...logs.flatMap((log, number) =>
       log.flatMap(({ by, text }, row) => {

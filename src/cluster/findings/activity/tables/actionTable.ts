@@ -20,7 +20,7 @@ import type { FactRow, Involved, LoginEvent, TableRows } from './factRow';
 type Columns = ColumnOf<'actions'>;
 
 export function* actionRows(facts: RecordFacts, { opcode = '*' }: Where): TableRows {
-  const { places, times } = yield* facts.scan.commands(testOf(opcode));
+  const { places, times } = yield* facts.events.commands(testOf(opcode));
   for (const [at, event] of places.entries()) yield new ActionRow(facts, event, times[at] ?? NaN);
 }
 
@@ -168,7 +168,7 @@ export class ActionRow implements FactRow<Columns> {
       if (hadToken || hsmLogin === undefined || hsmLogin.named === hsmLogin.from) return undefined;
     }
     const gaps = facts.gapsBetween(
-      facts.timeOf(actor.login),
+      facts.record.timeOf(actor.login),
       time,
       hadToken ? undefined : this.hsm,
     );
@@ -179,7 +179,7 @@ export class ActionRow implements FactRow<Columns> {
     const { actor, facts } = this;
     if (actor.name === undefined || actor.login === undefined) return undefined;
     const event = facts.originalOf(actor.login);
-    return { user: actor.name, time: facts.timeOf(event), event };
+    return { user: actor.name, time: facts.record.timeOf(event), event };
   }
 
   /** The wrong passwords before the command's login. */

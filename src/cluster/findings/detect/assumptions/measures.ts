@@ -20,12 +20,12 @@ import { silencesOf } from '../events/silentHsms';
 const maxSample = 2000;
 
 /** Successful events, with their copies on other HSMs. */
-function sampleOf({ scan }: RecordFacts, ...commands: readonly Command[]): readonly Place[] {
-  const opcodes = [...scan.opcodes.keys()].filter((opcode) =>
+function sampleOf({ events }: RecordFacts, ...commands: readonly Command[]): readonly Place[] {
+  const opcodes = [...events.opcodes.keys()].filter((opcode) =>
     commands.includes(commandOf({ opcode })),
   );
   return opcodes.flatMap((opcode) => {
-    const all = scan.unordered(opcode);
+    const all = events.withCopies(opcode);
     const length = Math.min(all.length, maxSample);
     return Array.from({ length }, (_, at) => all[Math.floor((at * all.length) / length)] ?? 0);
   });
@@ -40,7 +40,7 @@ function* counted(
 ): Steps<Occasions> {
   const occasions = new Occasions(leastShare);
   const visit = (event: Place): void => {
-    const time = facts.timeOf(event);
+    const time = facts.record.timeOf(event);
     const isHeld = test(event, time);
     if (isHeld !== undefined) occasions.add(isHeld, time);
   };
@@ -55,10 +55,10 @@ export function isUnknownOpcode(opcode: string): boolean {
 /** Every successful event. */
 export function* knownOpcodes({ facts }: AuditContext): Steps<Occasions> {
   const occasions = new Occasions(1);
-  for (const opcode of facts.scan.opcodes.keys()) {
-    const events = facts.scan.unordered(opcode);
+  for (const opcode of facts.events.opcodes.keys()) {
+    const events = facts.events.withCopies(opcode);
     if (!isUnknownOpcode(opcode)) occasions.addHeld(events.length);
-    else for (const event of events) occasions.add(false, facts.timeOf(event));
+    else for (const event of events) occasions.add(false, facts.record.timeOf(event));
     yield;
   }
   return occasions;
@@ -128,9 +128,13 @@ export function* loggedCopies(context: AuditContext): Steps<Occasions> {
 /** The times of a command on any HSM, ascending. */
 function* timesOf(command: Command, facts: RecordFacts): Steps<Float64Array> {
   const times = new NumberList();
-  for (const opcode of facts.scan.opcodes.keys()) {
-    const events = commandOf({ opcode }) === command ? facts.scan.unordered(opcode) : [];
-    yield* eachInSteps(events.length, (at) => times.add(facts.timeOf(events[at] ?? 0)), 16_384);
+  for (const opcode of facts.events.opcodes.keys()) {
+    const events = commandOf({ opcode }) === command ? facts.events.withCopies(opcode) : [];
+    yield* eachInSteps(
+      events.length,
+      (at) => times.add(facts.record.timeOf(events[at] ?? 0)),
+      16_384,
+    );
   }
   return times.values().sort();
 }

@@ -246,7 +246,7 @@ function isServing(
 /** When each HSM refused each user, by the names of both. */
 function* refusalTimes(facts: RecordFacts): Steps<ReadonlyMap<string, readonly number[]>> {
   const { record } = facts;
-  const { places, times } = yield* facts.scan.refusedLogins();
+  const { places, times } = yield* facts.events.refusedLogins();
   const all = new Map<string, number[]>();
   yield* eachInSteps(places.length, (at) => {
     const place = places[at] ?? 0;

@@ -124,7 +124,7 @@ export function loginsOfClients({ activities }: AuditContext): readonly Activity
 /** The logins of all admins, who log in too seldom to have hours of their own. */
 export function* adminLogins({ activities }: AuditContext): Steps<Activity | undefined> {
   const [first, ...rest] = activities.filter((one) => one.verb === 'login' && isAdmin(one));
-  return first && (yield* Activity.merged(first, rest, undefined));
+  return first && (yield* Activity.merged([first, ...rest], undefined));
 }
 
 export const unusualHours: Detector<Detection<LoginRow> & { readonly activity: Activity }> = {

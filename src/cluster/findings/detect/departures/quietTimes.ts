@@ -3,6 +3,7 @@ import { groupedBy } from '../../../../log/maps';
 import { median } from '../../../../log/ordering/median';
 import { atOnce, type Steps } from '../../../../log/slices';
 import type { Place } from '../../../record/recordLog';
+import { Unsuccessful } from '../../../record/tables/eventLists';
 import type { Activity, Subject } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import { ActionRow } from '../../activity/tables/actionTable';
@@ -44,12 +45,12 @@ export function isExplained(
   if (deleted > from + day && deleted <= to + context.thresholds.occasionPause) return true;
   if (verb === 'backup') return facts.membersAt(from + (to - from) / 2).length === 0;
   const isOwn = (event: Place): boolean => {
-    const time = facts.timeOf(event);
+    const time = facts.record.timeOf(event);
     if (time < from || time > to) return false;
     const { sender, user } = new ActionRow(facts, event, time);
     return context.subjectOf(verb === 'login' ? user : sender) === subject;
   };
-  if (facts.scan.withoutResult().some(isOwn)) return true;
+  if (facts.events.withCopies(Unsuccessful.unreadable).some(isOwn)) return true;
   // Another user id is another user, but a connection may be anyone's.
   const mayBeSame = (other: Activity): boolean => {
     if (knownBy === 'id') return other.knownBy !== 'id' && other.tally.first > from - day;
@@ -120,7 +121,7 @@ export function mayBeHoliday(
   const comparison = {
     grain: stopLength / stopCount,
     least: 1,
-    most: stopCount,
+    needed: 1,
     isEarly: true,
     excluded: [],
   };

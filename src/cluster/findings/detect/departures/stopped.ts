@@ -215,7 +215,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
     const comparison = {
       grain: Math.min(stopLength, length / stopRuns / stopCount),
       least: Math.ceil(limit / stopMargin),
-      most: stopCount,
+      needed: limit,
       isEarly: context.isEarly(pause.from),
       excluded,
     };
@@ -226,9 +226,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
         to: Math.min(pause.to - margin, pause.from + part),
       };
       const work = usualWork(times, stretch, comparison, thresholds);
-      return work !== undefined && work.moments >= limit
-        ? { ...work, length: stretch.to - stretch.from }
-        : [];
+      return work === undefined ? [] : { ...work, length: stretch.to - stretch.from };
     });
     yield;
     const isOverdue = activity.verb === 'backup' && areBackupsOverdue(activity, pause, context);

@@ -1,9 +1,8 @@
-import { groupedBy } from '../../../../log/maps';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import { median } from '../../../../log/ordering/median';
 import type { Activity } from '../../activity/activity';
 import type { Thresholds } from '../../rules/rule';
-import { day, week } from '../../series';
+import { day } from '../../series';
 
 /** A stretch of time, in Unix µs. */
 export interface Stretch {
@@ -14,8 +13,6 @@ export interface Stretch {
 /** What the same stretch of other days had. All are medians. */
 export interface UsualWork {
   readonly count: number;
-  /** How many of those acts are at least `grain` apart. Counting stops at a limit. */
-  readonly moments: number;
   /** When the first act would have come, Unix µs. */
   readonly due: number;
   /** How many days it was compared with. */
@@ -25,9 +22,9 @@ export interface UsualWork {
 export interface Comparison {
   /** The least time between two moments, in µs. */
   readonly grain: number;
-  /** How many moments make a stretch busy, and where to stop counting. */
+  /** How many moments make a stretch busy, and how many the typical one needs. */
   readonly least: number;
-  readonly most: number;
+  readonly needed: number;
   /** Whether later days count too, because there are few earlier ones. */
   readonly isEarly: boolean;
   /** Earlier silences, which say nothing about what is usual. */
@@ -43,52 +40,55 @@ export interface Comparison {
 export function usualWork(
   times: Float64Array,
   { from, to }: Stretch,
-  { grain, least, most, isEarly, excluded }: Comparison,
+  { grain, least, needed, isEarly, excluded }: Comparison,
   { comparedDays, pastDays, restDays, usualPercent }: Thresholds,
 ): UsualWork | undefined {
   const [first = 0, last = 0] = [times[0], times.at(-1)];
-  const countAt = (back: number): number =>
-    firstAtLeast(times, to - back * day) - firstAtLeast(times, from - back * day);
-  // Most pauses are ordinary, and the last weeks show that at a glance.
-  const weeks = Math.ceil((to - from) / week);
-  const isQuiet = (back: number): boolean => from - back * day >= first && countAt(back) < least;
-  if (isQuiet(7 * weeks) && isQuiet(7 * weeks + 7)) return undefined;
-  const others = [];
-  for (let back = isEarly ? -comparedDays : 1; back <= comparedDays; back++) {
+  const sampleAt = (back: number): Sample | [] => {
     const [start, end] = [from - back * day, to - back * day];
-    if (start < first - day / 2 || end > last || (start < to && end > from)) continue;
-    if (excluded.some((one) => start < one.to && end > one.from)) continue;
+    if (start < first - day / 2 || end > last || (start < to && end > from)) return [];
+    if (excluded.some((one) => start < one.to && end > one.from)) return [];
     const index = firstAtLeast(times, start);
     const count = firstAtLeast(times, end) - index;
     // An empty stretch before the first act may only mean that the log had not begun.
-    if (start < first && count === 0) continue;
-    const moments = momentsOf(times.subarray(index, index + count), grain, most);
-    others.push({
-      weekday: ((back % 7) + 7) % 7,
-      count,
-      moments,
-      wait: (times[index] ?? 0) - start,
-    });
-  }
-  const weekdays = [...groupedBy(others, ({ weekday }) => weekday)];
-  const working = weekdays.filter(
-    ([weekday, own]) => weekday === 0 || own.some(({ moments }) => moments >= least),
-  );
-  const compared = working.flatMap(([, own]) => own);
-  const isUsual = (some: typeof compared): boolean =>
-    100 * some.filter(({ moments }) => moments >= least).length >= usualPercent * some.length;
-  const same = compared.filter(({ weekday }) => weekday === 0);
-  const isWeekly = same.length >= restDays && weekdays.length - working.length > restDays;
-  if (!isUsual(same) || (same.length < pastDays && !isUsual(compared))) return undefined;
-  if (!isWeekly && (compared.length < pastDays || weekdays.length - working.length > restDays))
-    return undefined;
+    if (start < first && count === 0) return [];
+    const moments = momentsOf(times.subarray(index, index + count), grain, needed);
+    return { count, moments, wait: (times[index] ?? 0) - start };
+  };
+  /** The days that are whole weeks, plus some days, away. */
+  const samplesOn = (weekday: number): readonly Sample[] => {
+    const backs = [];
+    for (let back = weekday; back <= comparedDays; back += 7) backs.push(back);
+    for (let back = weekday - 7; isEarly && back >= -comparedDays; back -= 7) backs.push(back);
+    return backs.flatMap(sampleAt);
+  };
+  const isBusy = ({ moments }: Sample): boolean => moments >= least;
+  const isUsual = (some: readonly Sample[]): boolean =>
+    100 * some.filter(isBusy).length >= usualPercent * some.length;
+  const hasEnough = (some: readonly Sample[]): boolean =>
+    median(some.map(({ moments }) => moments)) >= needed;
+  const same = samplesOn(0);
+  if (same.length > 0 && !(isUsual(same) && hasEnough(same))) return undefined;
+  const weekdays = [1, 2, 3, 4, 5, 6].map(samplesOn).filter(({ length }) => length > 0);
+  const working = weekdays.filter((own) => own.some(isBusy));
+  const compared = [same, ...working].flat();
+  const restsOften = weekdays.length - working.length > restDays;
+  if (same.length < pastDays && !isUsual(compared)) return undefined;
+  if (restsOften ? same.length < restDays : compared.length < pastDays) return undefined;
   const typical = same.length > 0 ? same : compared;
+  if (!hasEnough(typical)) return undefined;
   return {
     count: median(typical.map(({ count }) => count)),
-    moments: median(typical.map(({ moments }) => moments)),
     due: from + median(typical.map(({ wait }) => wait)),
     days: compared.length,
   };
+}
+
+/** What the stretch had on another day: its acts, their moments, and the time until the first in µs. */
+interface Sample {
+  readonly count: number;
+  readonly moments: number;
+  readonly wait: number;
 }
 
 /** Counts acts that are at least `grain` apart, so that a batch is not taken for steady work. */

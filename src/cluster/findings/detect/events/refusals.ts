@@ -66,7 +66,7 @@ export function* refusalSeries(
 ): Steps<ReadonlyMap<string, readonly Series[]>> {
   const { facts } = context;
   const { logins } = context.history;
-  const { places, times } = yield* facts.scan.refusedLogins();
+  const { places, times } = yield* facts.events.refusedLogins();
   const byUser = new Map<string, Refusal[]>();
   yield* eachInSteps(places.length, (at) => {
     const [event = 0, time = 0] = [places[at], times[at]];

@@ -113,7 +113,7 @@ export const insertedKeys: Detector<Strange> = {
         const isRepair = rows.every(
           ({ keyDeletion, time, by }) =>
             keyDeletion !== undefined &&
-            time - facts.timeOf(keyDeletion) < context.thresholds.routineSpan &&
+            time - facts.record.timeOf(keyDeletion) < context.thresholds.routineSpan &&
             (by === undefined || by === facts.senders.of(keyDeletion)),
         );
         const causedBy = isRepair ? rows[0]?.keyDeletion : undefined;

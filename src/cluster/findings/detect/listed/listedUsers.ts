@@ -159,7 +159,7 @@ function locks(
 function lastUnlocked(facts: RecordFacts, { user, listing, events = [] }: UserMember): number {
   const { passwords = [] } = facts.userAt(user, listing.time.at) ?? {};
   const reset = passwords.findLast(({ time }) => time < listing.time.from)?.time ?? -Infinity;
-  return Math.max(reset, ...events.map((event) => facts.timeOf(event)));
+  return Math.max(reset, ...events.map((event) => facts.record.timeOf(event)));
 }
 
 function describer(clause: (who: string, members: readonly UserMember[]) => string) {
@@ -196,5 +196,5 @@ function newestUsers(
 
 function lastLogin(facts: RecordFacts, user: string): number {
   const { event } = facts.lastLoginOf(user) ?? {};
-  return event === undefined ? -Infinity : facts.timeOf(event);
+  return event === undefined ? -Infinity : facts.record.timeOf(event);
 }

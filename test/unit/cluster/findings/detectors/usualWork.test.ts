@@ -20,7 +20,7 @@ describe('the usual work in a quiet stretch', () => {
     return usualWork(
       Float64Array.from([...acts, at(5)]).sort(),
       { from: at(0), to: at(3) },
-      { grain: hour, least: 2, most: 20, isEarly: false, excluded: [], ...comparison },
+      { grain: hour, least: 2, needed: 2, isEarly: false, excluded: [], ...comparison },
       quietContext().thresholds,
     );
   }
@@ -29,7 +29,7 @@ describe('the usual work in a quiet stretch', () => {
     last(days).filter((ago) => !quiet.includes(ago));
 
   it('has the count and the first time of the other days', () => {
-    assert.deepEqual(usualOn(last(8)), { count: 2, moments: 2, due: at(1), days: 8 });
+    assert.deepEqual(usualOn(last(8)), { count: 2, due: at(1), days: 8 });
   });
 
   it('takes five other days', () => {
@@ -88,8 +88,8 @@ describe('the usual work in a quiet stretch', () => {
 
   it('counts acts that are close together as one moment', () => {
     assert.deepEqual(
-      [hour, hour + 1].map((grain) => usualOn(last(8), { grain, least: 1 })?.moments),
-      [2, 1],
+      [hour, hour + 1].map((grain) => usualOn(last(8), { grain, least: 1 })?.count),
+      [2, undefined],
     );
   });
 });

@@ -124,7 +124,7 @@ describe('the wrong passwords before a login', () => {
     const [previous, login] = history.logins.get('signing_app')!.times;
     const { events } = facts.wrongPasswords.before('signing_app', login!);
     assert.deepEqual(
-      events.map((event) => facts.timeOf(event) > previous!),
+      events.map((event) => facts.record.timeOf(event) > previous!),
       [true, true, true],
     );
   });

@@ -76,10 +76,10 @@ describe('a series of times', () => {
 
   it('stays in order when the activities of several accounts are merged', () => {
     const merged = atOnce(
-      Activity.merged(actsAt([2, 5]), [actsAt([1, 6]), actsAt([3, 4])], 'team'),
+      Activity.merged([actsAt([2, 5]), actsAt([1, 6]), actsAt([3, 4])], 'team'),
     );
     assert.deepEqual([merged.subject, ...merged.times], ['team', ...[1, 2, 3, 4, 5, 6].map(at)]);
-    assert.equal(atOnce(Activity.merged(actsAt([1]), [], 'team')).subject, 'team');
+    assert.equal(atOnce(Activity.merged([actsAt([1])], 'team')).subject, 'team');
   });
 });
 
@@ -96,7 +96,7 @@ describe('what counts as routine', () => {
     const family = { label: 'ci_*', isNamed: true, isShortLived: true };
     const isRoutine = (count: number, subject: Activity['subject']) =>
       quietContext().isRoutine(
-        actsAt(times(count, (index) => 2 * index)).filtered(() => true, subject),
+        atOnce(Activity.merged([actsAt(times(count, (index) => 2 * index))], subject)),
       );
     assert.deepEqual(
       [isRoutine(4, family), isRoutine(3, family), isRoutine(4, 'alice')],
