@@ -1,4 +1,3 @@
-import { inBatches } from '../../../log/batches';
 import { getOrAdd, groupedBy } from '../../../log/maps';
 import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
@@ -41,8 +40,6 @@ interface LastLogin {
 
 /** Facts that rules derive from a record, computed on demand and cached. */
 export class RecordFacts {
-  /** The time of the last event before each restart. */
-  private readonly lastEvents = new Map<string, number>();
   /** The extractions that another HSM received. */
   readonly takenIn = new Set<Place>();
   /** Whether some HSMs' logs are evidently missing. */
@@ -100,22 +97,19 @@ export class RecordFacts {
     to: number,
     isPart = false,
     delivery: Delivery = new Map(),
-  ): Generator<undefined, RecordFacts, undefined> {
+  ): Steps<RecordFacts> {
     const events = yield* AuditedEvents.of(record, from, to);
     const wrongPasswords = yield* WrongPasswords.read(record, events);
     const facts = new RecordFacts(record, from, to, events, isPart, wrongPasswords, delivery);
     yield* facts.readCopies();
-    yield* inBatches(0, record.keys.length, (first, end) => facts.readKeys(first, end), 4096);
+    yield* eachInSteps(record.keys.length, (at) => facts.readKey(at), 4096);
     return facts;
   }
 
-  private readKeys(from: number, to: number): void {
-    const { names } = this.record;
-    for (let at = from; at < to; at++) {
-      const key = this.record.keys.at(at);
-      if (names.kindOf(key) !== 'session') this.lasting.add(at);
-      else if (this.isInTime(key.made?.time ?? NaN)) this.sessionKeys++;
-    }
+  private readKey(index: number): void {
+    const key = this.record.keys.at(index);
+    if (this.record.names.kindOf(key) !== 'session') this.lasting.add(index);
+    else if (this.isInTime(key.made?.time ?? NaN)) this.sessionKeys++;
   }
 
   /** All keys other than session keys. */
@@ -123,7 +117,7 @@ export class RecordFacts {
     return new RowViews(this.lasting.length, (at) => this.record.keys.at(this.lasting.at(at)));
   }
 
-  private *readCopies(): Generator<undefined, void, undefined> {
+  private *readCopies(): Steps<void> {
     const { record, events } = this;
     const copiesIn = events.withCopies(copyIn);
     yield* eachInSteps(copiesIn.length, (at) =>
@@ -206,14 +200,8 @@ export class RecordFacts {
    * or, in a log group, that `deliveryDelay` has passed.
    */
   wroteAfter(hsm: Hsm, time: number): boolean {
-    const restart = hsm.restarts.find((one) => one > time);
-    if (restart === undefined) return (this.delivery.get(hsm) ?? hsm.last) > time + copyDelay;
-    const last = getOrAdd(
-      this.lastEvents,
-      `${restart} ${hsm.name}`,
-      () => this.record.lastEventOf(hsm, restart - 1) ?? -Infinity,
-    );
-    return last > time + copyDelay;
+    const restart = hsm.turns.find((turn) => turn.what === 'restart' && turn.time > time);
+    return (restart?.before?.time ?? this.delivery.get(hsm) ?? hsm.last) > time + copyDelay;
   }
 
   /** Whether the logs have every event of an inclusive time range, from every HSM. */
@@ -232,6 +220,11 @@ export class RecordFacts {
       ({ first, restarts }) =>
         (first > this.first + within && isRecent(first)) || restarts.some(isRecent),
     );
+  }
+
+  /** Whether the first events of an HSM have expired or were not read, so that it was always there. */
+  lacksBeginning({ name }: Hsm): boolean {
+    return this.record.gaps.some((gap) => gap.isBeginning && gap.hsm === name);
   }
 
   /** The gaps that overlap an inclusive time range. */

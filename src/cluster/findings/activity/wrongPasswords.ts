@@ -1,5 +1,5 @@
 import { addTo } from '../../../log/maps';
-import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch';
+import { firstAtLeast, partitionPoint } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { wrongPassword } from '../../record/lockouts';
@@ -56,16 +56,12 @@ export class WrongPasswords {
     const attempts = this.attempts.get(user);
     if (attempts === undefined) return noFailures;
     const timeAt = (index: number): number => attempts[index]?.time ?? 0;
-    const to = lastNotAbove(attempts.length, timeAt, login) + 1;
-    const from = lastNotAbove(attempts.length, timeAt, this.loginBefore(user, login)) + 1;
+    const firstFrom = (time: number): number =>
+      partitionPoint(attempts.length, (index) => timeAt(index) < time);
+    const [from, to] = [firstFrom(this.loginBefore(user, login) + 1), firstFrom(login + 1)];
     if (from >= to) return noFailures;
     return {
-      count: (within = Infinity) =>
-        to -
-        Math.max(
-          from,
-          partitionPoint(to, (index) => timeAt(index) < login - within),
-        ),
+      count: (within = Infinity) => to - Math.max(from, firstFrom(login - within)),
       first: timeAt(from),
       events: attempts.slice(Math.max(from, to - maxEvents), to).map(({ place }) => place),
     };
@@ -82,9 +78,7 @@ export class WrongPasswords {
   }
 
   private loginBefore(user: string, login: number): number {
-    const times = this.logins.get(user);
-    if (times === undefined) return -Infinity;
-    const at = lastNotAbove(times.length, (index) => times.at(index), login - 1);
-    return at < 0 ? -Infinity : times.at(at);
+    const times = this.logins.get(user)?.values() ?? new Float64Array();
+    return times[firstAtLeast(times, login) - 1] ?? -Infinity;
   }
 }

@@ -9,7 +9,6 @@ import { unseenHsmNotes } from '../activity/unseenHsms';
 import { formatLength, formatNames } from '../phrases';
 import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
 import { amount, isList } from '../rules/values';
-import { distinct } from '../series';
 import {
   lengthReason,
   oneHsmReason,
@@ -104,9 +103,7 @@ export function unreadableResults({ events: { results } }: RecordFacts): string 
 /** What limits the verdict as a whole. */
 export function notesOn(context: AuditContext, differingCopies: number): readonly string[] {
   const { facts, thresholds } = context;
-  const expired = distinct(
-    facts.record.gaps.map(({ isBeginning, hsm }) => (isBeginning ? hsm : undefined)),
-  );
+  const expired = facts.record.hsms.flatMap((hsm) => (facts.lacksBeginning(hsm) ? hsm.name : []));
   const notes = [...unseenHsmNotes(context.history.unseenCopies)];
   const note = (sentence: string, ...values: string[]) => notes.push(l10n.t(sentence, ...values));
   const retired = Object.entries(bundledThresholds).flatMap(([name, { status }]) =>

@@ -11,26 +11,14 @@ import { hashOf } from '../series';
 import type { Finding } from './finding';
 import type { NotTested } from './needs';
 
-/** Something that a rule of the method `observation` reports. Its sentences must be printable. */
-export interface Observation {
-  /** The id of the rule. */
-  readonly rule: string;
+/** One of the things that an observation is about, such as a key or a user. */
+export interface Member extends Pick<FactRow, 'since' | 'amounts'> {
   /**
-   * What it is about, in the same words on every run. Observations with the same rule and subject
-   * are one incident, whose id follows from the two. An exception can name it as `subject`.
+   * Names it in the same words on every run. Observations with the same rule and subjects are one
+   * incident, whose id follows from them. An exception can name it as `subject`.
    */
   readonly subject: string;
-  /** Without a full stop. */
-  readonly headline: string;
-  readonly sentence: string;
-  /** By default the rule's description. */
-  readonly why?: string | undefined;
-  /** By default the rule's level. A level in the rules file outranks both. */
-  readonly level?: Level | undefined;
-  /**
-   * When it happened, Unix µs; it is left out of an audit of another period. Without a time it is
-   * about how things stand, and belongs to every period.
-   */
+  /** When it happened, Unix µs. Without a time it is a state, and belongs to every period. */
   readonly time?: number | undefined;
   readonly user?: string | undefined;
   /** A key handle in decimal. */
@@ -38,36 +26,26 @@ export interface Observation {
   readonly hsm?: string | undefined;
   /** Events that bear on it, in time order. */
   readonly events?: readonly Place[] | undefined;
-  /**
-   * For a state: a time at which it did not yet hold, Unix µs. A review from before that time does not
-   * cover it.
-   */
-  readonly since?: number | undefined;
-  readonly amounts?: FactRow['amounts'];
 }
 
-/** One of the keys or users that a group is about. */
-export interface Member extends Pick<
-  Observation,
-  'time' | 'user' | 'key' | 'events' | 'since' | 'amounts'
-> {
-  /** Identifies it within its group, and is the same on every run. */
-  readonly subject: string;
-}
-
-/**
- * Many similar observations as one finding. Exceptions apply to each member. The incident keeps its id
- * as long as the members stay the same.
- */
-export interface ObservationGroup<Item extends Member = Member> extends Pick<
-  Observation,
-  'rule' | 'why' | 'level'
-> {
+/** What a rule of the method `observation` reports as one finding. Exceptions apply to each member. */
+export interface ObservationGroup<Item extends Member = Member> {
+  /** The id of the rule. */
+  readonly rule: string;
+  /** By default the rule's description. */
+  readonly why?: string | undefined;
+  /** By default the rule's level. A level in the rules file outranks both. */
+  readonly level?: Level | undefined;
   /** In time order, if they have times. Without members there is no finding. */
   readonly members: readonly Item[];
   readonly sure: FactRow['sure'];
   describe(members: readonly Item[]): Wording;
 }
+
+/** A group with one member, and its printable words. */
+export type Observation = Member &
+  Pick<ObservationGroup, 'rule' | 'why' | 'level'> &
+  Pick<Wording, 'headline' | 'sentence'>;
 
 /** The result of checking one source outside the events, such as CloudTrail. */
 export interface Observed {
@@ -88,8 +66,6 @@ export interface Observed {
   readonly notes?: readonly string[];
 }
 
-type Column = ColumnOf<'observations'>;
-
 /** @param rules the active rules; what a disabled rule observed is dropped */
 export function observedFindings(
   observed: readonly Observed[],
@@ -97,10 +73,7 @@ export function observedFindings(
   context: AuditContext,
   found: readonly Finding[],
 ): readonly Finding[] {
-  const rowOf = (
-    one: Member & Pick<Observation, 'hsm'>,
-    sure: FactRow['sure'],
-  ): FactRow<Column> => ({
+  const rowOf = (one: Member, sure: FactRow['sure']): FactRow<ColumnOf<'observations'>> => ({
     time: one.time ?? context.facts.end,
     since: one.since,
     amounts: one.amounts,

@@ -22,19 +22,12 @@ export interface Seen {
 }
 
 /** The kinds of things that a row involves. A further one reopens an incident. */
-type Kind = 'keys' | 'wrappingKeys' | 'users' | 'hsms' | 'roles' | 'quorum';
+const kinds = ['keys', 'wrappingKeys', 'users', 'hsms', 'roles', 'quorum'] as const;
+type Kind = (typeof kinds)[number];
 type Marks = Record<Kind, Set<string>>;
 
 function noMarks(): Marks {
-  const none = (): Set<string> => new Set();
-  return {
-    keys: none(),
-    wrappingKeys: none(),
-    users: none(),
-    hsms: none(),
-    roles: none(),
-    quorum: none(),
-  };
+  return Object.fromEntries(kinds.map((kind) => [kind, new Set<string>()])) as Marks;
 }
 
 /** A stand-in for any key that its user has just created. */

@@ -44,13 +44,11 @@ export function sameLoginWork(
       if (rows.length === 0) return [];
       return {
         ...gradeOf(rule, ['same-login']),
-        ...{
-          rows,
-          activity,
-          mergeKey: mergeKeyOf(activity),
-          isContext: true,
-          isCircumstantial: true,
-        },
+        rows,
+        activity,
+        mergeKey: mergeKeyOf(activity),
+        isContext: true,
+        isCircumstantial: true,
         describe: (some) => describeActs(activity, actionsIn(some)),
         why: () => [],
       };

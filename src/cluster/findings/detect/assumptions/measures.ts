@@ -144,7 +144,7 @@ export function extractionTimes({ facts }: AuditContext): Steps<Float64Array> {
 }
 
 /** @param times ascending */
-export function isNear(times: Float64Array, time: number): boolean {
+export function isNear(times: ArrayLike<number>, time: number): boolean {
   return (times[firstAtLeast(times, time - copyDelay)] ?? Infinity) <= time + copyDelay;
 }
 

@@ -107,11 +107,9 @@ function isEmptied(
   added: ReadonlySet<string | undefined>,
   deleted: ReadonlySet<string | undefined>,
 ): boolean {
-  const { hsms, gaps } = facts.record;
+  const { hsms } = facts.record;
   if (!(time >= facts.first) || uncountedHsms(facts) !== undefined) return false;
-  // An HSM whose first events have expired was always there.
-  const isOld = (name: string): boolean => gaps.some((gap) => gap.isBeginning && gap.hsm === name);
   const gone = new Set(hsms.filter(({ ended = Infinity }) => ended <= time).map(hsmId));
-  const logged = hsms.filter(({ name, first }) => first <= time || isOld(name)).map(hsmId);
+  const logged = hsms.filter((hsm) => hsm.first <= time || facts.lacksBeginning(hsm)).map(hsmId);
   return [...added, ...logged].every((id) => deleted.has(id) || gone.has(id));
 }

@@ -54,45 +54,31 @@ function* returnsOf(logins: Activity, context: AuditContext): Search<Return> {
   const { left: older = -Infinity } =
     (yield* context.shared(olderLogins)).get(logins.subject) ?? {};
   let [days, longest] = [0, 0];
-  yield* eachInSteps(
-    times.length,
-    (at) => {
-      const time = times[at] ?? 0;
-      const before = times[at - 1] ?? facts.first;
-      // With only a few days of history, the pause must be longer.
-      const limit =
-        days >= rhythmDays
-          ? Math.max(retiredAfter, pauseFactor * longest)
-          : Math.max(retiredAfter + routineSpan, rhythmDays * longest);
-      if (time - before >= limit) {
-        const name = user ?? logins.loginOf(at).user;
-        const made = facts.userAt(name, time)?.made?.time ?? -Infinity;
-        // An account that was still logged in was not silent.
-        const left = at === 0 ? before : lastLogout(logins, at);
-        const worked = context
-          .activitiesOf(logins.subject)
-          .map(({ tally, verb }) =>
-            verb !== 'fail' && tally.first < time
-              ? tally.times.at(tally.indexAt(time) - 1)
-              : -Infinity,
-          );
-        const measured =
-          time -
-          Math.max(
-            left,
-            older < time || at === 0 ? older : left,
-            ...worked,
-            facts.wholeSince,
-            made,
-          );
-        if (measured >= limit && !isReconnection(logins, at, context))
-          found.push({ index: at, measure: { unit: 'µs', measured, usual: longest, limit, days } });
-      }
-      if (at === 0 || dayOf(time) > dayOf(before)) days++;
-      if (at > 0) longest = Math.max(longest, time - before);
-    },
-    32_768,
-  );
+  /** An account that was still logged in, or at work, was not silent. */
+  const silenceBefore = (at: number, time: number): number => {
+    const made = facts.userAt(user ?? logins.loginOf(at).user, time)?.made?.time ?? -Infinity;
+    const left = at === 0 ? facts.first : (logins.loginOf(at - 1).until ?? times[at - 1] ?? 0);
+    const worked = context
+      .activitiesOf(logins.subject)
+      .filter(({ tally, verb }) => verb !== 'fail' && tally.first < time)
+      .map(({ tally }) => tally.times.at(tally.indexAt(time) - 1));
+    const stayed = older < time || at === 0 ? older : left;
+    return time - Math.max(left, stayed, ...worked, facts.wholeSince, made);
+  };
+  yield* eachInSteps(times.length, (at) => {
+    const time = times[at] ?? 0;
+    const before = times[at - 1] ?? facts.first;
+    // With only a few days of history, the pause must be longer.
+    const limit =
+      days >= rhythmDays
+        ? Math.max(retiredAfter, pauseFactor * longest)
+        : Math.max(retiredAfter + routineSpan, rhythmDays * longest);
+    const measured = time - before >= limit ? silenceBefore(at, time) : 0;
+    if (measured >= limit && !isReconnection(logins, at, context))
+      found.push({ index: at, measure: { unit: 'µs', measured, usual: longest, limit, days } });
+    if (at === 0 || dayOf(time) > dayOf(before)) days++;
+    if (at > 0) longest = Math.max(longest, time - before);
+  });
   for (const { index, measure } of found) {
     const login = logins.loginAt(index);
     if (login === undefined) continue;
@@ -109,11 +95,6 @@ function* returnsOf(logins: Activity, context: AuditContext): Search<Return> {
       lowered: [isThin && 'thin-past'],
     };
   }
-}
-
-/** When the login before one ended, or else when it began. Unix µs. */
-function lastLogout(logins: Activity, index: number): number {
-  return logins.loginOf(index - 1).until ?? logins.times[index - 1] ?? 0;
 }
 
 /**

@@ -1,7 +1,6 @@
 /** Finds commands and logins that some HSMs logged or accepted, and others did not. */
 import * as l10n from '@vscode/l10n';
 import { addTo, groupedBy } from '../../../../log/maps';
-import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { commandOf } from '../../../record/commands';
@@ -28,6 +27,7 @@ import {
   runsOf,
   startOf,
 } from '../../series';
+import { isNear } from '../assumptions/measures';
 import type { Detection, Detector, Search } from '../detector';
 import { isStillGoing } from '../events/refusals';
 import { silencesOf } from '../events/silentHsms';
@@ -192,7 +192,7 @@ function* partialRows(
     const { time, activity } = row;
     const isRefusing = ({ name }: Hsm): boolean => {
       const times = activity.verb === 'login' ? (refusals.get(`${name} ${row.user}`) ?? []) : [];
-      return (times[firstAtLeast(times, time - copyDelay)] ?? Infinity) <= time + copyDelay;
+      return isNear(times, time);
     };
     // A refusal shows that the HSM was working, even if it is the last event of its log.
     const missing = record.hsms.filter(

@@ -47,14 +47,14 @@ export const longLogins: Detector<LongLogin> = {
         const login = days >= pastDays ? logins.loginAt(at) : undefined;
         if (login !== undefined)
           found.push({
-            ...{
-              rule: 'long-login',
-              activity: logins,
-              question: 'longer',
-              repeatKey: logins,
-              size: measured,
-            },
-            ...{ rows: [login], earlier: ended, isOpen: (left ?? Infinity) > facts.end },
+            rule: 'long-login',
+            activity: logins,
+            question: 'longer',
+            repeatKey: logins,
+            size: measured,
+            rows: [login],
+            earlier: ended,
+            isOpen: (left ?? Infinity) > facts.end,
             measure: { unit: 'µs', measured, usual: longest, limit, days },
           });
         // A long login does not raise the usual length until such logins have become a habit.

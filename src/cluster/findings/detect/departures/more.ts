@@ -6,7 +6,7 @@ import { arePairs } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import { describeActs, formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
-import { isHarmful, mergeKeyOf } from '../../activity/stakes';
+import { isHarmful, mergeKeyOf, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength } from '../../phrases';
 import type { RuleId } from '../../rules/rule';
@@ -183,30 +183,17 @@ export const floods: Detector<More> = {
       const { subject, verb, object } = activity;
       if (subject === undefined || verb === 'fail') continue;
       const canFlood = verb === 'login' || (verb === 'import' && object === 'session keys');
-      if (canFlood)
-        yield* beyondPast(
-          'flood',
-          activity,
-          { window: burstWindow, least: floodCount, factor: floodFactor },
-          context,
-        );
+      const flood = { window: burstWindow, least: floodCount, factor: floodFactor };
+      if (canFlood) yield* beyondPast('flood', activity, flood, context);
       // Where a rules file has tuned the rule for these acts, that rule alone decides.
-      const own = canFlood
-        ? 'flood'
-        : object === 'session keys' || object === 'cluster'
-          ? undefined
-          : 'burst';
+      const own = canFlood ? 'flood' : ruleOf(activity) && 'burst';
       const isTuned = canFlood
         ? context.isSet('floodCount', 'floodFactor')
         : context.isSet('burstKeys', 'burstUsers', 'burstFactor');
       if (own !== undefined && (isTuned || context.rule(own) === undefined)) continue;
       for (const window of [burstWindow, surgeWindow]) {
-        for (const more of beyondPast(
-          'surge',
-          activity,
-          { window, least: surgeCount, factor: surgeFactor },
-          context,
-        ))
+        const limits = { window, least: surgeCount, factor: surgeFactor };
+        for (const more of beyondPast('surge', activity, limits, context))
           yield more && canFlood ? { ...more, alsoExcusedBy: 'flood' } : more;
       }
     }

@@ -82,7 +82,9 @@ export const outOfPattern: Detector<Odd> = {
 function oddOf(activity: Activity, trait: Odd['trait'], newValue: NewValue): Odd {
   const { indexes, pause, days } = newValue;
   return {
-    ...{ activity, trait, newValue },
+    activity,
+    trait,
+    newValue,
     rule: ruleOf(activity) ?? 'unusual-command',
     question: pause === undefined ? 'new' : 'back',
     rows: indexes.map((index) => activity.rowAt(index)),
@@ -210,7 +212,10 @@ function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
   const isUsual = context.isRegular(timesOf(odd));
   for (const rows of context.occasionsOf(odd).slice(0, isUsual ? 1 : Infinity)) {
     yield {
-      ...{ activity, rows, trait: 'age', question: 'new' },
+      activity,
+      rows,
+      trait: 'age',
+      question: 'new',
       rule: ruleOf(activity) ?? 'unusual-command',
       measure: rows[0] && measures.get(rows[0]),
       lowered: [isUsual && context.isEarly(startOf(rows)) && 'from-the-start'],

@@ -1,6 +1,5 @@
 /** Finds a silence at a time at which other days always had work. */
 import * as l10n from '@vscode/l10n';
-import { inBatches } from '../../../../log/batches';
 import { atOnce, type Steps } from '../../../../log/slices';
 import { copyDelay } from '../../../record/tables/copies';
 import type { Activity } from '../../activity/activity';
@@ -9,7 +8,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatTimes } from '../../phrases';
-import { day, daysOf, distinct } from '../../series';
+import { day, daysOf, distinct, eachInSteps } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
 import { refusalSeries } from '../events/refusals';
@@ -173,22 +172,22 @@ function silenceOf(
     next,
   ]);
   return {
-    ...{
-      rule: 'routine-stopped',
-      activity,
-      question: 'stopped',
-      joins: 'start',
-      cause: {
-        key: failure?.kind ?? 'silence',
-        until: Math.min(last, due + thresholds.startPeriod),
-      },
-      alsoExcusedBy: undefined,
+    rule: 'routine-stopped',
+    activity,
+    question: 'stopped',
+    joins: 'start',
+    cause: {
+      key: failure?.kind ?? 'silence',
+      until: Math.min(last, due + thresholds.startPeriod),
     },
-    ...{ rows: [row], stretch: { from, to }, began: due, repeatKey: activity, size: to - from },
-    ...{
-      isOpen,
-      isOngoing: isOpen && horizon <= limit && deletionOf(activity, from, context) === Infinity,
-    },
+    alsoExcusedBy: undefined,
+    rows: [row],
+    stretch: { from, to },
+    began: due,
+    repeatKey: activity,
+    size: to - from,
+    isOpen,
+    isOngoing: isOpen && horizon <= limit && deletionOf(activity, from, context) === Infinity,
   };
 }
 
@@ -277,14 +276,13 @@ function areBackupsOverdue(
 function* pausesOf(times: Float64Array, horizon: number, least: number): Steps<readonly Pause[]> {
   const pauses: Pause[] = [];
   let longest = 0;
-  yield* inBatches(0, times.length, (first, end) => {
-    for (let index = first; index < end; index++) {
-      const from = times[index] ?? 0;
-      const to = times[index + 1] ?? horizon;
-      if (to - from >= least) pauses.push({ from, to, index, longest });
-      longest = Math.max(longest, to - from);
-    }
-  });
+  const add = (index: number): void => {
+    const from = times[index] ?? 0;
+    const to = times[index + 1] ?? horizon;
+    if (to - from >= least) pauses.push({ from, to, index, longest });
+    longest = Math.max(longest, to - from);
+  };
+  yield* eachInSteps(times.length, add, 32_768);
   return pauses;
 }
 
@@ -296,24 +294,18 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Silence> {
   const pauses: Pause[] = [];
   /** Until when it was certainly logged in, and until when it may have been. */
   let [left, until, longest] = [-Infinity, -Infinity, 0];
-  yield* inBatches(
-    0,
-    times.length,
-    (first, end) => {
-      for (let index = first; index < end && longest < thresholds.stopLength; index++) {
-        const login = logins.loginOf(index);
-        left = Math.max(left, login.left ?? login.known);
-        until = Math.max(until, login.left ?? login.until ?? Infinity);
-        const to = times[index + 1] ?? horizon;
-        const isLong = to - until >= Math.max(occasionPause, longLoginFactor * longest);
-        if (isLong && left === until && left - tally.first >= pastDays * day)
-          pauses.push({ from: left, to, index, longest });
-        else if (!context.isSetUp(to))
-          longest = Math.max(longest, to - (facts.isJoinTime(to, occasionPause) ? until : left));
-      }
-    },
-    4096,
-  );
+  yield* eachInSteps(times.length, (index) => {
+    if (longest >= thresholds.stopLength) return;
+    const login = logins.loginOf(index);
+    left = Math.max(left, login.left ?? login.known);
+    until = Math.max(until, login.left ?? login.until ?? Infinity);
+    const to = times[index + 1] ?? horizon;
+    const isLong = to - until >= Math.max(occasionPause, longLoginFactor * longest);
+    if (isLong && left === until && left - tally.first >= pastDays * day)
+      pauses.push({ from: left, to, index, longest });
+    else if (!context.isSetUp(to))
+      longest = Math.max(longest, to - (facts.isJoinTime(to, occasionPause) ? until : left));
+  });
   for (const pause of pauses) {
     const { from, to } = pause;
     const hasWork = context

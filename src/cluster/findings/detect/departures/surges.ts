@@ -2,7 +2,7 @@ import { inBatches } from '../../../../log/batches';
 import type { Steps } from '../../../../log/slices';
 import type { Range } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { day, dayOf, daysOf } from '../../series';
+import { day, dayOf, daysOf, eachInSteps } from '../../series';
 
 /** Far more within a window of time than in any earlier one. */
 export interface Surge extends Range {
@@ -76,19 +76,11 @@ export function* surgesOf(
     return last;
   };
   let next = 0;
-  yield* inBatches(
-    0,
-    times.length,
-    (_, to) => {
-      // The peak only grows, so most windows can be passed over at a glance.
-      for (let floor = Math.max(least, factor * peak); next < to; next++) {
-        if ((sizes[next] ?? 0) < floor) continue;
-        next = visit(next);
-        floor = Math.max(least, factor * peak);
-      }
-    },
-    32_768,
-  );
+  const step = (at: number): void => {
+    // The peak only grows, so most windows can be passed over at a glance.
+    if (at >= next && (sizes[at] ?? 0) >= Math.max(least, factor * peak)) next = visit(at) + 1;
+  };
+  yield* eachInSteps(times.length, step, 32_768);
   return surges;
 }
 

@@ -31,15 +31,13 @@ export const shortLivedUsers: Detector<ShortLife> = {
       const deletion = new ActionRow(facts, ended.event, ended.time);
       const subject = context.subjectOf(name);
       yield {
-        ...{
-          rule: 'short-lived-user',
-          name,
-          creation,
-          deletion,
-          rows: [deletion],
-          evidence: [creation],
-          began: made.time,
-        },
+        rule: 'short-lived-user',
+        name,
+        creation,
+        deletion,
+        rows: [deletion],
+        evidence: [creation],
+        began: made.time,
         measure: { unit: 'µs', measured, limit: thresholds.shortLife },
         repeatKey: typeof subject === 'object' ? subject : (creation.sender ?? ''),
         lowered: [context.isSetUp(ended.time) && 'set-up'],

@@ -5,7 +5,6 @@ import type { ClusterCall } from '../../../names/clusterCalls';
 import { placeOf } from '../../../record/recordLog';
 import { hsmOf } from '../../../record/replay/startEvents';
 import type { Hsm, Turn } from '../../../record/tables/hsms';
-import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { describeClause } from '../../activity/wording';
@@ -13,16 +12,17 @@ import { formatLength, formatName, formatTimes } from '../../phrases';
 import { byTime, day, endOf, lengthOf } from '../../series';
 import { formatCaller } from '../calls/callWords';
 import type { Detection, Detector } from '../detector';
+import type { Measure } from '../finding';
 import { absence } from './missing';
 
-type TurnRow = FactRow & { readonly turn: Turn };
+export type TurnRow = FactRow & { readonly turn: Turn };
 
 interface Turns extends Detection<TurnRow> {
   readonly hsm: string;
   readonly isJoining?: boolean;
 }
 
-function rowOf(turn: Turn, { name: hsm }: Hsm, last = turn.time): TurnRow {
+export function turnRow(turn: Turn, { name: hsm }: Hsm, last = turn.time): TurnRow {
   const { time, place, before } = turn;
   return {
     ...absence({ time, last, hsm }, [before?.place, place]),
@@ -47,10 +47,9 @@ export const hsmTurns: Detector<Turns> = {
         const turns = hsm.turns.filter(
           (one) => one.what === what && one.time < facts.to && isKept(one),
         );
-        return context.occasionsOf(turns.sort(byTime).map((turn) => rowOf(turn, hsm)));
+        return context.occasionsOf(turns.sort(byTime).map((turn) => turnRow(turn, hsm)));
       };
-      const isCut =
-        !facts.isPart && facts.record.gaps.some((gap) => gap.isBeginning && gap.hsm === hsm.name);
+      const isCut = !facts.isPart && facts.lacksBeginning(hsm);
       const isJoining = ({ time }: Pick<Turn, 'time'>): boolean => time - hsm.first < occasionPause;
       const about = { hsm: hsm.name, joins: 'hsm', repeatKey: hsm.name } as const;
       for (const rows of occasions('restart'))
@@ -95,12 +94,11 @@ export const hsmTurns: Detector<Turns> = {
 
 interface Shortage extends Detection<TurnRow> {
   readonly hsm: string;
-  readonly left: number;
+  /** How many HSMs were left, and the most that the cluster had at once before. */
+  readonly measure: Measure;
   /** In µs. */
   readonly size: number;
   readonly isOpen: boolean;
-  /** The most HSMs that the cluster had at once before. */
-  readonly most: number;
   readonly deletion: ClusterCall | undefined;
 }
 
@@ -111,7 +109,7 @@ export const fewHsms: Detector<Shortage> = {
   isCircumstantial: true,
   *find(context) {
     const { facts, horizon, thresholds } = context;
-    const changes = changesOf(context);
+    const changes = changesOf(facts);
     let [left, most, longest] = [0, 0, 0];
     for (const [at, { hsm, turn }] of changes.entries()) {
       left += turn === undefined ? 1 : -1;
@@ -131,20 +129,16 @@ export const fewHsms: Detector<Shortage> = {
         continue;
       // With one HSM's log at a time, the others may only be missing.
       if (most === 1 && facts.lacksOtherHsms(turn.time - 1)) continue;
+      const members = facts.membersAt(turn.time - thresholds.occasionPause);
+      const involved = { hsms: [...members, hsm].map(({ name }) => name) };
       yield {
-        ...{ rule: 'few-hsms', joins: 'hsm', repeatKey: '', hsm: hsm.name, left, most, size },
+        rule: 'few-hsms',
+        rows: [{ ...turnRow(turn, hsm, until), involved }],
+        joins: 'hsm',
+        repeatKey: '',
+        hsm: hsm.name,
+        size,
         deletion: facts.record.names.calls?.on(hsm, 'DeleteHsm'),
-        rows: [
-          {
-            ...rowOf(turn, hsm, until),
-            involved: {
-              hsms: facts
-                .membersAt(turn.time - thresholds.occasionPause)
-                .map(({ name }) => name)
-                .concat(hsm.name),
-            },
-          },
-        ],
         measure: { unit: 'HSMs', measured: left, usual: most },
         isOpen: next === undefined,
         // A cluster that is emptied every night is not failing until it stays empty for longer.
@@ -154,7 +148,7 @@ export const fewHsms: Detector<Shortage> = {
       if (left === 0) longest = Math.max(longest, size);
     }
   },
-  describe({ hsm, left, size, isOpen, deletion }) {
+  describe({ hsm, measure: { measured: left }, size, isOpen, deletion }) {
     const amount =
       [l10n.t('no HSM'), l10n.t('only one HSM')][left] ?? l10n.t('only {0} HSMs', left);
     const wording = describeClause(
@@ -170,7 +164,7 @@ export const fewHsms: Detector<Shortage> = {
         : l10n.t('{0}, after {1} deleted {2}.', headline, formatCaller(deletion), formatName(hsm));
     return { ...wording, sentence };
   },
-  why: ({ most, left }) =>
+  why: ({ measure: { measured: left, usual: most = 0 } }) =>
     [
       most > 1 && l10n.t('Before that, the logs show {0} HSMs at once.', formatInteger(most)),
       left === 0 && l10n.t('Without an HSM, no key can be used.'),
@@ -181,18 +175,13 @@ export const fewHsms: Detector<Shortage> = {
 };
 
 /** When each HSM joined, and when it ended. One whose first events have expired was always there. */
-function changesOf({
-  facts,
-}: AuditContext): readonly { readonly hsm: Hsm; readonly time: number; readonly turn?: Turn }[] {
-  const cut = new Set(
-    facts.record.gaps.flatMap(({ isBeginning, hsm }) => (isBeginning ? hsm : [])),
-  );
+function changesOf(facts: RecordFacts): readonly { hsm: Hsm; time: number; turn?: Turn }[] {
   return facts.record.hsms
     .flatMap((hsm) => {
       const turn =
         hsm.turns.findLast(({ what, time }) => what === 'end' && time === hsm.ended) ??
         unmarkedEnd(facts, hsm);
-      const joined = { hsm, time: cut.has(hsm.name) ? -1 : hsm.first };
+      const joined = { hsm, time: facts.lacksBeginning(hsm) ? -1 : hsm.first };
       return turn === undefined ? [joined] : [joined, { hsm, time: turn.time, turn }];
     })
     .filter(({ time }) => time < facts.to)

@@ -4,30 +4,34 @@
  * other HSMs cannot tell it from a schedule that repeats.
  */
 import * as l10n from '@vscode/l10n';
-import type { Hsm } from '../../../record/tables/hsms';
-import type { AuditContext } from '../../activity/auditContext';
-import type { FactRow } from '../../activity/tables/factRow';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatTimes } from '../../phrases';
 import { byTime, lengthOf } from '../../series';
 import type { Detection, Detector } from '../detector';
-import { absence } from './missing';
+import { turnRow, type TurnRow } from './hsmChanges';
 
-/** `size` is how far the time went back, in µs. */
-type Setback = FactRow & { readonly size: number };
-
-export const jumpingClocks: Detector<Detection<Setback> & { readonly hsm: string }> = {
+export const jumpingClocks: Detector<Detection<TurnRow> & { readonly hsm: string }> = {
   rules: ['clock-jumped'],
   needs: ['separate HSMs'],
   isCircumstantial: true,
   *find(context) {
-    for (const hsm of context.facts.record.hsms) {
-      for (const rows of context.occasionsOf(setbacksOf(hsm, context))) {
-        const measured = largest(rows);
+    const { facts, thresholds } = context;
+    for (const hsm of facts.record.hsms) {
+      const setbacks = hsm.turns
+        .flatMap((turn) =>
+          turn.what === 'setback' && turn.time < facts.to ? turnRow(turn, hsm) : [],
+        )
+        .filter((row) => largest([row]) >= thresholds.clockJump);
+      for (const rows of context.occasionsOf(setbacks.sort(byTime))) {
+        const size = largest(rows);
         yield {
-          ...{ rule: 'clock-jumped', hsm: hsm.name, joins: 'hsm', repeatKey: hsm.name, rows },
-          size: measured,
-          measure: { unit: 'µs', measured, limit: context.thresholds.clockJump },
+          rule: 'clock-jumped',
+          rows,
+          hsm: hsm.name,
+          joins: 'hsm',
+          repeatKey: hsm.name,
+          size,
+          measure: { unit: 'µs', measured: size, limit: thresholds.clockJump },
         };
       }
     }
@@ -41,17 +45,7 @@ export const jumpingClocks: Detector<Detection<Setback> & { readonly hsm: string
   },
 };
 
-function setbacksOf({ name: hsm, turns }: Hsm, { facts, thresholds }: AuditContext): Setback[] {
-  return turns
-    .flatMap(({ what, place, time, before }): Setback | [] => {
-      if (what !== 'setback' || before === undefined || time >= facts.to) return [];
-      const row = absence({ time, last: time, hsm }, [before.place, place]);
-      return { ...row, event: place, sure: 'recorded', size: before.time - time };
-    })
-    .filter(({ size }) => size >= thresholds.clockJump)
-    .sort(byTime);
-}
-
-function largest(rows: readonly Setback[]): number {
-  return rows.reduce((most, { size }) => Math.max(most, size), 0);
+/** How far the time went back at most, in µs. */
+function largest(rows: readonly TurnRow[]): number {
+  return rows.reduce((most, { turn }) => Math.max(most, (turn.before?.time ?? 0) - turn.time), 0);
 }

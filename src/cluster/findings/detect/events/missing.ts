@@ -7,39 +7,25 @@ import { missingEvents, type Gap } from '../../../record/tables/hsms';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
 import { formatLength, formatNames } from '../../phrases';
-import { byTime, distinct, endOf, lengthOf } from '../../series';
+import { byTime, distinct, endOf, lengthOf, type Timed } from '../../series';
 import type { Detection, Detector } from '../detector';
+
+interface Absence extends Required<Timed> {
+  readonly hsm?: string;
+  readonly hsms?: readonly string[];
+  readonly by?: string | undefined;
+}
 
 /** A stretch of time in which something is missing, with the events on either side. */
 export function absence(
-  {
-    time,
-    last,
-    hsm,
-    hsms = distinct([hsm]),
-    by,
-  }: {
-    readonly time: number;
-    readonly last: number;
-    readonly hsm?: string;
-    readonly hsms?: readonly string[];
-    readonly by?: string | undefined;
-  },
-  events: readonly (Place | undefined)[],
+  { time, last, hsm, hsms = distinct([hsm]), by }: Absence,
+  around: readonly (Place | undefined)[],
 ): FactRow {
-  const known = distinct(events);
+  const events = distinct(around);
   const value = (column: string): string | undefined =>
     column === 'hsm' ? hsm : column === 'by' ? by : undefined;
   const involved = { users: [by], hsms };
-  return {
-    time,
-    last,
-    event: known[0],
-    events: known,
-    involved,
-    value,
-    sure: 'inferred',
-  };
+  return { time, last, event: events[0], events, involved, value, sure: 'inferred' };
 }
 
 type GapRow = FactRow & { readonly gap: Gap };

@@ -186,14 +186,12 @@ function oldPasswords(
       lengthOf(rows) > occasionPause;
     return {
       ...failingOf(rows, refusalsBeforeLogin),
-      ...{
-        rule: 'old-password',
-        change,
-        login,
-        isOngoing,
-        repeatKey: user,
-        alsoExcusedBy: 'login-after-failures',
-      },
+      rule: 'old-password',
+      change,
+      login,
+      isOngoing,
+      repeatKey: user,
+      alsoExcusedBy: 'login-after-failures',
       lowered: isOngoing ? [] : ['over', !isLoss && 'few'],
     };
   });
@@ -221,7 +219,9 @@ function sprays(
     if (measured < sprayNames) return [];
     return {
       ...failingOf(claim(series, reported), sprayNames),
-      ...{ rule: 'password-spray', repeatKey: '', isOngoing: series.some((one) => one.isOngoing) },
+      rule: 'password-spray',
+      repeatKey: '',
+      isOngoing: series.some((one) => one.isOngoing),
       measure: { unit: 'users', measured, limit: sprayNames },
     };
   });
@@ -250,15 +250,13 @@ function guesses(
   if (login !== undefined && !isDown && context.rule('login-after-failures') !== undefined) {
     found.push({
       ...failingOf(refusals, least),
-      ...{
-        rule: 'login-after-failures',
-        rows: [login],
-        evidence: refusals,
-        began: startOf(refusals),
-        login,
-        change,
-        repeatKey: user,
-      },
+      rule: 'login-after-failures',
+      rows: [login],
+      evidence: refusals,
+      began: startOf(refusals),
+      login,
+      change,
+      repeatKey: user,
       wasReset: (changeBefore(user, login.time, context)?.time ?? -Infinity) > time,
       // People mistype, so each further refusal raises the level.
       lowered: [refusals.length === least && 'few', refusals.length === least + 1 && 'several'],

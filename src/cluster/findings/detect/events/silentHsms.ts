@@ -1,18 +1,18 @@
 import * as l10n from '@vscode/l10n';
-import { addTo } from '../../../../log/maps';
+import { getOrAdd } from '../../../../log/maps';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
-import type { TablePiece } from '../../../../log/scan/tablePiece';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
-import { placeOf, type Place, type RecordLog, type TimedEvent } from '../../../record/recordLog';
+import { placeOf, type Place, type TimedEvent } from '../../../record/recordLog';
 import { hsmOf } from '../../../record/replay/startEvents';
+import { StartReader } from '../../../record/replay/startReader';
 import { copyDelay } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { formatLength, formatName } from '../../phrases';
-import { byTime, day, lengthOf, startOf } from '../../series';
+import { byTime, day, eachInSteps, lengthOf, startOf } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { absence } from './missing';
 
@@ -28,51 +28,23 @@ function* spellsOf(
 ): Steps<ReadonlyMap<string, Spell[]>> {
   const spells = new Map<string, Spell[]>();
   for (const [number, log] of record.logs.entries()) {
-    let first = 0;
-    for (const { piece, rows } of log.table.parts()) {
-      addSpells(spells, { log, number, piece, first, rows }, pause, to);
-      first += rows;
-      yield;
-    }
+    const reader = new StartReader(log, (row) => getOrAdd(spells, hsmOf(log, row), () => []));
+    const add = (row: number): void => {
+      const { fields, start: own = [] } = reader.moveTo(row);
+      const { time } = fields;
+      if (!(time < to)) return;
+      const place = placeOf(number, row);
+      const spell = own[own.length - 1];
+      if (spell === undefined || time > spell.last.time + pause || time < spell.first.time - pause)
+        own.push({ first: { time, place }, last: { time, place } });
+      else if (time >= spell.last.time) {
+        spell.last.time = time;
+        spell.last.place = place;
+      } else if (time < spell.first.time) spell.first = { time, place };
+    };
+    yield* eachInSteps(log.table.length, add, 16_384);
   }
   return spells;
-}
-
-interface LogPiece {
-  readonly log: RecordLog;
-  readonly number: number;
-  readonly piece: TablePiece;
-  /** Its first row in the log, and how many it has. */
-  readonly first: number;
-  readonly rows: number;
-}
-
-function addSpells(
-  spells: Map<string, Spell[]>,
-  { log, number, piece, first, rows }: LogPiece,
-  pause: number,
-  to: number,
-): void {
-  let hsm: string | undefined;
-  let spell: Spell | undefined;
-  let start: number | undefined;
-  for (let at = 0; at < rows; at++) {
-    const time = piece.times[at] ?? NaN;
-    if (!(time < to)) continue;
-    if (hsm === undefined || log.streamOf !== undefined || piece.reboots[at] !== start) {
-      const own = hsmOf(log, first + at);
-      if (own !== hsm) spell = spells.get(own)?.at(-1);
-      hsm = own;
-      start = piece.reboots[at];
-    }
-    const place = placeOf(number, first + at);
-    if (spell === undefined || time > spell.last.time + pause || time < spell.first.time - pause)
-      addTo(spells, hsm, (spell = { first: { time, place }, last: { time, place } }));
-    else if (time >= spell.last.time) {
-      spell.last.time = time;
-      spell.last.place = place;
-    } else if (time < spell.first.time) spell.first = { time, place };
-  }
 }
 
 type SilenceRow = FactRow & { readonly logins: number; readonly isOpen: boolean };
@@ -176,14 +148,12 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
         ({ first }) => isOpen && first > time && first < Math.min(time + day, end),
       );
       found.push({
-        ...{
-          rule: 'hsm-silent',
-          question: 'stopped',
-          hsm,
-          rows: own,
-          joins: 'hsm',
-          repeatKey: hsm,
-        },
+        rule: 'hsm-silent',
+        question: 'stopped',
+        hsm,
+        rows: own,
+        joins: 'hsm',
+        repeatKey: hsm,
         measure: { unit: 'logins', measured, limit: thresholds.silenceLogins },
         size: lengthOf(own),
         isOpen,
