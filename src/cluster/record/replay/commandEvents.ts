@@ -1,6 +1,6 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { hsmLoginOf } from '../actors';
+import { hsmLoginOf, printedId } from '../actors';
 import { wrongPassword } from '../lockouts';
 import { createdTypeOf, documentedName, opcodesWith } from '../commands';
 import type { Place } from '../recordLog';
@@ -180,15 +180,17 @@ export class CommandEvents {
         return;
       case 'destroy-key':
       case 'tombstone-key':
-        if (!isCopy) keys.delete(handle, event, command === 'tombstone-key');
+        if (isCopy || (command === 'destroy-key' && keys.isDisplaced(handle, event))) return;
+        keys.delete(handle, event, command === 'tombstone-key');
         return;
       default:
-        keys.seen(handle, event);
+        if (!keys.isDisplaced(handle, event)) keys.seen(handle, event);
     }
   }
 
   private makeKey(event: ReplayEvent, handle: ExactNumber, origin: number): void {
     const connection = this.tables.connectionOf(event);
-    this.tables.keys.make(handle, origin, event, connection, this.userOf(event));
+    const maker = this.userOf(event) ?? printedId(event.fields);
+    this.tables.keys.make(handle, origin, event, connection, maker);
   }
 }

@@ -50,6 +50,8 @@ export class Keys {
   private readonly connections = new NumberList();
   /** Numbers the creators of keys: a user, or a connection whose user is unknown. */
   private readonly makers = new Map<string | Connection | number, number>();
+  /** By handle number, the key that had it when another HSM gave it out. Session keys are local to an HSM. */
+  private readonly displaced = new Map<number, number>();
   /** Keys first seen when they were inserted into an HSM, in time order. */
   private readonly arrived: number[] = [];
 
@@ -66,7 +68,7 @@ export class Keys {
 
   /**
    * @param origin a bit of `KeyIs`
-   * @param user who is logged in on the connection, if known
+   * @param user the name or else the id of its sender, if either is known
    */
   make(
     handle: ExactNumber,
@@ -96,6 +98,7 @@ export class Keys {
       }
       if (all.is(known, KeyIs.disconnected)) all.setBits(known, KeyIs.replaced);
       else all.setEnd(known, event, KeyIs.replaced);
+      if (!all.isFirstOn(known, hsm)) this.displaced.set(number, known);
     }
     const key = this.add(number, KeyIs.made | origin, hsm, event);
     const { session } = event.fields;
@@ -118,6 +121,16 @@ export class Keys {
   private wasMade(key: number, hsm: HsmLife, bits: number): void {
     this.all.setBits(key, KeyIs.made | bits, KeyIs.appeared);
     this.all.addMark(key, hsm, this.all.beginTime.at(key));
+  }
+
+  /** Whether an event is about a key whose handle another HSM has since given to a key that it has not copied. */
+  isDisplaced(handle: ExactNumber, event: ReplayEvent): boolean {
+    const { all, displaced } = this;
+    if (displaced.size === 0) return false;
+    const number = all.handles.numberOf(handle);
+    const [key, latest] = [displaced.get(number), this.latest.at(number)];
+    if (key === undefined || all.is(latest, KeyIs.token)) return false;
+    return this.isOwn(key, event) && !all.isFirstOn(latest, event.start.life);
   }
 
   /** Records that an HSM has a key. */

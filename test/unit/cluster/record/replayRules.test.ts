@@ -69,6 +69,39 @@ describe('the replay of a cluster', () => {
     );
   });
 
+  it('keeps apart session keys that have one handle on two HSMs at once', () => {
+    const { cluster, hsms } = threeHsms();
+    const one = cluster.connect(hsms[0]).logIn('payments_app');
+    const other = cluster.connect(hsms[1]).logIn('signing_app');
+    const [first, second] = [one.makeSessionKey(), other.makeSessionKey()];
+    one.deleteKey(first);
+    other.exportKey(second, 77);
+    other.deleteKey(second);
+    const withOneHandle = (event: KnownEvent): KnownEvent => ({
+      ...event,
+      text: event.text.replace(new RegExp(`(?<=Handle\\s*: )${second}\\b`), String(first)),
+    });
+    const { keys } = new ClusterRecord(
+      recordLogs(cluster.events.map((own) => own.map(withOneHandle))),
+    );
+    assert.deepEqual(
+      [...keys.withHandle(first)]
+        .map(({ kind, marks }) => [kind, marks.map(({ hsm }) => hsm.name)])
+        .slice(1),
+      [['session', [hsmNames.second]]],
+    );
+  });
+
+  it('judges the kind of a key by the other keys of its user id, if the login is not in the log', () => {
+    const { cluster, hsms } = threeHsms();
+    const [one, other] = [0, 1].map(() => cluster.connect(hsms[2]).logIn('payments_app'));
+    const start = hsms[2].events.length;
+    for (let round = 0; round < 3; round++) one!.deleteKey(one!.makeSessionKey());
+    const kept = other!.makeSessionKey();
+    const { keys } = new ClusterRecord(recordLogs([hsms[2].events.slice(start)]));
+    assert.equal(keys.withHandleAt(kept, Infinity)?.kind, 'session');
+  });
+
   it('keeps a key that was copied out, and one whose kind is unknown', () => {
     const { cluster, hsms } = threeHsms();
     const payments = cluster.connect(hsms[0]).logIn('payments_app');
