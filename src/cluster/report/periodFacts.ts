@@ -4,7 +4,7 @@ import { getOrAdd } from '../../log/maps';
 import type { Steps } from '../../log/slices';
 import type { RecordFacts } from '../findings/activity/recordFacts';
 import { eachInSteps } from '../findings/series';
-import type { Tally } from '../findings/activity/tally';
+import type { Activity } from '../findings/activity/activity';
 import type { Verdict } from '../findings/verdict';
 import { roleOf } from '../record/clusterState';
 import { type Place, rowOf } from '../record/recordLog';
@@ -58,9 +58,9 @@ export function* accessOf({ facts, history }: Verdict): Steps<readonly Access[]>
       const role = userRole(facts, user, time) ?? roleOf(claimed);
       return { user, role, logins: 0, refused: 0, last: null };
     });
-  for (const [user, { tally }] of history.logins) {
-    const logins = tally.between(facts.from, Infinity);
-    const { last, places, count } = tally;
+  for (const [user, own] of history.logins) {
+    const logins = own.between(facts.from, Infinity);
+    const { last, places, count } = own;
     if (logins > 0) Object.assign(of(user, last, places.at(count - 1)), { logins, last });
   }
   const { places, times } = yield* facts.events.refusedLogins();
@@ -82,14 +82,14 @@ export interface BackupEvent {
 
 /** The completed backups and restores, in time order. */
 export function backupsOf({ facts, history }: Verdict): readonly BackupEvent[] {
-  const listed = (change: BackupEvent['change'], { places, times }: Tally): BackupEvent[] =>
-    Array.from(places.values(), (event, at) => ({
+  const listed = (change: BackupEvent['change'], activity: Activity): BackupEvent[] =>
+    Array.from(activity.places.values(), (event, at) => ({
       change,
-      time: times.at(at),
+      time: activity.timeAt(at),
       hsm: facts.hsmOf(event),
       event,
     }));
-  return [...listed('backup', history.backups.tally), ...listed('restore', history.restores.tally)]
+  return [...listed('backup', history.backups), ...listed('restore', history.restores)]
     .filter(({ time }) => facts.isInTime(time))
     .sort((one, other) => one.time - other.time);
 }

@@ -18,7 +18,7 @@ export function sessionKeys({ history, state, clock }: InventoryFacts): Group {
   const summaries = new Map<Member, string>();
   for (const [user, own] of groupedBy(activities, (activity) => activity.user)) {
     const total = (...verbs: readonly string[]): number =>
-      own.reduce((sum, { verb, tally }) => sum + (verbs.includes(verb) ? tally.count : 0), 0);
+      own.reduce((sum, { verb, count }) => sum + (verbs.includes(verb) ? count : 0), 0);
     const keys = open.get(user) ?? [];
     const counts = [total('create'), total('import'), total('export'), keys.length];
     const name = user === undefined ? l10n.t('unknown users') : formatName(user);

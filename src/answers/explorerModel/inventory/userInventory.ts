@@ -74,7 +74,7 @@ function usualWork({ verdict, history, state }: InventoryFacts): (user: Inventor
     const own = routines.get(name) ?? [];
     const routine = own.find(({ verb }) => verb === 'export') ?? own[0];
     if (routine !== undefined) return capitalised(`${routine.what}, ${routine.howOften}`);
-    const logins = history.logins.get(name)?.tally.count ?? 0;
+    const logins = history.logins.get(name)?.count ?? 0;
     return logins === 0
       ? l10n.t('No login in the log')
       : l10n.t('No routine. Logged in {0}', formatTimes(logins));

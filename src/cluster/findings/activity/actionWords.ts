@@ -2,9 +2,9 @@ import * as l10n from '@vscode/l10n';
 import { opcodeByName } from '../../../log/reference/opcodes';
 import { formatInteger } from '../../../log/text/quantities';
 import { commandOf, verbOf } from '../../record/commands';
-import { formatKeys, nameOf, type MentionedKey } from './keyWords';
 import { formatLength, formatName, formatNames, formatSome, formatTimes } from '../phrases';
 import { distinct, lengthOf, type Timed } from '../series';
+import { formatKeys, nameOf, type MentionedKey } from './keyWords';
 import type { Sender } from './senders';
 import { describeClause, formatDoer, type Doer, type Wording } from './wording';
 

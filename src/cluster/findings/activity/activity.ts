@@ -1,17 +1,16 @@
-import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
+import { firstAtLeast } from '../../../log/ordering/binarySearch';
 import { orderByTime } from '../../../log/ordering/orderByTime';
 import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { Place } from '../../record/recordLog';
-import { IntegerList, none } from '../../record/tables/columns';
+import { IntegerList, none, NumberList } from '../../record/tables/columns';
 import type { Login } from '../../record/tables/loginColumns';
-import { eachInSteps } from '../series';
+import { day, dayOf, eachInSteps } from '../series';
 import { arePairs } from './actionWords';
 import type { RecordFacts } from './recordFacts';
 import type { Sender } from './senders';
 import { ActionRow } from './tables/actionTable';
 import { loginRow, type LoginRow } from './tables/loginTable';
-import { Tally } from './tally';
 
 /** A key of unknown kind counts as persistent. */
 export type ObjectClass =
@@ -37,10 +36,8 @@ export interface Act {
 
 /** Accounts that a job creates over and over. */
 export interface Family {
-  /** Printable: `ci_*`, or `a temporary account of alice`. */
+  /** Printable: `ci_*`. */
   readonly label: string;
-  /** Whether the label is a pattern of names, and not a phrase. */
-  readonly isNamed: boolean;
   /** Whether its accounts are deleted again within `shortLife`. */
   readonly isShortLived: boolean;
 }
@@ -64,7 +61,8 @@ export class Activity implements Act {
   readonly verb: Act['verb'];
   readonly object: ObjectClass;
   readonly detail: string | undefined;
-  readonly tally = new Tally();
+  readonly places = new NumberList();
+  private readonly timeList = new NumberList();
   /** For logins, the index of each among the record's logins. */
   private readonly logins = new IntegerList();
   private knownKeys: Int32Array | undefined;
@@ -82,7 +80,7 @@ export class Activity implements Act {
     const [first] = parts;
     if (parts.length === 1 && first.subject === subject) return first;
     const joined = new Activity(first.facts, subject, first);
-    for (const part of parts) yield* eachInSteps(part.tally.count, (at) => joined.take(part, at));
+    for (const part of parts) yield* eachInSteps(part.count, (at) => joined.take(part, at));
     const order = yield* orderByTime(joined.times);
     const merged = new Activity(first.facts, subject, first);
     yield* eachInSteps(order.length, (at) => merged.take(joined, order[at] ?? 0));
@@ -92,17 +90,51 @@ export class Activity implements Act {
   /** @param login for a login, its index among the record's logins */
   add(place: Place, time: number, login = none): void {
     if (login !== none) this.logins.add(login);
-    this.tally.add(place, time);
+    this.places.add(place);
+    this.timeList.add(time);
   }
 
-  private take({ tally, logins }: Activity, index: number): void {
-    this.add(tally.places.at(index), tally.times.at(index), logins.at(index));
+  get count(): number {
+    return this.timeList.length;
+  }
+
+  get first(): number {
+    return this.timeAt(0);
+  }
+
+  get last(): number {
+    return this.timeAt(this.count - 1);
+  }
+
+  /** The index of the first act at or after a time, which is also how many came before it. */
+  indexAt(time: number): number {
+    return firstAtLeast(this.times, time);
+  }
+
+  /** How many acts are in [from, to). */
+  between(from: number, to: number): number {
+    return this.indexAt(to) - this.indexAt(from);
+  }
+
+  /** The UTC days that have acts, each by its start in Unix µs. */
+  get perDay(): readonly { readonly day: number; readonly count: number }[] {
+    const days = [];
+    for (let from = 0; from < this.count;) {
+      const start = dayOf(this.timeAt(from)) * day;
+      const to = Math.max(from + 1, this.indexAt(start + day));
+      days.push({ day: start, count: to - from });
+      from = to;
+    }
+    return days;
+  }
+
+  private take(from: Activity, index: number): void {
+    this.add(from.places.at(index), from.timeAt(index), from.logins.at(index));
   }
 
   filtered(isKept: (index: number) => boolean): Activity {
     const kept = new Activity(this.facts, this.subject, this);
-    for (let index = 0; index < this.tally.count; index++)
-      if (isKept(index)) kept.take(this, index);
+    for (let index = 0; index < this.count; index++) if (isKept(index)) kept.take(this, index);
     return kept;
   }
 
@@ -118,9 +150,7 @@ export class Activity implements Act {
   /** What tells a sender without a name from others, if anything does. */
   get knownBy(): 'id' | 'connection' | undefined {
     if (typeof this.subject !== 'symbol') return undefined;
-    return typeof this.facts.record.traceOf(this.tally.places.at(0)) === 'string'
-      ? 'id'
-      : 'connection';
+    return typeof this.facts.record.traceOf(this.places.at(0)) === 'string' ? 'id' : 'connection';
   }
 
   /** A key that is equal for all activities with the same kind of act. */
@@ -129,7 +159,7 @@ export class Activity implements Act {
   }
 
   private get sample(): readonly ActionRow[] {
-    const { count } = this.tally;
+    const { count } = this;
     const length = Math.min(count, maxSample);
     return Array.from({ length }, (_, at) => this.rowAt(Math.floor((at * count) / length)));
   }
@@ -148,21 +178,25 @@ export class Activity implements Act {
 
   /** Unix µs. */
   get times(): Float64Array {
-    return this.tally.times.values();
+    return this.timeList.values();
+  }
+
+  timeAt(index: number): number {
+    return this.timeList.at(index);
   }
 
   rowAt(index: number): ActionRow {
-    return new ActionRow(this.facts, this.tally.places.at(index), this.tally.times.at(index));
+    return new ActionRow(this.facts, this.places.at(index), this.timeAt(index));
   }
 
-  rows({ from, to }: Range = { from: 0, to: this.tally.count }): ActionRow[] {
+  rows({ from, to }: Range = { from: 0, to: this.count }): ActionRow[] {
     return Array.from({ length: to - from }, (_, at) => this.rowAt(from + at));
   }
 
   /** Splits the acts into runs at each pause longer than `pause`, and after each `longest`. */
   *runs(
     pause: number,
-    { from: first, to: end }: Range = { from: 0, to: this.tally.count },
+    { from: first, to: end }: Range = { from: 0, to: this.count },
     longest = Infinity,
   ): Generator<Range, void, undefined> {
     const { times } = this;
@@ -176,12 +210,11 @@ export class Activity implements Act {
   /** The key of each act, as its index among the record's keys, or `none`. */
   *keys(): Steps<Int32Array> {
     if (this.knownKeys !== undefined) return this.knownKeys;
-    const { facts, tally } = this;
-    const keys = new Int32Array(tally.count);
-    yield* eachInSteps(tally.count, (at) => {
-      const [handle] = facts.keysOf(tally.places.at(at));
-      keys[at] =
-        handle === undefined ? none : facts.record.keys.indexAt(handle, tally.times.at(at));
+    const { facts } = this;
+    const keys = new Int32Array(this.count);
+    yield* eachInSteps(this.count, (at) => {
+      const [handle] = facts.keysOf(this.places.at(at));
+      keys[at] = handle === undefined ? none : facts.record.keys.indexAt(handle, this.timeAt(at));
     });
     return (this.knownKeys = keys);
   }
@@ -192,13 +225,13 @@ export class Activity implements Act {
   }
 
   loginAt(index: number): LoginRow | undefined {
-    if (index < 0 || index >= this.tally.count) return undefined;
+    if (index < 0 || index >= this.count) return undefined;
     return loginRow(this.facts, this.loginOf(index));
   }
 
   /** The first login later than a time. */
   loginAfter(time: number): LoginRow | undefined {
-    return this.loginAt(time < this.tally.first ? 0 : lastAtOrBefore(this.times, time) + 1);
+    return this.loginAt(this.indexAt(time + 1));
   }
 }
 

@@ -14,7 +14,7 @@ export function doerOf({ subject, verb }: Activity): Doer {
   if (verb === 'backup') return l10n.t('AWS');
   if (subject === undefined) return { phrase: l10n.t('an unknown user') };
   if (typeof subject === 'symbol') return { phrase: subject.description ?? '' };
-  return subject.isNamed ? subject.label : { phrase: subject.label };
+  return subject.label;
 }
 
 export function formatSubject(activity: Activity): string {

@@ -82,6 +82,11 @@ export class AuditContext {
     return this.bySubject.get(subject) ?? [];
   }
 
+  /** The activities of a subject, without its failures. */
+  workOf(subject: Subject): readonly Activity[] {
+    return this.activitiesOf(subject).filter(({ verb }) => verb !== 'fail');
+  }
+
   /**
    * Whether something happened on enough days, over a long enough time, to count as routine.
    * @param times ascending
@@ -121,36 +126,31 @@ export class AuditContext {
    */
   usualOf(activity: Activity): Activity {
     return getOrAdd(this.usual, activity, () => {
-      const { subject, kind, tally } = activity;
+      const { subject, kind, places } = activity;
       const own = this.departures.get(subject)?.filter((one) => one.activity?.kind === kind) ?? [];
       const apart = new Set(own.flatMap(({ rows }) => rows.map(({ event }) => event)));
-      return apart.size === 0
-        ? activity
-        : activity.filtered((at) => !apart.has(tally.places.at(at)));
+      return apart.size === 0 ? activity : activity.filtered((at) => !apart.has(places.at(at)));
     });
   }
 
   /** The times of an activity's acts before a time, without incidents and set-up if any are left. */
   usualTimes(activity: Activity, until = Infinity): Float64Array {
-    const { times, tally } = this.usualOf(activity);
-    const end = tally.indexAt(until);
-    const isApart = new Uint8Array(end).fill(1, 0, tally.indexAt(this.setUpEnd));
+    const own = this.usualOf(activity);
+    const end = own.indexAt(until);
+    const isApart = new Uint8Array(end).fill(1, 0, own.indexAt(this.setUpEnd));
     for (const { time, last = time } of this.visits.get(activity.subject) ?? [])
-      isApart.fill(1, tally.indexAt(time), tally.indexAt(last + 1));
-    const all = times.subarray(0, end);
+      isApart.fill(1, own.indexAt(time), own.indexAt(last + 1));
+    const all = own.times.subarray(0, end);
     const usual = isApart.includes(1) ? all.filter((_, at) => isApart[at] === 0) : all;
     return usual.length > 0 ? usual : all;
   }
 
   /** On how many days a subject had been at work before a time, going by its most regular activity. */
   pastOf(subject: Subject, time: number, most = Infinity): number {
-    return this.activitiesOf(subject).reduce(
-      (days, { verb, times, tally }) =>
-        verb === 'fail'
-          ? days
-          : Math.max(days, daysOf(times.subarray(0, tally.indexAt(time)), most)),
-      0,
+    const days = this.workOf(subject).map((own) =>
+      daysOf(own.times.subarray(0, own.indexAt(time)), most),
     );
+    return Math.max(0, ...days);
   }
 
   /** Whether a time is so early in the log that work which seems to begin then may be older than the log. */

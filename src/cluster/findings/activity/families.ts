@@ -1,4 +1,3 @@
-import * as l10n from '@vscode/l10n';
 import { addTo, groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { UserLife } from '../../record/tables/users';
@@ -41,9 +40,9 @@ function byStem(all: readonly Made[]): ReadonlyMap<string, Made[]> {
 }
 
 /**
- * Finds the accounts that one admin creates over and over: those whose names differ only in a
- * number or a random suffix, and those that are all deleted again soon. An account with another creator, role or form
- * of name is no member, and neither is one that is used long after the others would be gone.
+ * Finds the accounts that one admin creates over and over, and whose names differ only in a number or a
+ * random suffix. An account with another creator or role is no member, and neither is one that is used
+ * long after the others would be gone.
  * @returns the family of each member's name
  */
 export function* familiesOf(
@@ -68,18 +67,15 @@ export function* familiesOf(
   const isBrief = ({ user, time }: Made): boolean =>
     Math.min(user.ended?.time ?? Infinity, facts.end) - time < shortLife;
   const isUsedLate = ({ user, time }: Made): boolean =>
-    (logins.get(user.name)?.tally.last ?? time) - time >= shortLife;
-  const add = (all: Made[], label: string, isNamed: boolean): void => {
-    if (runsOf(all.sort(byTime), occasionPause).length <= habitOccasions) return;
-    const isShortLived = 100 * all.filter(isBrief).length >= usualPercent * all.length;
-    const family = { label, isNamed, isShortLived };
-    for (const one of all)
-      if (!(isShortLived && isUsedLate(one))) families.set(one.user.name, family);
-  };
-  for (const [creator, all] of byCreator) {
-    for (const [stem, own] of byStem(all)) if (stem !== '') add(own, `${formatName(stem)}*`, true);
-    const others = all.filter((one) => !families.has(one.user.name) && isBrief(one));
-    add(others, l10n.t('a temporary account of {0}', formatName(creator)), false);
+    (logins.get(user.name)?.last ?? time) - time >= shortLife;
+  for (const made of byCreator.values()) {
+    for (const [stem, all] of byStem(made)) {
+      if (stem === '' || runsOf(all.sort(byTime), occasionPause).length <= habitOccasions) continue;
+      const isShortLived = 100 * all.filter(isBrief).length >= usualPercent * all.length;
+      const family = { label: `${formatName(stem)}*`, isShortLived };
+      for (const one of all)
+        if (!(isShortLived && isUsedLate(one))) families.set(one.user.name, family);
+    }
     yield;
   }
   return families;

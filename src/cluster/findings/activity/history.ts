@@ -29,7 +29,7 @@ export interface History {
 
 export function* readHistory(facts: RecordFacts): Steps<History> {
   const logins = new Map<string, Activity>();
-  const loginTimes = new NumberList();
+  const times = new NumberList();
   yield* eachInSteps(facts.record.logins.length, (number) => {
     const { user, since, event } = facts.record.logins.at(number);
     if (since === undefined || event === undefined || !(since < facts.to)) return;
@@ -39,20 +39,14 @@ export function* readHistory(facts: RecordFacts): Steps<History> {
       () => new Activity(facts, user, { verb: 'login', object: 'cluster' }),
     );
     own.add(event, since, number);
-    loginTimes.add(since);
+    times.add(since);
   });
   const backups = yield* ofService('CN_BACKUP_END', facts);
   const restores = yield* ofService('CN_RESTORE_END', facts);
   const activities = yield* readWork(facts);
   const unseenCopies = yield* copiesOfUnseenHsms(facts);
-  return {
-    activities,
-    logins,
-    loginTimes: loginTimes.values().sort(),
-    backups,
-    restores,
-    unseenCopies,
-  };
+  const loginTimes = times.values().sort();
+  return { activities, logins, loginTimes, backups, restores, unseenCopies };
 }
 
 function* ofService(wanted: string, facts: RecordFacts): Steps<Activity> {
@@ -89,7 +83,7 @@ function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
     const commands = yield* events.commands((opcode) => verbOf(opcode) === verb);
     activities.push(yield* bySender(commands, actOf, facts));
   }
-  return activities.flat().sort((one, other) => one.tally.first - other.tally.first);
+  return activities.flat().sort((one, other) => one.first - other.first);
 }
 
 export function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): ObjectClass {
@@ -144,7 +138,7 @@ function* bySender(
     const user = facts.senders.of(place);
     const byUser = getOrAdd(byAct, act, () => new Map());
     const activity = getOrAdd(byUser, user, () => new Activity(facts, user, act));
-    if (activity.tally.count === 0) activities.push(activity);
+    if (activity.count === 0) activities.push(activity);
     activity.add(place, time);
   });
   return activities;

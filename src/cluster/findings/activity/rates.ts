@@ -49,7 +49,7 @@ export function formatUsualRate(
 ): string {
   const usual = context.usualTimes(activity, until);
   if (daysOf(usual, 2) > 1) return formatRate(usual);
-  return l10n.t('{0} so far', formatTimes(activity.tally.indexAt(until)));
+  return l10n.t('{0} so far', formatTimes(activity.indexAt(until)));
 }
 
 function isRound(rate: number): boolean {

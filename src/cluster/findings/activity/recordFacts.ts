@@ -14,10 +14,10 @@ import type { KeyLife } from '../../record/tables/keys';
 import type { Login } from '../../record/tables/loginColumns';
 import type { Change } from '../../record/tables/presence';
 import type { UserLife } from '../../record/tables/users';
-import type { MentionedKey } from './keyWords';
 import { day, distinct, eachInSteps } from '../series';
-import type { Delivery } from './delivery';
 import { AuditedEvents } from './auditedEvents';
+import type { Delivery } from './delivery';
+import type { MentionedKey } from './keyWords';
 import { Senders } from './senders';
 import { WrongPasswords } from './wrongPasswords';
 
@@ -338,16 +338,9 @@ export class RecordFacts {
     const isNew = time - (key?.made?.time ?? -Infinity) < copyDelay;
     if (isNew && key?.marks.some(({ hsm }) => hsm.name !== own) === true) return true;
     const others = this.membersAt(time).filter(({ name }) => name !== own);
+    if (this.isPart || !this.canCompareHsms || this.lacksOtherHsms(time)) return undefined;
     const isSeen = others.every((hsm) => this.wroteAfter(hsm, time));
-    if (
-      !isSeen ||
-      this.isPart ||
-      !this.canCompareHsms ||
-      this.gapsBetween(time, time + copyDelay).length > 0
-    ) {
-      return undefined;
-    }
-    return this.lacksOtherHsms(time) ? undefined : false;
+    return isSeen && this.gapsBetween(time, time + copyDelay).length === 0 ? false : undefined;
   }
 
   /** Whether the logs show only one HSM at that time although the cluster may have more. */

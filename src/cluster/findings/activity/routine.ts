@@ -44,15 +44,14 @@ export function routineOf(context: AuditContext): readonly Routine[] {
   return context.routines
     .toSorted((one, other) => objectOrder.indexOf(one.object) - objectOrder.indexOf(other.object))
     .flatMap((activity) => {
-      const { user, verb, object, tally } = context.usualOf(activity);
-      if (tally.count === 0) return [];
-      const { count, first, last, perDay } = tally;
+      const { user, verb, object, count, first, last, perDay, places } = context.usualOf(activity);
+      if (count === 0) return [];
       const words = {
         who: formatDoer(doerOf(activity), true),
         what: formatActivity(activity),
         howOften: formatUsualRate(activity, context),
       };
-      const events = tally.places.values();
+      const events = places.values();
       const isOf = (name: string | undefined): boolean =>
         context.subjectOf(name) === activity.subject;
       return { user, isOf, verb, object, ...words, count, first, last, perDay, events };

@@ -43,7 +43,7 @@ function* bySubject(
     for (const alike of groupedBy(own, ({ kind }) => kind).values())
       joined.push(yield* Activity.merged(alike, subject));
   }
-  return joined.sort((one, other) => one.tally.first - other.tally.first);
+  return joined.sort((one, other) => one.first - other.first);
 }
 
 /**
@@ -70,13 +70,13 @@ function* withoutLogEffects(
       const isOwn = isOfFamily && row.keyKind === undefined && isOnOwnNewKeys([row], context);
       return !isOwn && !isStraySessionKey(row, context);
     });
-    return own.tally.count === 0 ? [] : own;
+    return own.count === 0 ? [] : own;
   });
   const all: Activity[] = [];
   for (const alike of groupedBy(kept, ({ kind }) => kind).values()) {
     const named = alike
       .filter((one) => !one.isUnnamed)
-      .sort((one, other) => other.tally.count - one.tally.count);
+      .sort((one, other) => other.count - one.count);
     const hosts = new Map(alike.map((one) => [one, continuedRoutine(one, named, context)]));
     const pools = poolsOf(
       alike.filter((one) => !hosts.get(one)),
@@ -98,8 +98,8 @@ function poolsOf(
   context: AuditContext,
 ): ReadonlyMap<Activity, Activity | undefined> {
   const brief = alike
-    .filter(({ knownBy, tally }) => knownBy === 'connection' && tally.last - tally.first < day)
-    .map((activity) => ({ activity, time: activity.tally.first, last: activity.tally.last }));
+    .filter(({ knownBy, first, last }) => knownBy === 'connection' && last - first < day)
+    .map((activity) => ({ activity, time: activity.first, last: activity.last }));
   const pools = context.occasionsOf(brief).filter(({ length }) => length > 1);
   return new Map(
     pools.flatMap((pool) => pool.map(({ activity }) => [activity, pool[0]?.activity])),
@@ -131,7 +131,7 @@ function continuedRoutine(
   context: AuditContext,
 ): Activity | undefined {
   const { facts, thresholds } = context;
-  const { first, last, places } = unknown.tally;
+  const { first, last, places } = unknown;
   if (!unknown.isUnnamed || unknown.verb === 'fail') return undefined;
   // If a user id were that of a named user, it would have that name.
   if (unknown.knownBy === 'id') return undefined;
@@ -140,12 +140,12 @@ function continuedRoutine(
   // A gap may only have cast doubt on a login that the log has.
   const mayBeNamed =
     unknown.subject === undefined || facts.record.hsmLoginOf(places.at(0)) !== undefined;
-  return named.find(({ tally, times }) => {
+  return named.find((host) => {
     // A connection that starts such work long after the log's start or a gap continues nothing.
-    const since = first - Math.max(pause, (tally.last - tally.first) / tally.count);
+    const since = first - Math.max(pause, (host.last - host.first) / host.count);
     const wasAtWork = mayBeNamed || facts.gapsBetween(since, first).length > 0;
-    if (tally.first <= first) return wasAtWork && context.isRegular(times);
-    const takesOver = Math.abs(tally.first - last) <= pause;
-    return takesOver && (isRoutine || (context.isEarly(first) && context.isRegular(times)));
+    if (host.first <= first) return wasAtWork && context.isRegular(host.times);
+    const takesOver = Math.abs(host.first - last) <= pause;
+    return takesOver && (isRoutine || (context.isEarly(first) && context.isRegular(host.times)));
   });
 }

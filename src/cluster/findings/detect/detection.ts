@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
+import { formatKeys } from '../activity/keyWords';
 import type { RecordFacts } from '../activity/recordFacts';
 import { mergeKeyOf, ruleOf } from '../activity/stakes';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
-import { formatKeys } from '../activity/keyWords';
 import { gradeOf } from '../rules/levels';
 import { atLeast, isRule } from '../rules/rule';
 import { guidanceOf, ruleText } from '../rules/ruleWords';

@@ -43,7 +43,7 @@ function lackOfLog(rule: Rule, context: AuditContext): string | undefined {
   const { facts, history } = context;
   const commands = history.activities
     .filter((one) => one.object === 'persistent keys' && ruleOf(one) === rule.id)
-    .reduce((sum, { tally }) => sum + tally.between(facts.from, Infinity), 0);
+    .reduce((sum, one) => sum + one.between(facts.from, Infinity), 0);
   if (commands === 0) return reason;
   return l10n.t(
     'Only the whole log can show whether this is routine. Such commands in the loaded part: {0}.',
@@ -122,7 +122,7 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
     );
   const unnamed = context.history.activities
     .filter(({ isUnnamed }) => isUnnamed)
-    .reduce((sum, { tally }) => sum + tally.between(facts.from, Infinity), 0);
+    .reduce((sum, one) => sum + one.between(facts.from, Infinity), 0);
   if (unnamed > 0)
     note(
       'Commands on keys and users whose sender has no name in the log: {0}.',

@@ -13,8 +13,9 @@ import { changesOfControl } from './events/changesOfControl';
 import { fewHsms, hsmTurns } from './events/hsmChanges';
 import { jumpingClocks } from './events/jumpingClocks';
 import { gapsInLogs } from './events/missing';
-import { refusedLogins, slowRefusals } from './events/refusedLogins';
+import { refusedLogins } from './events/refusedLogins';
 import { silentHsms, stillSilentHsms } from './events/silentHsms';
+import { slowRefusals } from './events/slowRefusals';
 import { insertedKeys, unknownCommands } from './events/strangeCommands';
 
 /**

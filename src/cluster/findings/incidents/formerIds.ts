@@ -30,7 +30,7 @@ export function possibleIdsOf(
     ];
     if (question === 'more' && activity !== undefined) {
       const start = timeOf(finding);
-      const at = activity.tally.indexAt(start);
+      const at = activity.indexAt(start);
       const reach = measure?.unit === 'occasions' ? spreeWindow : burstWindow;
       for (let near = Math.max(0, at - maxNeighbours); near < at + maxNeighbours; near++) {
         const time = activity.times[near] ?? Infinity;

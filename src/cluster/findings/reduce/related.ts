@@ -66,14 +66,13 @@ function actsAround(
   reported: Set<Place | undefined>,
   { thresholds: { occasionPause } }: AuditContext,
 ): readonly ActionRow[] {
-  const { tally } = activity;
   const [start, end] = [startOf(rows), endOf(rows)];
   const logins = new Set(rows.map(({ login }) => login?.event));
   const reset = rows[0]?.verb === 'resetPassword' ? start : Infinity;
   const rest: ActionRow[] = [];
-  const last = tally.indexAt(end + occasionPause);
-  for (let at = tally.indexAt(start - occasionPause); at < last; at++) {
-    if (reported.has(tally.places.at(at))) continue;
+  const last = activity.indexAt(end + occasionPause);
+  for (let at = activity.indexAt(start - occasionPause); at < last; at++) {
+    if (reported.has(activity.places.at(at))) continue;
     const row = activity.rowAt(at);
     const { login, time } = row;
     if (login === undefined || !(logins.has(login.event) || login.time > reset)) continue;

@@ -50,8 +50,8 @@ export function formerIncidentNotes(
     const time = timeOfId(id);
     // On a busy cluster, other routines have work at that time too.
     const hasBegun = (activity: Activity): boolean => {
-      const from = activity.tally.indexAt(time);
-      const to = Math.min(from + maxTried, activity.tally.indexAt(time + thresholds.occasionPause));
+      const from = activity.indexAt(time);
+      const to = Math.min(from + maxTried, activity.indexAt(time + thresholds.occasionPause));
       return activity
         .rows({ from, to })
         .some((row) => [row, row.login ?? row].some((one) => id.startsWith(idAt(one.time))));

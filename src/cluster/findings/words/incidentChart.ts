@@ -48,12 +48,11 @@ export function incidentChart(
   if (lead === undefined || isPart) return undefined;
   const { activity, own, stretch } = seriesOf(lead, context) ?? {};
   if (activity === undefined || own === undefined || stretch === undefined) return undefined;
-  const { tally } = activity;
   const log = { from: context.facts.first, to: context.facts.end };
   const { from, to, width } = axisOf(activity, stretch, log, lead.plain.question === 'off-hours');
   const barOf = (time: number): number => Math.floor((time - from) / width);
   const bars = Array.from({ length: barOf(to) + 1 }, (_, bar) =>
-    tally.between(from + bar * width, from + (bar + 1) * width),
+    activity.between(from + bar * width, from + (bar + 1) * width),
   );
   const shares = new Map<number, number>();
   for (const time of own) shares.set(barOf(time), (shares.get(barOf(time)) ?? 0) + 1);
@@ -114,7 +113,7 @@ function seriesOf(
  * Otherwise days, with more of the past than of what followed.
  */
 function axisOf(
-  { tally }: Activity,
+  activity: Activity,
   own: Stretch,
   log: Stretch,
   isAboutHour: boolean,
@@ -127,7 +126,7 @@ function axisOf(
   const hours = around(hour, isAboutHour ? 2 * hourlyPast : hourlyPast, hourlyPast / 2);
   let [past, busy] = [0, 0];
   for (let start = hours.from; start + hour <= own.from; start += hour, past++)
-    busy += Number(tally.between(start, start + hour) > 0);
+    busy += Number(activity.between(start, start + hour) > 0);
   const isBusy = isAboutHour ? busy >= leastBars : busy > past / 3;
   const fits = own.to - own.from <= hourlyPast;
   if (fits && (isBusy || log.to - log.from <= 2 * hourlyPast)) return hours;

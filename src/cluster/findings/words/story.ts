@@ -1,13 +1,11 @@
-import * as l10n from '@vscode/l10n';
 import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import type { IncidentStep } from '../activity/wording';
 import { actsOf, hasActs } from '../detect/finding';
-import { formatName } from '../phrases';
 import { byLevel, isSerious } from '../rules/rule';
-import { byTime, distinct, firstOfEach } from '../series';
-import { backgroundOf } from './background';
+import { byTime, distinct } from '../series';
 import type { DescribedFinding } from './describedFinding';
+import { newWrappingKeys } from './newWrappingKeys';
 import { topicOf, type Topic } from './topics';
 
 /** The steps of an incident, and how many of its findings they leave out. */
@@ -28,7 +26,6 @@ export function storyOf(topics: readonly Topic[], context: AuditContext): Story 
   const split = topics.map(occasionsOf);
   const all = [...split.flatMap((own) => own.slice(0, 1)), ...split.flatMap((own) => own.slice(1))];
   const shown = all.slice(0, maxShown).sort((one, other) => byTime(one.merged, other.merged));
-  const hasReturn = shown.some(({ merged }) => isReturn(merged));
   const given = new Set<string>();
   /** One step for each event, from the finding with the most acts, or the one that adds which HSMs lack them. */
   const steps = new Map<
@@ -41,7 +38,7 @@ export function storyOf(topics: readonly Topic[], context: AuditContext): Story 
     );
     const reasons = distinct([
       ...explained.slice(0, maxShown).flatMap((one) => one.reasons),
-      ...(isSerious(merged.level) ? backgroundOf(merged, hasReturn, context) : []),
+      ...(isSerious(merged.level) ? newWrappingKeys(merged, context) : []),
     ]).filter((reason) => !given.has(reason));
     for (const reason of reasons) given.add(reason);
     // A state, a gap or a silence is only shown at an event, which may have a step of its own.
@@ -58,35 +55,13 @@ export function storyOf(topics: readonly Topic[], context: AuditContext): Story 
       steps.set(key, { count: kept.count, step: { ...kept.step, why: why || undefined } });
     }
   }
-  const ofFindings = Array.from(steps.values(), ({ step }) => step);
   const moreFindings = all.slice(maxShown).reduce((sum, { parts }) => sum + parts.length, 0);
-  return { steps: [...ofFindings, ...loginSteps(shown, ofFindings)].sort(byTime), moreFindings };
+  return { steps: Array.from(steps.values(), ({ step }) => step).sort(byTime), moreFindings };
 }
 
 /** Whether a finding is about a login after a long silence. */
 function isReturn({ plain }: DescribedFinding): boolean {
   return plain.question === 'back' && !hasActs(plain);
-}
-
-/** The logins that happened during the incident, that its steps cite, and that have no step yet. */
-function loginSteps(
-  shown: readonly Topic[],
-  steps: readonly IncidentStep[],
-): readonly IncidentStep[] {
-  const cited = new Set(steps.flatMap(({ events }) => events));
-  const start = shown[0]?.merged.time ?? Infinity;
-  const logins = shown.flatMap(({ parts }) =>
-    parts.flatMap((one) => one.involvement.logins.slice(0, 1)),
-  );
-  return firstOfEach(logins, ({ event }) => event)
-    .filter(
-      ({ event, time }) =>
-        time > start && cited.has(event) && steps.every((step) => step.event !== event),
-    )
-    .map(({ user, time, event }) => {
-      const sentence = l10n.t('{0} logged in.', formatName(user));
-      return { time, sentence, events: [event], event, sure: 'recorded' };
-    });
 }
 
 /** Splits a topic into steps, highest level first. Commands of one login, or at the same time, are one step. */

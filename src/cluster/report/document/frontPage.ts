@@ -197,7 +197,7 @@ function unknownCommands({ verdict }: DocumentFacts): readonly Text[] {
   const all = verdict.context.activities
     .filter(({ verb, detail = '' }) => verb === 'run' && isUnknownOpcode(detail))
     .map(withoutCopies)
-    .map(({ detail, tally }) => ({ detail, count: tally.between(verdict.from, verdict.to) }))
+    .map((one) => ({ detail: one.detail, count: one.between(verdict.from, verdict.to) }))
     .filter(({ count }) => count > 0);
   if (all.length === 0) return [];
   const count = all.reduce((sum, one) => sum + one.count, 0);

@@ -81,7 +81,7 @@ function commands(activities: readonly Activity[], known: DocumentFacts): readon
   );
   const onSessionKeys = activities
     .filter(({ object }) => object === 'session keys')
-    .reduce((sum, { tally }) => sum + tally.between(facts.from, Infinity), 0);
+    .reduce((sum, one) => sum + one.between(facts.from, Infinity), 0);
   const remarks = [
     routine > 0 && l10n.t('Routine, and not listed: {0}.', formatInteger(routine)),
     onSessionKeys > 0 &&
@@ -97,8 +97,8 @@ function commands(activities: readonly Activity[], known: DocumentFacts): readon
 
 /** A client deletes a persistent key with two commands. */
 function eachOnce(activity: Activity, from: number): readonly ActionRow[] {
-  const { verb, tally } = activity;
-  const rows = activity.rows({ from: tally.indexAt(from), to: tally.count });
+  const { verb } = activity;
+  const rows = activity.rows({ from: activity.indexAt(from), to: activity.count });
   if (verb !== 'delete') return rows;
   return rows.filter(({ key, event }) => (key?.ended?.event ?? event) === event);
 }

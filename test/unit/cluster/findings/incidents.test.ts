@@ -46,7 +46,6 @@ describe('an incident', () => {
       incident.steps.map(({ sentence }) => sentence),
       [
         'security_officer reset the password of payments_app.',
-        'payments_app logged in.',
         'payments_app exported key 7, wrapped with key 77.',
       ],
     );

@@ -132,28 +132,6 @@ describe('the steps of an incident', () => {
     assert.doesNotMatch(incident.advice, /password/);
   });
 
-  it('say that the account had been silent, or was created again', () => {
-    const after = (happens: Scenario): string =>
-      reasons(
-        judge((cluster) => {
-          visit(cluster, 'signing_app');
-          happens(cluster);
-          visit(cluster, 'signing_app', (client) => client.exportKey(7, 77));
-        }).incidents.find(({ keys }) => keys.includes('7')) ?? assert.fail(),
-      );
-    assert.match(
-      after((cluster) => cluster.pass(16 * aDay)),
-      /Before this login, signing_app had been silent for 16 days\./,
-    );
-    const again = after((cluster) => {
-      visit(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
-      cluster.pass(3 * aDay);
-      visit(cluster, 'security_officer', (client) => client.createUser('signing_app'));
-      cluster.pass(5 * anHour);
-    });
-    assert.match(again, /created again 5 hours before its login, 3 days after it was deleted\./);
-  });
-
   it('say that the wrapping key had just been imported', () => {
     const incident = first((cluster) => {
       const [key = 0] = oldKeys(cluster, 1);

@@ -4,14 +4,14 @@ import type { ExactNumber } from '../../../../log/text/exactNumber';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Actor } from '../../../record/actors';
 import { createdTypeOf, documentedName, verbOf } from '../../../record/commands';
-import { rowOf, type Place } from '../../../record/recordLog';
+import { logOf, placeOf, rowOf, type Place } from '../../../record/recordLog';
 import type { KeyLife } from '../../../record/tables/keys';
-import { wrappingKeyOf } from '../../../record/wrappingKeys';
-import type { MentionedKey } from '../keyWords';
+import { wrappingStepOf } from '../../../record/wrappingKeys';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { testOf, type Value, type Where } from '../../rules/values';
 import { distinct } from '../../series';
 import { actionSentence } from '../actionWords';
+import type { MentionedKey } from '../keyWords';
 import type { RecordFacts } from '../recordFacts';
 import type { Sender } from '../senders';
 import { noFailures, type Failures } from '../wrongPasswords';
@@ -122,30 +122,16 @@ export class ActionRow implements FactRow<Columns> {
   /** The key that wrapped an exported key, if the log names it. */
   get wrappingKey(): ExactNumber | undefined {
     if (this.wrapping !== null) return this.wrapping;
-    const { event, facts } = this;
-    const isExport = this.verb === 'export';
-    return (this.wrapping = isExport
-      ? wrappingKeyOf(facts.record.tableOf(event), rowOf(event))
-      : undefined);
+    const step = this.wrappingEvent;
+    return (this.wrapping = step === undefined ? undefined : this.facts.keysOf(step)[0]);
   }
 
-  /** The nearest event of the same session that names the wrapping key. */
+  /** The event that names the wrapping key. */
   get wrappingEvent(): Place | undefined {
-    const { event, facts, wrappingKey } = this;
-    if (wrappingKey === undefined) return undefined;
-    const table = facts.record.tableOf(event);
-    const row = rowOf(event);
-    const sequence = table.exactSequence(row) ?? NaN;
-    for (let distance = 1; distance < table.length; distance++) {
-      const step = [distance, -distance].find(
-        (one) =>
-          table.exactSession(row + one) === table.exactSession(row) &&
-          (table.exactSequence(row + one) ?? NaN) > sequence &&
-          facts.keysOf(event + one)[0] === wrappingKey,
-      );
-      if (step !== undefined) return event + step;
-    }
-    return undefined;
+    const { event, facts, verb } = this;
+    const row =
+      verb === 'export' ? wrappingStepOf(facts.record.tableOf(event), rowOf(event)) : undefined;
+    return row === undefined ? undefined : placeOf(logOf(event), row);
   }
 
   /** Only a password change can target the sender's own account. */
@@ -168,7 +154,7 @@ export class ActionRow implements FactRow<Columns> {
       if (hadToken || hsmLogin === undefined || hsmLogin.named === hsmLogin.from) return undefined;
     }
     const gaps = facts.gapsBetween(
-      facts.record.timeOf(actor.login),
+      record.timeOf(actor.login),
       time,
       hadToken ? undefined : this.hsm,
     );

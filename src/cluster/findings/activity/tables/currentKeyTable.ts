@@ -7,11 +7,11 @@ import { inventoryAtEnd, isLasting, type InventoryKey } from '../../../names/inv
 import { keyColumns, readingOf } from '../../../names/inventoryColumns';
 import { endsEarly, firstSeen } from '../../../names/listedLives';
 import type { Place } from '../../../record/recordLog';
-import { formatKeys, type MentionedKey } from '../keyWords';
 import { formatLength } from '../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { Bounds, Value, Where } from '../../rules/values';
 import { day, distinct, hour } from '../../series';
+import { formatKeys, type MentionedKey } from '../keyWords';
 import type { RecordFacts } from '../recordFacts';
 import type { FactRow, Involved, TableRows } from './factRow';
 

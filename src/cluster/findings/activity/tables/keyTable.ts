@@ -4,11 +4,11 @@ import { copyDelay } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import type { KeyLife } from '../../../record/tables/keys';
 import type { Change } from '../../../record/tables/presence';
-import { formatKeys } from '../keyWords';
 import { formatNames, formatSender } from '../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { testOf, type Value, type Where } from '../../rules/values';
 import { eachInSteps } from '../../series';
+import { formatKeys } from '../keyWords';
 import type { RecordFacts } from '../recordFacts';
 import type { FactRow, Involved, TableRows } from './factRow';
 

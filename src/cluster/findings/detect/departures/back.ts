@@ -59,9 +59,9 @@ function* returnsOf(logins: Activity, context: AuditContext): Search<Return> {
     const made = facts.userAt(user ?? logins.loginOf(at).user, time)?.made?.time ?? -Infinity;
     const left = at === 0 ? facts.first : (logins.loginOf(at - 1).until ?? times[at - 1] ?? 0);
     const worked = context
-      .activitiesOf(logins.subject)
-      .filter(({ tally, verb }) => verb !== 'fail' && tally.first < time)
-      .map(({ tally }) => tally.times.at(tally.indexAt(time) - 1));
+      .workOf(logins.subject)
+      .filter(({ first }) => first < time)
+      .map((one) => one.timeAt(one.indexAt(time) - 1));
     const stayed = older < time || at === 0 ? older : left;
     return time - Math.max(left, stayed, ...worked, facts.wholeSince, made);
   };

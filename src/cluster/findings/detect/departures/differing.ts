@@ -43,7 +43,7 @@ class PartialRow extends ActionRow {
     readonly activity: Activity,
     readonly index: number,
   ) {
-    super(facts, activity.tally.places.at(index), activity.tally.times.at(index));
+    super(facts, activity.places.at(index), activity.timeAt(index));
   }
 
   override get involved(): Involved {
@@ -64,7 +64,7 @@ export const differing: Detector<Detection<PartialRow>> = {
     const unanswered: PartialRow[] = [];
     for (const [activity, rows] of groupedBy(partial, (row) => row.activity)) {
       // If most of these acts miss an HSM, the client is probably set up that way.
-      const isUsual = isMost(rows.length, activity.tally.count);
+      const isUsual = isMost(rows.length, activity.count);
       if (activity.verb === 'login') {
         yield* refusedBySome(
           rows.filter(({ isRefused }) => isRefused),
@@ -146,12 +146,12 @@ function* refusedBySome(
   }
   for (const own of runs) {
     const { activity, index = 0 } = own.at(-1) ?? {};
-    const isOngoing = isStillGoing(own, index + 1 !== activity?.tally.count, context);
+    const isOngoing = isStillGoing(own, index + 1 !== activity?.count, context);
     const [user, time] = [activity?.user ?? '', startOf(own)];
     const { passwords = [], made } = context.facts.userAt(user, time) ?? {};
     const change = passwords.findLast((one) => one.time < time) ?? made;
     // The last change to the user is to blame only if no login has worked on all HSMs since.
-    const isFirst = change !== undefined && activity?.tally.indexAt(change.time) === own[0]?.index;
+    const isFirst = change !== undefined && activity?.indexAt(change.time) === own[0]?.index;
     const causedBy = isFirst ? change.event : undefined;
     yield { ...factsOf(own, 'logins'), isOngoing, causedBy, repeatKey: activity };
   }
@@ -172,9 +172,8 @@ function* partialRows(
   yield;
   const suspects = new Map<Place, { readonly row: PartialRow; readonly on: string[] }>();
   for (const activity of activities) {
-    const { places, times } = activity.tally;
-    yield* eachInSteps(activity.tally.count, (at) => {
-      const [place, time] = [places.at(at), times.at(at)];
+    yield* eachInSteps(activity.count, (at) => {
+      const [place, time] = [activity.places.at(at), activity.timeAt(at)];
       let serving = 0;
       for (const hsm of record.hsms) if (isServing(hsm, time, context)) serving++;
       if ((copies[logOf(place)]?.[rowOf(place)] ?? 0) + 1 >= serving) return;

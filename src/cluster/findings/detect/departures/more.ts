@@ -1,5 +1,6 @@
 /** Finds far more acts within a window of time than ever before. */
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../../../log/maps';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { arePairs } from '../../activity/actionWords';
@@ -14,7 +15,7 @@ import { day, lengthOf, startOf } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import type { Measure } from '../finding';
 import { formatRarity } from './rarity';
-import { surgesOf, type Surge, type SurgeLimits } from './surges';
+import { measureOf, surgesOf, type Surge, type SurgeLimits } from './surges';
 
 interface More extends Detection<ActionRow> {
   readonly activity: Activity;
@@ -71,7 +72,7 @@ function moreOf(
 ): More {
   const rows = activity.rows(surge);
   const days = context.pastOf(activity.subject, startOf(rows));
-  const measure = { unit, measured: surge.size, usual: surge.peak, limit: surge.limit, days };
+  const measure = { ...measureOf(surge, unit), days };
   return { rule, activity, question: 'more', rows, measure, surge, window, size: surge.size };
 }
 
@@ -95,7 +96,7 @@ export const bursts: Detector<More> = {
       if (isMild && !isOnKeys) continue;
       // Creating keys is harmless until it fills an HSM.
       const least = isOnKeys ? burstKeys * (verb === 'create' ? creationFactor : 1) : burstUsers;
-      const targets = yield* targetsOf(activity, context);
+      const targets = yield* targetsOf(activity);
       let before = -Infinity;
       for (const surge of yield* surgesOf(times, targets, { window, least, factor }, context)) {
         const isUsual = surge.laterDays > 0;
@@ -118,18 +119,14 @@ export const bursts: Detector<More> = {
   ...words,
 };
 
-/** Numbers the key or user of each act. The temporary accounts of a family are one. */
-function* targetsOf(activity: Activity, context: AuditContext): Steps<Int32Array | undefined> {
+/** Numbers the key or user of each act. */
+function* targetsOf(activity: Activity): Steps<Int32Array | undefined> {
   if (activity.verb === 'create') return undefined;
   if (activity.object === 'persistent keys') return yield* activity.keys();
-  const numbers = new Map<unknown, number>();
-  return Int32Array.from(activity.times, (_, at) => {
-    const { user } = activity.rowAt(at);
-    const subject = context.subjectOf(user);
-    const target = typeof subject === 'object' && subject.isShortLived ? subject : user;
-    if (target !== undefined && !numbers.has(target)) numbers.set(target, numbers.size);
-    return numbers.get(target) ?? -1;
-  });
+  const numbers = new Map<string, number>();
+  return Int32Array.from(activity.rows(), ({ user }) =>
+    user === undefined ? -1 : getOrAdd(numbers, user, () => numbers.size),
+  );
 }
 
 /** Many occasions of harmful work within a few days. */
@@ -209,7 +206,7 @@ function* beyondPast(
 ): Search<More> {
   const { pastDays, learningPeriod } = context.thresholds;
   const { subject, times, verb } = activity;
-  const born = Math.min(...context.activitiesOf(subject).map(({ tally }) => tally.first));
+  const born = Math.min(...context.activitiesOf(subject).map((one) => one.first));
   const pastFrom = born + pastDays * day;
   for (const surge of yield* surgesOf(times, undefined, { ...limits, pastFrom }, context)) {
     const time = times[surge.from] ?? 0;

@@ -52,7 +52,7 @@ export const firstOccasions: Detector<NewAct> = {
     const { occasionPause } = context.thresholds;
     for (const work of workOf(context)) {
       const { activity } = work;
-      const { verb, tally } = activity;
+      const { verb } = activity;
       const isRoutine = context.isRoutine(activity);
       const [first] = activity.runs(occasionPause, undefined, isRoutine ? day : Infinity);
       if (first === undefined) continue;
@@ -61,11 +61,11 @@ export const firstOccasions: Detector<NewAct> = {
         yield found;
         continue;
       }
-      const isOld = context.isEarly(tally.first);
+      const isOld = context.isEarly(activity.first);
       const later = (): readonly ActionRow[] => {
         const usual = context.usualOf(activity);
-        const from = usual.tally.indexAt(endOf(found.rows) + 1);
-        return usual.rows({ from, to: usual.tally.count });
+        const from = usual.indexAt(endOf(found.rows) + 1);
+        return usual.rows({ from, to: usual.count });
       };
       yield {
         ...found,
@@ -139,23 +139,22 @@ export const newCommands: Detector<NewAct> = {
   isCircumstantial: true,
   *find(context) {
     const { occasionPause, pastDays } = context.thresholds;
-    const unknown = new Map(
-      context.activitiesOf(undefined).map((one) => [one.kind, one.tally.first]),
-    );
+    const unknown = new Map(context.activitiesOf(undefined).map((one) => [one.kind, one.first]));
     for (const activity of context.activities) {
-      const { subject, verb, object, tally, times } = activity;
-      if (subject === undefined || (unknown.get(activity.kind) ?? Infinity) < tally.first) continue;
+      const { subject, verb, object, times } = activity;
+      if (subject === undefined || (unknown.get(activity.kind) ?? Infinity) < activity.first)
+        continue;
       if (verb === 'copy') yield keptKeys(activity, context);
       const [first] = activity.runs(occasionPause, undefined, day);
       if (
         first === undefined ||
-        context.pastOf(subject, tally.first - occasionPause, pastDays) < pastDays
+        context.pastOf(subject, activity.first - occasionPause, pastDays) < pastDays
       )
         continue;
       const isAsked =
         (verb === 'run' && !isStrange(activity)) ||
         (object === 'session keys' && (verb === 'export' || verb === 'import'));
-      if (!isAsked || (context.isEarly(tally.first) && context.isRegular(times))) continue;
+      if (!isAsked || (context.isEarly(activity.first) && context.isRegular(times))) continue;
       yield {
         rule: 'unusual-command',
         activity,
@@ -189,23 +188,23 @@ export const newCommands: Detector<NewAct> = {
  */
 function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {
   const { facts, thresholds } = context;
-  const { subject, tally } = copies;
+  const { subject } = copies;
   const making = context
     .activitiesOf(subject)
     .filter(({ verb }) => verb === 'create' || verb === 'import');
   // An application gets its persistent keys on its first day.
-  const born = Math.min(...making.map((one) => one.tally.first));
-  const from = tally.indexAt(born + thresholds.setUpPeriod);
+  const born = Math.min(...making.map((one) => one.first));
+  const from = copies.indexAt(born + thresholds.setUpPeriod);
   const [first] = copies.runs(
     thresholds.spreeWindow,
-    { from, to: tally.count },
+    { from, to: copies.count },
     thresholds.routineSpan,
   );
   if (first === undefined || first.to - first.from < thresholds.burstKeys) return undefined;
   const rows = copies.rows(first);
   const time = startOf(rows);
   const earlier = making.map((one) =>
-    one.times.subarray(0, one.tally.indexAt(time - thresholds.occasionPause)),
+    one.times.subarray(0, one.indexAt(time - thresholds.occasionPause)),
   );
   const days = Math.max(...earlier.map((times) => daysOf(times)));
   // A lone HSM copies no key.

@@ -42,17 +42,8 @@ export function* newValuesOf(
   needsRepeat: boolean,
   context: AuditContext,
 ): Steps<readonly NewValue[]> {
-  const {
-    occasionPause,
-    retiredAfter,
-    pauseFactor,
-    learningPeriod,
-    routineDays,
-    routineSpan,
-    novelDays,
-    patternFactor,
-  } = context.thresholds;
-  const { times, tally } = activity;
+  const { occasionPause, retiredAfter, pauseFactor, routineDays } = context.thresholds;
+  const { times } = activity;
   const uses = new Map<number, Use>();
   const starts: { use: Use; time: number; indexes: number[]; pause: number | undefined }[] = [];
   yield* eachInSteps(times.length, (at) => {
@@ -64,13 +55,10 @@ export function* newValuesOf(
     const isBack =
       use !== undefined &&
       pause >= Math.max(retiredAfter, pauseFactor * use.longestPause) &&
-      daysOf(times.subarray(tally.indexAt(use.last + day), at), routineDays + 1) > routineDays;
+      daysOf(times.subarray(activity.indexAt(use.last + day), at), routineDays + 1) > routineDays;
     if (use === undefined || isBack) {
-      if (use === undefined)
-        uses.set(
-          value,
-          (use = { first: at, began: time, last: time, longestPause: 0, days: 1, open: undefined }),
-        );
+      use ??= { first: at, began: time, last: time, longestPause: 0, days: 1, open: undefined };
+      uses.set(value, use);
       use.open = [];
       starts.push({ use, time, indexes: use.open, pause: isBack ? pause : undefined });
     } else if (pause > occasionPause || time - (times[use.open?.[0] ?? 0] ?? 0) >= day)
@@ -80,21 +68,19 @@ export function* newValuesOf(
     use.longestPause = Math.max(use.longestPause, pause);
     use.last = time;
   });
+  const { startPeriod, learningPeriod, routineSpan, novelDays, patternFactor } = context.thresholds;
   const novel = starts.filter(({ use, time, pause }) => {
-    const age = time - tally.first;
+    const age = time - activity.first;
     const isRoutine =
       use.days >= routineDays && (dayOf(use.last) - dayOf(use.began)) * day >= routineSpan;
-    return (
-      pause !== undefined ||
-      !(age < context.thresholds.startPeriod || (age < learningPeriod && isRoutine))
-    );
+    return pause !== undefined || !(age < startPeriod || (age < learningPeriod && isRoutine));
   });
   const allDays = new Set(novel.map(({ time }) => dayOf(time))).size;
   const usualDays = daysOf(times) - 1 - allDays;
   const hasPattern =
     (allDays <= novelDays || allDays * patternFactor <= usualDays) &&
     !(needsRepeat && usualDays < 1);
-  const workDays = tally.perDay.map((one) => dayOf(one.day));
+  const workDays = activity.perDay.map((one) => dayOf(one.day));
   const daysBefore = (time: number): number => firstAtLeast(workDays, dayOf(time));
   let [seen, today] = [0, NaN];
   // A value that broke the pattern at the time stays a finding, however many new values follow.

@@ -110,7 +110,7 @@ export function isReconnection(
 export function isAdmin(logins: Activity): boolean {
   return (
     logins.loginAt(0)?.value('role') === 'crypto officer' ||
-    logins.loginAt(logins.tally.count - 1)?.value('role') === 'crypto officer'
+    logins.loginAt(logins.count - 1)?.value('role') === 'crypto officer'
   );
 }
 

@@ -1,15 +1,16 @@
 /** Finds a routine that works on, or wraps with, a key that does not fit its pattern. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
-import { rowOf } from '../../../record/recordLog';
+import { rowOf, type Place } from '../../../record/recordLog';
 import { none } from '../../../record/tables/columns';
 import { wrappingKeyOf } from '../../../record/wrappingKeys';
 import type { Activity } from '../../activity/activity';
 import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
+import { formatKeys } from '../../activity/keyWords';
+import type { RecordFacts } from '../../activity/recordFacts';
 import { keyRules, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
-import { formatKeys } from '../../activity/keyWords';
 import { formatLength } from '../../phrases';
 import { dayOf, eachInSteps, startOf, timesOf } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
@@ -24,14 +25,7 @@ interface Odd extends Detection<ActionRow> {
 }
 
 export const outOfPattern: Detector<Odd> = {
-  rules: [
-    'key-exported',
-    'key-deleted',
-    'key-imported',
-    'key-shared',
-    'key-modified',
-    'unusual-command',
-  ],
+  rules: [...Object.values(keyRules).filter((id) => id !== keyRules.create), 'unusual-command'],
   needs: ['whole log'],
   *find(context) {
     for (const activity of context.activities) {
@@ -97,71 +91,58 @@ const wrapDelay = 2e6;
 /** Stand-in values for a wrapping key that the log does not name, and for one that was just generated. */
 const [unnamed, generated] = [2 ** 31 - 1, 2 ** 31 - 2];
 
+/** The wrapping key of an export, as its index among the record's keys. */
+function wrappingValueOf(event: Place, time: number, facts: RecordFacts): number {
+  const table = facts.record.tableOf(event);
+  const wrappingKey = wrappingKeyOf(table, rowOf(event));
+  if (wrappingKey !== undefined) return facts.record.keys.indexAt(wrappingKey, time);
+  // Not every mechanism logs its key, so a missing one is a change unless it may have been lost.
+  const isAtEdge = [0, table.length - 1].some(
+    (row) => Math.abs(table.time(row) - time) <= wrapDelay,
+  );
+  return isAtEdge || facts.gapsBetween(time, time + wrapDelay).length > 0 ? none : unnamed;
+}
+
 function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
   const { facts, thresholds } = context;
   const { record } = facts;
-  const isOwnNew = (key: number, time: number, age: number): boolean => {
-    const { origin, made } = record.keys.at(key);
-    return origin === 'generated' && time - (made?.time ?? -Infinity) < age;
+  const { places, count } = activity;
+  const isOnSessionKeys = activity.object === 'session keys';
+  const isOfFamily = typeof activity.subject === 'object';
+  const values = new Int32Array(count);
+  const isJustGenerated = (at: number, age: number): boolean => {
+    const key = values[at] ?? none;
+    const life = key === none || key >= generated ? undefined : record.keys.at(key);
+    return (
+      life?.origin === 'generated' && activity.timeAt(at) - (life.made?.time ?? -Infinity) < age
+    );
   };
-  const values = new Int32Array(activity.tally.count);
-  yield* eachInSteps(
-    values.length,
-    (at) => {
-      const [event, time] = [activity.tally.places.at(at), activity.tally.times.at(at)];
-      const table = record.tableOf(event);
-      const wrappingKey = wrappingKeyOf(table, rowOf(event));
-      if (wrappingKey !== undefined) {
-        const key = record.keys.indexAt(wrappingKey, time);
-        // Each account of a family makes its own keys.
-        const isOwn =
-          typeof activity.subject === 'object' &&
-          key !== none &&
-          isOwnNew(key, time, thresholds.newKeyAge);
-        values[at] = isOwn ? generated : key;
-        return;
-      }
-      // Not every mechanism logs its key, so a missing one is a change unless it may have been lost.
-      const isAtEdge = [0, table.length - 1].some(
-        (row) => Math.abs(table.time(row) - time) <= wrapDelay,
-      );
-      values[at] =
-        isAtEdge || facts.gapsBetween(time, time + wrapDelay).length > 0 ? none : unnamed;
-    },
-    512,
-  );
+  const read = (at: number): void => {
+    values[at] = wrappingValueOf(places.at(at), activity.timeAt(at), facts);
+    // Each account of a family makes its own keys.
+    if (isOfFamily && isJustGenerated(at, thresholds.newKeyAge)) values[at] = generated;
+  };
+  yield* eachInSteps(count, read, 512);
   let adopted = 0;
-  for (const newValue of yield* newValuesOf(
-    activity,
-    values,
-    activity.object === 'session keys',
-    context,
-  )) {
+  for (const newValue of yield* newValuesOf(activity, values, isOnSessionKeys, context)) {
     const [first = 0] = newValue.indexes;
-    const key = values[first] ?? none;
     // Unknown senders may be several applications.
-    if (activity.object === 'session keys' && activity.rowAt(first).sender === undefined) continue;
+    if (isOnSessionKeys && activity.rowAt(first).sender === undefined) continue;
     // No one outside knows a key that was generated in an HSM, so it is a rotation. For exports of persistent
     // keys, the routine must also have changed its wrapping key before.
-    const isRotation =
-      activity.object === 'session keys'
-        ? key === unnamed ||
-          (key < generated && isOwnNew(key, activity.times[first] ?? 0, thresholds.routineSpan))
-        : newValue.isAdopted && adopted++ > 0;
+    const isRotation = isOnSessionKeys
+      ? values[first] === unnamed || isJustGenerated(first, thresholds.routineSpan)
+      : newValue.isAdopted && adopted++ > 0;
     const odd = oddOf(activity, 'wrapping key', newValue);
     // An application with several keys of its own uses some of them seldom.
     const isFew =
-      activity.object === 'session keys' &&
+      isOnSessionKeys &&
       odd.rows.length < thresholds.burstKeys &&
       odd.rows.every(
         ({ wrappingKey = 0, time }) =>
           record.keys.withHandleAt(wrappingKey, time)?.origin !== 'imported',
       );
-    yield {
-      ...odd,
-      values,
-      lowered: [isRotation ? 'rotation' : isFew && 'few'],
-    };
+    yield { ...odd, values, lowered: [isRotation ? 'rotation' : isFew && 'few'] };
   }
 }
 
@@ -173,10 +154,7 @@ function* otherKeys(activity: Activity, context: AuditContext): Search<Odd> {
   for (const newValue of found) {
     if (newValue.pause !== undefined) continue;
     const isRotation = newValue.isAdopted && adopted++ > 0;
-    yield {
-      ...oddOf(activity, 'key', newValue),
-      lowered: [isRotation && 'rotation'],
-    };
+    yield { ...oddOf(activity, 'key', newValue), lowered: [isRotation && 'rotation'] };
   }
 }
 

@@ -53,13 +53,11 @@ export function isExplained(
   if (facts.events.withCopies(Unsuccessful.unreadable).some(isOwn)) return true;
   // Another user id is another user, but a connection may be anyone's.
   const mayBeSame = (other: Activity): boolean => {
-    if (knownBy === 'id') return other.knownBy !== 'id' && other.tally.first > from - day;
-    return isUnnamed
-      ? other.tally.first > activity.tally.first
-      : other.isUnnamed && other.knownBy !== 'id';
+    if (knownBy === 'id') return other.knownBy !== 'id' && other.first > from - day;
+    return isUnnamed ? other.first > activity.first : other.isUnnamed && other.knownBy !== 'id';
   };
   const alike = atOnce(context.shared(latestFirst)).get(kind) ?? [];
-  return alike.some((other) => mayBeSame(other) && other.tally.between(from, to) > 0);
+  return alike.some((other) => mayBeSame(other) && other.between(from, to) > 0);
 }
 
 /** The activities of each kind, those that began last first: they are the likeliest successors. */
@@ -82,19 +80,15 @@ export function isHandover(
   const { occasionPause, routineSpan, alikeFactor, stopRuns } = context.thresholds;
   const span = Math.min(to - from, routineSpan);
   const work = context
-    .activitiesOf(subject)
-    .filter(
-      ({ tally, verb }) =>
-        verb !== 'fail' &&
-        tally.between(from - span, from) > stopRuns &&
-        tally.between(from + occasionPause, to - occasionPause) === 0,
-    );
-  const takesOver = (successor: Subject, { kind, tally: old }: Activity): boolean => {
-    const { tally } = context.activitiesOf(successor).find((one) => one.kind === kind) ?? {};
+    .workOf(subject)
+    .filter((one) => one.between(from - span, from) > stopRuns)
+    .filter((one) => one.between(from + occasionPause, to - occasionPause) === 0);
+  const takesOver = (successor: Subject, old: Activity): boolean => {
+    const taken = context.activitiesOf(successor).find(({ kind }) => kind === old.kind);
     // The two may overlap for a while.
-    if (tally?.between(from - span / 2, from - span / 4) !== 0) return false;
-    const [before, after] = [old.between(from - span, from), tally.between(from, from + span)];
-    const isPrompt = tally.between(from - span / 4, from + occasionPause) > 0;
+    if (taken?.between(from - span / 2, from - span / 4) !== 0) return false;
+    const [before, after] = [old.between(from - span, from), taken.between(from, from + span)];
+    const isPrompt = taken.between(from - span / 4, from + occasionPause) > 0;
     return isPrompt && alikeFactor * Math.min(before, after) >= Math.max(before, after);
   };
   return (
@@ -116,7 +110,7 @@ export function mayBeHoliday(
 ): boolean {
   const { thresholds } = context;
   const { stopCount, stopMargin, stopLength, unusualHours: reach, pauseFactor } = thresholds;
-  const { times, tally } = activity;
+  const { times } = activity;
   const least = stopCount / stopMargin;
   const comparison = {
     grain: stopLength / stopCount,
@@ -128,11 +122,9 @@ export function mayBeHoliday(
   const usualIn = (start: number): number =>
     usualWork(times, { from: start, to: start + reach }, comparison, thresholds)?.count ?? 0;
   const isAtPace = (start: number): boolean =>
-    pauseFactor * tally.between(start, start + reach) >= usualIn(start);
+    pauseFactor * activity.between(start, start + reach) >= usualIn(start);
   const [before, after] = [from + 1 - reach, to];
-  // Busy work may run on every day of the week and still rest on holidays.
-  const isBusy = to - from > day && median(tally.perDay.map(({ count }) => count)) >= stopCount;
-  if (to - from < reach || !(isBusy || rests(activity, context))) return false;
+  if (to - from < reach || !rests(activity, context)) return false;
   const isEdge = (inside: number, outside: number): boolean =>
     usualIn(inside) >= stopCount / 2 && isAtPace(outside);
   if (isEdge(from + 1, before) || isEdge(to - reach, after)) return false;
@@ -140,7 +132,7 @@ export function mayBeHoliday(
   const [away, atWork] = [new Set<Subject>(), new Set<Subject>()];
   for (const other of context.routines.filter((one) => one.subject !== activity.subject)) {
     const [usual = 0, now = 0, later = 0] = [-weeks, 0, weeks].map((shift) =>
-      other.tally.between(from + shift, to + shift),
+      other.between(from + shift, to + shift),
     );
     if (Math.max(usual, later) < least) continue;
     if (thresholds.alikeFactor * now < Math.max(usual, later)) away.add(other.subject);
@@ -157,15 +149,16 @@ export function mayBeHoliday(
  * Whether a pause in a schedule's first week comes again a week later, as a weekend does.
  * @param slack how early or late a run may be, in µs
  */
-export function isFirstRest({ tally }: Activity, { from, to }: Stretch, slack: number): boolean {
-  const isComparable = from - week < tally.first && to - from < week && to + week <= tally.last;
-  return isComparable && tally.between(from + week + slack, to + week - slack) === 0;
+export function isFirstRest(activity: Activity, { from, to }: Stretch, slack: number): boolean {
+  const isComparable =
+    from - week < activity.first && to - from < week && to + week <= activity.last;
+  return isComparable && activity.between(from + week + slack, to + week - slack) === 0;
 }
 
 /** Whether some day of the week usually has far less than the others. */
-function rests({ tally }: Activity, { thresholds }: AuditContext): boolean {
+function rests(activity: Activity, { thresholds }: AuditContext): boolean {
   const counts = Array.from({ length: 7 }, () => 0);
-  for (const one of tally.perDay)
+  for (const one of activity.perDay)
     counts[dayOf(one.day) % 7] = (counts[dayOf(one.day) % 7] ?? 0) + one.count;
   return thresholds.alikeFactor * Math.min(...counts) < median(counts);
 }

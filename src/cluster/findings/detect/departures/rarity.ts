@@ -23,7 +23,7 @@ export function formatRarity(activity: Activity, count: number, context: AuditCo
   const days = daysOf(activity.times);
   const did = `${formatSubject(activity)} ${formatActivity(activity, 'past')}`;
   const rarity =
-    count === activity.tally.count
+    count === activity.count
       ? l10n.t('In {0} of log, this is the only time that {1}.', length, did)
       : days === 1
         ? l10n.t('In {0} of log, this is the only day on which {1}.', length, did)

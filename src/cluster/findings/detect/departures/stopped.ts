@@ -139,8 +139,8 @@ function areAllCutOff(
     if (until > from + graceTime) return false;
     if (until > from - graceTime) ended++;
   }
-  const isAtWork = ({ object, tally }: Activity): boolean =>
-    object.endsWith('keys') && tally.between(from + graceTime, to - graceTime) > 0;
+  const isAtWork = (activity: Activity): boolean =>
+    activity.object.endsWith('keys') && activity.between(from + graceTime, to - graceTime) > 0;
   return ended > 1 && !history.activities.some(isAtWork);
 }
 
@@ -157,18 +157,18 @@ function silenceOf(
   context: AuditContext,
 ): Omit<Silence, 'measure'> {
   const { facts, horizon, thresholds } = context;
-  const { tally, verb, user } = activity;
+  const { verb, user } = activity;
   const isOpen = to >= horizon;
   // The service backs up a cluster every day, whatever the team does.
   const limit = verb === 'backup' ? Infinity : due + thresholds.ongoingLimit;
   const last = isOpen ? Math.min(horizon, limit) : to;
-  const next = isOpen ? undefined : tally.places.at(tally.indexAt(to));
+  const next = isOpen ? undefined : activity.places.at(activity.indexAt(to));
   const failure = context
     .activitiesOf(activity.subject)
-    .find((one) => one.verb === 'fail' && one.tally.between(from, to) > 0);
+    .find((one) => one.verb === 'fail' && one.between(from, to) > 0);
   const hsms = facts.membersAt(from).map(({ name }) => name);
   const row = absence({ time: from, last, by: user ?? activity.rowAt(index).by, hsms }, [
-    tally.places.at(index),
+    activity.places.at(index),
     next,
   ]);
   return {
@@ -209,7 +209,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
     const isMissed = length >= missed && !isFirstRest(activity, pause, missed / (2 * stopRuns + 1));
     // The silence of a deleted account is reported only if it was active until its deletion.
     const isDeleted = deletionOf(activity, pause.from, context) <= pause.to;
-    if (isDeleted && activity.tally.between(pause.from - day, pause.from) < overdueCount) continue;
+    if (isDeleted && activity.between(pause.from - day, pause.from) < overdueCount) continue;
     const limit = isMissed && !isDeleted ? stopRuns : stopCount;
     const comparison = {
       grain: Math.min(stopLength, length / stopRuns / stopCount),
@@ -290,7 +290,7 @@ function* pausesOf(times: Float64Array, horizon: number, least: number): Steps<r
 function* absencesOf(logins: Activity, context: AuditContext): Search<Silence> {
   const { facts, thresholds, horizon } = context;
   const { occasionPause, longLoginFactor, pastDays } = thresholds;
-  const { times, tally } = logins;
+  const { times } = logins;
   const pauses: Pause[] = [];
   /** Until when it was certainly logged in, and until when it may have been. */
   let [left, until, longest] = [-Infinity, -Infinity, 0];
@@ -301,27 +301,22 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Silence> {
     until = Math.max(until, login.left ?? login.until ?? Infinity);
     const to = times[index + 1] ?? horizon;
     const isLong = to - until >= Math.max(occasionPause, longLoginFactor * longest);
-    if (isLong && left === until && left - tally.first >= pastDays * day)
+    if (isLong && left === until && left - logins.first >= pastDays * day)
       pauses.push({ from: left, to, index, longest });
     else if (!context.isSetUp(to))
       longest = Math.max(longest, to - (facts.isJoinTime(to, occasionPause) ? until : left));
   });
   for (const pause of pauses) {
     const { from, to } = pause;
-    const hasWork = context
-      .activitiesOf(logins.subject)
-      .some((one) => one.verb !== 'fail' && one.tally.between(from + copyDelay, to) > 0);
-    if (
-      hasWork ||
-      deletionOf(logins, from, context) <= to ||
-      isExplained(logins, pause, [], context)
-    )
+    if (context.workOf(logins.subject).some((one) => one.between(from + copyDelay, to) > 0))
+      continue;
+    if (deletionOf(logins, from, context) <= to || isExplained(logins, pause, [], context))
       continue;
     const measure = {
       unit: 'µs',
       measured: to - from,
       usual: pause.longest,
-      days: Math.floor((from - tally.first) / day),
+      days: Math.floor((from - logins.first) / day),
     } as const;
     yield {
       ...silenceOf(logins, pause, from, context),

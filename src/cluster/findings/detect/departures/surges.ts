@@ -3,6 +3,7 @@ import type { Steps } from '../../../../log/slices';
 import type { Range } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import { day, dayOf, daysOf, eachInSteps } from '../../series';
+import type { Measure } from '../finding';
 
 /** Far more within a window of time than in any earlier one. */
 export interface Surge extends Range {
@@ -82,6 +83,10 @@ export function* surgesOf(
   };
   yield* eachInSteps(times.length, step, 32_768);
   return surges;
+}
+
+export function measureOf({ size, peak, limit }: Surge, unit: Measure['unit']): Measure {
+  return { unit, measured: size, usual: peak, limit };
 }
 
 /** The least time that so many items in a row have taken. */

@@ -22,7 +22,7 @@ interface Turns extends Detection<TurnRow> {
   readonly isJoining?: boolean;
 }
 
-export function turnRow(turn: Turn, { name: hsm }: Hsm, last = turn.time): TurnRow {
+function turnRow(turn: Turn, { name: hsm }: Hsm, last = turn.time): TurnRow {
   const { time, place, before } = turn;
   return {
     ...absence({ time, last, hsm }, [before?.place, place]),
@@ -30,6 +30,12 @@ export function turnRow(turn: Turn, { name: hsm }: Hsm, last = turn.time): TurnR
     sure: 'recorded',
     turn,
   };
+}
+
+/** The turns of one kind up to the end of the period, in time order. */
+export function turnsOf(hsm: Hsm, what: Turn['what'], { to }: RecordFacts): TurnRow[] {
+  const turns = hsm.turns.filter((turn) => turn.what === what && turn.time < to);
+  return turns.sort(byTime).map((turn) => turnRow(turn, hsm));
 }
 
 export const hsmTurns: Detector<Turns> = {
@@ -40,19 +46,10 @@ export const hsmTurns: Detector<Turns> = {
     const { facts, thresholds } = context;
     const { occasionPause } = thresholds;
     for (const hsm of facts.record.hsms) {
-      const occasions = (
-        what: Turn['what'],
-        isKept: (turn: Turn) => boolean = () => true,
-      ): TurnRow[][] => {
-        const turns = hsm.turns.filter(
-          (one) => one.what === what && one.time < facts.to && isKept(one),
-        );
-        return context.occasionsOf(turns.sort(byTime).map((turn) => turnRow(turn, hsm)));
-      };
       const isCut = !facts.isPart && facts.lacksBeginning(hsm);
       const isJoining = ({ time }: Pick<Turn, 'time'>): boolean => time - hsm.first < occasionPause;
       const about = { hsm: hsm.name, joins: 'hsm', repeatKey: hsm.name } as const;
-      for (const rows of occasions('restart'))
+      for (const rows of context.occasionsOf(turnsOf(hsm, 'restart', facts)))
         yield {
           ...about,
           rule: 'hsm-restarted',
@@ -61,7 +58,8 @@ export const hsmTurns: Detector<Turns> = {
           mergeKey: `restarts ${hsm.name}`,
           lowered: [!isCut && rows.every(isJoining) && 'new-hsm'],
         };
-      for (const rows of occasions('restore', ({ time }) => !context.isSetUp(time))) {
+      const restores = turnsOf(hsm, 'restore', facts).filter(({ time }) => !context.isSetUp(time));
+      for (const rows of context.occasionsOf(restores)) {
         if (!rows.every(isJoining)) yield { ...about, rule: 'hsm-restored', rows };
         // All new HSMs are one habit.
         else

@@ -6,9 +6,9 @@
 import * as l10n from '@vscode/l10n';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatTimes } from '../../phrases';
-import { byTime, lengthOf } from '../../series';
+import { lengthOf } from '../../series';
 import type { Detection, Detector } from '../detector';
-import { turnRow, type TurnRow } from './hsmChanges';
+import { turnsOf, type TurnRow } from './hsmChanges';
 
 export const jumpingClocks: Detector<Detection<TurnRow> & { readonly hsm: string }> = {
   rules: ['clock-jumped'],
@@ -17,12 +17,8 @@ export const jumpingClocks: Detector<Detection<TurnRow> & { readonly hsm: string
   *find(context) {
     const { facts, thresholds } = context;
     for (const hsm of facts.record.hsms) {
-      const setbacks = hsm.turns
-        .flatMap((turn) =>
-          turn.what === 'setback' && turn.time < facts.to ? turnRow(turn, hsm) : [],
-        )
-        .filter((row) => largest([row]) >= thresholds.clockJump);
-      for (const rows of context.occasionsOf(setbacks.sort(byTime))) {
+      const isLarge = (row: TurnRow): boolean => largest([row]) >= thresholds.clockJump;
+      for (const rows of context.occasionsOf(turnsOf(hsm, 'setback', facts).filter(isLarge))) {
         const size = largest(rows);
         yield {
           rule: 'clock-jumped',

@@ -51,14 +51,14 @@ export function isOutage({ user, time, last, rows }: Series, context: AuditConte
   const { stopLength, refusalsWithoutLogin: least } = context.thresholds;
   if (context.facts.deletionOf(user, time) !== undefined) return true;
   if (last - time < stopLength || rows.length < least || isOfAdmin(rows)) return false;
-  const work = context.activitiesOf(context.subjectOf(user)).filter(({ verb }) => verb !== 'fail');
+  const work = context.workOf(context.subjectOf(user));
   const countAt = (from: number, back: number): number =>
-    work.reduce((sum, { tally }) => sum + tally.between(from - back, last - back), 0);
+    work.reduce((sum, one) => sum + one.between(from - back, last - back), 0);
   const logins = context.history.logins.get(user);
   const isLoggedIn = (at: number): boolean =>
     logins !== undefined &&
-    logins.tally.first < at &&
-    (logins.loginOf(logins.tally.indexAt(at) - 1).until ?? Infinity) > at;
+    logins.first < at &&
+    (logins.loginOf(logins.indexAt(at) - 1).until ?? Infinity) > at;
   // Connections that were open may finish their work.
   const middle = (time + last) / 2;
   if (countAt(middle, 0) > 0) return false;

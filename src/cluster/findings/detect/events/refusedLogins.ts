@@ -8,8 +8,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatSender, formatTimes } from '../../phrases';
-import { byTime, distinct, endOf, lengthOf, runsOf, startOf, timesOf } from '../../series';
-import { surgesOf } from '../departures/surges';
+import { byTime, endOf, lengthOf, runsOf, startOf } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { changeBefore, isOutage, linksOf } from './refusalCauses';
 import {
@@ -19,7 +18,7 @@ import {
   formatAbsence,
   refusalGuidance,
 } from './refusalWords';
-import { isStillGoing, refusalSeries, type Refusal, type Series } from './refusals';
+import { refusalSeries, type Refusal, type Series } from './refusals';
 
 interface Refusals extends Detection<Refusal | LoginRow> {
   readonly refusals: readonly Refusal[];
@@ -40,7 +39,7 @@ interface Causes {
   readonly total: number;
 }
 
-function* causesOf(context: AuditContext): Steps<Causes> {
+export function* causesOf(context: AuditContext): Steps<Causes> {
   const all = [...(yield* context.shared(refusalSeries)).values()];
   const reported = new Set<Series>();
   const found: Refusals[] = [];
@@ -113,7 +112,7 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
       rule === 'login-after-failures'
         ? context.history.logins.get(refusals[0]?.user ?? '')
         : undefined;
-    const count = logins?.tally.between(startOf(refusals), endOf(refusals)) ?? 0;
+    const count = logins?.between(startOf(refusals), endOf(refusals)) ?? 0;
     const between = count > 0 && l10n.t('It also logged in {0} between them.', formatTimes(count));
     return (
       rule === 'old-password' ? [absent, changed, share] : [absent, share, between, changed, reset]
@@ -127,7 +126,7 @@ export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
       : refusalGuidance(refusals, facts, login !== undefined && isOngoing !== true),
 };
 
-function claim(series: readonly Series[], reported: Set<Series>): readonly Refusal[] {
+export function claim(series: readonly Series[], reported: Set<Series>): readonly Refusal[] {
   for (const one of series) reported.add(one);
   return series.flatMap(({ rows }) => rows).sort(byTime);
 }
@@ -178,8 +177,7 @@ function oldPasswords(
     // An application that has given up is still down.
     const isLockedOut = login === undefined && rows.length >= refusalsWithoutLogin;
     // If only some clients still have the old password, the others log in between the refusals.
-    const isDown =
-      (context.history.logins.get(user)?.tally.between(startOf(rows), last.last) ?? 0) === 0;
+    const isDown = (context.history.logins.get(user)?.between(startOf(rows), last.last) ?? 0) === 0;
     const isLoss =
       isLockedOut ||
       rows.length >= manyFailures * (isDown ? 1 : 2) ||
@@ -227,7 +225,7 @@ function sprays(
   });
 }
 
-function endsInLogin({ nextLogin, last }: Series, { thresholds }: AuditContext): boolean {
+export function endsInLogin({ nextLogin, last }: Series, { thresholds }: AuditContext): boolean {
   return (nextLogin?.time ?? Infinity) - last <= thresholds.occasionPause;
 }
 
@@ -297,94 +295,3 @@ function loginAfter(
   const login = logins?.loginAfter(startOf(refusals));
   return login !== undefined && refusals.length >= least ? { login, refusals } : undefined;
 }
-
-/** Finds a few guesses every few hours, at one name or at many, which stay below the threshold for one series. */
-export const slowRefusals: Detector<Detection<Refusal>> = {
-  rules: ['password-spray', 'refused-logins'],
-  needs: ['whole log'],
-  *find(context) {
-    const {
-      sprayNames,
-      spreeOccasions,
-      spreeWindow: window,
-      spreeFactor: factor,
-    } = context.thresholds;
-    const { unreported } = yield* context.shared(causesOf);
-    const surges = function* (
-      times: readonly number[],
-      values: Int32Array | undefined,
-      least: number,
-    ) {
-      const all = yield* surgesOf(
-        Float64Array.from(times),
-        values,
-        { window, least, factor },
-        context,
-      );
-      return all.filter(
-        ({ laterDays, from }) => laterDays === 0 || !context.isEarly(times[from] ?? 0),
-      );
-    };
-    const reported = new Set<Series>();
-    if (context.rule('password-spray') !== undefined) {
-      const failed = unreported
-        .flatMap((own, user) =>
-          own.flatMap((one) => (endsInLogin(one, context) ? [] : { one, user, time: one.time })),
-        )
-        .sort(byTime);
-      for (const { from, to, size, peak, limit } of yield* surges(
-        timesOf(failed),
-        Int32Array.from(failed, ({ user }) => user),
-        sprayNames,
-      )) {
-        const rows = claim(
-          failed.slice(from, to).map(({ one }) => one),
-          reported,
-        );
-        const measure = { unit: 'users', measured: size, usual: peak, limit } as const;
-        yield { rule: 'password-spray', question: 'more', rows, measure, lowered: ['several'] };
-      }
-    }
-    for (const own of unreported) {
-      const all = own.flatMap((one) => (reported.has(one) ? [] : one.rows));
-      for (const { from, to, size, peak, limit } of yield* surges(
-        timesOf(all),
-        undefined,
-        spreeOccasions,
-      )) {
-        const rows = all.slice(from, to);
-        const measure = { unit: 'logins', measured: size, usual: peak, limit } as const;
-        const hasSucceeded =
-          context.history.logins.get(rows[0]?.user ?? '')?.loginAfter(startOf(rows)) !== undefined;
-        const isOngoing = !hasSucceeded && isStillGoing(rows, false, context);
-        yield {
-          ...linksOf('refused-logins', rows, context),
-          // They are too spread out to coincide with those of another admin.
-          cause: undefined,
-          rule: 'refused-logins',
-          question: 'more',
-          rows,
-          measure,
-          isOngoing,
-          alsoExcusedBy: 'login-after-failures',
-        };
-      }
-    }
-  },
-  describe: ({ rule }, rows, { facts }) =>
-    rule === 'password-spray' ? describeSpray(rows, facts) : describeRefusals(rows, facts),
-  why({ rule, rows, measure: { measured = 0, usual = 0 } = {} }, { facts, thresholds }) {
-    const length = formatLength(thresholds.spreeWindow);
-    const amount =
-      rule === 'password-spray'
-        ? l10n.t('That is {0} names within {1}. The usual peak is {2}.', measured, length, usual)
-        : l10n.t(
-            'That is {0} refusals within {1}. Its usual peak is {2}.',
-            measured,
-            length,
-            usual,
-          );
-    return distinct([formatAbsence(rows, facts), amount]).join(' ');
-  },
-  guidance: ({ rows }, { facts }) => refusalGuidance(rows, facts),
-};

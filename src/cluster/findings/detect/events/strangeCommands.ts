@@ -7,9 +7,9 @@ import { sendersOf } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
+import { formatKeys } from '../../activity/keyWords';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatKeys } from '../../activity/keyWords';
 import type { RuleId } from '../../rules/rule';
 import { day, daysOf, once } from '../../series';
 import { extractionTimes, isNear, isUnknownOpcode } from '../assumptions/measures';
@@ -46,9 +46,8 @@ function* occasionsOf(rule: RuleId, activity: Activity, context: AuditContext): 
   const [first, ...later] = activity.runs(context.thresholds.occasionPause, undefined, day);
   if (first === undefined) return;
   const found = { rule, activity, question: 'new', alsoExcusedBy: 'unusual-command' } as const;
-  const isOld = isRoutine && context.isEarly(activity.tally.first);
-  const rest = (): readonly ActionRow[] =>
-    activity.rows({ from: first.to, to: activity.tally.count });
+  const isOld = isRoutine && context.isEarly(activity.first);
+  const rest = (): readonly ActionRow[] => activity.rows({ from: first.to, to: activity.count });
   yield {
     ...found,
     rows: activity.rows(first),

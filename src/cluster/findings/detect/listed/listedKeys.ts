@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../../log/maps';
 import type { ComparedListing } from '../../../names/comparedListings';
+import { formatKeys, type MentionedKey } from '../../activity/keyWords';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Wording } from '../../activity/wording';
-import { formatKeys, type MentionedKey } from '../../activity/keyWords';
 import { formatNames } from '../../phrases';
 import { distinct } from '../../series';
 import type { Member, ObservationGroup, Observed } from '../observations';
@@ -47,12 +47,7 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
     const byDoubt = groupedBy(membersOf(facts, differences), ({ doubt }) => doubt);
     const describe = (members: readonly KeyMember[]): Wording => {
       const keys = members.map(({ named }) => named);
-      return phrase(
-        formatKeys(keys, true),
-        formatKeys(keys, false),
-        formatListings(members),
-        members,
-      );
+      return phrase(formatKeys(keys, true), formatKeys(keys), formatListings(members), members);
     };
     return Array.from(byDoubt, ([why, members]) => {
       const level = why === undefined ? undefined : 'low';

@@ -1,8 +1,6 @@
 import { failing } from '../../../../../src/cluster/findings/detect/departures/failing';
-import {
-  refusedLogins,
-  slowRefusals,
-} from '../../../../../src/cluster/findings/detect/events/refusedLogins';
+import { refusedLogins } from '../../../../../src/cluster/findings/detect/events/refusedLogins';
+import { slowRefusals } from '../../../../../src/cluster/findings/detect/events/slowRefusals';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { aDay, anHour, command, guess, times, visit } from '../scenarios';

@@ -75,12 +75,8 @@ describe('a family of accounts', () => {
     assert.deepEqual(labelsOf(['app_web1', 'app_sql1', 'app_sign', 'app_k8s1']), ['none']);
   });
 
-  it('may have unrelated names only if its accounts are soon deleted', () => {
-    const names = ['ann', 'bob', 'eve', 'joe'];
-    assert.deepEqual(
-      [labelsOf(names, { isDeleted: true }), labelsOf(names)],
-      [['a temporary account of security_officer'], ['none']],
-    );
+  it('does not have unrelated names', () => {
+    assert.deepEqual(labelsOf(['ann', 'bob', 'eve', 'joe'], { isDeleted: true }), ['none']);
   });
 
   it('is not one name that is used again and again', () => {
@@ -142,13 +138,13 @@ describe('the wrong passwords before a login', () => {
 
   it('include one at the very start of a given time', () => {
     const { count, first } = played().failures[0]!;
-    const within = played().logins.tally.first - first!;
+    const within = played().logins.first - first!;
     assert.deepEqual([count(within), count(within - 1)], [2, 1]);
   });
 
   it('are cleared from the moment of the login', () => {
     const { facts, logins } = played();
-    const { first } = logins.tally;
+    const { first } = logins;
     const open = (time: number) =>
       facts.wrongPasswords
         .sinceLastLogin(time)
@@ -305,10 +301,7 @@ describe('the facts about a period', () => {
     const acts = ({ history }: Verdict) =>
       history.activities.filter(({ verb }) => verb === 'export');
     const whole = verdictOn(events);
-    const [time, login] = [
-      acts(whole)[0]!.tally.first,
-      whole.history.logins.get('payments_app')!.tally.first,
-    ];
+    const [time, login] = [acts(whole)[0]!.first, whole.history.logins.get('payments_app')!.first];
     assert.deepEqual(
       [time, time + 1].map((to) => acts(verdictOn(events, {}, { to })).length),
       [0, 1],

@@ -4,11 +4,11 @@ import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds'
 import type { RuleId } from '../../../../../src/cluster/findings/rules/rule';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import { adviceOn } from '../../../../../src/cluster/findings/words/advice';
-import { backgroundOf } from '../../../../../src/cluster/findings/words/background';
 import { formerIncidentNotes } from '../../../../../src/cluster/findings/words/formerIncidents';
+import { newWrappingKeys } from '../../../../../src/cluster/findings/words/newWrappingKeys';
 import { topicsOf } from '../../../../../src/cluster/findings/words/topics';
 import { finding, quietContext, row } from '../madeUpFindings';
-import { aDay, exportKeys, judge, makeKeys, visit, type Scenario } from '../scenarios';
+import { exportKeys, judge, makeKeys, visit, type Scenario } from '../scenarios';
 import { described, verdictOf } from './madeUpStages';
 
 /** The advice if each act of a scenario, apart from the set-up, were a finding of this rule. */
@@ -89,73 +89,15 @@ describe('the steps in the advice', () => {
   });
 });
 
-describe('the background of a step', () => {
-  /** What is said about the last login of a scenario. */
-  const backgroundAfter = (happens: Scenario, hasReturn = false, isPart = false): string => {
-    const { history, context } = judge(happens, {}, { isPart });
-    const logins = history.logins.get('signing_app')!;
-    const last = described('unusual-login', [logins.loginAt(logins.tally.count - 1)!]);
-    return backgroundOf(last, hasReturn, context).join(' ');
-  };
-  const silentFor =
-    (days: number): Scenario =>
-    (cluster) => {
-      visit(cluster, 'signing_app');
-      cluster.pass(days * aDay);
-      visit(cluster, 'signing_app');
-    };
-  const createdAgain =
-    (days: number): Scenario =>
-    (cluster) => {
-      visit(cluster, 'signing_app');
-      visit(cluster, 'security_officer', (client) => {
-        client.deleteUser('signing_app');
-        client.createUser('signing_app');
-      });
-      cluster.pass(days * aDay);
-      visit(cluster, 'signing_app');
-    };
-
-  it('mentions a silence of fourteen days, and no shorter one', () => {
-    assert.equal(
-      backgroundAfter(silentFor(14.01)),
-      'Before this login, signing_app had been silent for 14 days.',
-    );
-    assert.equal(backgroundAfter(silentFor(13.99)), '');
-  });
-
-  it('measures a silence from the last logout', () => {
-    const background = backgroundAfter((cluster) => {
-      visit(cluster, 'signing_app', () => cluster.pass(5 * aDay));
-      cluster.pass(15 * aDay);
-      visit(cluster, 'signing_app');
-    });
-    assert.equal(background, 'Before this login, signing_app had been silent for 15 days.');
-  });
-
-  it('mentions no silence if another step does, or if only a part of the logs was loaded', () => {
-    assert.deepEqual(
-      [backgroundAfter(silentFor(20), true), backgroundAfter(silentFor(20), false, true)],
-      ['', ''],
-    );
-  });
-
-  it('mentions for fourteen days that an account was created again, and never the silence of the old one', () => {
-    assert.match(
-      backgroundAfter(createdAgain(13.99)),
-      /^signing_app had been created again 14 days before/,
-    );
-    assert.equal(backgroundAfter(createdAgain(14.01)), '');
-  });
-
-  it('names at most two new wrapping keys', () => {
+describe('the reasons for an export', () => {
+  it('name at most two new wrapping keys', () => {
     const { history, context } = judge((cluster) => {
       for (const wrapping of makeKeys(cluster, 3)) exportKeys(cluster, [900], wrapping);
     });
     const acts = history.activities.find(({ verb }) => verb === 'export')!.rows();
-    const background = backgroundOf(described('key-exported', acts), false, context);
+    const reasons = newWrappingKeys(described('key-exported', acts), context);
     assert.deepEqual(
-      background.map((one) => /^Key \d+ had been created/.test(one)),
+      reasons.map((one) => /^Key \d+ had been created/.test(one)),
       [true, true],
     );
   });

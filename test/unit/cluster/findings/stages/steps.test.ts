@@ -81,22 +81,6 @@ describe('the story of an incident', () => {
     );
   });
 
-  it('adds a login that it cites, unless that came before the incident or has a step', () => {
-    const hasLogin = (hours: number, isCited: boolean): boolean => {
-      const login = { user: 'alice', time: at(hours), event: hours * 3600 };
-      const act = { ...row(4, { login }), events: isCited ? [login.event] : [] };
-      return sentences(
-        described('burst', [act]),
-        described('flood', [1]),
-        described('spree', [3]),
-      ).includes('alice logged in.');
-    };
-    assert.deepEqual(
-      [hasLogin(2, true), hasLogin(2, false), hasLogin(0, true), hasLogin(3, true)],
-      [true, false, false, false],
-    );
-  });
-
   it('splits the commands of one login at a pause of ten minutes', () => {
     const stepsAfter = (seconds: number): number => {
       const { history, context } = judge((cluster) =>

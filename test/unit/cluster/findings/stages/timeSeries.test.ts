@@ -62,10 +62,10 @@ describe('a series of times', () => {
   });
 
   it('counts the start of a range and of a day, but not the end', () => {
-    const { tally } = actsAt([0, 23.9, 24, 72]);
-    assert.equal(tally.between(at(0), at(24)), 2);
+    const acts = actsAt([0, 23.9, 24, 72]);
+    assert.equal(acts.between(at(0), at(24)), 2);
     assert.deepEqual(
-      tally.perDay.map((one) => [one.day, one.count]),
+      acts.perDay.map((one) => [one.day, one.count]),
       [
         [at(0), 2],
         [at(24), 1],
@@ -93,7 +93,7 @@ describe('what counts as routine', () => {
   });
 
   it('takes only four occasions for a family of accounts', () => {
-    const family = { label: 'ci_*', isNamed: true, isShortLived: true };
+    const family = { label: 'ci_*', isShortLived: true };
     const isRoutine = (count: number, subject: Activity['subject']) =>
       quietContext().isRoutine(
         atOnce(Activity.merged([actsAt(times(count, (index) => 2 * index))], subject)),

@@ -1,0 +1,78 @@
+import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../../log/slices';
+import type { AuditContext } from '../../activity/auditContext';
+import { formatLength } from '../../phrases';
+import { byTime, distinct, startOf, timesOf, type Timed } from '../../series';
+import { measureOf, surgesOf, type Surge } from '../departures/surges';
+import type { Detection, Detector } from '../detector';
+import { linksOf } from './refusalCauses';
+import { describeSpray, formatAbsence, refusalGuidance } from './refusalWords';
+import { isStillGoing, type Refusal, type Series } from './refusals';
+import { causesOf, claim, endsInLogin } from './refusedLogins';
+
+/** Finds a few guesses every few hours, at one name or at many, which stay below the threshold for one series. */
+export const slowRefusals: Detector<Detection<Refusal>> = {
+  rules: ['password-spray', 'refused-logins'],
+  needs: ['whole log'],
+  *find(context) {
+    const { sprayNames, spreeOccasions } = context.thresholds;
+    const { unreported } = yield* context.shared(causesOf);
+    const reported = new Set<Series>();
+    if (context.rule('password-spray') !== undefined) {
+      const failed = unreported
+        .flat()
+        .filter((one) => !endsInLogin(one, context))
+        .sort(byTime);
+      const numbers = new Map(unreported.map(([first], at) => [first?.user, at]));
+      const users = Int32Array.from(failed, ({ user }) => numbers.get(user) ?? -1);
+      for (const surge of yield* slowSurges(failed, users, sprayNames, context)) {
+        const rows = claim(failed.slice(surge.from, surge.to), reported);
+        const measure = measureOf(surge, 'users');
+        yield { rule: 'password-spray', question: 'more', rows, measure, lowered: ['several'] };
+      }
+    }
+    for (const own of unreported) {
+      const all = own.flatMap((one) => (reported.has(one) ? [] : one.rows));
+      const logins = context.history.logins.get(own[0]?.user ?? '');
+      for (const surge of yield* slowSurges(all, undefined, spreeOccasions, context)) {
+        const rows = all.slice(surge.from, surge.to);
+        const hasSucceeded = logins?.loginAfter(startOf(rows)) !== undefined;
+        yield {
+          ...linksOf('refused-logins', rows, context),
+          // They are too spread out to coincide with those of another admin.
+          cause: undefined,
+          rule: 'refused-logins',
+          question: 'more',
+          rows,
+          measure: measureOf(surge, 'logins'),
+          isOngoing: !hasSucceeded && isStillGoing(rows, false, context),
+          alsoExcusedBy: 'login-after-failures',
+        };
+      }
+    }
+  },
+  describe: (_, rows, { facts }) => describeSpray(rows, facts),
+  why({ rule, rows, measure: { measured = 0, usual = 0 } = {} }, { facts, thresholds }) {
+    const length = formatLength(thresholds.spreeWindow);
+    const sentence =
+      rule === 'password-spray'
+        ? 'That is {0} names within {1}. The usual peak is {2}.'
+        : 'That is {0} refusals within {1}. Its usual peak is {2}.';
+    const amount = l10n.t(sentence, measured, length, usual);
+    return distinct([formatAbsence(rows, facts), amount]).join(' ');
+  },
+  guidance: ({ rows }, { facts }) => refusalGuidance(rows, facts),
+};
+
+/** Leaves out what is usual for the log from its first days on. */
+function* slowSurges(
+  items: readonly Timed[],
+  values: Int32Array | undefined,
+  least: number,
+  context: AuditContext,
+): Steps<readonly Surge[]> {
+  const { spreeWindow: window, spreeFactor: factor } = context.thresholds;
+  const times = Float64Array.from(timesOf(items));
+  const all = yield* surgesOf(times, values, { window, least, factor }, context);
+  return all.filter(({ laterDays, from }) => laterDays === 0 || !context.isEarly(times[from] ?? 0));
+}
