@@ -53,6 +53,8 @@ export function failureTitle(failure: ClientFailure, iso?: IsoTime): string {
 const maxTitleLength = 160;
 /** How much of a long line to keep before its known message or code. */
 const leadLength = 60;
+/** Structured loggers put the reason after their other fields. */
+const reasonField = /(?<=\b(?:err|error|reason|cause)(?:": ?|=))"/;
 
 /** The part of a line that says what failed. */
 function failureWords(line: ClientLine): string {
@@ -68,6 +70,7 @@ function failureWords(line: ClientLine): string {
     messageStart(short),
     short.search(/\bCKR_/),
     short.search(/\w+Exception: /) + leadLength,
+    short.search(reasonField),
   );
   const excess = short.length - maxTitleLength;
   const from = excess > 0 ? Math.min(known - leadLength, excess + 1) : 0;

@@ -100,10 +100,12 @@ export function failureKey(line: ClientLine): string {
   const explanation = explanationOf(line);
   if (explanation?.kind === 'message') return `${explanation.fact.name} ${line.hsm}`;
   if (explanation !== undefined) return `${explanation.fact.name} ${line.function}`;
-  const varying = /"[^"]*"|0x[\da-f]+|\b[\da-f-]{8,}\b|\d+/gi;
   const text = answerText(line.message) ?? fromException(afterTime(line.message));
-  return `${line.module} ${text.slice(0, 300).replace(varying, '#')}`;
+  return `${line.module} ${text.slice(0, 1024).replace(varying, '#')}`;
 }
+
+/** Numbers, and a word in quotes. Several words in quotes are a message, as in JSON and logfmt. */
+const varying = /(?<![^\s:=,([{])"[^"\s]*"|0x[\da-f]+|\b[\da-f-]{8,}\b|\d+/gi;
 
 /** An exception of the JCE provider, without what the application put before it. */
 function fromException(text: string): string {

@@ -94,6 +94,18 @@ describe('an error that no table has', () => {
     assert.match(only(...frames, 'PyKCS11Error: CKR_PIN_LOCKED'), /^PyKCS11Error/);
   });
 
+  it('is shown with its own reason, however long its structured record is', () => {
+    const request = 'c0ffee'.repeat(60);
+    const json = (error: string) => JSON.stringify({ level: 'error', request, error });
+    const logfmt = (error: string) => `level=error request=${request} error="${error}"`;
+    for (const record of [json, logfmt]) {
+      const reasons = ['HSM 1 went quiet', 'HSM 2 went quiet', 'the HSM lost its way'];
+      const all = failures(...reasons.map(record));
+      assert.equal(all.length, 2);
+      assert.match(all.join(), /went quiet.*2 times[^]*lost its way/);
+    }
+  });
+
   it('is shown as the cause of a failure that is known', () => {
     const known = 'java.security.ProviderException: Failed to create a SunPKCS11 provider';
     assert.match(only(known, ownFrame, 'Caused by: java.io.IOException: bad ELF'), /bad ELF/);
