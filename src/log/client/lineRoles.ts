@@ -42,8 +42,11 @@ export const roleOf = perSample((line): Role => {
   return { is: 'failure', key: failureKey(line), mayRepeat, isException };
 });
 
+/** How Java, Logback and .NET join one exception to another. */
+export const causeMarks = ['Caused by: ', 'Wrapped by: ', 'Suppressed: ', '---> '];
+
 export function isCause({ message }: ClientLine): boolean {
-  return message.includes('Caused by: ');
+  return causeMarks.some((mark) => message.includes(mark));
 }
 
 /** An `error` that turns out to be a failure of the client. */

@@ -10,6 +10,7 @@ export type ErrorForm = 'logged' | 'exception' | 'printed' | 'frame' | 'indented
 const errorWords = [
   ...['error', 'fatal', 'panic', 'fail', 'exception', 'unable', 'cannot', "can't", 'could not'],
   ...["couldn't", 'invalid', 'corrupt', 'denied', 'refused', 'no such', 'not found'],
+  ...['segfault', 'segmentation fault'],
 ];
 const ownWords = ['cryptoki', 'cryptotoken', 'crypto11', 'libp11', 'cavium', '_mgmt_util'];
 
@@ -34,13 +35,13 @@ const webWords =
 
 /** As Java, .NET, Node.js, Python, Go and Ruby print a frame, and a crashed JVM that of a library. */
 const frame =
-  /(?<!\S)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|\S\.go:\d+ \+0x|^\s+(?:raise|throw) /;
+  /(?<!\S)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|\S\.go:\d+ \+0x|^\s+(?:raise|throw) |--- End of inner exc/;
 const exception =
   /(?:Exception|\wError)(?:: |\s*$)|\.(?:exceptions|errors)\.\w+(?::|\s*$)|\w\.error: |`Err` value: /;
 /** With its package, it counts at any level: servers log standard output as INFO. */
 const javaException = /[a-z]\.[A-Z]\w{0,128}(?:Exception|Error)(?::|\s*$)/;
 const level =
-  /\b(TRACE|DEBUG?|INFO|NOTICE|WARN(?:ING)?|ERROR?|FATAL|SEVERE|CRIT(?:ICAL)?|PANIC)\b|(?:\[(?:\w+:)?|\b(?:level|severity)"?[=:] ?"?|\t)(trace|debug|info|notice|warn|error|fatal|crit|emerg|panic)| (INF|ERR|FTL)\]|^([IWEF])\d{4} |"level": ?([1-6]0)\b/;
+  /\b(TRACE|DEBUG?|INFO|NOTICE|WARN(?:ING)?|ERROR?|FATAL|SEVERE|CRIT(?:ICAL)?|PANIC)\b|(?:\[(?:\w+:)?|\b(?:level|severity)"?[=:] ?"?|\t|^(?=crit: ))(trace|debug|info|notice|warn|error|fatal|crit|emerg|panic)| (INF|ERR|FTL)\]|^([IWEF])\d{4} |"level": ?([1-6]0)\b/;
 /** Also the numbers of pino and Bunyan. */
 const errorLevel = /^(?:E|F|SEV|CRI|PAN|[56]0$)/i;
 const errorWord = String.raw`(?:${errorWords.join('|')})(?:k?ed|s|ure|ion)?(?![\w/-]|\.\w|"?[=:] ?(?:0|null|nil|false|"")\b)`;
@@ -53,7 +54,7 @@ const toolWord = new RegExp(
 const lastError = new RegExp(String.raw`\n(?:[a-z][\w.-]{0,32}: )?${errorWord}(?:[: ].*)?$`, 'i');
 /** Too common to make an error of a line that does not name the HSM. */
 const ownTrouble =
-  /\bnot (?:supported|available|present)|\bun(?:supported|available)|\btimed out|\bseg(?:mentation )?fault|\bErr\b|^warning:/i;
+  /\bnot (?:supported|available|present)|\bun(?:supported|available)|\btimed out|\bErr\b|^warning:/i;
 
 function formOf(text: string, recordLevel?: string): ErrorForm | undefined {
   if (frame.test(text)) return 'frame';

@@ -65,13 +65,15 @@ describe('an error that no table has', () => {
     'a panic of Rust': ['called `Result::unwrap()` on an `Err` value: Pkcs11(it went quiet)'],
     'a crash in a library': ['# A fatal error: it went quiet', '# C  [libcloudhsm_jce.so+0x1f]'],
     'an indented message': ['fail: Shop.Worker[0]', '      The HSM went quiet'],
+    'a critical indented message': ['crit: Shop.Host[0]', '      The HSM went quiet'],
+    'a crash of a tool': ['Loading the PKCS#11 engine', 'Segmentation fault: it went quiet'],
     'the words of a tool': ['signer: cannot load libcloudhsm_pkcs11.so, it went quiet'],
   };
   for (const [name, lines] of Object.entries(ours)) {
     it(`is quoted if it has ${name}`, () => {
       assert.match(only(healthy, ...lines), /went quiet/);
       assert.match(only(healthy, ...lines), /not known[^]*SDK’s own log/);
-      if (name !== 'an indented message') assert.ok(looksLikeClientLog(lines.join('\n')));
+      if (!name.endsWith('indented message')) assert.ok(looksLikeClientLog(lines.join('\n')));
     });
   }
 
@@ -85,6 +87,20 @@ describe('an error that no table has', () => {
     );
     assert.match(text, /^java.lang.IllegalStateException[^]*Before it: .*Payment 7/);
     assert.match(text, /After it: Caused by: .*cut short[^]*cloudhsm-jce\.log/);
+  });
+
+  it('is one failure with the exceptions that it wraps or suppresses', () => {
+    const [outer, inner] = ['java.io.IOException: no signature', 'java.io.IOException: no HSM'];
+    only(inner, ownFrame, `Wrapped by: ${outer}`, providerFrame);
+    const suppressed = '\tSuppressed: java.io.EOFException';
+    assert.match(only(outer, ownFrame, suppressed, `Caused by: ${inner}`), /no signature/);
+    const dotNet = [
+      'System.InvalidOperationException: no signature',
+      ' ---> Shop.HsmException: it went quiet',
+      '   at Shop.Signer.Run()',
+      '   --- End of inner exception stack trace ---',
+    ];
+    assert.match(only(...dotNet), /went quiet[^]*no signature/);
   });
 
   it('is shown by its last frame of PKCS #11 if a traceback ends with no word of an error', () => {
