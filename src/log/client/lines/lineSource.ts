@@ -12,7 +12,7 @@ const inText = new RegExp(
     String.raw`([\w.-]{1,128}) +\| `,
     String.raw`\[([a-z]\w{0,64}[/-][\w./-]{1,256})\] `,
     // The journal, aws logs tail, the AWS CLI's text, the CloudWatch console's CSV
-    String.raw`${time}([\w.-]{1,128}) [\w./-]{1,64}(?:\[\d+\])?: `,
+    String.raw`${time}(?!ERROR )([\w.-]{1,128}) [\w./-]{1,64}(?:\[\d+\])?: `,
     String.raw`${time}${stream} `,
     String.raw`EVENTS\t\d+\t\d{13}\t([!-~]{1,256})\t`,
     String.raw`\d{13},.*,${stream}\r?$`,
@@ -22,16 +22,22 @@ const inText = new RegExp(
     .map((form) => `^${form}`)
     .join('|'),
 );
-const inJson =
-  /"(?:@?logStream(?:Name)?|container(?:_?id|_?name)?|pod(?:_?name)?|_?hostname)": ?"([!#-[\]-~]{1,256})"/gi;
+/** The most telling members come first: the replicas of a pod have the same container name. */
+const inJson = [
+  '@?logStream(?:Name)?|(?:container|docker)_?id',
+  'pod(?:_?name)?',
+  'container(?:_?name)?',
+  '_?hostname',
+].map((names) => new RegExp(String.raw`"(?:${names})": ?"([!#-[\]-~]{1,256})"`, 'gi'));
 
 /** @param before in a JSON document on one line, the column of the message */
 export function sourceName(printed: string, before = 0): string | undefined {
   const line = before === 0 ? withoutDecoration(printed) : printed;
   if (!isJsonLine(line)) return inText.exec(line)?.slice(1).find(Boolean);
-  if (before === 0) return line.matchAll(inJson).next().value?.[1];
   // Each of its records is a few members long.
-  return [...line.slice(Math.max(0, before - 512), before).matchAll(inJson)].at(-1)?.[1];
+  const record = before === 0 ? line : line.slice(Math.max(0, before - 512), before);
+  const members = inJson.find((one) => record.search(one) >= 0);
+  return members && [...record.matchAll(members)].at(before === 0 ? 0 : -1)?.[1];
 }
 
 /** A hash of a name, as a fraction that is added to a `threadKey`; 0 for none. Must match assembly/client.ts. */

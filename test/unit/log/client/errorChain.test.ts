@@ -199,6 +199,8 @@ describe('a log of several containers', () => {
     'the journal': (name, line) => `Mar 12 03:12:07 ${name} app[1]: ${line}`,
     'aws logs tail': (name, line) => `${time} ecs/${name}/7 ${line}`,
     'JSON lines': (name, log) => JSON.stringify({ container_name: name, log }),
+    Fluentd: (name, log) =>
+      JSON.stringify({ log, kubernetes: { container_name: 'app', pod_name: name } }),
   };
   const busy = clientRecord({ message: 'The HSM could not queue the request for processing' });
   const result = clientRecord({ message: 'C_Sign failed, returning 0x00000006' });
