@@ -23,7 +23,9 @@ export interface Stamp {
 }
 
 const clock = String.raw`(?<hour>\d\d?):(?<minute>\d\d):(?<second>\d\d)(?:[.,](?<fraction>\d{1,9}))?`;
-const zone = String.raw`(?: ?(?<zone>Z|[+-]\d\d:?\d\d|(?:UTC|GMT|${Object.keys(zoneHours).join('|')})\b))?`;
+/** `+0200`, PostgreSQL's `+02`, and `GMT+2`. */
+const offsets = String.raw`[+-]\d\d:?\d\d|[+-](?:0\d|1[0-4])(?![^\s\]])|(?<=UTC|GMT)[+-]\d\d?(?::\d\d)?\b`;
+const zone = String.raw`(?: ?(?:UTC(?=[+-])|GMT(?=[+-]))?(?<zone>Z|${offsets}|(?:UTC|GMT|${Object.keys(zoneHours).join('|')})\b))?`;
 const iso = String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)[T ]${clock}${zone}`;
 const monthName = String.raw`(?<month>\p{L}{3,4})\.?`;
 
