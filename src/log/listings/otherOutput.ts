@@ -1,7 +1,11 @@
-/** Output that people pass as a listing, but that ties no label to a handle. */
+/** Output that people pass as a log or a listing, but that is neither. */
 import * as l10n from '@vscode/l10n';
 import { hasEvents } from '../client/indexing/clientIndex';
+import { decodeClientLine } from '../client/lines/decodeClientLine';
+import { isError, namesHsm } from '../client/lines/errorForms';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
+import { printable } from '../text/printable';
+import { withoutSecrets } from '../text/secrets';
 import { clusterCallNames } from '../trail/clusterChange';
 import { type Listing, noListing } from './listing';
 import { mayBeTrail } from './trailListing';
@@ -18,7 +22,7 @@ const commands: readonly (readonly [string, RegExp])[] = [
 const successfulAnswer =
   /^\s*\{\s*"error_code":\s*0,\s*"data":(?![^]*"(?:error_code|inconsistent)")/;
 /** A call of CloudHSM in a cell: all that a query may leave of CloudTrail's records. */
-const callCell = new RegExp(`[\\t",|] *(?:${clusterCallNames.join('|')}) *[\\t",|]`);
+const callCell = new RegExp(`[\\t",|] *(?:${clusterCallNames.join('|')}) *[\\t",|\\r\\n]`);
 /** A header with just one of the two titles. */
 const keyHeader =
   /^(?:[\w "-]{0,32}[,;\t]){0,9}"?(?:key[-_ ]?)?(?:handle|reference|label)"?(?:[,;\t]|\r?\n)/i;
@@ -28,9 +32,8 @@ const keyRow =
 
 /** @returns a listing without entries whose problem says what the text is; undefined for any other text */
 export function otherOutput(text: string): Listing | undefined {
-  const problem = problemOf(text);
-  if (problem === undefined || hasEvents(text)) return undefined;
-  return { ...noListing, problems: [problem], isOtherOutput: true };
+  const problem = hasEvents(text) ? undefined : problemOf(text);
+  return problem ? { ...noListing, problems: [problem], isOtherOutput: true } : undefined;
 }
 
 function problemOf(text: string): string | undefined {
@@ -44,15 +47,24 @@ function problemOf(text: string): string | undefined {
     return l10n.t(
       'this answer of the CloudHSM CLI is not used, because it lists no keys or users. Save the output of “key list --verbose” or “user list”.',
     );
-  if ((callCell.test(text) || mayBeTrail(text)) && !looksLikeClientLog(text))
+  if (looksLikeClientLog(text)) return undefined;
+  if (callCell.test(text) || mayBeTrail(text))
     return l10n.t(
       'it has no audit events. If it is from CloudTrail, too little is left of its events: save them whole as JSON, with “aws cloudtrail lookup-events” or the console’s “Download as JSON”.',
     );
   // Our own tables have handles too.
   const head = text.startsWith('table,') ? '' : text.slice(0, 512);
-  return (keyHeader.test(head) || keyRow.test(head)) && !looksLikeClientLog(text)
-    ? l10n.t(
-        'it has no audit events. If it is a table of keys, save it as CSV with the columns “handle” and “label”.',
-      )
-    : undefined;
+  if (keyHeader.test(head) || keyRow.test(head))
+    return l10n.t(
+      'it has no audit events. If it is a table of keys, save it as CSV with the columns “handle” and “label”.',
+    );
+  // A longer text may name an HSM later, and JSON may be an export of another log group.
+  if (text.length >= 1 << 14 || /^[\s[]*\{/.test(text)) return undefined;
+  const lines = withoutSecrets(text).split('\n');
+  const error = lines.map((line) => decodeClientLine(line)).findLast(isError);
+  if (error === undefined || namesHsm(error)) return undefined;
+  return l10n.t(
+    'it has no audit events, and its errors name neither PKCS #11 nor an HSM. The last is “{0}”. To look them up, run “cloudhsm-logs explain - < FILE”.',
+    printable(error.message.trim(), 200),
+  );
 }

@@ -167,6 +167,8 @@ describe('a list among the inputs', () => {
       [`aws-cloudhsm > cluster hsm-info\n${hsms}`, 0, /“cluster hsm-info”/],
       [cliAnswer('Logout successful'), 1, /answer of the CloudHSM CLI/],
       ['Total number of keys present 2\n6, 7\n', 1, /“findKey”/],
+      ['day,call\nMonday,DeleteBackup\n', 1, /CloudTrail/],
+      ['Failed to open a.p12\nError: no key, password=hunter22\nDone\n', 1, /“Error: no .*=\*{4}”/],
       ['key-reference,team,curve\n7,a,b\n', 1, /columns “handle” and “label”/],
     ] as const) {
       const run = await runOnDisk(['state', log, write('other/output.txt', text)]);
