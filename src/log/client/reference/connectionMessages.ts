@@ -58,25 +58,15 @@ export const connectionMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Communication with the device was lost',
+    also: ['Underlying connection to provider was lost', 'underlying Provider connection was lost'],
     tells: 'failure',
     meaning: 'The JCE provider has lost its connection to the HSMs.',
     usualCause:
       'If it fails every time, the provider probably has no credentials. If it fails now and then, the connection broke, as it does in an idle Lambda function.',
     whatToDo:
-      'Set HSM_USER and HSM_PASSWORD, so that the provider can log in by itself. For occasional failures, retry, and check the network to the HSMs.',
+      'Set HSM_USER and HSM_PASSWORD, so that the provider can log in by itself. For occasional failures, update the client SDK, log in again and retry, and check the network to the HSMs.',
     guessesAt: 'connection',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#62'),
-  },
-  {
-    name: 'Underlying connection to provider was lost',
-    also: ['underlying Provider connection was lost'],
-    tells: 'failure',
-    meaning: 'The JCE provider has lost its connection to the HSMs and did not make a new one.',
-    usualCause:
-      'The connection went stale in a paused process, such as an idle Lambda function. If the process was running, the network dropped the connection.',
-    whatToDo: 'Update the client SDK, and let the application log in again and retry.',
-    guessesAt: 'connection',
-    ...idleLambda,
   },
   {
     name: 'hostname has invalid value %%HSM_IP_ADDRESS%%',

@@ -29,10 +29,11 @@ export const loginMessages: readonly ClientMessage[] = [
   },
   {
     name: 'AccountLockedException',
+    also: ['"locked": "true"'],
     tells: 'common',
-    meaning: 'The user is locked.',
-    usualCause: 'The user is locked, because five logins in a row had a wrong password.',
-    whatToDo: 'Ask an admin to set a new password with “user change-password”.',
+    meaning: 'The user is locked after too many wrong passwords.',
+    whatToDo:
+      'Ask an admin to set a new password with “user change-password”, after turning off the user’s MFA if it is on.',
     ...loginSample,
   },
   {

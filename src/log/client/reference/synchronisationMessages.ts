@@ -36,14 +36,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
     ...inconsistent,
   },
   {
-    name: '"locked": "true"',
-    tells: 'common',
-    meaning: 'The user is locked after too many wrong passwords.',
-    whatToDo:
-      'Ask an admin to set a new password with “user change-password”, after turning off the user’s MFA if it is on.',
-    ...inconsistent,
-  },
-  {
     name: '"status": "inconsistent"',
     tells: 'failure',
     isShared: true,
@@ -144,17 +136,11 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Trust anchor is already installed in Hsm',
+    also: ['Trust anchor already exists'],
     tells: 'failure',
     meaning: 'At least one HSM had this mTLS trust anchor already.',
     note: 'The HSMs that lacked it may have received it despite the error.',
     provenance: 'In a public test, the HSMs that lacked it received it despite the error.',
-    whatToDo: 'Check with “cluster mtls list-trust-anchors” that its coverage is now full.',
-    ...assessment,
-  },
-  {
-    name: 'Trust anchor already exists',
-    tells: 'failure',
-    meaning: 'The cluster has this mTLS trust anchor already, so nothing was registered.',
     whatToDo: 'Check with “cluster mtls list-trust-anchors” that its coverage is full.',
     ...assessment,
   },

@@ -21,7 +21,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['Node id 0 and err state 0x30000085 : HSM CLUSTER ERROR: x', /could not reach an HSM/],
     ['CFM2Exception: failed, status: 0x30000088', /could not complete the command in the cluster/],
     ['Communication with the device was lost. Try again.', /lost its connection to the HSMs/],
-    ['Error: Underlying connection to provider was lost', /did not make a new one/],
+    ['Error: Underlying connection to provider was lost', /lost its connection/],
     ['hostname has invalid value %%HSM_IP_ADDRESS%%', /never told the address of an HSM/],
     ['No credentials in the property bag', /found no AWS credentials/],
     [
@@ -222,7 +222,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['The selected key is not synchronized throughout the cluster', /key cannot be replicated/],
     ['Key replicate failed on 1 of 3 connections', /same reference/],
     ['Trust anchor is already installed in Hsm.', /despite the error/],
-    ['Invalid Certificate: Trust anchor already exists.', /nothing was registered/],
+    ['Invalid Certificate: Trust anchor already exists.', /had this mTLS trust anchor already/],
   ],
   Java: [
     [
