@@ -57,7 +57,7 @@ function digitsAt(at: usize): i32 {
 }
 
 /** The end of a date and time with no fraction or one of 3 to 9 digits; 0 if there is none. */
-function timeEnd(time: usize): usize {
+export function timeEnd(time: usize): usize {
   const digits = digitsAt(time) | (digitsAt(time + 16) << 16);
   const dash = load<u8>(time, 4);
   const between = load<u8>(time, 10);

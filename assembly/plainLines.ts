@@ -1,8 +1,10 @@
 /** Recognises lines that mean nothing to the decoder. See `src/log/client/indexing/plainLines.ts`. */
 import { clueBuckets, clues, source } from './clientMemory';
+import { timeEnd } from './clientTimes';
 
-/** Pattern ids below this are those of plain lines. */
-export const plainIds: i32 = 512;
+/** Pattern ids below this are those of plain lines. The upper half is for errors. */
+export const plainIds: i32 = 1024;
+const errorIds: i32 = plainIds / 2;
 
 let clueCount: usize = 0;
 
@@ -17,6 +19,7 @@ function clueBucket(at: usize): usize {
 const always = 1;
 const ofForm = 2;
 const despiteLevel = 4;
+const inError = 8;
 
 /**
  * Adds the clue at the start of `source`. It has three letters or more; there is room for 1023.
@@ -52,16 +55,32 @@ function where(bytes: v128, code: i8): i32 {
   return i8x16.bitmask(i8x16.eq(bytes, i8x16.splat(code)));
 }
 
-/** @param isJson whether a level may be in another member than the message */
-function hasClue(line: usize, end: usize, isJson: bool): bool {
+/**
+ * @param isJson whether a level may be in another member than the message
+ * @returns the first id of such lines; -1 if the line has to be decoded
+ */
+function firstId(line: usize, end: usize, isJson: bool): i32 {
   let sets = 0;
   for (let at = line; at < end && !(sets & always); at++) sets |= setsAt(at);
-  if (sets & always) return true;
-  if (sets & ofForm && (isJson || sets & despiteLevel || !hasLowLevel(line, end))) return true;
-  return hasOddByte(line, end);
+  if (sets & always || hasOddByte(line, end)) return -1;
+  if (!(sets & ofForm)) return 0;
+  if (isJson) return -1;
+  if (!(sets & inError) && beginsWithError(line, end)) return errorIds;
+  return sets & despiteLevel || !hasLowLevel(line, end) ? -1 : 0;
+}
+
+/** Whether the level ERROR follows a line's time, and the line does not end with a class such as `IOError`. */
+function beginsWithError(line: usize, end: usize): bool {
+  const time = timeEnd(line);
+  if (time == 0) return false;
+  while (load<u8>(end - 1) <= 0x20) end--;
+  const after = time + usize(load<u8>(time) == 0x5a);
+  return (load<u64>(after) << 8) >> 8 == error && load<u32>(end - 4) != errorEnd;
 }
 
 // Little-endian text.
+const error: u64 = 0x20524f52524520; // ERROR, between spaces
+const errorEnd: u32 = 0x726f7272; // rror
 const info: u64 = 0x4f464e49; // INFO
 const debug: u64 = 0x4755424544; // DEBUG
 const trace: u64 = 0x4543415254; // TRACE
@@ -134,14 +153,14 @@ function isOneRecord(line: usize, end: usize): bool {
 /**
  * @param isExport whether it is in an indented JSON document, where only messages are rows
  * @returns the length of a plain line that every format prints unchanged: ASCII words with single
- * spaces between them; 0 for another plain line; -1 if it is not plain
+ * spaces between them; 0 for another plain line; either plus `errorIds` for an error; -1 if it is not plain
  */
 export function plainId(line: usize, length: usize, isExport: bool): i32 {
   const end = line + length;
   let first = line;
   while (load<u8>(first) == 0x20) first++;
   if (isExport && (load<u64>(first) != quotedMessage || load<u8>(first, 8) != 0x22)) return -1;
-  if (isExport || load<u8>(first) == 0x7b) return isOneRecord(line, end) && !hasClue(line, end, true) ? 0 : -1;
+  if (isExport || load<u8>(first) == 0x7b) return isOneRecord(line, end) ? firstId(line, end, true) : -1;
   let visible = 0;
   let changed = i32(load<u8>(line) == 0x20 || load<u8>(end - 1) == 0x20);
   for (let at = line; at < end; at += 16) {
@@ -154,6 +173,6 @@ export function plainId(line: usize, length: usize, isExport: bool): i32 {
     visible |= letters & within;
     changed |= ~(letters | singleSpaces) & within;
   }
-  if (visible == 0 || hasClue(line, end, false)) return -1;
-  return changed == 0 && i32(length) < plainIds ? i32(length) : 0;
+  const id = visible == 0 ? -1 : firstId(line, end, false);
+  return id >= 0 && changed == 0 && i32(length) < errorIds ? id + i32(length) : id;
 }

@@ -232,6 +232,6 @@ function isFailure({ role }: SeenLine): boolean {
 
 /** Makes a line a failure of the client, although its own words do not show it. */
 function claim(seen: SeenLine): void {
-  seen.line = asOurs(seen.line);
+  seen.line = asOurs(seen.piece?.worded(seen.row) ?? seen.line);
   seen.role = roleOf(seen.line);
 }

@@ -35,12 +35,12 @@ export class ClientKinds {
       const own = piece.kinds[row] ?? 0;
       let kind = known[own] ?? -1;
       if (kind < 0) {
-        const [key, { hsm }] = [piece.key(row), piece.sample(row)];
-        kind = this.ofRow(piece, row, key);
-        if (this.mixed.has(kind) && (key ?? hsm) !== undefined) {
+        const [key, sample] = [piece.key(row), piece.worded(row)];
+        kind = this.ofRow(piece, row, sample, key);
+        if (this.mixed.has(kind) && (key ?? sample.hsm) !== undefined) {
           this.keep('key', firstRow + row, key);
-          this.keep('hsm', firstRow + row, hsm);
-        } else if (!piece.isMixed(own)) known[own] = kind;
+          this.keep('hsm', firstRow + row, sample.hsm);
+        } else if (!piece.isMixed(own) && sample === piece.sample(row)) known[own] = kind;
       }
       kinds[row] = kind;
     }
@@ -53,8 +53,8 @@ export class ClientKinds {
     this.mixedValues[field].values.push(value);
   }
 
-  private ofRow(piece: ClientPiece, row: number, handle: string | undefined): number {
-    const keys = keysOf(piece.sample(row));
+  private ofRow(piece: ClientPiece, row: number, line: ClientLine, handle?: string): number {
+    const keys = keysOf(line);
     const group = getOrAdd(this.groups, keys.group, () => ({ kinds: new Map() }));
     const key = `${handle}${keys.kind}`;
     const known = group.kinds.get(key);

@@ -57,6 +57,13 @@ export class ClientPiece implements ClientRows {
     return sample;
   }
 
+  /** The same, but with the row's own words if it is a plain error, whose sample has none. */
+  worded(row: number): ClientLine {
+    const sample = this.sample(row);
+    const isBlank = sample.recordLevel !== undefined && this.pattern(row)?.text === undefined;
+    return isBlank ? this.line(row) : sample;
+  }
+
   line(row: number): ClientLine {
     const line = this.pattern(row) === undefined ? this.sample(row) : this.texts.line(row);
     return dated(line, this.columns.times[row] ?? NaN, this.form);

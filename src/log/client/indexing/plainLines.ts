@@ -1,6 +1,7 @@
 import { secretClues } from '../../text/secrets';
+import { causeMarks } from '../lineRoles';
 import { decodeRecord, recordClues } from '../lines/decodeClientLine';
-import { formClues } from '../lines/errorForms';
+import { formClues, nameClues } from '../lines/errorForms';
 import { contextClues } from '../lines/lineContext';
 import { messageClues } from '../reference/messages';
 import type { LinePattern } from './linePattern';
@@ -19,18 +20,22 @@ const clues = [
   ...['-coverage', 'EVENTS\t', 'timestamp,', 'Opcode', 'CN_'],
 ];
 
+const traceClues = ['exception', 'at ', '.go:', ':in ', 'raise ', 'throw ', '--- End'];
+
 /**
  * It has none of `formClues` either, unless its level is INFO or lower and it has none of these:
  * another level, an exception, a frame, or a library beside which a password is masked.
  */
 const despiteLevel = [
   ...['warn', 'erro', ' err]', ' ftl]', 'fatal', 'severe', 'crit', 'emerg', 'panic'],
-  ...['exception', 'at ', '.go:', ':in ', 'raise ', 'throw '],
-  ...['kcs', 'hsm1', 'cavium', '.so', '.dll', '.dylib'],
+  ...[...traceClues, 'kcs', 'hsm1', 'cavium', '.so', '.dll', '.dylib'],
 ];
 
+/** A line with the level ERROR after its time is plain too, unless it has one of these. It is only counted. */
+const inError = [...traceClues, ...causeMarks, ...nameClues, 'error:', '+0x'];
+
 export function clueSets(): readonly (readonly string[])[] {
-  const sets = [clues, formClues, despiteLevel].map(distinct);
+  const sets = [clues, formClues, despiteLevel, inError].map(distinct);
   if (sets.flat().length > 1023) throw new RangeError('too many clues');
   return sets;
 }
@@ -51,11 +56,12 @@ function distinct(all: readonly string[]): readonly string[] {
  * The pattern of the plain lines of one length that are printed unchanged: all its bytes vary.
  * @param length 0 for all other plain lines
  */
-export function plainPattern(length: number): LinePattern {
+export function plainPattern(length: number, isError: boolean): LinePattern {
   const bytes = new Uint8Array(length).fill(0x31);
+  const record = { text: textOf(bytes), level: isError ? 'ERROR' : undefined };
   return {
     bytes,
-    sample: { ...decodeRecord({ text: textOf(bytes) }, ''), isSample: true },
+    sample: { ...decodeRecord(record, ''), isSample: true },
     varying: Array.from(bytes, (_, at) => ({ at, is: 'digit' })),
     text: undefined,
     isBare: length > 0,

@@ -29,6 +29,11 @@ const ownName = new RegExp(
 );
 /** These count only in an error of a client log. */
 const weakName = /\b(?:C_[A-Z][a-z]|CK[AKMO]_[A-Z]|[Tt]oken\b|SDK\b)|security\.ProviderException/;
+/** A line without any of these, in any case, has neither kind of name. */
+export const nameClues = [
+  ...['kcs', 'p11', 'hsm', ...ownWords, 'token', 'sdk', 'cka_', 'ckk_', 'ckm_', 'cko_'],
+  ...Array.from('abcdefghijklmnopqrstuvwxyz', (letter) => `c_${letter}`),
+];
 /** Web applications have tokens and SDKs of their own. */
 const webWords =
   /jwt|[cx]srf|oauth|oidc|bearer|(?:api|auth|access|refresh|security|unexpected).token|expired|aws.?sdk/i;

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
+import { clientLogOf } from '../../../../../src/log/client/indexing/clientIndex';
 import { ClientReader } from '../../../../../src/log/client/indexing/clientReader';
 import { LineMatcher } from '../../../../../src/log/client/indexing/lineMatcher';
 import { formOf } from '../../../../../src/log/client/indexing/rowTexts';
-import { roleOf } from '../../../../../src/log/client/lineRoles';
-import { formClues } from '../../../../../src/log/client/lines/errorForms';
+import { errorKey, isCause, roleOf } from '../../../../../src/log/client/lineRoles';
+import { formClues, formOfLine } from '../../../../../src/log/client/lines/errorForms';
+import { atOnce } from '../../../../../src/log/slices';
 import { piecesIn } from '../../../../fixtures/clientFailures';
 
 const time = '2026-03-12T03:12:07.140Z';
@@ -44,5 +46,42 @@ describe('an application’s lines with a level of INFO or lower', () => {
       const isPrintedUnchanged = piece.pattern(row)?.isBare === true;
       assert.ok(!isPrintedUnchanged || decoded[row]!.text(0) === line, line);
     }
+  });
+});
+
+describe('an application’s errors that name no HSM', () => {
+  const error = (text: string): string => `${time} ERROR shop.Api - ${text}`;
+
+  it('are not decoded', () => {
+    const lines = [error('no order'), '2026-03-12 03:12:07,140 ERROR [main] cannot pay\r'];
+    assert.deepEqual(decodedLines([...lines, error('no HSM')]), [error('no HSM')]);
+  });
+
+  it('mean the same as if they were', () => {
+    const lines = [
+      ...[...formClues, 'token', 'SDK', 'C_Sign', 'CKA_ID', 'a.b.IOError', 'a.b.IOError: x'],
+      ...['at a.B.c(', '[a.so+0x1', 'Caused by: x', '---> x', '--- End of inner exc', 'INFO'],
+    ].flatMap((text) => [error(text), `${time} ERROR api: ${text} `]);
+    const text = `${lines.join('\n')}\n`.repeat(5);
+    const piece = new ClientReader('').read(Buffer.from(text));
+    const decoded = piecesIn(lines);
+    assert.ok(lines.some((_, row) => piece.pattern(row) !== undefined));
+    for (const [row, line] of lines.entries()) {
+      for (const meaning of [roleOf, formOfLine, isCause])
+        assert.deepEqual(meaning(piece.sample(row)), meaning(decoded[row]!.sample(0)), line);
+      assert.equal(piece.source(row), decoded[row]!.source(0), line);
+    }
+  });
+
+  it('keep their own words if the line below names it', () => {
+    const words = ['no order', 'no money'];
+    const lines = words.flatMap((text) => [error(text), '   the HSM went quiet']);
+    const filler = `${time} INFO waiting\n`.repeat(500);
+    const { failures, samples } = atOnce(clientLogOf(`${filler}${lines.join('\n')}\n`));
+    assert.deepEqual(
+      failures.map(({ first }) => first.line.message),
+      words.map(error),
+    );
+    assert.match(samples.map(errorKey).join(), /no order.*no money/);
   });
 });
