@@ -1,5 +1,4 @@
 import { documented, inferred, reported, type ClientMessage } from './clientMessage';
-import { loginSample } from './loginMessages';
 
 const example = (issue: number) => reported(`aws-samples/aws-cloudhsm-jce-examples#${issue}`);
 
@@ -22,24 +21,16 @@ export const javaMessages: readonly ClientMessage[] = [
     ...example(63),
   },
   {
-    name: 'Failed to load cloudhsm_jce native library',
-    tells: 'failure',
-    meaning: 'The JCE provider could not load its native library; the rest of the line says why.',
-    whatToDo: inferred(
-      'Use the provider that was built for this operating system and processor, and let java.io.tmpdir be writable and not noexec.',
-    ),
-    ...example(63),
-  },
-  {
     name: 'libcaviumjca.so: …cannot open shared object file',
     also: [
       'no caviumjca in java.library.path',
+      'Failed to load cloudhsm_jce native library',
       'libcloudhsm_pkcs11.so: …cannot open shared object file',
     ],
     tells: 'failure',
-    meaning: 'A library of the client SDK, or one that it needs, was not found.',
+    meaning: 'A library of the client SDK, or one that it needs, could not be loaded.',
     whatToDo: inferred(
-      'Install the client SDK that was built for this operating system, and check its library with ldd. For the JCE provider of Client SDK 3, start Java with -Djava.library.path=/opt/cloudhsm/lib.',
+      'Install the client SDK that was built for this operating system and processor, and check its library with ldd. For JCE, java.io.tmpdir must be writable and not noexec; with Client SDK 3, start Java with -Djava.library.path=/opt/cloudhsm/lib.',
     ),
     ...reported('corda/cenm-deployment#35'),
   },
@@ -79,23 +70,17 @@ export const javaMessages: readonly ClientMessage[] = [
       'KeyStoreException: CLOUDHSM not found',
       'KeyStoreException: Cavium not found',
       'Error constructing implementation (algorithm: CloudHSM',
+      'no such provider: CloudHSM',
+      'no such provider: Cavium',
     ],
     tells: 'failure',
-    meaning: 'Java could not create a key store of the type CloudHSM.',
+    meaning: 'Java did not find the CloudHSM provider, or could not create its key store.',
     usualCause:
       'The CloudHSM provider is not registered, or it failed as the last “Caused by” line says.',
     whatToDo: inferred(
-      'Register CloudHsmProvider before you open the key store. On Java 16 or later, update the client SDK if it is older than 5.9.',
+      'Call Security.addProvider with a CloudHsmProvider before its first use. On Java 16 or later, update the client SDK if it is older than 5.9.',
     ),
     ...example(56),
-  },
-  {
-    name: 'no such provider: CloudHSM',
-    also: ['no such provider: Cavium'],
-    tells: 'failure',
-    meaning: 'The application asked for the JCE provider by name, but it is not registered.',
-    whatToDo: inferred('Call Security.addProvider with a CloudHsmProvider before its first use.'),
-    ...loginSample,
   },
   {
     name: 'no such algorithm: … for provider CloudHSM',

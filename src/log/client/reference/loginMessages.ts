@@ -7,7 +7,7 @@ import {
   type Origin,
 } from './clientMessage';
 
-export const loginSample: Origin = {
+const loginSample: Origin = {
   link: 'https://github.com/aws-samples/aws-cloudhsm-jce-examples',
   source: 'aws-client-sample',
   confidence: 'documented',
@@ -94,8 +94,10 @@ export const refusalMessages: readonly ClientMessage[] = [
   {
     ...refusal(['User does not exist', 'ser…does not exist', 'ser not found'], {
       meaning: 'The cluster has no user with this name and role.',
+      note: 'This is harmless when you delete an inconsistent user in both roles.',
       whatToDo: 'Check the name and the role with “user list”.',
     }),
+    name: 'Specified user does not exist',
     ...documented('cloudhsm_cli-user-list'),
   },
   {

@@ -89,22 +89,13 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'PKCS11_get_private_key returned NULL',
+    also: ['ENGINE_load_private_key…failed'],
     tells: 'failure',
-    meaning: 'The PKCS #11 engine of OpenSSL (libp11) found no private key that it can use.',
-    whatToDo: inferred(
-      'Read the lines above it. Check the PIN, the token label (hsm1 with Client SDK 5) and the key’s label in the PKCS #11 URI.',
-    ),
-    ...reported('OpenSC/libp11#242'),
-  },
-  {
-    name: 'ENGINE_load_private_key…failed',
-    tells: 'failure',
-    isShared: true,
     meaning: 'An OpenSSL engine could not load the private key; the errors before it say why.',
     whatToDo: inferred(
-      'Check the key’s label or file, and that the PIN is a crypto user’s name, a colon and the password.',
+      'Check the key’s file, or its label and the token’s (hsm1 with Client SDK 5) in the PKCS #11 URI. Check that the PIN is a crypto user’s name, a colon and the password.',
     ),
-    ...reported('Nitrokey/nethsm-pkcs11#74'),
+    ...reported('OpenSC/libp11#242'),
   },
   {
     name: 'Failed to set pkcs11 engine MODULE_PATH',

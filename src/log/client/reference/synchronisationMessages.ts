@@ -9,9 +9,6 @@ const assessment: Origin = {
   confidence: 'observed',
 };
 
-const repairKey =
-  'Find the inconsistent value with “key list --verbose”. Set an attribute again with “key set-attribute”, and a share with “key share” or “key unshare”.';
-
 /**
  * Users, keys and trust anchors that differ between HSMs or clusters. A name that begins with a
  * member such as `"mfa"` matches below that member too, which tells what is being listed.
@@ -63,10 +60,12 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   },
   {
     name: '"key-reference"…"cluster-coverage": "inconsistent"',
+    also: ['The selected key is not synchronized throughout the cluster'],
     tells: 'failure',
     meaning: 'The key is not synchronised across the HSMs of the cluster.',
     note: 'CloudHSM copies keys between the HSMs of a cluster at intervals.',
-    whatToDo: `List the key again later. ${repairKey}`,
+    whatToDo:
+      'List the key again later, and find any inconsistent value with “key list --verbose”. Set an attribute again with “key set-attribute”, and a share with “key share” or “key unshare”.',
     ...keyReplication,
   },
   {
@@ -118,13 +117,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
     ...userReplication,
   },
   {
-    name: 'The selected key is not synchronized throughout the cluster',
-    tells: 'failure',
-    meaning: 'The key cannot be replicated, because it differs between the source cluster’s HSMs.',
-    whatToDo: repairKey,
-    ...keyReplication,
-  },
-  {
     name: 'Key replicate failed on … connections',
     tells: 'failure',
     meaning: 'Some HSMs of the destination cluster did not accept the key.',
@@ -142,15 +134,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
     note: 'The HSMs that lacked it may have received it despite the error.',
     provenance: 'In a public test, the HSMs that lacked it received it despite the error.',
     whatToDo: 'Check with “cluster mtls list-trust-anchors” that its coverage is full.',
-    ...assessment,
-  },
-  {
-    name: 'Specified user does not exist',
-    tells: 'failure',
-    isShared: true,
-    meaning: 'The cluster has no user with this name and role.',
-    note: 'This is harmless when you delete an inconsistent user in both roles.',
-    whatToDo: 'Check the name and the role with “user list”.',
     ...assessment,
   },
 ];

@@ -40,7 +40,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
   ],
   'loading a provider or an engine': [
     ['NoSuchProviderException: no such provider: CloudHSM', /not registered/],
-    ['keytool error: java.security.KeyStoreException: CLOUDHSM not found', /type CloudHSM/],
+    ['keytool error: java.security.KeyStoreException: CLOUDHSM not found', /Security\.addProvider/],
     ['ClassNotFoundException: com.amazonaws.cloudhsm.jce.provider.CloudHsmProvider', /class path/],
     ["AH01888: Init: Failed to load Crypto Device API `cloudhsm'", /CLOUDHSM_PIN/],
     ['[emerg] 1#1: ENGINE_load_private_key() failed', /could not load the private key/],
@@ -219,7 +219,7 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['"sign": "inconsistent",', /key set-attribute/],
     ['Specified user is inconsistent across the cluster', /user cannot be replicated/],
     ['User replicate failed on 1 of 3 connections', /hsm2m\.medium to hsm1\.medium/],
-    ['The selected key is not synchronized throughout the cluster', /key cannot be replicated/],
+    ['The selected key is not synchronized throughout the cluster', /key is not synchronised/],
     ['Key replicate failed on 1 of 3 connections', /same reference/],
     ['Trust anchor is already installed in Hsm.', /despite the error/],
     ['Invalid Certificate: Trust anchor already exists.', /had this mTLS trust anchor already/],
