@@ -50,7 +50,11 @@ export function codesIn(line: string): readonly ClientCode[] {
   for (const [, name = '', code] of line.matchAll(pkcs11Name)) {
     add({ set: 'pkcs11', code: numberOf(code ?? pkcs11ByName(name)?.code), name });
   }
-  for (const [, code = '', words] of line.matchAll(response)) add(hsmCode(Number(code), words));
+  for (const [, code = '', words] of line.matchAll(response)) {
+    // An unknown code is named by its printed text.
+    const known = responseByCode(BigInt(Number(code))) ?? responseNamed(words);
+    add({ set: 'hsm', code: Number(code), name: known?.name ?? words });
+  }
   for (const [name] of line.matchAll(responseName)) {
     const known = responseByText(name);
     if (known !== undefined) add({ set: 'hsm', code: numberOf(known.code), name });
@@ -85,15 +89,6 @@ function numberOf(code: string | bigint | undefined): number | undefined {
   return code === undefined ? undefined : Number(code);
 }
 
-export function pkcs11Code(code: number): ClientCode {
+function pkcs11Code(code: number): ClientCode {
   return { set: 'pkcs11', code, name: pkcs11ByCode(BigInt(code))?.name };
-}
-
-/** @param words the printed response text, used if the code is unknown */
-export function hsmCode(code: number, words?: string): ClientCode {
-  return {
-    set: 'hsm',
-    code,
-    name: (responseByCode(BigInt(code)) ?? responseNamed(words))?.name ?? words,
-  };
 }
