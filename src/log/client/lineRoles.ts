@@ -42,8 +42,11 @@ export const roleOf = perSample((line): Role => {
   return { is: 'failure', key: failureKey(line), mayRepeat, isException };
 });
 
+/** How Java, Logback and .NET join one exception to another. */
+export const causeMarks = ['Caused by: ', 'Wrapped by: ', 'Suppressed: ', '---> '];
+
 export function isCause({ message }: ClientLine): boolean {
-  return message.includes('Caused by: ');
+  return causeMarks.some((mark) => message.includes(mark));
 }
 
 /** An `error` that turns out to be a failure of the client. */
@@ -100,10 +103,12 @@ export function failureKey(line: ClientLine): string {
   const explanation = explanationOf(line);
   if (explanation?.kind === 'message') return `${explanation.fact.name} ${line.hsm}`;
   if (explanation !== undefined) return `${explanation.fact.name} ${line.function}`;
-  const varying = /"[^"]*"|0x[\da-f]+|\b[\da-f-]{8,}\b|\d+/gi;
   const text = answerText(line.message) ?? fromException(afterTime(line.message));
-  return `${line.module} ${text.slice(0, 300).replace(varying, '#')}`;
+  return `${line.module} ${text.slice(0, 1024).replace(varying, '#')}`;
 }
+
+/** Numbers, and a word in quotes. Several words in quotes are a message, as in JSON and logfmt. */
+const varying = /(?<![^\s:=,([{])"[^"\s]*"|0x[\da-f]+|\b[\da-f-]{8,}\b|\d+/gi;
 
 /** An exception of the JCE provider, without what the application put before it. */
 function fromException(text: string): string {

@@ -65,13 +65,15 @@ describe('an error that no table has', () => {
     'a panic of Rust': ['called `Result::unwrap()` on an `Err` value: Pkcs11(it went quiet)'],
     'a crash in a library': ['# A fatal error: it went quiet', '# C  [libcloudhsm_jce.so+0x1f]'],
     'an indented message': ['fail: Shop.Worker[0]', '      The HSM went quiet'],
+    'a critical indented message': ['crit: Shop.Host[0]', '      The HSM went quiet'],
+    'a crash of a tool': ['Loading the PKCS#11 engine', 'Segmentation fault: it went quiet'],
     'the words of a tool': ['signer: cannot load libcloudhsm_pkcs11.so, it went quiet'],
   };
   for (const [name, lines] of Object.entries(ours)) {
     it(`is quoted if it has ${name}`, () => {
       assert.match(only(healthy, ...lines), /went quiet/);
       assert.match(only(healthy, ...lines), /not known[^]*SDK’s own log/);
-      if (name !== 'an indented message') assert.ok(looksLikeClientLog(lines.join('\n')));
+      if (!name.endsWith('indented message')) assert.ok(looksLikeClientLog(lines.join('\n')));
     });
   }
 
@@ -87,11 +89,37 @@ describe('an error that no table has', () => {
     assert.match(text, /After it: Caused by: .*cut short[^]*cloudhsm-jce\.log/);
   });
 
+  it('is one failure with the exceptions that it wraps or suppresses', () => {
+    const [outer, inner] = ['java.io.IOException: no signature', 'java.io.IOException: no HSM'];
+    only(inner, ownFrame, `Wrapped by: ${outer}`, providerFrame);
+    const suppressed = '\tSuppressed: java.io.EOFException';
+    assert.match(only(outer, ownFrame, suppressed, `Caused by: ${inner}`), /no signature/);
+    const dotNet = [
+      'System.InvalidOperationException: no signature',
+      ' ---> Shop.HsmException: it went quiet',
+      '   at Shop.Signer.Run()',
+      '   --- End of inner exception stack trace ---',
+    ];
+    assert.match(only(...dotNet), /went quiet[^]*no signature/);
+  });
+
   it('is shown by its last frame of PKCS #11 if a traceback ends with no word of an error', () => {
     const frames = ['open', 'sign'].map((name) => `  File "/srv/pkcs11/a.py", line 8, in ${name}`);
     assert.match(only(...frames, 'Silence: 30 s'), /^File .* in sign/);
     assert.match(only(...frames, 'Silence: 30 s', logged('ERROR', 'No order')), /^File .* in sign/);
     assert.match(only(...frames, 'PyKCS11Error: CKR_PIN_LOCKED'), /^PyKCS11Error/);
+  });
+
+  it('is shown with its own reason, however long its structured record is', () => {
+    const request = 'c0ffee'.repeat(60);
+    const json = (error: string) => JSON.stringify({ level: 'error', request, error });
+    const logfmt = (error: string) => `level=error request=${request} error="${error}"`;
+    for (const record of [json, logfmt]) {
+      const reasons = ['HSM 1 went quiet', 'HSM 2 went quiet', 'the HSM lost its way'];
+      const all = failures(...reasons.map(record));
+      assert.equal(all.length, 2);
+      assert.match(all.join(), /went quiet.*2 times[^]*lost its way/);
+    }
   });
 
   it('is shown as the cause of a failure that is known', () => {
@@ -171,6 +199,8 @@ describe('a log of several containers', () => {
     'the journal': (name, line) => `Mar 12 03:12:07 ${name} app[1]: ${line}`,
     'aws logs tail': (name, line) => `${time} ecs/${name}/7 ${line}`,
     'JSON lines': (name, log) => JSON.stringify({ container_name: name, log }),
+    Fluentd: (name, log) =>
+      JSON.stringify({ log, kubernetes: { container_name: 'app', pod_name: name } }),
   };
   const busy = clientRecord({ message: 'The HSM could not queue the request for processing' });
   const result = clientRecord({ message: 'C_Sign failed, returning 0x00000006' });
