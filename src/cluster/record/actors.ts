@@ -1,6 +1,5 @@
 import { OutcomeCode } from '../../log/event/outcome';
 import { connectionOf } from '../../log/event/sessionHandle';
-import { verbOf } from './commands';
 import type { ConnectionSession, LoginStart } from './tables/connections';
 import type { EventReader } from './replay/eventReader';
 import { none, unlessNaN, Timeline } from './tables/columns';
@@ -47,7 +46,7 @@ export function traceOf(
   start: LoginStart | undefined,
 ): string | ConnectionSession | undefined {
   const { facts, session, sequence, time } = event;
-  const isWork = verbOf(facts.opcode) !== undefined;
+  const isWork = facts.verb !== undefined;
   if (isOfService(event, start) || !(isWork || facts.command === 'other')) return undefined;
   const id = printedId(event);
   if (id !== undefined && id !== '0') return id;

@@ -70,6 +70,7 @@ export interface CommandFacts {
   readonly has: number;
   readonly isCertificate: boolean;
   readonly command: Command;
+  readonly verb: Verb | undefined;
   readonly opcode: string;
   /** Whether no user sends this command. */
   readonly isOfService: boolean;
@@ -96,6 +97,7 @@ export function commandFacts(shape: Shape): CommandFacts {
     has,
     isCertificate,
     command,
+    verb: verbOf(opcode),
     isOfService: ofService.has(command),
     isExecutedOnce: executedOnce.has(command),
     opcode: known?.name ?? opcode,

@@ -50,7 +50,7 @@ export const copyDelay = 10_000_000;
 /** A client that is refused may try again on another HSM, so the copy of a failure must be closer. */
 const failureDelay = 1_000_000;
 /** Above this size, expired commands are evicted. */
-const maxRemembered = 1000;
+const maxRemembered = 32;
 
 /** The latest commands of one kind. */
 class Recent {
