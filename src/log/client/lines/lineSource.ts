@@ -3,6 +3,7 @@ import { withoutDecoration } from './looksLikeClientLog';
 import { isJsonLine } from './wrappedRecords';
 
 const time = String.raw`(?:\d{4}-\d\d-\d\dT\S{8,24}|\S{2,6} [ \d]\d \d\d:\d\d:\d\d\S{0,7}) `;
+const csvTime = String.raw`(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3})`;
 const stream = String.raw`([\w$[\].-]{0,128}\/[\w$[\]./-]{1,256})`;
 
 /** Each has the name in its only group. */
@@ -11,11 +12,12 @@ const inText = new RegExp(
     // docker compose, kubectl --prefix
     String.raw`([\w.-]{1,128}) +\| `,
     String.raw`\[([a-z]\w{0,64}[/-][\w./-]{1,256})\] `,
-    // The journal, aws logs tail, the AWS CLI's text, the CloudWatch console's CSV
+    // The journal, aws logs tail, the AWS CLI's text, the CSV of the console and of Logs Insights
     String.raw`${time}(?!ERROR )([\w.-]{1,128}) [\w./-]{1,64}(?:\[\d+\])?: `,
     String.raw`${time}${stream} `,
     String.raw`EVENTS\t\d+\t\d{13}\t([!-~]{1,256})\t`,
-    String.raw`\d{13},.*,${stream}\r?$`,
+    String.raw`${csvTime},${stream},`,
+    String.raw`${csvTime},.*,${stream}\r?$`,
     // Any other names before a record of the SDK
     String.raw`(?:${time})?([a-z/][\w./-]{0,128}(?: [\w./-]{1,128})?)[ :]+\d{4}-\S+ [A-Z]+ +\[\d+\] Thr`,
   ]

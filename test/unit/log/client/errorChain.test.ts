@@ -198,6 +198,10 @@ describe('a log of several containers', () => {
     kubectl: (name, line) => `[pod/${name}/app] ${line}`,
     'the journal': (name, line) => `Mar 12 03:12:07 ${name} app[1]: ${line}`,
     'aws logs tail': (name, line) => `${time} ecs/${name}/7 ${line}`,
+    'Logs Insights, with the stream first': (name, line) =>
+      `2026-03-12 03:12:07.140,ecs/${name}/7,"${line}"`,
+    'Logs Insights, with the stream last': (name, line) =>
+      `2026-03-12 03:12:07.140,"${line}",ecs/${name}/7`,
     'JSON lines': (name, log) => JSON.stringify({ container_name: name, log }),
     Fluentd: (name, log) =>
       JSON.stringify({ log, kubernetes: { container_name: 'app', pod_name: name } }),
@@ -224,6 +228,13 @@ describe('a log of several containers', () => {
       assert.match(only(...traces), /IOException: first/);
     });
   }
+});
+
+describe('a row of Logs Insights with the stream before the message', () => {
+  it('is shown without its closing quote', () => {
+    const line = clientRecord({ message: 'Something new has failed' });
+    assert.match(only(`2026-03-12 03:12:07.140,ecs/red/7,"${line}"`), /has failed$/m);
+  });
 });
 
 describe('the output of a tool that names PKCS #11 only above its last error', () => {
