@@ -65,6 +65,12 @@ describe('the results of commands', () => {
     assert.match(few.output, /cannot be read in 3 of 40 events/);
   });
 
+  it('are on page 1 of the report, however few they are', async () => {
+    const edit = (text: string, at: number) => (at === 20 ? leftOut(text) : text);
+    const { output } = await run(['audit', '--format', 'md'], edit, events.slice(-40));
+    assert.match(output, /audited only in part:\*\* the result cannot be read in 1 event\./);
+  });
+
   it('count within the audited period', async () => {
     const since = new Date(Number(events.at(-20)!.usecs / 1000n)).toISOString();
     const edit = (text: string, at: number) => (at >= events.length - 4 ? leftOut(text) : text);

@@ -15,11 +15,13 @@ type Claim = readonly [lead: string, clause: string, isSound?: boolean];
 
 /** Whether the period's events are all there, and whether they are unchanged. */
 export function logSentences(known: DocumentFacts): readonly [complete: Text, verified: Text] {
+  const unreadable = lackingResults(known);
   const fault =
-    lackingResults(known) ??
+    (known.facts.lacksResults ? unreadable : undefined) ??
     editedCopies(known) ??
     missingNumbers(known) ??
     partRead(known) ??
+    unreadable ??
     lackingLogs(known);
   const gapless = l10n.t('no sequence number is missing in this period');
   const sentence = ([lead, clause, isSound = false]: Claim): Text => [
@@ -62,9 +64,13 @@ export function isOneOfSeveral({ facts }: DocumentFacts): boolean {
 }
 
 function lackingResults({ facts: { lacksResults, events } }: DocumentFacts): Claim | undefined {
-  if (!lacksResults) return undefined;
-  const clause = l10n.t('the result cannot be read in {0}', eventCount(events.results.unreadable));
-  return [l10n.t('The log could not be audited:'), clause];
+  if (events.results.unreadable === 0) return undefined;
+  return [
+    lacksResults
+      ? l10n.t('The log could not be audited:')
+      : l10n.t('The log was audited only in part:'),
+    l10n.t('the result cannot be read in {0}', eventCount(events.results.unreadable)),
+  ];
 }
 
 function editedCopies({ verdict: { differingCopies } }: DocumentFacts): Claim | undefined {
