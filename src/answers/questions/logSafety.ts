@@ -147,7 +147,6 @@ function retentionChange(call: TrailEvent, settings: GroupSettings | undefined):
   const isDeletion = call.name === 'DeleteAccountPolicy';
   // Without the policy, the log group's own period applies, or that of another policy.
   const days = isDeletion ? present : retentionDaysOf(call);
-  const period = Number.isNaN(days) ? l10n.t('an unknown value') : formatRetention(days);
   const what =
     policy !== undefined
       ? l10n.t('the account’s retention policy {0}', formatName(policy))
@@ -156,10 +155,12 @@ function retentionChange(call: TrailEvent, settings: GroupSettings | undefined):
         : l10n.t('the log group’s own retention, now overridden by an account policy,');
   const [done, tried] = isDeletion
     ? [l10n.t('{0} deleted {1}', who, what), l10n.t('{0} tried to delete {1}', who, what)]
-    : [
-        l10n.t('{0} set {1} to {2}', who, what, period),
-        l10n.t('{0} tried to set {1} to {2}', who, what, period),
-      ];
+    : Number.isNaN(days)
+      ? [l10n.t('{0} changed {1}', who, what), l10n.t('{0} tried to change {1}', who, what)]
+      : [
+          l10n.t('{0} set {1} to {2}', who, what, formatRetention(days)),
+          l10n.t('{0} tried to set {1} to {2}', who, what, formatRetention(days)),
+        ];
   const level = days >= minRetentionDays ? 'low' : undefined;
   return {
     rule: 'retention-changed',
