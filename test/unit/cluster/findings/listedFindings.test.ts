@@ -3,7 +3,7 @@ import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import { formatUtc } from '../../../../src/log/time/moments';
 import { opcodes } from '../../../fixtures/sample/codes';
 import { cliAnswer, keyList, plainKey, userList, verboseKey } from '../../../fixtures/listings';
-import { aDay, daily, guess, judgeListed, makeKeys, play, times, visit } from './scenarios';
+import { aDay, alarms, daily, guess, judgeListed, makeKeys, play, times, visit } from './scenarios';
 
 const isListed = ({ rule }: { rule: { id: string; method?: string | undefined } }): boolean =>
   rule.method === 'observation' && rule.id !== 'assumption-fails';
@@ -352,6 +352,18 @@ describe('a list of users', () => {
     assert.deepEqual(incidents(locked('payments_app')), incidents(judgeListed(refused, {})));
     assert.match(told(locked('payments_app')).join(), /^low: payments_app is locked/);
     assert.match(told(locked('signing_app')).join(), /^medium: signing_app is locked/);
+  });
+
+  it('does not explain a lock by refused logins from before the user’s last login', () => {
+    const recovered = play((own) => {
+      guess(own, 'payments_app', 5);
+      own.pass(aDay);
+      visit(own, 'payments_app');
+    });
+    const users = userList({ username: 'payments_app', locked: 'true' });
+    const verdict = judgeListed(recovered, { users });
+    assert.ok(alarms(verdict).includes('medium refused-logins'));
+    assert.match(told(verdict).join(), /^medium: payments_app is locked/);
   });
 
   it('is outdated by a later login or a later list', () => {

@@ -209,6 +209,22 @@ describe('the pass for related work', () => {
   });
 
   it('adds nothing to a low finding', () => assert.deepEqual(added('low'), []));
+
+  it('adds what a user deletes after a reset, but not after changing its own password', () => {
+    const addedAfter = (sender: string): number => {
+      const { context } = judge((cluster) => {
+        visit(cluster, sender, (client) => client.changePassword('payments_app'));
+        visit(cluster, 'payments_app', (client) => client.deleteKey(7));
+      });
+      const changes = context.activities.findLast(({ verb }) => verb === 'resetPassword')!;
+      const change = finding('user-changed', changes.rows(), {
+        activity: changes,
+        level: 'medium',
+      });
+      return sameLoginWork([change], context).length;
+    };
+    assert.deepEqual(['security_officer', 'payments_app'].map(addedAfter), [1, 0]);
+  });
 });
 
 describe('the pass for exceptions', () => {

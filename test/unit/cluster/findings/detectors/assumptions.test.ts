@@ -71,6 +71,19 @@ describe('the measure of an assumption', () => {
     assert.deepEqual({ occasions, held }, { occasions: 3, held: 3 });
   });
 
+  it('lets the partition in a session handle change only when the HSM restarts', () => {
+    const misses = (restarts: boolean): number => {
+      const { occasions, held } = measured('one-partition', (cluster) => {
+        const hsm = cluster.hsms[0]!;
+        if (restarts) cluster.restart(hsm);
+        Object.assign(hsm, { partition: 0x09 });
+        visit(cluster, user);
+      });
+      return occasions - held;
+    };
+    assert.deepEqual([false, true].map(misses), [1, 0]);
+  });
+
   it('counts an HSM that ends without a marker only in the whole log', () => {
     const happens: Scenario = (cluster) => {
       cluster.hsms[2]!.isEnded = true;

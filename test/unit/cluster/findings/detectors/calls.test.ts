@@ -131,6 +131,15 @@ describe('saved CloudTrail events', () => {
     );
   });
 
+  it('need not include a region to which a copy was refused', () => {
+    assert.deepEqual(
+      [copy(5), { ...copy(5), errorCode: 'AccessDenied' }].map((one) =>
+        isTested('backup-shared', audit([one])),
+      ),
+      [false, true],
+    );
+  });
+
   it('may end up to a day before the log', () => {
     assert.deepEqual(
       [19.1, 18.9].map((day) => isTested('backup-shared', audit([], [0, day]))),

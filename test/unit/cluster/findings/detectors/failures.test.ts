@@ -1,10 +1,12 @@
+import assert from 'node:assert/strict';
 import { failing } from '../../../../../src/cluster/findings/detect/departures/failing';
 import { refusedLogins } from '../../../../../src/cluster/findings/detect/events/refusedLogins';
 import { slowRefusals } from '../../../../../src/cluster/findings/detect/events/slowRefusals';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
+import type { Coded } from '../../../../fixtures/sample/eventText';
 import { aDay, anHour, command, guess, times, visit } from '../scenarios';
-import { casesOf, every, user } from './detected';
+import { casesOf, detections, every, user } from './detected';
 
 describe('failed commands', () => {
   const cases = casesOf(failing);
@@ -92,6 +94,18 @@ describe('failed commands', () => {
       [13, failed],
     ],
   );
+
+  it('are put down to the deletion of their key, unless they tried to export it', () => {
+    const hasCause = (opcode: Coded): readonly boolean[] =>
+      detections(failing, (cluster) => {
+        visit(cluster, user, (client) => client.deleteKey(7));
+        fail(cluster, 3, opcode);
+      }).map(({ causedBy }) => causedBy !== undefined);
+    assert.deepEqual([opcodes.extractMaskedObject, opcodes.wrapKey].map(hasCause), [
+      [true],
+      [false],
+    ]);
+  });
 });
 
 describe('a series of refused logins', () => {

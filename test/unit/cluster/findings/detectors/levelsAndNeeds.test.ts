@@ -13,6 +13,7 @@ import {
   command,
   exportKeys,
   guess,
+  judge,
   makeKeys,
   times,
   visit,
@@ -52,6 +53,14 @@ describe('the level of a detection', () => {
     assert.deepEqual(levels('key-imported', happens), ['medium']);
     assert.deepEqual(levels('key-imported', happens, longSetUp), ['low']);
     assert.deepEqual(levels('key-exported', happens, longSetUp), ['high']);
+  });
+
+  it('is not lowered as a repeat during the set-up, however regular it is', () => {
+    const repeats = (setUpPeriod: string): number =>
+      judge((cluster) => every(cluster, 4 * aDay, 3, () => visit(cluster, 'admin')), {
+        thresholds: { setUpPeriod },
+      }).findings.filter(({ plain }) => plain.repeatOf !== undefined).length;
+    assert.deepEqual(['1d', '30d'].map(repeats), [2, 0]);
   });
 
   it('is not lowered by the set-up while the failure goes on', () => {

@@ -30,6 +30,17 @@ describe('the story of an incident', () => {
     ]);
   });
 
+  it('counts every finding of a step that it leaves out', () => {
+    const { history } = judge((cluster) =>
+      visit(cluster, 'payments_app', (client) => [7, 8].forEach((key) => client.deleteKey(key))),
+    );
+    const acts = history.activities.find(({ verb }) => verb === 'delete')!.rows();
+    const oneStep = acts.map((act) => described('burst', [act], { mergeKey: 'a', level: 'low' }));
+    const others = times(12, (index) => described('burst', [index]));
+    assert.equal(story(...oneStep).steps.length, 1);
+    assert.equal(story(...others, ...oneStep).moreFindings, 2);
+  });
+
   it('has a step for every topic before a second one for any', () => {
     const many = times(13, (index) => described('burst', [index], { mergeKey: 'a' }));
     assert.equal(sentences(...many, described('key-created', [20])).at(-1), 'key-created at 20.');

@@ -63,6 +63,19 @@ describe('the tables that a rule can query', () => {
     );
   });
 
+  it('measure a user’s silence only from the last gap in the logs', () => {
+    const silent = (hasGap: boolean): number =>
+      matches(
+        (cluster) => {
+          visit(cluster, 'signing_app');
+          if (hasGap) for (const { events } of cluster.hsms) events.pop();
+        },
+        'users',
+        { user: 'archive_app', silence: { atLeast: '47h' } },
+      ).length;
+    assert.deepEqual([false, true].map(silent), [1, 0]);
+  });
+
   it('count the other admins at a login, without the one who logs in', () => {
     const logins: Scenario = (cluster) =>
       ['security_officer', 'signing_app'].map((user) => visit(cluster, user));
