@@ -13,7 +13,8 @@ const maxDistance = 128;
  * it in a CN_NIST_AES_WRAP, right after an export and right before an import.
  */
 export function wrappingKeyOf(table: EventTable, row: number): ExactNumber | undefined {
-  return stepOf(readerAt(table, row))?.key || undefined;
+  const key = stepOf(readerAt(table, row))?.key;
+  return key === 0 ? undefined : key;
 }
 
 /** The row of the export whose wrapping key an event records, if it is such an event. */
