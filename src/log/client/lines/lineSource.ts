@@ -1,10 +1,9 @@
 /** Which container, host or log stream wrote a line, in a log that mixes several. */
 import { withoutDecoration } from './looksLikeClientLog';
-import { isJsonLine } from './wrappedRecords';
+import { csvTime, isJsonLine, streamName } from './wrappedRecords';
 
 const time = String.raw`(?:\d{4}-\d\d-\d\dT\S{8,24}|\S{2,6} [ \d]\d \d\d:\d\d:\d\d\S{0,7}) `;
-const csvTime = String.raw`(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3})`;
-const stream = String.raw`([\w$[\].-]{0,128}\/[\w$[\]./-]{1,256})`;
+const stream = `(${streamName})`;
 
 /** Each has the name in its only group. */
 const inText = new RegExp(

@@ -26,9 +26,10 @@ const messageName = /^(?:log|@?message|MESSAGE)$/;
 const levelMember = /"(?:level|levelname|severity|log\.level|@l)": ?"?\w{1,12}/gi;
 /** Between two records of a JSON document on one line. */
 const nextElement = /[}\]]\s*,?\s*[{[]/;
+export const csvTime = String.raw`(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3})`;
+export const streamName = String.raw`[\w$[\].-]{0,128}\/[\w$[\]./-]{1,256}`;
 /** A row of a CSV file from the CloudWatch console: the time, perhaps the log stream, then the message. */
-const csvRow =
-  /^(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}),(?:[\w$[\].-]{0,128}\/[\w$[\]./-]{1,256},)?(?:"([^"]*(?:""[^"]*)*)|([^,]*))/;
+const csvRow = new RegExp(`^${csvTime},(?:${streamName},)?(?:"([^"]*(?:""[^"]*)*)|([^,]*))`);
 const csvHeader = /^\ufeff?"?@?timestamp"?,"?@?message\b/;
 /** The rest of a row whose message ends with a newline. */
 const csvRowEnd = /^"(?:,|\r?$)/;
