@@ -209,6 +209,12 @@ describe('the first page of a report on the sample', () => {
       assert.match(text, /The log shows .*, and there may be more/);
   });
 
+  it('gives missing events no day on which they happened', async () => {
+    const [from, to] = [Date.parse('2026-03-21'), Date.parse('2026-03-22')];
+    const holed = keeping((time) => time < from || time > to);
+    assert.match(await page(holed, quietDays), /is open:\*\* \d+ events are missing from/);
+  });
+
   it('says that events could not be understood, also if it finds no incident', async () => {
     const text = await page(
       { ...sample, [oldest]: `${sample[oldest]}${eventsOf(sample[oldest]).at(-1)?.slice(0, 70)}` },

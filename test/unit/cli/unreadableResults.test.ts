@@ -65,10 +65,11 @@ describe('the results of commands', () => {
     assert.match(few.output, /cannot be read in 3 of 40 events/);
   });
 
-  it('are on page 1 of the report, however few they are', async () => {
+  it('are on page 1 of the report, however few they are, beside its other faults', async () => {
     const edit = (text: string, at: number) => (at === 20 ? leftOut(text) : text);
     const { output } = await run(['audit', '--format', 'md'], edit, events.slice(-40));
     assert.match(output, /audited only in part:\*\* the result cannot be read in 1 event\./);
+    assert.match(output, /The log may be incomplete:\*\* it is that of one HSM/);
   });
 
   it('count within the audited period', async () => {

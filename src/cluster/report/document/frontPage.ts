@@ -112,8 +112,10 @@ function incidentSentence(known: DocumentFacts): Text {
   if (first === undefined) return quietSentence(known);
   const urgent = open.filter(({ level }) => rankOf(level) >= rankOf('high')).length;
   const headline = continued(printable(first.headline, maxHeadline));
-  // A silence has no day on which it happened.
-  const rest = first.findings.some((one) => isDated(one, facts) && one.plain.question !== 'stopped')
+  // A silence, a gap or a shortage lasts, so it has no day on which it happened.
+  const { last = 0, time = 0 } = first.lead?.plain.rows[0] ?? {};
+  const isOnOneDay = last <= time && first.findings.some((one) => isDated(one, facts));
+  const rest = isOnOneDay
     ? l10n.t('on {0}, {1}.', calendar.day(first.time), headline)
     : `${headline}.`;
   return [
@@ -171,10 +173,10 @@ function inventorySentence(known: DocumentFacts): Text {
     made === '' && ended === ''
       ? l10n.t('none was created or deleted in this period')
       : l10n.t('in this period, {0}, and {1}', made || ended, second);
-  return statement(
-    lead,
-    facts.sessionKeys === 0 ? `${changes}.` : l10n.t('{0}, not counting session keys.', changes),
-  );
+  const rest =
+    facts.sessionKeys === 0 ? `${changes}.` : l10n.t('{0}, not counting session keys.', changes);
+  const hasPairs = known.verdict.history.activities.some(({ isOfPairs }) => isOfPairs);
+  return statement(lead, hasPairs ? l10n.t('{0} A key pair counts as two keys.', rest) : rest);
 }
 
 function routineSentence({ verdict }: DocumentFacts): Text {
@@ -242,7 +244,8 @@ function incidentList(known: DocumentFacts, room: number): Section {
   const minor = known.verdict.changes.length;
   const remarks = [
     open.length > 0 && l10n.t('Details follow.'),
-    open.length === 0 && !known.facts.lacksResults && l10n.t('No open incidents.'),
+    open.length === 0 &&
+      (known.facts.lacksResults ? l10n.t('Unknown.') : l10n.t('No open incidents.')),
     reviewed > 0 && l10n.t('Already reviewed: {0}.', formatInteger(reviewed)),
     minor > 0 && l10n.t('Minor changes: {0}.', formatInteger(minor)),
     excepted > 0 && l10n.t('Excepted findings: {0}.', formatInteger(excepted)),

@@ -4,7 +4,7 @@ import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { agedName, differs, isTooNew, lackedEvents } from '../../checkpoints/checkpointTest';
 import type { Range } from '../../checkpoints/ranges';
-import { day } from '../../findings/series';
+import { day, distinct } from '../../findings/series';
 import { missingEvents } from '../../record/tables/hsms';
 import type { Text } from './document';
 import type { DocumentFacts } from './documentFacts';
@@ -13,25 +13,17 @@ import { counted, eventCount, hsmName } from './wording';
 /** The lead of a sentence, and the rest without its full stop. A fault unless it is marked sound. */
 type Claim = readonly [lead: string, clause: string, isSound?: boolean];
 
-/** Whether the period's events are all there, and whether they are unchanged. */
-export function logSentences(known: DocumentFacts): readonly [complete: Text, verified: Text] {
-  const unreadable = lackingResults(known);
+/** Whether the period's results can be read, whether its events are all there, and whether they are unchanged. */
+export function logSentences(known: DocumentFacts): readonly Text[] {
   const fault =
-    (known.facts.lacksResults ? unreadable : undefined) ??
-    editedCopies(known) ??
-    missingNumbers(known) ??
-    partRead(known) ??
-    unreadable ??
-    lackingLogs(known);
+    editedCopies(known) ?? missingNumbers(known) ?? partRead(known) ?? lackingLogs(known);
   const gapless = l10n.t('no sequence number is missing in this period');
   const sentence = ([lead, clause, isSound = false]: Claim): Text => [
     { kind: isSound ? 'strong' : 'alarm', text: lead },
     ` ${clause}.`,
   ];
-  return [
-    sentence(fault ?? [l10n.t('The log has no gaps:'), gapless, true]),
-    sentence(verification(known)),
-  ];
+  const complete: Claim = fault ?? [l10n.t('The log has no gaps:'), gapless, true];
+  return distinct([lackingResults(known), complete, verification(known)]).map(sentence);
 }
 
 function lackedByCheckpoint(
