@@ -17,9 +17,14 @@ export function ruleText(text: string): string {
 export interface Guidance {
   readonly advice?: string | undefined;
   readonly innocent?: string | undefined;
+  /** Whether legitimate work failed. No explanation makes that innocent. */
+  readonly isOutage?: boolean;
 }
 
-export function guidanceOf({ advice = '', falsepositives }: Rule): Record<keyof Guidance, string> {
+export function guidanceOf({
+  advice = '',
+  falsepositives,
+}: Rule): Record<'advice' | 'innocent', string> {
   const causes = falsepositives
     .map(ruleText)
     .map((cause) => (cause.endsWith('.') ? cause : `${cause}.`));

@@ -2,7 +2,7 @@ import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import { ActionRow } from '../activity/tables/actionTable';
 import type { IncidentStep } from '../activity/wording';
-import { hasActs } from '../detect/finding';
+import { hasActs, isNotable } from '../detect/finding';
 import type { IncidentRecord } from '../incidents/grouping';
 import { groupOf } from '../incidents/rank';
 import type { Extent, ReviewState } from '../incidents/reviews';
@@ -87,20 +87,21 @@ export class Incident implements ReviewState {
     return this.topics()[0]?.parts[0]?.why ?? '';
   }
 
-  /** What to do, and what else could explain it; empty if its rule does not say. */
+  /** What to do; empty if its rule does not say. */
   get advice(): string {
     return adviceOn(this.topics(), this.context.facts);
   }
 
+  /** Empty for an outage: that a change was planned does not excuse the failures that followed it. */
   get innocent(): string {
     const { lead } = this;
-    // That a change was planned does not excuse the failures that it caused.
-    const hasFailures = this.findings.some(
-      ({ plain }) => plain.causedBy !== undefined && !hasActs(plain),
-    );
-    return lead === undefined || (hasFailures && lead.plain.rows[0] instanceof ActionRow)
-      ? ''
-      : lead.innocent;
+    const isChange = lead?.plain.rows[0] instanceof ActionRow && lead.plain.question !== 'failing';
+    const isOutage = ({ plain }: DescribedFinding): boolean => {
+      const hasFailed =
+        plain.activity?.verb === 'fail' || (plain.causedBy !== undefined && !hasActs(plain));
+      return (isChange && hasFailed) || (isNotable(plain) && plain.guidance?.()?.isOutage === true);
+    };
+    return this.findings.some(isOutage) ? '' : (lead?.innocent ?? '');
   }
 
   get users(): readonly string[] {

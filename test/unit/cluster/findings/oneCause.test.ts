@@ -182,6 +182,14 @@ describe('an outage', () => {
     assert.deepEqual(alarms(verdict), ['medium refused-logins']);
     assert.equal(verdict.incidents[0]?.headline, 'payments_app was refused 13 times in 2 hours');
     assert.match(verdict.incidents[0].advice, /^payments_app logged in again afterwards\./);
+    assert.equal(verdict.incidents[0].innocent, '');
+  });
+
+  it('is offered no innocent explanation, unlike a refused attempt', () => {
+    const excuse = (opcode: typeof opcodes.aesWrap) =>
+      judge((cluster) => times(60, () => command(cluster, opcode, 7, 168))).incidents[0]?.innocent;
+    assert.equal(excuse(opcodes.generateKey), '');
+    assert.match(excuse(opcodes.destroyObject) ?? '', /^A mistake/);
   });
 
   it('is reported for a server that had been logged in until then', () => {

@@ -159,7 +159,8 @@ function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wordi
 function failureGuidance(rows: readonly ActionRow[], facts: RecordFacts): Guidance {
   const { usualCause, whatToDo } = knownResponse(rows, facts) ?? {};
   const [cause, remedy] = [usualCause, whatToDo].map((text) => text && l10n.t(text));
-  if (!areAttempts(rows, facts)) return { advice: remedy && distinct([cause, remedy]).join(' ') };
+  if (!areAttempts(rows, facts))
+    return { advice: remedy && distinct([cause, remedy]).join(' '), isOutage: true };
   const question = l10n.t(
     'Ask the owner of the account whether they sent these commands. If not, stop its clients, change its password and review what the login did.',
   );

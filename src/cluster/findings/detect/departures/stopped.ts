@@ -100,7 +100,7 @@ export const stopped: Detector<Silence> = {
           advice: l10n.t(
             'Check CloudTrail for changes to the cluster’s security groups, network ACLs and routes at that time.',
           ),
-          innocent: l10n.t('Planned downtime.'),
+          isOutage: true,
         }
       : undefined,
   why({ activity, measure: { usual = 0, days = 0 }, compared, isAbsence, stretch }, context) {

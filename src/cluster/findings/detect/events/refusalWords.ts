@@ -118,7 +118,7 @@ export function refusalGuidance(
       ? l10n.t('{0} has since been created. Check that it has its keys.', formatName(user))
       : l10n.t('{0} logged in again afterwards. Check that all its clients can.', formatName(user));
     const advice = l10n.t('{0} Find out what caused the outage, and what work was lost.', repair);
-    return { advice, innocent: l10n.t('Planned downtime.') };
+    return { advice, isOutage: true };
   }
   if (!isAbsent) return undefined;
   return {
