@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { withReview } from '../../../../src/cluster/findings/incidents/reviews';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
-import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../fixtures/sample/codes';
+import { classicForm } from '../../../fixtures/sample/eventText';
 import {
   aDay,
   alarms,
@@ -220,6 +221,25 @@ describe('what happens to the HSMs', () => {
     const verdict = verdictOn(events.slice(0, 1));
     assert.deepEqual(alarms(verdict), []);
     assert.ok(verdict.notTested.some(({ rule }) => rule.id === 'few-hsms'));
+  });
+
+  it('is a time without an HSM, also if a lone HSM is followed by two', () => {
+    const cluster = new SimulatedCluster(1, false);
+    const lone = cluster.initialise('hsm-aaaaaaaaaaa', classicForm);
+    visit(cluster, 'admin', (client) => {
+      client.activate();
+      client.createUser('payments_app');
+    });
+    cluster.pass(2 * aDay);
+    cluster.backUp(lone);
+    cluster.fail(lone);
+    cluster.pass(3 * aDay);
+    for (const [at, name] of ['hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'].entries())
+      cluster.join(name, classicForm, 8 + at);
+    cluster.connect().logIn('payments_app').makeTokenKey();
+    cluster.pass(anHour);
+    for (const hsm of cluster.members) cluster.backUp(hsm);
+    assert.equal(headlines(verdictOn(cluster.events))[0], 'The cluster had no HSM for 3 days');
   });
 
   it('names the HSM that refuses a user whom the others let in', () => {

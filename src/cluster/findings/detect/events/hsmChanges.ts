@@ -126,7 +126,7 @@ export const fewHsms: Detector<Shortage> = {
       )
         continue;
       // With one HSM's log at a time, the others may only be missing.
-      if (most === 1 && facts.lacksOtherHsms(turn.time - 1)) continue;
+      if (most === 1 && context.history.unseenCopies.length > 0) continue;
       const members = facts.membersAt(turn.time - thresholds.occasionPause);
       const involved = { hsms: [...members, hsm].map(({ name }) => name) };
       yield {
