@@ -189,7 +189,9 @@ export const floods: Detector<More> = {
         : context.isSet('burstKeys', 'burstUsers', 'burstFactor');
       if (own !== undefined && (isTuned || context.rule(own) === undefined)) continue;
       for (const window of [burstWindow, surgeWindow]) {
-        const limits = { window, least: surgeCount, factor: surgeFactor };
+        // Busy days, such as those of a release, come back too rarely to show as a routine.
+        const setsPeak = verb === 'login';
+        const limits = { window, least: surgeCount, factor: surgeFactor, setsPeak };
         for (const more of beyondPast('surge', activity, limits, context))
           yield more && canFlood ? { ...more, alsoExcusedBy: 'flood' } : more;
       }

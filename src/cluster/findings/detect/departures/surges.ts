@@ -23,6 +23,8 @@ export interface SurgeLimits {
   readonly factor: number;
   /** Until this time there is no past, so a window is compared with those after it. Unix µs. */
   readonly pastFrom?: number | undefined;
+  /** Whether a surge raises the peak at once, so that a second one like it is not reported. */
+  readonly setsPeak?: boolean;
 }
 
 /** For the window that ends at each item: its first item, and its size. */
@@ -40,7 +42,7 @@ interface Windows {
 export function* surgesOf(
   times: Float64Array,
   values: Int32Array | undefined,
-  { window, least, factor, pastFrom = -Infinity }: SurgeLimits,
+  { window, least, factor, pastFrom = -Infinity, setsPeak = false }: SurgeLimits,
   context: AuditContext,
 ): Steps<readonly Surge[]> {
   if (times.length < least || shortestSpan(times, least) >= window) return [];
@@ -70,7 +72,7 @@ export function* surgesOf(
     const size = largest(sizes.subarray(0, done), at);
     const range = trimmed(times, { from: start, to: done }, size, usual, window, least);
     const laterDays = laterDaysOf(times, windows, range.from, done, size, context);
-    if (laterDays === 0)
+    if (laterDays === 0 && !setsPeak)
       for (let own = range.from; own < past.length && (starts[own] ?? 0) < range.to; own++)
         past[own] = 0;
     surges.push({ ...range, size, peak: usual, limit, laterDays });

@@ -248,6 +248,18 @@ describe('a surge', () => {
     [100, 'flood, surge, surge'],
   ]);
   cases(
+    'of logins is found again only if it is three times the last',
+    (cluster, count) => {
+      logins(cluster, 20);
+      cluster.pass(10 * aDay);
+      times(count, () => visit(cluster, user));
+    },
+    [
+      [59, both],
+      [60, `${both}, ${both}`],
+    ],
+  );
+  cases(
     'of logins is not found if the rules file sets the size of a flood',
     logins,
     [
