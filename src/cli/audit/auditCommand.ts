@@ -3,7 +3,7 @@ import { clustersOf } from '../../answers/namedLog';
 import { noteText } from '../../answers/note';
 import { unreadableResults } from '../../cluster/findings/detect/notTested';
 import type { Level } from '../../cluster/findings/rules/rule';
-import { gate } from '../../cluster/findings/verdict';
+import { gate, type Verdict } from '../../cluster/findings/verdict';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
 import { sinceOption, validateTimeRange, untilOption } from '../cloudwatch/timeOption';
 import { stringValue, type Command, exitCodes } from '../command';
@@ -21,7 +21,7 @@ import { findingsSarif } from './findingsSarif';
 import { periodOf, periodOption, validatePeriod } from './periodOption';
 import { readRulesFile, rulesOption } from './rulesOption';
 import { baselineRefusal, newsOf } from './alerts';
-import { readBaseline } from './sarifBaseline';
+import { readBaseline, type Baseline } from './sarifBaseline';
 import { trailOutage } from '../../answers/questions/lookedUpCalls';
 import { safetyOf, verdictOf } from '../../answers/questions/audit';
 import { reportOf } from '../../answers/questions/report';
@@ -131,6 +131,15 @@ export const audit: Command = {
       const result = least === undefined ? 'pass' : gate(news, least);
       if (result !== 'pass')
         complaints.raise(result === 'fail' ? exitCodes.found : exitCodes.failed);
+      if (least !== undefined && lacksNewResults(verdict, baseline)) {
+        tell(
+          io,
+          l10n.t(
+            'the result cannot be read in a tenth or more of the events since the baseline. “cloudhsm-logs check --shapes” shows why.',
+          ),
+        );
+        if (result === 'pass') complaints.raise(exitCodes.failed);
+      }
       const outage = least === undefined ? undefined : trailOutage(verdict, safety);
       if (outage !== undefined) {
         tell(io, l10n.t('the rules that need CloudTrail were not tested. {0}', outage));
@@ -160,6 +169,12 @@ export const audit: Command = {
     return complaints.exitCode;
   },
 };
+
+/** A long log must not hide that its newest events, the only ones that can be news, were not audited. */
+function lacksNewResults({ facts }: Verdict, baseline: Baseline | undefined): boolean {
+  if (baseline === undefined || facts.lacksResults) return false;
+  return facts.events.lacksResultsSince(Math.max(facts.from, baseline.endUsecs + 1));
+}
 
 function isReport(format: string): format is ReportFormat {
   return reportFormats.some((one) => one === format);

@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import { groups, type Group } from './rules/rule';
+import { day } from './series';
 import type { Verdict } from './verdict';
 
 export function groupTitle(group: Group): string {
@@ -33,7 +34,8 @@ export function inGroups<Item extends { readonly group: Group }>(
 function atEnd({ failing, facts, isPart }: Verdict, clock: (usecs: number) => string): string {
   const whole = facts.end < facts.record.last ? l10n.t('the period') : l10n.t('the audit log');
   const end = `${isPart ? l10n.t('the loaded part') : whole}, ${clock(facts.end)}`;
-  if (facts.lacksResults) return l10n.t('Unknown, because results in the log cannot be read.');
+  if (facts.lacksResults || facts.events.lacksResultsSince(Math.max(facts.from, facts.end - day)))
+    return l10n.t('Unknown, because results in the log cannot be read.');
   if (failing === undefined) return l10n.t('Nothing is failing at the end of {0}.', end);
   const { review, exception, headline } = failing;
   const why = review ? l10n.t('Reviewed') : exception ? l10n.t('Excepted') : l10n.t('Not listed');

@@ -155,9 +155,18 @@ describe('events without a result @slow', () => {
     assert.equal((await audit({ ...logs(1, 31), baseline })).code, 1);
   });
 
-  it('are not taken for a job that has stopped', async () => {
+  it('at the end of the log are taken neither for a job that has stopped nor for health', async () => {
     const { output } = await audit(stripped(logs(39, 43), logs(0, 39)));
-    assert.match(output, /Nothing is failing/);
+    assert.match(output, /Happening now\n {2}Unknown, because results/);
+    assert.doesNotMatch(output, /routine-stopped/);
+  });
+
+  it('fail the gate if they are a tenth of the events since the baseline', async () => {
+    const baseline = await sarif(logs(0, 41));
+    assert.equal((await audit({ ...logs(0, 43), baseline })).code, 0);
+    const { code, complaints } = await audit({ ...stripped(logs(41, 43), logs(0, 41)), baseline });
+    assert.equal(code, 2);
+    assert.match(complaints, /a tenth or more of the events since the baseline/);
   });
 
   it('keep the report from giving an all-clear', async () => {

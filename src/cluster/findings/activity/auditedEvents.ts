@@ -47,6 +47,15 @@ export class AuditedEvents {
     return events;
   }
 
+  /** Whether a tenth or more of the commands from a time on, Unix µs, show neither success nor failure. */
+  lacksResultsSince(time: number): boolean {
+    const count = (list: Float64Array): number =>
+      list.reduce((sum, event) => sum + Number(this.record.timeOf(event) >= time), 0);
+    const unreadable = count(this.withCopies(Unsuccessful.unreadable));
+    if (unreadable === 0) return false;
+    return 10 * unreadable >= [...this.lists.values()].reduce((sum, list) => sum + count(list), 0);
+  }
+
   /** The events of one list, with their copies, and only roughly in time order. */
   withCopies(name: ListName): Float64Array {
     return this.lists.get(name) ?? new Float64Array();
