@@ -9,7 +9,7 @@ import { ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import { actsOf, hasActs, isState, laterRowsOf, type Finding } from '../detect/finding';
 import { formatNames } from '../phrases';
-import { isRule, type Covers } from '../rules/rule';
+import type { Covers } from '../rules/rule';
 import { byTime, distinct, timesOf } from '../series';
 
 export interface Seen {
@@ -148,7 +148,7 @@ export function newsSince(
       const isKnown = isSeen(row) && !isWiderGap(row, seen, context);
       mark(isKnown ? before : after, finding, row, false, context);
       if (isKnown && laterRows.length > 0) mark(before, finding, row, true, context);
-      if (!isKnown && isRule(rule, 'user-locked')) lockouts.push(row.involved.users?.[0]);
+      if (!isKnown && row.amounts?.lockouts !== undefined) lockouts.push(row.involved.users?.[0]);
       count(row, 'refusals', isKnown);
       count(row, 'missing', isKnown);
     }

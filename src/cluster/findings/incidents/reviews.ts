@@ -104,7 +104,7 @@ function newsFor(
   const isStart =
     reviews.some((one) => one.covers === undefined) &&
     members.some((one) => beginsAt(one, through, context));
-  // A minor change that led up to the reviewed incident may have joined it only since.
+  // A minor change from before the incident is no news, even if it was linked to it only after the review.
   const start = Math.min(...reviews.map(({ incident }) => timeOfId(incident)));
   const counted = members.filter((one) => isSerious(one.level) || !(endOf(one.rows) < start));
   const news =
@@ -141,7 +141,8 @@ function skippedFindings(
     // The review of a habit does not cover whatever else happened during one of its repeats.
     if (expired.includes(review) && laterRowsOf(one).length === 0)
       if (members.every(({ rows }) => endOf(rows) < end - 1e6)) return false;
-    // Growth after the latest review is judged elsewhere, and version 0.1.0 did not write the last event.
+    // `newsSince` judges what came after the latest review. A review without `covers` is from version 0.1.0,
+    // and gives only the start of what it saw.
     const hasEnded = end === through || (covers && !isOfRefusals(one) ? last : timeOf(one)) < end;
     return hasEnded && !(last < timeOfId(incident));
   };

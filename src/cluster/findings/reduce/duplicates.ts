@@ -57,7 +57,7 @@ function dedupeByAct(findings: readonly Finding[]): Steps<Finding[]> {
  */
 function dropFallbacks(findings: readonly Finding[], pause: number): readonly Finding[] {
   const isFallback = ({ rule }: Finding): boolean => rule.isFallback === true;
-  // That a client has stopped logging in explains why its other work has stopped.
+  // Prefer the finding that logins have stopped, because it explains why the other work has stopped.
   const weight = ({ activity, question }: Finding): number =>
     activity === undefined || (question === 'stopped' && activity.verb === 'login')
       ? -100

@@ -18,7 +18,7 @@ export interface Story {
 /** The most occasions that get a step. */
 const maxShown = 12;
 
-/** After a longer pause in µs, the commands of one login are another step. */
+/** A pause longer than this, in µs, begins a new step even within one login. */
 const maxPause = 600e6;
 
 /** @param topics the most important first */
@@ -27,7 +27,10 @@ export function storyOf(topics: readonly Topic[], context: AuditContext): Story 
   const all = [...split.flatMap((own) => own.slice(0, 1)), ...split.flatMap((own) => own.slice(1))];
   const shown = all.slice(0, maxShown).sort((one, other) => byTime(one.merged, other.merged));
   const given = new Set<string>();
-  /** One step for each event, from the finding with the most acts, or the one that adds which HSMs lack them. */
+  /**
+   * Findings that begin with the same event share a step. Its sentence is from the finding with the most
+   * commands, and a difference between HSMs wins a tie because it says more.
+   */
   const steps = new Map<
     Place | IncidentStep,
     { readonly step: IncidentStep; readonly count: number }
@@ -41,7 +44,7 @@ export function storyOf(topics: readonly Topic[], context: AuditContext): Story 
       ...(isSerious(merged.level) ? newWrappingKeys(merged, context) : []),
     ]).filter((reason) => !given.has(reason));
     for (const reason of reasons) given.add(reason);
-    // A state, a gap or a silence is only shown at an event, which may have a step of its own.
+    // A state, a gap or a silence only points to a nearby event, so it never shares that event's step.
     const isOwnStep = merged.isState || merged.plain.rows[0]?.last !== undefined;
     const count =
       merged.plain.question === 'differing' ? merged.count + 1 : actsOf(merged.plain).length;
@@ -49,7 +52,7 @@ export function storyOf(topics: readonly Topic[], context: AuditContext): Story 
       const key = isOwnStep ? step : (step.event ?? step);
       const same = steps.get(key);
       const kept = same === undefined || count > same.count ? { step, count } : same;
-      // The reason for a return makes no sense without the length of the silence.
+      // If a return after a silence loses the step, keep its sentence: it says how long the silence was.
       const silence = kept === same && isReturn(merged) ? step.sentence : undefined;
       const why = distinct([same?.step.why, silence, ...(at === 0 ? reasons : [])]).join(' ');
       steps.set(key, { count: kept.count, step: { ...kept.step, why: why || undefined } });

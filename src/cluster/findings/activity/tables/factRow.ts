@@ -28,8 +28,10 @@ export interface FactRow<Column extends string = string> {
   readonly last?: number | undefined;
   /** For a row about state: when it came about, if the log shows that. An earlier review does not cover it. */
   readonly since?: number | undefined;
-  /** What it adds to the numbers that a review records. */
-  readonly amounts?: Pick<Covers, 'refusals' | 'missing' | 'retentionDays'> | undefined;
+  /** What it adds to the numbers that a review records or compares. */
+  readonly amounts?:
+    | (Pick<Covers, 'refusals' | 'missing' | 'retentionDays'> & { readonly lockouts?: number })
+    | undefined;
   /** Undefined for a row about state. */
   readonly event?: Place | undefined;
   readonly involved: Involved;

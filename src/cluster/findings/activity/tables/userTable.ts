@@ -64,7 +64,7 @@ class UserRow implements FactRow<Columns> {
   private get missingOn(): readonly Hsm[] {
     const { facts, time, on } = this;
     if (!this.isAboutHsms || !facts.canCompareHsms) return [];
-    // A restore brought the deleted user back only if no newer backup was used.
+    // A deleted user is reported as restored only if the log shows which backup each HSM was restored from.
     if (this.deletion !== undefined && !on.every((hsm) => this.isContentKnown(hsm))) return [];
     return facts.membersAt(time).filter((hsm) => this.isMissingOn(hsm, time));
   }

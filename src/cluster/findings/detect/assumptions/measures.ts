@@ -31,7 +31,7 @@ function sampleOf({ events }: RecordFacts, ...commands: readonly Command[]): rea
   });
 }
 
-/** @param test undefined where it could not have held */
+/** @param test whether the assumption holds for an event; undefined if the event says nothing about it */
 function* counted(
   events: readonly Place[],
   leastShare: number,
@@ -109,7 +109,7 @@ export function* equalKeyHandles(context: AuditContext): Steps<Occasions> {
   );
 }
 
-/** Either half of the copy of a new key, where the other HSMs' logs would show the other half. */
+/** Counts the copies of new keys that have both an extraction and an insertion, where the logs could show both. */
 export function* loggedCopies(context: AuditContext): Steps<Occasions> {
   const { facts } = context;
   const extractions = yield* context.shared(extractionTimes);
@@ -159,7 +159,7 @@ export function* endMarkers(context: AuditContext): Steps<Occasions> {
   return occasions;
 }
 
-/** The days of each HSM, and those without a small gap. A few small gaps are incidents. */
+/** Counts each HSM's days without a small gap. The assumption fails only if such gaps are frequent. */
 export function* rareGaps({ facts, thresholds }: AuditContext): Steps<Occasions> {
   const { record, to, isPart, end } = facts;
   const gaps = record.gaps.filter(

@@ -60,7 +60,7 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
     },
     ...notLogged(facts, comparable),
   ];
-  // The pages that a list of keys lacks hold no users.
+  // A cut-off list of keys does not matter here. Only a cut-off list of users may hide a user.
   const cut = cutReasons(
     listings.flatMap((one) =>
       one.users.length > 0 || one.lists.length === 0 ? { ...one, lists: [] } : [],
@@ -73,7 +73,7 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
   return { rules, observations: [], groups, notTested };
 }
 
-/** Why the log may lack the creation of a listed user. Every HSM records those. */
+/** Why the creation of a listed user may be missing from the log; undefined if it must be there. */
 function blindSpot(facts: RecordFacts, listing: ComparedListing): string | undefined {
   if (facts.isPart) return partReason();
   if (facts.record.isMixed) return mixedReason();
@@ -139,7 +139,7 @@ function locks(
   };
   const locked = users
     .filter((one) => one.isLocked === true && !(lastLogin(facts, one.user) > one.listing.time.at))
-    .map((one) => ({ ...one, since: lastUnlocked(facts, one) }));
+    .map((one) => ({ ...one, since: lastUnlocked(facts, one), amounts: { lockouts: 1 } }));
   const describe = describer((who, own) =>
     own.length === 1 ? l10n.t('{0} is locked', who) : l10n.t('{0} are locked', who),
   );
@@ -173,7 +173,7 @@ function describer(clause: (who: string, members: readonly UserMember[]) => stri
   };
 }
 
-/** Leaves out those whom the log has deleted since. */
+/** The users of the newest list, without those who were deleted after it was made. */
 function newestUsers(
   facts: RecordFacts,
   listings: readonly ComparedListing[],
