@@ -74,7 +74,7 @@ export function serviceName({ operation, connection: { endpoint, region } }: Aws
 /** The service reported an internal error. */
 export function serviceFailure(call: AwsCall): Advice {
   const sentence = l10n.t(
-    '{0} reported an internal error. Try again in a minute. Not available: {1}.',
+    '{0} reported an internal error. Try again in a minute to get {1}.',
     serviceName(call),
     dataOf(call.operation),
   );
@@ -87,7 +87,7 @@ export function serviceFailure(call: AwsCall): Advice {
 export function unknownCall(call: AwsCall): Advice {
   return {
     message: l10n.t(
-      '{0} does not support {1}. Not available: {2}. To use another endpoint, change {3}.',
+      '{0} does not support {1}, which is needed for {2}. To use another endpoint, change {3}.',
       serviceName(call),
       call.operation,
       dataOf(call.operation),

@@ -67,8 +67,8 @@ describe('an endpoint that is not quite as AWS', () => {
     assert.deepEqual(
       errors.map(({ message }) => message.replace(/127\.0\.0\.1:\d+/, 'HOST')),
       [
-        'HOST does not support ListMetrics. Not available: metrics. To use another endpoint, change the endpoint of connection "local".',
-        'HOST does not support DescribeAlarms. Not available: alarms. To use another endpoint, change the endpoint of connection "local".',
+        'HOST does not support ListMetrics, which is needed for metrics. To use another endpoint, change the endpoint of connection "local".',
+        'HOST does not support DescribeAlarms, which is needed for alarms. To use another endpoint, change the endpoint of connection "local".',
       ],
     );
   });

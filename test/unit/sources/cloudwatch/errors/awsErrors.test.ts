@@ -185,7 +185,7 @@ const cases: readonly Case[] = [
     thrown: service('Unknown', 'UnknownError', 500),
     call: { operation: 'DescribeAlarms' },
     kind: 'serviceFailure',
-    says: /^CloudWatch in eu-central-1 reported an internal error\. .* Not available: alarms\./,
+    says: /^CloudWatch in eu-central-1 reported an internal error\. .* to get alarms\./,
     remedy: 'retry',
   },
   ...[
@@ -198,7 +198,7 @@ const cases: readonly Case[] = [
     connection: local,
     call: { operation: 'GetMetricData' },
     kind: 'unknownCall',
-    says: /^127\.0\.0\.1:4566 does not support GetMetricData\. Not available: metrics\./,
+    says: /^127\.0\.0\.1:4566 does not support GetMetricData, which is needed for metrics\./,
     remedy: 'editConnection',
   })),
   ...[
