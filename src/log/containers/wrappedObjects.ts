@@ -7,7 +7,7 @@ import { terminalCodes } from '../text/printable';
 import { isHeader } from './csv/columns';
 import { csvRows, type Separator, separators } from './csv/csvRecord';
 import { valueEnd } from './json/jsonCutter';
-import { type Members, membersOf, parsed } from './json/parsedJson';
+import { leafText, type Members, membersOf, parsed, valuesAt } from './json/parsedJson';
 import { withoutPrefixes } from './lines/prefixedJson';
 import { withLineFeeds } from './text/bareReturns';
 
@@ -49,6 +49,8 @@ export function unwrapObjects(given: string, wanted: Wanted, wrappings = 0): Con
     if (typeof value === 'string')
       strings.set(name, (strings.get(name) ?? '') + (value.endsWith('\n') ? value : `${value}\n`));
     if (typeof value !== 'object' || value === null || depth > maxDepth) return [];
+    const rows = athenaRows(value);
+    if (rows !== undefined) return search(rows, name, depth + 1);
     const members = recordOf(value);
     if (members !== undefined && wanted.is(members)) return [members];
     return Object.entries(members ?? value).flatMap(([own, inner]) =>
@@ -128,8 +130,10 @@ function* jsonPieces(text: string, mark: RegExp): Iterable<Piece> {
 /** Where a table's header must be: in characters, and in rows. */
 const maxHeadLength = 1 << 14;
 const maxTitleRows = 8;
+/** A short row is not cut off if it has a line end, is blank, or is a table's border or count. */
+const wholeRow = /[\r\n]$|^[\s+-]*$|^\(?\d+ rows?\b/;
 
-/** The rows of CSV as objects; undefined for any other text. */
+/** The rows of CSV, or of a table that is drawn with bars, as objects; undefined for any other text. */
 function tablePieces(text: string, mark: RegExp): readonly Piece[] | undefined {
   const head = text.slice(0, maxHeadLength);
   const isNames = (cells: readonly string[]): boolean =>
@@ -139,16 +143,31 @@ function tablePieces(text: string, mark: RegExp): readonly Piece[] | undefined {
   const hasHeader = (one: Separator): boolean =>
     [...csvRows(head, one)].slice(0, maxTitleRows).some(({ cells }) => isNames(cells));
   const [json, before = ','] = /(?:^|([,;\t]))"[^"]*""[\w-]+"" ?:/m.exec(head) ?? [];
-  const separator = separators.find(hasHeader) ?? separators.find((one) => json && one === before);
+  const all = [...separators, '|' as const];
+  const separator = all.find(hasHeader) ?? all.find((one) => json && one === before);
   if (separator === undefined) return undefined;
   let names: readonly string[] = [];
   return Array.from(csvRows(text, separator), ({ cells, text: row, lost }): Piece => {
     if (isNames(cells)) names = cells;
-    const isCut = lost === 'cut' || (cells.length < names.length && !/[\r\n]$|^\s*$/.test(row));
-    const entries = cells.map((cell, at) => [names[at] ?? at, cell]);
-    const value: unknown = Object.fromEntries(names === cells || isCut ? [] : entries);
-    return { text: row, value, damage: isCut ? 'cut' : lost && 'broken' };
+    const isCut = lost === 'cut' || (cells.length < names.length && !wholeRow.test(row));
+    // Nothing escapes a bar in a value, which moves the cells after it.
+    const isMoved = separator === '|' && cells.length > names.length && names.length > 0;
+    const value = names === cells || isCut || isMoved ? {} : named(names, cells);
+    return { text: row, value, damage: isCut ? 'cut' : lost || isMoved ? 'broken' : undefined };
   });
+}
+
+function named(names: readonly string[], cells: readonly string[]): Members {
+  return Object.fromEntries(cells.map((cell, at) => [names[at] ?? at, cell]));
+}
+
+/** The rows of `aws athena get-query-results` as objects, if the first has the names. */
+function athenaRows(list: object): readonly Members[] | undefined {
+  if (!Array.isArray(list) || !Array.isArray(membersOf(list[0])?.Data)) return undefined;
+  const [names = [], ...rows] = list.map((row) =>
+    valuesAt(row, 'Data').map((cell) => leafText(membersOf(cell)?.VarCharValue) ?? ''),
+  );
+  return /^\w[\w,]*$/.test(names.join()) ? rows.map((cells) => named(names, cells)) : undefined;
 }
 
 /** An object or a list of fields as one record, with dotted names nested; undefined for other lists. */

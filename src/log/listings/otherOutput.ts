@@ -50,7 +50,7 @@ function problemOf(text: string): string | undefined {
   if (looksLikeClientLog(text)) return undefined;
   if (callCell.test(text) || mayBeTrail(text))
     return l10n.t(
-      'it has no audit events. If it is from CloudTrail, too little is left of its events: save them whole as JSON, with “aws cloudtrail lookup-events” or the console’s “Download as JSON”.',
+      'it has no audit events. It looks like an excerpt or a table of CloudTrail events that cannot be read in this form. Save the query’s result as CSV with all columns, or the whole events as JSON, with “aws cloudtrail lookup-events” or the console’s “Download as JSON”.',
     );
   // Our own tables have handles too.
   const head = text.startsWith('table,') ? '' : text.slice(0, 512);

@@ -18,7 +18,7 @@ export function trailRecords(text: string): Contents & { readonly events: readon
 
 /** How a record, a table and the answer of `lookup-events` begin. The first `eventSource` may be far in. */
 export const trailStart =
-  /eventVersion[\\"]+: ?[\\"]+1\.\d\d|^\s*\{\s*"Events"\s*:\s*\[|^.{0,512}event[ _]?source"?[,;\t]/i;
+  /eventVersion[\\"]+: ?[\\"]+1\.\d\d|^\s*\{\s*"Events"\s*:\s*\[|^(?:\+[+-]+\s+)?.{0,512}event[ _]?source"?(?:[,;\t]| *\|)/i;
 
 /** Whether the start of a file may hold a CloudTrail record. */
 export function looksLikeTrail(head: string): boolean {

@@ -267,7 +267,21 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
   const columns = (entries: readonly (readonly [string, unknown])[], separator?: string) =>
     table([entries.map(([name]) => name), entries.map(([, value]) => value)], separator);
   const snake = (name: string) => name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase();
+  const sqlRows = (more?: object) => {
+    const entries = renamed((name) => name.toLowerCase(), { errorCode: '', ...more });
+    return [entries.map(([name]) => name), entries.map(([, value]) => asText(value))];
+  };
+  const drawn = (more?: object) => sqlRows(more).map((cells) => ` ${cells.join(' | ')} `);
   const wrappings: Readonly<Record<string, string>> = {
+    'the JSON of Athena’s API': asText({
+      ResultSet: {
+        Rows: sqlRows().map((cells) => ({
+          Data: cells.map((cell) => (cell === '' ? {} : { VarCharValue: cell })),
+        })),
+      },
+    }),
+    'a table of psql': `${drawn().join('\n---+---\n')}\n(1 row)`,
+    'a table with a border': `+--+--+\n|${drawn().join('|\n+--+--+\n|')}|\n+--+--+`,
     'an SNS message in an SQS message': asText({
       Messages: [{ Body: asText({ Message: asText({ detail: shared }) }) }],
     }),
@@ -328,6 +342,12 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       );
       assert.ok(output.includes(shared.eventTime.slice(0, 19)));
     });
+
+  it('do not pass if a bar in a value has moved the cells of a table', async () => {
+    const { code, complaints } = await audit(`${drawn({ userAgent: 'a | b' }).join('\n')}\n`);
+    assert.equal(code, 2);
+    assert.match(complaints, /cut off or damaged/);
+  });
 
   it('are read from the console’s CSV as far as they go, and do not pass', async () => {
     const header = ['User name', 'Event time', 'Event source', 'Event name', 'User agent'];

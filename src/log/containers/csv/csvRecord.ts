@@ -1,6 +1,7 @@
 /** Spreadsheets use `;` in locales with a decimal comma, and tabs in text files. */
 export const separators = [',', ';', '\t'] as const;
-export type Separator = (typeof separators)[number];
+/** A database's shell draws its tables with `|`. */
+export type Separator = (typeof separators)[number] | '|';
 
 /** The range of a cell's text, excluding quotes. */
 export interface CsvCell {
@@ -111,6 +112,7 @@ const cellStops: Readonly<Record<Separator, RegExp>> = {
   ',': /[,\r\n]/g,
   ';': /[;\r\n]/g,
   '\t': /[\t\r\n]/g,
+  '|': /[|\r\n]/g,
 };
 
 function cellEnd(text: string, at: number, separator: Separator): number {
