@@ -19,7 +19,7 @@ import {
   describeMessageCode,
   explanationOf,
 } from '../log/client/lines/describeClientLine';
-import { messageEndingWith } from '../log/client/reference/messages';
+import { messageNamed } from '../log/client/reference/messages';
 import { pkcs11ByCode, pkcs11ByName } from '../log/client/reference/pkcs11Codes';
 import { opcodeName } from '../log/cloudwatchSearch/opcodeInput';
 import type { Description } from '../log/reference/description';
@@ -148,7 +148,7 @@ const printedNumber = /^(?:0x[\da-f]{1,16}|\d{1,20})$/i;
 const printedName = /^(?:CKR|RET|ERR|CN)_\w+$/i;
 
 const introduction =
-  /^(?:(?:HSM|CLUSTER|PKCS ?#?11|error|return(?:ed)?|response|status|code)[\s:=]+)+/i;
+  /^(?:(?:the|HSM|CLUSTER|PKCS ?#?11|error|return(?:ed)?|response|status|code)[\s:=]+)+/i;
 
 /** A phrase without the words and punctuation around its code: `error 0xb3`, `BP000:`. */
 function codeIn(phrase: string): string {
@@ -190,7 +190,7 @@ function describeCode(word: string, set?: ClientCode['set']): readonly Descripti
   const named = set && describeIn(set);
   if (named !== undefined) return [named];
   const opcode = opcodeByName(opcodeName(word));
-  const message = messageEndingWith(name);
+  const message = messageNamed(name);
   return [
     describeIn('pkcs11'),
     describeIn('hsm'),

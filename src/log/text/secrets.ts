@@ -79,6 +79,8 @@ const loginCall = String.raw`(?:login\w{0,32}|CallBackHandler|PasswordProtection
 /** An argument in a PKCS #11 call trace: `pPin[ulPinLen]`, `pNewPin`. */
 const tracedPin = String.raw`\bp(?:Old|New)?Pin(?:\[\w{1,16}\]|\b)`;
 
+/** `PIN: incorrect` is a message: a PIN of CloudHSM is `user:password`, never one word. */
+const pinState = String.raw`(?<=(?<![\w.-])pin: )(?:incorrect|invalid|locked|expired|required)[.,;:]?`;
 /** Prose has words of letters alone. */
 const noWord = String.raw`(?=[a-z]{0,64}[\d_&@#$%!*])`;
 
@@ -110,7 +112,10 @@ const secrets = [
   // set "HSM_PASSWORD=… …": cmd takes everything up to the quote
   new RegExp(String.raw`(\bset\s+\\?"${variable}=)[^"]+`, 'gi'),
   // password: … …, pin = … …: so does a configuration file, up to the end of the line
-  new RegExp(String.raw`(${setting}(?::| +=) +)(?!CKR_|["'|>]|\*{4}|${continuation}\s*$)\S.*`, 'i'),
+  new RegExp(
+    String.raw`(${setting}(?::| +=) +)(?!CKR_|["'|>]|\*{4}|(?:${continuation}|${pinState})\s*$)\S.*`,
+    'i',
+  ),
   // password=… …: so does a properties file, but a command may follow a variable
   new RegExp(String.raw`(${setting}=)${firstWord}(?:${laterWord}[^\s;]+)+`, 'i'),
   // Pwd=… …;, password=… … user=bob: within a line, only a few words that are no sentence
@@ -139,7 +144,7 @@ const secrets = [
   ),
   // HSM_PASSWORD=…, ${env:HSM_PASSWORD} = …, password: …, pin-value=…, char[] pin = …
   secretAfter(
-    String.raw`${name}(?:\[\d*\])?\\*["']*(?:[\]}](?=\s*=))?\s*(?:=>|:=|=(?!>\s)|:(?![:=]))\s*(?:(?:new \w+\(|[bru])(?=["']))?(?!CKR_|${blockMark}\s*$|[{[]\s*$)`,
+    String.raw`${name}(?:\[\d*\])?\\*["']*(?:[\]}](?=\s*=))?\s*(?:=>|:=|=(?!>\s)|:(?![:=]))\s*(?:(?:new \w+\(|[bru])(?=["']))?(?!CKR_|${pinState}(?:"[,}]?)?(?!\S)|${blockMark}\s*$|[{[]\s*$)`,
   ),
   // ENV HSM_PASSWORD …, setx /m n3fips_password …, set -x CLOUDHSM_PIN …
   secretAfter(String.raw`\b(?:ENV|setx|setenv)\s+\w*(?:PASSWORD|PIN)\s+(?!\/[mM](?!\S))`, 'g'),

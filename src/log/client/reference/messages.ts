@@ -116,10 +116,8 @@ const vagueCode = /_(?:ERROR|FAILED|MEMORY|COUNT|ACTIVE)$|^CKR_(?:DATA|SIGNATURE
 function spoken(code: string): RegExp {
   const parts = code.split('_').slice(1);
   const orders = [parts, [...parts.slice(-1), ...parts.slice(0, -1)]];
-  return new RegExp(
-    orders.map((words) => words.join(String.raw`(?:eters?)?(?: \d+)?(?: is| are)?[ _]?`)).join('|'),
-    'i',
-  );
+  const gap = String.raw`(?:eters?)?(?: \d+)?(?: is| are|:)?[ _]?`;
+  return new RegExp(orders.map((words) => words.join(gap)).join('|'), 'i');
 }
 
 /** Longer names first: `invalid mechanism parameter` is not `invalid mechanism`. */
@@ -137,9 +135,10 @@ export function messageByWords(line: string): ClientMessage | undefined {
   return worded.find(({ words }) => words?.test(head));
 }
 
-/** The message whose name ends with a word, such as `USER_NOT_FOUND`. */
-export function messageEndingWith(word: string): ClientMessage | undefined {
-  return clientMessages.find(({ name }) => name.endsWith(`…${word}`));
+/** The entry whose name ends with a text, such as `USER_NOT_FOUND`, or whose words are all of it. */
+export function messageNamed(text: string): ClientMessage | undefined {
+  const ending = clientMessages.find(({ name }) => name.endsWith(`…${text}`));
+  return ending ?? worded.find(({ words }) => words?.exec(text)?.[0] === text);
 }
 
 function anyFailure(isShared: true | undefined): RegExp {

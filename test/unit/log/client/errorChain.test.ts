@@ -172,6 +172,14 @@ describe('a cause', () => {
     assert.match(only(clientRecord({ message: 'Session handle 9 is invalid' })), /new session/);
   });
 
+  it('is found under a few words that are asked about, but not in a harmless line', async () => {
+    const titleOf = async (text: string) => (await explainWords([text])).descriptions[0]?.title;
+    for (const text of ['PIN incorrect', 'PIN: incorrect', 'the PIN is incorrect.'])
+      assert.equal(await titleOf(text), 'CKR_PIN_INCORRECT', text);
+    assert.equal(await titleOf('template incomplete'), 'CKR_TEMPLATE_INCOMPLETE');
+    assert.equal(await titleOf(logged('INFO', 'template incomplete')), undefined);
+  });
+
   it('is not taken from similar words', () => {
     assert.match(only(...exception('GCM needs the IV to decrypt')), /not known/);
     assert.match(only(...exception('The IV for CBC is all zero')), /not known/);

@@ -110,6 +110,23 @@ describe('a password or PIN', () => {
     );
   });
 
+  it('is not the word that says what is wrong with a PIN', () => {
+    for (const line of [
+      'PIN: incorrect',
+      'HSM login: PIN: locked, giving up',
+      '{"msg":"wrong user or pin: invalid"}',
+    ])
+      assert.equal(withoutSecrets(line), line);
+  });
+
+  it('is hidden if it only begins like such a word, or belongs to another name', () => {
+    for (const line of [
+      ...['login with PIN: locked:Tulip9', 'login with PIN: locked9', 'PIN: locked out Tulip9'],
+      ...['login with pin=locked', 'so-pin: locked', 'password: locked', 'with PIN: locked"9'],
+    ])
+      assert.doesNotMatch(withoutSecrets(line), /locked|Tulip/, line);
+  });
+
   it('is looked for where one can be, and nowhere else', () => {
     for (const line of [
       'Command:  loginHSM -u CU -s bob -p ****',
