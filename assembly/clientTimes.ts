@@ -84,7 +84,7 @@ function dockerTime(line: usize, end: usize): f64 {
 /** The abbreviation of a zone has three capitals, or four that end with T or Z. */
 function mayBeZoneName(at: usize): bool {
   const fourth = load<u8>(at, 3);
-  return u8(load<u8>(at) - 0x41) < 26 && (fourth == 0x54 || fourth == 0x5a || u8(fourth - 0x41) >= 26);
+  return u8(load<u8>(at) - 0x41) < 26 && u8(load<u8>(at, 1) - 0x41) < 26 && (fourth == 0x54 || fourth == 0x5a || u8(fourth - 0x41) >= 26);
 }
 
 /** The time at the start of a line; NaN if there is none or its zone is unusual. */
@@ -102,7 +102,9 @@ function headerTime(line: usize, end: usize, zoneMs: i32): f64 {
   }
   const word = load<u8>(after, 1);
   const isOffset = (word == 0x2b || word == 0x2d) && load<u8>(after, 2) != 0x20;
-  const mayBeZone = u8(next - 0x41) < 26 || (next == 0x20 && (isOffset || word == 0x5a || mayBeZoneName(after + 1)));
+  let name = after + usize(next == 0x20);
+  if (load<u8>(name) == 0x5b || load<u8>(name) == 0x28) name++;
+  const mayBeZone = u8(next - 0x41) < 26 || (next == 0x20 && (isOffset || word == 0x5a)) || mayBeZoneName(name);
   return mayBeZone ? NaN : isoTime(time, hasFraction, zoneMs);
 }
 

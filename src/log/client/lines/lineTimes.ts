@@ -25,7 +25,9 @@ export interface Stamp {
 const clock = String.raw`(?<hour>\d\d?):(?<minute>\d\d):(?<second>\d\d)(?:[.,](?<fraction>\d{1,9}))?`;
 /** `+0200`, PostgreSQL's `+02`, and `GMT+2`. */
 const offsets = String.raw`[+-]\d\d:?\d\d|[+-](?:0\d|1[0-4])(?![^\s\]])|(?<=UTC|GMT)[+-]\d\d?(?::\d\d)?\b`;
-const zone = String.raw`(?: ?(?:UTC(?=[+-])|GMT(?=[+-]))?(?<zone>Z|${offsets}|(?:UTC|GMT|${Object.keys(zoneHours).join('|')})\b))?`;
+const zoneName = ['UTC', 'GMT', ...Object.keys(zoneHours)].join('|');
+/** A name may be in brackets of its own. */
+const zone = String.raw`(?: ?(?:(?:UTC|GMT)(?=[+-])|[[(](?=(?:${zoneName})[\])]))?(?<zone>Z|${offsets}|(?:${zoneName})\b)(?:(?<=[[(]\w{3,4})[\])])?)?`;
 const iso = String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)[T ]${clock}${zone}`;
 const monthName = String.raw`(?<month>\p{L}{3,4})\.?`;
 
@@ -144,11 +146,14 @@ function headerTime(text: string): RegExpExecArray | undefined {
   return undefined;
 }
 
+/** What a header has after its time: a bracket, a runtime's stream, or klog's thread and position. */
+const headerRest = /^["\]]?\s*(?:std\w{3} [FP] |\d+ \S{1,128}:\d+\] )?/;
+
 /** A line from after the time in its header. */
 export function afterTime(text: string): string {
   const header = headerTime(text);
   if (header === undefined) return text;
-  return text.slice(header.index + header[0].length).replace(/^["\]]?\s*(?:std\w{3} [FP] )?/, '');
+  return text.slice(header.index + header[0].length).replace(headerRest, '');
 }
 
 /** English, then the German, French and Spanish abbreviations that differ. */

@@ -162,6 +162,13 @@ describe('an error that no table has', () => {
   });
 });
 
+describe('an error of klog', () => {
+  it('is quoted from after its header', () => {
+    const line = 'E0312 03:12:09.000000       1 signer.go:88] the HSM went quiet';
+    assert.match(only(healthy, line), /^the HSM went quiet\n/);
+  });
+});
+
 describe('a cause', () => {
   const exception = (text: string) => [`java.security.KeyException: ${text}`, providerFrame];
 
