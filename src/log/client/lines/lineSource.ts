@@ -1,9 +1,11 @@
 /** Which container, host or log stream wrote a line, in a log that mixes several. */
+import { awsCliRow } from '../../containers/text/awsCliText';
 import { withoutDecoration } from './looksLikeClientLog';
-import { csvTime, isJsonLine, streamName } from './wrappedRecords';
+import { csvCells, isJsonLine } from './wrappedRecords';
 
 const time = String.raw`(?:\d{4}-\d\d-\d\dT\S{8,24}|\S{2,6} [ \d]\d \d\d:\d\d:\d\d\S{0,7}) `;
-const stream = `(${streamName})`;
+const stream = String.raw`([\w$[\].-]{0,128}\/[\w$[\]./-]{1,256})`;
+const streamCell = new RegExp(`^${stream}$`);
 
 /** Each has the name in its only group. */
 const inText = new RegExp(
@@ -11,12 +13,9 @@ const inText = new RegExp(
     // docker compose, kubectl --prefix
     String.raw`([\w.-]{1,128}) +\| `,
     String.raw`\[([a-z]\w{0,64}[/-][\w./-]{1,256})\] `,
-    // The journal, aws logs tail, the AWS CLI's text, the CSV of the console and of Logs Insights
+    // The journal, aws logs tail
     String.raw`${time}(?!ERROR )([\w.-]{1,128}) [\w./-]{1,64}(?:\[\d+\])?: `,
     String.raw`${time}${stream} `,
-    String.raw`EVENTS\t\d+\t\d{13}\t([!-~]{1,256})\t`,
-    String.raw`${csvTime},${stream},`,
-    String.raw`${csvTime},.*,${stream}\r?$`,
     // Any other names before a record of the SDK
     String.raw`(?:${time})?([a-z/][\w./-]{0,128}(?: [\w./-]{1,128})?)[ :]+\d{4}-\S+ [A-Z]+ +\[\d+\] Thr`,
   ]
@@ -34,7 +33,10 @@ const inJson = [
 /** @param before in a JSON document on one line, the column of the message */
 export function sourceName(printed: string, before = 0): string | undefined {
   const line = before === 0 ? withoutDecoration(printed) : printed;
-  if (!isJsonLine(line)) return inText.exec(line)?.slice(1).find(Boolean);
+  const cells = csvCells(line);
+  if (cells.length > 1) return cells.find((cell) => streamCell.test(cell));
+  if (!isJsonLine(line))
+    return awsCliRow(line)?.stream ?? inText.exec(line)?.slice(1).find(Boolean);
   // Each of its records is a few members long.
   const record = before === 0 ? line : line.slice(Math.max(0, before - 512), before);
   const members = inJson.find((one) => record.search(one) >= 0);

@@ -1,3 +1,4 @@
+import { awsCliRow } from '../../containers/text/awsCliText';
 import { zoneHours } from '../../time/ambiguousTimes';
 import { minutesOf } from '../../time/typedDate';
 import { withoutDecoration } from './looksLikeClientLog';
@@ -53,9 +54,8 @@ const forms = [
 ].map((form) => new RegExp(form, 'uy'));
 const isoForm = new RegExp(`^${iso}$`);
 
-/** A CSV row of the CloudWatch console, a row of the AWS CLI's text with or without its end, and `journalctl -o short-unix`. */
-const rowTime =
-  /^(\d{13})[,\t]|^EVENTS\t.*\t(\d{13})\r?$|^EVENTS\t(?:\d{14,}\t)?(\d{13})\t|^(\d{10}\.\d{6}) /;
+/** A row that begins with Unix ms, and `journalctl -o short-unix`. */
+const rowTime = /^\d{13}(?=[,\t])|^\d{10}\.\d{6}(?= )/;
 
 /** Logs Insights uses field and value pairs instead of members. */
 const timeMember =
@@ -129,8 +129,8 @@ function isoStamp(printed: string, logClock: LogClock): Stamp {
 
 /** The time in the header of a line. One further on is part of the message. */
 function textStamp(text: string, logClock: LogClock): Stamp | undefined {
-  const [row, ...epochs] = rowTime.exec(text) ?? [];
-  if (row !== undefined) return epochStamp(epochs.join(''));
+  const epoch = rowTime.exec(text)?.[0] ?? awsCliRow(text)?.time;
+  if (epoch !== undefined) return epochStamp(epoch);
   const header = headerTime(text);
   return header && { printed: header[0], time: timeOf(header.groups ?? {}, logClock) };
 }

@@ -1,3 +1,7 @@
+import { isHeader } from '../../containers/csv/columns';
+import { csvRows } from '../../containers/csv/csvRecord';
+import { leafText, parsed } from '../../containers/json/parsedJson';
+import { awsCliRow } from '../../containers/text/awsCliText';
 import { isAnswerJson } from './cliAnswers';
 import { hasClientMark, looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
 
@@ -26,15 +30,10 @@ const messageName = /^(?:log|@?message|MESSAGE)$/;
 const levelMember = /"(?:level|levelname|severity|log\.level|@l)": ?"?\w{1,12}/gi;
 /** Between two records of a JSON document on one line. */
 const nextElement = /[}\]]\s*,?\s*[{[]/;
-export const csvTime = String.raw`(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3})`;
-export const streamName = String.raw`[\w$[\].-]{0,128}\/[\w$[\]./-]{1,256}`;
-/** A row of a CSV file from the CloudWatch console: the time, perhaps the log stream, then the message. */
-const csvRow = new RegExp(`^${csvTime},(?:${streamName},)?(?:"([^"]*(?:""[^"]*)*)|([^,]*))`);
-const csvHeader = /^\ufeff?"?@?timestamp"?,"?@?message\b/;
+/** A row of a CSV file from the CloudWatch console begins with its time. */
+const csvStart = /^(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}),/;
 /** The rest of a row whose message ends with a newline. */
 const csvRowEnd = /^"(?:,|\r?$)/;
-/** A row of `filter-log-events` or `get-log-events` with `--output text`. */
-const textRow = /^EVENTS\t(?:\d+\t\d{13}\t[^\t]*|\d{13})\t(.*?)(?:\t\d{13})?$/;
 const header =
   /\d{4}-\d\d-\d\dT[\d:.+Z-]{9,24} +(?:[A-Z]{4,5} +\[\d{1,10}\] ThreadId\(|liquidSecurity [A-Z]{3}: )/g;
 
@@ -83,25 +82,27 @@ function jsonMessages(line: string): readonly WrappedRecord[] {
     const isRead = name === 'msg' ? hasClientMark : looksLikeClientLog;
     if (!messageName.test(name) && !isRead(escaped)) continue;
     const end = jsonMember.lastIndex;
-    messages.push({ text: unescaped(escaped), start: end - escaped.length, end });
+    // Text with an invalid escape is shown as it is.
+    const text = escaped.includes('\\') ? leafText(parsed(`"${escaped}"`)) : undefined;
+    messages.push({ text: text ?? escaped, start: end - escaped.length, end });
   }
   return messages;
 }
 
-function unescaped(text: string): string {
-  if (!text.includes('\\')) return text;
-  try {
-    return JSON.parse(`"${text}"`) as string;
-  } catch {
-    return text; // an invalid escape: shown as it is
-  }
+function cellsOf(line: string): readonly string[] {
+  const [row] = csvRows(line, ',');
+  return row?.cells ?? [];
+}
+
+/** The cells after the time in a row of CSV; none for any other line. */
+export function csvCells(line: string): readonly string[] {
+  return csvStart.test(line) ? cellsOf(line).slice(1) : [];
 }
 
 function rowMessages(line: string): readonly WrappedRecord[] {
-  const [, quoted, bare = ''] = csvRow.exec(line) ?? [];
-  const text =
-    quoted?.replaceAll('""', '"') ??
-    (bare !== '' && looksLikeClientLog(bare) ? bare : textRow.exec(line)?.[1]);
+  const cells = csvCells(line);
+  const quoted = cells.find((cell) => cell && line.includes(`,"${cell.replaceAll('"', '""')}`));
+  const text = quoted ?? cells.find(looksLikeClientLog) ?? awsCliRow(line)?.message;
   return text === undefined ? [] : [{ text, start: 0, end: line.length }];
 }
 
@@ -124,12 +125,16 @@ function mergedRecords(line: string): readonly WrappedRecord[] {
 
 /** Whether a text begins as a CSV file from the CloudWatch console. */
 export function isCsvExport(head: string): boolean {
-  return csvHeader.test(head) || csvRow.test(head);
+  return csvStart.test(head) || isCsvHeader(head.slice(0, 1024));
 }
 
 /** Whether a line of such a file has no message. */
 export function isCsvStructure(line: string): boolean {
-  return csvRowEnd.test(line) || csvHeader.test(line);
+  return csvRowEnd.test(line) || isCsvHeader(line);
+}
+
+function isCsvHeader(text: string): boolean {
+  return /^\ufeff?"?@?timestamp"?,/.test(text) && isHeader(cellsOf(text));
 }
 
 /** What may be copied with a document: its command, a comment or a Markdown fence. */

@@ -175,6 +175,18 @@ function recordAt(text: string, start: number): RecordStart | undefined {
   return { message: queriedStart.lastIndex, stream: originAmong(words).stream, isRow: false };
 }
 
+/** A row as far as it is on one line. Without its end, it has the time in a column before the message. */
+export function awsCliRow(
+  line: string,
+): Record<'message' | 'stream' | 'time', string | undefined> | undefined {
+  const record = line.includes('\t') ? recordAt(line, 0) : undefined;
+  if (record === undefined) return undefined;
+  const [columns, rest] = [line.slice(0, record.message).split('\t'), line.slice(record.message)];
+  const end = [...rest.matchAll(rowEnd)].at(-1);
+  const time = end?.[1] ?? columns.findLast((word) => milliseconds.test(word));
+  return { message: rest.slice(0, end?.index), stream: record.stream, time };
+}
+
 /** Counts the columns after the message at `start`; 0 if no message starts there. */
 function columnsAfter(text: string, start: number): number {
   if (!beginsMessage(text, start)) return 0;

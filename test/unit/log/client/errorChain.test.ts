@@ -217,6 +217,10 @@ describe('a log of several containers', () => {
       `2026-03-12 03:12:07.140,ecs/${name}/7,"${line}"`,
     'Logs Insights, with the stream last': (name, line) =>
       `2026-03-12 03:12:07.140,"${line}",ecs/${name}/7`,
+    'Logs Insights, with the group and the stream first': (name, line) =>
+      `2026-03-12 03:12:07.140,111122223333:/ecs/shop,ecs/${name}/7,"${line}"`,
+    'the AWS CLI’s text': (name, line) =>
+      `EVENTS\t1\t1773285127140\t${name}\t${line}\t1773285127140`,
     'JSON lines': (name, log) => JSON.stringify({ container_name: name, log }),
     Fluentd: (name, log) =>
       JSON.stringify({ log, kubernetes: { container_name: 'app', pod_name: name } }),
@@ -249,6 +253,13 @@ describe('a row of Logs Insights with the stream before the message', () => {
   it('is shown without its closing quote', () => {
     const line = clientRecord({ message: 'Something new has failed' });
     assert.match(only(`2026-03-12 03:12:07.140,ecs/red/7,"${line}"`), /has failed$/m);
+  });
+
+  it('is read whatever other columns it has, and its header is no line of the log', () => {
+    const row = `2026-03-12 03:12:07.140,1:/ecs/shop,ecs/red/7,"${logged('ERROR', 'no ""HSM""')}",7`;
+    const lines = ['@timestamp,@log,@logStream,@message,@ptr', row];
+    assert.match(only(...lines), /^ERROR .* no "HSM"$/m);
+    assert.equal(atOnce(clientLogOf(lines.join('\n'))).length, 1);
   });
 });
 
