@@ -13,10 +13,10 @@ export const clockRoom: usize = 32;
  */
 export const buckets: usize = 8192;
 export const bucketsRoom: usize = 8 << 16;
-/** Hash table of the first three letters of clues: the number of a clue, or 0. */
+/** Hash table of the first three letters of clues. Each bucket has two u16: the `fourthBit`s of its clues, and the number of the first. */
 export const clueBuckets: usize = buckets + bucketsRoom;
 /** 32 bytes per clue, numbered from 1: its first 16 letters, their count, its set, and the next clue in its bucket. */
-export const clues: usize = clueBuckets + (2 << 14);
+export const clues: usize = clueBuckets + (4 << 14);
 
 /** The most lines that are matched at once, and the most pattern ids. */
 export const maxRows: usize = 1 << 16;

@@ -2,9 +2,10 @@
 import { clueBuckets, clues, source } from './clientMemory';
 import { timeEnd } from './clientTimes';
 
-/** Pattern ids below this are those of plain lines. The upper half is for errors. */
-export const plainIds: i32 = 1024;
-const errorIds: i32 = plainIds / 2;
+/** Pattern ids below this are those of plain lines: a third each for harmless ones, errors and exceptions. */
+export const plainIds: i32 = 1536;
+const errorIds: i32 = plainIds / 3;
+const exceptionIds: i32 = 2 * errorIds;
 
 let clueCount: usize = 0;
 
@@ -12,7 +13,14 @@ let clueCount: usize = 0;
 // @ts-ignore: decorator
 @inline
 function clueBucket(at: usize): usize {
-  return 2 * (((load<u32>(at) | 0x202020) * 0x9e377900) >> 18);
+  return 4 * (((load<u32>(at) | 0x202020) * 0x9e377900) >> 18);
+}
+
+/** Most words that begin like a clue differ from it in the fourth letter. */
+// @ts-ignore: decorator
+@inline
+function fourthBit(at: usize): u32 {
+  return 1 << (u32(load<u8>(at, 3)) & 15);
 }
 
 // The sets of clues, as bits in the order of `clueSets`.
@@ -20,6 +28,8 @@ const always = 1;
 const ofForm = 2;
 const despiteLevel = 4;
 const inError = 8;
+const ofLevel = 16;
+const ofException = 32;
 
 /**
  * Adds the clue at the start of `source`. It has three letters or more; there is room for 1023.
@@ -30,16 +40,20 @@ export function addClue(length: u32, set: u32): void {
   v128.store(clue, v128.load(source));
   store<u8>(clue, min(length, 16), 16);
   store<u8>(clue, 1 << u8(set), 17);
-  store<u16>(clue, load<u16>(clueBucket(source), clueBuckets), 18);
-  store<u16>(clueBucket(source), clueCount, clueBuckets);
+  const bucket = clueBuckets + clueBucket(source);
+  store<u16>(clue, load<u16>(bucket, 2), 18);
+  store<u16>(bucket, clueCount, 2);
+  store<u16>(bucket, load<u16>(bucket) | (length > 3 ? fourthBit(source) : 0xffff));
 }
 
 /** The sets of the clues that begin at a byte. */
 // @ts-ignore: decorator
 @inline
 function setsAt(at: usize): i32 {
+  const bucket = load<u32>(clueBucket(at), clueBuckets);
+  if (!(bucket & fourthBit(at))) return 0;
   let sets = 0;
-  for (let next: usize = load<u16>(clueBucket(at), clueBuckets); next != 0; ) {
+  for (let next: usize = bucket >> 16; next != 0; ) {
     const clue = clues + 32 * next;
     const differences = v128.andnot(v128.xor(v128.load(at), v128.load(clue)), i8x16.splat(0x20));
     const same = ctz(~i8x16.bitmask(i8x16.eq(differences, i8x16.splat(0))));
@@ -65,21 +79,37 @@ function firstId(line: usize, end: usize, isJson: bool): i32 {
   if (sets & always || hasOddByte(line, end)) return -1;
   if (!(sets & ofForm)) return 0;
   if (isJson) return -1;
-  if (!(sets & inError) && beginsWithError(line, end)) return errorIds;
+  if (!(sets & (inError | ofException)) && hasErrorLevel(line, end)) return errorIds;
+  if (!(sets & (inError | ofLevel)) && beginsWithException(line)) return exceptionIds;
   return sets & despiteLevel || !hasLowLevel(line, end) ? -1 : 0;
 }
 
-/** Whether the level ERROR follows a line's time, and the line does not end with a class such as `IOError`. */
-function beginsWithError(line: usize, end: usize): bool {
-  const time = timeEnd(line);
-  if (time == 0) return false;
+/**
+ * Whether the first level after a line's time is ERROR, with no name of a host or a log stream before it, and the line
+ * does not end with a class such as `IOError`.
+ */
+function hasErrorLevel(line: usize, end: usize): bool {
+  let at = timeEnd(line);
+  if (at == 0) return false;
   while (load<u8>(end - 1) <= 0x20) end--;
-  const after = time + usize(load<u8>(time) == 0x5a);
-  return (load<u64>(after) << 8) >> 8 == error && load<u32>(end - 4) != errorEnd;
+  // The zone, unless a comma makes the line a row of CSV.
+  for (; at < end && load<u8>(at) != 0x20; at++) if (load<u8>(at) == 0x2c) return false;
+  for (; at < end && !(setsAt(at) & ofLevel); at++) if (load<u8>(at) == 0x2f || load<u8>(at) == 0x3a) return false;
+  const word = load<u64>(at - 1);
+  return at < end && ((word << 8) >> 8 == error || word == bracketedError) && load<u32>(end - 4) != errorEnd;
+}
+
+/** Whether the first word of a line is a class such as `java.io.IOException`, with a colon after it. */
+function beginsWithException(line: usize): bool {
+  let at = line;
+  while (u8((load<u8>(at) | 0x20) - 0x61) < 26 || load<u8>(at) == 0x2e) at++;
+  return at >= line + 9 && load<u8>(at - 9) == 0x45 && load<u64>(at - 8) == exceptionEnd && load<u16>(at) == 0x203a;
 }
 
 // Little-endian text.
 const error: u64 = 0x20524f52524520; // ERROR, between spaces
+const bracketedError: u64 = 0x205d524f5252455b; // [ERROR], and a space
+const exceptionEnd: u64 = 0x6e6f697470656378; // xception
 const errorEnd: u32 = 0x726f7272; // rror
 const info: u64 = 0x4f464e49; // INFO
 const debug: u64 = 0x4755424544; // DEBUG
@@ -153,7 +183,7 @@ function isOneRecord(line: usize, end: usize): bool {
 /**
  * @param isExport whether it is in an indented JSON document, where only messages are rows
  * @returns the length of a plain line that every format prints unchanged: ASCII words with single
- * spaces between them; 0 for another plain line; either plus `errorIds` for an error; -1 if it is not plain
+ * spaces between them; 0 for another plain line; either plus `errorIds` for an error, or `exceptionIds`; -1 if it is not plain
  */
 export function plainId(line: usize, length: usize, isExport: bool): i32 {
   const end = line + length;

@@ -1,4 +1,5 @@
 import type { ClientLine } from '../lines/clientLine';
+import { isError } from '../lines/errorForms';
 import type { ClientRows } from '../clientLog';
 import type { LinePattern } from './linePattern';
 import type { PieceBytes } from './pieceBytes';
@@ -60,7 +61,7 @@ export class ClientPiece implements ClientRows {
   /** The same, but with the row's own words if it is a plain error, whose sample has none. */
   worded(row: number): ClientLine {
     const sample = this.sample(row);
-    const isBlank = sample.recordLevel !== undefined && this.pattern(row)?.text === undefined;
+    const isBlank = this.pattern(row)?.text === undefined && isError(sample);
     return isBlank ? this.line(row) : sample;
   }
 

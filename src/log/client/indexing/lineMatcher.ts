@@ -66,11 +66,11 @@ export class LineMatcher {
     }
     if (exports.hasUnreadTimes.value !== 0) this.readTimes(form);
     const unmatched = [...this.unmatched.subarray(0, exports.unmatchedCount.value)];
-    const errorIds = exports.plainIds.value / 2;
+    const errorIds = exports.plainIds.value / 3;
     return {
       columns: pieceColumns(exports.rowCount.value, columns),
       patterns: [...this.ids.subarray(0, exports.kindCount.value)].map(
-        (id) => (known[id] ??= plainPattern(id % errorIds, id >= errorIds)),
+        (id) => (known[id] ??= plainPattern(id % errorIds, Math.floor(id / errorIds))),
       ),
       unmatched,
       texts: unmatched.map((row) => textOf(this.line(row))),

@@ -20,22 +20,26 @@ const clues = [
   ...['-coverage', 'EVENTS\t', 'timestamp,', 'Opcode', 'CN_'],
 ];
 
-const traceClues = ['exception', 'at ', '.go:', ':in ', 'raise ', 'throw ', '--- End'];
+const levels = ['warn', 'erro', ' err]', ' ftl]', 'fatal', 'severe', 'crit', 'emerg', 'panic'];
+const traceClues = ['at ', '.go:', ':in ', 'raise ', 'throw ', '--- End'];
 
 /**
  * It has none of `formClues` either, unless its level is INFO or lower and it has none of these:
  * another level, an exception, a frame, or a library beside which a password is masked.
  */
 const despiteLevel = [
-  ...['warn', 'erro', ' err]', ' ftl]', 'fatal', 'severe', 'crit', 'emerg', 'panic'],
-  ...[...traceClues, 'kcs', 'hsm1', 'cavium', '.so', '.dll', '.dylib'],
+  ...[...levels, ...traceClues, 'exception'],
+  ...['kcs', 'hsm1', 'cavium', '.so', '.dll', '.dylib'],
 ];
 
-/** A line with the level ERROR after its time is plain too, unless it has one of these. It is only counted. */
-const inError = [...traceClues, ...causeMarks, ...nameClues, 'error:', '+0x'];
+/** Unless it has one of these, an error or an exception is plain too. It is only counted. */
+const inError = [...traceClues, ...causeMarks, ...nameClues, 'ProviderException', '+0x'];
+/** An exception may have no level, and an error no exception. */
+const ofLevel = [...levels, 'trace', 'debu', 'info', ' inf]', 'notice'];
+const ofException = ['exception', 'error:'];
 
 export function clueSets(): readonly (readonly string[])[] {
-  const sets = [clues, formClues, despiteLevel, inError].map(distinct);
+  const sets = [clues, formClues, despiteLevel, inError, ofLevel, ofException].map(distinct);
   if (sets.flat().length > 1023) throw new RangeError('too many clues');
   return sets;
 }
@@ -55,10 +59,12 @@ function distinct(all: readonly string[]): readonly string[] {
 /**
  * The pattern of the plain lines of one length that are printed unchanged: all its bytes vary.
  * @param length 0 for all other plain lines
+ * @param sort 0 for harmless lines, 1 for errors, 2 for exceptions
  */
-export function plainPattern(length: number, isError: boolean): LinePattern {
+export function plainPattern(length: number, sort: number): LinePattern {
   const bytes = new Uint8Array(length).fill(0x31);
-  const record = { text: textOf(bytes), level: isError ? 'ERROR' : undefined };
+  const text = sort === 2 ? 'Exception: '.padEnd(length, '1') : textOf(bytes);
+  const record = { text, level: sort === 1 ? 'ERROR' : undefined };
   return {
     bytes,
     sample: { ...decodeRecord(record, ''), isSample: true },

@@ -4,7 +4,8 @@ import { ClientReader } from '../../../../../src/log/client/indexing/clientReade
 import { LineMatcher } from '../../../../../src/log/client/indexing/lineMatcher';
 import { formOf } from '../../../../../src/log/client/indexing/rowTexts';
 import { errorKey, isCause, roleOf } from '../../../../../src/log/client/lineRoles';
-import { formClues, formOfLine } from '../../../../../src/log/client/lines/errorForms';
+import type { ClientLine } from '../../../../../src/log/client/lines/clientLine';
+import { formClues, formOfLine, hasLevel } from '../../../../../src/log/client/lines/errorForms';
 import { atOnce } from '../../../../../src/log/slices';
 import { piecesIn } from '../../../../fixtures/clientFailures';
 
@@ -53,21 +54,37 @@ describe('an application’s errors that name no HSM', () => {
   const error = (text: string): string => `${time} ERROR shop.Api - ${text}`;
 
   it('are not decoded', () => {
-    const lines = [error('no order'), '2026-03-12 03:12:07,140 ERROR [main] cannot pay\r'];
+    const lines = [
+      error('no order'),
+      '2026-03-12 03:12:07,140 ERROR [main] cannot pay\r',
+      '2026-03-12 03:12:07.140 [http-exec-1] ERROR shop.Api - cannot pay',
+      '2026-03-12T03:12:07.140+01:00 [ERROR] core: cannot pay',
+      'java.io.IOException: no order',
+    ];
     assert.deepEqual(decodedLines([...lines, error('no HSM')]), [error('no HSM')]);
   });
 
   it('mean the same as if they were', () => {
+    const isLoggedException = (line: ClientLine) =>
+      formOfLine(line) === 'exception' && hasLevel(line);
     const lines = [
       ...[...formClues, 'token', 'SDK', 'C_Sign', 'CKA_ID', 'a.b.IOError', 'a.b.IOError: x'],
       ...['at a.B.c(', '[a.so+0x1', 'Caused by: x', '---> x', '--- End of inner exc', 'INFO'],
-    ].flatMap((text) => [error(text), `${time} ERROR api: ${text} `]);
+      ...['[debug', 'NOTICE', 'WARN', '[1 INF]', 'ecs/a/1', 'host app:', 'a.IOException'],
+    ].flatMap((text) => [
+      error(text),
+      `${time} ERROR api: ${text} `,
+      `${time} ${text} ERROR no order`,
+      `${time} [${text}] [ERROR] no order`,
+      `java.io.IOException: ${text}`,
+    ]);
+    lines.push('java.security.ProviderException: no', '2026-03-12 03:12:07.140,a ERROR b,ecs/a/1');
     const text = `${lines.join('\n')}\n`.repeat(5);
     const piece = new ClientReader('').read(Buffer.from(text));
     const decoded = piecesIn(lines);
     assert.ok(lines.some((_, row) => piece.pattern(row) !== undefined));
     for (const [row, line] of lines.entries()) {
-      for (const meaning of [roleOf, formOfLine, isCause])
+      for (const meaning of [roleOf, formOfLine, isCause, isLoggedException])
         assert.deepEqual(meaning(piece.sample(row)), meaning(decoded[row]!.sample(0)), line);
       assert.equal(piece.source(row), decoded[row]!.source(0), line);
     }
@@ -83,5 +100,15 @@ describe('an application’s errors that name no HSM', () => {
       words.map(error),
     );
     assert.match(samples.map(errorKey).join(), /no order.*no money/);
+  });
+
+  it('keep the words of their exception if a frame names it', () => {
+    const lines = ['a.IOException: no order', 'a.IOException: no money'];
+    const text = lines.map((line) => `${line}\n\tat com.cavium.Key.sign(Key.java:1)\n`).join('');
+    const { failures } = atOnce(clientLogOf(`${time} INFO waiting\n`.repeat(500) + text));
+    assert.deepEqual(
+      failures.map(({ first }) => first.line.message),
+      lines,
+    );
   });
 });
