@@ -42,7 +42,7 @@ const webWords =
 const frame =
   /(?<!\S)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|\S\.go:\d+ \+0x|^\s+(?:raise|throw) |--- End of inner exc/;
 const exception =
-  /(?:Exception|\wError)(?:: |\s*$)|\.(?:exceptions|errors)\.\w+(?::|\s*$)|\w\.error: |`Err` value: /;
+  /(?:Exception|\wError)(?:: |'?\s*$)|\.(?:exceptions|errors)\.\w+(?::|\s*$)|\w\.error: |`Err` value: /;
 /** With its package, it counts at any level: servers log standard output as INFO. */
 const javaException = /[a-z]\.[A-Z]\w{0,128}(?:Exception|Error)(?::|\s*$)/;
 const level =
@@ -51,9 +51,9 @@ const level =
 const errorLevel = /^(?:E|F|SEV|CRI|PAN|[56]0$)/i;
 const errorWord = String.raw`(?:${errorWords.join('|')})(?:k?ed|s|ure|ion)?(?![\w/-]|\.\w|"?[=:] ?(?:0|null|nil|false|"")\b)`;
 const anyWord = new RegExp(String.raw`(?<![\w./-]|\b(?:no|0|without) )${errorWord}`, 'i');
-/** Prose has such words anywhere. A tool begins with one, or puts a colon next to it. */
+/** Prose has such words anywhere. A tool begins with one, puts a colon next to it, or joins its reasons with colons. */
 const toolWord = new RegExp(
-  String.raw`(?:^\s*|: |"(?:msg|error)": ?")${errorWord}|\b${errorWord}:`,
+  String.raw`(?:^\s*|: |"(?:msg|error)": ?")${errorWord}|\b${errorWord}(?::|(?: [a-z]+){1,4}: \S+: )`,
   'i',
 );
 const lastError = new RegExp(String.raw`\n(?:[a-z][\w.-]{0,32}: )?${errorWord}(?:[: ].*)?$`, 'i');

@@ -47,6 +47,8 @@ describe('an error that no table has', () => {
     'a level beside the message': [JSON.stringify({ level: 50, message: 'HSM went quiet' })],
     'a member of an indented record': ['    "msg": "failed to reach the HSM, it went quiet",'],
     'a frame of the provider': ['java.io.IOException: it went quiet', ownFrame, providerFrame],
+    'reasons joined by colons': ["ca [AUDIT] Couldn't load the key: pkcs11key: it went quiet"],
+    'an exception that ends a C++ program': ["it went quiet after throwing 'PKCS11::ReturnError'"],
     'a frame of Node.js': ['Error: it went quiet', '    at /srv/node_modules/pkcs11js/a.js:3:4'],
     'a panic of Go': ['panic: it went quiet', '', '\t/go/miekg/pkcs11/pkcs11.go:807 +0x1a'],
     'a traceback of Python': [
