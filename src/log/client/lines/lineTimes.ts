@@ -1,5 +1,7 @@
 import { awsCliRow } from '../../containers/text/awsCliText';
+import { getOrAdd } from '../../maps';
 import { zoneHours } from '../../time/ambiguousTimes';
+import { monthOf } from '../../time/calendarNames';
 import { minutesOf } from '../../time/typedDate';
 import { withoutDecoration } from './looksLikeClientLog';
 import { isJsonLine, recordsIn, type WrappedRecord } from './wrappedRecords';
@@ -28,7 +30,7 @@ const clock = String.raw`(?<hour>\d\d?):(?<minute>\d\d):(?<second>\d\d)(?:[.,](?
 const offsets = String.raw`[+-]\d\d:?\d\d|[+-](?:0\d|1[0-4])(?![^\s\]])|(?<=UTC|GMT)[+-]\d\d?(?::\d\d)?\b`;
 const zoneName = ['UTC', 'GMT', ...Object.keys(zoneHours)].join('|');
 /** A name may be in brackets of its own. */
-const zone = String.raw`(?: ?(?:(?:UTC|GMT)(?=[+-])|[[(](?=(?:${zoneName})[\])]))?(?<zone>Z|${offsets}|(?:${zoneName})\b)(?:(?<=[[(]\w{3,4})[\])])?)?`;
+const zone = String.raw`(?: ?(?:(?:UTC|GMT)(?=[+-])|[[(](?=(?:${zoneName})[\])]))?(?<zone>(?<! )Z|Z\b|${offsets}|(?:${zoneName})\b)(?:(?<=[[(]\w{3,4})[\])])?)?`;
 const iso = String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)[T ]${clock}${zone}`;
 const monthName = String.raw`(?<month>\p{L}{3,4})\.?`;
 
@@ -42,7 +44,7 @@ const forms = [
   // Apache, and the default of `date`
   String.raw`\p{L}{3} ${monthName} +(?<day>\d\d?) ${clock}${zone} (?<year>\d{4})`,
   // java.util.logging
-  String.raw`${monthName} (?<day>\d\d?), (?<year>\d{4}) ${clock}(?: (?<half>[AP])M)?`,
+  String.raw`${monthName} (?<day>\d\d?), (?<year>\d{4}) ${clock}(?: (?<half>[AP])M)?${zone}`,
   // The journal and syslog
   String.raw`${monthName} +(?<day>\d\d?) ${clock}`,
   // Tomcat, HAProxy
@@ -50,7 +52,7 @@ const forms = [
   // klog and glog
   String.raw`[IWEF](?<month>\d\d)(?<day>\d\d) ${clock}`,
   // The default of logback and Log4j
-  String.raw`${clock}(?=[\]\s])`,
+  String.raw`${clock}${zone}(?=[\]\s])`,
 ].map((form) => new RegExp(form, 'uy'));
 const isoForm = new RegExp(`^${iso}$`);
 
@@ -146,8 +148,8 @@ function headerTime(text: string): RegExpExecArray | undefined {
   return undefined;
 }
 
-/** What a header has after its time: a bracket, a runtime's stream, or klog's thread and position. */
-const headerRest = /^["\]]?\s*(?:std\w{3} [FP] |\d+ \S{1,128}:\d+\] )?/;
+/** What a header has after its time: a bracket, a runtime's stream, Ruby's process, or klog's thread and position. */
+const headerRest = /^["\]]?\s*(?:std\w{3} [FP] |(?:#\d+|\d+ \S{1,128}:\d+)\] )?/;
 
 /** A line from after the time in its header. */
 export function afterTime(text: string): string {
@@ -156,24 +158,8 @@ export function afterTime(text: string): string {
   return text.slice(header.index + header[0].length).replace(headerRest, '');
 }
 
-/** English, then the German, French and Spanish abbreviations that differ. */
-const monthNames = [
-  'jan jän janv ene',
-  'feb févr',
-  'mar mär mrz mars',
-  'apr avr abr',
-  'may mai',
-  'jun juin',
-  'jul juil',
-  'aug août ago',
-  'sep sept',
-  'oct okt',
-  'nov',
-  'dec dez déc dic',
-];
-const months = new Map(
-  monthNames.flatMap((names, at) => names.split(' ').map((name) => [name, at + 1] as const)),
-);
+/** By printed name. Filled on demand, because `monthOf` is slow. */
+const months = new Map<string, number>();
 
 function timeOf(parts: Readonly<Partial<Record<string, string>>>, logClock: LogClock): number {
   const { year, month, day, minute, second, fraction = '', zone, half } = parts;
@@ -182,9 +168,9 @@ function timeOf(parts: Readonly<Partial<Record<string, string>>>, logClock: LogC
   const hours = half === undefined ? hour : (hour % 12) + (half === 'P' ? 12 : 0);
   const seconds = (hours * 60 + Number(minute)) * 60 + Number(second);
   const ms = seconds * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
-  if (month === undefined) return ms;
-  const index = (months.get(month.toLowerCase()) ?? Number(month)) - 1;
   const ahead = zone === undefined ? logClock.zoneMs : offsetOf(zone);
+  if (month === undefined) return (ms - ahead + logClock.zoneMs + 2 * dayMs) % dayMs;
+  const index = (Number(month) || getOrAdd(months, month, () => monthOf(month) ?? NaN)) - 1;
   const inYear = (number: number): number => {
     const midnight = Date.UTC(number, index, Number(day));
     const isDate = index >= 0 && Number(day) > 0 && midnight < Date.UTC(number, index + 1);

@@ -164,8 +164,13 @@ describe('an error that no table has', () => {
   });
 });
 
-describe('an error of klog', () => {
-  it('is quoted from after its header', () => {
+describe('an error whose header goes on after the time', () => {
+  it('is quoted from after Ruby’s process', () => {
+    const line = 'E, [2026-03-12T03:12:09.000 #12] ERROR -- : the HSM went quiet';
+    assert.match(only(healthy, line), /^ERROR -- : the HSM/);
+  });
+
+  it('is quoted from after klog’s position', () => {
     const line = 'E0312 03:12:09.000000       1 signer.go:88] the HSM went quiet';
     assert.match(only(healthy, line), /^the HSM went quiet\n/);
   });

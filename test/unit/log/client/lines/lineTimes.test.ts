@@ -47,6 +47,9 @@ const lines: Readonly<Record<string, string>> = {
   'a logger with a zone’s name': `2026-05-04 07:30:00 PDT ${exception}`,
   'a zone in brackets': `2026-05-04 16:30:00 [CEST] ${exception}`,
   'a zone in parentheses': `2026-05-04 07:30:00.000(PDT) ${exception}`,
+  'java.util.logging with a zone': `May 04, 2026 4:30:00 PM CEST ${exception}`,
+  'a time of day with a zone': `16:30:00.000 CEST ${exception}`,
+  'an Italian journal': `mag 04 14:30:00 host java[812]: ${exception}`,
   'a thread that begins like a zone': `2026-05-04 14:30:00 [EST-worker] ${exception}`,
   'an offset in hours': `2026-05-04 16:30:00+02 ${exception}`,
   'an offset after GMT': `2026-05-04 09:30:00 GMT-5 ${exception}`,
@@ -101,6 +104,11 @@ describe('the time of an application’s line', () => {
   it('is in the zone of the SDK’s records if it has none', () => {
     const record = clientRecord({ time: '2026-05-04T10:00:00.000+02:00' });
     assert.deepEqual(timesIn(`2026-05-04 16:30:00 ${exception}\n${record}`), [time]);
+  });
+
+  it('is not in UTC for a word that begins with Z', () => {
+    const record = clientRecord({ time: '2026-05-04T10:00:00.000+02:00' });
+    assert.deepEqual(timesIn(`2026-05-04 16:30:00 Zeebe ${exception}\n${record}`), [time]);
   });
 
   it('is unknown if its zone’s name has several meanings', () => {
