@@ -70,3 +70,11 @@ export function shellQuote(text: string): string {
 
 /** ANSI escape sequences: colours, and the controls that `grep` and shell prompts emit. */
 export const terminalCodes = /\u001b(?:\[[\d;?]{0,16}[A-Za-z]|\([0AB])/g; // oxlint-disable-line no-control-regex -- matches ESC
+
+/** The same of any length, raw or JSON-escaped. */
+// oxlint-disable-next-line no-control-regex -- the escape character
+const colours = /(?:\u001b|\\{1,4}u001[bB])(?:\[[\d;?]*[A-Za-z]|\([0AB])/g;
+
+export function withoutColours(text: string): string {
+  return text.includes('\u001b') || text.includes('\\u001') ? text.replace(colours, '') : text;
+}

@@ -1,4 +1,4 @@
-import { terminalCodes } from './printable';
+import { withoutColours } from './printable';
 
 const hidden = '****';
 
@@ -221,7 +221,7 @@ const loginOption = secretAfter(String.raw`\s-p\s*`, 'g');
  * @param above the line before the text, or its `announcer`
  */
 export function withoutSecrets(text: string, above = ''): string {
-  const plain = withoutCodes(text);
+  const plain = withoutColours(text);
   const shown = plain.includes('\n')
     ? maskedLines(plain, above)
     : masked(maskedBelow(above, plain));
@@ -238,10 +238,6 @@ function maskedLines(text: string, first: string): string {
       return shown;
     })
     .join('\n');
-}
-
-function withoutCodes(text: string): string {
-  return text.includes('\u001b') ? text.replace(terminalCodes, '') : text;
 }
 
 /** A PKCS #11 library, or the label of CloudHSM's token. */
@@ -297,7 +293,7 @@ const openValue = new RegExp(
 
 function announcement(line: string): Announcement | undefined {
   if (line === '') return undefined;
-  const tail = withoutCodes(line).trimEnd().slice(-tailLength);
+  const tail = withoutColours(line).trimEnd().slice(-tailLength);
   if (!clue.test(`${tail} `)) return undefined;
   if (continued.test(tail))
     return masked(`${tail.slice(0, -1)}word`).endsWith('word') ? undefined : 'argument';
@@ -321,7 +317,7 @@ export function announcesSecret(line: string): boolean {
  * @param above the result for the line before
  */
 export function announcer(line: string, above: string | undefined): string | undefined {
-  if (above === undefined && !clue.test(`${withoutCodes(line).trimEnd()} `)) return undefined;
+  if (above === undefined && !clue.test(`${withoutColours(line).trimEnd()} `)) return undefined;
   const goingOn = above === undefined ? undefined : stillAnnounced(line, above);
   if (goingOn !== undefined || !announcesSecret(line)) return goingOn ?? openedValue(line, above);
   const shown = withoutSecrets(line, above);
@@ -331,7 +327,7 @@ export function announcer(line: string, above: string | undefined): string | und
 
 /** The `announcer` after `password: …`, or after the `value: …` of such an entry. */
 function openedValue(line: string, above: string | undefined): string | undefined {
-  const found = clue.test(line) ? openValue.exec(withoutCodes(line)) : null;
+  const found = clue.test(line) ? openValue.exec(withoutColours(line)) : null;
   if (found === null || withoutSecrets(line, above) === line) return undefined;
   const [, before = '', openQuote] = found;
   return ' '.repeat(found.index + before.length) + (openQuote === undefined ? inValue : inBlock);
@@ -345,7 +341,7 @@ function stillAnnounced(line: string, above: string): string | undefined {
   if (valueBlock.test(line)) return line.replace('value:', 'password:');
   if (announced === 'entry') return betweenNameAndValue.test(line) ? above : undefined;
   if (announced === 'dump') return below.dump.test(line) ? above : undefined;
-  const column = announced === 'block' ? withoutCodes(above).search(blockName) : -1;
+  const column = announced === 'block' ? withoutColours(above).search(blockName) : -1;
   return column < 0 ? undefined : ' '.repeat(column) + inBlock;
 }
 
@@ -355,7 +351,7 @@ const blockName = new RegExp(String.raw`(?<!\S)\S+: *(?:${blockMark})?\s*$`);
 /** In YAML, text that is indented below a bare name is a block too, unless it is a map or a list. */
 function announcementFor(line: string, above: string): Announcement | undefined {
   const announced = announcement(above);
-  const column = announced === 'label' ? withoutCodes(above).search(blockName) : -1;
+  const column = announced === 'label' ? withoutColours(above).search(blockName) : -1;
   const isText = column >= 0 && /^\s+(?![\s{[]|- |\S+:(?!\S))/.test(line.slice(column));
   return isText && isIndented(line, column) ? 'block' : announced;
 }
@@ -397,7 +393,7 @@ function maskedBelow(above: string, line: string): string {
     return line.slice(0, column) + line.slice(column).replace(/\S.*/, hidden);
   }
   const isWhole = announced === 'entry' || announced === 'dump';
-  const prefix = isWhole ? 0 : sharedPrefix(withoutCodes(above), line);
+  const prefix = isWhole ? 0 : sharedPrefix(withoutColours(above), line);
   return line.slice(0, prefix) + line.slice(prefix).replace(below[announced], `$1${hidden}`);
 }
 

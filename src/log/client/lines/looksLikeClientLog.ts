@@ -1,3 +1,4 @@
+import { withoutColours } from '../../text/printable';
 import { ownFailure, sharedFailure } from '../reference/messages';
 import { failedAnswer } from './cliAnswers';
 import { hasOwnError } from './errorForms';
@@ -25,14 +26,6 @@ const marks = new RegExp(
     .map(({ source }) => source)
     .join('|'),
 );
-
-/** ANSI escape sequences, raw or JSON-escaped. */
-// oxlint-disable-next-line no-control-regex -- the escape character
-const colours = /(?:\u001b|\\{1,4}u001[bB])\[[\d;]*[A-Za-z]/g;
-
-export function withoutColours(text: string): string {
-  return text.includes('\u001b') || text.includes('\\u001') ? text.replace(colours, '') : text;
-}
 
 /** No-break and typographic spaces. Characters without width stay: they can be part of a word. */
 const webSpaces = /[\u00a0\u2000-\u200a\u202f\u205f]/g;

@@ -4,7 +4,7 @@ import { contextBelow } from '../../../log/client/lines/lineContext';
 import { isSameSource, sourceKey, sourceName } from '../../../log/client/lines/lineSource';
 import { decodeClientLine, decodeRecord } from '../../../log/client/lines/decodeClientLine';
 import { describeClientLine } from '../../../log/client/lines/describeClientLine';
-import { withoutColours } from '../../../log/client/lines/looksLikeClientLog';
+import { withoutColours } from '../../../log/text/printable';
 import { recordsIn, type WrappedRecord } from '../../../log/client/lines/wrappedRecords';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 

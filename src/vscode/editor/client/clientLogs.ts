@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { hostSlicing, inSlices } from '../../../log/slices';
 import { ClientFailures, type ClientFailure } from '../../../log/client/clientFailures';
 import { ClientReader } from '../../../log/client/indexing/clientReader';
-import { withoutColours } from '../../../log/client/lines/looksLikeClientLog';
+import { withoutColours } from '../../../log/text/printable';
 import { announcer, withoutSecrets } from '../../../log/text/secrets';
 
 /** The result of analysing a client log. */

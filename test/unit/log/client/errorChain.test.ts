@@ -176,6 +176,12 @@ describe('an error whose header goes on after the time', () => {
   });
 });
 
+describe('an error from a terminal', () => {
+  it('is quoted without the codes of tput', () => {
+    assert.match(only('\u001b[?25lError:\u001b(B\u001b[m no HSM'), /^Error: no HSM\n/);
+  });
+});
+
 describe('a cause', () => {
   const exception = (text: string) => [`java.security.KeyException: ${text}`, providerFrame];
 
