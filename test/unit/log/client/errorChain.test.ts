@@ -47,6 +47,8 @@ describe('an error that no table has', () => {
     'a level beside the message': [JSON.stringify({ level: 50, message: 'HSM went quiet' })],
     'a member of an indented record': ['    "msg": "failed to reach the HSM, it went quiet",'],
     'a frame of the provider': ['java.io.IOException: it went quiet', ownFrame, providerFrame],
+    'reasons joined by colons': ["ca [AUDIT] Couldn't load the key: pkcs11key: it went quiet"],
+    'an exception that ends a C++ program': ["it went quiet after throwing 'PKCS11::ReturnError'"],
     'a frame of Node.js': ['Error: it went quiet', '    at /srv/node_modules/pkcs11js/a.js:3:4'],
     'a panic of Go': ['panic: it went quiet', '', '\t/go/miekg/pkcs11/pkcs11.go:807 +0x1a'],
     'a traceback of Python': [
@@ -162,6 +164,24 @@ describe('an error that no table has', () => {
   });
 });
 
+describe('an error whose header goes on after the time', () => {
+  it('is quoted from after Ruby’s process', () => {
+    const line = 'E, [2026-03-12T03:12:09.000 #12] ERROR -- : the HSM went quiet';
+    assert.match(only(healthy, line), /^ERROR -- : the HSM/);
+  });
+
+  it('is quoted from after klog’s position', () => {
+    const line = 'E0312 03:12:09.000000       1 signer.go:88] the HSM went quiet';
+    assert.match(only(healthy, line), /^the HSM went quiet\n/);
+  });
+});
+
+describe('an error from a terminal', () => {
+  it('is quoted without the codes of tput', () => {
+    assert.match(only('\u001b[?25lError:\u001b(B\u001b[m no HSM'), /^Error: no HSM\n/);
+  });
+});
+
 describe('a cause', () => {
   const exception = (text: string) => [`java.security.KeyException: ${text}`, providerFrame];
 
@@ -170,6 +190,14 @@ describe('a cause', () => {
     assert.match(only(...exception('TemplateIncomplete')), /CKA_VALUE_LEN/);
     assert.match(only(clientRecord({ message: 'Missing attribute Class' })), /CKA_VALUE_LEN/);
     assert.match(only(clientRecord({ message: 'Session handle 9 is invalid' })), /new session/);
+  });
+
+  it('is found under a few words that are asked about, but not in a harmless line', async () => {
+    const titleOf = async (text: string) => (await explainWords([text])).descriptions[0]?.title;
+    for (const text of ['PIN incorrect', 'PIN: incorrect', 'the PIN is incorrect.'])
+      assert.equal(await titleOf(text), 'CKR_PIN_INCORRECT', text);
+    assert.equal(await titleOf('template incomplete'), 'CKR_TEMPLATE_INCOMPLETE');
+    assert.equal(await titleOf(logged('INFO', 'template incomplete')), undefined);
   });
 
   it('is not taken from similar words', () => {
@@ -202,6 +230,10 @@ describe('a log of several containers', () => {
       `2026-03-12 03:12:07.140,ecs/${name}/7,"${line}"`,
     'Logs Insights, with the stream last': (name, line) =>
       `2026-03-12 03:12:07.140,"${line}",ecs/${name}/7`,
+    'Logs Insights, with the group and the stream first': (name, line) =>
+      `2026-03-12 03:12:07.140,111122223333:/ecs/shop,ecs/${name}/7,"${line}"`,
+    'the AWS CLI’s text': (name, line) =>
+      `EVENTS\t1\t1773285127140\t${name}\t${line}\t1773285127140`,
     'JSON lines': (name, log) => JSON.stringify({ container_name: name, log }),
     Fluentd: (name, log) =>
       JSON.stringify({ log, kubernetes: { container_name: 'app', pod_name: name } }),
@@ -234,6 +266,13 @@ describe('a row of Logs Insights with the stream before the message', () => {
   it('is shown without its closing quote', () => {
     const line = clientRecord({ message: 'Something new has failed' });
     assert.match(only(`2026-03-12 03:12:07.140,ecs/red/7,"${line}"`), /has failed$/m);
+  });
+
+  it('is read whatever other columns it has, and its header is no line of the log', () => {
+    const row = `2026-03-12 03:12:07.140,1:/ecs/shop,ecs/red/7,"${logged('ERROR', 'no ""HSM""')}",7`;
+    const lines = ['@timestamp,@log,@logStream,@message,@ptr', row];
+    assert.match(only(...lines), /^ERROR .* no "HSM"$/m);
+    assert.equal(atOnce(clientLogOf(lines.join('\n'))).length, 1);
   });
 });
 
