@@ -86,6 +86,8 @@ audit() {
   step findings.sarif "$@" --format sarif --fail-on "${CLOUDHSM_FAIL_ON:-medium}"
   found=$code
   if [ "$found" -eq 1 ]; then
+    # These say what could not be tested, which exit code 1 alone would hide.
+    cat "$output.notes" >&2
     step incidents.txt "$@"
     cat "$output" >&2
   fi

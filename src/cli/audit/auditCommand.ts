@@ -76,7 +76,7 @@ export const audit: Command = {
       'a finding reaches that level, the log differs from --checkpoint, the period has no events, or a file has no audit events',
     ),
     l10n.t(
-      'a file could not be read completely or compared with --checkpoint, --fail-on lacks CloudTrail’s answer or a tenth of the results, or the arguments are invalid',
+      'a file could not be read completely or compared with --checkpoint, the arguments are invalid, or, with --fail-on, CloudTrail did not answer or at least a tenth of the results are unreadable',
     ),
   ],
   isGate: () => true,
@@ -135,7 +135,7 @@ export const audit: Command = {
         tell(
           io,
           l10n.t(
-            'the result cannot be read in a tenth or more of the events since the baseline. “cloudhsm-logs check --shapes” shows why.',
+            'at least a tenth of the events since the baseline have unreadable results. “cloudhsm-logs check --shapes” shows why.',
           ),
         );
         if (result === 'pass') complaints.raise(exitCodes.failed);

@@ -166,7 +166,7 @@ describe('events without a result @slow', () => {
     assert.equal((await audit({ ...logs(0, 43), baseline })).code, 0);
     const { code, complaints } = await audit({ ...stripped(logs(41, 43), logs(0, 41)), baseline });
     assert.equal(code, 2);
-    assert.match(complaints, /a tenth or more of the events since the baseline/);
+    assert.match(complaints, /at least a tenth of the events since the baseline/);
   });
 
   it('keep the report from giving an all-clear', async () => {

@@ -107,6 +107,9 @@ export const fewHsms: Detector<Shortage> = {
   isCircumstantial: true,
   *find(context) {
     const { facts, horizon, thresholds } = context;
+    // If the logs never show two HSMs at once but keys were copied, the other logs may only be missing.
+    const hadSeveral = facts.record.hsms.some(({ first }) => facts.membersAt(first).length > 1);
+    if (!hadSeveral && context.history.unseenCopies.length > 0) return;
     const changes = changesOf(facts);
     let [left, most, longest] = [0, 0, 0];
     for (const [at, { hsm, turn }] of changes.entries()) {
@@ -125,8 +128,6 @@ export const fewHsms: Detector<Shortage> = {
             left)
       )
         continue;
-      // With one HSM's log at a time, the others may only be missing.
-      if (most === 1 && context.history.unseenCopies.length > 0) continue;
       const members = facts.membersAt(turn.time - thresholds.occasionPause);
       const involved = { hsms: [...members, hsm].map(({ name }) => name) };
       yield {
