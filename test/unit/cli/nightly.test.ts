@@ -204,7 +204,8 @@ describe('the nightly job @slow', () => {
     endpoint.faults.clear();
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     assert.deepEqual([quiet.code, eventful.code], [2, 1]);
-    assert.match(quiet.complaints, /the rules that need CloudTrail were not tested/);
+    for (const { complaints } of [quiet, eventful])
+      assert.match(complaints, /the rules that need CloudTrail were not tested/);
     assert.match(eventful.complaints, /New since the baseline.* key 5[^]*\[key-exported\]/);
   });
 
