@@ -121,7 +121,7 @@ export class BranchRows {
           reason,
         }));
     if (node.streams.isStopped) return streams;
-    // Recent events can prove that a cluster exists. Defer, or VS Code would drop these rows.
+    // Recent events can prove that a cluster exists. Redraw once these rows are sent.
     if (clusterState(node, now()) !== state) void nextTurn().then(() => changed(node));
     const health = node.health === undefined ? [] : [node.health];
     const accepted = hsmsWithoutStreams(node).filter(({ id }) => node.streams.accepts(id));
@@ -155,7 +155,7 @@ export class BranchRows {
     const before = node.list.last;
     const health = await node.list.read();
     if (health === undefined) return [];
-    // Update the "as of" time. Defer, or VS Code would drop these rows.
+    // Update the "as of" time. Redraw once these rows are sent.
     if (health !== before) void nextTurn().then(() => this.options.changed(node));
     for (const cause of health.causes) this.options.report(cause);
     // The source lists an alarm once for each of its metrics.

@@ -30,9 +30,6 @@ export interface TreeConnections {
   source(name: string): LogSource;
 }
 
-/** VS Code registers children a moment after it gets them, and has no event for that. */
-const registrationDelay = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 50));
-
 /** The tree of connections, clusters and streams. Each list is fetched when it is opened. */
 export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<Node | undefined>();
@@ -45,8 +42,6 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   private readonly nodes: TreeNodes;
   private readonly rows: BranchRows;
   private roots: readonly ConnectionNode[] | undefined;
-  /** Nodes whose children VS Code has requested but not yet registered. */
-  private readonly registering = new Map<Node, Promise<void>>();
   /** The ids of the nodes that are expanded. */
   private readonly opened = new Set<string>();
 
@@ -68,7 +63,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
       nodes: this.nodes,
       favourites,
       message: this.message,
-      changed: (node) => this.changed(node),
+      changed: (node) => this.changes.fire(node),
       report,
       now: time.now,
     });
@@ -86,22 +81,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   async getChildren(node?: Node): Promise<Node[]> {
     if (node === undefined) return [...this.connectionNodes(), ...this.problemNodes()];
     this.opened.add(nodeId(node));
-    const rows = this.rows.under(node);
-    const registered = rows.then(registrationDelay, registrationDelay).then(() => {
-      if (this.registering.get(node) === registered) this.registering.delete(node);
-    });
-    this.registering.set(node, registered);
-    return rows;
-  }
-
-  /**
-   * Refreshes a node once VS Code has registered its children. Overlapping requests make it lose
-   * them, and their menus then run commands without a row.
-   */
-  private changed(node: Node): void {
-    const registered = this.registering.get(node);
-    if (registered === undefined) this.changes.fire(node);
-    else void registered.then(() => this.changes.fire(node));
+    return this.rows.under(node);
   }
 
   /** The root nodes, starting with the sample if it is shown. */
