@@ -37,7 +37,10 @@ import { onEachDocument } from './openTexts';
 /** The part of package.json that is read here. */
 interface Manifest {
   readonly version: string;
-  readonly contributes: { readonly commands: readonly { readonly command: string }[] };
+  readonly contributes: {
+    readonly commands: readonly { readonly command: string }[];
+    readonly menus: { readonly 'view/title': readonly { readonly command: string }[] };
+  };
 }
 
 /** Module state, because VS Code passes no context to `deactivate`. */
@@ -206,19 +209,34 @@ export async function activate({
         await (await workbench()).run('openLink', [uri]);
       },
     }),
-    vscode.commands.registerCommand(exploreSelected, async () =>
-      (await workbench()).run('explore', [await selectedRow(view)]),
-    ),
+    vscode.commands.registerCommand(exploreSelected, async () => {
+      const row = await selectedRow(view);
+      return row === undefined ? warnOfLostRow() : (await workbench()).run('explore', [row]);
+    }),
   );
   const { contributes } = extension.packageJSON as Manifest;
   for (const { command } of contributes.commands) {
     const name = command.replace('cloudhsm.', '');
-    // A button above the tree passes null if no row has the focus.
-    const run = async (...args: unknown[]): Promise<unknown> =>
-      (await workbench()).run(
-        name,
-        args.map((one) => one ?? undefined),
-      );
+    const isAboveTree = contributes.menus['view/title'].some((one) => one.command === command);
+    const run = async (...given: unknown[]): Promise<unknown> => {
+      // A button above the tree passes null if no row has the focus.
+      const args = given.map((one) => one ?? undefined);
+      if (!isAboveTree && lacksItsRow(args)) return warnOfLostRow();
+      return (await workbench()).run(name, args);
+    };
     subscriptions.push(vscode.commands.registerCommand(command, run));
   }
+}
+
+/** A row's menu passes the row, and the selection or undefined. The palette passes nothing. */
+function lacksItsRow(args: readonly unknown[]): boolean {
+  const [row, selection = []] = args;
+  return args.length === 2 && row === undefined && Array.isArray(selection);
+}
+
+/** VS Code passes no row while it redraws the row's list. Any other row could be the wrong one. */
+function warnOfLostRow(): Thenable<unknown> {
+  return vscode.window.showWarningMessage(
+    vscode.l10n.t('The sidebar was being updated, so the command did not run. Choose it again.'),
+  );
 }

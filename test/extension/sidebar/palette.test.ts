@@ -52,6 +52,17 @@ describe('a command of the sidebar in the command palette', () => {
     assert.deepEqual(said, []);
   });
 
+  it('neither asks nor guesses when the menu of a row passes no row', async () => {
+    const said: string[] = [];
+    answer('showWarningMessage', (message: string) => void said.push(message));
+    await vscode.env.clipboard.writeText('');
+    await vscode.commands
+      .executeCommand('cloudhsm.copyName', undefined, undefined)
+      .then(stopAnswering);
+    assert.match(said.join(), /did not run\. Choose it again\.$/);
+    assert.equal(await vscode.env.clipboard.readText(), '');
+  });
+
   it('shows the health of a cluster that is chosen', async () => {
     const page = () => vscode.window.tabGroups.activeTabGroup.activeTab?.input;
     await runFromPalette('showHealth', () => page() instanceof vscode.TabInputWebview);

@@ -118,7 +118,7 @@ function leadingTo(state: State): CommandFactory {
 }
 
 /** Opens the rows, files or folders that are selected, or asks for some. */
-export const explore: CommandFactory = (context) => async (one?: Chosen, selected?: unknown) => {
+export const explore = (context: Context) => async (one?: Chosen, selected?: unknown) => {
   const all =
     Array.isArray(selected) && selected.length > 0
       ? (selected as (vscode.Uri | Node)[])
@@ -134,8 +134,7 @@ export const explore: CommandFactory = (context) => async (one?: Chosen, selecte
 export const openStreamDecoded: CommandFactory =
   (context) => async (one?: Chosen, selected?: unknown) => {
     const stream = one ?? (await pickStreamRow(context, vscode.l10n.t('Decode which log stream?')));
-    if (stream !== undefined)
-      await vscode.commands.executeCommand('cloudhsm.explore', stream, selected);
+    if (stream !== undefined) await explore(context)(stream, selected);
   };
 
 /** Adds logs to those of the active explorer, or shows a line of a client log beside them. */
@@ -149,7 +148,7 @@ export const mergeLogs: CommandFactory =
     }
     const tab = context.activeExplorer();
     if (tab === undefined || (one !== undefined && !isSame(one, tab.document.uri))) {
-      await vscode.commands.executeCommand('cloudhsm.explore', one, selected);
+      await explore(context)(one, selected);
       return;
     }
     const more = await askForLogs(context);
