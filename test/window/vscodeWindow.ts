@@ -140,7 +140,7 @@ export class VSCodeWindow {
   /** Dismisses quick picks, dialogs and menus. */
   async closeQuestions(): Promise<void> {
     const question = this.page.locator(
-      '.quick-input-widget:not([style*="display: none"]), .monaco-menu-container',
+      '.quick-input-widget:visible, .monaco-menu-container:visible',
     );
     // Prompts can be stacked.
     await until('all prompts and menus are closed', async () => {
