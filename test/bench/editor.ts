@@ -26,9 +26,8 @@ const version = '1.139';
 /** The number of activation samples, one window each. */
 const windows = amount(7, 1);
 
-/** Normal inlay hints, no language for the plain text, and no large-file prompt. */
+/** No language for the plain text, and no large-file prompt. */
 const benchSettings = {
-  'cloudhsm.inlayHints': 'on',
   'cloudhsm.detectLogFiles': false,
   'workbench.editorLargeFileConfirmation': 1000,
   // Otherwise VS Code detects the language from the first line.

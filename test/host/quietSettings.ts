@@ -4,7 +4,6 @@ export type Settings = Readonly<Record<string, unknown>>;
 export const quietSettings: Settings = {
   'chat.commandCenter.enabled': false,
   'chat.disableAIFeatures': true,
-  'cloudhsm.inlayHints': 'off',
   'editor.fontFamily': "'DejaVu Sans Mono', Menlo, Consolas, monospace",
   'editor.minimap.enabled': false,
   'extensions.autoCheckUpdates': false,
@@ -34,6 +33,8 @@ export const quietSettings: Settings = {
  */
 export const testSettings: Settings = {
   ...quietSettings,
+  // Hints would be part of a line's text.
+  'cloudhsm.inlayHints': 'off',
   'editor.cursorBlinking': 'solid',
   'workbench.reduceMotion': 'on',
   // A served VS Code asks before it opens 10 MB.
