@@ -57,6 +57,13 @@ describe('an audit log in the editor', () => {
       .waitFor();
   });
 
+  it('has the tab stops by which an HSM aligns its labels', async () => {
+    await window().openFile('device.log');
+    await window()
+      .page.locator('.part.statusbar .statusbar-item', { hasText: 'Spaces: 8' })
+      .waitFor();
+  });
+
   it('says what an opcode means where the mouse points', async () => {
     await window().openFile('device.log');
     const hover = await window().hover('CN_LOGIN');
