@@ -142,12 +142,15 @@ const maxFetched = 200;
 
 function missingNote(
   missing: readonly MissingEvents[],
-  { logs, state: { canFetch, unread = [] }, clock }: Explored,
+  { events, logs, state: { canFetch, unread = [] }, clock }: Explored,
 ): Note {
   const count = missing.reduce((sum, one) => sum + one.count, 0);
   if (count === 0) {
     if (logs.some(({ input }) => input !== undefined && input.unread.length > 0))
       return warning(l10n.t('Not everything could be read'));
+    // Certificate storage events have no sequence numbers.
+    if (events.kinds.all.every(({ facts }) => facts.isCertificate))
+      return remark(l10n.t('Missing events cannot be counted'));
     const isWhole = unread.length === 0 && logs.every((log) => log.missing === undefined);
     const text = isWhole ? l10n.t('None missing') : l10n.t('None missing in what was read');
     return remark(text);

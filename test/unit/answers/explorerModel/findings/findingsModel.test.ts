@@ -265,6 +265,7 @@ describe('the Findings view', () => {
       /^Nothing was tested\. .* only certificate storage/,
     );
     assert.match(JSON.stringify(model.overview.coverage), /Certificate storage/);
+    assert.doesNotMatch(JSON.stringify(model.overview.coverage), /None missing/);
     assert.equal(badgeOf(model), undefined);
   });
 
