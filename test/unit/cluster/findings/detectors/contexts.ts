@@ -1,0 +1,45 @@
+/** The context of an audit of any logs, with listings and a period. */
+import type { AuditContext } from '../../../../../src/cluster/findings/activity/auditContext';
+import { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
+import { readContext } from '../../../../../src/cluster/findings/activity/subjects';
+import type { Detection, Detector } from '../../../../../src/cluster/findings/detect/detector';
+import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
+import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
+import type { RecordLog } from '../../../../../src/cluster/record/recordLog';
+import type { NamedListing } from '../../../../../src/log/listings/listing';
+import { atOnce } from '../../../../../src/log/slices';
+import { scriptStart } from '../../../../fixtures/cluster/scriptedLog';
+
+export interface Scope {
+  readonly rules?: object;
+  readonly isPart?: boolean;
+  /** Unix µs. */
+  readonly from?: number;
+  readonly to?: number;
+  readonly readAt?: number;
+  readonly listings?: readonly NamedListing[];
+}
+
+export function contextOn(logs: readonly RecordLog[], scope: Scope = {}): AuditContext {
+  const { rules = {}, isPart = false, from = -Infinity, to = Infinity, listings, readAt } = scope;
+  const record = new ClusterRecord(logs, undefined, listings);
+  const facts = atOnce(RecordFacts.read(record, from, to, isPart));
+  return atOnce(readContext(facts, readRules(JSON.stringify(rules)), readAt));
+}
+
+/** What a detector finds, each with its words. */
+export function worded<Found extends Detection>(detector: Detector<Found>, context: AuditContext) {
+  return [...detector.find(context)]
+    .filter((one) => one !== undefined)
+    .map((one) => ({
+      ...one,
+      ...detector.describe(one, one.rows, context),
+      why: detector.why?.(one, context),
+      advice: detector.guidance?.(one, context)?.advice,
+    }));
+}
+
+/** A second of a scripted log, in Unix µs. */
+export function second(count: number): number {
+  return scriptStart + count * 1e6;
+}
