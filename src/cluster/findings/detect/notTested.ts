@@ -138,7 +138,7 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
   const late = [...facts.delivery].flatMap(([{ name }, until]) => (until < facts.end ? name : []));
   if (late.length > 0)
     note(
-      'Key copies, session keys, approvals, silences and differences between HSMs after {0} UTC are waiting for the events of {1}, for at most {2}.',
+      'From {0} UTC on, the checks of key copies, session keys, approvals, silences and differences between HSMs are waiting for the events of {1}, for at most {2}.',
       formatUtc(facts.caughtUp),
       formatNames(late),
       formatLength(thresholds.deliveryDelay),
