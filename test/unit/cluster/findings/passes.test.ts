@@ -267,6 +267,42 @@ describe('the pass for exceptions', () => {
     );
   });
 
+  it('reports no later occasion if some of the first is open, or if all are excused', () => {
+    const parts = (first: string, later: number) =>
+      summaries(
+        run(
+          finding('key-exported', [by('escrow', 1), by(first, 2)], {
+            laterRows: () => [by('escrow', later)],
+          }),
+        ),
+      );
+    assert.deepEqual(parts('mallory', 49), ['high key-exported 1', 'high key-exported 2']);
+    assert.deepEqual(parts('escrow', 25), ['high key-exported 1,2']);
+  });
+
+  it('gives a later occasion its own reason, and not the aliases of the first', () => {
+    const more = { laterRows: () => [by('escrow', 49)], aliases: [{ rule: 'burst', time: at(1) }] };
+    const [, rest] = run(finding('key-exported', [by('escrow', 1)], more));
+    assert.deepEqual(
+      [reasonsOf(rest!), rest!.aliases],
+      [['An exception covers how this routine began, but not this.'], undefined],
+    );
+  });
+
+  it('excuses a row only if it meets every condition, wildcards included', () => {
+    const isExcused = (where: Exception['where']) =>
+      !isOpen(run(finding('key-exported', [by('escrow', 1)]), [{ ...known, where }])[0]!);
+    assert.deepEqual(
+      [
+        { by: 'esc*' },
+        { by: 'pay*' },
+        { by: ['other', 'ESCROW'] },
+        { by: 'escrow', hsm: 'hsm-*' },
+      ].map(isExcused),
+      [true, false, true, false],
+    );
+  });
+
   it('lowers an ongoing finding whose last row is excused', () => {
     const ongoing = { isOngoing: true, level: 'high', lastingLevel: 'medium' } as const;
     const [open] = run(finding('key-exported', [by('mallory', 1), by('escrow', 2)], ongoing));
