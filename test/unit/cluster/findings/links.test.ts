@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { atOnce } from '../../../../src/log/slices';
 import { at, finding, quietContext, row } from './madeUpFindings';
+import { Activity } from '../../../../src/cluster/findings/activity/activity';
 import type { Involved } from '../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { linkFindings } from '../../../../src/cluster/findings/incidents/links';
@@ -50,6 +51,57 @@ describe('two findings', () => {
     const cause = { cause: { key: 'silence', until: at(0) } };
     assert.deepEqual(
       [areLinked(1, [{}], cause, cause), areLinked(2, [{}], cause, cause)],
+      [true, false],
+    );
+  });
+
+  it('are linked by an HSM only within an hour, in either order', () => {
+    const [onHsm, about] = [[{ hsms: ['hsm-a'] }], { joins: 'hsm' } as const];
+    assert.deepEqual(
+      [
+        areLinked(1.01, onHsm, about),
+        areLinked(1.01, onHsm, {}, about),
+        areLinked(1, onHsm, about, about),
+      ],
+      [false, false, true],
+    );
+  });
+
+  it('are linked by a sender without a name, if it is known to be the same', () => {
+    const by = (sender: symbol | undefined) => ({
+      activity: new Activity(quietContext().facts, sender, {
+        verb: 'delete',
+        object: 'persistent keys',
+      }),
+    });
+    const [one, other] = [Symbol('connection 1'), Symbol('connection 2')];
+    assert.deepEqual(
+      [
+        areLinked(1, [{}], by(one), by(one)),
+        areLinked(1, [{}], by(one), by(other)),
+        areLinked(1, [{}], by(undefined), by(undefined)),
+      ],
+      [true, false, false],
+    );
+  });
+
+  it('are linked however far apart if a command of the first explains the second', () => {
+    const acts = new Activity(quietContext().facts, 'alice', {
+      verb: 'delete',
+      object: 'persistent keys',
+    });
+    acts.add(1, at(0));
+    assert.deepEqual(
+      [1, 2].map((causedBy) => areLinked(500, [{}], { rows: acts.rows() }, { causedBy })),
+      [true, false],
+    );
+  });
+
+  it('are linked by a state only as it begins', () => {
+    const alice = { users: ['alice'] };
+    const state = { rows: [{ ...row(99, alice), event: undefined }], began: at(0) };
+    assert.deepEqual(
+      [areLinked(1, [alice], state), areLinked(1.01, [alice], state)],
       [true, false],
     );
   });

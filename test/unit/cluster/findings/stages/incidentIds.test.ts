@@ -51,6 +51,22 @@ describe('the id of an incident', () => {
     assert.notEqual(of(1, 'alice'), of(1, 'bob'));
   });
 
+  it('names the rule and the subject of an observation, whatever its time', () => {
+    const of = (hours: number, subject: string) =>
+      idFor(finding('backup-shared', [hours], { anchor: { subject, isDated: true } }));
+    assert.match(of(1, 'a'), /^backup-shared-[\da-f]{8}$/);
+    assert.equal(of(1, 'a'), of(2, 'a'));
+    assert.notEqual(of(1, 'a'), of(1, 'b'));
+  });
+
+  it('dates a state from its last evidence', () => {
+    const { event, time } = quietContext()
+      .activities.findLast(({ verb }) => verb === 'createUser')!
+      .rowAt(0);
+    const id = idFor(finding('few-officers', [{ ...stateAt(1), events: [0, event] }]));
+    assert.equal(timeOfId(id), time - (time % 1e6));
+  });
+
   it('dates a silence from the last act before it', () => {
     assert.equal(
       timeOfId(idFor(finding('routine-stopped', [1], { joins: 'start', began: at(3) }))),
@@ -132,6 +148,14 @@ describe('the findings of one incident', () => {
     const long = finding('burst', [row(0, alice), row(9, alice)]);
     assert.deepEqual(
       sizes(long, ...[1, 1.5, 8].map((hours) => finding('flood', [row(hours, alice)]))),
+      [4],
+    );
+  });
+
+  it('are linked by a long finding that began after a short one', () => {
+    const long = finding('burst', [row(0.5, alice), row(9, alice)]);
+    assert.deepEqual(
+      sizes(long, ...[0, 1, 8].map((hours) => finding('flood', [row(hours, alice)]))),
       [4],
     );
   });
