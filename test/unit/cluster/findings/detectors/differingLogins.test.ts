@@ -1,0 +1,198 @@
+import assert from 'node:assert/strict';
+import { differing } from '../../../../../src/cluster/findings/detect/departures/differing';
+import { hsmNames } from '../../../../fixtures/cluster/clusterStory';
+import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
+import { aDay, anHour, times, visit } from '../scenarios';
+import { only, outcomes, worded } from './departures';
+import { casesOf, contextOf, every, user } from './detected';
+import { addHsm, reset, without } from './partialWork';
+
+const cases = casesOf(differing);
+const differ = 'hsms-differ';
+
+function logIn(cluster: SimulatedCluster, count: number, name = user): void {
+  times(count, () => visit(cluster, name));
+}
+
+/** The third HSM refuses a login that the others accept. */
+function refuse(cluster: SimulatedCluster): void {
+  cluster.hsms[2]!.users.delete(user);
+  visit(cluster, user);
+  cluster.hsms[2]!.users.add(user);
+}
+
+describe('logins that an HSM lacks', () => {
+  const miss = (cluster: SimulatedCluster, count: number, hsms = [2], name = user): void =>
+    without(cluster, hsms, () => logIn(cluster, count, name));
+
+  it('are counted across accounts, and join the other findings on that HSM', () => {
+    const found = only(differing, (cluster) => {
+      for (const name of [user, 'signing_app']) logIn(cluster, 3, name);
+      every(cluster, 600, 6, (index) => miss(cluster, 1, [2], index % 2 ? user : 'signing_app'));
+    });
+    assert.equal(
+      found.sentence,
+      `6 logins of signing_app and payments_app have no matching event on ${hsmNames.third}, within 50 minutes.`,
+    );
+    assert.deepEqual(found.measure, { unit: 'logins', measured: 6, usual: 0 });
+    assert.deepEqual(
+      [found.joins, found.repeatKey, found.why, found.didAfterChange],
+      ['hsm', hsmNames.third, '', undefined],
+    );
+  });
+
+  cases(
+    'are counted for each HSM alone',
+    (cluster, second) => {
+      logIn(cluster, 6);
+      miss(cluster, 3, [2]);
+      miss(cluster, 3, [second]);
+    },
+    [
+      [2, differ],
+      [1, ''],
+    ],
+  );
+  cases(
+    'are not found while clients log in to an HSM that has just restarted',
+    (cluster, restarted) => {
+      logIn(cluster, 5);
+      addHsm(cluster);
+      cluster.pass(anHour);
+      cluster.restart(cluster.hsms[restarted]!);
+      miss(cluster, 5, [1, 2]);
+    },
+    [
+      [0, ''],
+      [1, differ],
+    ],
+  );
+  const silence = (cluster: SimulatedCluster, hsms = [2]): void =>
+    without(cluster, hsms, () => every(cluster, anHour, 5, () => logIn(cluster, 1)));
+  cases(
+    'are found before and after a time in which that HSM was silent',
+    (cluster, steps: readonly ('miss' | 'silence')[]) => {
+      for (const step of steps) {
+        logIn(cluster, 6);
+        if (step === 'miss') miss(cluster, 5);
+        else silence(cluster);
+      }
+    },
+    [
+      [['miss', 'silence'], differ],
+      [['silence', 'miss'], differ],
+      [['silence'], ''],
+    ],
+  );
+  cases(
+    'are found if only one of the HSMs that lack them is silent',
+    (cluster, areBothSilent) => {
+      logIn(cluster, 6);
+      if (areBothSilent) silence(cluster, [1, 2]);
+      else without(cluster, [2], () => every(cluster, anHour, 5, () => miss(cluster, 1, [1])));
+    },
+    [
+      [true, ''],
+      [false, differ],
+    ],
+  );
+});
+
+describe('logins that one HSM refuses and another accepts', () => {
+  const refusals = (count: number) =>
+    only(differing, (cluster) => every(cluster, 600, count, () => refuse(cluster)));
+
+  outcomes(
+    'say how often, and within what time if there were several',
+    (count: number) => refusals(count).sentence,
+    [
+      [1, `payments_app was refused once by ${hsmNames.third} and let in by another HSM.`],
+      [
+        3,
+        `payments_app was refused 3 times by ${hsmNames.third} and let in by another HSM, within 20 minutes.`,
+      ],
+    ],
+  );
+
+  it('are explained by a user or a password that differs', () => {
+    const { why, didAfterChange, measure, repeatKey, rows } = refusals(3);
+    assert.equal(why, 'The HSMs disagree on this user or its password.');
+    assert.equal(didAfterChange, `was refused 3 times by ${hsmNames.third}`);
+    assert.deepEqual(measure, { unit: 'logins', measured: 3, usual: 0 });
+    assert.equal(repeatKey, rows[0]?.activity);
+  });
+
+  it('name only the HSM that refused, not one that was not asked', () => {
+    const { rows } = only(differing, (cluster) => without(cluster, [1], () => refuse(cluster)));
+    assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
+  });
+
+  it('are found even if the refusal is the last event of that HSM', () => {
+    const { rows } = only(differing, (cluster) => {
+      refuse(cluster);
+      cluster.hsms[2]!.isEnded = true;
+    });
+    assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
+  });
+
+  it('are found even if another HSM has just restarted', () => {
+    const { rows } = only(differing, (cluster) => {
+      cluster.restart(cluster.hsms[0]!);
+      without(cluster, [1], () => refuse(cluster));
+    });
+    assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
+  });
+
+  outcomes(
+    'are one finding across pauses until a login works on all HSMs',
+    ([hours, works]: readonly [number, boolean]) =>
+      worded(differing, (cluster) =>
+        every(cluster, hours * anHour, 2, () => {
+          refuse(cluster);
+          if (works) logIn(cluster, 1);
+        }),
+      ).map(({ rows }) => rows.length),
+    [
+      [[24, false], [2]],
+      [
+        [1.1, true],
+        [1, 1],
+      ],
+      [[0.9, true], [2]],
+    ],
+  );
+  cases(
+    'are ongoing for ten minutes, unless a login has worked on all HSMs since',
+    (cluster, [minutes, works]: readonly [number, boolean]) => {
+      refuse(cluster);
+      if (works) logIn(cluster, 1);
+      cluster.pass(minutes * 60);
+    },
+    [
+      [[5, false], 'hsms-differ ongoing'],
+      [[11, false], differ],
+      [[5, true], differ],
+    ],
+  );
+  outcomes(
+    'are put down to the last change of the user, unless a login has worked since',
+    (steps: readonly ('reset' | 'login')[]) => {
+      const context = contextOf((cluster) => {
+        for (const step of steps)
+          if (step === 'reset') reset(cluster);
+          else logIn(cluster, 1);
+        refuse(cluster);
+        cluster.pass(aDay);
+        reset(cluster);
+      });
+      const { causedBy, rows } = only(differing, context);
+      const { made, passwords } = context.facts.userAt(user, rows[0]!.time)!;
+      return [made, ...passwords].findIndex((change) => change?.event === causedBy);
+    },
+    [
+      [[], 0],
+      [['reset', 'login', 'reset'], 2],
+      [['reset', 'login'], -1],
+    ],
+  );
+});
