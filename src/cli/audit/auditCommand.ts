@@ -22,6 +22,7 @@ import { periodOf, periodOption, validatePeriod } from './periodOption';
 import { readRulesFile, rulesOption } from './rulesOption';
 import { baselineRefusal, newsOf } from './alerts';
 import { readBaseline, type Baseline } from './sarifBaseline';
+import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { trailOutage } from '../../answers/questions/lookedUpCalls';
 import { safetyOf, verdictOf } from '../../answers/questions/audit';
 import { reportOf } from '../../answers/questions/report';
@@ -131,18 +132,8 @@ export const audit: Command = {
       const result = least === undefined ? 'pass' : gate(news, least);
       if (result !== 'pass')
         complaints.raise(result === 'fail' ? exitCodes.found : exitCodes.failed);
-      if (least !== undefined && lacksNewResults(verdict, baseline)) {
-        tell(
-          io,
-          l10n.t(
-            'at least a tenth of the events since the baseline have unreadable results. “cloudhsm-logs check --shapes” shows why.',
-          ),
-        );
-        if (result === 'pass') complaints.raise(exitCodes.failed);
-      }
-      const outage = least === undefined ? undefined : trailOutage(verdict, safety);
-      if (outage !== undefined) {
-        tell(io, l10n.t('the rules that need CloudTrail were not tested. {0}', outage));
+      for (const reason of least === undefined ? [] : blindSpots(verdict, baseline, safety)) {
+        tell(io, reason);
         if (result === 'pass') complaints.raise(exitCodes.failed);
       }
       complaints.raise(checkpointExitCode(checkpoint, verdict, least !== undefined, io));
@@ -170,10 +161,24 @@ export const audit: Command = {
   },
 };
 
-/** A long log must not hide that its newest events, the only ones that can be news, were not audited. */
-function lacksNewResults({ facts }: Verdict, baseline: Baseline | undefined): boolean {
-  if (baseline === undefined || facts.lacksResults) return false;
-  return facts.events.lacksResultsSince(Math.max(facts.from, baseline.endUsecs + 1));
+/** What `--fail-on` could not test although nothing is wrong with the rules or the input as a whole. */
+function blindSpots(
+  verdict: Verdict,
+  baseline: Baseline | undefined,
+  safety: GroupSafety | undefined,
+): readonly string[] {
+  const { facts } = verdict;
+  // A long log must not hide that its newest events, the only ones that can be news, were not audited.
+  const news =
+    baseline && !facts.lacksResults ? facts.events.unreadable(baseline.endUsecs + 1) : undefined;
+  const outage = trailOutage(verdict, safety);
+  return [
+    news?.areTooMany === true &&
+      l10n.t(
+        'at least a tenth of the events since the baseline have unreadable results. “cloudhsm-logs check --shapes” shows why.',
+      ),
+    outage !== undefined && l10n.t('the rules that need CloudTrail were not tested. {0}', outage),
+  ].filter((reason) => reason !== false);
 }
 
 function isReport(format: string): format is ReportFormat {

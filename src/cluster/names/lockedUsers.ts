@@ -5,7 +5,7 @@ import type { Place, TimedEvent } from '../record/recordLog';
 
 /** The users who are most likely locked at a time, each with the time of the lockout. Unix µs. */
 export function lockoutsAt(facts: RecordFacts, at: number): ReadonlyMap<string, number> {
-  const runs = facts.wrongPasswords.sinceLastLogin(at).flatMap(({ user, attempts, nextLogin }) => {
+  const runs = facts.refusedLogins.sinceLastLogin(at).flatMap(({ user, attempts, nextLogin }) => {
     const { made, passwords = [], ended } = facts.userAt(user, at) ?? {};
     const resets = [made, ...passwords, ended].flatMap((change) => change?.time ?? []);
     const since = resets.findLast((time) => time <= at) ?? -Infinity;

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../log/maps';
 import type { Steps } from '../../log/slices';
 import type { RecordFacts } from '../findings/activity/recordFacts';
-import { eachInSteps } from '../findings/series';
+import { visitInSteps } from '../findings/series';
 import type { Activity } from '../findings/activity/activity';
 import type { Verdict } from '../findings/verdict';
 import { roleOf } from '../record/clusterState';
@@ -63,13 +63,10 @@ export function* accessOf({ facts, history }: Verdict): Steps<readonly Access[]>
     const { last, places, count } = own;
     if (logins > 0) Object.assign(of(user, last, places.at(count - 1)), { logins, last });
   }
-  const { places, times } = yield* facts.events.refusedLogins();
-  yield* eachInSteps(places.length, (at) => {
-    const [place = 0, time = NaN] = [places[at], times[at]];
-    const user = facts.record.tableOf(place).user(rowOf(place));
-    if (user !== undefined && facts.isInTime(time))
-      of(facts.record.userName(user), time, place).refused++;
-  });
+  for (const [user, own] of facts.refusedLogins.byUser)
+    yield* visitInSteps(own, ({ place, time }) => {
+      if (facts.isInTime(time)) of(user, time, place).refused++;
+    });
   return [...names.values()].sort((one, other) => (one.user < other.user ? -1 : 1));
 }
 

@@ -1,35 +1,16 @@
 /** What the Users view sums up below its table. */
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../../log/maps';
 import { formatName } from '../../../cluster/findings/phrases';
-import { eachInSteps } from '../../../cluster/findings/series';
+import { timesOf } from '../../../cluster/findings/series';
 import { roleOf } from '../../../cluster/record/clusterState';
-import { rowOf } from '../../../cluster/record/recordLog';
 import { userKey } from '../../../log/event/who';
 import { termName } from '../../../log/reference/terms';
 import { termOf } from '../../../log/search/searchTerms';
-import type { Steps } from '../../../log/slices';
 import { capitalised, printable } from '../../../log/text/printable';
 import { type Group, type InventoryFacts, type Member, quiet, searchable } from './inventory';
 
-/** The refused logins of each name, by `userKey`. Times are Unix µs, ascending. */
-type Refusals = ReadonlyMap<string, { readonly name: string; readonly times: number[] }>;
-
-export function* refusalsByName({ facts }: InventoryFacts): Steps<Refusals> {
-  const { places, times } = yield* facts.events.refusedLogins();
-  const all = new Map<string, { name: string; times: number[] }>();
-  yield* eachInSteps(places.length, (at) => {
-    const event = places[at] ?? 0;
-    const name = facts.record.tableOf(event).user(rowOf(event));
-    if (name === undefined) return;
-    const own = getOrAdd(all, userKey(name), () => ({ name, times: [] }));
-    own.times.push(times[at] ?? 0);
-  });
-  return all;
-}
-
-export function userGroups(known: InventoryFacts, refusals: Refusals): readonly Group[] {
-  return [deletedUsers(known), unknownNames(known, refusals), openLogins(known), hsms(known)];
+export function userGroups(known: InventoryFacts): readonly Group[] {
+  return [deletedUsers(known), unknownNames(known), openLogins(known), hsms(known)];
 }
 
 function member(name: string, sentence: () => string, count = 1): Member {
@@ -66,13 +47,14 @@ function deletedUsers({ facts: { record }, state, clock }: InventoryFacts): Grou
   };
 }
 
-function unknownNames({ facts, state, clock }: InventoryFacts, refusals: Refusals): Group {
+function unknownNames({ facts, state, clock }: InventoryFacts): Group {
   const older = facts.record.users.filter(({ made }) => (made?.time ?? -Infinity) <= state.at);
   const users = new Set([...older, ...state.users].map(({ name }) => userKey(name)));
   const spans = new Map<Member, readonly number[]>();
-  for (const [key, { name, times }] of refusals) {
+  for (const [name, refusals] of facts.refusedLogins.byUser) {
+    const times = timesOf(refusals);
     const count = (): string => (times.length === 1 ? '' : ` ${clock.count(times.length)}×`);
-    if (!users.has(key)) spans.set(member(name, count, times.length), times);
+    if (!users.has(userKey(name))) spans.set(member(name, count, times.length), times);
   }
   return {
     id: 'unknown',

@@ -23,7 +23,7 @@ import {
   searchable,
 } from './inventory';
 import type { Cell } from './shownInventory';
-import { refusalsByName, userGroups } from './userGroups';
+import { userGroups } from './userGroups';
 
 export interface UserItem extends Item {
   readonly state: InventoryUser;
@@ -37,8 +37,7 @@ export interface UserItem extends Item {
 const applianceUser = 'appliance user';
 
 export function* userInventory(known: InventoryFacts): Steps<Inventory<UserItem>> {
-  const { state } = known;
-  const refusals = yield* refusalsByName(known);
+  const { state, facts } = known;
   const involved = involvements(known, 'users');
   const keys = state.keys.filter(isLasting);
   const owned = groupedBy(keys, (key) => userKey(key.owner ?? key.inferredOwner ?? ''));
@@ -48,6 +47,7 @@ export function* userInventory(known: InventoryFacts): Steps<Inventory<UserItem>
     const { name, made, lastLogin } = user;
     const own = owned.get(userKey(name)) ?? [];
     const since = lastLogin ?? made ?? -Infinity;
+    const refusals = facts.refusedLogins.byUser.get(facts.record.userName(name)) ?? [];
     items.push({
       term: termOf('user', name),
       text: searchable(name, user.role, user.role && termName(user.role)),
@@ -57,12 +57,12 @@ export function* userInventory(known: InventoryFacts): Steps<Inventory<UserItem>
       involvement: involvementSince(involved.get(name), made),
       state: user,
       owned: own.length,
-      refused: refusals.get(userKey(name))?.times.filter((time) => time > since).length ?? 0,
+      refused: refusals.filter(({ time }) => time > since).length,
       usual: usual(user),
     });
   });
   items.sort((one, other) => (other.state.lastLogin ?? 0) - (one.state.lastLogin ?? 0));
-  return { items, columns: shownColumns(items, known), groups: userGroups(known, refusals) };
+  return { items, columns: shownColumns(items, known), groups: userGroups(known) };
 }
 
 /** A user's routine, or else how often they logged in. */

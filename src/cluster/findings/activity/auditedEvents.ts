@@ -15,45 +15,52 @@ export interface TimedEvents {
   readonly times: Float64Array;
 }
 
+export interface UnreadableResults {
+  readonly count: number;
+  readonly all: number;
+  readonly areTooMany: boolean;
+}
+
 /** The commands of a record up to the end of the audited period, by opcode and outcome. */
 export class AuditedEvents {
   private readonly lists = new Map<ListName, Float64Array>();
-  /** The commands in the audited period, and those that show neither success nor failure. */
-  readonly results = { all: 0, unreadable: 0 };
   /** The documented name of each opcode in the logs, with its number. */
   readonly opcodes: ReadonlyMap<string, bigint | undefined>;
 
-  private constructor(private readonly record: ClusterRecord) {
+  private constructor(
+    private readonly record: ClusterRecord,
+    private readonly from: number,
+  ) {
     this.opcodes = record.events.opcodes;
   }
 
   /** The audited period is [from, to), in Unix µs. */
   static *of(record: ClusterRecord, from: number, to: number): Steps<AuditedEvents> {
-    const events = new AuditedEvents(record);
+    const events = new AuditedEvents(record, from);
     for (const [name, list] of record.events.lists) {
-      let [kept, earlier] = [list, 0];
-      if (from > record.first || to <= record.last) {
-        kept = new NumberList();
-        yield* eachInSteps(list.length, (at) => {
-          const time = record.timeOf(list.at(at));
-          if (time < to) kept.add(list.at(at));
-          if (time < from) earlier++;
-        });
-      }
+      const kept = to > record.last ? list : new NumberList();
+      const keep = (at: number): void => {
+        if (record.timeOf(list.at(at)) < to) kept.add(list.at(at));
+      };
+      if (kept !== list) yield* eachInSteps(list.length, keep);
       events.lists.set(name, kept.values());
-      events.results.all += kept.length - earlier;
-      if (name === Unsuccessful.unreadable) events.results.unreadable = kept.length - earlier;
     }
     return events;
   }
 
-  /** Whether a tenth or more of the commands from a time on, Unix µs, show neither success nor failure. */
-  lacksResultsSince(time: number): boolean {
-    const count = (list: Float64Array): number =>
-      list.reduce((sum, event) => sum + Number(this.record.timeOf(event) >= time), 0);
-    const unreadable = count(this.withCopies(Unsuccessful.unreadable));
-    if (unreadable === 0) return false;
-    return 10 * unreadable >= [...this.lists.values()].reduce((sum, list) => sum + count(list), 0);
+  /**
+   * Counts the commands that show neither success nor failure. From a tenth on, finding nothing proves nothing.
+   * @param since Unix µs; the count never begins before the audited period
+   * @returns undefined if there are none
+   */
+  unreadable(since = -Infinity): UnreadableResults | undefined {
+    const from = Math.max(this.from, since);
+    const countOf = (list: Float64Array): number =>
+      list.reduce((sum, event) => sum + Number(this.record.timeOf(event) >= from), 0);
+    const count = countOf(this.withCopies(Unsuccessful.unreadable));
+    if (count === 0) return undefined;
+    const all = [...this.lists.values()].reduce((sum, list) => sum + countOf(list), 0);
+    return { count, all, areTooMany: 10 * count >= all };
   }
 
   /** The events of one list, with their copies, and only roughly in time order. */
@@ -64,10 +71,6 @@ export class AuditedEvents {
   /** The successful commands whose opcode is wanted, given its documented name. */
   commands(isWanted: (opcode: string) => boolean): Steps<TimedEvents> {
     return this.originals(...[...this.opcodes.keys()].filter(isWanted));
-  }
-
-  refusedLogins(): Steps<TimedEvents> {
-    return this.originals(Unsuccessful.refusedLogin);
   }
 
   *originals(...names: readonly ListName[]): Steps<TimedEvents> {

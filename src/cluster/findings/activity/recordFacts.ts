@@ -15,11 +15,11 @@ import type { Login } from '../../record/tables/loginColumns';
 import type { Change } from '../../record/tables/presence';
 import type { UserLife } from '../../record/tables/users';
 import { day, distinct, eachInSteps } from '../series';
-import { AuditedEvents } from './auditedEvents';
+import { AuditedEvents, type UnreadableResults } from './auditedEvents';
 import type { Delivery } from './delivery';
 import type { MentionedKey } from './keyWords';
 import { Senders } from './senders';
-import { WrongPasswords } from './wrongPasswords';
+import { RefusedLogins } from './refusedLogins';
 
 const officerType = 'CN_CRYPTO_OFFICER';
 const copyIn = 'CN_INSERT_MASKED_OBJECT_USER';
@@ -59,6 +59,7 @@ export class RecordFacts {
   /** When a quorum was first set; Infinity if none was. */
   readonly firstQuorum: number;
   readonly senders: Senders;
+  readonly unreadable: UnreadableResults | undefined;
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
   readonly expiredUntil: number;
   /** The events of each failed command, by the first. */
@@ -74,7 +75,7 @@ export class RecordFacts {
     readonly to: number,
     readonly events: AuditedEvents,
     readonly isPart: boolean,
-    readonly wrongPasswords: WrongPasswords,
+    readonly refusedLogins: RefusedLogins,
     readonly delivery: Delivery,
   ) {
     this.caughtUp = Math.min(...delivery.values());
@@ -82,6 +83,7 @@ export class RecordFacts {
     const lost = record.gaps.filter((gap) => gap.isBeginning && gap.to < this.first + 3 * day);
     this.expiredUntil = Math.max(this.first, ...lost.map((gap) => gap.to));
     this.senders = new Senders(record);
+    this.unreadable = events.unreadable();
     this.end = Math.min(to - 1, record.last);
     this.firstQuorum = record.quorums.reduce((least, { time }) => Math.min(least, time), Infinity);
   }
@@ -99,8 +101,8 @@ export class RecordFacts {
     delivery: Delivery = new Map(),
   ): Steps<RecordFacts> {
     const events = yield* AuditedEvents.of(record, from, to);
-    const wrongPasswords = yield* WrongPasswords.read(record, events);
-    const facts = new RecordFacts(record, from, to, events, isPart, wrongPasswords, delivery);
+    const refusedLogins = yield* RefusedLogins.read(record, events);
+    const facts = new RecordFacts(record, from, to, events, isPart, refusedLogins, delivery);
     yield* facts.readCopies();
     yield* eachInSteps(record.keys.length, (at) => facts.readKey(at), 4096);
     return facts;
@@ -148,8 +150,7 @@ export class RecordFacts {
 
   /** Whether so many results cannot be read that finding nothing proves nothing. */
   get lacksResults(): boolean {
-    const { all, unreadable } = this.events.results;
-    return unreadable > 0 && 10 * unreadable >= all;
+    return this.unreadable?.areTooMany === true;
   }
 
   isInTime(time: number): boolean {

@@ -92,11 +92,11 @@ function undecidedColumn(
   }
 }
 
-export function unreadableResults({ events: { results } }: RecordFacts): string {
+export function unreadableResults({ unreadable }: RecordFacts): string {
   return l10n.t(
     'The result cannot be read in {0} of {1} events, so they were not audited. “cloudhsm-logs check --shapes” shows why.',
-    formatInteger(results.unreadable),
-    formatInteger(results.all),
+    formatInteger(unreadable?.count ?? 0),
+    formatInteger(unreadable?.all ?? 0),
   );
 }
 
@@ -147,8 +147,7 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
     const until = formatUtc(context.horizon).slice(0, 16);
     note('The log group has no later event, so silences are measured until {0} UTC.', until);
   }
-  if (facts.events.results.unreadable > 0 && !facts.lacksResults)
-    notes.push(unreadableResults(facts));
+  if (facts.unreadable?.areTooMany === false) notes.push(unreadableResults(facts));
   if (differingCopies > 0) {
     note(
       'Events that occur twice with different content: {0}. One copy may have been edited, and only one was audited. “cloudhsm-logs check” shows them.',

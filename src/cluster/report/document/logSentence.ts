@@ -55,13 +55,13 @@ export function isOneOfSeveral({ facts }: DocumentFacts): boolean {
   return facts.record.hsms.length === 1 && facts.lacksOtherHsms(facts.end);
 }
 
-function lackingResults({ facts: { lacksResults, events } }: DocumentFacts): Claim | undefined {
-  if (events.results.unreadable === 0) return undefined;
+function lackingResults({ facts: { unreadable } }: DocumentFacts): Claim | undefined {
+  if (unreadable === undefined) return undefined;
   return [
-    lacksResults
+    unreadable.areTooMany
       ? l10n.t('The log could not be audited:')
       : l10n.t('The log was audited only in part:'),
-    l10n.t('the result cannot be read in {0}', eventCount(events.results.unreadable)),
+    l10n.t('the result cannot be read in {0}', eventCount(unreadable.count)),
   ];
 }
 

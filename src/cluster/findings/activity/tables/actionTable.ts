@@ -14,7 +14,7 @@ import { actionSentence } from '../actionWords';
 import type { MentionedKey } from '../keyWords';
 import type { RecordFacts } from '../recordFacts';
 import type { Sender } from '../senders';
-import { noFailures, type Failures } from '../wrongPasswords';
+import { noFailures, type Failures } from '../refusedLogins';
 import type { FactRow, Involved, LoginEvent, TableRows } from './factRow';
 
 type Columns = ColumnOf<'actions'>;
@@ -173,7 +173,7 @@ export class ActionRow implements FactRow<Columns> {
     const { login } = this;
     return login === undefined
       ? noFailures
-      : this.facts.wrongPasswords.before(login.user, login.time);
+      : this.facts.refusedLogins.before(login.user, login.time);
   }
 
   get involved(): Involved {

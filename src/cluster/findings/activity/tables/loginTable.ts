@@ -7,7 +7,7 @@ import { formatLength, formatName } from '../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { testOf, type Value, type Where } from '../../rules/values';
 import type { RecordFacts } from '../recordFacts';
-import type { Failures } from '../wrongPasswords';
+import type { Failures } from '../refusedLogins';
 import type { FactRow, Involved, TableRows } from './factRow';
 
 type Columns = ColumnOf<'logins'>;
@@ -54,7 +54,7 @@ export class LoginRow implements FactRow<Columns> {
   }
 
   get failures(): Failures {
-    return this.facts.wrongPasswords.before(this.user, this.time);
+    return this.facts.refusedLogins.before(this.user, this.time);
   }
 
   value(column: Columns): Value {

@@ -1,6 +1,7 @@
 /** Finds commands and logins that some HSMs logged or accepted, and others did not. */
 import * as l10n from '@vscode/l10n';
-import { addTo, groupedBy } from '../../../../log/maps';
+import { groupedBy } from '../../../../log/maps';
+import { partitionPoint } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { commandOf } from '../../../record/commands';
@@ -27,7 +28,6 @@ import {
   runsOf,
   startOf,
 } from '../../series';
-import { isNear } from '../assumptions/measures';
 import type { Detection, Detector, Search } from '../detector';
 import { isStillGoing } from '../events/refusals';
 import { silencesOf } from '../events/silentHsms';
@@ -185,14 +185,11 @@ function* partialRows(
   }
   if (suspects.size === 0) return [];
   record.visitCopies((copy, original) => suspects.get(original)?.on.push(facts.hsmOf(copy)));
-  const refusals = yield* refusalTimes(facts);
   const rows: PartialRow[] = [];
   for (const { row, on } of suspects.values()) {
     const { time, activity } = row;
-    const isRefusing = ({ name }: Hsm): boolean => {
-      const times = activity.verb === 'login' ? (refusals.get(`${name} ${row.user}`) ?? []) : [];
-      return isNear(times, time);
-    };
+    const refusers = activity.verb === 'login' ? refusersAround(row, facts) : [];
+    const isRefusing = ({ name }: Hsm): boolean => refusers.includes(name);
     // A refusal shows that the HSM was working, even if it is the last event of its log.
     const missing = record.hsms.filter(
       (hsm) =>
@@ -212,6 +209,15 @@ function* partialRows(
     if (missing.length > 0 && (row.isRefused || !isJoining) && rows.push(row) % 256 === 0) yield;
   }
   return rows;
+}
+
+/** The HSMs that refused the user of a login at about its time. */
+function refusersAround({ user = '', time }: PartialRow, facts: RecordFacts): readonly string[] {
+  const all = facts.refusedLogins.byUser.get(user) ?? [];
+  const indexAt = (limit: number): number =>
+    partitionPoint(all.length, (at) => (all[at]?.time ?? 0) < limit);
+  const near = all.slice(indexAt(time - copyDelay), indexAt(time + copyDelay + 1));
+  return near.flatMap(({ place }) => facts.refusersOf(place));
 }
 
 /** Whether an HSM had no need of a command, as when a user is created again for the HSM that lacks it. */
@@ -240,17 +246,4 @@ function isServing(
     ({ what, before, time: at }) =>
       what !== 'setback' && time >= (before?.time ?? at) - copyDelay && time < at + graceTime,
   );
-}
-
-/** When each HSM refused each user, by the names of both. */
-function* refusalTimes(facts: RecordFacts): Steps<ReadonlyMap<string, readonly number[]>> {
-  const { record } = facts;
-  const { places, times } = yield* facts.events.refusedLogins();
-  const all = new Map<string, number[]>();
-  yield* eachInSteps(places.length, (at) => {
-    const place = places[at] ?? 0;
-    const user = record.userName(record.tableOf(place).user(rowOf(place)) ?? '');
-    addTo(all, `${facts.hsmOf(place)} ${user}`, times[at] ?? 0);
-  });
-  return all;
 }

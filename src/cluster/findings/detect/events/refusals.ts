@@ -1,7 +1,5 @@
-import { addTo } from '../../../../log/maps';
 import type { Steps } from '../../../../log/slices';
 import { roleOf } from '../../../record/clusterState';
-import { wrongPassword } from '../../../record/lockouts';
 import { rowOf, type Place } from '../../../record/recordLog';
 import { copyDelay } from '../../../record/tables/copies';
 import type { AuditContext } from '../../activity/auditContext';
@@ -9,7 +7,7 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow, Involved } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import type { Value } from '../../rules/values';
-import { eachInSteps, endOf, lengthOf, startOf, type Timed } from '../../series';
+import { endOf, flatMapInSteps, lengthOf, startOf, type Timed } from '../../series';
 
 /** A refused login, with the columns of the `logins` table that exceptions can test. */
 export class Refusal implements FactRow {
@@ -20,11 +18,8 @@ export class Refusal implements FactRow {
     readonly event: Place,
     readonly time: number,
     readonly user: string,
+    readonly isWrongPassword: boolean,
   ) {}
-
-  get isWrongPassword(): boolean {
-    return this.facts.record.tableOf(this.event).responseCode(rowOf(this.event)) === wrongPassword;
-  }
 
   get amounts(): FactRow['amounts'] {
     return { refusals: 1 };
@@ -66,29 +61,20 @@ export function* refusalSeries(
 ): Steps<ReadonlyMap<string, readonly Series[]>> {
   const { facts } = context;
   const { logins } = context.history;
-  const { places, times } = yield* facts.events.refusedLogins();
-  const byUser = new Map<string, Refusal[]>();
-  yield* eachInSteps(places.length, (at) => {
-    const [event = 0, time = 0] = [places[at], times[at]];
-    const name = facts.record.tableOf(event).user(rowOf(event));
-    if (name === undefined) return;
-    const user = facts.record.userName(name);
-    const refusal = new Refusal(facts, event, time, user);
-    // An HSM that lacks a user refuses a login that the others accept.
-    const isAccepted = (): boolean =>
-      (logins.get(user)?.loginAfter(time - copyDelay)?.time ?? Infinity) < time + copyDelay;
-    if (refusal.isWrongPassword || !isAccepted()) addTo(byUser, user.toLowerCase(), refusal);
-  });
   const all = new Map<string, readonly Series[]>();
-  for (const [name, refusals] of byUser) {
-    const user = refusals[0]?.user ?? name;
+  for (const [user, own] of facts.refusedLogins.byUser) {
+    const refusals = yield* flatMapInSteps(own, ({ place, time, isWrongPassword }) => {
+      // An HSM that lacks a user refuses a login that the others accept.
+      const next = logins.get(user)?.loginAfter(time - copyDelay)?.time ?? Infinity;
+      const isRefused = isWrongPassword || next >= time + copyDelay;
+      return isRefused ? [new Refusal(facts, place, time, user, isWrongPassword)] : [];
+    });
     const seriesOf = (rows: readonly Refusal[]): Series => {
       const nextLogin = logins.get(user)?.loginAfter(endOf(rows));
       const isOngoing = isStillGoing(rows, nextLogin !== undefined, context);
       return { user, rows, time: startOf(rows), last: endOf(rows), nextLogin, isOngoing };
     };
     all.set(user, context.occasionsOf(refusals).map(seriesOf));
-    if (all.size % 256 === 0) yield;
   }
   return all;
 }

@@ -104,9 +104,7 @@ describe('the wrong passwords before a login', () => {
     return {
       facts,
       logins,
-      failures: Array.from(logins.times, (time) =>
-        facts.wrongPasswords.before('signing_app', time),
-      ),
+      failures: Array.from(logins.times, (time) => facts.refusedLogins.before('signing_app', time)),
     };
   });
 
@@ -118,7 +116,7 @@ describe('the wrong passwords before a login', () => {
       }
     });
     const [previous, login] = history.logins.get('signing_app')!.times;
-    const { events } = facts.wrongPasswords.before('signing_app', login!);
+    const { events } = facts.refusedLogins.before('signing_app', login!);
     assert.deepEqual(
       events.map((event) => facts.record.timeOf(event) > previous!),
       [true, true, true],
@@ -146,7 +144,7 @@ describe('the wrong passwords before a login', () => {
     const { facts, logins } = played();
     const { first } = logins;
     const open = (time: number) =>
-      facts.wrongPasswords
+      facts.refusedLogins
         .sinceLastLogin(time)
         .map(({ attempts, nextLogin }) => [attempts.length, nextLogin]);
     assert.deepEqual([first - 1, first, facts.end].flatMap(open), [

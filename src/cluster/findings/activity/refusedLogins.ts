@@ -5,6 +5,7 @@ import type { ClusterRecord } from '../../record/clusterRecord';
 import { wrongPassword } from '../../record/lockouts';
 import { rowOf, type Place, type TimedEvent } from '../../record/recordLog';
 import type { NumberList } from '../../record/tables/columns';
+import { Unsuccessful } from '../../record/tables/eventLists';
 import type { EarlierEvents } from '../rules/values';
 import { eachInSteps } from '../series';
 import type { AuditedEvents } from './auditedEvents';
@@ -31,27 +32,36 @@ interface Run {
 
 export const noFailures: Failures = { count: () => 0, first: undefined, events: [] };
 
-/** Indexes wrong-password attempts by user, each counted once across all HSMs. */
-export class WrongPasswords {
+export interface RefusedLogin extends TimedEvent {
+  readonly isWrongPassword: boolean;
+}
+
+/** The refused logins of each user name, in time order. Each is counted once across all HSMs. */
+export class RefusedLogins {
   private constructor(
+    readonly byUser: ReadonlyMap<string, readonly RefusedLogin[]>,
+    /** Only the wrong passwords. */
     private readonly attempts: ReadonlyMap<string, readonly TimedEvent[]>,
     private readonly logins: ReadonlyMap<string, NumberList>,
   ) {}
 
-  static *read(record: ClusterRecord, events: AuditedEvents): Steps<WrongPasswords> {
-    const { places, times } = yield* events.refusedLogins();
-    const attempts = new Map<string, TimedEvent[]>();
+  static *read(record: ClusterRecord, events: AuditedEvents): Steps<RefusedLogins> {
+    const { places, times } = yield* events.originals(Unsuccessful.refusedLogin);
+    const [byUser, attempts] = [new Map<string, RefusedLogin[]>(), new Map<string, TimedEvent[]>()];
     yield* eachInSteps(places.length, (at) => {
-      const place = places[at] ?? 0;
+      const [place = 0, time = 0] = [places[at], times[at]];
       const table = record.tableOf(place);
       const user = table.user(rowOf(place));
-      if (user === undefined || table.responseCode(rowOf(place)) !== wrongPassword) return;
-      addTo(attempts, record.userName(user), { place, time: times[at] ?? 0 });
+      if (user === undefined) return;
+      const isWrongPassword = table.responseCode(rowOf(place)) === wrongPassword;
+      const refusal = { place, time, isWrongPassword };
+      addTo(byUser, record.userName(user), refusal);
+      if (isWrongPassword) addTo(attempts, record.userName(user), refusal);
     });
-    return new WrongPasswords(attempts, record.logins.timesOf(attempts.keys()));
+    return new RefusedLogins(byUser, attempts, record.logins.timesOf(attempts.keys()));
   }
 
-  /** A user's attempts between the previous login and the one at `login`, Unix µs. */
+  /** A user's wrong passwords between the previous login and the one at `login`, Unix µs. */
   before(user: string, login: number): Failures {
     const attempts = this.attempts.get(user);
     if (attempts === undefined) return noFailures;
@@ -67,7 +77,7 @@ export class WrongPasswords {
     };
   }
 
-  /** Each user's attempts between their last login and a time, inclusive. Times are Unix µs. */
+  /** Each user's wrong passwords between their last login and a time, inclusive. Times are Unix µs. */
   sinceLastLogin(at: number): readonly Run[] {
     return Array.from(this.attempts, ([user, all]) => {
       const since = this.loginBefore(user, at + 1);
