@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { currentKeyRows } from '../../../../../src/cluster/findings/activity/tables/currentKeyTable';
 import type { Bounds, Where } from '../../../../../src/cluster/findings/rules/values';
 import { keyList, namedListings, plainKey, verboseKey } from '../../../../fixtures/listings';
-import { aDay, anHour } from '../scenarios';
+import { aDay, anHour, times } from '../scenarios';
 import { alive, gap, lateStart, rowsOf, scripted, secondsOf } from './scriptedAudit';
 
 /** The row of key 7 in a log that ends at a second, as a rule with these conditions shows it. */
@@ -89,6 +89,24 @@ describe('the row of a current key', () => {
   it('differs from an earlier key with its handle', () => {
     const again = [...made, '20 a 1.1 TOMBSTONE_OBJECT 7', '60 a 1.1 GENERATE_KEY 7'];
     assert.notEqual(keyIn(made, 400).row.subject?.id, keyIn(again, 400).row.subject?.id);
+  });
+
+  it('is not made for a session key', () => {
+    const sessions = times(30, (index) => [
+      `${20 + 2 * index} a 1.1 GENERATE_KEY 9`,
+      `${21 + 2 * index} a 1.1 DESTROY_OBJECT 9`,
+    ]).flat();
+    const { facts } = scripted([
+      '0 a 1.1 LOGIN bob',
+      ...made,
+      ...sessions,
+      '99 a 1.1 GENERATE_KEY 9',
+      ...alive(900, 'ab'),
+    ]);
+    assert.deepEqual(
+      rowsOf(currentKeyRows(facts)).map((row) => row.value('key')),
+      ['7'],
+    );
   });
 });
 

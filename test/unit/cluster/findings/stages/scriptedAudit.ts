@@ -36,6 +36,11 @@ export function gap(from: number, to: number, hsm = 'a'): readonly string[] {
 /** The first event of HSM a is missing, so that its connections may have logged in before the log. */
 export const lateStart = '-1 a 0.1 -';
 
+/** The same facts, as if the logs did not say which HSM wrote each event. */
+export function withUnclearHsms(facts: RecordFacts): RecordFacts {
+  return Object.create(facts, { canCompareHsms: { value: false } }) as RecordFacts;
+}
+
 export function secondOf(time: number): number {
   return (time - scriptStart) / 1e6;
 }

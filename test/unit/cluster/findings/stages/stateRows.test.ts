@@ -5,7 +5,16 @@ import { userRows } from '../../../../../src/cluster/findings/activity/tables/us
 import { keyList, namedListings, verboseKey } from '../../../../fixtures/listings';
 import { second, type Scope } from '../detectors/contexts';
 import { aDay, times } from '../scenarios';
-import { alive, gap, hsmA, hsmB, rowsOf, scripted, secondsOf } from './scriptedAudit';
+import {
+  alive,
+  gap,
+  hsmA,
+  hsmB,
+  rowsOf,
+  scripted,
+  secondsOf,
+  withUnclearHsms,
+} from './scriptedAudit';
 
 /** A command that reaches HSMs a and b. */
 function onBoth(at: number, command: string): readonly string[] {
@@ -194,6 +203,11 @@ describe('the row of a user', () => {
   it('is not missing on an HSM that joined after its creation, and then went on logging', () => {
     assert.equal(missingOn([creation, ...alive(200, 'b'), ...alive(900, 'ab'), ...alive(950)]), 0);
   });
+
+  it('is not missing anywhere if it is unclear which HSM wrote each event', () => {
+    const rows = rowsOf(userRows(withUnclearHsms(annIn(skipped).facts)));
+    assert.equal(rows.find((row) => row.value('user') === 'ann')?.value('missingOn'), 0);
+  });
 });
 
 describe('the row of a new key', () => {
@@ -328,6 +342,24 @@ describe('the row of a new key', () => {
         ?.value('missingOn');
     };
     assert.deepEqual(['full', 'inconsistent'].map(listedAs), [0, 1]);
+  });
+
+  it('is not judged if it is unclear which HSM wrote each event', () => {
+    const [row] = rowsOf(keyRows(withUnclearHsms(keyIn(there).facts), {}));
+    assert.equal(row?.sentence, 'bob created key 7.');
+  });
+
+  it('is missing on an HSM whose log begins within ten seconds of the others', () => {
+    const beginningAt = (at: number) => {
+      const { facts } = scripted([
+        '0 a 1.1 LOGIN bob',
+        ...alive(at, 'b'),
+        ...made(100, 7),
+        ...alive(900, 'ab'),
+      ]);
+      return rowsOf(keyRows(facts, {}))[0]?.involved.hsms;
+    };
+    assert.deepEqual([10, 11].map(beginningAt), [[hsmA, hsmB], [hsmA]]);
   });
 });
 

@@ -3,7 +3,7 @@ import { RecordFacts } from '../../../../../src/cluster/findings/activity/record
 import { copiesOfUnseenHsms } from '../../../../../src/cluster/findings/activity/unseenHsms';
 import { atOnce } from '../../../../../src/log/slices';
 import { second } from '../detectors/contexts';
-import { alive, gap, scripted, secondOf } from './scriptedAudit';
+import { alive, gap, scripted, secondOf, withUnclearHsms } from './scriptedAudit';
 
 const login = '0 a 1.1 LOGIN bob';
 
@@ -74,9 +74,8 @@ describe('the copies to an HSM whose log is absent', () => {
 
   it('are not claimed if it is unclear which HSM wrote each event', () => {
     const { facts } = scripted([login, ...copyAt(101)]);
-    const unclear = Object.create(facts, { canCompareHsms: { value: false } }) as RecordFacts;
     assert.deepEqual(
-      [facts, unclear].map((one) => atOnce(copiesOfUnseenHsms(one)).length),
+      [facts, withUnclearHsms(facts)].map((one) => atOnce(copiesOfUnseenHsms(one)).length),
       [1, 0],
     );
   });

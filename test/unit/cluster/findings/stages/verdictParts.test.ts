@@ -230,6 +230,27 @@ describe('a verdict', () => {
     const verdict = audit([login, ...wrapped]);
     assert.deepEqual([verdict.incidents.length, exportCount(verdict)], [1, 20]);
   });
+
+  it('keeps a login among the usual ones although a team’s rule finds its commands', () => {
+    const rules = [
+      {
+        id: 'own',
+        level: 'high',
+        title: 'Own',
+        table: 'actions',
+        where: { opcode: 'FIND_OBJECTS_USING_COUNT' },
+      },
+    ];
+    const { context, history, incidents } = audit(
+      [login, '9000 a 2.1 LOGIN bob', '9010 a 2.1 FIND_OBJECTS_USING_COUNT'],
+      {},
+      { rules },
+    );
+    assert.deepEqual(
+      [incidents[0]?.lead?.rule.id, context.usualTimes(history.logins.get('bob')!).length],
+      ['own', 2],
+    );
+  });
 });
 
 describe('the groups of incidents', () => {
