@@ -89,12 +89,12 @@ describe('results that cannot be read', () => {
       [0, 19],
     ] as const;
     assert.deepEqual(
-      periods.map(([from, to]) => unreadable(20, second(from), second(to)).events.results),
+      periods.map(([from, to]) => unreadable(20, second(from), second(to)).unreadable),
       [
-        { all: 4, unreadable: 1 },
-        { all: 3, unreadable: 0 },
-        { all: 5, unreadable: 0 },
-        { all: 19, unreadable: 1 },
+        { count: 1, all: 4, areTooMany: true },
+        undefined,
+        undefined,
+        { count: 1, all: 19, areTooMany: false },
       ],
     );
   });
@@ -106,7 +106,7 @@ describe('results that cannot be read', () => {
   it('make the end of a log inconclusive from a tenth of the commands since a time', () => {
     const { events } = unreadable(15);
     assert.deepEqual(
-      [4, 5, 6, 99].map((at) => events.lacksResultsSince(second(at))),
+      [4, 5, 6, 99].map((at) => events.unreadable(second(at))?.areTooMany === true),
       [false, true, false, false],
     );
   });

@@ -99,7 +99,7 @@ describe('the facts of a record', () => {
       '60 a 2.1 DELETE_USER eve !1',
       '60.03 b 2.1 DELETE_USER eve !1',
     ]);
-    const refused = atOnce(facts.events.refusedLogins()).places[0]!;
+    const refused = atOnce(facts.events.originals(Unsuccessful.refusedLogin)).places[0]!;
     const failed = atOnce(facts.events.originals(Unsuccessful.failed)).places[0]!;
     assert.deepEqual(
       [facts.refusersOf(refused), facts.refusersOf(failed)],
@@ -163,22 +163,22 @@ describe('the wrong passwords of a user', () => {
       '40 a 3.1 LOGIN ann !163',
       '60 a 4.1 LOGIN bob',
     ]);
-    assert.equal(facts.wrongPasswords.before('bob', second(60)).count(), 1);
+    assert.equal(facts.refusedLogins.before('bob', second(60)).count(), 1);
   });
 
   it('belong to a login at the same moment, and not to the next', () => {
     const facts = factsOf(['60 a 1.1 LOGIN bob !163', '60 a 2.1 LOGIN bob', '90 a 3.1 LOGIN bob']);
     assert.deepEqual(
-      [60, 90].map((at) => facts.wrongPasswords.before('bob', second(at)).first),
+      [60, 90].map((at) => facts.refusedLogins.before('bob', second(at)).first),
       [second(60), undefined],
     );
-    assert.deepEqual(facts.wrongPasswords.sinceLastLogin(second(60))[0]?.attempts, []);
+    assert.deepEqual(facts.refusedLogins.sinceLastLogin(second(60))[0]?.attempts, []);
   });
 
   it('count from the moment of each attempt', () => {
-    const { wrongPasswords } = factsOf(['60 a 1.1 LOGIN bob !163']);
+    const { refusedLogins } = factsOf(['60 a 1.1 LOGIN bob !163']);
     assert.deepEqual(
-      [59, 60].map((at) => wrongPasswords.sinceLastLogin(second(at))[0]?.attempts.length),
+      [59, 60].map((at) => refusedLogins.sinceLastLogin(second(at))[0]?.attempts.length),
       [0, 1],
     );
   });
