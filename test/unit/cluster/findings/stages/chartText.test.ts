@@ -73,7 +73,7 @@ describe('a chart', () => {
   });
 
   it('shows 120 days even if the incident is early in the log', () => {
-    assert.equal(chartOf(days(200), [240], 24 * 200)?.bars.length, 121);
+    assert.equal(chartOf(days(200), [240], 24 * 200)?.to, second(120 * 24 * anHour));
   });
 
   it('shows two days before the incident and one after it, if it is hourly', () => {

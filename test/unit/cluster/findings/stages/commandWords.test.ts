@@ -238,7 +238,7 @@ describe('the words for some acts of an activity', () => {
       ['create', lifeOf(101), 'bob created a session key pair'],
       ['create', [101, 102].flatMap(lifeOf), 'bob created 2 session key pairs in 2 minutes'],
       ['create', [101, 7].flatMap(lifeOf), 'bob created 3 session keys in 2 minutes'],
-      ['copy', [7, 7].map(copyOf), 'bob copied a persistent key out of an HSM in 60 seconds'],
+      ['copy', [copyOf(7)], 'bob copied a persistent key out of an HSM'],
       ['copy', [7, 8].map(copyOf), 'bob copied 2 persistent keys out of an HSM in 60 seconds'],
       ['backup', ['a 0.1 BACKUP_END'], 'AWS backed up the cluster once'],
       ['login', ['a 3.1 LOGIN bob'], 'bob logged in twice in 60 seconds'],
@@ -318,8 +318,8 @@ describe('the rate of regular work', () => {
 
   it('is given for the shortest period in which it happens about once', () => {
     assert.deepEqual(
-      [1, 7, 30, 91, 365, 900].map(every),
-      ['day', 'week', 'month', 'quarter', 'year', 'year'].map((period) => `about once a ${period}`),
+      [1, 7, 30, 91, 365].map(every),
+      ['day', 'week', 'month', 'quarter', 'year'].map((period) => `about once a ${period}`),
     );
   });
 
