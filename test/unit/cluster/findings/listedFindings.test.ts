@@ -61,9 +61,9 @@ describe('a list of keys, held against the log', () => {
 
   it('finds a key that was never created, one that was deleted, and one that is gone', () => {
     assert.deepEqual(told(listed(keyList(own(kept, deleted, 5)))).sort(), [
-      `high: The log deleted key k${deleted} ${deleted}, found later in the list of ${day}.`,
-      `high: The log never created key k5 5, found in the list of ${day}.`,
-      `medium: The log never deleted key ${second}, missing from the list of ${day}.`,
+      `high: The cluster has key k5 5, which the log never created, according to the list of ${day}.`,
+      `high: The cluster still has key k${deleted} ${deleted}, which the log deleted, according to the list of ${day}.`,
+      `medium: The cluster lacks key ${second}, which the log never deleted, according to the list of ${day}.`,
     ]);
   });
 
@@ -190,8 +190,8 @@ describe('a list of keys, held against the log', () => {
       const date = formatUtc(Number(busy.now) - daysAgo * aDay * 1e6).slice(0, 10);
       return told(judgeListed(busy, { [`keys-${date}`]: keyList(own(...keys, 5)) })).join();
     };
-    assert.match(levelOn(0), /^low: The log never created key k5 5,/);
-    assert.match(levelOn(1), /^high: The log never created key k5 5,/);
+    assert.match(levelOn(0), /^low: The cluster has key k5 5,/);
+    assert.match(levelOn(1), /^high: The cluster has key k5 5,/);
   });
 
   it('finds a key on which the HSMs disagree, until a later list shows that they agree', () => {
@@ -200,7 +200,7 @@ describe('a list of keys, held against the log', () => {
       verboseKey(second, 'odd', 'payments_app', { sign: 'inconsistent' }),
     ]);
     assert.deepEqual(told(listed(odd)), [
-      `medium: The HSMs disagree on sign for key odd ${second}, according to the list of ${day}.`,
+      `medium: The HSMs disagree about key odd ${second} (sign), according to the list of ${day}.`,
     ]);
     const files = { [`old-${day}`]: odd, [`new-${lastDay}`]: keyList(own(kept, second, late)) };
     assert.deepEqual(told(judgeListed(cluster, files)), []);
@@ -226,10 +226,7 @@ describe('a list of keys, held against the log', () => {
 
   it('attributes a list without owners to the user who created its keys', () => {
     const plain = keyList([kept, late].map((handle) => plainKey(handle, `k${handle}`)));
-    assert.match(
-      told(judgeListed(cluster, { plain })).join(),
-      new RegExp(`never deleted key ${second},`),
-    );
+    assert.match(told(judgeListed(cluster, { plain })).join(), new RegExp(`lacks key ${second},`));
   });
 });
 
@@ -271,7 +268,7 @@ describe('a list that may have been filtered or split', () => {
   }
 
   it('is not assumed if the missing key is like the listed ones', () => {
-    assert.match(told(judged(keyList(allButOne))).join(), /^medium: The log never deleted/);
+    assert.match(told(judged(keyList(allButOne))).join(), /^medium: The cluster lacks/);
   });
 });
 
@@ -298,7 +295,7 @@ describe('a list of users', () => {
     assert.deepEqual(told(judgeListed(cluster, { users })).sort(), [
       'high: The cluster has "a b.", whom the log never created, according to the list.',
       'low: admin and backup_officer are admins without MFA, according to the list.',
-      'medium: The HSMs disagree on locked, cluster-coverage, quorum for "a b.", according to the list.',
+      'medium: The HSMs disagree about "a b." (locked, cluster-coverage, quorum), according to the list.',
       'medium: payments_app is locked, according to the list.',
     ]);
   });

@@ -13,12 +13,12 @@ import {
   firstSeen,
   type ComparedKey,
 } from '../../../names/listedLives';
-import { documentedName } from '../../../record/commands';
+import { documentedName, opcodesWith } from '../../../record/commands';
 import { rowOf } from '../../../record/recordLog';
 import type { KeyLife } from '../../../record/tables/keys';
 import { initialisation } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
-import { day, dayOf } from '../../series';
+import { day, dayOf, once } from '../../series';
 import { mixedReason, oneHsmReason, partReason, firstDayReason } from '../needs';
 import { mayBeFiltered } from './filteredLists';
 
@@ -90,6 +90,7 @@ export function gone(
   const tooEarly = earlyEnd(facts, listing);
   const reasons = new Set<string>();
   const missing = new Map<KeyList, KeyLife[]>();
+  const usedLater = once(() => keysUsedAfter(at, facts));
   for (const life of listing.unlisted) {
     const { handle, marks, ended } = life;
     const seen = marks.at(-1)?.time ?? -Infinity;
@@ -97,6 +98,7 @@ export function gone(
     if (ended !== undefined || (life.made?.time ?? -Infinity) >= from || seen > at) continue;
     const kind = record.names.kindOf(life);
     if (kind === 'session' || later.some(({ keys }) => keys.has(handle))) continue;
+    if (usedLater().has(handle)) continue;
     const owner = creatorOf(record, life) ?? record.names.keyOf(life)?.owner;
     const list = whole.find(({ owners }) => owners.some((name) => isSameUser(name, owner)));
     const reason =
@@ -113,6 +115,14 @@ export function gone(
     return lives.map((life) => ({ handle: life.handle, life, listing, doubt: doubtOn(life) }));
   });
   return [...reasons, ...differences];
+}
+
+/** A key that is exported or changed after a list was made cannot have been gone. */
+function keysUsedAfter(time: number, facts: RecordFacts): ReadonlySet<ExactNumber> {
+  const uses = opcodesWith(['export', 'share', 'modify']).flatMap((opcode) => [
+    ...facts.events.withCopies(opcode).filter((event) => facts.record.timeOf(event) > time),
+  ]);
+  return new Set(uses.flatMap((event) => facts.keysOf(event)));
 }
 
 /** The keys on which the HSMs disagree, unless a later list or a deletion has settled that. */

@@ -15,7 +15,7 @@ import {
   type Compared,
   type Difference,
 } from './keyComparison';
-import { cutReasons, formatListings, unmatchedReason } from './listingWords';
+import { cutReasons, describeListed, unmatchedReason } from './listingWords';
 
 const rules = ['key-not-logged', 'deleted-key-listed', 'key-gone', 'key-inconsistent'];
 
@@ -38,7 +38,7 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
   const compare = (
     rule: string,
     find: (listing: ComparedListing) => readonly Compared[],
-    phrase: Phrase,
+    clause: (keys: string, members: readonly KeyMember[]) => string,
   ): readonly ObservationGroup<KeyMember>[] => {
     const all = usable.flatMap(find);
     const reasons = distinct([...unusable, ...all.filter((one) => typeof one === 'string')]);
@@ -47,7 +47,7 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
     const byDoubt = groupedBy(membersOf(facts, differences), ({ doubt }) => doubt);
     const describe = (members: readonly KeyMember[]): Wording => {
       const keys = members.map(({ named }) => named);
-      return phrase(formatKeys(keys, true), formatKeys(keys), formatListings(members), members);
+      return describeListed((isShort) => clause(formatKeys(keys, isShort), members), members);
     };
     return Array.from(byDoubt, ([why, members]) => {
       const level = why === undefined ? undefined : 'low';
@@ -55,13 +55,26 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
     });
   };
   const groups = [
-    ...compare('key-not-logged', (listing) => notLogged(facts, listing), describeNotLogged),
-    ...compare('deleted-key-listed', (listing) => undeleted(facts, listing), describeUndeleted),
-    ...compare('key-gone', (listing) => gone(facts, listing, usable), describeGone),
+    ...compare(
+      'key-not-logged',
+      (listing) => notLogged(facts, listing),
+      (keys) => l10n.t('The cluster has {0}, which the log never created', keys),
+    ),
+    ...compare(
+      'deleted-key-listed',
+      (listing) => undeleted(facts, listing),
+      (keys) => l10n.t('The cluster still has {0}, which the log deleted', keys),
+    ),
+    ...compare(
+      'key-gone',
+      (listing) => gone(facts, listing, usable),
+      (keys) => l10n.t('The cluster lacks {0}, which the log never deleted', keys),
+    ),
     ...compare(
       'key-inconsistent',
       (listing) => inconsistent(listing, usable),
-      describeInconsistent,
+      (keys, members) =>
+        l10n.t('The HSMs disagree about {0} ({1})', keys, formatAttributes(members)),
     ),
   ];
   return { rules, observations: [], groups: () => groups, notTested };
@@ -81,32 +94,11 @@ function membersOf(facts: RecordFacts, differences: readonly Difference[]): read
   return [...members.values()];
 }
 
-/** @param few the keys, short enough for a headline */
-type Phrase = (few: string, keys: string, lists: string, members: readonly KeyMember[]) => Wording;
-
-const describeNotLogged: Phrase = (few, keys, lists) => ({
-  headline: l10n.t('The cluster has {0}, which the log never created', few),
-  sentence: l10n.t('The log never created {0}, found in {1}.', keys, lists),
-});
-
-const describeUndeleted: Phrase = (few, keys, lists) => ({
-  headline: l10n.t('The cluster still has {0}, which the log deleted', few),
-  sentence: l10n.t('The log deleted {0}, found later in {1}.', keys, lists),
-});
-
-const describeGone: Phrase = (few, keys, lists) => ({
-  headline: l10n.t('The cluster lacks {0}, which the log never deleted', few),
-  sentence: l10n.t('The log never deleted {0}, missing from {1}.', keys, lists),
-});
-
-const describeInconsistent: Phrase = (few, keys, lists, members) => {
+/** The attributes of these keys on which the HSMs disagree. */
+function formatAttributes(members: readonly KeyMember[]): string {
   const own = new Set(members.map(({ handle }) => handle));
   const attributes = distinct(members.map(({ listing }) => listing))
     .flatMap((listing) => listing.keys)
     .flatMap(({ handle, facts }) => (own.has(handle) ? (facts.inconsistent ?? []) : []));
-  const what = formatNames(distinct(attributes));
-  return {
-    headline: l10n.t('The HSMs disagree on {0}', few),
-    sentence: l10n.t('The HSMs disagree on {0} for {1}, according to {2}.', what, keys, lists),
-  };
-};
+  return formatNames(distinct(attributes));
+}

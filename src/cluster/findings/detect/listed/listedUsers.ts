@@ -11,7 +11,7 @@ import { involvedIn, timeOf, type Finding } from '../finding';
 import { mixedReason, partReason, firstDayReason } from '../needs';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import { earlyEnd } from './keyComparison';
-import { cutReasons, formatListings, unmatchedReason } from './listingWords';
+import { cutReasons, describeListed, unmatchedReason } from './listingWords';
 
 const rules = ['admin-without-mfa', 'user-locked', 'user-inconsistent', 'user-not-logged'];
 const refusalRules = new Set(['old-password', 'refused-logins', 'password-spray']);
@@ -55,7 +55,7 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
       sure: 'recorded',
       describe: describer((who, own) => {
         const what = formatNames(distinct(own.flatMap(({ inconsistent }) => inconsistent)));
-        return l10n.t('The HSMs disagree on {0} for {1}', what, who);
+        return l10n.t('The HSMs disagree about {0} ({1})', who, what);
       }),
     },
     ...notLogged(facts, comparable),
@@ -90,9 +90,7 @@ function notLogged(
     // AWS's own user comes with the HSM.
     for (const listed of listing.users.filter(({ name }) => userKey(name) !== 'app_user')) {
       const [subject, user] = [userKey(listed.name), facts.record.userName(listed.name)];
-      const lives = facts
-        .usersNamed(user)
-        .filter(({ made, isFirst }) => made !== undefined || isFirst);
+      const lives = facts.usersNamed(user).filter(({ made }) => made !== undefined);
       const { ended } = lives.at(-1) ?? {};
       const member = { ...listed, listing, subject, user, events: ended ? [ended.event] : [] };
       if (lives.length === 0) uncreated.set(subject, member);
@@ -165,11 +163,7 @@ function lastUnlocked(facts: RecordFacts, { user, listing, events = [] }: UserMe
 function describer(clause: (who: string, members: readonly UserMember[]) => string) {
   return (members: readonly UserMember[]) => {
     const names = members.map(({ user }) => user);
-    const told = (isShort: boolean): string => clause(formatUsers(names, isShort), members);
-    return {
-      headline: told(true),
-      sentence: l10n.t('{0}, according to {1}.', told(false), formatListings(members)),
-    };
+    return describeListed((isShort) => clause(formatUsers(names, isShort), members), members);
   };
 }
 

@@ -1,9 +1,23 @@
 import * as l10n from '@vscode/l10n';
 import { formatUtcDay } from '../../../../log/time/moments';
 import type { ComparedListing } from '../../../names/comparedListings';
+import type { Wording } from '../../activity/wording';
 
-/** `the listing of 2026-04-17`, for inside a sentence. */
-export function formatListings(members: readonly { readonly listing: ComparedListing }[]): string {
+/** Words what some lists show. The sentence names every key or user, and the lists. */
+export function describeListed(
+  clause: (isShort: boolean) => string,
+  members: readonly Listed[],
+): Wording {
+  const sentence = l10n.t('{0}, according to {1}.', clause(false), formatListings(members));
+  return { headline: clause(true), sentence };
+}
+
+interface Listed {
+  readonly listing: ComparedListing;
+}
+
+/** `the list of 2026-04-17` */
+function formatListings(members: readonly Listed[]): string {
   const times = [...new Set(members.map(({ listing }) => listing.time))];
   if (times.some(({ source }) => source === 'assumed')) return l10n.t('the list');
   const days = [...new Set(times.map(({ at }) => formatUtcDay(at)))].sort();

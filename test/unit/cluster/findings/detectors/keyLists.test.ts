@@ -65,12 +65,14 @@ describe('a key that its owner’s list lacks', () => {
   });
 
   outcomes(
-    'is not gone if the log copies it to another HSM or deletes it afterwards',
+    'is not gone if the log copies, exports or deletes it afterwards',
     (script: Script) => found([list([1, 2], aDay)], script),
     [
       [[], 'medium 3'],
       [[`${2 * aDay} c 1.1 INSERT_MASKED_OBJECT_USER 3`], ''],
       [[deletion(2 * aDay, 3)], ''],
+      [[`${2 * aDay} a 1.1 WRAP_KEY 3`], ''],
+      [[`${aDay / 2} a 1.1 WRAP_KEY 3`], 'medium 3'],
     ],
   );
 
@@ -151,8 +153,8 @@ describe('a key on which the HSMs disagree', () => {
     assert.deepEqual(
       [one?.headline, one?.sentence],
       [
-        'The HSMs disagree on key k2 2',
-        'The HSMs disagree on sign for key k2 2, according to the list of 2026-03-03.',
+        'The HSMs disagree about key k2 2 (sign)',
+        'The HSMs disagree about key k2 2 (sign), according to the list of 2026-03-03.',
       ],
     );
   });

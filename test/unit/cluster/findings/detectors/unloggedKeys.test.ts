@@ -22,7 +22,7 @@ describe('a listed key that the log never created', () => {
       [one?.headline, one?.sentence],
       [
         'The cluster has 3 keys, which the log never created',
-        'The log never created 3 keys (k7 7, k8 8, k9 9), found in the list of 2026-03-03.',
+        'The cluster has 3 keys (k7 7, k8 8, k9 9), which the log never created, according to the list of 2026-03-03.',
       ],
     );
   });
@@ -67,7 +67,7 @@ describe('a listed key that the log never created', () => {
       findingsOf(
         'key-not-logged',
         audit([list([1, 2, 3, 8], at), list([1, 2, 3, 7], aDay)]),
-      )[0]?.sentence.split('found in ')[1],
+      )[0]?.sentence.split('according to ')[1],
     [
       [aDay + 60, 'the list of 2026-03-03.'],
       [3 * aDay, 'the lists of 2026-03-03 to 2026-03-05.'],

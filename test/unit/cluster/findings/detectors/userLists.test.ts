@@ -167,7 +167,7 @@ describe('a list of users', () => {
     );
     assert.deepEqual(
       [one?.headline, one?.sure],
-      ['The HSMs disagree on locked for bob and carol', 'recorded'],
+      ['The HSMs disagree about bob and carol (locked)', 'recorded'],
     );
   });
 
