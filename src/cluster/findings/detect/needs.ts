@@ -9,6 +9,7 @@ export type Need =
   | 'separate HSMs'
   | 'named HSMs'
   | 'two HSMs'
+  | 'all HSMs'
   | 'first day'
   | ((thresholds: Thresholds) => number);
 
@@ -38,6 +39,10 @@ export function unmetNeed(needs: readonly Need[], context: AuditContext): string
         return facts.canCompareHsms ? undefined : mixedReason();
       case 'two HSMs':
         return facts.record.hsms.length < 2 ? aloneReason() : undefined;
+      case 'all HSMs': {
+        const hadSeveral = facts.record.hsms.some(({ first }) => facts.membersAt(first).length > 1);
+        return hadSeveral || context.history.unseenCopies.length === 0 ? undefined : oneHsmReason();
+      }
       case 'first day':
         return facts.isWhole ? undefined : firstDayReason();
       default:
@@ -52,7 +57,7 @@ export const partReason = (): string =>
 export const mixedReason = (): string => l10n.t('The logs do not say which HSM wrote each event.');
 /** A copy does not prove that the cluster has another HSM: it may be from or for another cluster. */
 export const oneHsmReason = (): string =>
-  l10n.t('The logs show only one HSM at that time, but keys were copied, so there may be others.');
+  l10n.t('The logs show only one HSM at a time, but keys were copied, so there may be others.');
 export const firstDayReason = (): string =>
   l10n.t('It needs the complete log from the cluster’s first day.');
 const aloneReason = (): string => l10n.t('It needs the logs of at least two HSMs.');

@@ -103,13 +103,10 @@ interface Shortage extends Detection<TurnRow> {
 /** The times with no HSM, with one for longer than a replacement takes, or with fewer than usual for a day. */
 export const fewHsms: Detector<Shortage> = {
   rules: ['few-hsms'],
-  needs: ['whole log', 'named HSMs', 'two HSMs'],
+  needs: ['whole log', 'named HSMs', 'two HSMs', 'all HSMs'],
   isCircumstantial: true,
   *find(context) {
     const { facts, horizon, thresholds } = context;
-    // If the logs never show two HSMs at once but keys were copied, the other logs may only be missing.
-    const hadSeveral = facts.record.hsms.some(({ first }) => facts.membersAt(first).length > 1);
-    if (!hadSeveral && context.history.unseenCopies.length > 0) return;
     const changes = changesOf(facts);
     let [left, most, longest] = [0, 0, 0];
     for (const [at, { hsm, turn }] of changes.entries()) {

@@ -272,16 +272,19 @@ describe('a shortage of HSMs', () => {
   });
 
   outcomes(
-    'is not claimed if keys were copied to an HSM whose log is absent, unless the logs show two at once',
-    (others: string) =>
-      found([
+    'is not tested if keys were copied to an HSM whose log is absent, unless the logs show two at once',
+    (others: string) => {
+      const verdict = verdictFor([
         '0 a 1.1 GENERATE_KEY 7',
         '1 a 1.1 EXTRACT_MASKED_OBJECT_USER 7',
         end('a', 100),
         onEach(others, 700),
-      ]).length,
+      ]);
+      const { reason } = verdict.notTested.find(({ rule }) => rule.id === 'few-hsms') ?? {};
+      return reason ?? findingsOf('few-hsms', verdict).length;
+    },
     [
-      ['b', 0],
+      ['b', 'The logs show only one HSM at a time, but keys were copied, so there may be others.'],
       ['bc', 1],
     ],
   );
