@@ -186,6 +186,7 @@ export function newsSince(
       : formatKeys(handles.map((handle) => ({ handle, label: undefined })));
   };
   const refusals = covers?.refusals ?? seenSums.refusals;
+  const moreRefusals = sums.refusals - refusals;
   // Gaps that have expired must not make up for new ones.
   const missing =
     sums.missing - Math.min(seenSums.missing, covers ? (covers.missing ?? 0) : Infinity);
@@ -209,7 +210,9 @@ export function newsSince(
     missing <= 0 && phrase('hsms', formatNames, (more) => l10n.t('further HSMs ({0})', more)),
     refusals > 0 &&
       sums.refusals >= context.thresholds.reopenFactor * refusals &&
-      l10n.t('{0} more refusals', formatInteger(sums.refusals - refusals)),
+      (moreRefusals === 1
+        ? l10n.t('1 more refusal')
+        : l10n.t('{0} more refusals', formatInteger(moreRefusals))),
     days < daysBefore && l10n.t('a retention of {0} days instead of {1}', days, daysBefore),
   ].filter((one) => one !== false);
 }

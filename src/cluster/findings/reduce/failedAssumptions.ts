@@ -58,11 +58,7 @@ function failureOf(
   const sentence = [
     l10n.t('The audit assumes that {0}, which holds for {1}.', claim, formatCounts(assumption)),
     missing > 0 &&
-      l10n.t(
-        '{0} events are missing in {1} gaps.',
-        formatInteger(missing),
-        formatInteger(rows.length),
-      ),
+      l10n.t('Missing events: {0}. Gaps: {1}.', formatInteger(missing), formatInteger(rows.length)),
     folded.length === 1 && l10n.t('This stands for 1 finding ({0}).', rules),
     folded.length > 1 &&
       missing === 0 &&

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Place } from '../../../record/recordLog';
 import type { Gap } from '../../../record/tables/hsms';
 import type { ColumnOf } from '../../rules/tableSchemas';
-import type { Value } from '../../rules/values';
+import type { Value, Where } from '../../rules/values';
 import type { RecordFacts } from '../recordFacts';
 import type { FactRow, TableRows } from './factRow';
 
@@ -17,8 +17,15 @@ class ClusterRow implements FactRow<Columns> {
   readonly time: number;
   readonly involved = {};
 
-  constructor(private readonly facts: RecordFacts) {
+  constructor(
+    private readonly facts: RecordFacts,
+    private readonly isAboutHsms = false,
+  ) {
     this.time = facts.end;
+  }
+
+  shownFor(where: Where): ClusterRow {
+    return new ClusterRow(this.facts, where.officers === undefined && where.hsms !== undefined);
   }
 
   value(column: Columns): Value {
@@ -43,6 +50,12 @@ class ClusterRow implements FactRow<Columns> {
   }
 
   get sentence(): string {
+    if (this.isAboutHsms) {
+      const { length } = this.facts.membersAt(this.time);
+      return length === 1
+        ? l10n.t('The cluster has 1 HSM.')
+        : l10n.t('The cluster has {0} HSMs.', length);
+    }
     const count = this.facts.officersAt(this.time);
     return count === 1
       ? l10n.t('The cluster has 1 admin.')

@@ -170,6 +170,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
 
 /** Rounds down, so that “at least” stays true. */
 function formatAge(usecs: number): string {
-  const unit = [day, hour, 60e6].find((one) => usecs >= (one === 60e6 ? 1.5 : 2) * one) ?? 1e6;
-  return formatLength(usecs - (usecs % unit));
+  const unit = [day, hour, 60e6].find((one) => usecs >= 2 * one);
+  if (unit === undefined && usecs >= 2e6) return l10n.t('{0} seconds', Math.floor(usecs / 1e6));
+  return formatLength(usecs - (usecs % (unit ?? 1e6)));
 }

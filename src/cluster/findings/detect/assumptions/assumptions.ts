@@ -171,7 +171,7 @@ export function formatAssumptions(all: readonly Assumption[]): string {
   if (holding.length === all.length)
     return l10n.t('All {0} assumptions about how HSMs log hold.', all.length);
   const parts = [
-    holding.length === 1 ? l10n.t('1 holds') : l10n.t('{0} hold', holding.length),
+    [l10n.t('none holds'), l10n.t('1 holds')][holding.length] ?? l10n.t('{0} hold', holding.length),
     unseen.length > 0 && l10n.t('{0} could not be seen', unseen.length),
     failing.length === 0 && l10n.t('none fails'),
     failing.length === 1 && l10n.t('1 fails'),

@@ -121,10 +121,11 @@ function knownResponse(rows: readonly ActionRow[], facts: RecordFacts): HsmRespo
 function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wording {
   const { responseText = '' } = responseOf(rows[0], facts);
   const response = knownResponse(rows, facts);
-  const reason =
-    response === undefined
-      ? l10n.t('The response was {0}.', printable(responseText, 100) || '?')
-      : l10n.t(response.meaning);
+  const printed = printable(responseText, 100);
+  const unknown = printed
+    ? l10n.t('The response was {0}.', printed)
+    : l10n.t('The log gives no reason.');
+  const reason = response === undefined ? unknown : l10n.t(response.meaning);
   const command = formatNames(distinct(rows.map(({ opcode }) => opcode)));
   const times = formatTimes(rows.length);
   const failed =

@@ -145,7 +145,7 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
       const measured = own.reduce((sum, row) => sum + row.logins, 0);
       const { isOpen = false, time = 0 } = own.at(-1) ?? {};
       const successor = record.hsms.find(
-        ({ first }) => isOpen && first > time && first < Math.min(time + day, end),
+        ({ first }) => isOpen && first > time && first < time + day && first <= end,
       );
       found.push({
         rule: 'hsm-silent',

@@ -109,6 +109,10 @@ describe('the summary of the assumptions', () => {
         })),
       ),
     [
+      [
+        ['not-seen', 'not-seen'],
+        'Of 2 assumptions about how HSMs log, none holds, 2 could not be seen and none fails.',
+      ],
       [['holds', 'holds'], 'All 2 assumptions about how HSMs log hold.'],
       [
         ['holds', 'holds', 'not-seen'],

@@ -206,7 +206,7 @@ describe('the sentence about failed commands', () => {
     [
       ['Invalid object handle is passed to this operation', 'The HSM has no key with this handle.'],
       ['x'.repeat(101), `The response was ${'x'.repeat(100)}….`],
-      ['', 'The response was ?.'],
+      ['', 'The log gives no reason.'],
     ],
   );
 });

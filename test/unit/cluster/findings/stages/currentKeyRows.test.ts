@@ -27,10 +27,10 @@ describe('the row of a current key', () => {
   const asked = { lastExport: { atLeast: '1s' } };
 
   it('rounds its age down', () => {
-    const ages = [89, 179, 2 * anHour - 1, 3 * anHour - 1, 2 * aDay - 1, 3 * aDay - 1];
+    const ages = [119, 179, 2 * anHour - 1, 3 * anHour - 1, 2 * aDay - 1, 3 * aDay - 1];
     assert.deepEqual(
       ages.map((age) => keyIn(made, 10 + age).row.sentence),
-      ['89 seconds', '2 minutes', '119 minutes', '2 hours', '47 hours', '2 days'].map(
+      ['119 seconds', '2 minutes', '119 minutes', '2 hours', '47 hours', '2 days'].map(
         (age) => `Key 7 is ${age} old.`,
       ),
     );

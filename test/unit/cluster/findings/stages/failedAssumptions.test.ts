@@ -126,7 +126,7 @@ describe('an assumption that fails', () => {
       [gap(1), gap(2)],
       ' This stands for 2 findings (events-missing).',
     ],
-    ['how many events are missing', [lost(1, 2), lost(2, 3)], ' 5 events are missing in 2 gaps.'],
+    ['how many events are missing', [lost(1, 2), lost(2, 3)], ' Missing events: 5. Gaps: 2.'],
     [
       'which HSMs the findings were about',
       [on('hsm-a', 'hsm'), on('hsm-b')],

@@ -380,6 +380,14 @@ describe('the row of the cluster', () => {
     );
   });
 
+  it('counts the HSMs instead for a rule that is only about them', () => {
+    const { row } = rowFor(admins(1));
+    assert.deepEqual(
+      [{ hsms: 1 }, { hsms: 1, officers: 2 }].map((where) => row?.shownFor?.(where).sentence),
+      ['The cluster has 1 HSM.', 'The cluster has 2 admins.'],
+    );
+  });
+
   it('cites the last five changes to admins in the period', () => {
     const lines = [...admins(7), '250 a 1.1 DELETE_USER admin0', '550 a 1.1 CREATE_USER ann'];
     const { row, facts } = rowFor(lines, { to: second(600) + 1 });
