@@ -40,7 +40,7 @@ export function resolveWhere(written: Where, table: string, facts: RecordFacts):
     };
     const resolveAll = (all: Typed | readonly Typed[]): readonly Typed[] =>
       [all].flat().flatMap(resolve);
-    if (typeof condition === 'boolean' || kind === 'flag') where[column] = condition;
+    if (typeof condition === 'boolean') where[column] = condition;
     else if (typeof condition !== 'object' || isList(condition))
       where[column] = resolveAll(condition);
     else

@@ -77,33 +77,11 @@ function* withoutLogEffects(
     const named = alike
       .filter((one) => !one.isUnnamed)
       .sort((one, other) => other.count - one.count);
-    const hosts = new Map(alike.map((one) => [one, continuedRoutine(one, named, context)]));
-    const pools = poolsOf(
-      alike.filter((one) => !hosts.get(one)),
-      context,
-    );
-    const hostOf = (one: Activity): Activity => hosts.get(one) ?? pools.get(one) ?? one;
+    const hostOf = (one: Activity): Activity => continuedRoutine(one, named, context) ?? one;
     for (const [host, parts] of groupedBy(alike, hostOf))
-      all.push(yield* Activity.merged(parts, pools.has(host) ? undefined : host.subject));
+      all.push(yield* Activity.merged(parts, host.subject));
   }
   return all;
-}
-
-/**
- * Connections that briefly do the same at the same time may be one client's pool, so their acts are
- * counted together. Maps each member of a pool to its first.
- */
-function poolsOf(
-  alike: readonly Activity[],
-  context: AuditContext,
-): ReadonlyMap<Activity, Activity | undefined> {
-  const brief = alike
-    .filter(({ knownBy, first, last }) => knownBy === 'connection' && last - first < day)
-    .map((activity) => ({ activity, time: activity.first, last: activity.last }));
-  const pools = context.occasionsOf(brief).filter(({ length }) => length > 1);
-  return new Map(
-    pools.flatMap((pool) => pool.map(({ activity }) => [activity, pool[0]?.activity])),
-  );
 }
 
 /**

@@ -71,7 +71,6 @@ function findingOf(
  * Source: AWS CloudHSM User Guide, cloudhsm_cli-key-attributes-table.
  */
 function exposureOf(rows: readonly ActionRow[], { record }: RecordFacts): string | undefined {
-  if (record.names.listings.length === 0) return undefined;
   const exposed = rows.filter(({ key, time }) => {
     const listed = key && record.names.key(key.handle, time);
     return listed?.isExtractable === true && listed.needsTrustedWrap === false;

@@ -56,8 +56,8 @@ const words: Pick<Detector<More>, 'describe' | 'why'> = {
         ? l10n.t('It peaked at {0} within {1}.', amount, formatLength(window))
         : l10n.t('That is {0} within {1}.', amount, formatLength(window));
     const half = formatInteger(Math.ceil(size / context.thresholds.alikeFactor));
-    const later =
-      laterDays > 0 && l10n.t('It reached {0} or more on {1} later days.', half, laterDays);
+    const days = laterDays === 1 ? l10n.t('1 later day') : l10n.t('{0} later days', laterDays);
+    const later = laterDays > 0 && l10n.t('It reached {0} or more on {1}.', half, days);
     return [[scale, rarity, later].filter(Boolean).join(' '), usualWork];
   },
 };
@@ -150,7 +150,7 @@ export const sprees: Detector<More> = {
       const occasions = [...activity.runs(occasionPause)];
       const starts = Float64Array.from(occasions, ({ from }) => times[from] ?? 0);
       for (const surge of yield* surgesOf(starts, undefined, { window, least, factor }, context)) {
-        const isUsual = surge.laterDays > 0 || typeof activity.subject === 'object';
+        const isUsual = surge.laterDays > 0;
         if (isUsual && (surge.peak === 0 || context.isEarly(starts[surge.from] ?? 0))) continue;
         const acts = {
           from: occasions[surge.from]?.from ?? 0,
@@ -183,7 +183,8 @@ export const floods: Detector<More> = {
       const flood = { window: burstWindow, least: floodCount, factor: floodFactor };
       if (canFlood) yield* beyondPast('flood', activity, flood, context);
       // Where a rules file has tuned the rule for these acts, that rule alone decides.
-      const own = canFlood ? 'flood' : ruleOf(activity) && 'burst';
+      const isOnKeysOrUsers = ruleOf(activity) !== undefined || verb === 'copy';
+      const own = canFlood ? 'flood' : isOnKeysOrUsers ? 'burst' : undefined;
       const isTuned = canFlood
         ? context.isSet('floodCount', 'floodFactor')
         : context.isSet('burstKeys', 'burstUsers', 'burstFactor');

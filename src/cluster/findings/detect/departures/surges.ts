@@ -45,7 +45,7 @@ export function* surgesOf(
   { window, least, factor, pastFrom = -Infinity, setsPeak = false }: SurgeLimits,
   context: AuditContext,
 ): Steps<readonly Surge[]> {
-  if (times.length < least || shortestSpan(times, least) >= window) return [];
+  if (shortestSpan(times, least) >= window) return [];
   const windows = yield* windowsOf(times, values, window);
   const { starts, sizes } = windows;
   const timeAt = (index: number): number => times[index] ?? Infinity;

@@ -65,10 +65,8 @@ export function usualWork(
   const isBusy = ({ moments }: Sample): boolean => moments >= least;
   const isUsual = (some: readonly Sample[]): boolean =>
     100 * some.filter(isBusy).length >= usualPercent * some.length;
-  const hasEnough = (some: readonly Sample[]): boolean =>
-    median(some.map(({ moments }) => moments)) >= needed;
   const same = samplesOn(0);
-  if (same.length > 0 && !(isUsual(same) && hasEnough(same))) return undefined;
+  if (!isUsual(same)) return undefined;
   const weekdays = [1, 2, 3, 4, 5, 6].map(samplesOn).filter(({ length }) => length > 0);
   const working = weekdays.filter((own) => own.some(isBusy));
   const compared = [same, ...working].flat();
@@ -76,7 +74,7 @@ export function usualWork(
   if (same.length < pastDays && !isUsual(compared)) return undefined;
   if (restsOften ? same.length < restDays : compared.length < pastDays) return undefined;
   const typical = same.length > 0 ? same : compared;
-  if (!hasEnough(typical)) return undefined;
+  if (!(median(typical.map(({ moments }) => moments)) >= needed)) return undefined;
   return {
     count: median(typical.map(({ count }) => count)),
     due: from + median(typical.map(({ wait }) => wait)),
@@ -95,7 +93,7 @@ interface Sample {
 function momentsOf(times: Float64Array, grain: number, most: number): number {
   let moments = 0;
   for (let at = 0; at < times.length && moments < most; moments++)
-    at = Math.max(at + 1, firstAtLeast(times, (times[at] ?? 0) + grain));
+    at = firstAtLeast(times, (times[at] ?? 0) + grain);
   return moments;
 }
 

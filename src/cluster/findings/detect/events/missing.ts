@@ -42,7 +42,7 @@ export const gapsInLogs: Detector<Detection<GapRow>> = {
     const gaps = record.gaps.filter((gap) => !hasExpired(gap) && gap.to < end);
     for (const [hsm, own] of groupedBy(gaps, (gap) => gap.hsm)) {
       const all = own.map((gap): GapRow => {
-        const time = Number.isFinite(gap.from) ? Math.min(gap.from, gap.to) : gap.to;
+        const time = Math.min(gap.from, gap.to);
         return {
           ...absence({ time, last: gap.to, hsm }, [gap.after, gap.before]),
           sure: 'recorded',

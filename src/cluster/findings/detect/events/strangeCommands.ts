@@ -13,7 +13,7 @@ import { describeClause, type Wording } from '../../activity/wording';
 import type { RuleId } from '../../rules/rule';
 import { day, daysOf, once } from '../../series';
 import { extractionTimes, isNear, isUnknownOpcode } from '../assumptions/measures';
-import type { Detection, Detector, Search } from '../detector';
+import type { Detection, Detector } from '../detector';
 
 interface Strange extends Detection<ActionRow> {
   readonly activity: Activity;
@@ -41,7 +41,7 @@ export function withoutCopies(activity: Activity): Activity {
 }
 
 /** Medium when it is new for its sender, and low as a routine. */
-function* occasionsOf(rule: RuleId, activity: Activity, context: AuditContext): Search<Strange> {
+function* occasionsOf(rule: RuleId, activity: Activity, context: AuditContext): Generator<Strange> {
   const isRoutine = context.isRoutine(activity);
   const [first, ...later] = activity.runs(context.thresholds.occasionPause, undefined, day);
   if (first === undefined) return;
@@ -105,7 +105,6 @@ export const insertedKeys: Detector<Strange> = {
         );
       });
       for (const found of occasionsOf('key-inserted', foreign, context)) {
-        if (found === undefined) continue;
         const { rows, lowered = [] } = found;
         const isCopy = rows.every(({ time }) => explained.has(time));
         // Handles are given out again, so another user's key, or a much later one, need not be the same.

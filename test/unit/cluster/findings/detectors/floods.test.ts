@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Act, Activity, Subject } from '../../../../../src/cluster/findings/activity/activity';
 import { floods } from '../../../../../src/cluster/findings/detect/departures/more';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
-import { aDay, exportKeys, times, visit } from '../scenarios';
+import { aDay, exportKeys, makeKeys, times, visit } from '../scenarios';
 import { contextWith, outcomes, worded } from './departures';
 import { detected, every, user } from './detected';
 import { batches, eachDay } from './pasts';
@@ -190,6 +190,7 @@ describe('a surge and the rules file', () => {
         times(count, () => 7),
         77,
       ),
+    'new keys': makeKeys,
     'session keys': (cluster: SimulatedCluster, count: number) =>
       visit(cluster, user, (client) =>
         times(count, () => client.deleteKey(client.makeSessionKey())),
@@ -207,6 +208,8 @@ describe('a surge and the rules file', () => {
     [['persistent keys', { thresholds: { burstUsers: 50 } }], false],
     [['persistent keys', { thresholds: { burstFactor: 50 } }], false],
     [['persistent keys', { thresholds: { floodCount: 50 } }], true],
+    [['new keys', {}], true],
+    [['new keys', { thresholds: { burstKeys: 50 } }], false],
     [['session keys', { thresholds: { burstKeys: 50 } }], true],
     [['logins', { thresholds: { floodFactor: 50 } }], false],
     [['logins', { thresholds: { burstKeys: 50 } }], true],
