@@ -1,7 +1,8 @@
 import * as l10n from '@vscode/l10n';
+import { firstAtLeast } from '../../../log/ordering/binarySearch';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatTimes } from '../phrases';
-import { dayOf, daysOf } from '../series';
+import { day, dayOf, daysOf } from '../series';
 import type { Activity } from './activity';
 import type { AuditContext } from './auditContext';
 
@@ -66,8 +67,10 @@ function workingDayRate(
   // Day 2 of 1970 was a Saturday.
   const isWeekend = (one: number): boolean => (one + 5) % 7 < 2;
   let [weekdays, onWeekends] = [0, 0];
-  for (let one = first; one <= last; one++) if (!isWeekend(one)) weekdays++;
-  for (const time of times) if (isWeekend(dayOf(time))) onWeekends++;
+  for (let one = first; one <= last; one++) {
+    if (!isWeekend(one)) weekdays++;
+    else onWeekends += firstAtLeast(times, (one + 1) * day) - firstAtLeast(times, one * day);
+  }
   const rate = (times.length - onWeekends) / weekdays;
   const isFit = weekdays <= last - first && 20 * onWeekends < times.length;
   return isFit && slack * days >= weekdays && isRound(rate) ? Math.round(rate) : undefined;

@@ -32,7 +32,7 @@ export class HsmEvents {
       start.before = event.place;
       start.time = time;
     }
-    life.saw(time);
+    life.saw(event, this.tables.logins.all.length);
     this.tables.users.check(life, event);
   }
 

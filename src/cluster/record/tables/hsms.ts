@@ -1,4 +1,5 @@
 import type { Place, TimedEvent } from '../recordLog';
+import { copyDelay } from './copies';
 
 /** An HSM, as seen in its own log. */
 export interface Hsm {
@@ -18,6 +19,10 @@ export interface Hsm {
   readonly restores: readonly Restore[];
   /** What happened to the HSM itself, in the order of its log. */
   readonly turns: readonly Turn[];
+  /** Its latest event; NaN if no event has a time. */
+  readonly lastEvent: Place;
+  /** Its neighbouring events between which other HSMs logged several logins, in the order of its log. */
+  readonly pauses: readonly { readonly before: TimedEvent; readonly after: TimedEvent }[];
 }
 
 /** An event at which an HSM restarted, set its clock back, began a restore or ended. */
@@ -57,6 +62,10 @@ export class HsmLife implements Hsm {
   replaces: string | undefined;
   readonly restores: Restore[] = [];
   readonly turns: Turn[] = [];
+  lastEvent = NaN;
+  readonly pauses: Hsm['pauses'][number][] = [];
+  /** Its previous event, and how many logins the cluster had then. */
+  private readonly previous = { place: NaN, time: NaN, logins: 0 };
   /** `LoginStart.ahead` of its current start. */
   ahead = 0;
   /** The end of its last gap, Unix µs. */
@@ -68,10 +77,20 @@ export class HsmLife implements Hsm {
 
   constructor(readonly name: string) {}
 
-  saw(time: number): void {
+  /** @param logins how many the cluster has had so far */
+  saw({ place, time }: TimedEvent, logins: number): void {
     if (!Number.isFinite(time)) return;
     if (!(time >= this.first)) this.first = time;
-    if (!(time <= this.last)) this.last = time;
+    if (!(time < this.last)) {
+      this.last = time;
+      this.lastEvent = place;
+    }
+    const { previous } = this;
+    if (logins > previous.logins + 1 && time - previous.time > 2 * copyDelay)
+      this.pauses.push({ before: { ...previous }, after: { place, time } });
+    previous.place = place;
+    previous.time = time;
+    previous.logins = logins;
   }
 }
 

@@ -2,8 +2,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { ClusterCall } from '../../../names/clusterCalls';
-import { placeOf } from '../../../record/recordLog';
-import { hsmOf } from '../../../record/replay/startEvents';
 import type { Hsm, Turn } from '../../../record/tables/hsms';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
@@ -187,10 +185,5 @@ function changesOf(facts: RecordFacts): readonly { hsm: Hsm; time: number; turn?
 /** The end of an HSM that CloudTrail shows and its log does not, at its last event. */
 function unmarkedEnd(facts: RecordFacts, hsm: Hsm): Turn | undefined {
   const time = facts.endOf(hsm);
-  if (time > facts.end) return undefined;
-  for (const [number, log] of facts.record.logs.entries())
-    for (let row = log.table.length - 1; row >= 0; row--)
-      if (log.table.time(row) === hsm.last && hsmOf(log, row) === hsm.name)
-        return { what: 'end', time, place: placeOf(number, row) };
-  return undefined;
+  return time > facts.end ? undefined : { what: 'end', time, place: hsm.lastEvent };
 }

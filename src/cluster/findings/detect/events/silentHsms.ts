@@ -1,51 +1,16 @@
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../../../log/maps';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
-import { placeOf, type Place, type TimedEvent } from '../../../record/recordLog';
-import { hsmOf } from '../../../record/replay/startEvents';
-import { StartReader } from '../../../record/replay/startReader';
+import type { TimedEvent } from '../../../record/recordLog';
 import { copyDelay } from '../../../record/tables/copies';
-import type { Hsm } from '../../../record/tables/hsms';
+import type { Hsm, Turn } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
-import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { formatLength, formatName } from '../../phrases';
-import { byTime, day, eachInSteps, lengthOf, startOf } from '../../series';
+import { byTime, day, isMost, lengthOf, startOf, visitInSteps } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { absence } from './missing';
-
-/** A stretch of an HSM's log without a long pause. */
-interface Spell {
-  first: TimedEvent;
-  readonly last: { time: number; place: Place };
-}
-
-function* spellsOf(
-  { record, to }: RecordFacts,
-  pause: number,
-): Steps<ReadonlyMap<string, Spell[]>> {
-  const spells = new Map<string, Spell[]>();
-  for (const [number, log] of record.logs.entries()) {
-    const reader = new StartReader(log, (row) => getOrAdd(spells, hsmOf(log, row), () => []));
-    const add = (row: number): void => {
-      const { fields, start: own = [] } = reader.moveTo(row);
-      const { time } = fields;
-      if (!(time < to)) return;
-      const place = placeOf(number, row);
-      const spell = own[own.length - 1];
-      if (spell === undefined || time > spell.last.time + pause || time < spell.first.time - pause)
-        own.push({ first: { time, place }, last: { time, place } });
-      else if (time >= spell.last.time) {
-        spell.last.time = time;
-        spell.last.place = place;
-      } else if (time < spell.first.time) spell.first = { time, place };
-    };
-    yield* eachInSteps(log.table.length, add, 16_384);
-  }
-  return spells;
-}
 
 type SilenceRow = FactRow & { readonly logins: number; readonly isOpen: boolean };
 
@@ -104,9 +69,8 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
   const { loginTimes } = context.history;
   const { record, end, isPart } = facts;
   const found: Silence[] = [];
-  const spells = yield* spellsOf(facts, thresholds.silenceLength);
   for (const member of record.hsms) {
-    const { name: hsm, ended, restarts } = member;
+    const { name: hsm, ended, restarts, turns, pauses } = member;
     const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const [time, last] = [before.time, after?.time ?? end];
@@ -129,19 +93,22 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
         isOpen: after === undefined,
       });
     };
-    let latest: TimedEvent | undefined;
-    for (const { first, last } of (spells.get(hsm) ?? []).sort((one, other) =>
-      byTime(one.first, other.first),
-    )) {
-      if (latest !== undefined) test(latest, first);
-      if (latest === undefined || last.time > latest.time) latest = last;
-    }
+    const setbacks = turns.filter(({ before, time }) => time < (before?.time ?? time));
+    let latest = member.last < facts.to ? { place: member.lastEvent, time: member.last } : undefined;
+    yield* visitInSteps(pauses, ({ before, after }) => {
+      // If the clock later went back by most of a pause, it may only have jumped ahead.
+      const isUndone = ({ time, before: { time: from } = after }: Turn): boolean =>
+        from >= after.time && isMost(from - time, after.time - before.time);
+      if (before.time >= facts.to || setbacks.some(isUndone)) return;
+      if (after.time < facts.to) test(before, after);
+      else latest = before;
+    });
     const gone = facts.endOf(member);
     if (latest !== undefined && gone >= facts.to) test(latest, undefined);
     // CloudTrail explains its silence only from the deletion on.
     else if (latest !== undefined && ended === undefined && !isPart)
       test(latest, { ...latest, time: Math.min(gone, end) });
-    for (const own of context.occasionsOf(rows)) {
+    for (const own of context.occasionsOf(rows.sort(byTime))) {
       const measured = own.reduce((sum, row) => sum + row.logins, 0);
       const { isOpen = false, time = 0 } = own.at(-1) ?? {};
       const successor = record.hsms.find(

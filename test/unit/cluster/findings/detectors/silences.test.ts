@@ -133,7 +133,7 @@ describe('a silence that is over', () => {
   });
 
   outcomes(
-    'lies between the nearest events in time, even if the clock of the HSM went back',
+    'is not claimed if the clock of the HSM later went back by most of it',
     (order: readonly number[]) => {
       const lines = [
         ...onEach('a', 0),
@@ -143,10 +143,11 @@ describe('a silence that is over', () => {
       return spans(worded(silentHsms, contextInOrder(lines))).join();
     },
     [
-      [[100, 10_100, 10_000], '100-10000'],
-      [[200, 100, 10_000], '200-10000'],
-      [[10_000, 100], '100-10000'],
-      [[0, 2000, 4000, 10_000, 100], '4000-10000'],
+      [[100, 10_100, 10_000], '100-10100'],
+      [[100, 10_100, 10_101, 5200], '100-10100'],
+      [[100, 10_100, 10_101, 5000], ''],
+      [[10_000, 100], ''],
+      [[9000, 100, 10_000], '100-10000'],
     ],
   );
 });
