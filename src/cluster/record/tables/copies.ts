@@ -54,17 +54,19 @@ const maxRemembered = 32;
 
 /** The latest commands of one kind. */
 class Recent {
-  /** Usually the only pending action, so the map stays empty. */
+  /** Usually the only pending action, so the maps stay empty. */
   private newest: Action | undefined;
-  private readonly others = new Map<Subject, Action>();
-  private oldest = -Infinity;
+  private others = new Map<Subject, Action>();
+  /** What `others` held before `renewed`. Dropping a whole map is cheaper than deleting its entries. */
+  private older = new Map<Subject, Action>();
+  private renewed = -Infinity;
 
   constructor(private readonly longest: number) {}
 
   private lastOn(subject: Subject): Action | undefined {
     const { newest, others } = this;
     if (newest !== undefined && newest.subject === subject) return newest;
-    return others.size === 0 ? undefined : others.get(subject);
+    return others.get(subject) ?? this.older.get(subject);
   }
 
   find(subject: Subject, event: HsmEvent, by: string | undefined): Action | undefined {
@@ -89,12 +91,8 @@ class Recent {
     if (newest !== undefined && time - newest.time <= longest) others.set(newest.subject, newest);
     const hsms = { hsm: start.hsmNumber, others: undefined };
     this.newest = { subject, by, event: place, time, hsms, before, depth };
-    if (others.size > maxRemembered && time - this.oldest > longest) {
-      for (const [old, action] of others) {
-        if (time - action.time > longest) others.delete(old);
-      }
-      this.oldest = time;
-    }
+    if (others.size > maxRemembered && time - this.renewed > longest)
+      [this.older, this.others, this.renewed] = [others, new Map<Subject, Action>(), time];
   }
 }
 

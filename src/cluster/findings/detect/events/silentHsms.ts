@@ -94,7 +94,8 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
       });
     };
     const setbacks = turns.filter(({ before, time }) => time < (before?.time ?? time));
-    let latest = member.last < facts.to ? { place: member.lastEvent, time: member.last } : undefined;
+    let latest =
+      member.last < facts.to ? { place: member.lastEvent, time: member.last } : undefined;
     yield* visitInSteps(pauses, ({ before, after }) => {
       // If the clock later went back by most of a pause, it may only have jumped ahead.
       const isUndone = ({ time, before: { time: from } = after }: Turn): boolean =>
