@@ -12,6 +12,8 @@ export interface Routine {
   isOf(user: string | undefined): boolean;
   /** The user's name made printable, or what stands for it. */
   readonly who: string;
+  /** `who` in the middle of a sentence, if that may differ. */
+  readonly laterWho?: string;
   readonly verb: Act['verb'];
   readonly object: Act['object'];
   /** `exports session keys` */
@@ -48,6 +50,7 @@ export function routineOf(context: AuditContext): readonly Routine[] {
       if (count === 0) return [];
       const words = {
         who: formatDoer(doerOf(activity), true),
+        laterWho: formatDoer(doerOf(activity)),
         what: formatActivity(activity),
         howOften: formatUsualRate(activity, context),
       };

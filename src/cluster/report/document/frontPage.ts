@@ -73,11 +73,6 @@ function statement(lead: string, rest: string): Text {
   return [{ kind: 'strong', text: lead }, ` ${rest}`];
 }
 
-/** For the middle of a sentence. A user's name keeps its case. */
-function continued(text: string): string {
-  return text.replace(/^(?:An?|The|Someone|Events) /, (word) => word.toLowerCase());
-}
-
 function quietSentence(known: DocumentFacts): Text {
   const { verdict, facts } = known;
   if (facts.lacksResults)
@@ -111,12 +106,12 @@ function incidentSentence(known: DocumentFacts): Text {
   const [first] = open;
   if (first === undefined) return quietSentence(known);
   const urgent = open.filter(({ level }) => rankOf(level) >= rankOf('high')).length;
-  const headline = continued(printable(first.headline, maxHeadline));
+  const headline = printable(first.headline, maxHeadline);
   // A silence, a gap or a shortage lasts, so it has no day on which it happened.
   const { last = 0, time = 0 } = first.lead?.plain.rows[0] ?? {};
   const isOnOneDay = last <= time && first.findings.some((one) => isDated(one, facts));
   const rest = isOnOneDay
-    ? l10n.t('on {0}, {1}.', calendar.day(first.time), headline)
+    ? l10n.t('{0} ({1}).', headline, calendar.day(first.time))
     : `${headline}.`;
   return [
     { kind: urgent > 0 ? 'alarm' : 'strong', text: openCount(open.length, urgent) },
@@ -185,7 +180,10 @@ function routineSentence({ verdict }: DocumentFacts): Text {
     if (!busiest.has(one.who)) busiest.set(one.who, one);
   const told = [...busiest.values()]
     .slice(0, maxRoutine)
-    .map(({ who, what, howOften }) => `${continued(printable(who, 32))} ${what} (${howOften})`);
+    .map(
+      ({ who, laterWho = who, what, howOften }) =>
+        `${printable(laterWho, 32)} ${what} (${howOften})`,
+    );
   if (told.length === 0) {
     return statement(
       l10n.t('Nothing counts as routine:'),
