@@ -14,8 +14,8 @@ export function groupTitle(group: Group): string {
 }
 
 /**
- * Sorts what is listed into groups. An empty group is left out, except that the first one then has a
- * note on what was failing at the end.
+ * Groups incidents. Empty groups are left out, except Happening now, which then says whether anything
+ * is failing.
  * @param clock formats Unix µs
  */
 export function inGroups<Item extends { readonly group: Group }>(

@@ -31,6 +31,11 @@ export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command 
   return entryOf(opcode)?.command ?? 'other';
 }
 
+/** Whether the reference has no row for an opcode. */
+export function isUnknownOpcode(opcode: string): boolean {
+  return opcode !== '' && opcodeByName(opcode) === undefined && entryOf(opcode) === undefined;
+}
+
 export function verbOf(opcode: string): Verb | undefined {
   return entryOf(opcode)?.verb;
 }

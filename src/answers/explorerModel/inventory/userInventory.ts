@@ -146,8 +146,8 @@ function refusedText(count: string, lastLogin: number | null): string {
 function usualCell({ usual, involvement, state }: UserItem, { clock }: InventoryFacts): Cell {
   if (involvement === undefined) return { words: [{ text: usual }] };
   const { finding, level } = involvement;
-  const own = `${formatName(state.name)} `;
-  const headline = finding.headline.slice(finding.headline.startsWith(own) ? own.length : 0);
+  const { who, did = finding.headline } = finding.wording;
+  const headline = who === formatName(state.name) ? did : finding.headline;
   const below = [{ text: `${clock.shortDate(finding.time)}: ${headline}` }];
   return { words: [{ text: usual }], below, tone: level };
 }

@@ -22,7 +22,7 @@ export type ObjectClass =
   | 'quorum'
   | 'cluster';
 
-/** The kind of act that an activity consists of. */
+/** What all acts of an activity have in common. */
 export interface Act {
   /** `copy` takes a masked key out of an HSM, `run` is any other command, and `fail` is a failure. */
   readonly verb: Verb | 'login' | 'backup' | 'copy' | 'run' | 'fail';
@@ -147,7 +147,7 @@ export class Activity implements Act {
     return this.subject === undefined || typeof this.subject === 'symbol';
   }
 
-  /** What tells a sender without a name from others, if anything does. */
+  /** Whether an unnamed sender is identified by its user id or by its connection. */
   get knownBy(): 'id' | 'connection' | undefined {
     if (typeof this.subject !== 'symbol') return undefined;
     return typeof this.facts.record.traceOf(this.places.at(0)) === 'string' ? 'id' : 'connection';

@@ -193,7 +193,7 @@ export class AuditContext {
 export function initialisation(facts: RecordFacts): number {
   const { record, events } = facts;
   const firstLogin = record.logins.length > 0 ? record.logins.at(0).known : Infinity;
-  for (const event of events.withCopies('CN_INIT_TOKEN')) {
+  for (const event of events.ofCommand('initialise')) {
     const time = record.timeOf(event);
     if (!(time <= firstLogin)) continue;
     const hsm = record.hsms.find(({ name }) => name === facts.hsmOf(event));

@@ -1,6 +1,8 @@
 import { orderByTime } from '../../../log/ordering/orderByTime';
+import type { Command } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { ClusterRecord } from '../../record/clusterRecord';
+import { commandOf } from '../../record/commands';
 import { logOf, rowOf } from '../../record/recordLog';
 import { NumberList } from '../../record/tables/columns';
 import { Unsuccessful, type ListName } from '../../record/tables/eventLists';
@@ -49,7 +51,7 @@ export class AuditedEvents {
   }
 
   /**
-   * Counts the commands that show neither success nor failure. From a tenth on, finding nothing proves nothing.
+   * Counts the commands that show neither success nor failure. A tenth or more makes an audit unreliable.
    * @param since Unix µs; the count never begins before the audited period
    * @returns undefined if there are none
    */
@@ -66,6 +68,23 @@ export class AuditedEvents {
   /** The events of one list, with their copies, and only roughly in time order. */
   withCopies(name: ListName): Float64Array {
     return this.lists.get(name) ?? new Float64Array();
+  }
+
+  /** The opcodes in the logs that mean one of these commands. */
+  opcodesOf(...commands: readonly Command[]): readonly string[] {
+    return [...this.opcodes.keys()].filter((opcode) => commands.includes(commandOf({ opcode })));
+  }
+
+  /** Like `withCopies`, for all opcodes of a command. */
+  ofCommand(command: Command): Float64Array {
+    const lists = this.opcodesOf(command).map((opcode) => this.withCopies(opcode));
+    const all = new Float64Array(lists.reduce((sum, { length }) => sum + length, 0));
+    let at = 0;
+    for (const list of lists) {
+      all.set(list, at);
+      at += list.length;
+    }
+    return all;
   }
 
   /** The successful commands whose opcode is wanted, given its documented name. */

@@ -17,7 +17,7 @@ interface Made {
 /** The part of a generated name that varies: everything from its first number or hexadecimal word. */
 const serial = /(?<![a-z\d])[\da-f]{4,}(?![a-z\d]).*|\d.*/is;
 
-/** Where a random suffix may be: from the first later word with a digit, or the last word, or the third character. */
+/** Matches an ending that may be random: from a later word with a digit, the last word, or all after two letters. */
 const suffix = /(?<=[_.-])(?:[a-z]*\d.*|[a-z]+$)|(?<=^[a-z]{2})[a-z\d]+$/is;
 
 /**

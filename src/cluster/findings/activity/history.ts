@@ -1,5 +1,5 @@
 import { getOrAdd } from '../../../log/maps';
-import type { Verb } from '../../../log/reference/opcode';
+import type { Command, Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { commandOf, verbOf } from '../../record/commands';
@@ -20,7 +20,7 @@ export interface History {
   readonly logins: ReadonlyMap<string, Activity>;
   /** The times of all logins, ascending. */
   readonly loginTimes: Float64Array;
-  /** Those that were completed. */
+  /** Completed backups and restores. */
   readonly backups: Activity;
   readonly restores: Activity;
   /** When keys were copied to or from an HSM whose log is absent, Unix µs. */
@@ -41,17 +41,17 @@ export function* readHistory(facts: RecordFacts): Steps<History> {
     own.add(event, since, number);
     times.add(since);
   });
-  const backups = yield* ofService('CN_BACKUP_END', facts);
-  const restores = yield* ofService('CN_RESTORE_END', facts);
+  const backups = yield* ofService('backup-end', facts);
+  const restores = yield* ofService('restore-end', facts);
   const activities = yield* readWork(facts);
   const unseenCopies = yield* copiesOfUnseenHsms(facts);
   const loginTimes = times.values().sort();
   return { activities, logins, loginTimes, backups, restores, unseenCopies };
 }
 
-function* ofService(wanted: string, facts: RecordFacts): Steps<Activity> {
+function* ofService(command: Command, facts: RecordFacts): Steps<Activity> {
   const activity = new Activity(facts, undefined, { verb: 'backup', object: 'cluster' });
-  const { places, times } = yield* facts.events.originals(wanted);
+  const { places, times } = yield* facts.events.originals(...facts.events.opcodesOf(command));
   yield* eachInSteps(places.length, (at) => activity.add(places[at] ?? 0, times[at] ?? 0));
   return activity;
 }
@@ -103,11 +103,9 @@ export function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): Object
 export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activity[]> {
   const { events, record } = facts;
   const activities: Activity[][] = [];
-  for (const opcode of events.opcodes.keys()) {
-    const command = commandOf({ opcode });
-    if (command !== 'other' && command !== 'insert-key' && command !== 'extract-key') continue;
+  for (const opcode of events.opcodesOf('other', 'insert-key', 'extract-key')) {
     const act: Act =
-      command === 'extract-key'
+      commandOf({ opcode }) === 'extract-key'
         ? { verb: 'copy', object: 'cluster' }
         : { verb: 'run', object: 'cluster', detail: opcode };
     activities.push(yield* bySender(yield* events.originals(opcode), () => act, facts));

@@ -22,8 +22,6 @@ import { Senders } from './senders';
 import { RefusedLogins } from './refusedLogins';
 
 const officerType = 'CN_CRYPTO_OFFICER';
-const copyIn = 'CN_INSERT_MASKED_OBJECT_USER';
-const copyOut = 'CN_EXTRACT_MASKED_OBJECT_USER';
 
 /** Gaps in the order of their ends. */
 interface GapList {
@@ -62,7 +60,7 @@ export class RecordFacts {
   readonly unreadable: UnreadableResults | undefined;
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
   readonly expiredUntil: number;
-  /** The events of each failed command, by the first. */
+  /** Maps each failed command or refused login to its events on all HSMs. */
   private failures: ReadonlyMap<Place, readonly Place[]> | undefined;
   private wholeFrom: number | undefined;
   private readonly results = new Map<unknown, unknown>();
@@ -121,13 +119,13 @@ export class RecordFacts {
 
   private *readCopies(): Steps<void> {
     const { record, events } = this;
-    const copiesIn = events.withCopies(copyIn);
+    const copiesIn = events.ofCommand('insert-key');
     yield* eachInSteps(copiesIn.length, (at) =>
       this.takenIn.add(this.originalOf(copiesIn[at] ?? 0)),
     );
     this.areOthersUnseen = record.hsms.length === 1 && copiesIn.length > 0;
     // Clients copy a new key only if the cluster has other HSMs.
-    const { places, times } = yield* events.originals(copyOut);
+    const { places, times } = yield* events.originals(...events.opcodesOf('extract-key'));
     yield* eachInSteps(places.length, (at) => {
       if (this.areOthersUnseen) return;
       const [handle] = this.keysOf(places[at] ?? 0);
@@ -223,7 +221,7 @@ export class RecordFacts {
     );
   }
 
-  /** Whether the first events of an HSM have expired or were not read, so that it was always there. */
+  /** Whether the start of an HSM's log is missing. Such an HSM is treated as older than the log. */
   lacksBeginning({ name }: Hsm): boolean {
     return this.record.gaps.some((gap) => gap.isBeginning && gap.hsm === name);
   }

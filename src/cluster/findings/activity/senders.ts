@@ -12,7 +12,7 @@ export type Sender = string | symbol | undefined;
 
 /** Says who sent a command. A sender without a name always gets the same symbol. */
 export class Senders {
-  /** By the start of an HSM, which numbers its connections afresh. User ids are under `undefined`. */
+  /** Keyed by the boot of an HSM, because connection numbers restart at each. User ids use the key `undefined`. */
   private readonly unnamed = new Map<object | undefined, Map<string, symbol>>();
 
   constructor(private readonly record: ClusterRecord) {}

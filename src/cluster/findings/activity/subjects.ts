@@ -1,6 +1,7 @@
 /** Joins what each account did into what each subject did, and builds the context of an audit from that. */
 import { groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
+import { isUnknownOpcode } from '../../record/commands';
 import { thresholdsOf, type RuleSet } from '../rules/rule';
 import { day, longestPause } from '../series';
 import { Activity } from './activity';
@@ -26,11 +27,21 @@ export function* readContext(
   const others = yield* bySubject(yield* readOtherActivities(facts), context);
   const listed = [...work, ...logins, history.backups];
   const routines = listed.filter((activity) => context.isRoutine(activity));
-  return new AuditContext(
-    input,
-    yield* withoutLogEffects([...listed, ...others], context),
-    routines,
-  );
+  const all = yield* withoutLogEffects([...listed, ...others], context);
+  return new AuditContext(input, all.map(withoutCopies), routines);
+}
+
+/** The replay pairs only commands that it knows. Another HSM records the same within a second. */
+function withoutCopies(activity: Activity): Activity {
+  if (activity.verb !== 'run' || !isUnknownOpcode(activity.detail ?? '')) return activity;
+  let first = { time: -Infinity, hsms: new Set<string>() };
+  return activity.filtered((at) => {
+    const { time, hsm } = activity.rowAt(at);
+    const isCopy = time - first.time <= 1e6 && !first.hsms.has(hsm);
+    if (isCopy) first.hsms.add(hsm);
+    else first = { time, hsms: new Set([hsm]) };
+    return !isCopy;
+  });
 }
 
 /** Joins the activities of each family's accounts. */
@@ -77,11 +88,33 @@ function* withoutLogEffects(
     const named = alike
       .filter((one) => !one.isUnnamed)
       .sort((one, other) => other.count - one.count);
-    const hostOf = (one: Activity): Activity => continuedRoutine(one, named, context) ?? one;
+    const hosts = new Map(alike.map((one) => [one, continuedRoutine(one, named, context)]));
+    const pools = poolsOf(
+      alike.filter((one) => !hosts.get(one)),
+      context,
+    );
+    const hostOf = (one: Activity): Activity => hosts.get(one) ?? pools.get(one) ?? one;
     for (const [host, parts] of groupedBy(alike, hostOf))
-      all.push(yield* Activity.merged(parts, host.subject));
+      all.push(yield* Activity.merged(parts, pools.has(host) ? undefined : host.subject));
   }
   return all;
+}
+
+/**
+ * Connections that briefly do the same at the same time may be one client's pool, so their acts are
+ * counted together. Maps each member of a pool to its first.
+ */
+function poolsOf(
+  alike: readonly Activity[],
+  context: AuditContext,
+): ReadonlyMap<Activity, Activity | undefined> {
+  const brief = alike
+    .filter(({ knownBy, first, last }) => knownBy === 'connection' && last - first < day)
+    .map((activity) => ({ activity, time: activity.first, last: activity.last }));
+  const pools = context.occasionsOf(brief).filter(({ length }) => length > 1);
+  return new Map(
+    pools.flatMap((pool) => pool.map(({ activity }) => [activity, pool[0]?.activity])),
+  );
 }
 
 /**
@@ -115,11 +148,11 @@ function continuedRoutine(
   if (unknown.knownBy === 'id') return undefined;
   const pause = Math.max(day, thresholds.alikeFactor * longestPause(unknown.times));
   const isRoutine = context.isRegular(unknown.times);
-  // A gap may only have cast doubt on a login that the log has.
+  // The log may have this login, although a gap has made its user uncertain.
   const mayBeNamed =
     unknown.subject === undefined || facts.record.hsmLoginOf(places.at(0)) !== undefined;
   return named.find((host) => {
-    // A connection that starts such work long after the log's start or a gap continues nothing.
+    // An unnamed connection can continue a routine only just after the log's start or a gap.
     const since = first - Math.max(pause, (host.last - host.first) / host.count);
     const wasAtWork = mayBeNamed || facts.gapsBetween(since, first).length > 0;
     if (host.first <= first) return wasAtWork && context.isRegular(host.times);

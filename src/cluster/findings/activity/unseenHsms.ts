@@ -21,7 +21,7 @@ export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]
     eachInSteps(events.length, (at) => visit(events[at] ?? 0));
   const found: Place[] = [];
   const inserted = new Set(facts.takenIn);
-  yield* each(events.withCopies('CN_EXTRACT_MASKED_OBJECT_USER'), (event) => {
+  yield* each(events.ofCommand('extract-key'), (event) => {
     if (inserted.delete(event)) return;
     // Clients copy a new key only if the cluster has other HSMs.
     const time = facts.record.timeOf(event);
@@ -32,7 +32,7 @@ export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]
   // the key is from another cluster.
   const ended = new Set<Place | undefined>();
   if (inserted.size > 0)
-    yield* each(events.withCopies('CN_LOGOUT'), (event) => ended.add(loginOf(event)));
+    yield* each(events.ofCommand('logout'), (event) => ended.add(loginOf(event)));
   ended.delete(undefined);
   yield* each([...inserted], (event) => {
     if (madeAt(event) === undefined && !ended.has(loginOf(event))) found.push(event);

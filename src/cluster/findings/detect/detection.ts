@@ -57,7 +57,7 @@ function findingOf(
       return [reasons, isExport && exposureOf(actionsIn(rows), context.facts)].flat();
     },
     guidance() {
-      // Many acts call for the same advice as one of them.
+      // A burst or spree uses the advice of the rule for its commands.
       const fitting = activity?.verb === 'create' ? 'surge' : ruleOfAct;
       const other = isRule(rule, 'burst', 'spree') ? context.rule(fitting) : undefined;
       return detector.guidance?.(found, context) ?? (other && guidanceOf(other));

@@ -29,7 +29,7 @@ export interface Detector<Found extends Detection = Detection> {
   /** See `Finding.isCircumstantial`. */
   readonly isCircumstantial?: boolean;
   find(context: AuditContext): Search<Found>;
-  /** Words some of the rows of a detection. */
+  /** Returns the headline and the sentence for some rows of a detection. */
   describe(found: Found, rows: Found['rows'], context: AuditContext): Wording;
   /** Why it stands out; by default the description of the rule. */
   why?(found: Found, context: AuditContext): Reasons;

@@ -69,7 +69,7 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   readonly isByCondition?: boolean;
   /** Whether it is routine work, which is shown only as a step of an incident. */
   readonly isContext?: boolean;
-  /** The other rules that found its first act, or that an earlier version applied, with their first rows' times. */
+  /** Other rules that matched its first command, now or in an earlier version. Baselines recognise it by them. */
   readonly aliases?: readonly Alias[] | undefined;
   /** A rule on the same table whose exceptions also cover this finding. */
   readonly alsoExcusedBy?: RuleId | undefined;
@@ -110,7 +110,7 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   /** If it began before the audited period: the finding with the earlier rows. */
   readonly whole?: Finding | undefined;
 
-  /** Words some of its rows. Text is generated only on demand. */
+  /** Returns the headline and the sentence for some of its rows. Called only on demand. */
   describe(rows: readonly Row[]): Wording;
   /** By default, the description of its rule. */
   why?(rows: readonly Row[]): Reasons;
@@ -118,7 +118,7 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   guidance?(): Guidance | undefined;
 }
 
-/** A finding with only some of its rows. What was true only of its first or last row is dropped with that row. */
+/** Keeps only some rows. Without the first, a finding loses its start; without the last, it is not ongoing. */
 export function withRows(finding: Finding, rows: readonly FactRow[]): Finding {
   const { lastingLevel: level = finding.level } = finding;
   return {

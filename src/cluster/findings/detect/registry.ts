@@ -19,7 +19,7 @@ import { slowRefusals } from './events/slowRefusals';
 import { insertedKeys, unknownCommands } from './events/strangeCommands';
 
 /**
- * Every detector. They are independent of one another. If several find the same act, the finding with
+ * Every detector. None sees the findings of another. If several find the same act, the finding with
  * the highest level is kept. Among equals, the first in this list is kept, so the more specific
  * detectors come first.
  */

@@ -187,7 +187,7 @@ export function newsSince(
   };
   const refusals = covers?.refusals ?? seenSums.refusals;
   const moreRefusals = sums.refusals - refusals;
-  // Gaps that have expired must not make up for new ones.
+  // Take the smaller count, so that gaps that have expired cannot hide new ones.
   const missing =
     sums.missing - Math.min(seenSums.missing, covers ? (covers.missing ?? 0) : Infinity);
   const [days = Infinity, daysBefore = 0] = [now?.retentionDays, covers?.retentionDays];

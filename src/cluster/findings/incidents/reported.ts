@@ -38,7 +38,7 @@ export function noveltyOf(finding: Finding, now: Reported, before: Reported): No
 }
 
 /**
- * The report of a finding or habit whose first event has since expired. It is recognised by its last.
+ * Finds the baseline's entry for a finding by its last event, because its first has expired.
  * @param same the report that has the finding's fingerprint, which may be that of a mere repeat
  * @param ofRule all reports of the finding's rule
  */

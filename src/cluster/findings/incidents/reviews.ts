@@ -178,7 +178,7 @@ function unseenFindings(
   members: readonly Finding[],
   context: AuditContext,
 ): readonly Finding[] | undefined {
-  // An observation without a time moves with the end of the log.
+  // An undated observation takes the log's end as its time, so it is not compared with `through`.
   const isDated = members[0]?.anchor?.isDated !== false;
   const count = reviews.reduce((sum, { findings = Infinity }) => sum + findings, 0);
   const isNamed = (one: Finding): boolean =>

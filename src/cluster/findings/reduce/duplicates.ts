@@ -5,7 +5,7 @@ import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import { ruleOf, weightOf } from '../activity/stakes';
 import type { FactRow } from '../activity/tables/factRow';
-import { type Alias, type Finding, type Question } from '../detect/finding';
+import { reasonsOf, type Alias, type Finding, type Question } from '../detect/finding';
 import { rankOf, usesCondition, type Rule } from '../rules/rule';
 import { endOf, flatMapInSteps, startOf } from '../series';
 
@@ -84,18 +84,28 @@ function dropFallbacks(findings: readonly Finding[], pause: number): readonly Fi
   return findings.filter((finding) => !dropped.has(finding));
 }
 
-/** Where a rules file asks for every match of a rule, its detector finds some of them again. The match is kept. */
+/**
+ * Where a rules file asks for every match of a rule, its detector finds some of them again. The
+ * match is kept, and gets the detector's reason.
+ */
 export function dropRequested(findings: readonly Finding[]): readonly Finding[] {
   const keyOf = ({ id }: Rule, { event }: FactRow): string => `${id} ${event}`;
   const isAffected = ({ rule }: Finding): boolean => rule.method === 'both' && usesCondition(rule);
-  const matches = new Set(
-    findings
-      .filter((one) => isAffected(one) && one.isByCondition === true)
-      .flatMap(({ rule, rows }) => rows.map((row) => keyOf(rule, row))),
-  );
-  return findings.flatMap((finding) => {
+  const matches = new Map<string, Finding>();
+  for (const one of findings.filter(isAffected))
+    if (one.isByCondition === true)
+      for (const row of one.rows) matches.set(keyOf(one.rule, row), one);
+  const detected = new Map<Finding | undefined, Finding>();
+  const rest = findings.flatMap((finding) => {
     if (!isAffected(finding) || finding.isByCondition === true) return finding;
-    const rows = finding.rows.filter((row) => !matches.has(keyOf(finding.rule, row)));
+    const matchOf = (row: FactRow): Finding | undefined => matches.get(keyOf(finding.rule, row));
+    for (const match of finding.rows.map(matchOf))
+      if (!detected.has(match)) detected.set(match, finding);
+    const rows = finding.rows.filter((row) => matchOf(row) === undefined);
     return rows.length === 0 ? [] : { ...finding, rows };
+  });
+  return rest.map((finding) => {
+    const same = detected.get(finding);
+    return same === undefined ? finding : { ...finding, why: () => reasonsOf(same) };
   });
 }

@@ -16,8 +16,8 @@ import { isSerious, type Rule } from '../rules/rule';
 import { day, dayOf, endOf, startOf } from '../series';
 
 /**
- * Someone who takes or deletes keys in one login may include some that look like routine work. So may
- * someone who has just reset the account's password.
+ * Finds routine exports, shares and deletions in the login of a serious finding, or just after a password
+ * reset. They may be part of the attack.
  */
 export function sameLoginWork(
   findings: readonly Finding[],

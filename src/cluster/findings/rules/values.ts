@@ -101,7 +101,7 @@ function oneOf(wanted: readonly (string | number | boolean)[]): Test {
   };
 }
 
-/** Every value that meets a condition, as {@link exactForm} has it. Undefined for a range or a pattern. */
+/** The values that a condition accepts, in lower case, for an index. Undefined for ranges and wildcards. */
 export function exactValues(condition: Condition): readonly unknown[] | undefined {
   if (typeof condition === 'object' && !isList(condition)) return undefined;
   const wanted = [condition].flat();

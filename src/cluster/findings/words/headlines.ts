@@ -81,7 +81,7 @@ function joinHeadlines(main: DescribedFinding, other: DescribedFinding | undefin
   const quoted = headline === ruleText(other.rule.title) ? `“${headline}”` : headline;
   const clause = (rest: string | undefined): string =>
     rest === undefined ? quoted : isSameUser ? rest : `${laterWho} ${rest}`;
-  // A command may be repeated later, but something that lasts must be over to have come first.
+  // Say “after” if the other command began earlier, or if the other condition had ended.
   const isCommand = other.plain.isCircumstantial !== true && actsOf(other.plain).length > 0;
   if ((isCommand ? startOf(other.plain.rows) : other.last) <= main.time) {
     const cause =

@@ -21,7 +21,7 @@ export interface Hsm {
   readonly turns: readonly Turn[];
   /** Its latest event; NaN if no event has a time. */
   readonly lastEvent: Place;
-  /** Its neighbouring events between which other HSMs logged several logins, in the order of its log. */
+  /** Pairs of consecutive events between which the other HSMs logged two or more logins. */
   readonly pauses: readonly { readonly before: TimedEvent; readonly after: TimedEvent }[];
 }
 

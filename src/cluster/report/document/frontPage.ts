@@ -3,8 +3,7 @@ import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
-import { isUnknownOpcode } from '../../findings/detect/assumptions/measures';
-import { withoutCopies } from '../../findings/detect/events/strangeCommands';
+import { isUnknownOpcode } from '../../record/commands';
 import { formatLength, formatNames } from '../../findings/phrases';
 import { isSerious, rankOf } from '../../findings/rules/rule';
 import { day, distinct } from '../../findings/series';
@@ -196,7 +195,6 @@ function routineSentence({ verdict }: DocumentFacts): Text {
 function unknownCommands({ verdict }: DocumentFacts): readonly Text[] {
   const all = verdict.context.activities
     .filter(({ verb, detail = '' }) => verb === 'run' && isUnknownOpcode(detail))
-    .map(withoutCopies)
     .map((one) => ({ detail: one.detail, count: one.between(verdict.from, verdict.to) }))
     .filter(({ count }) => count > 0);
   if (all.length === 0) return [];

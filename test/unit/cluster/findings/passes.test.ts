@@ -91,13 +91,14 @@ describe('the pass for duplicates', () => {
     );
   });
 
-  it('keeps the match that a rules file asks for, and the detector’s other rows', () => {
+  it('keeps the match that a rules file asks for, with the reason from the detector', () => {
     const rule = { ...finding('key-exported', []).rule, isLevelSet: true };
     const kept = dropRequested([
       finding('key-exported', [1, 2], { rule, isByCondition: true }),
-      finding('key-exported', [2, 3], { rule, ...exports() }),
+      finding('key-exported', [2, 3], { rule, ...exports(), why: () => 'It is rare.' }),
     ]);
     assert.deepEqual(summaries(kept), ['high key-exported 1,2', 'high key-exported 3']);
+    assert.deepEqual(reasonsOf(kept[0]!), ['It is rare.']);
   });
 });
 

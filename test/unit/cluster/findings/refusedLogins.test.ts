@@ -153,3 +153,23 @@ describe('refused logins', () => {
     assert.deepEqual(found(happens), []);
   });
 });
+
+describe('the new accounts of a job', () => {
+  it('are no spray if each is refused once and then logs in', () => {
+    let serial = 100;
+    const verdict = judge((cluster) =>
+      daily(cluster, 20, (day) => {
+        const names = times(5, () => `ci_${serial++}`);
+        for (const name of names) visit(cluster, 'admin', (admin) => admin.createUser(name));
+        for (const name of names) {
+          if (day === 17) guess(cluster, name, 1);
+          visit(cluster, name);
+        }
+      }),
+    );
+    assert.deepEqual(
+      verdict.findings.filter(({ rule }) => rule.id === 'password-spray'),
+      [],
+    );
+  });
+});

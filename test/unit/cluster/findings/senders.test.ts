@@ -73,13 +73,22 @@ describe('several senders without a name', () => {
     );
   }
 
-  it('are one incident if their connections export with the same wrapping key', () => {
+  it('make one burst if their connections share the deletion of many keys', () => {
+    const found = headlinesAfter(
+      0,
+      times(4, () => 'payments_app'),
+      (_, pool) => times(24, (key) => pool[key % 4]!.deleteKey(100 + key)),
+    );
+    assert.deepEqual(found, ['high: Someone deleted 24 keys']);
+  });
+
+  it('are counted together if their connections do the same at once', () => {
     const found = headlinesAfter(
       0,
       times(4, () => 'payments_app'),
       (_, pool) => times(24, (key) => pool[key % 4]!.exportKey(100 + key, 77)),
     );
-    assert.deepEqual(found, ['high: Connection 0x3003 exported 6 keys (and 3 more like it)']);
+    assert.deepEqual(found, ['high: Someone exported 24 keys']);
   });
 
   it('do not hide that one of them has stopped', () => {

@@ -3,11 +3,9 @@ import { partitionOf } from '../../../../log/event/sessionHandle';
 import { groupedBy } from '../../../../log/maps';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Command } from '../../../../log/reference/opcode';
-import { opcodeByName } from '../../../../log/reference/opcodes';
 import type { Steps } from '../../../../log/slices';
-import { commandOf } from '../../../record/commands';
+import { commandOf, isUnknownOpcode } from '../../../record/commands';
 import { logOf, rowOf, type Place } from '../../../record/recordLog';
-import { NumberList } from '../../../record/tables/columns';
 import { copyDelay } from '../../../record/tables/copies';
 import { Occasions } from '../../../record/tables/occasions';
 import type { AuditContext } from '../../activity/auditContext';
@@ -21,10 +19,7 @@ const maxSample = 2000;
 
 /** Successful events, with their copies on other HSMs. */
 function sampleOf({ events }: RecordFacts, ...commands: readonly Command[]): readonly Place[] {
-  const opcodes = [...events.opcodes.keys()].filter((opcode) =>
-    commands.includes(commandOf({ opcode })),
-  );
-  return opcodes.flatMap((opcode) => {
+  return events.opcodesOf(...commands).flatMap((opcode) => {
     const all = events.withCopies(opcode);
     const length = Math.min(all.length, maxSample);
     return Array.from({ length }, (_, at) => all[Math.floor((at * all.length) / length)] ?? 0);
@@ -46,10 +41,6 @@ function* counted(
   };
   yield* visitInSteps(events, visit, 256);
   return occasions;
-}
-
-export function isUnknownOpcode(opcode: string): boolean {
-  return opcode !== '' && opcodeByName(opcode) === undefined && commandOf({ opcode }) === 'other';
 }
 
 /** Every successful event. */
@@ -127,16 +118,10 @@ export function* loggedCopies(context: AuditContext): Steps<Occasions> {
 
 /** The times of a command on any HSM, ascending. */
 function* timesOf(command: Command, facts: RecordFacts): Steps<Float64Array> {
-  const times = new NumberList();
-  for (const opcode of facts.events.opcodes.keys()) {
-    const events = commandOf({ opcode }) === command ? facts.events.withCopies(opcode) : [];
-    yield* eachInSteps(
-      events.length,
-      (at) => times.add(facts.record.timeOf(events[at] ?? 0)),
-      16_384,
-    );
-  }
-  return times.values().sort();
+  const times = facts.events.ofCommand(command);
+  const read = (at: number): number => (times[at] = facts.record.timeOf(times[at] ?? 0));
+  yield* eachInSteps(times.length, read, 16_384);
+  return times.sort();
 }
 
 export function extractionTimes({ facts }: AuditContext): Steps<Float64Array> {

@@ -142,7 +142,7 @@ function judged(own: readonly RuledCall[], calls: ClusterCalls, context: AuditCo
 
 function groupOf(calls: readonly RuledCall[], found: readonly Finding[]): ObservationGroup {
   const { rule = 'call-refused', level, why, time = NaN } = calls[0] ?? {};
-  // The log's own finding names the caller.
+  // The level is low if `few-hsms` already reports the empty cluster.
   const isReported =
     rule === 'last-hsm-deleted' &&
     found.some(

@@ -23,7 +23,7 @@ export interface RuledCall extends ClusterCall {
   readonly why?: string | undefined;
   /** For a copy: whether an earlier one went to its region. */
   readonly isKnownRegion?: boolean;
-  /** Whether it stands for a habit that began before CloudTrail's history. */
+  /** Whether this regular call may have begun before the 90 days of CloudTrail's history. */
   readonly isStanding?: boolean;
 }
 

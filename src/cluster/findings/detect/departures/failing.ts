@@ -53,7 +53,7 @@ export const failing: Detector<Detection<ActionRow> & { readonly activity: Activ
         const cause = { key: activity.kind, until: endOf(rows) };
         yield {
           cause: isFew || isTried ? undefined : cause,
-          // A scan of handles also hits keys that were deleted long ago.
+          // Do not link a refused attempt to a deletion: guessing handles also hits deleted keys.
           causedBy: isTried ? undefined : rows[0]?.keyDeletion,
           mergeKey: activity.kind,
           rule: 'failed-commands',

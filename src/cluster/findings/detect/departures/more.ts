@@ -150,7 +150,7 @@ export const sprees: Detector<More> = {
       const occasions = [...activity.runs(occasionPause)];
       const starts = Float64Array.from(occasions, ({ from }) => times[from] ?? 0);
       for (const surge of yield* surgesOf(starts, undefined, { window, least, factor }, context)) {
-        const isUsual = surge.laterDays > 0;
+        const isUsual = surge.laterDays > 0 || typeof activity.subject === 'object';
         if (isUsual && (surge.peak === 0 || context.isEarly(starts[surge.from] ?? 0))) continue;
         const acts = {
           from: occasions[surge.from]?.from ?? 0,

@@ -126,7 +126,7 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
   let adopted = 0;
   for (const newValue of yield* newValuesOf(activity, values, isOnSessionKeys, context)) {
     const [first = 0] = newValue.indexes;
-    // Unknown senders may be several applications.
+    // Unknown senders may be several applications, each with its own wrapping key.
     if (isOnSessionKeys && activity.rowAt(first).sender === undefined) continue;
     // No one outside knows a key that was generated in an HSM, so it is a rotation. For exports of persistent
     // keys, the routine must also have changed its wrapping key before.

@@ -53,7 +53,7 @@ export const stopped: Detector<Silence> = {
   *find(context) {
     const { pastDays } = context.thresholds;
     for (const activity of context.activities) {
-      // Copies only follow new keys, and end when the cluster has one HSM.
+      // Key copies stop whenever key creation stops or only one HSM is left, so they are skipped.
       const isWork = activity.verb !== 'fail' && activity.verb !== 'copy';
       if (isWork && daysOf(activity.times, pastDays) >= pastDays)
         yield* silencesOf(activity, context);
@@ -203,7 +203,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
   const least = Math.min(dense, missed, activity.verb === 'backup' ? day : Infinity);
   for (const pause of yield* pausesOf(times, horizon, Math.max(stopLength, least))) {
     const length = pause.to - pause.from;
-    // The work before and after it may be early or late.
+    // Trim both ends of the pause, because runs may start a little early or late.
     const margin = Math.min(Math.min(length, day) / stopCount, missed / (2 * stopRuns + 1));
     const compared = Math.min(length, Math.max(ongoingLimit, missed === Infinity ? 0 : missed));
     const isMissed = length >= missed && !isFirstRest(activity, pause, missed / (2 * stopRuns + 1));

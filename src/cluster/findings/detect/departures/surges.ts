@@ -11,7 +11,7 @@ export interface Surge extends Range {
   readonly size: number;
   readonly peak: number;
   readonly limit: number;
-  /** On how many later days it reached half that size, if that made it routine; otherwise 0. */
+  /** If the surge became routine, the number of later days with at least half its size. Otherwise 0. */
   readonly laterDays: number;
 }
 
@@ -171,7 +171,7 @@ function trimmed(
   least: number,
 ): Range {
   const usual = Math.min(Math.max(peak, 1), size / 2);
-  /** A pause of this length is as likely at either pace. */
+  /** Shorter pauses suggest the rate of the surge, and longer ones the usual rate. */
   const even = (window * Math.log(size / usual)) / (size - usual);
   let [best, most, from, gain] = [whole, -Infinity, whole.from, 0];
   for (let at = whole.from + 1; at < whole.to; at++) {

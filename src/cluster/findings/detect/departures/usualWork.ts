@@ -20,9 +20,9 @@ export interface UsualWork {
 }
 
 export interface Comparison {
-  /** The least time between two moments, in µs. */
+  /** Acts that are closer together than this, in µs, count as one moment. */
   readonly grain: number;
-  /** How many moments make a stretch busy, and how many the typical one needs. */
+  /** The moments that make a stretch busy, and the median that the compared stretches need. */
   readonly least: number;
   readonly needed: number;
   /** Whether later days count too, because there are few earlier ones. */
@@ -55,7 +55,7 @@ export function usualWork(
     const moments = momentsOf(times.subarray(index, index + count), grain, needed);
     return { count, moments, wait: (times[index] ?? 0) - start };
   };
-  /** The days that are whole weeks, plus some days, away. */
+  /** Samples one weekday in each compared week. 0 is the weekday of the stretch itself. */
   const samplesOn = (weekday: number): readonly Sample[] => {
     const backs = [];
     for (let back = weekday; back <= comparedDays; back += 7) backs.push(back);

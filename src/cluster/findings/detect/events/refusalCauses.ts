@@ -32,7 +32,7 @@ export function linksOf(
   const [first] = refusals;
   if (first === undefined || rule === 'password-spray') return {};
   const isAdmin = isOfAdmin(refusals);
-  // A person may not need a new password for weeks, so that says nothing about who was refused.
+  // Do not blame the change of an admin's password: the admin may first log in weeks later.
   const reason = facts.deletionOf(first.user, first.time) ?? (isAdmin ? undefined : change);
   return {
     cause: isAdmin ? { key: 'refused admins', until: endOf(refusals) } : undefined,

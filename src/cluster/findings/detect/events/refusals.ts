@@ -42,7 +42,7 @@ export class Refusal implements FactRow {
   }
 }
 
-/** One user's refusals without a long pause. Logins in between end no series. */
+/** One user's refusals without a long pause. A successful login does not end a series. */
 export interface Series {
   readonly user: string;
   readonly rows: readonly Refusal[];

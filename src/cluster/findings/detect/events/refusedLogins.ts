@@ -204,6 +204,7 @@ function sprays(
   if (context.rule('password-spray') === undefined) return [];
   // The continuous refusals of one client must not link unrelated typing mistakes into a spray.
   const spans = all
+    .filter((one) => typeof context.subjectOf(one.user) === 'string' || !endsInLogin(one, context))
     .map((one) => ({
       one,
       time: one.time,

@@ -4,12 +4,13 @@ import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { TimedEvent } from '../../../record/recordLog';
 import { copyDelay } from '../../../record/tables/copies';
-import type { Hsm, Turn } from '../../../record/tables/hsms';
+import type { Hsm } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
 import type { FactRow } from '../../activity/tables/factRow';
 import { formatLength, formatName } from '../../phrases';
 import { byTime, day, isMost, lengthOf, startOf, visitInSteps } from '../../series';
 import type { Detection, Detector } from '../detector';
+import { turnsOf, type TurnRow } from './hsmChanges';
 import { absence } from './missing';
 
 type SilenceRow = FactRow & { readonly logins: number; readonly isOpen: boolean };
@@ -70,7 +71,7 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
   const { record, end, isPart } = facts;
   const found: Silence[] = [];
   for (const member of record.hsms) {
-    const { name: hsm, ended, restarts, turns, pauses } = member;
+    const { name: hsm, ended, restarts, pauses } = member;
     const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const [time, last] = [before.time, after?.time ?? end];
@@ -93,20 +94,22 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
         isOpen: after === undefined,
       });
     };
-    const setbacks = turns.filter(({ before, time }) => time < (before?.time ?? time));
+    const setbacks = turnsOf(member, 'setback', facts);
     let latest =
       member.last < facts.to ? { place: member.lastEvent, time: member.last } : undefined;
     yield* visitInSteps(pauses, ({ before, after }) => {
-      // If the clock later went back by most of a pause, it may only have jumped ahead.
-      const isUndone = ({ time, before: { time: from } = after }: Turn): boolean =>
-        from >= after.time && isMost(from - time, after.time - before.time);
+      // If the clock went back by most of a pause within a day, it may only have jumped ahead.
+      const isUndone = ({ turn: { time, before: { time: from } = after } }: TurnRow): boolean =>
+        from >= after.time &&
+        from < after.time + day &&
+        isMost(from - time, after.time - before.time);
       if (before.time >= facts.to || setbacks.some(isUndone)) return;
       if (after.time < facts.to) test(before, after);
       else latest = before;
     });
     const gone = facts.endOf(member);
     if (latest !== undefined && gone >= facts.to) test(latest, undefined);
-    // CloudTrail explains its silence only from the deletion on.
+    // It was deleted without an end marker, so the silence lasts only until the call of DeleteHsm.
     else if (latest !== undefined && ended === undefined && !isPart)
       test(latest, { ...latest, time: Math.min(gone, end) });
     for (const own of context.occasionsOf(rows.sort(byTime))) {

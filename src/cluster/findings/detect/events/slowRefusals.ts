@@ -64,7 +64,7 @@ export const slowRefusals: Detector<Detection<Refusal>> = {
   guidance: ({ rows }, { facts }) => refusalGuidance(rows, facts),
 };
 
-/** Leaves out what is usual for the log from its first days on. */
+/** Ignores surges that began early in the log and then became routine. */
 function* slowSurges(
   items: readonly Timed[],
   values: Int32Array | undefined,

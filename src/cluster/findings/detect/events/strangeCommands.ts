@@ -1,6 +1,6 @@
 /** Finds commands that no other rule can judge. They need no past to be a finding. */
 import * as l10n from '@vscode/l10n';
-import { commandOf } from '../../../record/commands';
+import { commandOf, isUnknownOpcode } from '../../../record/commands';
 import { copyDelay } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import { sendersOf } from '../../activity/actionWords';
@@ -12,7 +12,7 @@ import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import type { RuleId } from '../../rules/rule';
 import { day, daysOf, once } from '../../series';
-import { extractionTimes, isNear, isUnknownOpcode } from '../assumptions/measures';
+import { extractionTimes, isNear } from '../assumptions/measures';
 import type { Detection, Detector } from '../detector';
 
 interface Strange extends Detection<ActionRow> {
@@ -26,18 +26,6 @@ export function isStrange({ verb, detail = '' }: Activity): boolean {
 
 function isInsertion(opcode: string | undefined): boolean {
   return commandOf({ opcode }) === 'insert-key';
-}
-
-/** The replay pairs only commands that it knows. Another HSM records the same within a second. */
-export function withoutCopies(activity: Activity): Activity {
-  let first = { time: -Infinity, hsms: new Set<string>() };
-  return activity.filtered((at) => {
-    const { time, hsm } = activity.rowAt(at);
-    const isCopy = time - first.time <= 1e6 && !first.hsms.has(hsm);
-    if (isCopy) first.hsms.add(hsm);
-    else first = { time, hsms: new Set([hsm]) };
-    return !isCopy;
-  });
 }
 
 /** Medium when it is new for its sender, and low as a routine. */
@@ -71,12 +59,12 @@ export const unknownCommands: Detector<Strange> = {
   *find(context) {
     for (const activity of context.activities)
       if (isStrange(activity) && !isInsertion(activity.detail))
-        yield* occasionsOf('unknown-command', withoutCopies(activity), context);
+        yield* occasionsOf('unknown-command', activity, context);
   },
   describe: ({ activity }, rows) => describeActs(activity, rows),
 };
 
-/** Insertions are acts of their own only if they are no copy of an extraction. */
+/** Finds inserted keys that no HSM in the logs had extracted. */
 export const insertedKeys: Detector<Strange> = {
   rules: ['key-inserted'],
   needs: ['whole log', 'named HSMs'],

@@ -13,7 +13,7 @@ import {
   firstSeen,
   type ComparedKey,
 } from '../../../names/listedLives';
-import { documentedName, opcodesWith } from '../../../record/commands';
+import { commandOf, opcodesWith } from '../../../record/commands';
 import { rowOf } from '../../../record/recordLog';
 import type { KeyLife } from '../../../record/tables/keys';
 import { initialisation } from '../../activity/auditContext';
@@ -193,7 +193,7 @@ function persistent({ keys }: ComparedListing): readonly ComparedKey[] {
 /** The log shows how such a key arrived, as from a cloned cluster. */
 function wasCopiedIn({ record }: RecordFacts, { appeared }: KeyLife): boolean {
   const opcode = appeared && record.tableOf(appeared.event).opcode(rowOf(appeared.event));
-  return documentedName(opcode ?? '') === 'CN_INSERT_MASKED_OBJECT_USER';
+  return commandOf({ opcode }) === 'insert-key';
 }
 
 /** Why an event between a time and the listing may be missing from the logs. */

@@ -179,7 +179,7 @@ function newestUsers(
       const [subject, user] = [userKey(listed.name), facts.record.userName(listed.name)];
       const { made, ended } = facts.userAt(user, newest) ?? {};
       if (ended !== undefined && ended.time > listing.time.from) continue;
-      // What led to a lockout follows the last login.
+      // Cite the last login, because any lockout came after it.
       const event = facts.lastLoginOf(user)?.event ?? made?.event;
       const events = event === undefined ? [] : [event];
       members.set(subject, { ...listed, listing, subject, user, events });

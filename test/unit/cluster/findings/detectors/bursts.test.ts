@@ -271,4 +271,11 @@ describe('a spree of occasions', () => {
       spreesOf([[2, before], ...[0, 5, 10].flatMap((later) => spreeOn(days + later))]).length,
     pasts,
   );
+  outcomes(
+    'of a family is found only after smaller work and after the first two weeks',
+    ([days, before]: readonly [number, number]) =>
+      spreesOf([[2, before], ...spreeOn(days)], undefined, { label: 'job_*', isShortLived: true })
+        .length,
+    pasts,
+  );
 });

@@ -133,7 +133,7 @@ describe('a silence that is over', () => {
   });
 
   outcomes(
-    'is not claimed if the clock of the HSM later went back by most of it',
+    'is not claimed if the clock of the HSM went back by most of it within a day',
     (order: readonly number[]) => {
       const lines = [
         ...onEach('a', 0),
@@ -146,6 +146,8 @@ describe('a silence that is over', () => {
       [[100, 10_100, 10_000], '100-10100'],
       [[100, 10_100, 10_101, 5200], '100-10100'],
       [[100, 10_100, 10_101, 5000], ''],
+      [[100, 10_100, 96_000, 90_000], ''],
+      [[100, 10_100, 97_000, 91_000], '100-10100'],
       [[10_000, 100], ''],
       [[9000, 100, 10_000], '100-10000'],
     ],

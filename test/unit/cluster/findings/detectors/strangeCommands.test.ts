@@ -32,6 +32,15 @@ describe('an unknown command', () => {
     );
   });
 
+  it('is one command for every rule, however many HSMs record it', () => {
+    const context = contextFor([login, send(100), send(100.1, 'b')]);
+    const own = context.activities.filter(({ detail }) => detail === 'CN_MADE_UP');
+    assert.deepEqual(
+      own.map(({ count }) => count),
+      [1],
+    );
+  });
+
   outcomes(
     'counts once if another HSM records it within a second',
     (lines: readonly string[]) => found(send(100), lines)[0]?.rows.length,

@@ -97,7 +97,7 @@ describe('a match that a rules file asks for', () => {
     ]).flatMap((one) => reasonsOf(one));
 
   it('replaces only the detector’s finding about the same event', () =>
-    assert.deepEqual(pair(setRule('key-exported')), ['It matches.', 'It is new.']));
+    assert.deepEqual(pair(setRule('key-exported')), ['It is rare.', 'It is new.']));
 
   it('replaces nothing if the level is not set, or the rule has no detector', () => {
     for (const rule of [finding('key-exported', []).rule, setRule('masked-copy-out')])

@@ -117,6 +117,34 @@ describe('the sender of a command', () => {
   });
 });
 
+describe('connections without a name that do the same', () => {
+  const both = (first: readonly number[], other: readonly number[]) =>
+    counts('export', [
+      ...first.map((at) => `${at} a 1.1 WRAP_KEY 7`),
+      ...other.map((at) => `${at} a 2.1 WRAP_KEY 7`),
+    ]);
+
+  it('are counted together if one begins within an hour of the other’s last command', () => {
+    assert.deepEqual(both([0, 5000], [5000 + anHour]), ['an unknown user 3']);
+    assert.deepEqual(both([0, 5000], [5001 + anHour]), [
+      'connection 0x2801 2',
+      'connection 0x2802 1',
+    ]);
+  });
+
+  it('are counted apart if one works for a day or more', () => {
+    assert.deepEqual(
+      [aDay - 1, aDay].map((last) => both([0, last], [5]).length),
+      [1, 2],
+    );
+  });
+
+  it('are not counted with a named user who does it at the same time', () => {
+    const lines = ['0 a 1.1 LOGIN bob', '1 a 1.1 WRAP_KEY 7', '2 a 2.1 WRAP_KEY 7'];
+    assert.deepEqual(counts('export', lines), ['bob 1', 'connection 0x2802 1']);
+  });
+});
+
 describe('work without a name that a named user takes over', () => {
   /** Connection 1 has no login in the log, and connection 2 is bob’s. */
   const isJoined = (unnamed: readonly number[], named: readonly number[]) =>
