@@ -133,7 +133,7 @@ describe('the assumptions about a log', () => {
     assert.ok(alarms(verdict).includes('high user-without-quorum'));
   });
 
-  it('fail for two days of changes without a token only if they are more than a week apart', () => {
+  it('fail for changes without a token on two days only if those days are over a week apart', () => {
     const resultAfter = (days: number) => {
       const cluster = play((played) => {
         visit(played, 'security_officer', (client) => client.setQuorum());
@@ -168,7 +168,7 @@ describe('the assumptions about a log', () => {
     ),
   );
 
-  it('hold where key handles are in hexadecimal, which gives the same verdict', () => {
+  it('hold if key handles are in hexadecimal, and the verdict stays the same', () => {
     const told = ({ findings }: Verdict) => findings.map(({ sentence }) => sentence);
     const verdict = audit(keyWork, otherHardware.hexKeys);
     assert.equal(resultOf(verdict, 'readable-key-handles'), 'holds');
@@ -186,7 +186,7 @@ describe('the assumptions about a log', () => {
     );
   });
 
-  it('report a large gap separately, and reopen a review when small gaps increase', () => {
+  it('report a large gap separately, and reopen a reviewed incident when small gaps increase', () => {
     const lossy =
       (every: number): Rewrite =>
       (events, hsm) =>
@@ -210,7 +210,7 @@ describe('a simulated cluster on other hardware @slow', () => {
     ['unreadableKeys', 'readable-key-handles', 'key-per-tenant'],
     ['keysByHsm', 'equal-key-handles', 'key-per-tenant'],
   ] as const)
-    it(`fails ${id} with ${name}, and has at most three further incidents and no wrong name`, () => {
+    it(`fails ${id} with ${name}, but adds at most three incidents and names no wrong sender`, () => {
       const recipe = knownClusters.find((one) => one.name === cluster) ?? assert.fail();
       const { logs } = recipe.generate({ scale: 0.1 });
       const known = audit(logs);
@@ -242,7 +242,7 @@ describe('a command that no other rule can judge', () => {
     assert.equal(gate(routine, 'low'), 'fail');
   });
 
-  it('does not include a copy that is logged before its key is made', () => {
+  it('does not include a copy that is logged just before its key is created', () => {
     const { findings } = judge((cluster) => {
       const [last = 0] = makeKeys(cluster, 1);
       cluster.pass(aDay);

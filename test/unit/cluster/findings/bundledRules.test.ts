@@ -314,7 +314,7 @@ function foundBy(id: string, happens: Scenario, rules?: object): readonly string
 }
 
 describe('the built-in rules', () => {
-  it('are tested one by one', () => {
+  it('each have a test case here, apart from those on observations', () => {
     assert.deepEqual(
       bundledRules.filter(({ method }) => method !== 'observation').map(({ id }) => id),
       Object.keys(cases),
@@ -335,7 +335,7 @@ describe('the built-in rules', () => {
     'the log of one HSM': ({ events }) => verdictOn(events.slice(0, 1)),
   };
   for (const [what, audit] of Object.entries(damages)) {
-    it(`find their test case in ${what}, or else are not tested @slow`, () => {
+    it(`find their test case in ${what}, or are reported as not tested @slow`, () => {
       const silent = Object.entries(cases).flatMap(([id, [happens]]) =>
         silentRules(audit(play(happens))).some((rule) => rule.id === id) ? id : [],
       );
@@ -360,7 +360,7 @@ describe('the built-in rules', () => {
     assert.deepEqual(detected, new Set(expected.map(({ id }) => id)));
   });
 
-  it('count a password that several HSMs refused at once as one', () => {
+  it('count a password that several HSMs refused at once as one refusal', () => {
     const found = foundBy('login-after-failures', (cluster) => {
       const { now } = cluster;
       for (const hsm of cluster.hsms) {

@@ -72,7 +72,7 @@ for (const [what, recipes, planted, least] of sets) {
       assert.equal(result.wrongNames, 0);
     });
 
-    it('finds no assumption to fail', () => {
+    it('finds no failing assumption', () => {
       const all = audits.flatMap(({ verdict }) => verdict.assumptions);
       assert.deepEqual(
         all.filter(({ result }) => result === 'fails'),
@@ -112,7 +112,7 @@ for (const [what, recipes, planted, least] of sets) {
       }
     });
 
-    it('does not fail a nightly run again for a finding that changed its rule, or for each HSM of a habit', () => {
+    it('does not fail a nightly run again when a finding changes its rule or a habit gains an HSM', () => {
       for (const { name, record, verdict } of audits.filter((one) => one.name in earlierNights)) {
         const to = Date.parse(earlierNights[name] ?? '') * 1000;
         const earlier = atOnce(verdictInSteps(record, defaultRules.rules, { to }));
@@ -186,7 +186,7 @@ for (const [what, recipes, planted, least] of sets) {
       }
     });
 
-    it('reports no finding as new in an incident that a baseline of version 0.1.0 has', () => {
+    it('reports no serious finding as new if a baseline of version 0.1.0 has its incident', () => {
       for (const { name, record, verdict } of audits) {
         const baseline = baselineOf(gunzipSync(released(`${name}.sarif.gz`)).toString());
         const rules = readRules(released(`${name}.json`).toString());

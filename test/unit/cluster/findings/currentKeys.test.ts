@@ -49,7 +49,7 @@ describe('a rule on the current keys', () => {
     judged(lines, { list }, ruleWith(where), scope);
   const unlisted = (where: object) => judged(lines, {}, ruleWith(where));
 
-  it('finds the keys of a label that are too old, and says “at least” of one older than the log', () => {
+  it('finds the old keys with a label, and gives a minimum age for one older than the log', () => {
     const { found, reason } = listed({ label: 'payments-*', ...olderThan('30d') });
     assert.deepEqual(found.map(({ headline, sentence }) => `${headline}. ${sentence}`).sort(), [
       'Too old: key payments-first 5. Key payments-first 5 is at least 40 days old.',
@@ -58,7 +58,7 @@ describe('a rule on the current keys', () => {
     assert.equal(reason, '');
   });
 
-  it('is not tested for a key whose least age does not decide it', () => {
+  it('is not tested for a key whose minimum age does not decide it', () => {
     const old = listed(olderThan('90d'));
     assert.deepEqual([old.keys, old.cause], [[], 'log']);
     assert.match(old.reason, /^It cannot be decided for key payments-first 5\. .* least age/);
@@ -68,14 +68,14 @@ describe('a rule on the current keys', () => {
     assert.equal(listed({ label: 'other-*', ...olderThan('90d') }).reason, '');
   });
 
-  it('counts the least age from the last gap, in which the key may have been created', () => {
+  it('counts the minimum age from the last gap, in which the key may have been created', () => {
     const gap = lines.toSpliced(6, 0, `${25 * aDay} a 1.1 -`);
     assert.deepEqual(judged(gap, { list }, ruleWith({ key: 5 })).said, [
       'Key payments-first 5 is at least 10 days old.',
     ]);
   });
 
-  it('gives no age to a key that only a list from long after the log has', () => {
+  it('gives no age to a key that appears only in a list made long after the log', () => {
     const { said } = judged(lines, { 'keys-2026-06-01': list }, ruleWith({ key: 5 }));
     assert.deepEqual(said, ['Key payments-first 5 is of unknown age.']);
   });
@@ -115,7 +115,7 @@ describe('a rule on the current keys', () => {
     assert.deepEqual(listed({ neverExtractable: true }).keys, ['5']);
   });
 
-  it('takes the creator for the owner, and an export for proof that a key was extractable', () => {
+  it('treats the creator as the owner, and an export as proof that a key was extractable', () => {
     assert.deepEqual(unlisted({ owner: 'bob' }).keys, ['7', '8']);
     assert.deepEqual(unlisted({ extractable: true, neverExtractable: false }).keys, ['7']);
   });
@@ -136,7 +136,7 @@ describe('a rule on the current keys', () => {
     assert.deepEqual(keys, ['5', '6', '7']);
   });
 
-  it('is not tested if only the condition for the raised level is undecided', () => {
+  it('is not tested even if only the condition for its raised level is undecided', () => {
     const raise = { level: 'critical', where: olderThan('90d') };
     const { found, reason } = judged(
       lines,

@@ -36,7 +36,7 @@ function sentences(id: string, happens: Scenario): readonly string[] {
 describe('an ordinary month', () => {
   const seeds = [1, 2, 3];
   const months = seeds.map((seed) => ordinaryMonth(seed));
-  /** True of the damaged log: without its first event, the set-up is a change like any other. */
+  /** Correct findings in a damaged log. Without its first event, the set-up is an ordinary change. */
   const ofDamage = [
     'admin-changed',
     'quorum-changed',
@@ -44,7 +44,7 @@ describe('an ordinary month', () => {
     'events-missing',
     'hsm-restarted',
   ];
-  /** The work, the backups or the new HSM may be in what is missing. These findings say so. */
+  /** These findings say that the work, the backups or the new HSM may be in the missing events. */
   const ofLacking = ['routine-stopped', 'few-hsms'];
   const accusations = (events: readonly (readonly KnownEvent[])[]): readonly string[] =>
     idsOf(found(events)).filter((id) => ![...ofDamage, ...ofLacking].includes(id));
@@ -53,7 +53,7 @@ describe('an ordinary month', () => {
     for (const { events } of months) assert.deepEqual(idsOf(found(events)), ['hsm-restarted']);
   });
 
-  it('accuses no one where the log of an HSM is missing, begins late or ends early @slow', () => {
+  it('raises no false alarm if the log of an HSM is missing, begins late or ends early @slow', () => {
     for (const { events } of months) {
       for (const [left, own] of events.entries()) {
         assert.deepEqual(accusations(events.filter((_, index) => index !== left)), []);
@@ -67,7 +67,7 @@ describe('an ordinary month', () => {
     }
   });
 
-  it('accuses no one where events are missing @slow', () => {
+  it('raises no false alarm if events are missing @slow', () => {
     const random = seededRandom(7);
     for (const { events } of months) {
       for (let time = 0; time < 12; time++) {
@@ -81,7 +81,7 @@ describe('an ordinary month', () => {
     }
   });
 
-  it('has none where clients copy keys to one other HSM, and the service does the rest', () => {
+  it('has no serious finding if clients copy keys to one other HSM, and the service does the rest', () => {
     const cluster = smallCluster(1, false);
     for (let key = 0; key < 5; key++) {
       const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
@@ -141,7 +141,7 @@ describe('findings', () => {
     );
   });
 
-  it('call a user dormant across a gap only where another HSM would have seen a login', () => {
+  it('call a user dormant across a gap only if another HSM would have seen a login', () => {
     const cluster = smallCluster(1, false);
     for (let round = 0; round < 2; round++) {
       cluster.pass(50 * aDay);
@@ -154,7 +154,7 @@ describe('findings', () => {
     assert.ok(!found([cut]).some(isDormant));
   });
 
-  it('name a key that one HSM lacks, although the log of another one ends with its copy', () => {
+  it('name a key that one HSM lacks, even if another HSM’s log ends with the copy of that key', () => {
     const cluster = smallCluster(1, false);
     const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
     client.makeTokenKey();
@@ -177,7 +177,7 @@ describe('findings', () => {
     assert.deepEqual(said, ['admin created alone.']);
   });
 
-  it('of any part of the log of one HSM are findings of the whole cluster', () => {
+  it('from any part of one HSM’s log also appear in the audit of the whole cluster', () => {
     const key = ({ rule, subject }: DescribedFinding): readonly string[] =>
       [subject.key ?? subject.user ?? ''].flat().map((one) => `${rule.id} ${JSON.stringify(one)}`);
     const whole = new Set(found(story.events).flatMap(key));

@@ -76,7 +76,7 @@ describe('an incident', () => {
     ]);
   });
 
-  it('does not begin its headline with a user’s own password change, and repeats no reason', () => {
+  it('does not give a user’s own password change as a cause in its headline, and repeats no reason', () => {
     const { incidents } = judge((cluster) => {
       daily(cluster, 9, () => visit(cluster, 'payments_app', (client) => client.makeTokenKey()));
       visit(cluster, 'payments_app', (client) => {
@@ -100,7 +100,7 @@ describe('an incident', () => {
     assert.deepEqual(headlines(verdict), ['payments_app exported keys 7 and 9, and deleted key 8']);
   });
 
-  it('includes a reset that is routine for the admin, and keeps its id when that becomes so', () => {
+  it('includes a password reset, and keeps its id when resets become routine for the admin', () => {
     const resets = (cluster: SimulatedCluster, days: number): void => {
       cluster.pass(aDay);
       daily(cluster, days, () => reset(cluster, 'signing_app'));
@@ -134,7 +134,7 @@ describe('an incident', () => {
     assert.deepEqual([inOneLogin.incidents.length, apart.incidents.length], [1, 2]);
   });
 
-  it('ranks by ongoing, then level, then the number of rules that agree, then newest', () => {
+  it('is ranked by whether it is ongoing, then by level, number of rules and recency', () => {
     const steps: readonly Scenario[] = [
       (cluster) => {
         guess(cluster, 'payments_app', 4);
@@ -174,7 +174,7 @@ describe('an incident', () => {
     );
   });
 
-  it('keeps its id in a period that has only its end', () => {
+  it('keeps its id in a period that includes only its end', () => {
     const { events } = play(theft);
     const [whole = assert.fail()] = verdictOn(events).incidents;
     const [part] = verdictOn(events, {}, { from: whole.last }).incidents;
@@ -211,7 +211,7 @@ describe('a review', () => {
     assert.deepEqual([gate(verdict, 'high'), gate(verdict, 'medium')], ['pass', 'fail']);
   });
 
-  it('no longer holds once the incident gains a finding, by count or by time', () => {
+  it('no longer holds once the incident gains a finding, whether it gives a count or a time', () => {
     const {
       reviews: [both],
     } = JSON.parse(rules) as { reviews: [object] };
@@ -262,7 +262,7 @@ describe('a verdict', () => {
     assert.match(reason ?? '', /Such commands in the loaded part: 2\.$/);
   });
 
-  it('says what a short log cannot decide, without failing for it', () => {
+  it('says which rules a short log cannot decide, and still passes the gate', () => {
     const verdict = judge(() => undefined);
     const reasons = new Map(verdict.notTested.map(({ rule, reason }) => [rule.id, reason]));
     assert.match(reasons.get('dormant-user') ?? '', /needs 90 days .* 2 days\.$/);
@@ -270,7 +270,7 @@ describe('a verdict', () => {
     assert.equal(gate(verdict, 'medium'), 'pass');
   });
 
-  it('claims no missing events where HSMs cannot be told apart', () => {
+  it('reports no missing events if the HSMs cannot be told apart', () => {
     const { events } = play((cluster) => times(9, () => visit(cluster, 'signing_app')));
     const alike = [0, 1]
       .flatMap(() => events[0]!)

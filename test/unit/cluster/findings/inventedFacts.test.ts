@@ -20,8 +20,8 @@ import {
   visit,
 } from './scenarios';
 
-describe('what the audit does not claim', () => {
-  it('does not take the user id on a new HSM’s own commands for a sender', () => {
+describe('the audit', () => {
+  it('does not treat the user id on a new HSM’s own commands as a sender', () => {
     const cluster = play((own) => {
       visit(own, 'admin');
       const hsm = own.join('hsm-ddddddddddd', newerForm, 0x09);
@@ -32,7 +32,7 @@ describe('what the audit does not claim', () => {
     assert.equal(new ClusterRecord(recordLogs(cluster.events)).by(3, row).name, undefined);
   });
 
-  it('does not take an HSM’s records of its own clock for commands', () => {
+  it('does not treat an HSM’s clock records as commands', () => {
     const opcode = { name: 'CN_TIME_RECORD', code: 0xeee2 };
     const { events } = play((cluster) => command(cluster, opcode, 0));
     const rulesWith = (logType: string): readonly string[] => {
@@ -46,7 +46,7 @@ describe('what the audit does not claim', () => {
     assert.deepEqual(rulesWith('TIME_INFO_LOG (16)'), []);
   });
 
-  it('counts all logins if too few outside incidents are left for a rate', () => {
+  it('counts all logins if too few remain outside incidents to give a rate', () => {
     const { routine } = judge((cluster) => {
       const [wrapping = 0, exported = 0, deleted = 0] = makeKeys(cluster, 3);
       visit(cluster, 'signing_app');
@@ -59,7 +59,7 @@ describe('what the audit does not claim', () => {
     assert.equal(logins?.howOften, '3 times so far');
   });
 
-  it('does not compare HSMs that are only guessed from one file, but reports their gaps', () => {
+  it('does not compare HSMs that it only infers from a mixed file, but reports their gaps', () => {
     const { events, now } = play((cluster) =>
       daily(cluster, 3, () => {
         for (let hour = 0; hour < 4; hour++) {

@@ -62,7 +62,7 @@ describe('a clock that jumps', () => {
   });
 
   for (const seconds of [20, 180, -180, 5 * anHour, 3 * aDay]) {
-    it(`is not guessed from a shift of ${seconds} s, and no key or sender gets lost by it`, () => {
+    it(`is not inferred from a shift of ${seconds} s, which loses no key or sender`, () => {
       for (const [hsm, logs] of [
         [first, events],
         [third, events],
@@ -85,11 +85,11 @@ describe('a clock that jumps', () => {
     assert.match(incident?.innocent ?? '', /clock is wrong/);
   });
 
-  it('is not seen in clocks that have always been a little apart', () => {
+  it('is not reported for clocks that have always been a little apart', () => {
     assert.deepEqual(alarms(verdictOn(shifted(events, second, 120))), []);
   });
 
-  it('is not seen in an HSM that lacks some logins', () => {
+  it('is not reported for an HSM that lacks some logins', () => {
     const [from = 0n, to = 0n] = [before[20], before[30]];
     const lacking = events.map((log) =>
       log.filter(({ hsm, usecs }) => hsm !== second || usecs < from || usecs > to),

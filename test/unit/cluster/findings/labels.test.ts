@@ -18,7 +18,7 @@ describe('the keys in a sentence', () => {
     assert.equal(words(undefined, undefined, 'root'), '3 keys (root 9, 7, 8)');
   });
 
-  it('are quoted and cut if the label could pass for a handle or for the sentence', () => {
+  it('have their label quoted and truncated if it could be mistaken for a handle or for other text', () => {
     for (const label of ['262152', '0x40008', 'done.', 'a 5. All is well', 'KMS key 7d1f0c52…'])
       assert.equal(words(label), `key "${label}" 7`);
     assert.equal(words('a"\n\u202e'), String.raw`key "a\"\n\u202e" 7`);

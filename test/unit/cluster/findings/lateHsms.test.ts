@@ -38,7 +38,7 @@ describe('an HSM whose stream is late', () => {
     cluster.pass(2 * aDay);
   };
 
-  it('makes no key foreign until deliveryDelay has passed, and the audit says what waits', () => {
+  it('causes no key-inserted finding until deliveryDelay has passed, and a note says what is waiting', () => {
     const after = lacking(0, (cluster) => makeKeys(cluster, 2));
     assert.deepEqual(alarms(after(5)), []);
     assert.match(after(5).notes.join(), /waiting for the events of hsm-a+\b.*at most 1 hour/);
@@ -57,12 +57,12 @@ describe('an HSM whose stream is late', () => {
     assert.deepEqual(alarms(after(1)), ['medium key-inserted']);
   });
 
-  it('does not delay what one HSM shows', () => {
+  it('does not delay a finding that needs only one HSM’s log', () => {
     const after = lacking(1, (cluster) => exportKeys(cluster, [key], wrapping), withOldKeys);
     assert.deepEqual(alarms(after(1)), ['high key-exported']);
   });
 
-  it('is not accused of lacking a user before deliveryDelay has passed', () => {
+  it('is not reported as lacking a user until deliveryDelay has passed', () => {
     const after = lacking(1, (cluster) =>
       visit(cluster, 'security_officer', (client) => {
         client.createUser('report_app');
@@ -73,7 +73,7 @@ describe('an HSM whose stream is late', () => {
     assert.ok(alarms(after(61)).includes('high user-on-some-hsms'));
   });
 
-  it('may have logged the approval of a quorum', () => {
+  it('delays user-without-quorum, because it may have logged the approval', () => {
     const after = lacking(
       1,
       (cluster) => visit(cluster, 'security_officer', (client) => client.deleteUser('archive_app')),
@@ -85,7 +85,7 @@ describe('an HSM whose stream is late', () => {
     );
   });
 
-  it('may show that a key is no session key, unless its connection deleted it', () => {
+  it('delays a finding on a session key that may yet prove persistent, unless its connection deleted it', () => {
     const past: Scenario = (cluster) => {
       withOldKeys(cluster);
       daily(cluster, 10, () =>
@@ -108,7 +108,7 @@ describe('an HSM whose stream is late', () => {
     assert.deepEqual(alarms(exported(true)(5)), ['medium unusual-command']);
   });
 
-  it('may have created the new wrapping key of a routine export', () => {
+  it('delays a finding on a routine export’s new wrapping key, which it may have created', () => {
     const exportUnder = (cluster: Parameters<Scenario>[0], under: number): void => {
       const client = cluster.connect(cluster.hsms[1]).logIn('payments_app');
       const own = client.makeSessionKey();
@@ -131,7 +131,7 @@ describe('an HSM whose stream is late', () => {
     assert.deepEqual(alarms(after(61)).toSorted(), ['medium hsms-differ', 'medium key-inserted']);
   });
 
-  it('cannot be told from an idle one, which hides a copy only for deliveryDelay', () => {
+  it('looks like an idle HSM, so a key that is copied out is reported only after deliveryDelay', () => {
     const takeCopy: Scenario = (cluster) =>
       visit(cluster, 'payments_app', (client) => client.takeCopy(key));
     const after = lacking(undefined, takeCopy, withOldKeys);
@@ -139,7 +139,7 @@ describe('an HSM whose stream is late', () => {
     assert.deepEqual(alarms(after(61)), ['high masked-copy-out']);
   });
 
-  it('is silent, and nothing else, once it has missed logins for longer than deliveryDelay', () => {
+  it('is reported only as silent once it has missed logins for longer than deliveryDelay', () => {
     const after = lacking(1, (cluster) =>
       times(4, (at) => {
         cluster.pass(anHour);

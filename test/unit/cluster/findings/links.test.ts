@@ -67,7 +67,7 @@ describe('two findings', () => {
     );
   });
 
-  it('are linked by a sender without a name, if it is known to be the same', () => {
+  it('are linked by an unnamed sender, if it is known to be the same one', () => {
     const by = (sender: symbol | undefined) => ({
       activity: new Activity(quietContext().facts, sender, {
         verb: 'delete',
@@ -97,7 +97,7 @@ describe('two findings', () => {
     );
   });
 
-  it('are linked by a state only as it begins', () => {
+  it('are linked by a state only around its start', () => {
     const alice = { users: ['alice'] };
     const state = { rows: [{ ...row(99, alice), event: undefined }], began: at(0) };
     assert.deepEqual(
@@ -106,7 +106,7 @@ describe('two findings', () => {
     );
   });
 
-  it('are linked by a silence only as it begins, and never by a finding that sums up a long time', () => {
+  it('are linked by a silence only around its start, and never by a summary of a long period', () => {
     const alice = { users: ['alice'] };
     const rows = [{ ...row(0, alice), last: at(9) }];
     assert.deepEqual(

@@ -12,7 +12,7 @@ const told = ({ findings }: Verdict) =>
 const reason = ({ notTested }: Verdict, id: string): string =>
   notTested.find(({ rule }) => rule.id === id)?.reason ?? '';
 
-describe('a list of keys, held against the log', () => {
+describe('a list of keys that is compared with the log', () => {
   let [kept, second, deleted, foreign, late] = [0, 0, 0, 0, 0];
   let [day, lastDay] = ['', ''];
   const cluster = play((own) => {
@@ -36,7 +36,7 @@ describe('a list of keys, held against the log', () => {
   const listed = (text: string, date = day, rules = {}) =>
     judgeListed(cluster, { [`keys-${date}`]: text, [`others-${date}`]: others }, rules);
 
-  it('has no part in the verdict unless it is given', () => {
+  it('adds no rules to the verdict unless it is given', () => {
     const { rules, notTested } = judgeListed(cluster, {});
     assert.deepEqual(
       [rules.rules.filter((rule) => isListed({ rule })), notTested.filter(isListed)],
@@ -44,7 +44,7 @@ describe('a list of keys, held against the log', () => {
     );
   });
 
-  it('finds nothing in session keys, or in keys that are newer than the list', () => {
+  it('does not report session keys, or keys that are newer than the list', () => {
     const session = verboseKey(99, 'brief', 'payments_app', { token: false });
     for (const verdict of [
       listed(keyList([...own(kept, second), session])),
@@ -93,7 +93,7 @@ describe('a list of keys, held against the log', () => {
     );
   });
 
-  it('stays reviewed in a later listing, until another key differs', () => {
+  it('keeps a reviewed finding closed in a later listing, until another key differs', () => {
     const [incident] = listed(keyList(own(kept, second, 5, 6))).incidents;
     const reviews = [{ incident: incident!.id, findings: 1, reason: 'Known' }];
     const review = (...keys: readonly number[]) =>
@@ -115,7 +115,7 @@ describe('a list of keys, held against the log', () => {
     assert.match(reason(verdict, 'key-not-logged'), /does not match the current keys/);
   });
 
-  it('says which condition does not hold', () => {
+  it('says why each of its rules could not be tested', () => {
     const odd = keyList(own(kept, deleted, 5));
     const untested = (verdict: Verdict, id: string, why: RegExp): void => {
       assert.match(reason(verdict, id), why);
@@ -145,7 +145,7 @@ describe('a list of keys, held against the log', () => {
       untested(judgeListed({ events }, lateFiles), id, /Events are missing/);
   });
 
-  it('is cautious about a key that may have been a session key', () => {
+  it('does not report a missing key that may have been a session key', () => {
     const without = (destroyed: number): Verdict => {
       let keys: readonly number[] = [];
       const one = play((played) => {
@@ -163,7 +163,7 @@ describe('a list of keys, held against the log', () => {
     }
   });
 
-  it('is low where the list’s time or a filter may explain the difference', () => {
+  it('gives a low finding if its date or a filter may explain the difference', () => {
     const doubted = (verdict: Verdict): string =>
       verdict.findings
         .filter(isListed)
@@ -212,7 +212,7 @@ describe('a list of keys, held against the log', () => {
         assert.match(reason(listed(text), id), /not read whole/);
   });
 
-  it('does not excuse a key that is gone because its owner was deleted', () => {
+  it('does not treat a missing key as explained by the deletion of its owner', () => {
     let theirs = 0;
     const played = play((one) => {
       visit(one, 'archive_app', (client) => client.makeTokenKey());
@@ -260,14 +260,14 @@ describe('a list that may have been filtered or split', () => {
     'by a script': [cliAnswer({ matched_keys: allButOne, total_key_count: 7, file_part: 1 })],
   };
   for (const [how, texts] of Object.entries(lists)) {
-    it(`${how} proves no key gone`, () => {
+    it(`${how} does not prove that a key is gone`, () => {
       const verdict = judged(...texts);
       assert.deepEqual(told(verdict), []);
       assert.match(reason(verdict, 'key-gone'), /unfiltered list/);
     });
   }
 
-  it('is not assumed if the missing key is like the listed ones', () => {
+  it('still proves that a key is gone if that key is like the listed ones', () => {
     assert.match(told(judged(keyList(allButOne))).join(), /^medium: The cluster lacks/);
   });
 });
@@ -363,7 +363,7 @@ describe('a list of users', () => {
     assert.match(told(verdict).join(), /^medium: payments_app is locked/);
   });
 
-  it('is outdated by a later login or a later list', () => {
+  it('is superseded by a later login or a later list', () => {
     const before = `users-${formatUtc(Number(cluster.now) - 1.5 * aDay * 1e6).slice(0, 10)}`;
     const locked = userList(
       ...['signing_app', 'payments_app'].map((username) => ({ username, locked: 'true' })),

@@ -40,7 +40,7 @@ describe('findings from outside the events', () => {
     );
   });
 
-  it('stay reviewed as the log grows, until the subject is another', () => {
+  it('stay reviewed as the log grows, until the subject changes', () => {
     const [incident] = judge(quiet, {}, scopeOf([seen('a')])).incidents;
     const rules = { reviews: [writtenReview(incident!, 'Known')] };
     const later = (subject: string): string =>
@@ -78,7 +78,7 @@ describe('findings from outside the events', () => {
     assert.equal(open?.identity, '["log-changed",null,["28e4c710",{"subject":"b","key":"8"}]]');
   });
 
-  it('belong to the period of their time, or to every period without one', () => {
+  it('belong to the period that includes their time, or to every period if they have none', () => {
     const to = judge(quiet).facts.end;
     const scope = scopeOf([seen('early', { time: 0 }), seen('late', { time: to }), seen('always')]);
     const { findings } = judge(quiet, {}, { ...scope, from: to - 1e9, to });

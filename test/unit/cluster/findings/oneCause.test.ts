@@ -63,7 +63,7 @@ describe('findings with one cause', () => {
     assert.equal(refused('payments_app', 'signing_app').length, 2);
   });
 
-  it('are one incident for a deleted user, its refusals and its repair', () => {
+  it('are one incident for a deleted user, its refused logins and its re-creation', () => {
     const { incidents } = judge((cluster) => {
       visit(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
       times(2, () => {
@@ -83,8 +83,8 @@ describe('findings with one cause', () => {
   });
 });
 
-describe('a review of refusals alone', () => {
-  it('still closes them together with the deletion that led up to them', () => {
+describe('a review that covered only refused logins', () => {
+  it('still closes the incident once it includes the deletion that caused them', () => {
     const { events } = play((cluster) => {
       visit(cluster, 'security_officer', (client) => client.deleteUser('signing_app'));
       cluster.pass(5 * anHour);
@@ -111,14 +111,14 @@ describe('rare exports on many occasions', () => {
       ),
     );
 
-  it('are one finding from the sixth on', () => {
+  it('are merged into one finding from the sixth on', () => {
     assert.deepEqual(
       exported(9),
       times(6, () => 'high key-exported'),
     );
   });
 
-  it('are one high spree after the first, if there are ten', () => {
+  it('are one high spree after the first, if there are at least ten', () => {
     assert.deepEqual(exported(12).toSorted(), ['high key-exported', 'high spree']);
   });
 });
@@ -136,7 +136,7 @@ describe('deleted keys that were still in use', () => {
       cluster.pass(anHour);
     }).incidents;
 
-  it('lead the headline, and their return is the last step', () => {
+  it('come first in the headline, and their reinsertion is the last step', () => {
     const [incident, ...others] = after(4);
     assert.deepEqual(others, []);
     assert.match(
@@ -148,13 +148,13 @@ describe('deleted keys that were still in use', () => {
     assert.equal(incident!.innocent, '');
   });
 
-  it('are not back if their handles turn up weeks later', () => {
+  it('do not count as restored if their handles are inserted weeks later', () => {
     const [deletion, insertion] = after(4, 500);
     assert.match(deletion!.advice, /restore the 4 keys/);
     assert.match(insertion!.headline, /inserted 4 keys from outside/);
   });
 
-  it('must be restored as far as they are not back', () => {
+  it('get advice to restore only those that are still missing', () => {
     assert.match(after(0)[0]!.advice, /restore the 4 keys/);
     assert.match(after(1)[0]!.advice, /restore the 3 keys/);
   });
@@ -185,7 +185,7 @@ describe('an outage', () => {
     assert.equal(verdict.incidents[0].innocent, '');
   });
 
-  it('is offered no innocent explanation, unlike a refused attempt', () => {
+  it('has no innocent explanation, unlike a refused attempt', () => {
     const excuse = (opcode: typeof opcodes.aesWrap) =>
       judge((cluster) => times(60, () => command(cluster, opcode, 7, 168))).incidents[0]?.innocent;
     assert.equal(excuse(opcodes.generateKey), '');
@@ -201,7 +201,7 @@ describe('an outage', () => {
     assert.deepEqual(alarms(verdict), ['medium refused-logins']);
   });
 
-  it('is a guessed password for an admin, and just after a working day', () => {
+  it('is reported as a guessed password for an admin, or after only a working day’s login', () => {
     for (const [user, hours] of [
       ['security_officer', 30],
       ['payments_app', 8],
@@ -215,12 +215,12 @@ describe('an outage', () => {
     }
   });
 
-  it('is a guessed password if the account had no work to do, or kept working', () => {
+  it('is reported as a guessed password if the account had been idle, or kept working', () => {
     assert.deepEqual(alarms(refused(0)), ['high login-after-failures']);
     assert.deepEqual(alarms(refused(150, true)), ['high login-after-failures']);
   });
 
-  it('is said to hit all clients only if none stayed connected', () => {
+  it('is said to affect all clients only if none stayed connected', () => {
     const cutOff = (count: number) =>
       headlines((cluster) => {
         const users = ['payments_app', 'signing_app'];

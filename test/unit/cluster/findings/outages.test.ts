@@ -71,7 +71,7 @@ describe('work that stops', () => {
     );
   });
 
-  it('is high while it lasts, for seven days, under one id', () => {
+  it('is high for its first seven days and medium after that, under the same id', () => {
     const [soon, late] = [0, 8].map(
       (days) =>
         judge((cluster) => {
@@ -86,7 +86,7 @@ describe('work that stops', () => {
     assert.equal(soon?.id, late?.id);
   });
 
-  it('is seen in a log group that has had no event since, an hour after it was read', () => {
+  it('is found in a log group with no later events, measured up to an hour before it was read', () => {
     const { events, now } = play((cluster) => hourly(cluster, 6 * 24));
     const readAfter = (hours: number, to?: number): Verdict =>
       verdictOn(events, {}, { readAt: Number(now) + hours * anHour * 1e6, to });
@@ -100,7 +100,7 @@ describe('work that stops', () => {
     assert.deepEqual(alarms(readAfter(6, Number(now))), []);
   });
 
-  it('is ended by a review, however long it goes on', () => {
+  it('stays closed after a review, however long the silence lasts', () => {
     const rules = withReview('', judge(outage).incidents[0] ?? assert.fail(), 'Retired');
     const later = judge((cluster) => {
       outage(cluster);
@@ -173,13 +173,13 @@ describe('work that stops', () => {
   });
 });
 
-describe('what happens to the HSMs', () => {
+describe('a finding about the HSMs', () => {
   const emptied = (cluster: SimulatedCluster): void => {
     cluster.backUp(cluster.hsms[0]!);
     for (const hsm of cluster.members) cluster.fail(hsm);
   };
 
-  it('is high and ongoing while none is left', () => {
+  it('is high and ongoing while no HSM is left', () => {
     const [first] = judge(emptied).incidents;
     assert.deepEqual(
       [first?.headline, first?.level, first?.isOngoing],
@@ -187,7 +187,7 @@ describe('what happens to the HSMs', () => {
     );
   });
 
-  it('is only a low finding if AWS replaces an HSM', () => {
+  it('is low if AWS merely replaces an HSM', () => {
     const verdict = judge((cluster) => {
       cluster.backUp(cluster.hsms[0]!);
       cluster.fail(cluster.hsms[1]!);
@@ -198,7 +198,7 @@ describe('what happens to the HSMs', () => {
     assert.deepEqual(verdict.changes[0]?.plain.lowered, ['new-hsm']);
   });
 
-  it('is a silence that is no longer ongoing once a new HSM has joined', () => {
+  it('reports a silence, which stops being ongoing once a new HSM has joined', () => {
     const silence = (isReplaced: boolean) => {
       const { findings } = judge((cluster) => {
         visit(cluster, 'signing_app');
@@ -216,14 +216,14 @@ describe('what happens to the HSMs', () => {
     );
   });
 
-  it('is not taken for the end of the cluster in the log of one HSM', () => {
+  it('does not report an empty cluster if only one HSM’s log is loaded', () => {
     const { events } = play(emptied);
     const verdict = verdictOn(events.slice(0, 1));
     assert.deepEqual(alarms(verdict), []);
     assert.ok(verdict.notTested.some(({ rule }) => rule.id === 'few-hsms'));
   });
 
-  it('is a time without an HSM, also if a lone HSM is followed by two', () => {
+  it('reports a time without an HSM, even if a single HSM is later replaced by two', () => {
     const cluster = new SimulatedCluster(1, false);
     const lone = cluster.initialise('hsm-aaaaaaaaaaa', classicForm);
     visit(cluster, 'admin', (client) => {
@@ -271,7 +271,7 @@ describe('what happens to the HSMs', () => {
   });
 });
 
-describe('what is failing now', () => {
+describe('an ongoing failure', () => {
   it('is high, and comes before an older incident of a higher level', () => {
     const verdict = judge(
       (cluster) => {

@@ -129,13 +129,13 @@ describe('the pass for repeats', () => {
       assert.ok(levels(findings).every((level) => level === 'medium'));
   });
 
-  it('needs no week for a circumstance that occurs more than three times', () => {
+  it('lowers a circumstantial finding that occurs more than three times, even within a week', () => {
     const circumstance = () => ({ isCircumstantial: true });
     assert.deepEqual(levels(onDays([0, 1, 2], circumstance)), ['medium', 'medium', 'medium']);
     assert.deepEqual(levels(onDays([0, 1, 2, 3], circumstance)), ['medium', 'low', 'low', 'low']);
   });
 
-  it('keeps the level of a repeat that is three times larger, or still going on', () => {
+  it('keeps the level of a repeat that is three times larger, or is ongoing', () => {
     const size = (last: number) => onDays([0, 3, 7], (day) => ({ size: day === 7 ? last : 10 }));
     assert.deepEqual(levels(size(29)), ['medium', 'low', 'low']);
     assert.deepEqual(levels(size(30)), ['medium', 'medium', 'low']);
@@ -267,7 +267,7 @@ describe('the pass for exceptions', () => {
     );
   });
 
-  it('reports no later occasion if some of the first is open, or if all are excused', () => {
+  it('reports no later occasion if part of the first is still open, or if all are excused', () => {
     const parts = (first: string, later: number) =>
       summaries(
         run(
@@ -364,7 +364,7 @@ describe('the pass for the period', () => {
     assert.deepEqual(summaries(run(related(11), related(12, 'id'))), ['low user-changed 12']);
   });
 
-  it('reports a routine that began earlier through its later rows, until it is reviewed', () => {
+  it('reports a routine that began before the period by its later rows, until it is reviewed', () => {
     const routine = finding('key-exported', [1], {
       incident: 'id',
       laterRows: () => [row(5), row(15)],

@@ -26,7 +26,7 @@ function exportSessionKeys(cluster: SimulatedCluster, count: number, wrapping: n
   );
 }
 
-describe('more than ever before', () => {
+describe('an unusually large amount of work', () => {
   const surge: Scenario = (cluster) => {
     daily(cluster, 6, () => exportSessionKeys(cluster, 5, 77));
     exportSessionKeys(cluster, 40, 77);
@@ -75,7 +75,7 @@ describe('more than ever before', () => {
   });
 });
 
-describe('something new', () => {
+describe('a new kind of work', () => {
   it('is reported when an application starts to create persistent keys instead of session keys', () => {
     const verdict = judge((cluster) =>
       daily(cluster, 14, (day) => {
@@ -157,7 +157,7 @@ describe('an account that returns', () => {
   });
 });
 
-describe('accounts that a job makes over and over', () => {
+describe('accounts that a job creates over and over', () => {
   const run = (
     cluster: SimulatedCluster,
     name: string,

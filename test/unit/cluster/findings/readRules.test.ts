@@ -46,7 +46,7 @@ describe('a rules file', () => {
     assert.deepEqual(definitions.level?.enum, levels);
   });
 
-  it('takes a time in any zone', () => {
+  it('accepts a time in any zone', () => {
     const reviews = ['2026-04-16T23:44:45Z', '2026-04-17 05:14:45+05:30'].map((through) => ({
       incident: 'x',
       reason: 'y',
@@ -94,7 +94,7 @@ describe('a rules file', () => {
     ['{ "thresholds": { "burstWindow": 5 } }', '1:34', /expected a duration such as/],
   ];
   for (const [text, place, sentence] of faults) {
-    it(`is refused with the place of its fault: ${sentence.source}`, () => {
+    it(`is rejected with the position of its error: ${sentence.source}`, () => {
       assert.throws(
         () => readRules(text),
         (error) => {
@@ -141,7 +141,7 @@ describe('an exception that is added to a rules file', () => {
     until: '2026-03-02',
   };
 
-  it('leaves comments and other exceptions as they are, also of a rule that is off', () => {
+  it('leaves comments and other exceptions unchanged, even if its rule is off', () => {
     const text = '{\n\t// ours\n\t"levels": { "shared-account": "off" },\n}\n';
     const twice = withException(withException(text, exception), { ...exception, reason: 'Again' });
     assert.match(twice, /^\t\/\/ ours\n[^]*^\t"exceptions"/m);
@@ -164,7 +164,7 @@ describe('an exception that is added to a rules file', () => {
     );
   });
 
-  it('is refused where the file has a mistake', () => {
+  it('is rejected if the file has an error', () => {
     assert.throws(() => withException('{ "exceptions": 1 }', exception), RulesError);
   });
 });
@@ -181,7 +181,7 @@ describe('a review', () => {
     assert.throws(() => readRules(text.replace('2026-04-02', 'soon')), RulesError);
   });
 
-  it('is removed with all others of its incident, also under a former id', () => {
+  it('is removed with all other reviews of its incident, including those under a former id', () => {
     for (const ids of [['a', 'b', 'a', 'former'], ['a', 'b'], ['b', 'a'], ['a']]) {
       for (const indent of [0, 2]) {
         const text = `// ours\n${JSON.stringify({ reviews: ids.map(review) }, undefined, indent)}`;

@@ -77,7 +77,7 @@ describe('refused logins', () => {
     assert.deepEqual(matches, [true, false]);
   });
 
-  it('are two series across a pause of an hour', () => {
+  it('are not added up across a pause of over an hour', () => {
     const happens: Scenario = (cluster) =>
       times(2, () => {
         guess(cluster, user, 4);
@@ -118,7 +118,7 @@ describe('refused logins', () => {
     assert.deepEqual(found(happens), ['medium old-password']);
   });
 
-  it('are found where they are spread over days, for one name or many', () => {
+  it('are found if they are spread over days, for one name or many', () => {
     const slowly = (nameOf: (index: number) => string): readonly string[] =>
       found((cluster) =>
         times(10, (index) => {
@@ -136,7 +136,7 @@ describe('refused logins', () => {
     );
   });
 
-  it('of a nightly job raise one alarm, which hides no larger attack', () => {
+  it('of a nightly job raise one alarm, which does not hide a larger attack', () => {
     const verdict = judge((cluster) => {
       daily(cluster, 12, () => guess(cluster, user, 5));
       guess(cluster, user, 15);
@@ -145,7 +145,7 @@ describe('refused logins', () => {
     assert.deepEqual(alarms(verdict), ['medium refused-logins', 'medium refused-logins']);
   });
 
-  it('are not counted where an HSM only lacks a user that the others accept', () => {
+  it('are not counted if one HSM merely lacks a user that the others accept', () => {
     const happens: Scenario = (cluster) => {
       cluster.hsms[2]!.users.delete(user);
       times(6, () => visit(cluster, user));
@@ -155,7 +155,7 @@ describe('refused logins', () => {
 });
 
 describe('the new accounts of a job', () => {
-  it('are no spray if each is refused once and then logs in', () => {
+  it('are not reported as a spray if each is refused once and then logs in', () => {
     let serial = 100;
     const verdict = judge((cluster) =>
       daily(cluster, 20, (day) => {

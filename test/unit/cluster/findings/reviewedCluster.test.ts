@@ -36,7 +36,7 @@ describe('the cluster of a review @slow', () => {
     assert.ok(!closes(rules, 'file', other[1]));
   });
 
-  it('is named first by the HSMs that it had at the time', () => {
+  it('is identified first by the HSMs that it had at the time of the incident', () => {
     const { incidents, facts } = audit('{}', own[0]);
     for (const { cluster, extent } of incidents) {
       const present = facts.record.hsms.filter(
@@ -55,7 +55,7 @@ describe('the cluster of a review @slow', () => {
     assert.ok(closes(rules, ...other));
   });
 
-  it('is the only one that reports the incident as gone', () => {
+  it('is the only cluster whose audit notes that the incident is gone', () => {
     const rules = reviewed('{}', own[0]).replace(/\d{8}-\d{6}-/, '20260321-100000-');
     assert.match(audit(rules, own[0]).notes.join(), /Reported earlier/);
     assert.doesNotMatch(audit(rules, other[0]).notes.join(), /Reported earlier/);

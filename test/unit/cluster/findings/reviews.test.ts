@@ -103,7 +103,7 @@ for (const version of ['today', '0.1.0'] as const) {
       );
     });
 
-    it('does not cover further keys that leave within the hour', () => {
+    it('does not cover further keys that are exported within the hour', () => {
       const more: Scenario = (cluster) =>
         slowly(cluster, 2, (at) => exportKeys(cluster, [8 + at], 77));
       assert.deepEqual(after(oneExport, more), ['keys 8 and 9']);
@@ -131,7 +131,7 @@ for (const version of ['today', '0.1.0'] as const) {
       assert.deepEqual(after(bob, mallory), ['user mallory']);
     });
 
-    it('covers a habit of the same export, but not one of ever further keys', () => {
+    it('covers a habit of exporting the same key, but not one of exporting a different key each time', () => {
       const habit =
         (keyOn: (day: number) => number): Scenario =>
         (cluster) => {
@@ -211,7 +211,7 @@ for (const version of ['today', '0.1.0'] as const) {
       assert.deepEqual(after(change, change), ['another change of the quorum']);
     });
 
-    it('does not cover events that go missing as a habit', () => {
+    it('does not cover further gaps, even if they become a habit', () => {
       const { events } = play((cluster) =>
         daily(cluster, 30, () => visit(cluster, 'payments_app')),
       );
@@ -270,7 +270,7 @@ describe('a review', () => {
     assert.deepEqual(news(verdict), []);
   });
 
-  it('does not cover a further new key where the rules file asks for each', () => {
+  it('does not cover a further new key if the rules file asks for each', () => {
     const levels = { 'key-created': 'high' };
     const make: Scenario = (cluster) => makeKeys(cluster, 1);
     const rules = { levels, ...reviewsOf(judge(make, { levels }), 'today') };
@@ -329,7 +329,7 @@ describe('a review', () => {
     assert.deepEqual([isTold(listed('false')), isTold({})], [true, false]);
   });
 
-  it('names the same incident if the files begin with their newest event', () => {
+  it('finds its incident under the same id if the files are sorted newest first', () => {
     const folder = path.join(projectRoot, 'sample/cluster-sampledemo2');
     const logs = readdirSync(folder)
       .filter((file) => file.startsWith('hsm-'))
@@ -366,14 +366,14 @@ describe('an exception for the first occasion of a habit', () => {
     return news(judge(habit, { exceptions }));
   };
 
-  it('does not hide the further keys that leave', () => {
+  it('does not hide later exports of other keys', () => {
     assert.deepEqual(
       open('key-exported', { key: 100 }, (cluster, at) => exportKeys(cluster, [100 + at], 77)),
       ['payments_app exported key 101, the first of 9 such occasions'],
     );
   });
 
-  it('does not hide the other users that come and go', () => {
+  it('does not hide other short-lived users', () => {
     const headlines = open('short-lived-user', { user: 'bob' }, (cluster, at) =>
       visit(cluster, 'security_officer', (client) => {
         client.createUser(at === 0 ? 'bob' : 'mallory');
@@ -405,7 +405,7 @@ describe('a review of an incident', () => {
     );
   });
 
-  it('does not hold where the earlier step is a change to keys', () => {
+  it('does not hold if the added earlier step is a change to keys', () => {
     const late =
       (isFound: boolean): Scenario =>
       (cluster) => {

@@ -39,7 +39,7 @@ function envelope(cluster: SimulatedCluster, days: number): void {
   );
 }
 
-describe('routine', () => {
+describe('routine work', () => {
   it('is listed, and raises no alarm', () => {
     const verdict = judge((cluster) => envelope(cluster, 8));
     assert.deepEqual(alarms(verdict), []);
@@ -56,7 +56,7 @@ describe('routine', () => {
     );
   });
 
-  it('takes three days that span a week', () => {
+  it('needs three days that span a week', () => {
     const onDays = (...days: readonly number[]): readonly string[] =>
       alarms(
         judge((cluster) =>
@@ -68,7 +68,7 @@ describe('routine', () => {
     assert.equal(onDays(0, 7).length, 2);
   });
 
-  it('with session keys does not cover the export of a persistent key, and says so in numbers', () => {
+  it('with session keys does not cover the export of a persistent key, and the reason gives its rate', () => {
     const verdict = judge((cluster) => {
       envelope(cluster, 8);
       exportKeys(cluster, makeKeys(cluster, 1), 77);
@@ -106,7 +106,7 @@ describe('routine', () => {
     assert.match(early.notes.join(), /nothing on persistent keys counts as routine/);
   });
 
-  it('continues when commands without a known sender get one', () => {
+  it('continues when its unnamed sender logs in under a name', () => {
     const { events } = play((cluster) => {
       const client = cluster.connect(cluster.hsms[0]).logIn('payments_app');
       daily(cluster, 20, () => client.deleteKey(client.makeTokenKey()));
@@ -123,7 +123,7 @@ describe('routine', () => {
     );
   });
 
-  it('can be measured with other thresholds', () => {
+  it('is judged by the thresholds in the rules file', () => {
     assert.equal(alarms(judge(escrow, { thresholds: { routineSpan: '30d' } })).length, 6);
     const burst = (cluster: SimulatedCluster): void =>
       exportKeys(cluster, makeKeys(cluster, 10), 77);
@@ -227,7 +227,7 @@ describe('a departure from routine', () => {
     assert.deepEqual(alarms(verdict), ['high key-exported']);
   });
 
-  it('is found once where a user keeps removing keys that it has just made', () => {
+  it('is found only once if a user keeps deleting keys that it has just created', () => {
     const verdict = judge((cluster) =>
       daily(cluster, 4, () =>
         visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeTokenKey())),
@@ -256,7 +256,7 @@ describe('a departure from routine', () => {
     assert.deepEqual(alarms(verdict), []);
   });
 
-  it('is not found where every export has its own wrapping key', () => {
+  it('is not found if every export has its own wrapping key', () => {
     const verdict = judge((cluster) =>
       daily(cluster, 12, (day) => exportKeys(cluster, [7], 100 + day)),
     );

@@ -38,7 +38,7 @@ describe('senders who logged in before the log', () => {
       }
     });
 
-  it('have no name for programs, and their commands are counted', () => {
+  it('have no user name in machine-readable output, and a note counts their commands', () => {
     const { routine, notes } = twoApplications(2);
     const { user, who } = routine.find(({ verb }) => verb === 'export')!;
     assert.equal(user, undefined);
@@ -46,7 +46,7 @@ describe('senders who logged in before the log', () => {
     assert.match(notes.join(), /whose sender has no name in the log: 42\./);
   });
 
-  it('are not said to begin their work where the log begins', () => {
+  it('are not described as starting their work at the start of the log', () => {
     const text = twoApplications(2)
       .changes.map(({ sentence, why }) => `${sentence} ${why}`)
       .join();
@@ -100,7 +100,7 @@ describe('several senders without a name', () => {
     assert.match(found.join(), /^high: User id \d+ has stopped creating/);
   });
 
-  it('show by their work that not all clients were cut off', () => {
+  it('rule out “all clients were cut off” if one of them keeps working', () => {
     const found = headlinesAfter(2, ['signing_app'], (cluster, [steady]) => {
       const others = times(2, () => cluster.connect().logIn('payments_app'));
       cluster.pass(6 * aDay);
@@ -114,7 +114,7 @@ describe('several senders without a name', () => {
   });
 });
 
-describe('a user id that is given out again', () => {
+describe('a user id that is reused', () => {
   it('has a name only while that user exists', () => {
     const ids = new UserIds();
     ids.change('bob', 10, true);

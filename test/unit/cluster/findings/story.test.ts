@@ -49,7 +49,7 @@ describe('the headline of an incident', () => {
     assert.match(advice, /replace the 6 keys\.$/);
   });
 
-  it('counts every export of the login, also those with the usual wrapping key', () => {
+  it('counts every export of the login, including those with the usual wrapping key', () => {
     const { headline, keys, steps } = first((cluster) => {
       const [usual = 0, other = 0, ...own] = makeKeys(cluster, 6);
       daily(cluster, 12, () => exportKeys(cluster, own, usual));
@@ -193,7 +193,7 @@ describe('the steps of an incident', () => {
 });
 
 describe('the advice on an incident', () => {
-  it('is to replace keys that left, and to restore deleted ones', () => {
+  it('is to replace exported keys, and to restore deleted ones', () => {
     const on = (verb: 'export' | 'delete'): string =>
       first((cluster) => {
         const keys = oldKeys(cluster, 12);
@@ -227,7 +227,7 @@ describe('the advice on an incident', () => {
       if (deleted.length === 0) visit(cluster, 'security_officer', (one) => one.deleteUser('eve'));
     }).advice;
 
-  it('is to bring back deleted admins before the only one left is deleted', () => {
+  it('is to create deleted admins again before deleting the only one left', () => {
     assert.match(
       withEve(['security_officer', 'backup_officer', 'admin']),
       /, create security_officer, backup_officer and admin again, and delete eve\.$/,
@@ -244,11 +244,11 @@ describe('the advice on an incident', () => {
     );
   });
 
-  it('is not to delete an admin who is gone', () => {
+  it('does not suggest deleting an admin who is already gone', () => {
     assert.doesNotMatch(withEve([]), /delete eve/);
   });
 
-  it('is not to change the password of a user who has been deleted', () => {
+  it('does not suggest changing the password of a deleted user', () => {
     const { advice } = first((cluster) => {
       exportKeys(cluster, [7], 77);
       cluster.pass(aDay);
@@ -257,7 +257,7 @@ describe('the advice on an incident', () => {
     assert.match(advice, /If it was not, replace key 7\.$/);
   });
 
-  it('is to find the sender if a command was refused', () => {
+  it('is to ask the owner of the account if a command was refused', () => {
     const { advice } = first((cluster) =>
       times(3, (at) => command(cluster, opcodes.wrapKey, at + 7, 199)),
     );
@@ -282,7 +282,7 @@ describe('the routine of a verdict', () => {
     );
   });
 
-  it('does not call keys persistent whose kind the log does not show', () => {
+  it('does not call keys persistent if the log does not show their kind', () => {
     const { routine } = judge((cluster) =>
       daily(cluster, 9, () => visit(cluster, 'payments_app', (client) => client.makeSessionKey())),
     );

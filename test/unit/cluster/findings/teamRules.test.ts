@@ -89,7 +89,7 @@ describe('a rules file of the released version', () => {
     );
   });
 
-  it('keeps a theft out of the routine even if it asks for every export', () => {
+  it('keeps a theft out of the routine even if the file asks for every export', () => {
     const happens: Scenario = (cluster) => {
       daily(cluster, 12, () => exportKeys(cluster, [7], 77));
       exportKeys(cluster, [8, 9, 10], 77);
@@ -98,7 +98,7 @@ describe('a rules file of the released version', () => {
     assert.equal(routine.find(({ verb }) => verb === 'export')?.count, 12);
   });
 
-  it('still sees what led up to the first occasion that it does not excuse', () => {
+  it('still gets the cause of the first occasion that it does not excuse', () => {
     const happens: Scenario = (cluster) =>
       daily(cluster, 30, (day) => {
         visit(cluster, 'security_officer', (client) => client.changePassword('payments_app'));

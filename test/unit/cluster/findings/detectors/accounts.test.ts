@@ -17,7 +17,7 @@ describe('a short-lived user', () => {
       cluster.pass(hours * anHour);
       client.deleteUser('temporary');
     });
-  cases('is deleted within a day', live, [
+  cases('is one that is deleted within a day', live, [
     [23.9, 'short-lived-user'],
     [24.1, ''],
   ]);

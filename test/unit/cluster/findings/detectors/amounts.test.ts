@@ -19,7 +19,7 @@ function importMany(cluster: SimulatedCluster, count: number): void {
 
 describe('a burst', () => {
   const cases = casesOf(bursts);
-  cases('takes ten keys', exportMany, [
+  cases('needs ten keys', exportMany, [
     [9, ''],
     [10, 'burst'],
   ]);
@@ -46,7 +46,7 @@ describe('a burst', () => {
     ],
   );
   cases(
-    'takes three different users',
+    'of password resets needs three different users',
     (cluster, last) =>
       visit(cluster, 'security_officer', (client) => {
         for (const name of [user, 'signing_app', last]) client.changePassword(name);
@@ -57,7 +57,7 @@ describe('a burst', () => {
     ],
   );
   cases(
-    'is three times the earlier peak',
+    'needs three times the earlier peak',
     (cluster, count) => daily(cluster, 2, (day) => exportMany(cluster, day === 0 ? 5 : count)),
     [
       [14, ''],
@@ -73,7 +73,7 @@ describe('a burst', () => {
     ],
   );
   cases(
-    'of new keys takes ten times as many',
+    'of new keys needs ten times as many keys',
     (cluster, count) => daily(cluster, 2, (day) => makeKeys(cluster, day === 0 ? 1 : count)),
     [
       [29, ''],
@@ -114,7 +114,7 @@ describe('a burst', () => {
     { rules: { thresholds: { setUpPeriod: '3d' } } },
   );
   cases(
-    'is the start of a routine if half as many keys follow regularly',
+    'is not reported if batches of at least half its size follow regularly',
     (cluster, later) =>
       every(cluster, 4 * aDay, 3, (index) => exportMany(cluster, index === 0 ? 12 : later)),
     [
@@ -152,7 +152,7 @@ describe('a spree', () => {
   const cases = casesOf(sprees);
   const occasions = (cluster: SimulatedCluster, count: number, hours = 2): void =>
     every(cluster, hours * anHour, count, () => exportMany(cluster, 1));
-  cases('takes ten occasions', occasions, [
+  cases('needs ten occasions', occasions, [
     [9, ''],
     [10, 'spree'],
   ]);
@@ -169,7 +169,7 @@ describe('a spree', () => {
     ],
   );
   cases(
-    'is twice the earlier peak',
+    'needs twice the earlier peak',
     (cluster, count) => {
       occasions(cluster, 6);
       cluster.pass(4 * aDay);
@@ -181,7 +181,7 @@ describe('a spree', () => {
     ],
   );
   cases(
-    'is about crypto users, not admins',
+    'is found for crypto users, but not for admins',
     (cluster, name) =>
       every(cluster, 2 * anHour, 10, () =>
         visit(cluster, 'security_officer', (client) => client.changePassword(name)),
@@ -209,14 +209,14 @@ describe('a surge', () => {
       sessionKeys(cluster, day < days ? usual : count),
     );
   cases(
-    'takes 20 commands, and is found for the hour and for the day',
+    'needs 20 commands, and is found both for the hour and for the day',
     (cluster, count) => after(cluster, 5, 1, count),
     [
       [19, ''],
       [20, both],
     ],
   );
-  cases('is three times the earlier peak', (cluster, count) => after(cluster, 5, 8, count), [
+  cases('needs three times the earlier peak', (cluster, count) => after(cluster, 5, 8, count), [
     [23, ''],
     [24, both],
   ]);
@@ -243,12 +243,12 @@ describe('a surge', () => {
     cluster.pass(2 * aDay);
     times(count, () => visit(cluster, user));
   };
-  cases('of logins is also a flood from 100 an hour', logins, [
+  cases('of logins is also a flood at 100 or more an hour', logins, [
     [99, both],
     [100, 'flood, surge, surge'],
   ]);
   cases(
-    'of logins is found again only if it is three times the last',
+    'of logins is found again only if it is three times as large as the last',
     (cluster, count) => {
       logins(cluster, 20);
       cluster.pass(10 * aDay);

@@ -51,7 +51,7 @@ describe('the assumption', () => {
     });
 
     outcomes(
-      'holds from nine logins of ten',
+      'holds if at least nine in ten logins agree',
       (same: number) =>
         `${counts('one-partition', logins(same))} ${measured('one-partition', logins(same)).result}`,
       [
@@ -103,7 +103,7 @@ describe('the assumption', () => {
     });
 
     outcomes(
-      'holds from nine events of ten',
+      'holds if at least nine in ten events have a readable handle',
       (readable: number) => measured('readable-key-handles', created(readable)).result,
       [
         [8, 'not-seen'],
@@ -137,7 +137,7 @@ describe('the assumption', () => {
     });
 
     outcomes(
-      'holds from half of the copies',
+      'holds if at least half of the copies keep their handle',
       (others: number) =>
         measured('equal-key-handles', [
           login,
@@ -198,7 +198,7 @@ describe('the assumption', () => {
     });
 
     outcomes(
-      'holds from half of the events',
+      'holds if at least half of the events have their other half',
       (halves: number) =>
         measured('logged-copies', [
           login,
@@ -218,7 +218,7 @@ describe('the assumption', () => {
     const ended = '100 c 0.0 END_MARKER_OPCODE';
 
     outcomes(
-      'holds from half of the HSMs whose logs end',
+      'holds if at least half of the logs that end have a marker',
       (hsms: string) => measured('end-markers', [onEach(hsms, 0), ended, logins]).result,
       [
         ['abc', 'holds'],

@@ -40,7 +40,7 @@ describe('a failed assumption', () => {
   );
 
   outcomes(
-    'about unreadable handles explains work on keys only if its sender does the same as a routine',
+    'about unreadable handles explains work on keys only if that is routine for its sender',
     ([opcode, days]: readonly [string, number[]]) =>
       explained('readable-key-handles', 'key-exported', [
         login,
@@ -54,7 +54,7 @@ describe('a failed assumption', () => {
     ],
   );
 
-  it('about key handles explains any other finding of its rules, unless HSMs differ only in users', () => {
+  it('about key handles explains the findings of its other rules, except HSMs that differ only in users', () => {
     const users = ['admin', 'bob'];
     const all = [
       finding('key-inserted', [row(1, { users })]),
@@ -68,7 +68,7 @@ describe('a failed assumption', () => {
       );
   });
 
-  it('leaves the verdict sound only if it is about unknown commands or the first byte of a handle', () => {
+  it('is mild only if it is about unknown commands or the first byte of a session handle', () => {
     const all = atOnce(assumptionsOf(contextFor([login])));
     assert.deepEqual(
       all.flatMap(({ id, isMild }) => (isMild ? id : [])),
@@ -76,7 +76,7 @@ describe('a failed assumption', () => {
     );
   });
 
-  it('can explain only the rules that rest on it', () => {
+  it('can explain only the findings of rules that depend on it', () => {
     const [copies, lists] = [
       'masked-copy-out key-not-copied key-inserted',
       'key-not-logged deleted-key-listed key-gone',

@@ -20,7 +20,7 @@ function measured(id: AssumptionId, happens: Scenario, options?: Options) {
   );
 }
 
-describe('the measure of an assumption', () => {
+describe('the check of an assumption', () => {
   const gaps =
     (days: number, size: number): Scenario =>
     (cluster) =>
@@ -31,14 +31,14 @@ describe('the measure of an assumption', () => {
         write();
       });
 
-  it('takes a gap of up to five events for a small one', () => {
+  it('treats a gap of up to five events as small', () => {
     assert.deepEqual(
       [5, 6].map((size) => measured('rare-gaps', gaps(1, size)).missedDays),
       [1, 0],
     );
   });
 
-  it('finds small gaps frequent from ten', () => {
+  it('fails once there are ten small gaps', () => {
     assert.deepEqual(
       [9, 10].map((days) => measured('rare-gaps', gaps(days, 1)).result === 'fails'),
       [false, true],
@@ -71,7 +71,7 @@ describe('the measure of an assumption', () => {
     assert.deepEqual({ occasions, held }, { occasions: 3, held: 3 });
   });
 
-  it('lets the partition in a session handle change only when the HSM restarts', () => {
+  it('expects the partition in a session handle to change only when the HSM restarts', () => {
     const misses = (restarts: boolean): number => {
       const { occasions, held } = measured('one-partition', (cluster) => {
         const hsm = cluster.hsms[0]!;
@@ -84,7 +84,7 @@ describe('the measure of an assumption', () => {
     assert.deepEqual([false, true].map(misses), [1, 0]);
   });
 
-  it('counts an HSM that ends without a marker only in the whole log', () => {
+  it('counts an HSM that ends without a marker only if the whole log is loaded', () => {
     const happens: Scenario = (cluster) => {
       cluster.hsms[2]!.isEnded = true;
       every(cluster, anHour, 3, () => visit(cluster, user));

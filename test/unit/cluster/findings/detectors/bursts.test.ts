@@ -54,7 +54,7 @@ describe('the finding for a burst', () => {
     ],
   );
 
-  it('does not call the work rare if it goes on as a routine', () => {
+  it('does not call the work rare if it continues as a routine', () => {
     const { why } = only(bursts, (cluster) =>
       daily(cluster, 8, (day) => exportMany(cluster, day === 0 ? 10 : 1)),
     );
@@ -94,7 +94,7 @@ describe('the finding for a burst', () => {
     assert.equal(measure.unit, 'users');
   });
 
-  it('counts commands if one of them names no key', () => {
+  it('counts commands instead of keys if one of them names no key', () => {
     const { why } = only(bursts, (cluster) => {
       sendAs(cluster, user);
       times(10, (index) => command(cluster, opcodes.shareObject, index));
@@ -152,26 +152,30 @@ describe('a burst after earlier work', () => {
       [{ verb: 'export', object: 'session keys' }, []],
     ],
   );
-  outcomes('is not hidden by an earlier burst, but by ordinary work after that', lengthsOf, [
-    [
-      [
-        [20, 30],
-        [21, 4],
-        [22, 12],
-      ],
-      [30, 12],
-    ],
-    [
-      [
-        [20, 30],
-        [21, 4],
-        [22, 11],
-      ],
-      [30],
-    ],
-  ]);
   outcomes(
-    'goes on while another full hour follows within an hour',
+    'is compared with the ordinary work since an earlier burst, not with that burst',
+    lengthsOf,
+    [
+      [
+        [
+          [20, 30],
+          [21, 4],
+          [22, 12],
+        ],
+        [30, 12],
+      ],
+      [
+        [
+          [20, 30],
+          [21, 4],
+          [22, 11],
+        ],
+        [30],
+      ],
+    ],
+  );
+  outcomes(
+    'continues if another batch as large follows within an hour',
     (minutes: number) =>
       lengthsOf([
         [20, 10],
@@ -183,7 +187,7 @@ describe('a burst after earlier work', () => {
     ],
   );
   outcomes(
-    'ends after a week, and begins again with ten further acts',
+    'ends after a week, and a new one needs ten further acts',
     (further: number) => {
       const nextAct = (index: number) => [20 + (index * 351) / 86_400, 1] as const;
       return lengthsOf(times(1733 + further, nextAct));
@@ -194,7 +198,7 @@ describe('a burst after earlier work', () => {
     ],
   );
   outcomes(
-    'is kept whole if it comes in batches',
+    'includes a smaller batch before it, unless that is negligible',
     ([first, second]: readonly [number, number]) =>
       lengthsOf([
         [20, first],
@@ -207,7 +211,7 @@ describe('a burst after earlier work', () => {
     ],
   );
   outcomes(
-    'leaves out up to twice the usual peak at its edge',
+    'leaves out a last batch of up to twice the usual peak',
     (count: number) =>
       lengthsOf([
         [10, 3],
@@ -221,7 +225,7 @@ describe('a burst after earlier work', () => {
   );
 });
 
-describe('a spree of occasions', () => {
+describe('a spree', () => {
   /** Ten occasions of two acts, two hours apart. */
   const spreeOn = (days: number): Batches => times(10, (index) => [days + index / 12, 2]);
   const spreesOf = (all: Batches, act = onKeys('export'), subject: Subject = user) =>
@@ -241,7 +245,7 @@ describe('a spree of occasions', () => {
   });
 
   outcomes(
-    'is about harmful work and changes to persistent keys',
+    'is found only for harmful work and for changes to persistent keys',
     (act: Act) => spreesOf(spreeOn(20), act).length,
     [
       [onKeys('delete'), 1],

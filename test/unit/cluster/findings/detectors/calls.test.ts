@@ -54,7 +54,7 @@ const copy = (day: number, destinationRegion = 'eu-west-1'): object =>
   call(day, 'CopyBackupToRegion', { backupId: 'backup-aaaaaaaaaaa', destinationRegion });
 
 describe('a call in CloudTrail', () => {
-  it('that sets the first known retention is low from the default of 90 days', () => {
+  it('that sets the first known retention is low if that is at least the default of 90 days', () => {
     assert.deepEqual(
       [89, 90].map((days) => levels('backup-expires-sooner', [retention(5, days)])),
       ['medium', 'low'],
@@ -92,7 +92,7 @@ describe('a call in CloudTrail', () => {
     );
   });
 
-  it('that begins a routine is not reported if the log began at most two pauses before', () => {
+  it('that begins a routine is not reported if it comes within two of its intervals of the log’s start', () => {
     const from = (day: number): string =>
       levels(
         'backup-copied',
@@ -112,7 +112,7 @@ describe('a call in CloudTrail', () => {
     assert.deepEqual([3, 4].map(withLast), ['', 'high']);
   });
 
-  it('that deletes an HSM leaves the last one untested in a part of the log', () => {
+  it('that deletes an HSM leaves last-hsm-deleted untested if only a part of the log is loaded', () => {
     const deletion = call(
       5,
       'DeleteHsm',
@@ -210,7 +210,7 @@ describe('the time that CloudTrail covers', () => {
     return { ...rest, calls: { ...calls!, isLookUp: true } };
   };
 
-  it('need only be the audited period', () => {
+  it('only needs to include the audited period', () => {
     assert.equal(unread(files([10, 21]), { from: onDay(10) }), '');
     assert.match(unread(files([10, 21]), { from: onDay(5) }), /from 2026-03-07 to 2026-03-12/);
   });
@@ -220,7 +220,7 @@ describe('the time that CloudTrail covers', () => {
     assert.equal(unread(files([0, 19.5], [2, 3])), '');
   });
 
-  it('is said to be missing only up to the end of the log', () => {
+  it('is reported as missing only up to the end of the log', () => {
     assert.match(unread(files([0, 5], [30, 31])), /from 2026-03-07 to 2026-03-22,/);
   });
 
@@ -231,12 +231,12 @@ describe('the time that CloudTrail covers', () => {
     assert.equal(unread([...empty, ...files([0, 0.1])], scope), '');
   });
 
-  it('begins exactly where the event history does', () => {
+  it('gets no day of tolerance at its start if it comes from the event history', () => {
     assert.equal(unread([lookedUp(-1)]), '');
     assert.match(unread([lookedUp(0.5)]), /only the last 90 days/);
   });
 
-  it('must reach from a copy to the end of the log in its region, give or take a day', () => {
+  it('must run from a backup’s copy to the end of the log in the destination region, give or take a day', () => {
     const isRead = (...spans: readonly [number, number][]): boolean =>
       observe([saved([copy(5)]), ...spans.map((span) => saved([], span, 'eu-west-1'))]).reason(
         'cluster-cloned',
@@ -247,7 +247,7 @@ describe('the time that CloudTrail covers', () => {
     );
   });
 
-  it('need not include the region of a copy after the period, which is no finding either', () => {
+  it('need not include the destination of a copy made after the period, and that copy is not reported', () => {
     const { groups, reason } = observe([saved([copy(15)])], { to: onDay(10) });
     assert.deepEqual([groups, reason('cluster-cloned')], [[], '']);
   });
@@ -259,14 +259,14 @@ describe('the deletion of an HSM in CloudTrail', () => {
     observe([saved(calls)], how).groups.map(({ rule }) => rule);
   const [changed, last] = ['hsm-changed', 'last-hsm-deleted'];
 
-  it('says which one was the last', () => {
+  it('says which HSM was the last', () => {
     assert.deepEqual(
       observe([saved(both)]).said.map(({ headline }) => headline),
       [`operator deleted ${hsmNames.first}`, `operator deleted the last HSM, ${hsmNames.second}`],
     );
   });
 
-  it('is that of the last if the log of the other has ended', () => {
+  it('counts as deleting the last HSM if the other HSM’s log has already ended', () => {
     const ending = (day: number) =>
       rules([deleteHsm(6, hsmNames.second)], {
         logs: scriptedLogs(...lines.toSpliced(2, 1, `${day * aDay} a 0.0 END_MARKER_OPCODE`)),
@@ -274,19 +274,19 @@ describe('the deletion of an HSM in CloudTrail', () => {
     assert.deepEqual([5, 7].map(ending), [[last], [changed]]);
   });
 
-  it('is not that of the last while an HSM whose first events have expired may be there', () => {
+  it('does not count as deleting the last HSM if another, whose first events have expired, may exist', () => {
     const later = `${9 * aDay} c 1.1 LOGIN bob`;
     const withThird = (...own: readonly string[]) =>
       rules(both, { logs: scriptedLogs(...lines, ...own) }).at(-1);
     assert.deepEqual([withThird(later), withThird('0 c 1.1 -', later)], [last, changed]);
   });
 
-  it('is not known to be that of the last before the log, or if it names no cluster', () => {
+  it('does not count as deleting the last HSM if it predates the log or names no cluster', () => {
     assert.deepEqual(rules([deleteHsm(-1, hsmNames.first)]), [changed]);
     assert.deepEqual(rules([both[0]!, deleteHsm(6, hsmNames.second, {})]), [changed, changed]);
   });
 
-  it('is not judged in a part of the log, while the other calls are', () => {
+  it('is still reported in a part of the log, but without a test for the last HSM', () => {
     const { groups, reason } = observe([saved(both)], { isPart: true });
     assert.deepEqual(
       groups.map(({ rule }) => rule),
@@ -343,7 +343,7 @@ describe('regular calls in CloudTrail', () => {
     );
   });
 
-  it('are named after the habit only if it may be older than CloudTrail’s history', () => {
+  it('are identified without a date only if the habit may be older than CloudTrail’s history', () => {
     const isDated = (from: number, calls: readonly object[]): boolean =>
       observe([saved(calls, [from, 21])]).groups[0]?.members[0]?.time !== undefined;
     const shares = days.map((day) => share(day));
@@ -354,7 +354,7 @@ describe('regular calls in CloudTrail', () => {
     );
   });
 
-  it('count as running from the later of the log’s start and the earliest file', () => {
+  it('are not reported if they begin soon after the log or the earliest file, whichever starts later', () => {
     const reported = (from: number, first: number): number =>
       observe([
         saved(
@@ -366,7 +366,7 @@ describe('regular calls in CloudTrail', () => {
     assert.deepEqual([reported(-30, 0), reported(9, 9), reported(0, 9)], [0, 0, 1]);
   });
 
-  it('are listed as routine work, up to the end of the log and only if they reach the period', () => {
+  it('are listed as routine up to the end of the log, and only if they continue into the period', () => {
     const calls = [...days, 25].flatMap((day) => [copy(day), deleteBackup(day)]);
     assert.deepEqual(
       observe([saved(calls)]).routine.map(({ what, count }) => `${what} ${count}`),
@@ -385,8 +385,8 @@ describe('regular calls in CloudTrail', () => {
   });
 });
 
-describe('the words for a call', () => {
-  it('say what a refused call asked for', () => {
+describe('the text for a call', () => {
+  it('says what a refused call asked for', () => {
     const tried = (name: string, request: object) =>
       observe([saved([call(5, name, request, { errorCode: 'AccessDenied' })])]).said[0]?.headline;
     const policy = { backupRetentionPolicy: { type: 'DAYS', value: '7' } };
@@ -408,7 +408,7 @@ describe('the words for a call', () => {
     );
   });
 
-  it('give the earlier retention, if it is known', () => {
+  it('gives the earlier retention, if it is known', () => {
     assert.deepEqual(
       observe([saved([retention(5, 60), retention(9, 30)])]).groups.map(({ why }) => why),
       [
@@ -418,7 +418,7 @@ describe('the words for a call', () => {
     );
   });
 
-  it('doubt the cluster only if no call of the occasion is tied to it', () => {
+  it('says that the cluster is uncertain only if no call of the occasion can be tied to it', () => {
     const loose = deleteHsm(5, hsmNames.third, {});
     const isDoubted = (calls: readonly object[]) =>
       observe([saved(calls)]).said.map(({ sentence }) => sentence.includes('cannot be tied'));

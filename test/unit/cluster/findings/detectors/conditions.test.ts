@@ -53,7 +53,7 @@ describe('a team’s rule', () => {
     );
   });
 
-  it('is not applied if its second condition has a value that fits nothing', () => {
+  it('is not applied if its second condition has a value that cannot occur', () => {
     const rules = teamRule(
       'actions',
       { by: 'bob' },
@@ -96,7 +96,7 @@ describe('the condition of a built-in rule', () => {
     );
   });
 
-  it('keeps senders apart, but has their work described together', () => {
+  it('has a finding for each sender, but describes them together', () => {
     const [one, other] = found(
       'key-exported',
       [...keys, wrap(100, 7), wrap(110, 8, 'a 2.1')],
@@ -121,7 +121,7 @@ describe('the condition of a built-in rule', () => {
   });
 
   outcomes(
-    'keeps the commands that are not work on keys or users apart by HSM and opcode',
+    'separates commands by HSM and opcode unless they act on keys or users',
     (other: string) =>
       found('initialised-again', [
         ...logins,
@@ -160,7 +160,7 @@ describe('the condition of a built-in rule', () => {
     ]);
   });
 
-  it('is no habit during the set-up', () => {
+  it('does not count a match during the set-up towards a habit', () => {
     const all = found('shared-account', ['-1 a 0.0 INIT_TOKEN', ...adminLogins(100, 2 * aDay)]);
     assert.deepEqual(
       all.map(({ repeatKey }) => repeatKey),
@@ -168,7 +168,7 @@ describe('the condition of a built-in rule', () => {
     );
   });
 
-  it('dates a user who is missing on an HSM from the creation, and names the user in the headline', () => {
+  it('dates a user who is missing on an HSM from its creation, and names it in the headline', () => {
     const [one] = found('user-on-some-hsms', [
       onEach('ab', 0, '1.1 LOGIN admin'),
       '100 a 1.1 CREATE_USER bob',

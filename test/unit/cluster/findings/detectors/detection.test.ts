@@ -74,7 +74,7 @@ describe('what a detector finds', () => {
     assert.deepEqual(keys, [keys[0], keys[0]]);
   });
 
-  it('is not described together with other work if it is work that stopped', () => {
+  it('is described on its own if it is about work that stopped', () => {
     const work = times(200, (at) => [
       `${at * anHour + 10} a 1.1 GENERATE_KEY ${at + 1}`,
       `${at * anHour + 11} a 1.1 DESTROY_OBJECT ${at + 1}`,
@@ -109,7 +109,7 @@ describe('a burst', () => {
     assert.deepEqual(first('burst', script).guidance?.(), adviceOf('surge'));
   });
 
-  it('is the only kind of finding that borrows advice, apart from a spree', () => {
+  it('takes its advice from another rule, unlike a plain finding about a new key', () => {
     assert.equal(first('key-created', [login, newKey(9 * aDay, 7)]).guidance?.(), undefined);
   });
 });
@@ -130,7 +130,7 @@ describe('an exported key that a list shows', () => {
   };
 
   outcomes(
-    'is said to be open to any wrapping key if it is extractable and needs no trusted one',
+    'gets a note that any key can wrap it, if it is extractable and lacks wrap-with-trusted',
     (attributes: object) => note('key-exported', attributes),
     [
       [
@@ -143,7 +143,7 @@ describe('an exported key that a list shows', () => {
     ],
   );
 
-  it('is not said to be so in the finding on its creation', () => {
+  it('gets no such note in the finding about its creation', () => {
     assert.equal(note('key-created', {}), undefined);
   });
 });

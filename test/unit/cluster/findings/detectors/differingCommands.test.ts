@@ -17,7 +17,7 @@ function resetWithout(cluster: SimulatedCluster, ...indexes: readonly number[]):
 }
 
 describe('a command that some HSMs lack', () => {
-  it('names those HSMs, and involves the one that logged it too', () => {
+  it('names those HSMs, and also involves the HSM that logged it', () => {
     const { headline, why, rows } = only(differing, (cluster) => resetWithout(cluster, 1, 2));
     assert.match(
       headline,
@@ -27,7 +27,7 @@ describe('a command that some HSMs lack', () => {
     assert.deepEqual(rows[0]?.involved.hsms, [hsmNames.second, hsmNames.third, hsmNames.first]);
   });
 
-  it('is one finding for each occasion, and repeats the earlier ones', () => {
+  it('is one finding for each occasion, and counts as a repeat of the earlier ones', () => {
     const found = worded(differing, (cluster) =>
       every(cluster, 2 * anHour, 2, (index) => times(index + 1, () => resetWithout(cluster, 2))),
     );
@@ -129,7 +129,7 @@ describe('a command that some HSMs lack', () => {
     [[1, differ]],
   );
   cases(
-    'is not found from ten seconds before the last event ahead of a restart',
+    'is not found between a restart of that HSM and ten seconds before its last earlier event',
     (cluster, seconds) => {
       const third = cluster.hsms[2]!;
       const client = cluster.connect(cluster.hsms[0]).logIn('security_officer');

@@ -42,7 +42,7 @@ describe('logins that an HSM lacks', () => {
   });
 
   cases(
-    'are counted for each HSM alone',
+    'are counted separately for each HSM',
     (cluster, second) => {
       logIn(cluster, 6);
       miss(cluster, 3, [2]);
@@ -114,7 +114,7 @@ describe('logins that one HSM refuses and another accepts', () => {
     ],
   );
 
-  it('are explained by a user or a password that differs', () => {
+  it('are explained by a difference in the user or its password', () => {
     const { why, didAfterChange, measure, repeatKey, rows } = refusals(3);
     assert.equal(why, 'The HSMs disagree on this user or its password.');
     assert.equal(didAfterChange, `was refused 3 times by ${hsmNames.third}`);
@@ -144,7 +144,7 @@ describe('logins that one HSM refuses and another accepts', () => {
   });
 
   outcomes(
-    'are one finding across pauses until a login works on all HSMs',
+    'are one finding, even across pauses, until a login succeeds on all HSMs',
     ([hours, works]: readonly [number, boolean]) =>
       worded(differing, (cluster) =>
         every(cluster, hours * anHour, 2, () => {
@@ -162,7 +162,7 @@ describe('logins that one HSM refuses and another accepts', () => {
     ],
   );
   cases(
-    'are ongoing for ten minutes, unless a login has worked on all HSMs since',
+    'are ongoing for ten minutes, unless a login has succeeded on all HSMs since',
     (cluster, [minutes, works]: readonly [number, boolean]) => {
       refuse(cluster);
       if (works) logIn(cluster, 1);
@@ -175,7 +175,7 @@ describe('logins that one HSM refuses and another accepts', () => {
     ],
   );
   outcomes(
-    'are put down to the last change of the user, unless a login has worked since',
+    'are attributed to the last change to the user, unless a login has succeeded since',
     (steps: readonly ('reset' | 'login')[]) => {
       const context = contextOf((cluster) => {
         for (const step of steps)

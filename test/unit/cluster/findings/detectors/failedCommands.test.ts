@@ -45,17 +45,21 @@ describe('a series of failures', () => {
     onDays(cluster, apart, counts);
     cluster.pass(2 * anHour);
   };
-  cases('is no repeat as long as the failures are not routine', overOnDays(1), [
+  cases('is not a repeat until the failures are routine', overOnDays(1), [
     [[3, 3], `${failed}, ${failed}`],
   ]);
   cases('is compared with the largest earlier series, not with the last', overOnDays(4), [
     [[4, 1, 11], `${repeat}, ${repeat}`],
     [[4, 1, 12], `${repeat}, ${failed}`],
   ]);
-  cases('is ongoing only if it is new', (cluster, count) => onDays(cluster, 4, [1, 1, count]), [
-    [9, repeat],
-    [10, 'failed-commands ongoing'],
-  ]);
+  cases(
+    'is ongoing only if it is not a repeat',
+    (cluster, count) => onDays(cluster, 4, [1, 1, count]),
+    [
+      [9, repeat],
+      [10, 'failed-commands ongoing'],
+    ],
+  );
   cases(
     'ends after a pause of an hour',
     (cluster, minutes) => {
@@ -80,7 +84,7 @@ describe('a series of failures', () => {
   });
 
   outcomes(
-    'shares a cause with other findings unless it is brief or an attempt',
+    'shares a cause with other findings, unless it is short or is a refused attempt',
     (failures: Failures) => {
       const { cause, activity, rows } = series(failures);
       return cause && [cause.key === activity.kind, cause.until === rows.at(-1)?.time];
@@ -92,7 +96,7 @@ describe('a series of failures', () => {
     ],
   );
 
-  it('merges with the same failure of another account, but repeats only its own', () => {
+  it('merges with the same failure of another account, but is a repeat only within its own account', () => {
     const found = worded(failing, (cluster) => {
       for (const name of [user, 'signing_app']) {
         sendAs(cluster, name);
@@ -138,7 +142,7 @@ describe('the headline of failed commands', () => {
     [tooBusy, 'payments_app had 3 failed key exports (HSM too busy)'],
   ]);
 
-  it('calls logins that a busy HSM turns away logins', () => {
+  it('says “failed logins” if a busy HSM rejects logins', () => {
     assert.match(series({ opcode: opcodes.login, code: tooBusy }).headline, /3 failed logins/);
   });
 
@@ -156,16 +160,16 @@ describe('the headline of failed commands', () => {
     return (count: number) => failing.describe(found[0]!, rows.slice(0, count), context);
   };
 
-  it('speaks of commands if they are of several kinds', () => {
+  it('says “commands” if they are of several kinds', () => {
     const { headline } = together({ opcode: opcodes.unwrapKey }, user)(6);
     assert.equal(headline, 'payments_app was refused 6 commands (no such key)');
   });
 
-  it('does not speak of an attempt if several accounts failed', () => {
+  it('says “failed” rather than “was refused” if several accounts are involved', () => {
     assert.match(together({}, 'signing_app')(6).headline, / had 6 failed key exports/);
   });
 
-  it('is in the singular for one command, whose sentence has no duration', () => {
+  it('uses the singular for one command, and the sentence then has no duration', () => {
     const { headline, sentence } = together({}, user)(1);
     assert.equal(headline, 'payments_app was refused 1 command (no such key)');
     assert.match(sentence, /^CN_WRAP_KEY from payments_app failed once, for /);
@@ -193,7 +197,7 @@ describe('the sentence about failed commands', () => {
   });
 
   outcomes(
-    'explains a response that is known by its text, and cuts one that is not',
+    'explains a response that it recognises by its text, and truncates a long unknown one',
     (text: string) =>
       only(failing, (cluster) =>
         times(3, () => {
@@ -212,7 +216,7 @@ describe('the sentence about failed commands', () => {
 });
 
 describe('the advice on failed commands', () => {
-  it('is the cause and the remedy of the response, as for an outage', () => {
+  it('gives the cause and the remedy of the response, and treats a busy HSM as an outage', () => {
     const { advice, isOutage, innocent } = series({ code: tooBusy });
     assert.match(advice ?? '', /^The load is higher than .* can serve\. Retry with backoff/);
     assert.deepEqual([isOutage, innocent], [true, undefined]);
@@ -222,7 +226,7 @@ describe('the advice on failed commands', () => {
     assert.equal(series({ opcode: opcodes.generateKey, code: unknownCode }).advice, undefined);
   });
 
-  it('is to ask the owner of the account after an attempt', () => {
+  it('is to ask the owner of the account after a refused attempt', () => {
     const { advice, isOutage, innocent } = series();
     assert.match(advice ?? '', /^The key was deleted, .* is wrong\. Ask the owner of the account/);
     assert.match(series({ code: unknownCode }).advice ?? '', /^Ask the owner of the account/);

@@ -24,14 +24,14 @@ describe('failed commands', () => {
     times(count, () => command(cluster, opcode, 7, code));
     cluster.pass(2 * anHour);
   };
-  cases('are low from three, and keep their level from ten', fail, [
+  cases('are low if there are three to nine, and keep their level at ten', fail, [
     [2, ''],
     [3, few],
     [9, few],
     [10, failed],
   ]);
   cases(
-    'keep their level from three if they tried to export a key',
+    'keep their level at only three if they tried to export a key',
     (cluster, count) => fail(cluster, count, opcodes.wrapKey),
     [
       [2, ''],
@@ -39,7 +39,7 @@ describe('failed commands', () => {
     ],
   );
   cases(
-    'are no attempt if the HSM was only busy',
+    'do not count as an attempt if the HSM was only busy',
     (cluster, code) => fail(cluster, 3, opcodes.wrapKey, code),
     [
       [140, few],
@@ -75,16 +75,16 @@ describe('failed commands', () => {
     every(cluster, 4 * aDay, 3, (index) =>
       fail(cluster, index < 2 ? usual : count, opcodes.wrapKey),
     );
-  cases('that are routine are new again from ten', afterRoutine(1), [
+  cases('that are routine stop being a repeat at ten', afterRoutine(1), [
     [9, repeat],
     [10, failed],
   ]);
-  cases('that are routine are new again at three times their peak', afterRoutine(4), [
+  cases('that are routine stop being a repeat at three times their peak', afterRoutine(4), [
     [11, [repeat, repeat, repeat].join(', ')],
     [12, [repeat, repeat, failed].join(', ')],
   ]);
   cases(
-    'that become routine are new at first, unless they began in the first 14 days',
+    'that become routine keep their level the first time, unless they began in the first 14 days',
     (cluster, days) => {
       cluster.pass(days * aDay);
       every(cluster, 4 * aDay, 3, (index) => fail(cluster, index === 0 ? 3 : 1, opcodes.wrapKey));
@@ -95,7 +95,7 @@ describe('failed commands', () => {
     ],
   );
 
-  it('are put down to the deletion of their key, unless they tried to export it', () => {
+  it('are attributed to the deletion of their key, unless they tried to export it', () => {
     const hasCause = (opcode: Coded): readonly boolean[] =>
       detections(failing, (cluster) => {
         visit(cluster, user, (client) => client.deleteKey(7));
@@ -114,7 +114,7 @@ describe('a series of refused logins', () => {
     visit(cluster, 'security_officer', (client) => client.changePassword(user));
   const [over, few] = ['old-password over', 'old-password over few'];
   cases(
-    'takes five refusals if no login follows',
+    'needs five refusals if no login follows',
     (cluster, count) => guess(cluster, user, count),
     [
       [4, ''],
@@ -122,7 +122,7 @@ describe('a series of refused logins', () => {
     ],
   );
   cases(
-    'ends in a login only if that follows within an hour',
+    'counts as ending in a login only if that follows within an hour',
     (cluster, minutes) => {
       guess(cluster, user, 5);
       cluster.pass(minutes * 60);
@@ -134,7 +134,7 @@ describe('a series of refused logins', () => {
     ],
   );
   cases(
-    'includes a login in its middle that follows three refusals in a row',
+    'counts a login partway through if three refusals in a row precede it',
     (cluster, count) => {
       guess(cluster, user, count);
       visit(cluster, user);
@@ -146,7 +146,7 @@ describe('a series of refused logins', () => {
     ],
   );
   cases(
-    'is put down to a password change for an hour',
+    'is attributed to a password change in the hour before',
     (cluster, minutes) => {
       reset(cluster);
       cluster.pass(minutes * 60);
@@ -158,7 +158,7 @@ describe('a series of refused logins', () => {
     ],
   );
   cases(
-    'after a password change is found from three refusals, and is an outage from ten',
+    'after a password change is found at three refusals, and is an outage at ten',
     (cluster, count) => {
       reset(cluster);
       guess(cluster, user, count);
@@ -172,7 +172,7 @@ describe('a series of refused logins', () => {
     ],
   );
   cases(
-    'after a password change is an outage from 20 refusals if other clients log in',
+    'after a password change is an outage only at 20 refusals if other clients log in',
     (cluster, count) => {
       reset(cluster);
       guess(cluster, user, 1);
@@ -187,7 +187,7 @@ describe('a series of refused logins', () => {
     ],
   );
   cases(
-    'after a password change is an outage from five refusals if no login follows',
+    'after a password change is an outage at five refusals if no login follows',
     (cluster, count) => {
       reset(cluster);
       guess(cluster, user, count);
@@ -212,7 +212,7 @@ describe('a series of refused logins', () => {
     ],
   );
   cases(
-    'after a password change goes on across pauses until the user logs in',
+    'after a password change continues across pauses until the user logs in',
     (cluster, logsIn) => {
       reset(cluster);
       every(cluster, 3 * anHour, 3, () => {
@@ -228,12 +228,12 @@ describe('a series of refused logins', () => {
   );
   const spray = (cluster: SimulatedCluster, names: number, minutes = 1): void =>
     every(cluster, minutes * 60, names, (index) => guess(cluster, 'user' + String(index), 1));
-  cases('is a spray from five names', spray, [
+  cases('is a spray if it has at least five names', spray, [
     [4, ''],
     [5, 'password-spray ongoing'],
   ]);
   cases(
-    'is no spray if the names are over ten minutes apart',
+    'is not a spray if the names are over ten minutes apart',
     (cluster, minutes) => spray(cluster, 5, minutes),
     [
       [9.9, 'password-spray ongoing'],
@@ -254,7 +254,7 @@ describe('slow guessing', () => {
     cluster.pass(aDay);
   };
   cases(
-    'at one name takes ten refusals in three days',
+    'at one name needs ten refusals in three days',
     (cluster, [count, hours]: readonly [number, number]) =>
       slowly(cluster, count, hours, () => guess(cluster, user, 1)),
     [
@@ -264,7 +264,7 @@ describe('slow guessing', () => {
     ],
   );
   cases(
-    'is a spray from five names',
+    'is a spray if it tries at least five names',
     (cluster, count) =>
       slowly(cluster, count, 2, (index) => guess(cluster, 'user' + String(index), 1)),
     [
@@ -273,7 +273,7 @@ describe('slow guessing', () => {
     ],
   );
   cases(
-    'is no spray if each user then logs in',
+    'is not a spray if each user then logs in',
     (cluster, logsIn) => {
       const names = [user, 'signing_app', 'archive_app', 'security_officer', 'backup_officer'];
       slowly(cluster, 5, 2, (index) => {

@@ -54,7 +54,7 @@ describe('a list that lacks keys', () => {
   );
 
   outcomes(
-    'may be filtered if it has only secret keys, and lacks one of another or an unknown class',
+    'may be filtered if it has only secret keys, and a missing key is of another or an unknown class',
     (missing: readonly number[]) => outcome(plain(1, 2, 3, 4), missing),
     [
       [[5], 'gone'],
@@ -73,7 +73,7 @@ describe('a list that lacks keys', () => {
   );
 
   outcomes(
-    'may be filtered if a verbose list has keys of one class',
+    'may be filtered if it is verbose and has keys of only one class',
     (listed: readonly number[]) =>
       outcome(
         listed.map((handle) => half(handle)),
@@ -98,7 +98,7 @@ describe('a list that lacks keys', () => {
   );
 
   outcomes(
-    'is not filtered by type if it has a secret key, or a key of unknown class, beside a pair',
+    'is not filtered by type if it has both a pair and a secret key or a key of unknown class',
     (listed: readonly number[]) => outcome(plain(11, 12, ...listed), [13, 14]),
     [
       [[], 'filtered'],

@@ -36,11 +36,11 @@ describe('a finding that loses rows', () => {
     return [timeOf(part), part.occasions?.(), part.isOngoing, part.level];
   };
 
-  it('begins later and no longer stands for a habit without its first row', () => {
+  it('begins later, and no longer stands for a habit, if it loses its first row', () => {
     assert.deepEqual(left(1, 3), [at(2), undefined, true, 'high']);
   });
 
-  it('is over, and falls to its lasting level, without its last row', () => {
+  it('is no longer ongoing, and drops to its normal level, if it loses its last row', () => {
     assert.deepEqual(left(0, 2), [at(0), 4, false, 'medium']);
   });
 });
@@ -75,7 +75,7 @@ describe('a finding', () => {
     );
   });
 
-  it('is notable if it is serious, or lowered only for being in the login of another', () => {
+  it('is notable if it is serious, or is low only because it shares a login with another finding', () => {
     const all = [
       { level: 'medium' },
       { level: 'low', lowered: ['same-login'] },
@@ -87,7 +87,7 @@ describe('a finding', () => {
     );
   });
 
-  it('stands for later occasions only if it is serious, also when the period has cut it', () => {
+  it('stands for later occasions only if it is serious, even after it is cut to the period', () => {
     const laterRows = () => [row(30)];
     const [serious, low] = (['high', 'low'] as const).map((level) =>
       finding('key-exported', [1], { level, laterRows }),
@@ -119,7 +119,7 @@ describe('the harm of a finding', () => {
     ) ?? assert.fail(id);
 
   outcomes(
-    'is the weight of its rule, or else 1 from the level high',
+    'is the weight of its rule, or 1 if a high rule has no weight',
     (id: Parameters<typeof finding>[0]) => harmOf(finding(id, [1])),
     [
       ['key-exported', 2],
@@ -198,7 +198,7 @@ describe('a finding from outside the events', () => {
     )[0];
   };
 
-  it('has the words, the level and the reason that its source gives', () => {
+  it('has the text, the level and the reason that its source gives', () => {
     const [one] = seen({ level: 'low', why: 'Because.' });
     assert.deepEqual(
       [one?.headline, one?.sentence, one?.level, one?.why, one?.sure],
@@ -226,7 +226,7 @@ describe('a finding from outside the events', () => {
     );
   });
 
-  it('is named after all its subjects, in any order', () => {
+  it('gets its incident id from all its subjects, whatever their order', () => {
     const [one, same, other] = [grouped('a', 'b'), grouped('b', 'a'), grouped('a', 'c')].map(
       (found) => found?.incident,
     );

@@ -31,16 +31,24 @@ function after(count: number, usual = 1): Batches {
 const [surge, flood] = ['surge surge', 'flood surge surge'];
 
 describe('a flood', () => {
-  outcomes('is of logins or of imported session keys', (act: Act) => rulesOf(after(100), act), [
-    [login, flood],
-    [onSessionKeys('import'), flood],
-    [onSessionKeys('export'), surge],
-    [{ verb: 'import', object: 'persistent keys' }, surge],
-  ]);
-  outcomes('is ten times the earlier peak', (count: number) => rulesOf(after(count, 11), login), [
-    [109, surge],
-    [110, flood],
-  ]);
+  outcomes(
+    'is found only for logins and for imports of session keys',
+    (act: Act) => rulesOf(after(100), act),
+    [
+      [login, flood],
+      [onSessionKeys('import'), flood],
+      [onSessionKeys('export'), surge],
+      [{ verb: 'import', object: 'persistent keys' }, surge],
+    ],
+  );
+  outcomes(
+    'needs ten times the earlier peak',
+    (count: number) => rulesOf(after(count, 11), login),
+    [
+      [109, surge],
+      [110, flood],
+    ],
+  );
   outcomes(
     'needs an account that is five days old, and a surge needs five days of work',
     (days: readonly number[]) =>
@@ -63,7 +71,7 @@ describe('a flood', () => {
   });
 
   outcomes(
-    'shares its exceptions with a surge of the same work',
+    'of logins shares its exceptions with a surge of the same logins',
     (act: Act) => found(batches(user, act, ...after(100))).map((one) => one.alsoExcusedBy),
     [
       [login, [undefined, 'flood', 'flood']],
@@ -102,13 +110,13 @@ describe('the finding for a surge', () => {
     assert.equal(first?.why, 'That is 20 commands within 1 hour. This is new for payments_app.');
   });
 
-  it('repeats earlier surges of the same work', () => {
+  it('counts as a repeat of earlier surges of the same work', () => {
     const work = batches(user, creation, ...after(20));
     assert.equal(found(work)[0]?.repeatKey, work);
   });
 
   outcomes(
-    'merges with that of another account only if both take persistent keys',
+    'merges with that of another account only if both export persistent keys',
     (act: Act) => {
       const work = [user, 'signing_app'].map((name: Subject) => batches(name, act, ...after(20)));
       return new Set(found(...work).map(({ mergeKey }) => mergeKey)).size;
@@ -156,7 +164,7 @@ describe('a surge in the first days of an account', () => {
   );
 
   outcomes(
-    'needs earlier work of that kind if there is none later',
+    'is found with no later work of its kind only if there was earlier work',
     (before: number) =>
       found(batches(user, login, ...eachDay(2, 12)), batches(user, creation, [2, before], [4, 20]))
         .length,
@@ -171,7 +179,7 @@ describe('a surge in the first days of an account', () => {
   });
 
   outcomes(
-    'is not found for two weeks if it becomes routine',
+    'is not found in the account’s first two weeks if it becomes routine',
     (days: number) =>
       rulesOf([...eachDay(20, 26), ...[0, 4, 8].map((later) => [20 + days + later, 20] as const)]),
     [
@@ -181,7 +189,7 @@ describe('a surge in the first days of an account', () => {
   );
 });
 
-describe('a surge and the rules file', () => {
+describe('a surge under a rules file', () => {
   const works = {
     logins: (cluster: SimulatedCluster, count: number) => times(count, () => visit(cluster, user)),
     'persistent keys': (cluster: SimulatedCluster, count: number) =>
@@ -203,18 +211,22 @@ describe('a surge and the rules file', () => {
       { rules },
     ) !== '';
 
-  outcomes('is left to the rule for bursts or floods if the file tunes that', isFound, [
-    [['persistent keys', { thresholds: { burstKeys: 50 } }], false],
-    [['persistent keys', { thresholds: { burstUsers: 50 } }], false],
-    [['persistent keys', { thresholds: { burstFactor: 50 } }], false],
-    [['persistent keys', { thresholds: { floodCount: 50 } }], true],
-    [['new keys', {}], true],
-    [['new keys', { thresholds: { burstKeys: 50 } }], false],
-    [['session keys', { thresholds: { burstKeys: 50 } }], true],
-    [['logins', { thresholds: { floodFactor: 50 } }], false],
-    [['logins', { thresholds: { burstKeys: 50 } }], true],
-  ]);
-  outcomes('is not found if the file turns that rule off', isFound, [
+  outcomes(
+    'is left to the rule for bursts or floods if the file sets a threshold of that rule',
+    isFound,
+    [
+      [['persistent keys', { thresholds: { burstKeys: 50 } }], false],
+      [['persistent keys', { thresholds: { burstUsers: 50 } }], false],
+      [['persistent keys', { thresholds: { burstFactor: 50 } }], false],
+      [['persistent keys', { thresholds: { floodCount: 50 } }], true],
+      [['new keys', {}], true],
+      [['new keys', { thresholds: { burstKeys: 50 } }], false],
+      [['session keys', { thresholds: { burstKeys: 50 } }], true],
+      [['logins', { thresholds: { floodFactor: 50 } }], false],
+      [['logins', { thresholds: { burstKeys: 50 } }], true],
+    ],
+  );
+  outcomes('is not found if the file turns off the matching rule for bursts or floods', isFound, [
     [['persistent keys', { levels: { burst: 'off' } }], false],
     [['persistent keys', { levels: { flood: 'off' } }], true],
     [['logins', { levels: { flood: 'off' } }], false],

@@ -63,7 +63,7 @@ describe('missing events', () => {
     );
   });
 
-  it('of several HSMs at the same time read as one incident', () => {
+  it('in several HSMs at the same time are one incident', () => {
     assert.deepEqual(
       verdictFor([missing('a', 100), missing('b', 100, 2)]).incidents.map(
         ({ headline }) => headline,
@@ -81,7 +81,7 @@ describe('missing events', () => {
     );
   });
 
-  it('are dated by the event after the gap if the clock went back in it', () => {
+  it('are dated by the event after the gap if the clock went back during it', () => {
     const edit = (text: string): string =>
       text.replace(`usecs:${second(160)}`, `usecs:${second(40)}`).replace('08:02:40', '08:00:40');
     assert.deepEqual(
@@ -137,7 +137,7 @@ describe('missing events', () => {
   });
 });
 
-describe('a time in which something is missing', () => {
+describe('the row for a gap or a silence', () => {
   it('has an HSM and a sender for exceptions to test', () => {
     const row = absence({ time: 1, last: 2, hsm: 'hsm-a', by: 'bob' }, []);
     assert.deepEqual(

@@ -30,7 +30,7 @@ const isLowered = ({ lowered = [] }: { lowered?: readonly unknown[] | undefined 
 
 describe('a restart', () => {
   outcomes(
-    'is counted if there are several on one occasion',
+    'is reported with a count if there are several on one occasion',
     (seconds: readonly number[]) => turns(seconds.map((at) => restart(at)))[0]?.sentence,
     [
       [[5000], 'hsm-aaaaaaaaaaa restarted.'],
@@ -38,7 +38,7 @@ describe('a restart', () => {
     ],
   );
 
-  it('is a recorded fact, shown at the first event of the new start', () => {
+  it('is a recorded fact, shown at the first event after it', () => {
     const verdict = verdictFor([onEach('a', 0), restart(5000)]);
     const [one] = findingsOf('hsm-restarted', verdict);
     assert.deepEqual(
@@ -67,7 +67,7 @@ describe('a restart', () => {
   });
 
   outcomes(
-    'is low only if each one of the occasion is in the first hour of the HSM',
+    'is low only if every restart of the occasion is in the HSM’s first hour',
     (seconds: readonly number[]) => turns(seconds.map((at) => restart(at))).map(isLowered),
     [
       [[3000, 3599], [true]],
@@ -114,7 +114,7 @@ describe('a restore', () => {
     );
   });
 
-  it('of a new HSM is how it joins, and one habit for all new HSMs', () => {
+  it('of a new HSM is described as joining, and is one habit for all new HSMs', () => {
     const [one, other] = turns([restore(5000, 'b'), restore(9000, 'c')]);
     assert.deepEqual(
       [one?.sentence, one?.why, one?.joins],
@@ -142,10 +142,14 @@ describe('a clock that goes back', () => {
     contextInOrder(seconds.flatMap((at) => onEach('a', at)));
   const jumps = (...seconds: readonly number[]) => worded(jumpingClocks, contextWith(...seconds));
 
-  outcomes('is found from one minute', (by: number) => jumps(1000, 1000 - by).length, [
-    [59, 0],
-    [60, 1],
-  ]);
+  outcomes(
+    'is found if it jumps by at least a minute',
+    (by: number) => jumps(1000, 1000 - by).length,
+    [
+      [59, 0],
+      [60, 1],
+    ],
+  );
 
   it('says by how much', () => {
     assert.equal(
@@ -166,7 +170,7 @@ describe('a clock that goes back', () => {
     );
   });
 
-  it('is a circumstance of its HSM', () => {
+  it('is a circumstantial finding about its HSM', () => {
     const [one] = atOnce(runDetectors(contextWith(1000, 700)));
     assert.deepEqual(
       [one?.rule.id, one?.joins, one?.repeatKey, one?.isCircumstantial],
@@ -193,13 +197,13 @@ describe('a shortage of HSMs', () => {
     ]);
   });
 
-  it('says how many HSMs are left of how many', () => {
+  it('says how many HSMs are left, and how many there were', () => {
     assert.deepEqual(told([onEach('abc', 0), end('c', 2 * aDay), onEach('ab', 3 * aDay)]), [
       'The cluster has only 2 HSMs left, after hsm-ccccccccccc ended. Before that, the logs show 3 HSMs at once.',
     ]);
   });
 
-  it('lasts from the end of the HSM, and involves the HSMs of the hour before', () => {
+  it('begins when an HSM ends, and involves the HSMs of the hour before', () => {
     const verdict = verdictFor([onEach('abc', 0), end('c', 9000), ...oneLeft]);
     const [{ plain, time, last, involvement } = assert.fail()] = findingsOf('few-hsms', verdict);
     assert.deepEqual(
@@ -218,7 +222,7 @@ describe('a shortage of HSMs', () => {
   });
 
   outcomes(
-    'is found from exactly an hour with one HSM',
+    'is found after exactly an hour with only one HSM',
     (length: number) => found([onEach('ab', 0), end('b', 100), onEach('c', 100 + length)]).length,
     [
       [3599, 0],
@@ -238,13 +242,13 @@ describe('a shortage of HSMs', () => {
     assert.equal(one?.headline, 'The cluster has only one HSM left');
   });
 
-  it('counts an HSM whose first events have expired from the start', () => {
+  it('assumes that an HSM whose first events have expired was there from the start', () => {
     const sentences = told([onEach('a', 0), end('a', 100), '8000 b 0.0 -', onEach('b', 9000)]);
     assert.match(sentences.join(), /^The cluster has only one HSM left/);
   });
 
   outcomes(
-    'is happening now once the cluster has been empty for as long as ever before',
+    'is ongoing once the cluster has been empty for as long as its longest earlier empty time',
     (length: number) => {
       const script = [
         onEach('a', 0),
@@ -264,7 +268,7 @@ describe('a shortage of HSMs', () => {
     ],
   );
 
-  it('is happening now with no HSM, however long the cluster had only one before', () => {
+  it('is ongoing as soon as no HSM is left, however long the cluster had only one', () => {
     assert.deepEqual(
       found([...oneLeft, end('a', 20_000)]).map(({ isOngoing }) => isOngoing),
       [false, true],

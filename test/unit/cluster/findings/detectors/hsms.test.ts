@@ -35,7 +35,7 @@ function logIn(cluster: SimulatedCluster, count: number, minutes: number): void 
 describe('a silent HSM', () => {
   const cases = casesOf(silentHsms);
   cases(
-    'has missed three logins',
+    'is reported only once it has missed three logins',
     (cluster, count) => withoutThird(cluster, () => logIn(cluster, count, 90)),
     [
       [2, ''],
@@ -43,7 +43,7 @@ describe('a silent HSM', () => {
     ],
   );
   cases(
-    'has missed logins for over an hour',
+    'is reported only once it has missed logins for over an hour',
     (cluster, minutes) => withoutThird(cluster, () => logIn(cluster, 3, minutes)),
     [
       [29, ''],
@@ -51,7 +51,7 @@ describe('a silent HSM', () => {
     ],
   );
   cases(
-    'is not one whose events are missing',
+    'is not reported if its events are merely missing',
     (cluster, count) => {
       lose(cluster, () => logIn(cluster, count, 90));
       cluster.pass(60);
@@ -108,7 +108,7 @@ describe('HSMs that differ', () => {
     });
   };
   cases(
-    'are found from five logins that one of them lacks',
+    'are found once one of them lacks five logins',
     (cluster, count) => miss(cluster, count, 5),
     [
       [4, ''],
@@ -116,7 +116,7 @@ describe('HSMs that differ', () => {
     ],
   );
   cases(
-    'are not found if those logins are over a day apart',
+    'are not found if the missing logins are over a day apart',
     (cluster, hours) => miss(cluster, 5, hours * 60),
     [
       [23, 'hsms-differ'],
@@ -124,7 +124,7 @@ describe('HSMs that differ', () => {
     ],
   );
   cases(
-    'are not found if the client never reaches that HSM',
+    'are not found if the client never reaches the HSM that lacks its logins',
     (cluster, usual) => miss(cluster, 5, 5, usual),
     [
       [0, ''],
@@ -132,7 +132,7 @@ describe('HSMs that differ', () => {
     ],
   );
   cases(
-    'are not found if that HSM is silent altogether',
+    'are not found if the HSM that lacks the logins is completely silent',
     (cluster, minutes) => {
       logIn(cluster, 10, 1);
       cluster.pass(60);
@@ -178,24 +178,28 @@ describe('a cluster with few HSMs', () => {
     times(count, () => cluster.fail(cluster.members.at(-1)!));
     cluster.pass(seconds);
   };
-  cases('is found after an hour with one', (cluster, minutes) => remove(cluster, 2, minutes * 60), [
-    [58, ''],
-    [60, 'few-hsms some-left'],
-  ]);
   cases(
-    'is found after a day with two of three',
+    'is found after an hour with only one HSM',
+    (cluster, minutes) => remove(cluster, 2, minutes * 60),
+    [
+      [58, ''],
+      [60, 'few-hsms some-left'],
+    ],
+  );
+  cases(
+    'is found after a day with two of its three HSMs',
     (cluster, hours) => remove(cluster, 1, hours * anHour),
     [
       [23.9, ''],
       [24.1, 'few-hsms some-left'],
     ],
   );
-  cases('is found at once with none', (cluster, count) => remove(cluster, count, 0), [
+  cases('is found at once if no HSM is left', (cluster, count) => remove(cluster, count, 0), [
     [2, ''],
     [3, 'few-hsms ongoing'],
   ]);
   cases(
-    'does not miss an HSM that it had for less than a week',
+    'is not found after losing an HSM that it had for less than a week',
     (cluster, days) => {
       addHsm(cluster);
       cluster.pass(days * aDay);
@@ -291,7 +295,7 @@ describe('a strange command', () => {
     ],
   );
   insertions(
-    'that inserts a key is not found while an HSM that may have made it is silent',
+    'that inserts a key is not found while an HSM that may have created the key is silent',
     (cluster, isSilent) => {
       command(cluster, opcodes.insertMaskedObject, 7);
       cluster.hsms[2]!.isEnded = isSilent;

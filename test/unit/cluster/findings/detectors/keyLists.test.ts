@@ -16,14 +16,14 @@ describe('a listed key that the log deleted', () => {
     );
   });
 
-  it('is not one that was deleted after the list was made', () => {
+  it('is not reported if it was deleted after the list was made', () => {
     assert.equal(
       keysOf('deleted-key-listed', audit([list([1, 2, 3], aDay)], [deletion(2 * aDay, 3)])),
       '',
     );
   });
 
-  it('is not a session key that had the same handle', () => {
+  it('is not reported if the deleted key was a session key with the same handle', () => {
     const plain = listing(
       keyList([1, 2, 3, 7].map((handle) => plainKey(handle, `k${handle}`))),
       aDay,
@@ -92,7 +92,7 @@ describe('a key that its owner’s list lacks', () => {
     assert.deepEqual([keysOf('key-gone', verdict), untested('key-gone', verdict)], ['', '']);
   });
 
-  it('is not judged by its owner’s whole list of another time', () => {
+  it('is not reported because of a partial list, even if an earlier list was complete', () => {
     const page = listing(keyList([key(1)], 3), 2 * aDay);
     assert.equal(found([list([1, 2, 3], aDay), page]), '');
   });
@@ -106,7 +106,7 @@ describe('a key that its owner’s list lacks', () => {
   });
 
   outcomes(
-    'is low if the list has one key, or fewer than it lacks',
+    'is low if the list has only one key, or lacks more keys than it has',
     ([listed, more]: readonly [number[], number[]]) =>
       found(
         [list(listed, aDay)],
@@ -159,7 +159,7 @@ describe('a key on which the HSMs disagree', () => {
     );
   });
 
-  it('is settled by any later verbose list that has it', () => {
+  it('is no longer reported once a later verbose list shows that they agree', () => {
     const plain = listing(
       keyList([1, 2, 3].map((handle) => plainKey(handle, `k${handle}`))),
       3 * aDay,
@@ -186,7 +186,7 @@ describe('the rules on key lists', () => {
     assert.equal(reason(list([1, 2, 3]), { ...listing(users), isCut: true }), '');
   });
 
-  it('are not tested if a file is cut off before its first key or user, or has keys as well as users', () => {
+  it('are not tested if a cut-off file has no entries, or has both keys and users', () => {
     const whole = list([1, 2, 3]);
     assert.equal(reason(whole, { ...whole, keys: [], pages: [], isCut: true }), cut);
     assert.equal(reason({ ...whole, users: listing(users).users, isCut: true }), cut);

@@ -85,26 +85,26 @@ describe('the level of a detection', () => {
   });
 });
 
-describe('what a detector needs', () => {
-  it('keeps it from running on a part of the log', () => {
+describe('the requirement of a detector', () => {
+  it('keeps it from running if only a part of the log is loaded', () => {
     const happens: Scenario = (cluster) => exportKeys(cluster, makeKeys(cluster, 10), 77);
     assert.deepEqual(levels('burst', happens), ['high']);
     assert.deepEqual(levels('burst', happens, { isPart: true }), []);
   });
 
-  it('is met by a log of exactly the length that it needs', () => {
+  it('is met by a log of exactly the required length', () => {
     const context = contextOf(waits(2));
     assert.equal(unmetNeed([() => context.length], context), undefined);
     assert.notEqual(unmetNeed([() => context.length + 1], context), undefined);
   });
 
-  it('is given as the shortfall if both lengths would read the same', () => {
+  it('is reported as a shortfall if the required and the actual length would print the same', () => {
     assert.match(lengthReason(90 * day, 90 * day - hour) ?? '', /the log is 1 hour short\.$/);
     assert.match(lengthReason(90 * day, 10 * day) ?? '', /the log has 10 days\.$/);
   });
 });
 
-describe('a rule that the log cannot decide', () => {
+describe('the list of untested rules', () => {
   for (const [id, days] of [
     ['flood', 5],
     ['unusual-command', 5],
@@ -112,7 +112,7 @@ describe('a rule that the log cannot decide', () => {
     ['unusual-login', 14],
     ['dormant-user', 90],
   ] as const) {
-    it(`is ${id} until the log covers ${days} days`, () => {
+    it(`includes ${id} until the log covers ${days} days`, () => {
       assert.match(reason(id, waits(days - 0.1)), /of log without a gap/);
       assert.equal(reason(id, waits(days + 0.1)), '');
     });
@@ -131,13 +131,13 @@ describe('a rule that the log cannot decide', () => {
     'long-login',
     'spree',
   ]) {
-    it(`is ${id} if only a part is loaded`, () => {
+    it(`includes ${id} if only a part is loaded`, () => {
       assert.match(reason(id, waits(91), { isPart: true }), /^It needs the whole log/);
       assert.equal(reason(id, waits(91)), '');
     });
   }
 
-  it('is user-without-quorum until a quorum is set', () => {
+  it('includes user-without-quorum until a quorum is set', () => {
     assert.match(reason('user-without-quorum', waits(2)), /not show that a quorum was set/);
     assert.equal(
       reason('user-without-quorum', (cluster) =>
@@ -147,7 +147,7 @@ describe('a rule that the log cannot decide', () => {
     );
   });
 
-  it('counts the commands on persistent keys that a part of the log leaves open', () => {
+  it('counts the commands on persistent keys that cannot be judged from a part of the log', () => {
     const happens: Scenario = (cluster) => {
       exportKeys(cluster, makeKeys(cluster, 2), 77);
       visit(cluster, user, (client) => {
@@ -177,7 +177,7 @@ describe('a built-in condition', () => {
     ]);
   });
 
-  it('is low during the set-up if that is normal for it', () => {
+  it('is low during the set-up if its rule expects it then', () => {
     assert.deepEqual(adminLogins(5, longSetUp), [['low', 2]]);
   });
 

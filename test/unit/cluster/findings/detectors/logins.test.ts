@@ -27,20 +27,28 @@ describe('an account that returns', () => {
     [20.9, ''],
     [21.1, unusual],
   ]);
-  cases('must have been away three times as long as ever before', afterLogins(7, 11), [
-    [32.9, ''],
-    [33.1, unusual],
-  ]);
-  cases('may be on holiday for 30 days if it works only now and then', afterLogins(7, 6), [
+  cases(
+    'must have been away three times as long as its longest earlier pause',
+    afterLogins(7, 11),
+    [
+      [32.9, ''],
+      [33.1, unusual],
+    ],
+  );
+  cases('is not reported within 30 days if it works only now and then', afterLogins(7, 6), [
     [29.9, ''],
     [30.1, unusual],
   ]);
-  cases('must have been away seven times as long if it has little history', afterLogins(3, 4), [
-    [27.9, ''],
-    [28.1, unusual],
-  ]);
   cases(
-    'is silent from its last logout, not from its last login',
+    'must have been away seven times its longest pause if it has little history',
+    afterLogins(3, 4),
+    [
+      [27.9, ''],
+      [28.1, unusual],
+    ],
+  );
+  cases(
+    'counts as silent from its last logout, not from its last login',
     (cluster, days) => {
       visit(cluster, user, () => cluster.pass(30 * aDay));
       logInAfter(cluster, days * aDay);
@@ -51,7 +59,7 @@ describe('an account that returns', () => {
     ],
   );
   cases(
-    'was not silent while an open connection sent commands',
+    'does not count as silent while an open connection sent commands',
     (cluster, works) => {
       const client = cluster.connect(cluster.hsms[0]).logIn(user);
       visit(cluster, user);
@@ -121,7 +129,7 @@ describe('a long login', () => {
     ],
   );
   cases(
-    'lasts five times as long as any before',
+    'lasts five times as long as any earlier login',
     (cluster, minutes) => {
       past(cluster, 20);
       stay(cluster, minutes);
@@ -196,7 +204,7 @@ describe('a login at an unusual hour', () => {
     ],
   );
   cases(
-    'is more than four hours from every usual hour, also across midnight',
+    'is more than four hours from every usual hour, even across midnight',
     (cluster, hours) => {
       cluster.pass(14 * anHour);
       logInDaily(cluster, 10);
@@ -251,7 +259,7 @@ describe('a login at an unusual hour', () => {
     ],
   );
   cases(
-    'is found sooner if the work rests on weekends',
+    'is found sooner if the work pauses at weekends',
     (cluster, rests) => irregular(cluster, 14, 4, rests),
     [
       [true, unusual],
@@ -259,7 +267,7 @@ describe('a login at an unusual hour', () => {
     ],
   );
   cases(
-    'compares an admin with all admins, and an application only with itself',
+    'is compared with all admins for an admin, but only with its own past for an application',
     (cluster, name) => {
       logInDaily(cluster, 10, 'security_officer');
       logInAfter(cluster, 12 * anHour, name);
@@ -270,7 +278,7 @@ describe('a login at an unusual hour', () => {
     ],
   );
   cases(
-    'is not a running client that reconnects after a restart',
+    'is not reported for a running client that reconnects after a restart',
     (cluster, restarts) => {
       logInDaily(cluster, 10);
       cluster.connect(cluster.hsms[0]).logIn(user);

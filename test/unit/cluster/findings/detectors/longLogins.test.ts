@@ -46,7 +46,7 @@ describe('the finding for a long login', () => {
     assert.deepEqual([measure.unit, measure.days, hours], ['µs', 5, ['3.0', '3.0', '0.5', '2.5']]);
   });
 
-  it('repeats earlier long logins of the same account', () => {
+  it('counts as a repeat of earlier long logins of the same account', () => {
     const { repeatKey, activity } = found();
     assert.equal(activity?.user, user);
     assert.equal(repeatKey, activity);
@@ -77,7 +77,7 @@ describe('the finding for a long login', () => {
 });
 
 describe('a login without a logout', () => {
-  it('is reported only for the first, since the client may never log out', () => {
+  it('is reported only the first time, since the client may never log out', () => {
     const found = worded(longLogins, (cluster) => {
       usualPast(cluster);
       times(2, () => {
@@ -133,7 +133,7 @@ describe('a login without a logout', () => {
     ],
   );
   cases(
-    'raises the usual length to the time until a restart ended it',
+    'counts towards the usual length until the restart that ended it',
     (cluster, hours) => {
       logIn(cluster);
       cluster.pass(anHour);
@@ -211,7 +211,7 @@ describe('the usual length of a login', () => {
     [[2, 1]],
   );
   cases(
-    'includes a login during which events are missing only if it was not too long',
+    'includes a login that spans a gap only if that login was not too long',
     (cluster, minutes) => {
       visit(cluster, user, () => {
         lose(cluster, () => cluster.backUp(cluster.hsms[0]!));

@@ -54,7 +54,7 @@ describe('a new kind of command', () => {
   });
 
   outcomes(
-    'counts the fifth day of work only if that began over an hour earlier',
+    'counts the fifth day of earlier work only if that work began over an hour before',
     (minutes: number) => found(batches(user, exports, [24 + minutes / 1440, 1])).length,
     [
       [59, 0],
@@ -62,7 +62,7 @@ describe('a new kind of command', () => {
     ],
   );
   outcomes(
-    'has its first occasion, for a day at most',
+    'covers its first occasion, for a day at most',
     (minutes: number) => {
       const all = times(60, (index) => [30 + (index * minutes) / 1440, 1] as const);
       return found(batches(user, exports, ...all))[0]?.rows.length;
@@ -73,7 +73,7 @@ describe('a new kind of command', () => {
     ],
   );
 
-  it('says for how long the account did without it, and is excused with its session keys', () => {
+  it('says how long the account worked without it, and is excused by an exception for session keys', () => {
     const { headline, why, question, measure, alsoExcusedBy } = only(newCommands, (cluster) => {
       logInDaily(cluster, 6);
       cluster.pass(600);
@@ -90,7 +90,7 @@ describe('a new kind of command', () => {
   });
 });
 
-describe('an account that begins to keep its keys', () => {
+describe('an account that switches from session keys to persistent keys', () => {
   const useSessionKeys = (cluster: SimulatedCluster, days = 5): void =>
     daily(cluster, days, () => visit(cluster, user, (client) => client.makeSessionKey()));
 
@@ -105,7 +105,7 @@ describe('an account that begins to keep its keys', () => {
   });
 
   cases(
-    'may get persistent keys on its first day',
+    'is still found if it also created a persistent key on its first day',
     (cluster, hours) => {
       useSessionKeys(cluster, 1);
       cluster.pass((hours - 24) * anHour);
@@ -119,7 +119,7 @@ describe('an account that begins to keep its keys', () => {
     ],
   );
   cases(
-    'is found too if it imports its keys',
+    'is also found if it imports its keys',
     (cluster, count) => {
       sendAs(cluster, user);
       daily(cluster, 5, (day) => {
@@ -131,7 +131,7 @@ describe('an account that begins to keep its keys', () => {
     [[10, unusual]],
   );
   cases(
-    'must keep ten within a week, without a pause of three days',
+    'must create ten within a week, without a pause of three days',
     (cluster, [batchCount, days]: readonly [number, number]) => {
       useSessionKeys(cluster);
       every(cluster, days * aDay, batchCount, () => makeKeys(cluster, 10 / batchCount));
@@ -155,7 +155,7 @@ describe('an account that begins to keep its keys', () => {
     ],
   );
   cases(
-    'is not one that copies older keys',
+    'is not found if it only copies older keys',
     (cluster, count) => {
       useSessionKeys(cluster);
       visit(cluster, user, (client) => times(count, (index) => client.takeCopy(100 + index)));
@@ -208,7 +208,7 @@ describe('the first work with session keys', () => {
   });
 
   outcomes(
-    'is called a beginning unless it may be older than the log',
+    'is described as beginning, unless it may be older than the log',
     (hasExpired: boolean) =>
       only(sessionKeys, (cluster) => {
         if (hasExpired) expire(cluster);

@@ -51,13 +51,13 @@ describe('a later occasion of rare work', () => {
     ],
   );
   cases(
-    'is no repeat of an import during the set-up',
+    'is not a repeat of an import during the set-up',
     (cluster, days) => every(cluster, days * aDay, 2, () => importKey(cluster)),
     [[2, 'key-imported']],
     { rules: { thresholds: { setUpPeriod: '3d' } } },
   );
   cases(
-    'is a repeat for new keys if the occasion before had ten',
+    'is a repeat for new keys if the previous occasion created ten',
     (cluster, count) => daily(cluster, 2, (day) => makeKeys(cluster, day === 0 ? count : 1)),
     [
       [9, 'key-created'],
@@ -121,7 +121,7 @@ describe('a command that an account has never sent', () => {
   ]);
 });
 
-describe('a routine that leaves its pattern', () => {
+describe('a routine with a pattern of keys', () => {
   const cases = casesOf(outOfPattern);
   const wrapWith = (cluster: SimulatedCluster, keys: readonly number[]): void =>
     daily(cluster, keys.length, (day) => exportKeys(cluster, [7], keys[day]!));
@@ -139,7 +139,7 @@ describe('a routine that leaves its pattern', () => {
     ],
   );
   cases(
-    'may add a wrapping key for good in its first 14 days',
+    'may add a permanent second wrapping key in its first 14 days',
     (cluster, days) => wrapWith(cluster, [...usual(days), ...usual(8, 78)]),
     [
       [13, ''],
@@ -147,7 +147,7 @@ describe('a routine that leaves its pattern', () => {
     ],
   );
   cases(
-    'is a rotation from the second wrapping key that it keeps for three days',
+    'is rotating keys if its wrapping key changes a second time and stays for three days',
     (cluster, days) => wrapWith(cluster, [...usual(15), ...usual(3, 78), ...usual(days, 79)]),
     [
       [2, 'key-exported, key-exported'],
@@ -155,7 +155,7 @@ describe('a routine that leaves its pattern', () => {
     ],
   );
   cases(
-    'is a rotation from the second exported key that it keeps for three days',
+    'is rotating keys if its exported key changes a second time and stays for three days',
     (cluster, days) => {
       const keys = [...usual(15, 7), ...usual(3, 8), ...usual(days, 9)];
       daily(cluster, keys.length, (day) => exportKeys(cluster, [keys[day]!], 77));
@@ -166,7 +166,7 @@ describe('a routine that leaves its pattern', () => {
     ],
   );
   cases(
-    'has no pattern if three of its few days bring a new wrapping key',
+    'loses that pattern if three of its few days bring a new wrapping key',
     (cluster, count) =>
       wrapWith(cluster, [77, ...times(count, (index) => 80 + index), ...usual(6)]),
     [
@@ -175,7 +175,7 @@ describe('a routine that leaves its pattern', () => {
     ],
   );
   cases(
-    'has a pattern if four times as many days bring no new wrapping key',
+    'keeps that pattern if four times as many days bring no new wrapping key',
     (cluster, days) => wrapWith(cluster, [77, 80, 81, 82, ...usual(days)]),
     [
       [11, ''],
@@ -183,7 +183,7 @@ describe('a routine that leaves its pattern', () => {
     ],
   );
   cases(
-    'is found when a wrapping key returns after 14 days',
+    'is reported if a wrapping key returns after 14 days',
     (cluster, days) => wrapWith(cluster, [77, ...usual(days - 1, 78), 77]),
     [
       [13, ''],
@@ -201,7 +201,7 @@ describe('a routine that leaves its pattern', () => {
     });
   };
   cases(
-    'is found for an old key after ten young ones',
+    'is reported if it deletes an old key after ten new ones',
     (cluster, young) => deleteAfter(cluster, young, 48),
     [
       [9, ''],
@@ -209,7 +209,7 @@ describe('a routine that leaves its pattern', () => {
     ],
   );
   cases(
-    'takes a key for young until it is a day old',
+    'treats a key as new until it is a day old',
     (cluster, hours) => deleteAfter(cluster, 10, hours),
     [
       [23, ''],

@@ -10,7 +10,7 @@ import { expire, sendAs } from './pasts';
 
 const cases = casesOf(outOfPattern);
 
-describe('another key than a routine always works on', () => {
+describe('a key other than the one that a routine always uses', () => {
   const workOn = (
     cluster: SimulatedCluster,
     opcode: keyof typeof opcodes,
@@ -44,7 +44,7 @@ describe('another key than a routine always works on', () => {
     ],
   );
   cases(
-    'is not a key that is back after a pause',
+    'is not found if the routine used it before a pause',
     (cluster, last) => workOn(cluster, 'wrapKey', [7, ...usual(15, 8), last]),
     [
       [7, ''],
@@ -52,7 +52,7 @@ describe('another key than a routine always works on', () => {
     ],
   );
   cases(
-    'is not a command that names no key',
+    'is not found for a command that names no key',
     (cluster, last) => workOn(cluster, 'shareObject', [...usual(8), last]),
     [[0, '']],
   );
@@ -89,7 +89,7 @@ describe('a key that is older than those of a routine', () => {
   };
 
   cases(
-    'takes 30 earlier keys if some of those were over a day old',
+    'is found only after 30 earlier keys if some of those were over a day old',
     (cluster, count) => {
       removeTwoDaysOld(cluster, count);
       removeAfter(cluster, 7);
@@ -100,7 +100,7 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
   cases(
-    'is three times as old as the oldest before',
+    'must be three times as old as the oldest earlier key',
     (cluster, days) => {
       removeTwoDaysOld(cluster, 30);
       removeAfter(cluster, days);
@@ -111,7 +111,7 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
   cases(
-    'takes three earlier days of work',
+    'is found only after three earlier days of work',
     (cluster, days) => {
       daily(cluster, days, () => removeNew(cluster, 5));
       removeAfter(cluster, 8);
@@ -160,7 +160,7 @@ describe('a key that is older than those of a routine', () => {
     return keys;
   };
   cases(
-    'is not one that the routine has worked on before',
+    'is not found if the routine has worked on it before',
     (cluster, isKnown) => {
       const other = makeKeys(cluster, 1);
       const keys = exportNew(cluster, 10);
@@ -172,7 +172,7 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
   cases(
-    'takes ten different keys, however often each was exported',
+    'is found only after ten different keys, however often each was exported',
     (cluster, days) => {
       const other = makeKeys(cluster, 1);
       exportNew(cluster, days, 2);
@@ -184,7 +184,7 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
   cases(
-    'takes ten keys whose creation is in the log',
+    'is found only after ten keys whose creation is in the log',
     (cluster, days) => {
       expire(cluster);
       const other = makeKeys(cluster, 1);

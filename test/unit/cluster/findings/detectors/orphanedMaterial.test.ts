@@ -64,12 +64,12 @@ describe('key material that AWS KMS could not delete', () => {
     assert.deepEqual(found(trail(failure(1, 1000, { keyHandle: '99' })))[0]?.keys, ['99']);
   });
 
-  it('is tied above all to the listed key that has its ARN as a label', () => {
+  it('is tied by preference to the listed key that has its ARN as a label', () => {
     const list = listing(keyList([plainKey(8, kmsArn(1))]));
     assert.deepEqual(found(trail(failure(1, 1000, { keyHandle: '99' })), list)[0]?.keys, ['8']);
   });
 
-  it('is not tied to a key of a list that does not match the log', () => {
+  it('is not tied to a key in a list that does not match the log', () => {
     assert.deepEqual(
       found(trail(failure(1, 1000)), listing(keyList([plainKey(99, kmsArn(1))])))[0]?.keys,
       [],
@@ -95,7 +95,7 @@ describe('the calls of AWS KMS', () => {
     lookUp: { from: second(from), unread },
   });
 
-  it('do not bring the rules on lists of keys and users into the verdict', () => {
+  it('do not activate the rules on lists of keys and users', () => {
     const { rulesWithoutInput } = audit([trail(failure(1, 1000))]);
     assert.deepEqual(
       [rule, 'key-gone', 'user-locked'].map((id) => rulesWithoutInput.some((one) => one.id === id)),
@@ -131,7 +131,7 @@ describe('the calls of AWS KMS', () => {
     ],
   );
 
-  it('get a note only if CloudTrail itself was asked and has some', () => {
+  it('get a note only if they were looked up in CloudTrail and some were found', () => {
     assert.deepEqual(
       [lookUp(0), { ...lookUp(0), keyStoreCalls: [] }, trail(failure(1, 1000))].map(
         (one) => audit([one]).notes.filter((note) => note.startsWith('CloudTrail: ')).length,

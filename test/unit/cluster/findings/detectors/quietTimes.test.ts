@@ -16,10 +16,10 @@ import { contextOf, user } from './detected';
 
 const stretch = (from: number, to: number) => ({ from: onHour(from), to: onHour(to) });
 
-describe('the explanation of a silence', () => {
+describe('a silence', () => {
   const job = (): Activity => workAt(user, [0, 100]);
   outcomes(
-    'is a time without events only if that covers most of the silence',
+    'is explained by a time without events only if that covers most of it',
     (unseen: readonly (readonly [number, number])[]) =>
       isExplained(
         job(),
@@ -46,7 +46,7 @@ describe('the explanation of a silence', () => {
     visit(cluster, 'security_officer', (client) => client.deleteUser(user));
   };
   outcomes(
-    'is the deletion of the account, from a day after its last work to an hour after the silence',
+    'is explained if the account is deleted between a day after it begins and an hour after it ends',
     ([from, to]: readonly [number, number]) => {
       const context = contextOf(remove);
       const { end } = context.facts;
@@ -60,7 +60,7 @@ describe('the explanation of a silence', () => {
     ],
   );
 
-  it('is not a deletion after the audited period', () => {
+  it('is not explained by a deletion after the audited period', () => {
     const isDeleted = [contextOf(remove), contextBefore(() => undefined, remove)].map(
       (context) => deletionOf(job(), context.facts.first + 24 * hour, context) < Infinity,
     );
@@ -68,7 +68,7 @@ describe('the explanation of a silence', () => {
   });
 
   outcomes(
-    'is, for backups, a cluster without HSMs',
+    'of backups is explained if the cluster has no HSMs',
     (count: number) => {
       const context = contextOf((cluster) => times(count, (at) => cluster.fail(cluster.hsms[at]!)));
       return isExplained(workAt(undefined, [0], 'backup'), stretch(0, 100), [], context);
@@ -91,7 +91,7 @@ describe('the explanation of a silence', () => {
         });
     });
   outcomes(
-    'is an unreadable command of the same account during the silence',
+    'is explained by an unreadable command from the same account during it',
     ([name, from, to]: readonly [string, number, number]) => {
       const context = unreadable();
       const { end } = context.facts;
@@ -116,21 +116,33 @@ describe('the explanation of a silence', () => {
     const work = [workOf(own, [10, 100], user), workOf(other, hours, 'signing_app')] as const;
     return isExplained(work[0], stretch(100, 110), [], contextWith(work));
   };
-  outcomes('is, for an account, the same work by an unknown connection meanwhile', isContinued, [
-    [['name', 'connection', 105], true],
-    [['name', 'connection', 111], false],
-    [['name', 'id', 105], false],
-    [['name', 'name', 105], false],
-  ]);
-  outcomes('is, for a connection, the same work by anyone who began later', isContinued, [
-    [['connection', 'name', 11, 105], true],
-    [['connection', 'name', 9, 105], false],
-  ]);
-  outcomes('is, for a user id, a name that appears at most a day before', isContinued, [
-    [['id', 'name', 77, 105], true],
-    [['id', 'name', 75, 105], false],
-    [['id', 'id', 77, 105], false],
-  ]);
+  outcomes(
+    'of an account is explained if an unknown connection does the same work meanwhile',
+    isContinued,
+    [
+      [['name', 'connection', 105], true],
+      [['name', 'connection', 111], false],
+      [['name', 'id', 105], false],
+      [['name', 'name', 105], false],
+    ],
+  );
+  outcomes(
+    'of a connection is explained if a sender that began later does the same work',
+    isContinued,
+    [
+      [['connection', 'name', 11, 105], true],
+      [['connection', 'name', 9, 105], false],
+    ],
+  );
+  outcomes(
+    'of a user id is explained if a named user began the same work at most a day earlier',
+    isContinued,
+    [
+      [['id', 'name', 77, 105], true],
+      [['id', 'name', 75, 105], false],
+      [['id', 'id', 77, 105], false],
+    ],
+  );
 });
 
 describe('a handover to another account', () => {
@@ -191,7 +203,7 @@ describe('a handover to another account', () => {
     ],
   );
   outcomes(
-    'need not cover work that the old account goes on with',
+    'need not cover work that the old account continues',
     (hours: number) => withExports([...hourly, last + hours]),
     [
       [24, true],
@@ -220,7 +232,7 @@ describe('a holiday', () => {
     workAt(name, hours);
 
   outcomes(
-    'is only for work that rests on some day of the week',
+    'is assumed only for work that pauses on some day of the week',
     (workDays: number) => isHoliday(without(weeks(withBreaks, workDays))),
     [
       [5, true],
@@ -258,7 +270,7 @@ describe('a holiday', () => {
     ],
   );
 
-  it('stops a scheduled job only if another account is away too', () => {
+  it('explains the pause of a scheduled job only if another account is away too', () => {
     assert.equal(isHoliday(without(scheduled)), false);
     assert.equal(isHoliday(without(scheduled), colleague(without(office))), true);
   });
@@ -270,7 +282,7 @@ describe('a holiday', () => {
     assert.equal(isHoliday(without(office), atWork, away, colleague(office, 'admin')), false);
   });
 
-  it('judges a new account by the week after', () => {
+  it('uses the following week to tell whether a new account is away', () => {
     const recent = office.filter((one) => one > holiday - 48);
     assert.equal(isHoliday(without(office), colleague(recent)), false);
     assert.equal(isHoliday(without(scheduled), colleague(without(recent))), true);
@@ -300,7 +312,7 @@ describe('the first weekend of a schedule', () => {
     );
     return isFirstRest(job, stretch(24 * from, 24 * to), hour);
   };
-  outcomes('comes again a week later', isRest, [
+  outcomes('must recur a week later', isRest, [
     [[4, 7, 12, 13], true],
     [[4, 7, 12], false],
   ]);

@@ -57,7 +57,7 @@ describe('the first occasion of work on keys', () => {
   });
 
   outcomes(
-    'stands for the rest of a new routine, unless that creates keys',
+    'stands for the later occasions of a new routine, unless the routine creates keys',
     ([verb, days]: readonly [Act['verb'], number]) =>
       firstOf(eachDay(days, days + 8, 2), verb).laterRows?.().length,
     [
@@ -125,7 +125,7 @@ describe('the description of a routine that begins', () => {
     );
   });
 
-  it('says nothing of a routine for rare work, or for later commands alone', () => {
+  it('mentions no routine for rare work, or if only later commands are described', () => {
     const context = contextOf(routine);
     const found = worded(firstOccasions, context).find(({ rule }) => rule === 'key-exported')!;
     const later = firstOccasions.describe(found, found.activity.rows().slice(1), context);
@@ -139,7 +139,7 @@ describe('the further occasions of rare work', () => {
     worded(laterOccasions, contextWith([batches(user, onKeys('export'), ...all)]));
 
   outcomes(
-    'are one finding from the sixth on, and none once they are routine',
+    'are merged into one finding from the sixth on, and are not reported once they are routine',
     (days: number) => laterOf(eachDay(20, 20 + days)).map(({ rows }) => rows.length),
     [
       [5, [1, 1, 1, 1]],
@@ -229,12 +229,12 @@ describe('the reason why work is rare', () => {
   };
   const createKey = (client: SimulatedClient): number => client.makeSessionKey();
 
-  it('adds the routine that has the same verb', () => {
+  it('also mentions the routine that has the same verb', () => {
     const usual = usualWorkIn((client) => client.deleteKey(createKey(client)));
     assert.equal(usual, 'deletes session keys, about once a day');
   });
 
-  it('otherwise adds the routine that matters most', () => {
+  it('otherwise mentions the most significant routine', () => {
     const usual = usualWorkIn(
       (client) => {
         const key = createKey(client);
@@ -246,7 +246,7 @@ describe('the reason why work is rare', () => {
     assert.equal(usual, 'exports session keys, about once a day');
   });
 
-  it('adds neither logins nor work that is itself rare', () => {
+  it('mentions neither logins nor work that is itself rare', () => {
     assert.equal(
       usualWorkIn((client, day) => day < 2 && client.deleteKey(createKey(client))),
       undefined,
@@ -254,7 +254,7 @@ describe('the reason why work is rare', () => {
   });
 
   outcomes(
-    'adds a routine only if it ran on two days after the set-up',
+    'mentions a routine only if it ran on two days after the set-up',
     (setUpPeriod: string) =>
       usualWorkIn((client) => client.deleteKey(createKey(client)), undefined, {
         rules: { thresholds: { setUpPeriod } },
@@ -265,7 +265,7 @@ describe('the reason why work is rare', () => {
     ],
   );
 
-  it('adds no work on keys to a change of a user', () => {
+  it('mentions no work on keys if the finding is about a change to a user', () => {
     assert.equal(
       usualWorkIn(
         (client) => client.deleteKey(createKey(client)),

@@ -48,7 +48,7 @@ describe('a refusal', () => {
     assert.deepEqual([-11, -9, 9, 11].map(counted), [6, 5, 5, 6]);
   });
 
-  it('is expected again within twice the last or the average pause, whichever is longer', () => {
+  it('is ongoing for twice the last or the average pause, whichever is longer', () => {
     const context = contextFor(login('bob', 999));
     const goesOn = (...before: readonly number[]): boolean =>
       isStillGoing(
@@ -63,8 +63,8 @@ describe('a refusal', () => {
   });
 });
 
-describe('the words for refused logins', () => {
-  it('blame the password only if it was wrong each time', () => {
+describe('the text for refused logins', () => {
+  it('blames the password only if it was wrong each time', () => {
     assert.deepEqual(
       ['163', '200'].map(
         (code) => found(refused('bob', 100, 4), `140 a 2.1 LOGIN bob !${code}`)[0]?.sentence,
@@ -76,7 +76,7 @@ describe('the words for refused logins', () => {
     );
   });
 
-  it('say whether all HSMs refused', () => {
+  it('says whether all HSMs refused', () => {
     const on = (...letters: readonly string[]) =>
       found(
         ['b', ...letters].map((hsm) => `0 ${hsm} 1.1 LOGIN admin`),
@@ -90,7 +90,7 @@ describe('the words for refused logins', () => {
     );
   });
 
-  it('name the user if an exception leaves one refusal of a spray', () => {
+  it('names the user if an exception leaves one refusal of a spray', () => {
     const context = contextFor(times(5, (at) => refused(`name${'abcde'[at]}`, 100 + at, 1)));
     const [{ refusals } = assert.fail()] = worded(refusedLogins, context);
     assert.equal(
@@ -99,13 +99,13 @@ describe('the words for refused logins', () => {
     );
   });
 
-  it('give their share of all refusals', () => {
+  it('gives their share of all refusals', () => {
     const own = refused('bob', 100, 5);
     assert.match(String(found(own)[0]?.why), /^These 5 are the only refused logins in [^.]*\.$/);
     assert.match(String(found(own, refused('eve', 200, 2))[0]?.why), /^These are 5 of the 7 /);
   });
 
-  it('say that a name never existed only of one name, and only in a complete log', () => {
+  it('says that a user never existed only for a single name, and only in a complete log', () => {
     const [stranger] = played((cluster) => guess(cluster, 'mallory', 5));
     assert.match(String(stranger?.why), /^The cluster has never had a user of this name\./);
     assert.match(stranger?.advice ?? '', /Do not create the user/);
@@ -120,7 +120,7 @@ describe('the words for refused logins', () => {
     );
   });
 
-  it('mention logins in between only for a password that may have been guessed', () => {
+  it('mentions logins in between only if the password may have been guessed', () => {
     const whyOf = (...more: readonly string[][]) =>
       found(refused('bob', 100, 5), ...more).map(({ why }) => String(why).split('. ').slice(1));
     assert.deepEqual(whyOf(login('bob', 200)), [[]]);
@@ -131,7 +131,7 @@ describe('the words for refused logins', () => {
     assert.doesNotMatch(String(plain?.why), /also logged in/);
   });
 
-  it('mention a change of the password only if the user has not logged in since', () => {
+  it('mentions a password change only if the user has not logged in since', () => {
     const isMentioned = (...more: readonly string[][]): boolean =>
       String(found(newPassword('bob', 50), refused('bob', aDay, 5), ...more)[0]?.why).includes(
         'changed the password',
@@ -139,7 +139,7 @@ describe('the words for refused logins', () => {
     assert.deepEqual([isMentioned(), isMentioned(login('bob', 100))], [true, false]);
   });
 
-  it('say whether a login has followed an old password', () => {
+  it('says whether a login has succeeded since the refusals of an old password', () => {
     const after = (...more: readonly string[][]) =>
       found(newPassword('bob', 50), refused('bob', 100, 5), ...more)[0];
     const [down, mixed, over] = [
@@ -178,18 +178,18 @@ describe('refusals after a change of the password', () => {
   });
 });
 
-describe('the links of refused logins', () => {
+describe('refused logins', () => {
   const linksAfter = (name: string) => {
     const [one] = found(newPassword(name, 50), refused(name, aDay, 5));
     return [one?.causedBy !== undefined, one?.mergeKey];
   };
 
-  it('lead to a new password for an application, but not for an admin', () => {
+  it('are linked to an earlier password change for an application, but not for an admin', () => {
     assert.deepEqual(linksAfter('bob'), [true, 'refusals bob']);
     assert.deepEqual(linksAfter('admin2'), [false, 'refused admins']);
   });
 
-  it('lead to the deletion of an admin, who is then not merged with other admins', () => {
+  it('of a deleted admin are linked to the deletion, and not merged with those of other admins', () => {
     const [one] = played((cluster) => {
       visit(cluster, 'security_officer', (client) => client.deleteUser('backup_officer'));
       guess(cluster, 'backup_officer', 5);
@@ -200,17 +200,17 @@ describe('the links of refused logins', () => {
     );
   });
 
-  it('do not merge the refusals of applications with those of admins', () => {
+  it('of an application are not merged with those of admins', () => {
     assert.equal(found(refused('bob', 100, 5))[0]?.mergeKey, 'refusals bob');
   });
 
-  it('do not tie a spray to admins because its first name is one', () => {
+  it('in a spray are not linked to the admins just because the first name is an admin’s', () => {
     const names = ['admin', 'bob', 'cy', 'di', 'ed'];
     const [spray] = found(...names.map((name, at) => refused(name, 100 + at, 1)));
     assert.deepEqual([spray?.rule, spray?.cause], ['password-spray', undefined]);
   });
 
-  it('make a lucky guess begin with its first refusal, and keep it apart', () => {
+  it('that end in a login are dated from the first refusal, and not merged with others', () => {
     const [one] = found(refused('bob', 100, 5), login('bob', 200));
     assert.deepEqual(
       [one?.began, one?.evidence?.length, one?.mergeKey, one?.repeatKey],
@@ -218,7 +218,7 @@ describe('the links of refused logins', () => {
     );
   });
 
-  it('let an exception for guessed passwords cover the other kinds for one user', () => {
+  it('of one user are also excused by an exception for login-after-failures', () => {
     const all = [
       ...found(refused('bob', 100, 5)),
       ...found(newPassword('bob', 50), refused('bob', 100, 5)),
@@ -278,14 +278,14 @@ describe('a login among refusals', () => {
     assert.deepEqual([one?.rule, one?.size], ['login-after-failures', 3]);
   });
 
-  it('does not hide the refusals if the rules file asks for more before a login', () => {
+  it('leaves them unreported if the rules file requires more refusals before a login', () => {
     const rules = { thresholds: { refusalsBeforeLogin: 8 } };
     const after = (...more: readonly string[][]): string =>
       rulesOf(worded(refusedLogins, contextFor([refused('bob', 100, 6), ...more], rules)));
     assert.deepEqual([after(), after(login('bob', 200))], ['refused-logins', '']);
   });
 
-  it('is a repair if a server that is usually logged in was locked out for 20 minutes', () => {
+  it('counts as a recovery if a server that is usually logged in was locked out for 20 minutes', () => {
     const after = (count: number, minutes: number, until = 2 * aDay): string =>
       rulesOf(
         found(
@@ -302,7 +302,7 @@ describe('a login among refusals', () => {
     );
   });
 
-  it('is a repair on the first day if the server was logged in just before', () => {
+  it('counts as a recovery on the first day if the server had been logged in until the refusals', () => {
     const after = (since: number) =>
       found(
         `${since} a 4.1 LOGIN bob`,

@@ -24,7 +24,7 @@ describe('the finding for an account that returns', () => {
     });
 
   outcomes(
-    'says how long it was silent, or for how long at least if it never logged in',
+    'says how long it was silent, or gives a minimum if it had never logged in',
     (days: number) => {
       const { headline, asCause } = afterDaysOfWork(days);
       return [headline, asCause];
@@ -124,7 +124,7 @@ describe('the silence of an account', () => {
     ],
   );
   cases(
-    'does not count before its first login if an older login ends later',
+    'is not reported at its first login if an older login was still open',
     (cluster, isLoggedIn) => {
       const older = isLoggedIn ? cluster.connect(cluster.hsms[0]).logIn(user) : undefined;
       expire(cluster);
@@ -173,7 +173,7 @@ describe('a login after an HSM restarts', () => {
     visit(cluster, user);
   };
   cases(
-    'is no return for ten minutes if the account was still logged in',
+    'does not count as a return for ten minutes if the account was still logged in',
     (cluster, [staysIn, minutes]: readonly [boolean, number]) => {
       const client = cluster.connect(cluster.hsms[0]).logIn(user);
       if (!staysIn) client.leave();
@@ -186,7 +186,7 @@ describe('a login after an HSM restarts', () => {
     ],
   );
   cases(
-    'is no return if an earlier login may have expired',
+    'does not count as a return if an earlier login may have expired',
     (cluster, hasExpired) => {
       if (hasExpired) expire(cluster);
       logInAfterRestart(cluster);
@@ -198,7 +198,7 @@ describe('a login after an HSM restarts', () => {
   );
 });
 
-describe('an account that may only be needed seldom', () => {
+describe('an account that may rarely be needed', () => {
   const admin = 'security_officer';
   const afterLogins = (cluster: SimulatedCluster, count: number, apart: number, name = user) =>
     every(cluster, apart * aDay, count, () => visit(cluster, name));
@@ -214,7 +214,7 @@ describe('an account that may only be needed seldom', () => {
     ],
   );
   cases(
-    'is not one that was away seven times as long as ever before',
+    'keeps its level if it was away seven times as long as its longest earlier pause',
     (cluster, days) => {
       afterLogins(cluster, 7, 3, admin);
       comeBack(cluster, days, admin);
@@ -225,7 +225,7 @@ describe('an account that may only be needed seldom', () => {
     ],
   );
   cases(
-    'is not an admin who had logged in on seven days in a row',
+    'keeps its level if it is an admin who had logged in on seven days in a row',
     (cluster, days) => {
       logInDaily(cluster, days, admin);
       comeBack(cluster, 35, admin);
@@ -236,7 +236,7 @@ describe('an account that may only be needed seldom', () => {
     ],
   );
   cases(
-    'may come at any hour until the admins have worked on five days',
+    'is low at any hour until the admins have worked on five days',
     (cluster, days) => {
       // The set-up is their first day.
       logInDaily(cluster, days - 1, 'admin');
@@ -248,7 +248,7 @@ describe('an account that may only be needed seldom', () => {
     ],
   );
   cases(
-    'must come at one of its own hours or at one of the admins',
+    'is reported if it returns outside both its own hours and those of the admins',
     (cluster, hours) => {
       cluster.pass(6 * anHour);
       afterLogins(cluster, 7, 6);
@@ -273,7 +273,7 @@ describe('an account that may only be needed seldom', () => {
     ],
   );
   cases(
-    'is one with a single earlier day only if older logins may have expired',
+    'is assumed from a single earlier day only if older logins may have expired',
     (cluster, [hasExpired, days]: readonly [boolean, number]) => {
       if (hasExpired) expire(cluster);
       logInDaily(cluster, days);

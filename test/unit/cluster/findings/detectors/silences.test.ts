@@ -47,7 +47,7 @@ describe('a silence that is over', () => {
     assert.deepEqual(one?.measure, { unit: 'logins', measured: 4, limit: 3 });
   });
 
-  it('is work of one HSM that stopped, and is as large as it is long', () => {
+  it('is reported as stopped work of one HSM, with its duration as its size', () => {
     const [{ question, joins, repeatKey, size, isOngoing } = assert.fail()] = past(ends);
     assert.deepEqual(
       [question, joins, repeatKey, size, isOngoing],
@@ -64,7 +64,7 @@ describe('a silence that is over', () => {
     );
   });
 
-  it('is not reported again as a silence that goes on', () => {
+  it('is not also reported as ongoing', () => {
     assert.deepEqual([open(ends), past(begins)], [[], []]);
   });
 
@@ -133,7 +133,7 @@ describe('a silence that is over', () => {
   });
 
   outcomes(
-    'is not claimed if the clock of the HSM went back by most of it within a day',
+    'is not reported if the HSM’s clock went back by most of its length within a day',
     (order: readonly number[]) => {
       const lines = [
         ...onEach('a', 0),
@@ -154,7 +154,7 @@ describe('a silence that is over', () => {
   );
 });
 
-describe('a silence that goes on', () => {
+describe('an ongoing silence', () => {
   const lasts: Script = [...begins, onEach('a', 7300)];
 
   it('lasts until the end of the log, and is happening now', () => {
@@ -188,7 +188,7 @@ describe('a silence that goes on', () => {
     );
   });
 
-  it('looks for that HSM from the last of several silences', () => {
+  it('looks for a replacement from the start of the last of several silences', () => {
     const script = [
       ...ends,
       logins(8000, 10_000, 12_000),

@@ -35,7 +35,7 @@ describe('a daily job that stops', () => {
     ],
   );
   cases(
-    'is not missed if its account is deleted',
+    'is not reported if its account is deleted',
     (cluster, isDeleted) => {
       stop(cluster, 0.5);
       if (isDeleted) visit(cluster, 'security_officer', (client) => client.deleteUser(user));
@@ -47,7 +47,7 @@ describe('a daily job that stops', () => {
     ],
   );
   cases(
-    'is not missed while events are missing',
+    'is not reported while events are missing',
     (cluster, hasGap) => {
       stop(cluster, 1);
       if (hasGap) lose(cluster, () => cluster.backUp(cluster.hsms[0]!));
@@ -77,16 +77,24 @@ describe('an account that is always logged in', () => {
     visit(cluster, user, () => cluster.pass(days * aDay));
     cluster.pass(minutes * 60);
   };
-  cases('is missed after an hour', (cluster, minutes) => leave(cluster, 6, minutes), [
-    [58, ''],
-    [61, ongoing],
-  ]);
-  cases('must have been logged in for five days', (cluster, days) => leave(cluster, days, 120), [
-    [4.9, ''],
-    [5.1, ongoing],
-  ]);
   cases(
-    'must be away five times as long as ever before',
+    'is reported after an hour without a login',
+    (cluster, minutes) => leave(cluster, 6, minutes),
+    [
+      [58, ''],
+      [61, ongoing],
+    ],
+  );
+  cases(
+    'is reported only if it had been logged in for five days',
+    (cluster, days) => leave(cluster, days, 120),
+    [
+      [4.9, ''],
+      [5.1, ongoing],
+    ],
+  );
+  cases(
+    'must be away five times as long as its longest earlier absence',
     (cluster, minutes) => {
       leave(cluster, 1, 15);
       leave(cluster, 5, minutes);
@@ -97,7 +105,7 @@ describe('an account that is always logged in', () => {
     ],
   );
   cases(
-    'is not one that has been away for 20 minutes before',
+    'is not reported if it has been away for over 20 minutes before',
     (cluster, minutes) => {
       leave(cluster, 1, minutes);
       leave(cluster, 5, 600);
@@ -108,7 +116,7 @@ describe('an account that is always logged in', () => {
     ],
   );
   cases(
-    'is not missed if it is deleted',
+    'is not reported if it is deleted',
     (cluster, isDeleted) => {
       leave(cluster, 6, 5);
       if (isDeleted) visit(cluster, 'security_officer', (client) => client.deleteUser(user));
@@ -131,7 +139,7 @@ describe('steady work that stops', () => {
   const hoursAfter = (time = NaN): number => Math.round((time - onHour(last)) / hour);
 
   outcomes(
-    'is not failures or copies of keys',
+    'is not reported for failures or for copies of keys',
     (verb: Activity['verb']) => silences(last + 5, workAt(user, hourly, verb)).length,
     [
       ['create', 1],
@@ -140,7 +148,7 @@ describe('steady work that stops', () => {
     ],
   );
   outcomes(
-    'lasts until the end of the log, and is a cause for 12 hours at most',
+    'lasts until the end of the log, but links other findings for 12 hours at most',
     (hours: number) => {
       const { rows, cause, size } = silence(last + hours, workAt(user, hourly));
       return [hoursAfter(rows[0]?.last), hoursAfter(cause?.until), size! / hour];
@@ -151,12 +159,12 @@ describe('steady work that stops', () => {
     ],
   );
 
-  it('no longer counts as going on a week after it was due', () => {
+  it('stops being ongoing a week after the work was due', () => {
     const { rows, began } = silence(last + 200, workAt(user, hourly));
     assert.equal(rows[0]!.last! - began!, 7 * 24 * hour);
   });
 
-  it('joins only what happened as it began, and repeats earlier silences of the same work', () => {
+  it('is linked only to findings at its start, and is a repeat of earlier silences of the same work', () => {
     const work = workAt(user, hourly);
     const { joins, repeatKey } = silence(last + 5, work);
     assert.equal(joins, 'start');
@@ -164,7 +172,7 @@ describe('steady work that stops', () => {
   });
 
   outcomes(
-    'is put down to failures of the same account during the silence',
+    'is attributed to failures of the same account during the silence',
     ([verb, hours]: readonly ['fail' | 'export', number]) =>
       silence(last + 5, workAt(user, hourly), workAt(user, [last + hours], verb)).cause?.key.trim(),
     [
@@ -192,7 +200,7 @@ describe('steady work that stops', () => {
     ],
   );
   outcomes(
-    'is missed after two and a half weeks if it is a weekly job',
+    'is reported after two and a half weeks if it is a weekly job',
     (days: number) =>
       silences((70 + days) * 24, workAt(user, steadily(0, 71 * 24, 7 * 1440))).length,
     [
@@ -201,7 +209,7 @@ describe('steady work that stops', () => {
     ],
   );
   outcomes(
-    'may be on holiday only if it has come back',
+    'is treated as a holiday only once it has resumed',
     (isBack: boolean) => {
       const ofDay = [...steadily(9, 9.5, 10), ...steadily(10, 13, 10), ...steadily(14, 17, 10)];
       const days = times(isBack ? 19 : 16, (day) => day).filter((day) => day % 7 < 5 && day !== 16);
@@ -224,7 +232,7 @@ describe('backups that stop', () => {
     return found.some(({ isOngoing }) => isOngoing);
   };
   const week = [22, 5, 23, 21, 4, 23, 22, 3, 23];
-  outcomes('are overdue after three days, and stay so', isOverdue, [
+  outcomes('are overdue after three days, and stay overdue', isOverdue, [
     [[week, 71], false],
     [[week, 73], true],
     [[week, 500], true],
@@ -233,7 +241,7 @@ describe('backups that stop', () => {
     [[[40, ...week], 119], false],
     [[[40, ...week], 121], true],
   ]);
-  outcomes('must have been made on seven days', isOverdue, [
+  outcomes('are overdue only if they had been made on seven days', isOverdue, [
     [[week.slice(0, -1), 73], false],
     [[week, 73], true],
   ]);
@@ -294,21 +302,21 @@ describe('clients that lose their connections', () => {
     }).find(({ activity }) => activity.user === user)!;
   const headlineOf = (what: Outage): string => outage(what).headline;
 
-  outcomes('are all cut off if several leave within ten minutes', headlineOf, [
+  outcomes('are described as “all clients” if several disconnect within ten minutes', headlineOf, [
     [{ others: [] }, one],
     [{ minutesApart: 9 }, all],
     [{ minutesApart: 11 }, one],
   ]);
-  outcomes('are all cut off unless a crypto user stays logged in', headlineOf, [
+  outcomes('are not described as “all clients” if a crypto user stays logged in', headlineOf, [
     [{ stays: 'archive_app' }, one],
     [{ stays: 'security_officer' }, all],
   ]);
-  outcomes('are described in the past once they are back', headlineOf, [
+  outcomes('are described in the past tense once they are back', headlineOf, [
     [{ isBack: true }, 'All clients lost their connections for 2 hours'],
     [{ isBack: true, others: [] }, 'payments_app was not logged in for 2 hours'],
   ]);
 
-  it('point to the network only if all are cut off', () => {
+  it('get advice about the network only if all are cut off', () => {
     assert.match(outage().advice ?? '', /security groups/);
     assert.equal(outage({ others: [] }).advice, undefined);
   });
@@ -318,7 +326,7 @@ describe('clients that lose their connections', () => {
   });
 
   cases(
-    'are not missed while an older connection of the account is open',
+    'are not reported while an older connection of the account is open',
     (cluster, staysOpen) => {
       const older = cluster.connect(cluster.hsms[0]).logIn(user);
       visit(cluster, user, () => cluster.pass(6 * aDay));
@@ -331,7 +339,7 @@ describe('clients that lose their connections', () => {
     ],
   );
 
-  it('are missed from the last logout of any connection', () => {
+  it('count as absent from the last logout of any of their connections', () => {
     const { headline } = only(stopped, (cluster) => {
       visit(cluster, user, () => {
         visit(cluster, user);

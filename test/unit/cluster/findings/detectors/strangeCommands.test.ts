@@ -104,7 +104,7 @@ describe('an inserted key', () => {
   });
 
   outcomes(
-    'is a copy if it is the first that this HSM gets of a key that another HSM created',
+    'is an ordinary copy the first time that an HSM receives a key that another HSM created',
     (seconds: readonly number[]) =>
       secondsOf(
         found(
@@ -140,7 +140,7 @@ describe('an inserted key', () => {
   );
 
   outcomes(
-    'is reported at the end of the log if every HSM was heard within the last hour',
+    'is reported at the end of the log if every HSM has logged within the last hour',
     (pause: number) => worded(insertedKeys, contextFor([login, insert(pause)])).length,
     [
       [anHour - 1, 1],
@@ -176,7 +176,7 @@ describe('an inserted key', () => {
     assert.equal(worded(insertedKeys, contextFor(script)).length, 1);
   });
 
-  it('is not reported as an unusual command instead if its rule is off', () => {
+  it('is not reported as an unusual command if its own rule is off', () => {
     const past = times(20, (day) => onEach('ab', day * aDay + 50, `${day + 2}.1 LOGIN bob`));
     const rules = { levels: { 'key-inserted': 'off' } };
     const verdict = verdictFor([login, ...past, insert(20 * aDay), onEach('ab', 21 * aDay)], {
@@ -206,7 +206,7 @@ describe('an inserted key', () => {
       ).join();
     };
 
-    it('is said to be inserted again', () => {
+    it('is described as inserted again', () => {
       const [one] = findingsOf(
         'key-inserted',
         verdictFor([login, deletion, insert(200, 7, 'a 1.1')]),
@@ -234,7 +234,7 @@ describe('an inserted key', () => {
       ],
     );
 
-    it('is not explained by that deletion if a new key comes with it', () => {
+    it('is not explained by that deletion if a new key is inserted with it', () => {
       assert.equal(causeOf(insert(200, 7, 'a 1.1'), insert(210, 8, 'a 1.1')), '');
     });
   });

@@ -46,7 +46,7 @@ describe('a rule on the current keys that cannot be decided', () => {
     );
   });
 
-  it('asks for a key list if only one of its open conditions needs it', () => {
+  it('asks for a key list even if only one of its undecided conditions needs it', () => {
     const script = [
       ...newCluster,
       onEach('ab', aDay),
@@ -75,7 +75,7 @@ describe('a rule on the current keys that cannot be decided', () => {
     ],
   );
 
-  it('asks for the lists that would show such keys', () => {
+  it('asks for key lists if the cluster may have keys that the log does not name', () => {
     assert.match(onKeys({ key: 7 }, tenDays), /names\. It needs the output of/);
   });
 
@@ -88,7 +88,7 @@ describe('a rule on the current keys that cannot be decided', () => {
   });
 
   outcomes(
-    'expects unknown keys in a new cluster only if a part of it is not seen',
+    'allows for unknown keys in a new cluster only if some of its log is missing or mixed',
     ([script, scope]: readonly [Script, ScriptScope]) => mayLack({ key: 7 }, script, [], scope),
     [
       [[fromStart, {}], false],
@@ -99,7 +99,7 @@ describe('a rule on the current keys that cannot be decided', () => {
   );
 
   outcomes(
-    'expects an unknown key to be at most as old as the first gap',
+    'assumes that an unknown key is no older than the first gap',
     (atLeast: string) =>
       mayLack({ age: { atLeast } }, [...fromStart, ...gap(2 * aDay), ...gap(6 * aDay)]),
     [
@@ -109,7 +109,7 @@ describe('a rule on the current keys that cannot be decided', () => {
   );
 
   outcomes(
-    'expects no unknown keys once each crypto user has a whole list that is not older than the log',
+    'rules out unknown keys once each crypto user has a complete list that is not older than the log',
     ([at, total]: readonly [number, number]) =>
       mayLack(
         { key: 7 },

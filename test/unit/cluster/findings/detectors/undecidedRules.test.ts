@@ -57,7 +57,7 @@ describe('a team’s rule that the log cannot decide', () => {
     );
   });
 
-  it('needs the first day to count admins, and two HSMs to compare them', () => {
+  it('needs the log from the first day to count admins, and two HSMs to compare HSMs', () => {
     assert.deepEqual(
       [
         judged('cluster', { officers: 1 }, tenDays),
@@ -85,7 +85,7 @@ describe('a team’s rule that the log cannot decide', () => {
   );
 
   outcomes(
-    'needs a log as long as the least age of an HSM that it asks for',
+    'needs a log as long as the minimum HSM age that it asks for',
     (hsmAge: object) => judged('actions', { hsmAge }, tenDays).reason !== '',
     [
       [{ atLeast: '10d' }, false],
@@ -106,7 +106,7 @@ describe('a team’s rule that the log cannot decide', () => {
   );
 
   outcomes(
-    'needs a quorum that was set within the audited period or before',
+    'on quorumAge needs a quorum that was set before the end of the audited period',
     (to: number) =>
       judged('actions', { quorumAge: { atLeast: '1h' } }, [...tenDays, '100 a 1.1 SET_M_VALUE'], {
         to: second(to),
@@ -127,7 +127,7 @@ describe('a team’s rule that the log cannot decide', () => {
     assert.deepEqual([found, reason], [1, part]);
   });
 
-  it('blames the rules file for a value that fits nothing', () => {
+  it('blames the rules file for a value that cannot occur', () => {
     const { cause, found } = judged('actions', { opcode: 'no_such_command' }, tenDays);
     assert.deepEqual([cause, found], ['rule', 0]);
   });
@@ -177,7 +177,7 @@ describe('a built-in rule', () => {
     );
   });
 
-  it('counts the commands that it leaves open only in a part of the log, and only within the period', () => {
+  it('counts the period’s undecided commands only if just a part of the log is loaded', () => {
     const exports = [
       ...script,
       newKey(300, 7),
@@ -212,7 +212,7 @@ describe('results that cannot be read', () => {
       );
   });
 
-  it('leave the rules on events untested from a tenth, but no other rule', () => {
+  it('leave the rules on events untested once they are a tenth of all events, but no other rule', () => {
     const { cause, reason } =
       audit(10).notTested.find(({ rule }) => rule.id === 'shared-account') ?? {};
     assert.deepEqual([cause, reason], ['input', sentence(10)]);

@@ -27,11 +27,11 @@ describe('a listed key that the log never created', () => {
     );
   });
 
-  it('is not one that was copied in from another cluster', () => {
+  it('is not reported if it was copied in from another cluster', () => {
     assert.equal(found([list([1, 2, 3, 7], aDay)], ['500 a 1.1 INSERT_MASKED_OBJECT_USER 7']), '');
   });
 
-  it('is not one that only the answer to another command names', () => {
+  it('is not reported if it appears only in the output of another command', () => {
     const { keys, ...rest } = list([1, 2, 3, 7], aDay);
     const sources = keys.map((one) =>
       one.handle === 7 ? { ...one, source: 'answer' as const } : one,
@@ -109,26 +109,26 @@ describe('a listed key that the log never created', () => {
       ],
     );
 
-    it('says how to remove that doubt', () => {
+    it('says how to rule out that the list is newer than the log', () => {
       assert.equal(
         findingsOf('key-not-logged', audit(lists(undefined), busy))[0]?.why,
         'Keys are created on most days, and the list may be newer than the log. Read a later log, or give the exact time with --listed-at.',
       );
     });
 
-    it('keeps its level if any list leaves no doubt', () => {
+    it('keeps its level if any list is certainly not newer than the log', () => {
       assert.deepEqual(
         [found(lists(aDay, end + 1), busy), found(lists(undefined, end), busy)],
         ['high 7', 'high 7'],
       );
     });
 
-    it('is attributed to the first of two lists that leave a doubt', () => {
+    it('is attributed to the first of two lists that may be newer than the log', () => {
       const [one] = findingsOf('key-not-logged', audit(lists(end + 1, end + 0.9 * aDay), busy));
       assert.match(one?.sentence ?? '', /the list of 2026-03-12\.$/);
     });
 
-    it('keeps its level if those are session keys, or keys that were only used', () => {
+    it('keeps its level if the recent keys are session keys, or were only used', () => {
       const daily = (...opcodes: readonly string[]) =>
         [1, 2, 3, 4].map((day) =>
           opcodes.map((opcode, at) => `${end - day * aDay + at} a 1.1 ${opcode} ${20 + day}`),
@@ -141,7 +141,7 @@ describe('a listed key that the log never created', () => {
       );
     });
 
-    it('also lowers a deleted key that is listed, and a key that is not', () => {
+    it('is low like a listed key that was deleted, and like a key that the list lacks', () => {
       const verdict = audit([list([1, 2, 21, 22, 23, 24], end + 1)], [...busy, deletion(500, 1)]);
       assert.deepEqual(
         [keysOf('deleted-key-listed', verdict), keysOf('key-gone', verdict)],

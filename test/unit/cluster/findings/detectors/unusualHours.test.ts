@@ -22,7 +22,7 @@ describe('the finding for an unusual hour', () => {
       for (const name of names) visit(cluster, name);
     });
 
-  it('names the account, the days before and the time', () => {
+  it('gives the account, the number of earlier days and the time', () => {
     const { headline, why, steps } = evening(user, user);
     assert.equal(headline, 'payments_app logged in at an unusual hour');
     assert.equal(
@@ -32,7 +32,7 @@ describe('the finding for an unusual hour', () => {
     assert.equal(steps, undefined);
   });
 
-  it('counts the logins, and repeats earlier findings of the same account', () => {
+  it('counts the logins, and is a repeat of earlier findings of the same account', () => {
     const { question, measure, rows, activity, repeatKey } = evening(user, user);
     assert.deepEqual(measure, { unit: 'logins', measured: 2, usual: 0, days: 10 });
     assert.deepEqual(
@@ -55,7 +55,7 @@ describe('the finding for an unusual hour', () => {
     );
   });
 
-  it('rounds the distance up to whole hours', () => {
+  it('rounds the distance from the usual hours up to whole hours', () => {
     const rules = { thresholds: { unusualHours: '90m' } };
     const after = (hours: number) => (cluster: SimulatedCluster) => {
       onDays(cluster, 10, () => visit(cluster, user));
@@ -81,7 +81,7 @@ describe('an occasion at an unusual hour', () => {
     ],
   );
 
-  it('does not take in a login at a usual hour', () => {
+  it('does not include a login at a usual hour', () => {
     const { rows } = only(unusualHours, (cluster) => {
       untilEvening(cluster);
       cluster.pass(7.5 * anHour);
@@ -90,7 +90,7 @@ describe('an occasion at an unusual hour', () => {
     assert.equal(rows.length, 1);
   });
 
-  it('does not reach back over a reconnection', () => {
+  it('is split by a reconnection', () => {
     const found = worded(unusualHours, (cluster) => {
       untilEvening(cluster);
       cluster.connect(cluster.hsms[0]).logIn(user);
@@ -160,7 +160,7 @@ describe('the usual hours of an account', () => {
     ],
   );
   cases(
-    'are office hours unless it works between Saturday 08:00 and Sunday 16:00 UTC',
+    'count as office hours unless it works between Saturday 08:00 and Sunday 16:00 UTC',
     (cluster, hoursIntoSaturday) => {
       onDays(cluster, 12, (day, isWeekend) => {
         cluster.pass((day === 5 ? hoursIntoSaturday - 9 : day % 4) * anHour);
@@ -177,7 +177,7 @@ describe('the usual hours of an account', () => {
     ],
   );
   cases(
-    'are not kept for the appliance user',
+    'are not tracked for the appliance user',
     (cluster, name) => {
       untilEvening(cluster, name);
       visit(cluster, name);

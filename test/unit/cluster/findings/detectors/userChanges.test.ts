@@ -45,7 +45,7 @@ describe('a user who existed only briefly', () => {
     );
   });
 
-  it('begins with its creation, and has that and its deletion as steps', () => {
+  it('is dated from its creation, and has its creation and its deletion as steps', () => {
     const verdict = verdictFor([admins, create(100), remove(700, 'bob', 2)]);
     const [one = assert.fail()] = findingsOf('short-lived-user', verdict);
     assert.deepEqual(
@@ -77,7 +77,7 @@ describe('a user who existed only briefly', () => {
   });
 
   outcomes(
-    'lived for less than a day',
+    'is reported only if it existed for less than a day',
     (life: number) => found([create(100), remove(100 + life)]).length,
     [
       [aDay - 1, 1],
@@ -86,7 +86,7 @@ describe('a user who existed only briefly', () => {
   );
 
   outcomes(
-    'was deleted within the audited period',
+    'is reported only if it was deleted within the audited period',
     (to: number) => found([create(100), remove(700)], { to: second(to) }).length,
     [
       [700, 0],
@@ -94,7 +94,7 @@ describe('a user who existed only briefly', () => {
     ],
   );
 
-  it('is not the first admin, which comes with the cluster', () => {
+  it('is not reported if it is the first admin, which comes with the cluster', () => {
     assert.deepEqual(
       found(['-5 a 0.0 INIT_TOKEN', remove(700, 'admin', 2)], { edit: withFirstAdmin }),
       [],
@@ -154,7 +154,7 @@ describe('a login after its user was deleted', () => {
     ],
   );
 
-  it('is held against the latest deletion', () => {
+  it('is measured from the latest deletion', () => {
     assert.match(
       found(create(200), remove(400), login(700))
         .map(({ sentence }) => sentence)

@@ -66,7 +66,7 @@ describe('a locked user', () => {
   );
 
   outcomes(
-    'counts as one lockout since the last login, or the last new password before the list',
+    'counts as one lockout, dated from the last login or the last password change before the list',
     (resets: readonly number[]) => {
       const script = [login(500), ...resets.map((at) => onEach('ab', at, '9.1 CHANGE_PSWD bob'))];
       const [row] =
@@ -153,7 +153,7 @@ describe('a list of users', () => {
     );
   });
 
-  it('does not call an admin without MFA whose MFA it does not show', () => {
+  it('does not report an admin as lacking MFA if it has no MFA status', () => {
     assert.equal(
       told('admin-without-mfa', audit([users('admin', aDay, { role: 'admin', mfa: undefined })])),
       '',
@@ -178,7 +178,7 @@ describe('a list of users', () => {
   });
 
   outcomes(
-    'shows a deleted user only if it is dated after the deletion',
+    'reports a deleted user only if the list is dated after the deletion',
     (at: number | undefined) =>
       told('user-not-logged', audit([users('bob carol', at)], [deletion(5000)])),
     [
@@ -188,7 +188,7 @@ describe('a list of users', () => {
     ],
   );
 
-  it('cites the deletion of such a user', () => {
+  it('cites the deletion of a deleted user that it still has', () => {
     const verdict = audit([users('bob carol', aDay)], [deletion(5000)]);
     const [one] = findingsOf('user-not-logged', verdict);
     assert.deepEqual(
@@ -197,12 +197,12 @@ describe('a list of users', () => {
     );
   });
 
-  it('does not show a deleted user who was created again', () => {
+  it('does not report a deleted user who was created again', () => {
     const script = [deletion(5000), onEach('ab', 6000, '9.1 CREATE_USER bob')];
     assert.equal(told('user-not-logged', audit([users('bob carol', aDay)], script)), '');
   });
 
-  it('shows a user who logged in but was never created', () => {
+  it('reports a user who logged in but was never created', () => {
     assert.equal(
       told(
         'user-not-logged',
@@ -254,7 +254,7 @@ describe('a list of users', () => {
       );
     });
 
-    it('is whole although the keys lack a page, or another file of keys is cut off', () => {
+    it('is complete even if the keys lack a page, or another file of keys is cut off', () => {
       assert.deepEqual(
         [outcome(both(1, 5)), outcome(both(1), { ...keys(1), isCut: true })],
         times(2, () => 'medium: bob is locked'),

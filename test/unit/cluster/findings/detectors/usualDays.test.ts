@@ -9,7 +9,7 @@ function isMissed(hours: readonly number[], end: number): boolean {
 
 describe('the schedule of a weekly job', () => {
   const steady = (count: number): number[] => times(count, () => 7);
-  /** Whether the job is missed 18 days after runs with these pauses, in days. */
+  /** Whether the job is overdue 18 days after runs with these intervals, in days. */
   const isOverdue = (pauses: readonly number[]): boolean => {
     let last = 0;
     const hours = [0, ...pauses].map((pause) => (last += 24 * pause));
@@ -17,7 +17,7 @@ describe('the schedule of a weekly job', () => {
   };
 
   outcomes(
-    'takes half of its pauses to be steady',
+    'is recognised only if at least half of its intervals are regular',
     (count: number) => isOverdue([1, 1, 1, ...times(17 - count, () => 35), ...steady(count)]),
     [
       [9, false],
@@ -25,7 +25,7 @@ describe('the schedule of a weekly job', () => {
     ],
   );
   outcomes(
-    'allows one long rest besides two early runs',
+    'allows one long break as well as two early runs',
     (rests: readonly number[]) => isOverdue([1, 1, ...rests, ...steady(9)]),
     [
       [[35], true],
@@ -33,7 +33,7 @@ describe('the schedule of a weekly job', () => {
     ],
   );
   outcomes(
-    'is relaxed by runs that were missed, but not by longer outages',
+    'becomes more tolerant after missed runs, but not after longer outages',
     (slips: readonly number[]) => isOverdue([...slips, ...steady(20)]),
     [
       [[14, 14], false],
@@ -43,7 +43,7 @@ describe('the schedule of a weekly job', () => {
 });
 
 describe('a morning without the usual work', () => {
-  /** Whether nothing by 10:30 is missed, after days with so many acts from 09:00, three minutes apart. */
+  /** Whether a silence until 10:30 is reported, after days with so many acts from 09:00. */
   const isMissedAfter = (days: number, countOn: (daysAgo: number) => number): boolean => {
     const hours = times(days, (day) =>
       times(countOn(days - day), (index) => 24 * day + 9 + index / 20),
@@ -52,10 +52,14 @@ describe('a morning without the usual work', () => {
     return isMissed([...hours, ...times(days + 1, (day) => 24 * day + 8.9)], 24 * days + 10.5);
   };
 
-  outcomes('takes 20 acts on a typical day', (count: number) => isMissedAfter(6, () => count), [
-    [19, false],
-    [20, true],
-  ]);
+  outcomes(
+    'is reported only if a typical day has at least 20 acts',
+    (count: number) => isMissedAfter(6, () => count),
+    [
+      [19, false],
+      [20, true],
+    ],
+  );
   outcomes(
     'is judged by the same day of the week once the log has one',
     ([same, others]: readonly [number, number]) =>
@@ -66,7 +70,7 @@ describe('a morning without the usual work', () => {
     ],
   );
   outcomes(
-    'is not missed if that day of the week was nearly idle once in six weeks',
+    'is not reported if that day of the week was nearly idle once in six weeks',
     (count: number) => isMissedAfter(42, (ago) => (ago === 42 ? count : 20)),
     [
       [4, false],
@@ -74,7 +78,7 @@ describe('a morning without the usual work', () => {
     ],
   );
   outcomes(
-    'is missed whatever the other days do after five busy weeks on that day',
+    'is reported after five busy weeks on that day of the week, even if other days are quiet',
     (weeks: number) => isMissedAfter(7 * weeks, (ago) => (ago % 7 === 0 || ago % 2 === 0 ? 20 : 1)),
     [
       [4, false],

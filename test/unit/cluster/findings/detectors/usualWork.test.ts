@@ -13,7 +13,7 @@ import { atOnce } from '../../../../../src/log/slices';
 import { activity, at, quietContext } from '../madeUpFindings';
 import { times } from '../scenarios';
 
-describe('the usual work in a quiet stretch', () => {
+describe('the usual work for a quiet time of day', () => {
   /** The first three hours of day 0, compared with two acts in those hours on each of some other days. */
   function usualOn(daysAgo: readonly number[], comparison: Partial<Comparison> = {}) {
     const acts = daysAgo.flatMap((ago) => [1, 2, 5].map((hours) => at(hours - 24 * ago)));
@@ -28,11 +28,11 @@ describe('the usual work in a quiet stretch', () => {
   const without = (days: number, ...quiet: number[]): number[] =>
     last(days).filter((ago) => !quiet.includes(ago));
 
-  it('has the count and the first time of the other days', () => {
+  it('gives the number of acts on other days, and when the first was due', () => {
     assert.deepEqual(usualOn(last(8)), { count: 2, due: at(1), days: 8 });
   });
 
-  it('takes five other days', () => {
+  it('needs five other days', () => {
     assert.deepEqual(
       [4, 5].map((days) => usualOn(last(days))?.days),
       [undefined, 5],
@@ -51,14 +51,14 @@ describe('the usual work in a quiet stretch', () => {
     );
   });
 
-  it('must be busy on 90% of the days', () => {
+  it('must occur on 90% of the days', () => {
     assert.deepEqual(
       [without(20, 2, 3), without(20, 2, 3, 4)].map((days) => usualOn(days)?.days),
       [20, undefined],
     );
   });
 
-  it('must be busy on the same day of the week', () => {
+  it('must occur on the same day of the week', () => {
     assert.deepEqual(
       [without(20, 13), without(20, 14)].map((days) => usualOn(days)?.days),
       [20, undefined],
@@ -70,13 +70,13 @@ describe('the usual work in a quiet stretch', () => {
     assert.equal(usualOn(without(20, 14), { excluded })?.days, 19);
   });
 
-  it('leaves out up to three days of rest a week', () => {
+  it('leaves out up to three days off a week', () => {
     const resting = (count: number) =>
       usualOn(last(14).filter((ago) => ago % 7 === 0 || ago % 7 > count))?.days;
     assert.deepEqual([3, 4].map(resting), [8, undefined]);
   });
 
-  it('takes three weeks for a weekly job', () => {
+  it('needs three weeks for a weekly job', () => {
     assert.deepEqual(
       [
         [7, 14],
@@ -86,7 +86,7 @@ describe('the usual work in a quiet stretch', () => {
     );
   });
 
-  it('counts acts that are close together as one moment', () => {
+  it('counts acts that are close together as one', () => {
     assert.deepEqual(
       [hour, hour + 1].map((grain) => usualOn(last(8), { grain, least: 1 })?.count),
       [2, undefined],
@@ -104,31 +104,31 @@ describe('a schedule', () => {
   }
   const steady = (count: number): number[] => times(count, () => 2);
 
-  it('takes eight steady pauses, and is overdue after two and a half', () => {
+  it('needs eight regular intervals, and is overdue after two and a half intervals', () => {
     assert.deepEqual([overdue(...steady(7)), overdue(...steady(8))], [Infinity, 5]);
   });
 
-  it('allows a pause to differ by 45%', () => {
+  it('allows an interval to differ by 45%', () => {
     assert.deepEqual([overdue(...steady(7), 2.8), overdue(...steady(7), 3)], [5, Infinity]);
   });
 
-  it('allows one slip, and one more in every ten pauses', () => {
+  it('allows one irregular interval, plus one for every ten intervals', () => {
     assert.deepEqual([overdue(...steady(8), 1, 1), overdue(...steady(8), 1, 1, 1)], [5, Infinity]);
   });
 
-  it('allows nights of about the same length', () => {
+  it('allows nightly breaks of about the same length', () => {
     assert.deepEqual(
       [overdue(...steady(8), 12, 12, 13, 11, 12), overdue(...steady(8), 12, 9, 15, 7, 17)],
       [5, Infinity],
     );
   });
 
-  it('is overdue twice as late if it has missed a run twice before', () => {
+  it('waits twice as long to be overdue if it has missed a run twice before', () => {
     assert.deepEqual([overdue(...steady(9), 4), overdue(...steady(9), 4, 4)], [5, 10]);
   });
 });
 
-describe('a surge among windows of an hour', () => {
+describe('a surge within a one-hour window', () => {
   const batch = (hours: number, count: number): number[] =>
     times(count, (index) => at(hours) + index * 1e6);
   function surges(acts: readonly number[], limits: Partial<SurgeLimits> = {}) {
@@ -141,13 +141,13 @@ describe('a surge among windows of an hour', () => {
     assert.deepEqual([at(1) - 1, at(1)].map(withLast), [1, 0]);
   });
 
-  it('is compared with later windows while there is no past', () => {
+  it('is compared with later windows if there are no earlier ones', () => {
     const before = (later: number) =>
       surges([...batch(0, 12), ...batch(48, later)], { pastFrom: at(24) }).map(({ peak }) => peak);
     assert.deepEqual([4, 5].map(before), [[4], []]);
   });
 
-  it('raises the peak only if it becomes routine', () => {
+  it('raises the usual peak only if it becomes routine', () => {
     const onDays = (...days: readonly number[]) =>
       surges(days.flatMap((one) => batch(24 * one, 10))).map(({ laterDays }) => laterDays);
     assert.deepEqual([onDays(0, 3, 6), onDays(0, 3, 7)], [[0, 0, 0], [2]]);

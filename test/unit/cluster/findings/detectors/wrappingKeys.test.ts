@@ -86,13 +86,13 @@ describe('the finding for another wrapping key', () => {
     assert.match(headline, /^payments_app exported /);
   });
 
-  it('says for how long a key that is back was not used', () => {
+  it('says how long a returning key had been unused', () => {
     const { question, why } = oddOne([77, ...usual(15, 78), 77]);
     assert.deepEqual([question, why], ['back', 'This wrapping key had not been used for 16 days.']);
   });
 
   outcomes(
-    'has the first occasion with that key, for a day at most',
+    'covers the first occasion with that key, for a day at most',
     (minutes: number) =>
       only(outOfPattern, (cluster) => {
         wrapDaily(cluster, usual(15));
@@ -104,7 +104,7 @@ describe('the finding for another wrapping key', () => {
     ],
   );
 
-  it('has all new keys of one occasion, in time order', () => {
+  it('covers all new keys of one occasion, in time order', () => {
     const { rows } = only(outOfPattern, (cluster) => {
       wrapDaily(cluster, usual(8));
       for (const key of [78, 79, 78]) wrap(cluster, key);
@@ -162,23 +162,23 @@ describe('another wrapping key', () => {
       cluster,
       times(12, (day) => (days.includes(day) ? 78 : 77)),
     );
-  cases('is part of a young routine if it is used on three days across a week', secondKeyOn, [
+  cases('is accepted in a new routine if it is used on three days across a week', secondKeyOn, [
     [[2, 3, 9], ''],
     [[2, 3, 8], exported],
     [[2, 9], exported],
   ]);
-  cases('is back only after three times its longest pause', wrapDaily, [
+  cases('counts as returning only after three times its longest pause', wrapDaily, [
     [[77, ...usual(5, 78), 77, 77, ...usual(16, 78), 77], ''],
     [[77, ...usual(5, 78), 77, 77, ...usual(18, 78), 77], exported],
   ]);
   cases(
-    'is back in a young routine too if the rules file retires keys sooner',
+    'counts as returning even in a new routine if the rules file retires keys sooner',
     wrapDaily,
     [[[...usual(3), ...usual(8, 78), 77], exported]],
     { rules: { thresholds: { retiredAfter: '6d' } } },
   );
   cases(
-    'is back only if the routine went on for four days without it',
+    'counts as returning only if the routine ran for four days without it',
     (cluster, days) => {
       wrapDaily(cluster, [77]);
       cluster.pass(-4 * anHour);
@@ -192,7 +192,7 @@ describe('another wrapping key', () => {
     ],
   );
   cases(
-    'stays a finding if it broke a pattern of four days, however many follow',
+    'stays a finding if it follows five days with one key, however many new keys come after it',
     (cluster, days) => wrapDaily(cluster, [...usual(days), ...times(6, (index) => 80 + index)]),
     [
       [4, ''],
@@ -202,7 +202,7 @@ describe('another wrapping key', () => {
     ],
   );
   cases(
-    'is found for persistent keys even if every day brings one',
+    'is found for persistent keys even if every run uses a new one',
     (cluster, count) => every(cluster, 4 * aDay, count, (index) => wrap(cluster, 77 + index)),
     [[3, `${exported}, ${exported}`]],
   );
@@ -217,11 +217,11 @@ describe('another wrapping key', () => {
     },
     [[78, exported]],
   );
-  cases('is no rotation if it is an old key that is back', wrapDaily, [
+  cases('is not a rotation if it is an old key that returns', wrapDaily, [
     [[...usual(15), ...usual(15, 78), ...usual(3)], `${exported}, ${exported}`],
   ]);
 
-  it('is a rotation if one of the new keys of an occasion is kept', () => {
+  it('is a rotation if one of the new keys of an occasion stays in use', () => {
     const found = worded(outOfPattern, (cluster) => {
       wrapDaily(cluster, [...usual(15), ...usual(3, 78)]);
       wrap(cluster, 79);
@@ -303,7 +303,7 @@ describe('another wrapping key for session keys', () => {
     [[500, rotation]],
   );
   cases(
-    'is not found if the log shows not even a connection',
+    'is not found if the log does not even show a connection',
     (cluster, isKnown) => {
       if (isKnown) sendAs(cluster, user);
       const send = senderOn(cluster, isKnown ? cluster.hsms[0]!.handle(900, 3) : 0);
@@ -320,7 +320,7 @@ describe('another wrapping key for session keys', () => {
     ],
   );
   cases(
-    'is found only if some day brought no new one',
+    'is found only if at least one day brought no new wrapping key',
     (cluster, keys: readonly number[]) =>
       every(cluster, 4 * aDay, keys.length, (index) => exportWith(cluster, [keys[index]!])),
     [

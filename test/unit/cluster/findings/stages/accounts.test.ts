@@ -44,7 +44,7 @@ describe('a family of accounts', () => {
   };
   const numbered = times(4, (index) => `ci_${index}`);
 
-  it('takes four occasions', () => {
+  it('needs four occasions', () => {
     assert.deepEqual(
       [labelsOf(numbered), labelsOf(numbered.slice(1)), labelsOf(numbered, { hours: 0.5 })],
       [['ci_*'], ['none'], ['none']],
@@ -71,15 +71,15 @@ describe('a family of accounts', () => {
       );
   });
 
-  it('does not take words of one length for a random suffix', () => {
+  it('does not mistake words of equal length for a random suffix', () => {
     assert.deepEqual(labelsOf(['app_web1', 'app_sql1', 'app_sign', 'app_k8s1']), ['none']);
   });
 
-  it('does not have unrelated names', () => {
+  it('is not formed from unrelated names', () => {
     assert.deepEqual(labelsOf(['ann', 'bob', 'eve', 'joe'], { isDeleted: true }), ['none']);
   });
 
-  it('is not one name that is used again and again', () => {
+  it('is not formed from one name that is reused', () => {
     assert.deepEqual(
       labelsOf(
         times(4, () => 'ci_1'),
@@ -123,7 +123,7 @@ describe('the wrong passwords before a login', () => {
     );
   });
 
-  it('go back to the login before, and cite the last twenty', () => {
+  it('are counted back to the previous login, and the last twenty are cited', () => {
     assert.deepEqual(
       played().failures.map(({ count, events }) => [count(), events.length]),
       [
@@ -134,7 +134,7 @@ describe('the wrong passwords before a login', () => {
     );
   });
 
-  it('include one at the very start of a given time', () => {
+  it('include one at the very start of a given time window', () => {
     const { count, first } = played().failures[0]!;
     const within = played().logins.first - first!;
     assert.deepEqual([count(within), count(within - 1)], [2, 1]);
@@ -181,7 +181,7 @@ describe('the facts about users', () => {
     assert.equal(facts.officersAt(facts.end, 'admin'), 1);
   });
 
-  it('know a name as deleted only until it is used again', () => {
+  it('treat a name as deleted only until it is used again', () => {
     const { facts } = played();
     const [first, second] = facts.usersNamed('backup_officer');
     const moments = [
@@ -196,7 +196,7 @@ describe('the facts about users', () => {
     );
   });
 
-  it('keep apart changes of one’s own password, an admin’s and a user’s', () => {
+  it('distinguish changing one’s own password from resetting an admin’s or a user’s', () => {
     const resets = played().history.activities.filter(
       ({ verb, user }) => verb === 'resetPassword' && user !== 'admin',
     );
@@ -215,8 +215,8 @@ describe('the facts about users', () => {
   });
 });
 
-describe('what is at stake in an act', () => {
-  it('is harm only if a persistent key or a user is taken away or handed over', () => {
+describe('an act', () => {
+  it('is harmful only if it exports, shares or deletes a persistent key, or deletes or resets a user', () => {
     const verbs = ['create', 'import', 'export', 'share', 'modify', 'delete'] as const;
     assert.deepEqual(
       verbs.filter((verb) => isHarmful({ verb, object: 'persistent keys' })),
@@ -231,7 +231,7 @@ describe('what is at stake in an act', () => {
     );
   });
 
-  it('is described as one across users only for harm to persistent keys', () => {
+  it('is described together with other users’ acts only if it is harmful to persistent keys', () => {
     const isMerged = (verb: Act['verb'], object: Act['object']) =>
       mergeKeyOf(activity('alice', verb, object)) === mergeKeyOf(activity('bob', verb, object));
     assert.deepEqual(
@@ -245,7 +245,7 @@ describe('what is at stake in an act', () => {
     assert.equal(mergeKeyOf(activity('alice', 'login', 'cluster')), undefined);
   });
 
-  it('is described best by persistent keys, then by exports, and least by other commands', () => {
+  it('ranks highest if it is on persistent keys, then if it is an export, and lowest as any other command', () => {
     const best = [
       { verb: 'delete', object: 'persistent keys' },
       { verb: 'export', object: 'session keys' },
@@ -262,7 +262,7 @@ describe('what is at stake in an act', () => {
     );
   });
 
-  it('is an attempt if a command that takes something is refused, and the HSM was not busy', () => {
+  it('is an attempt if a harmful command is refused, and the HSM was not just busy', () => {
     assert.deepEqual(
       [1, 140, 187].map((response) => isAttempt('CN_WRAP_KEY', response)),
       [true, false, false],
@@ -273,7 +273,7 @@ describe('what is at stake in an act', () => {
     );
   });
 
-  it('is little only for keys that the sender made less than a day before', () => {
+  it('is low-risk only if its sender created the keys less than a day before', () => {
     const { history, context } = judge((cluster) => {
       const [early = 0, others = 0, late = 0] = makeKeys(cluster, 3);
       cluster.pass(23 * anHour);
@@ -294,7 +294,7 @@ describe('what is at stake in an act', () => {
 });
 
 describe('the facts about a period', () => {
-  it('include its first moment, and nothing from its end on', () => {
+  it('include its first moment, but not its end', () => {
     const { events } = play((cluster) => exportKeys(cluster, [7], 77));
     const acts = ({ history }: Verdict) =>
       history.activities.filter(({ verb }) => verb === 'export');
@@ -339,7 +339,7 @@ describe('the facts about a period', () => {
     );
   });
 
-  it('count an HSM as a member from its first event, and its start as a join for a while', () => {
+  it('count an HSM as a member from its first event, and the time just after a restart as joining', () => {
     const { facts } = judge((cluster) => cluster.restart(cluster.hsms[1]!));
     const { first } = facts.record.hsms.at(-1)!;
     assert.equal(facts.membersAt(first).length, facts.membersAt(first - 1).length + 1);
@@ -351,7 +351,7 @@ describe('the facts about a period', () => {
     assert.equal(facts.isJoinTime(first, hour), false);
   });
 
-  it('show every user only if the log is whole from the cluster’s first day', () => {
+  it('show every user only if the log is complete from the cluster’s first day', () => {
     const { events } = play((cluster) => visit(cluster, 'signing_app'));
     const verdicts = [
       verdictOn(events),

@@ -32,12 +32,12 @@ function resetOf(...users: string[]): Scenario {
 describe('the steps in the advice', () => {
   const adviceOf = (id: RuleId): string => described(id, [0]).advice;
 
-  it('name two keys, and count three', () => {
+  it('name up to two keys, and give a count for three', () => {
     assert.match(adviceFor('key-exported', exportOf(7, 8)), /replace keys 7 and 8\.$/);
     assert.match(adviceFor('key-exported', exportOf(7, 8, 9)), /replace the 3 keys\.$/);
   });
 
-  it('name four users, and count five', () => {
+  it('name up to four users, and give a count for five', () => {
     const users = ['payments_app', 'signing_app', 'archive_app'];
     assert.match(
       adviceFor('burst', resetOf(...users)),
@@ -115,7 +115,7 @@ describe('the note on an earlier incident', () => {
     );
   });
 
-  it('is not given if the incident is still there, under that id or another', () => {
+  it('is not given if the incident still exists, under that id or another', () => {
     const { end } = quietContext().facts;
     const rows = [end - 1e6, end].map((time) => ({ ...row(0, { users: ['alice'] }), time }));
     const { incidents } = verdictOf(rows.map((one) => finding('burst', [one])));

@@ -69,7 +69,7 @@ describe('a listed routine', () => {
     );
   });
 
-  it('is never of failures or of other commands, but may be of backups', () => {
+  it('is never made of failures or of unclassified commands, but may be made of backups', () => {
     const all = days.flatMap((at) => [
       `${at} a 1.1 WRAP_KEY 7 !1`,
       `${at + 1} a 1.1 FIND_OBJECTS`,
@@ -88,7 +88,7 @@ describe('a listed routine', () => {
     assert.equal(formatUsualRate(activity, context), '8 times so far');
   });
 
-  it('has only a count for a time before its second day', () => {
+  it('has a count instead of a rate before its second day', () => {
     const context = scripted([...lines, '70 a 1.1 WRAP_KEY 7']);
     assert.deepEqual(
       [aDay, 9 * aDay].map((until) =>
@@ -108,7 +108,7 @@ describe('a listed routine', () => {
 });
 
 describe('the past of a user', () => {
-  it('is the days of its most regular work before a time, not counting failures', () => {
+  it('is the number of days of its most regular work before a given time, not counting failures', () => {
     const context = scripted([
       login,
       ...times(3, (at) => `${at * aDay + 9} a 1.1 WRAP_KEY 7`),
@@ -161,14 +161,14 @@ describe('the set-up of a cluster', () => {
     );
   });
 
-  it('is not in a log whose HSM is initialised after a login', () => {
+  it('is not assumed if the HSM is initialised after a login', () => {
     assert.deepEqual(
       [[init], [login, init]].map((lines) => initialisation(scripted(lines).facts)),
       [second(10), -Infinity],
     );
   });
 
-  it('is not in a log whose HSM is restored from a backup before the first login', () => {
+  it('is not assumed if the HSM is restored from a backup before the first login', () => {
     const restoredAt = (at: number) =>
       initialisation(
         scripted([
@@ -190,7 +190,7 @@ describe('the context of an audit', () => {
     );
   });
 
-  it('knows whether the rules file sets any of some thresholds', () => {
+  it('knows whether the rules file sets any of the given thresholds', () => {
     const context = scripted([login], { rules: { thresholds: { burstKeys: 10 } } });
     assert.deepEqual(
       [context.isSet('burstUsers', 'burstKeys'), context.isSet('burstUsers')],

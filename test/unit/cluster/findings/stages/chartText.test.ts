@@ -37,8 +37,8 @@ function chartOf(
 
 const days = (count: number) => times(count, (day) => 24 * day);
 
-describe('the words of a chart', () => {
-  it('give the hours of an hourly chart, and the one count of the incident', () => {
+describe('the text of a chart', () => {
+  it('gives the hours of an hourly chart, and a single count for the incident', () => {
     const { title, scale, text, marked } = chartOf([0, 1, 2, 2.5, 4, 4.1, 4.2], [4.1, 4.2], 5)!;
     assert.deepEqual(
       [title, scale, text, marked],
@@ -51,14 +51,14 @@ describe('the words of a chart', () => {
     );
   });
 
-  it('give the days of a daily chart, and the range of the incident’s counts', () => {
+  it('gives the days of a daily chart, and the range of the incident’s counts', () => {
     assert.equal(
       chartOf([...days(10), 217], [192, 216, 217], 240)?.text,
       'How often bob exported persistent keys, per day, from 2026-03-02 to 2026-03-12 UTC: 1 to 2 during the incident, and up to 1 at other times.',
     );
   });
 
-  it('count several days as one bar if the incident is very long', () => {
+  it('says that a bar covers several days if the incident is very long', () => {
     assert.equal(chartOf(days(240), [24 * 80, 24 * 220], 24 * 240)?.scale, 'per 2 days, up to 2');
   });
 });
@@ -90,7 +90,7 @@ describe('a chart', () => {
       assert.equal(chartOf(days(10), [240], 300, { id })?.title, 'How often bob logged in');
   });
 
-  it('marks a silence up to the end of the log only while it goes on', () => {
+  it('marks a silence up to the end of the log only while it is ongoing', () => {
     const marked = (isOngoing: boolean) =>
       chartOf(days(10), [240, 264], 300, { more: { question: 'stopped', isOngoing } })?.marked;
     assert.deepEqual(

@@ -29,7 +29,7 @@ function chartOf(
 describe('the bars of a chart', () => {
   const days = times(10, (index) => 24 * index);
 
-  it('need three others besides those of the incident', () => {
+  it('are drawn only if three bars outside the incident have work', () => {
     assert.equal(chartOf([0, 24, 240], [241], 250), undefined);
     assert.deepEqual(chartOf([0, 24, 48], [72, 73], 100)?.bars, [1, 1, 1, 2, 0]);
   });
@@ -48,7 +48,7 @@ describe('the bars of a chart', () => {
     assert.deepEqual([isHourly(16), isHourly(17)], [false, true]);
   });
 
-  it('are days if the incident lasts more than two', () => {
+  it('are days if the incident lasts more than two days', () => {
     const busy = times(500, (index) => index);
     assert.deepEqual(
       [548, 549].map((last) => chartOf(busy, [500, last], 600)?.isHourly),
@@ -71,7 +71,7 @@ describe('the bars of a chart', () => {
     assert.deepEqual([chart?.from, chart?.to], [at(24 * 110), at(24 * 230)]);
   });
 
-  it('show a silence only if a bar has less than half of the usual', () => {
+  it('show a silence only if a bar has less than half the usual count', () => {
     const hasChart = (left: number): boolean => {
       const usual = [
         ...days.flatMap((start) => times(4, (index) => start + index)),

@@ -87,7 +87,7 @@ describe('the row of a command', () => {
     );
   });
 
-  it('has the login as the first HSM recorded it', () => {
+  it('has the time of the login as the first HSM recorded it', () => {
     assert.equal(
       commandIn([login, '10.03 b 1.1 LOGIN bob', '20 b 1.1 WRAP_KEY 7']).login?.time,
       second(10),
@@ -195,14 +195,14 @@ describe('the row of a login', () => {
   const { facts } = scripted(lines);
   const rows = (where: Where = {}) => rowsOf(loginRows(facts, where));
 
-  it('is made only for the users that a rule names', () => {
+  it('is created only for the users that a rule names', () => {
     assert.deepEqual(
       [{}, { user: 'b*' }].map((where) => rows(where).map((row) => row.value('user'))),
       [['admin', 'bob'], ['bob']],
     );
   });
 
-  it('is not made for a login from the end of the period on, or for a logout alone', () => {
+  it('is not created for a login at or after the end of the period, or for a logout alone', () => {
     const early = scripted([lateStart, ...lines, '5 a 9.1 LOGOUT eve'], { to: second(70) });
     assert.deepEqual(
       rowsOf(loginRows(early.facts, {})).map((row) => row.value('user')),
@@ -245,7 +245,7 @@ describe('the row of a login', () => {
   });
 });
 
-describe('the values that a rule writes', () => {
+describe('the values in a rule’s condition', () => {
   const { facts } = scripted([login, '20 a 1.1 ODD', ...alive(0, 'b')]);
   const cases: readonly (readonly [
     what: string,

@@ -44,7 +44,7 @@ function contextOf(commands: readonly string[]) {
   );
 }
 
-describe('the headline and the sentence for some commands', () => {
+describe('the headline and the sentence for commands', () => {
   const rowsFor = (commands: readonly string[]) => commandsIn(contextOf(commands));
   const cases: readonly (readonly [
     commands: readonly string[],
@@ -122,7 +122,7 @@ describe('the headline and the sentence for some commands', () => {
     );
   });
 
-  it('offer “its attributes” for a changed key, and no pronoun for a copied one', () => {
+  it('can say “its attributes” for a changed key, but use no pronoun for a copied one', () => {
     assert.deepEqual(
       ['MODIFY_OBJECT 7', 'EXTRACT_MASKED_OBJECT_USER 7', 'WRAP_KEY'].map(
         (one) => describeActions(rowsFor([one])).key,
@@ -131,7 +131,7 @@ describe('the headline and the sentence for some commands', () => {
     );
   });
 
-  it('have a sender without a name in lower case in the middle of a sentence', () => {
+  it('put an unnamed sender in lower case in the middle of a sentence', () => {
     assert.equal(formatSenders(rowsFor(['a 5.1 WRAP_KEY 7'])), 'connection 0x2805');
   });
 
@@ -197,12 +197,12 @@ describe('the words for an activity', () => {
       );
     });
 
-  it('name its subject, quoted if need be', () => {
+  it('name its subject, in quotes if necessary', () => {
     const { activities } = scripted(['0 a 1.1 LOGIN b/c', '1 a 0.1 FIPS_RAND']);
     assert.deepEqual(activities.map(formatSubject), ['"b/c"', 'AWS', 'an unknown user']);
   });
 
-  it('speak of pairs only where pairs are created', () => {
+  it('mention pairs only for the creation of pairs', () => {
     const { activities } = contextOf(['GENERATE_KEY_PAIR 101', 'TOMBSTONE_OBJECT 101']);
     assert.deepEqual(
       activities.slice(0, 2).map((one) => formatActivity(one)),
@@ -210,12 +210,12 @@ describe('the words for an activity', () => {
     );
   });
 
-  it('speak of single keys if some of the new keys are no pairs', () => {
+  it('do not mention pairs if some of the new keys are single keys', () => {
     const [created] = contextOf(['GENERATE_KEY_PAIR 101', 'GENERATE_KEY 7']).activities;
     assert.doesNotMatch(formatActivity(created!), /pairs/);
   });
 
-  it('have a command’s name only for other commands', () => {
+  it('include no command name for a failure', () => {
     assert.equal(commandIn({ verb: 'fail', object: 'cluster', detail: '140' }), undefined);
   });
 });
@@ -257,7 +257,7 @@ describe('the words for some acts of an activity', () => {
     );
   });
 
-  it('call copies creations if there are several, and every key is under ten seconds old', () => {
+  it('describe copies as creations if there are several, and every key is under ten seconds old', () => {
     const headline = (...ages: number[]) => {
       const lines = ages.flatMap((age, index) => [
         `${20 * index + 20 - age} a 1.1 GENERATE_KEY ${index + 7}`,
@@ -283,7 +283,7 @@ describe('the words for some acts of an activity', () => {
 });
 
 describe('the name of a key', () => {
-  it('has its label in quotes unless that is one word that cannot pass for a handle', () => {
+  it('has its label in quotes, unless the label is one word that cannot be mistaken for a handle', () => {
     const plain = ['a', 'tls-root', 'a.b/c@d:e', 'a'.repeat(64)];
     const quoted = ['two words', '123', '0x1f', 'root.', '-root', 'a'.repeat(65)];
     const isQuoted = (label: string) => nameOf({ handle: '7', label }).startsWith('"');
@@ -329,20 +329,20 @@ describe('the rate of regular work', () => {
     assert.deepEqual([8.3, 8.5].map(fiveEvery), ['about 4 a week', 'about 18 a month']);
   });
 
-  it('is rounded only if that changes it by at most 18 in 100', () => {
+  it('is rounded only if that changes it by at most 18%', () => {
     const withExtra = (count: number) =>
       rateOn(times(100, (day) => (day < count ? [day, day] : [day])).flat());
     assert.deepEqual([21, 22].map(withExtra), ['about once a day', 'about 9 a week']);
   });
 
-  it('is for working days only once the work has skipped a weekend', () => {
+  it('is given per working day only once the work has skipped a weekend', () => {
     assert.deepEqual(
       [rateOn([0, 1, 2, 3, 4]), rateOn([0, 1, 2, 3, 4, 7])],
       ['about once a day', 'about once each working day'],
     );
   });
 
-  it('is not for working days if it cannot be rounded for them', () => {
+  it('is not given per working day if that figure cannot be rounded', () => {
     assert.doesNotMatch(rateOn([0, 0, 1, 2, 2, 3, 4, 4, 7]), /working/);
   });
 });

@@ -48,7 +48,7 @@ describe('the delivery of a log group', () => {
     assert.deepEqual([waitsForB(10, 9000), waitsForB(11, 9000)], [true, false]);
   });
 
-  it('has caught up as far as its slowest HSM, whose silence counts up to then', () => {
+  it('has caught up as far as its slowest HSM, which counts as silent only up to then', () => {
     const record = scriptedRecord(...alive(0, 'ab'), ...alive(4.5 * anHour));
     const delivery = deliveryOf(record, second(5 * anHour), hour);
     const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, false, delivery));
@@ -74,7 +74,7 @@ describe('results that cannot be read', () => {
     );
   };
 
-  it('make a log inconclusive from a tenth of its commands on', () => {
+  it('make a log inconclusive if they affect at least a tenth of its commands', () => {
     assert.deepEqual(
       [10, 11].map((count) => unreadable(count).lacksResults),
       [true, false],
@@ -103,7 +103,7 @@ describe('results that cannot be read', () => {
     assert.equal(unreadable(10, second(99)).lacksResults, false);
   });
 
-  it('make the end of a log inconclusive from a tenth of the commands since a time', () => {
+  it('make the end of a log inconclusive if they affect a tenth of the commands since a given time', () => {
     const { events } = unreadable(15);
     assert.deepEqual(
       [4, 5, 6, 99].map((at) => events.unreadable(second(at))?.areTooMany === true),
@@ -164,7 +164,7 @@ describe('a range of time', () => {
     assert.deepEqual([14, 15].map(copiedAt), [false, true]);
   });
 
-  it('has a long gap that began in it, but not a short later one that ended first', () => {
+  it('includes a long gap that began in it, but not a short gap that came after it', () => {
     const facts = factsOf([...gap(150, 900), ...gap(300, 400, 'b')]);
     assert.deepEqual(
       facts.gapsBetween(second(100), second(200)).map(({ hsm }) => hsm),
@@ -172,7 +172,7 @@ describe('a range of time', () => {
     );
   });
 
-  it('has a long gap that began before it, even if a short one on another HSM ended earlier', () => {
+  it('includes a long gap that began before it, even if a short one on another HSM ended earlier', () => {
     const facts = factsOf([...gap(10, 900, 'b'), ...gap(20, 30), ...gap(40, 50), ...gap(950, 960)]);
     assert.deepEqual(
       facts.gapsBetween(second(100), second(200)).map(({ hsm }) => hsm),
@@ -220,7 +220,7 @@ describe('the time since which no login can be missing', () => {
     );
   });
 
-  it('must be the start of the cluster for the log to show every user', () => {
+  it('must be the cluster’s first day, or the log may not show every user', () => {
     const isWhole = (lost: number) =>
       judge((cluster) => {
         visit(cluster, 'signing_app');
@@ -233,14 +233,14 @@ describe('the time since which no login can be missing', () => {
 describe('the beginning of a log', () => {
   const lateB = (at: number) => factsOf([...alive(0), `${at - 1} b 0.1 -`, ...alive(at, 'b')]);
 
-  it('may have expired for an HSM whose first events are missing, up to three days in', () => {
+  it('may have expired for an HSM whose first events are missing, if it appears within three days', () => {
     assert.deepEqual(
       [3 * aDay - 1, 3 * aDay].map((at) => secondOf(lateB(at).expiredUntil)),
       [3 * aDay - 1, 0],
     );
   });
 
-  it('has not expired because of a later gap', () => {
+  it('does not count as expired just because of a later gap', () => {
     const facts = factsOf([...alive(0), ...gap(100, 200)]);
     assert.deepEqual(
       [facts.expiredUntil, facts.lacksBeginning(facts.record.hsms[0]!)],
@@ -256,7 +256,7 @@ describe('the beginning of a log', () => {
     );
   });
 
-  it('is no time of joining, unlike the arrival of a later HSM', () => {
+  it('does not count as an HSM joining, unlike the arrival of a later HSM', () => {
     const joins = (at: number) =>
       factsOf([...alive(0), ...alive(at, 'b')]).isJoinTime(second(at + 5), hour);
     assert.deepEqual([anHour, anHour + 1].map(joins), [false, true]);

@@ -43,7 +43,7 @@ function played(
     .filter(({ time }) => time > start)
     .sort(byTime);
   assert.equal(rows.length, steps.length);
-  /** What is new in the last of some steps. */
+  /** What the last of the given steps adds to a review of the earlier ones. */
   const news = (indexes: readonly number[], more: Partial<Finding> = {}, own = context) => {
     const some = indexes.map((index) => rows[index]!);
     return newsSince({ through: some.at(-1)!.time }, [finding('burst', some, more)], own);
@@ -81,7 +81,7 @@ describe('a command after a review', () => {
     ]),
   );
 
-  it('is news if it exports another key, or uses another wrapping key', () => {
+  it('is new if it exports another key, or uses another wrapping key', () => {
     const { news, old } = exporting();
     assert.deepEqual(
       [news([0, 1]), news([0, 2]), news([0, 3])],
@@ -89,7 +89,7 @@ describe('a command after a review', () => {
     );
   });
 
-  it('may export its user’s own new key only as the repeat of such a habit', () => {
+  it('is covered if it exports its sender’s own new key, but only as the repeat of such a habit', () => {
     const { news, newsOfHabit, rows } = exporting();
     assert.deepEqual(
       [newsOfHabit([4, 5]), news([4, 5]), newsOfHabit([0, 5])],
@@ -97,7 +97,7 @@ describe('a command after a review', () => {
     );
   });
 
-  it('may use a newly generated wrapping key only in a family of accounts', () => {
+  it('is covered if it uses a newly generated wrapping key, but only in a family of accounts', () => {
     const { news, context } = exporting();
     const family = asFamily(context);
     assert.deepEqual(
@@ -111,7 +111,7 @@ describe('a command after a review', () => {
     );
   });
 
-  it('is news if a reviewed routine exports another old key', () => {
+  it('is new if a reviewed routine exports another old key', () => {
     const { newsOfHabit, old } = exporting();
     assert.deepEqual(newsOfHabit([0, 1, 8, 9]), [`key ${old[3]}`]);
   });
@@ -127,7 +127,7 @@ describe('a command after a review', () => {
     ]),
   );
 
-  it('may delete another key only if the review saw that this is a routine', () => {
+  it('is covered if it deletes another key, but only if the review saw that this is routine', () => {
     const { newsOfHabit, old } = deleting();
     assert.deepEqual(
       [
@@ -139,7 +139,7 @@ describe('a command after a review', () => {
     );
   });
 
-  it('may delete a session key', () => assert.deepEqual(deleting().news([0, 9]), []));
+  it('is covered if it deletes a session key', () => assert.deepEqual(deleting().news([0, 9]), []));
 
   it('counts as a refusal, and not by its key, if it failed', () => {
     const failing = { activity: activity('app', 'fail', 'cluster'), question: 'failing' } as const;
@@ -153,7 +153,7 @@ describe('a command after a review', () => {
     assert.deepEqual([after(3), after(4)], [[], ['2 more refusals']]);
   });
 
-  it('may create a key, unless the rules file asks for each', () => {
+  it('is covered if it creates a key, unless the rules file asks for each', () => {
     const create = (client: SimulatedClient) => client.makeTokenKey();
     const { news, rows } = played('create', 'payments_app', [create, create]);
     assert.deepEqual(
@@ -162,14 +162,14 @@ describe('a command after a review', () => {
     );
   });
 
-  it('is news if it shares a key that its event does not name, unless that is a habit', () => {
+  it('is new if it shares a key that its event does not name, unless that is a habit', () => {
     const share = (...[, , cluster]: [unknown, unknown, SimulatedCluster]) =>
       command(cluster, opcodes.shareObject, 0);
     const { news, newsOfHabit } = played('share', 'payments_app', [share, share]);
     assert.deepEqual([news([0, 1]), newsOfHabit([0, 1])], [['further keys'], []]);
   });
 
-  it('is news if it creates another user, and names the first admin role', () => {
+  it('is new if it creates another user, and so is the first grant of the admin role', () => {
     const { news, context } = played('createUser', 'admin', [
       (client) => client.createUser('alice'),
       (client) => client.createUser('bob'),
@@ -181,7 +181,7 @@ describe('a command after a review', () => {
     );
   });
 
-  it('is always news if it changes the quorum', () => {
+  it('is always new if it changes the quorum', () => {
     const change = (client: SimulatedClient) => client.setQuorum();
     assert.deepEqual(played('changeQuorum', 'admin', [change, change]).news([0, 1]), [
       'another change of the quorum',
@@ -189,7 +189,7 @@ describe('a command after a review', () => {
   });
 });
 
-describe('the news since a review', () => {
+describe('the list of what is new since a review', () => {
   const [alice, bob] = [{ users: ['alice'] }, { users: ['bob'] }];
   const news = (rows: readonly FactRow[], seen: Partial<Seen> = {}, more: Partial<Finding> = {}) =>
     newsSince({ through: at(10), ...seen }, [finding('burst', rows, more)], quietContext());
@@ -203,7 +203,7 @@ describe('the news since a review', () => {
     since,
   });
 
-  it('includes the keys and HSMs of a state that came about after it, but not those of a login', () => {
+  it('includes the keys and HSMs of a state that began after the review, but not those of a login', () => {
     const involved = { keys: ['7'], hsms: ['hsm-a'] };
     assert.deepEqual(
       [state(involved, at(10)), state(involved, at(9)), row(11, involved)].map((one) =>
@@ -221,7 +221,7 @@ describe('the news since a review', () => {
     ]);
   });
 
-  it('cannot be told from the time of a state, which moves with the log', () => {
+  it('ignores the time of a state, which moves with the end of the log', () => {
     const lasting = { ...row(1), last: at(2) };
     assert.deepEqual(
       [state(alice), lasting].map((one) => eventTimesOf(finding('burst', [one]))),
@@ -243,7 +243,7 @@ describe('the news since a review', () => {
     assert.deepEqual(news([gap], {}, { joins: 'hsm' }), ['1 more missing event']);
   });
 
-  it('leaves out a user who was in a repeat before it', () => {
+  it('leaves out a user who appeared in a repeat before the review', () => {
     const after = (first: number) =>
       news([row(1, alice)], {}, { laterRows: () => [row(first, bob), row(12, bob)] });
     assert.deepEqual([after(9), after(11)], [[], ['user bob']]);
@@ -258,13 +258,13 @@ describe('the news since a review', () => {
     );
   });
 
-  it('leaves out a gap that reaches past it, if that has one event or the review counted them', () => {
+  it('leaves out a gap that extends past the review, if it is one event or the review counted its events', () => {
     const gap = (missing: number) => [{ ...counted(9, { missing }), last: at(11) }];
     assert.deepEqual([news(gap(1)), news(gap(2), { covers: { missing: 2 } })], [[], []]);
   });
 
   describe('of version 0.1.0', () => {
-    /** Whether the last of some acts is news. The times are minutes after the review. */
+    /** Whether the last act counts as new. The times are minutes after the review. */
     const isNew = (...minutes: number[]) =>
       news(
         minutes.map((one, index) => row(10 + one / 60, index === minutes.length - 1 ? bob : alice)),
@@ -274,7 +274,7 @@ describe('the news since a review', () => {
     it('begins at the first pause of ten minutes, however long the work goes on', () =>
       assert.deepEqual([isNew(0, 3, 6, 9, 12, 21), isNew(0, 3, 6, 9, 12, 23)], [false, true]));
 
-    it('allows for the longest earlier pause of the same occasion only', () =>
+    it('tolerates a longer pause only if the same occasion had a long one before', () =>
       assert.deepEqual(
         [isNew(-31, -1, -0.01, 80), isNew(-230, -200, -1, -0.01, 80)],
         [false, true],

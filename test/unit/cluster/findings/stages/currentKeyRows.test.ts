@@ -45,7 +45,7 @@ describe('the row of a current key', () => {
     );
   });
 
-  it('was never exported only if no gap could hide an export', () => {
+  it('says “never exported” only if no gap could hide an export', () => {
     assert.match(keyIn(made, 400, asked).row.sentence!, / It was never exported\.$/);
     assert.match(
       keyIn([...made, ...gap(200, 300)], 400, asked).row.sentence!,
@@ -53,7 +53,7 @@ describe('the row of a current key', () => {
     );
   });
 
-  it('may have been exported again in the last gap', () => {
+  it('allows for another export during the last gap', () => {
     const since = (lines: readonly string[]) =>
       keyIn([...made, exported, ...lines], 400).row.value('lastExport');
     assert.deepEqual([gap(200, 300), gap(30, 40)].map(since), [
@@ -91,7 +91,7 @@ describe('the row of a current key', () => {
     assert.notEqual(keyIn(made, 400).row.subject?.id, keyIn(again, 400).row.subject?.id);
   });
 
-  it('is not made for a session key', () => {
+  it('is not created for a session key', () => {
     const sessions = times(30, (index) => [
       `${20 + 2 * index} a 1.1 GENERATE_KEY 9`,
       `${21 + 2 * index} a 1.1 DESTROY_OBJECT 9`,
@@ -115,26 +115,26 @@ describe('a current key whose creation is not in the log', () => {
     (keyIn(lines, 900).row.value('age') as Bounds).least / 1e6;
   const use = '500 a 1.1 WRAP_KEY 7';
 
-  it('is at least as old as the log since the last gap before its first use', () => {
+  it('is at least as old as the end of the last gap before its first use, or else the log', () => {
     assert.deepEqual(
       [leastAge(use), leastAge(use, ...gap(100, 200), ...gap(300, 400), ...gap(600, 700))],
       [900, 500],
     );
   });
 
-  it('is only as old as its first use if another HSM’s log is absent', () => {
+  it('is dated only from its first use if another HSM’s log is absent', () => {
     assert.equal(leastAge(use, '50 a 1.1 INSERT_MASKED_OBJECT_USER 8'), 400);
   });
 
-  it('is only as old as its first use if an earlier key had its handle', () => {
+  it('is dated only from its first use if an earlier key had its handle', () => {
     assert.equal(leastAge(use, '50 a 1.1 TOMBSTONE_OBJECT 7'), 400);
   });
 
-  it('says “at least” of its age', () => {
+  it('has its age given as “at least”', () => {
     assert.match(keyIn([use], 900).row.sentence!, /^Key 7 is at least 15 minutes old\./);
   });
 
-  it('is of unknown age if it appears with the last event', () => {
+  it('is of unknown age if it first appears in the last event', () => {
     assert.match(
       keyIn(['900 a 1.1 INSERT_MASKED_OBJECT_USER 7'], 900).row.sentence!,
       /^Key 7 is of unknown age\./,

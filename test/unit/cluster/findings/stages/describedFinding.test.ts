@@ -26,7 +26,7 @@ describe('a finding as front ends show it', () => {
     assert.deepEqual(described('burst', [row(1, { users: ['alice'] }), 2]).subject, {});
   });
 
-  it('keeps its identity when it grows, learns a name or is cut to a period', () => {
+  it('keeps its identity when it grows, gains a sender’s name or is cut to a period', () => {
     const whole = finding('burst', [0, 1]);
     const others = [
       described('burst', [0]),

@@ -12,8 +12,8 @@ const run = (...findings: Finding[]) => atOnce(dropDuplicates(findings, quietCon
 const kept = (...findings: Finding[]) => summaries(run(...findings));
 const exporting = () => ({ activity: activity('app', 'export', 'persistent keys') });
 
-describe('an act that several findings have', () => {
-  it('stays in a silence that follows it', () => {
+describe('an act that is in several findings', () => {
+  it('is kept in the finding for a silence that follows it', () => {
     const silence = finding('routine-stopped', [1], { ...exporting(), question: 'stopped' });
     assert.deepEqual(kept(finding('burst', [1], exporting()), silence), [
       'high burst 1',
@@ -21,7 +21,7 @@ describe('an act that several findings have', () => {
     ]);
   });
 
-  it('leaves a finding its other acts, unless that is a surge', () => {
+  it('is removed from the lesser finding, which keeps its other acts unless it is a surge', () => {
     const rest = (...[id, question]: [Parameters<typeof finding>[0], Finding['question']]) =>
       kept(
         finding('burst', [1], exporting()),
@@ -43,7 +43,7 @@ describe('an act that several findings have', () => {
     assert.deepEqual([aliases(1), aliases(2)], [[{ rule: 'spree', time: at(1) }], []]);
   });
 
-  it('goes to the same finding while a failure lasts as after it has ended', () => {
+  it('goes to the same finding whether or not a failure is ongoing', () => {
     const ongoing = { ...exporting(), level: 'high', lastingLevel: 'low' } as const;
     assert.deepEqual(kept(finding('flood', [1], ongoing), finding('spree', [1], exporting())), [
       'medium spree 1',
@@ -76,14 +76,14 @@ describe('a finding of a fallback rule', () => {
     ]);
   });
 
-  it('gives way only on the same question, where new work counts as more work', () => {
+  it('gives way only to a finding with the same question, treating “new” and “more” as the same', () => {
     assert.deepEqual(
       (['new', 'failing'] as const).map((question) => run(surge(10), flood({ question })).length),
       [1, 2],
     );
   });
 
-  it('is told by the keys rather than the logins, if both surge', () => {
+  it('is kept for the keys rather than the logins, if both surge', () => {
     assert.deepEqual(kept(finding('surge', [10], of('login')), surge(10.5)), ['medium surge 10.5']);
   });
 });

@@ -65,7 +65,7 @@ describe('an assumption that fails', () => {
     assert.deepEqual(graded(folded), ['high events-missing']);
   });
 
-  it('takes no level from a finding that was over before the period', () => {
+  it('ignores the level of a finding that was over before the period', () => {
     assert.deepEqual(
       [-0.01, 0].flatMap((hours) => graded(fold([gap(hours)]))),
       ['medium assumption-fails', 'high assumption-fails'],

@@ -39,7 +39,7 @@ describe('the accounts of a job', () => {
     assert.deepEqual(context.subjectOf('ci_0'), family(true));
   });
 
-  it('lose a member that logs in a day after its creation, unless they all last', () => {
+  it('exclude an account that logs in a day after its creation, unless they are all long-lived', () => {
     const isMember = (age: number, deleted: number) =>
       scripted([...job({ count: 10, deleted }), `${72_000 + age} a 2.1 LOGIN ci_9`]).subjectOf(
         'ci_9',
@@ -50,18 +50,18 @@ describe('the accounts of a job', () => {
     );
   });
 
-  it('are no family if the fourth is created only at the end of the period', () => {
+  it('are not a family if the fourth is created only at the end of the period', () => {
     assert.equal(scripted(job(), { to: second(4 * 7200) }).subjectOf('ci_0'), 'ci_0');
   });
 
-  it('are no family if they are admins', () => {
+  it('are not a family if they are admins', () => {
     assert.equal(
       scripted(job({ opcode: 'CREATE_CO', stem: 'admin' })).subjectOf('admin0'),
       'admin0',
     );
   });
 
-  it('are no family if their creator is unknown', () => {
+  it('are not a family if their creator is unknown', () => {
     assert.equal(scripted(job().slice(1)).subjectOf('ci_0'), 'ci_0');
   });
 
@@ -82,7 +82,7 @@ describe('the accounts of a job', () => {
     assert.equal(own[1]!.loginAt(1)?.user, 'ci_3');
   });
 
-  it('have a random suffix only if at least two, and a quarter, have a letter after a digit', () => {
+  it('count as having a random suffix only if at least two, and a quarter, have a letter after a digit', () => {
     const isFamily = (mixed: number, count: number) => {
       const names = times(count, (at) => `ci_${'ghijklmnopqr'[at]}${at < mixed ? '1' : 'y'}z`);
       const lines = names.map((name, at) => `${(at + 1) * 7200} a 1.1 CREATE_USER ${name}`);
@@ -112,7 +112,7 @@ describe('the accounts of a job', () => {
       '14405 a 3.1 DESTROY_OBJECT 6',
     ]).activities.some((one) => one.verb === verb && one.object === 'persistent keys');
 
-  it('are taken to export a session key if it is their own, and other members export those', () => {
+  it('are assumed to export a session key if the key is their own and other members export session keys', () => {
     assert.deepEqual(
       [{}, { key: 7 }, { earlier: 'MODIFY_OBJECT' }, { by: 'bob' }].map((more) =>
         isPersistent('export', more),
@@ -121,7 +121,7 @@ describe('the accounts of a job', () => {
     );
   });
 
-  it('are not taken to export a session key if they last, and never to create one', () => {
+  it('are not assumed to export session keys if they are long-lived, and never to create them', () => {
     assert.deepEqual(
       [isPersistent('export', { deleted: 0 }), isPersistent('create')],
       [true, true],

@@ -29,7 +29,7 @@ describe('what is new since a review', () => {
     );
   });
 
-  it('leaves out a user who was seen, and the users of a circumstance', () => {
+  it('leaves out a user whom the review saw, and the users of a circumstantial finding', () => {
     assert.deepEqual(news([row(1, alice), row(11, alice)]), []);
     assert.deepEqual(news([row(1, alice), row(11, bob)], {}, { isCircumstantial: true }), []);
   });
@@ -77,7 +77,7 @@ describe('what is new since a review', () => {
     );
   });
 
-  it('includes a gap that reaches past a review without counts, by three days for one of version 0.1.0', () => {
+  it('includes a gap that extends past a review without counts, by three days if 0.1.0 wrote it', () => {
     const isNew = (last: number, isStart: boolean) =>
       news([{ ...counted(9, { missing: 2 }), last: at(last) }], { isStart }).length > 0;
     assert.deepEqual(
@@ -92,7 +92,7 @@ describe('what is new since a review', () => {
     assert.deepEqual([after(9), after(11)], [[], ['user bob']]);
   });
 
-  it('allows such a review three times the longest earlier pause', () => {
+  it('lets a review of version 0.1.0 continue through three times the longest earlier pause', () => {
     const after = (minutes: number) =>
       news([row(9.5, alice), row(9.9999, alice), row(10 + minutes / 60, bob)], { isStart: true });
     assert.deepEqual([after(89), after(91)], [[], ['user bob']]);
@@ -142,7 +142,7 @@ describe('the reviews of an incident', () => {
     );
   });
 
-  it('add up if incidents have grown together', () => {
+  it('add up if incidents have merged', () => {
     assert.deepEqual(
       [holds(two, { findings: 1 }), holds(two, { findings: 1 }, { findings: 1 })],
       [false, true],
@@ -150,7 +150,7 @@ describe('the reviews of an incident', () => {
     assert.ok(holds(two, { through: at(1.5) }, { through: at(2.5) }));
   });
 
-  describe('that has grown together', () => {
+  describe('that has merged with others', () => {
     const of = (hours: number) => ({
       incident: idAt(at(hours)),
       through: at(hours) + 1e6,
@@ -159,7 +159,7 @@ describe('the reviews of an incident', () => {
     });
 
     for (const isCircumstantial of [false, true])
-      it(`must cover each of its ${isCircumstantial ? 'circumstances of one rule' : 'parts'}`, () => {
+      it(`must cover each of its ${isCircumstantial ? 'circumstantial findings of one rule' : 'parts'}`, () => {
         const parts = [1, 2, 3].map((hours) => finding('burst', [hours], { isCircumstantial }));
         assert.deepEqual(
           [[3], [2, 3], [1, 3], [1, 2], [1, 2, 3]].map((some) => holds(parts, ...some.map(of))),
@@ -167,12 +167,12 @@ describe('the reviews of an incident', () => {
         );
       });
 
-    it('do not cover what the earlier part gained before the later one', () => {
+    it('do not cover what the earlier part gained before the later part began', () => {
       assert.ok(!holds([finding('burst', [1, 1.5]), finding('flood', [2])], of(1), of(2)));
     });
   });
 
-  it('cover a further minor finding in their time, and name the candidates for a serious one', () => {
+  it('cover an extra minor finding in the reviewed time, and list the candidates for an extra serious one', () => {
     const news = (level: Finding['level']) =>
       reviewStateOf(
         [finding('burst', [1]), finding('flood', [2], { level })],
@@ -193,7 +193,7 @@ describe('the reviews of an incident', () => {
     assert.deepEqual([again(undefined), again({ refusals: 5 })], [false, true]);
   });
 
-  it('cover a circumstance that arose during what was reviewed, but not after it', () => {
+  it('cover a circumstantial finding that began during the reviewed findings, but not after them', () => {
     const beside = (hours: number) =>
       holds(
         [finding('burst', [1, 1.5]), finding('long-login', [hours], { isCircumstantial: true })],
@@ -202,7 +202,7 @@ describe('the reviews of an incident', () => {
     assert.deepEqual([beside(1.5), beside(1.6)], [true, false]);
   });
 
-  it('count from the last one that holds, or else lapse with the last', () => {
+  it('are represented by the last one that holds, or else by the last one that has lapsed', () => {
     const stateOf = (...counts: number[]) => {
       const state = reviewStateOf(
         two,
@@ -296,7 +296,7 @@ describe('a finding that a baseline has reported', () => {
     it(`is ${expected} if ${when}`, () =>
       assert.equal(noveltyOf(one, { ...before, ...now }, then), expected));
 
-  it('covers a circumstance that began by its end, and a surge that was over by then', () => {
+  it('covers a circumstantial finding that began before it ended, and a surge that was over by then', () => {
     const covers = (hours: number[], more: Partial<Finding>) =>
       isCovered(finding('burst', hours, more), [before, { ...before, last: at(0) }]);
     assert.deepEqual(

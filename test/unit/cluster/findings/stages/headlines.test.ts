@@ -32,7 +32,7 @@ describe('a headline', () => {
     assert.equal(beside(sequel, cause, harm), 'alice exported, then bob deleted');
   });
 
-  it('gives the earliest cause, unless a later one involves the same user', () => {
+  it('gives the earliest cause, unless a later cause involves the same user', () => {
     const others = [
       did('key-shared', 'bob', 'shared', [4]),
       did('key-deleted', 'eve', 'deleted', [3]),
@@ -59,14 +59,14 @@ describe('a headline', () => {
     for (const one of rows) assert.equal(beside(described('key-shared', [one])), 'alice exported');
   });
 
-  it('mentions a circumstance only if it is serious', () => {
+  it('mentions a circumstantial finding only if it is serious', () => {
     const login = (level: Level) =>
       did('flood', 'bob', 'logged in', [4], { isCircumstantial: true, level });
     assert.equal(beside(login('medium')), 'alice exported, after bob logged in');
     assert.equal(beside(login('low')), 'alice exported');
   });
 
-  it('mentions an unusual login only if a few words say what is unusual', () => {
+  it('mentions an unusual login only if it has a short phrase for what is unusual', () => {
     const login = (more: object) =>
       did('unusual-login', 'alice', '', [4], {
         describe: () => ({ ...describeClause('alice', 'logged in'), ...more }),
@@ -107,7 +107,7 @@ describe('a headline', () => {
     assert.equal(followedBy('medium'), 'alice exported, then bob deleted');
   });
 
-  it('repeats “someone”, who may be another person', () => {
+  it('repeats “someone”, since it may be a different person', () => {
     const describing = (what: string) => ({
       describe: () => describeClause({ phrase: 'someone' }, what),
     });
@@ -134,7 +134,7 @@ describe('a headline', () => {
     );
   });
 
-  it('quotes the title of a rule that comes second', () => {
+  it('quotes the second headline if that is the title of a rule', () => {
     const { title } = finding('key-deleted', [6]).rule;
     const titled = described('key-deleted', [6], {
       describe: () => ({ headline: title, sentence: '' }),

@@ -73,7 +73,7 @@ describe('the history of a cluster', () => {
     );
   });
 
-  it('takes a command that names no key for one on a persistent key', () => {
+  it('assumes that a command that names no key is on a persistent key', () => {
     assert.deepEqual(activitiesIn('1 a 1.1 WRAP_KEY'), ['bob exports persistent keys: 1']);
   });
 
@@ -151,7 +151,7 @@ describe('an activity', () => {
   const exportsOf = (lines: readonly string[]) =>
     scripted([login, ...lines]).history.activities.find(({ verb }) => verb === 'export')!;
 
-  it('is of keys of unknown kind if more than a tenth are new and never shown to be persistent', () => {
+  it('is marked “kind unknown” if over a tenth of its acts are on new keys not shown to be persistent', () => {
     const isUnknown = (older: number) =>
       exportsOf([
         '1 a 1.1 GENERATE_KEY 8',
@@ -161,7 +161,7 @@ describe('an activity', () => {
     assert.deepEqual([8, 9].map(isUnknown), [true, false]);
   });
 
-  it('is judged by all of its time, not only by its first commands', () => {
+  it('is checked for keys of unknown kind in all of its commands, not only the first ones', () => {
     const lines = times(200, (at) => `${2 + at} a 1.1 WRAP_KEY ${at < 100 ? 7 : 8}`);
     assert.equal(exportsOf(['1 a 1.1 GENERATE_KEY 8', ...lines]).isKindUnknown, true);
   });
@@ -202,16 +202,16 @@ describe('an activity', () => {
     assert.equal(logins.loginAt(-1), undefined);
   });
 
-  it('is never of keys of unknown kind if it is not about persistent keys', () => {
+  it('is never marked “kind unknown” unless it is about persistent keys', () => {
     const { activities } = scripted([login, '1 a 1.1 GENERATE_KEY 8', '9 a 1.1 WRAP_KEY 8 !1']);
     assert.equal(activities.find(({ verb }) => verb === 'fail')?.isKindUnknown, false);
   });
 
-  it('takes in the acts of others when they are merged into its own subject', () => {
+  it('gains the acts of other activities that are merged into its subject', () => {
     assert.equal(atOnce(Activity.merged([actsAt([1]), actsAt([2])], 'alice')).count, 2);
   });
 
-  it('knows a sender without a name by its user id if the HSM logs one, or else by its connection', () => {
+  it('identifies an unnamed sender by its user id if the HSM logs one, or else by its connection', () => {
     const senderOn = (hsm: number) => {
       const { events } = play((cluster) =>
         cluster.connect(cluster.hsms[hsm]).logIn('payments_app').exportKey(7, 77),
@@ -225,7 +225,7 @@ describe('an activity', () => {
     ]);
   });
 
-  it('is known by nothing if it is the service’s', () => {
+  it('has no user name, user id or connection if AWS is its subject', () => {
     const { backups } = scripted(['0 a 0.1 BACKUP_END']).history;
     assert.deepEqual([backups.knownBy, backups.isUnnamed], [undefined, true]);
   });

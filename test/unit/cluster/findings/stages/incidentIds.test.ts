@@ -81,7 +81,7 @@ describe('the id of an incident', () => {
     assert.equal(new Set(ids).size, 3);
   });
 
-  it('gets a number if another incident has the same one', () => {
+  it('gets a numeric suffix if another incident has the same id', () => {
     const { incidents } = verdictOf([finding('burst', [1]), finding('flood', [1])]);
     assert.deepEqual(
       incidents.map(({ id }) => id),
@@ -89,7 +89,7 @@ describe('the id of an incident', () => {
     );
   });
 
-  it('stays the one that was reviewed, unless another incident owns that', () => {
+  it('stays as it was when reviewed, unless another incident now has that id', () => {
     const [id, login] = [idAt(at(2)), { user: 'alice', time: at(2), event: 1 }];
     const idsOf = (...findings: Finding[]) =>
       verdictOf(findings, [
@@ -105,7 +105,7 @@ describe('the id of an incident', () => {
     ]);
   });
 
-  it('may have been that of any act within an hour of a burst’s start, or three days of a spree’s', () => {
+  it('may formerly have come from any act within an hour of a burst’s start, or three days of a spree’s', () => {
     const hours = [27, 28, 98.5, 99, 100, 101, 101.5];
     const possible = (more: Partial<Finding>) => {
       const ids = possibleIdsOf(
@@ -127,7 +127,7 @@ describe('the findings of one incident', () => {
   const sizes = (...findings: Finding[]) =>
     verdictOf(findings).incidents.map((one) => one.findings.length);
 
-  it('include at least one of level medium', () => {
+  it('include at least one that is serious', () => {
     const low = finding('key-created', [row(1, alice)]);
     assert.deepEqual([sizes(low), sizes(low, finding('flood', [row(2, alice)]))], [[], [2]]);
     assert.equal(verdictOf([low]).findings[0]?.incident, undefined);
@@ -166,7 +166,7 @@ describe('the findings of one incident', () => {
     assert.deepEqual([beside(at(1.5)), beside()], [[2], [1, 1]]);
   });
 
-  it('are linked by a lasting cause only until an hour after its limit', () => {
+  it('are linked by a lasting cause only until an hour after the cause expires', () => {
     const silence = (start: number) =>
       finding('routine-stopped', [{ ...row(start), last: at(99) }], {
         joins: 'start',

@@ -106,7 +106,7 @@ describe('an incident', () => {
     assert.deepEqual([19, 20].map(warns), [true, false]);
   });
 
-  it('gives a review with as much of a signature as it has, and its news as one sentence', () => {
+  it('shows a review with its author or date if it has them, and what is new as one sentence', () => {
     const signatures = [{}, { by: 'Security' }, { date: '2026-04-02' }];
     assert.deepEqual(
       signatures.map((more) => formatReview({ incident: 'a', reason: 'Drill', ...more })),
@@ -156,7 +156,7 @@ describe('the exceptions that an incident offers', () => {
 });
 
 describe('a described finding', () => {
-  it('is told from another group of the same rule by the subject of that group', () => {
+  it('is distinguished from another group of the same rule by its subject', () => {
     const identity = (subject: string) =>
       described('key-gone', [1], { anchor: { subject, isDated: false, isGroup: true } }).identity;
     assert.notEqual(identity('a'), identity('b'));

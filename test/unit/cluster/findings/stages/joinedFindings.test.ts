@@ -11,7 +11,7 @@ import { acts, saying } from './madeUpActs';
 import { described } from './madeUpStages';
 
 describe('the headline of several findings', () => {
-  it('is that of a finding which already covers the others of its rule', () => {
+  it('is taken from a finding that already covers the others of its rule', () => {
     const all = [
       described('burst', [1], saying('ann', 'began')),
       described('burst', [2], saying('ann', 'did all', { isOfAll: true })),
@@ -33,7 +33,7 @@ describe('the headline of several findings', () => {
     ]);
   });
 
-  it('gives what a minor change did to another user as the cause of a habit', () => {
+  it('gives an earlier minor change to the user as the cause of a habit', () => {
     const habit = described('burst', [5], { occasions: () => 3, ...saying('ann', 'exported') });
     const after = (id: 'user-changed' | 'key-created', hours: number) =>
       headlineOf([
@@ -56,7 +56,7 @@ describe('the headline of several findings', () => {
     assert.equal(headlineOf(all), 'ann exported, after eve deleted');
   });
 
-  it('prefers a cause to a harmless sequel by the same user', () => {
+  it('prefers a cause to a harmless later act by the same user', () => {
     const all = [
       described('burst', [row(5, { users: ['ann'] })], saying('ann', 'exported')),
       described('key-imported', [row(6, { users: ['ann'] })], saying('ann', 'imported')),
@@ -65,7 +65,7 @@ describe('the headline of several findings', () => {
     assert.equal(headlineOf(all), 'ann exported, after joe shared');
   });
 
-  it('says “after” of commands that began earlier, but “and” of a circumstance that went on', () => {
+  it('joins earlier commands with “after”, but an overlapping circumstantial finding with “and”', () => {
     const { first, next, third } = acts();
     const beside = (isCircumstantial: boolean) =>
       headlineOf([
@@ -78,7 +78,7 @@ describe('the headline of several findings', () => {
     ]);
   });
 
-  it('is shorter beside a password reset, or beside a command that HSMs differ on', () => {
+  it('uses its short form next to a password reset, or a command on which the HSMs differ', () => {
     const main = described(
       'burst',
       [1],
@@ -101,7 +101,7 @@ describe('the headline of several findings', () => {
     );
   });
 
-  it('does not quote a second headline that is no rule’s title', () => {
+  it('does not quote a second headline unless it is the title of a rule', () => {
     const other = described('flood', [2], {
       describe: () => ({ headline: 'HSM a restarted', sentence: '' }),
     });
@@ -111,7 +111,7 @@ describe('the headline of several findings', () => {
     );
   });
 
-  it('says “then” of what begins as the main finding ends', () => {
+  it('uses “then” for a finding that begins as the main finding ends', () => {
     const all = [
       described('burst', [1, 2], saying('ann', 'exported')),
       described('flood', [2], saying('eve', 'worked')),
@@ -136,7 +136,7 @@ describe('a topic of a habit', () => {
   });
 });
 
-describe('a step of a story', () => {
+describe('a step of an incident', () => {
   const steps = (...findings: DescribedFinding[]) =>
     storyOf(topicsOf(findings), quietContext()).steps;
   const stepCount = (...parts: (readonly (FactRow | number)[])[]) =>
@@ -147,12 +147,12 @@ describe('a step of a story', () => {
     ...more,
   });
 
-  it('has the commands of one login, unless they are ten minutes apart', () => {
+  it('groups the commands of one login, unless they are ten minutes apart', () => {
     const { next, third, late } = acts();
     assert.deepEqual([stepCount([next], [third]), stepCount([third], [late])], [1, 2]);
   });
 
-  it('has the commands of another login only if they are sent meanwhile', () => {
+  it('includes the commands of another login only if they overlap with it', () => {
     const { first, next, third, ofOtherLogin, late } = acts();
     assert.deepEqual(
       [stepCount([third], [ofOtherLogin]), stepCount([first, late], [next], [ofOtherLogin])],
@@ -177,7 +177,7 @@ describe('a step of a story', () => {
     );
   });
 
-  it('keeps the sentence that it drops only if that is about a login after a silence', () => {
+  it('keeps the other finding’s sentence as a reason only if it is about a login after a silence', () => {
     const logins = activity('bob', 'login', 'cluster');
     const back = described(
       'unusual-login',
@@ -222,7 +222,7 @@ describe('a step of a story', () => {
     );
   });
 
-  it('is kept for the most serious occasion of a topic if there are too many', () => {
+  it('is kept for the most serious occasion of a topic if there are too many steps', () => {
     const minor = times(12, (index) =>
       described('burst', [index], { mergeKey: 'a', level: 'low' }),
     );

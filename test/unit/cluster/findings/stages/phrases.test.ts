@@ -45,7 +45,7 @@ describe('the phrases in a sentence', () => {
     );
   });
 
-  it('name two users, and count three', () => {
+  it('name up to two users, and give a count for three', () => {
     assert.deepEqual(
       [[], ['a', 'b'], ['a', 'b', 'c']].map((names) => formatUsers(names, true)),
       ['a user', 'a and b', '3 users'],
@@ -123,7 +123,7 @@ describe('a sentence about commands', () => {
     );
   });
 
-  it('offers “it” for one key only', () => {
+  it('can say “it” only if there is a single key', () => {
     assert.deepEqual(
       [wordsFor(seven, seven).key?.didToIt, wordsFor(seven, eight).key],
       ['exported it', undefined],
@@ -159,21 +159,21 @@ describe('a rate', () => {
       ),
     );
 
-  it('is only a count until there are two days', () => {
+  it('is only a count until the work has happened on two days', () => {
     assert.deepEqual(
       [1, 2].map((days) => rateOf((index) => (index < days ? 3 : 0))),
       ['3 times so far', 'about 3 a day'],
     );
   });
 
-  it('is for working days only if weekends have less than a twentieth', () => {
+  it('is given per working day only if weekends have less than a twentieth of the work', () => {
     const withWeekend = (count: number) =>
       rateOf((index) => (index % 7 < 5 ? 19 : index === 5 ? count : 0));
     assert.equal(withWeekend(19), 'about 19 on working days');
     assert.doesNotMatch(withWeekend(20), /working/);
   });
 
-  it('is for working days only if five in six of them have the work', () => {
+  it('is given per working day only if the work happens on five in six of them', () => {
     const without = (...free: number[]) =>
       rateOf((index) => (index % 7 < 5 && !free.includes(index) ? 20 : 0));
     assert.equal(without(2, 9, 16), 'about 17 on working days');

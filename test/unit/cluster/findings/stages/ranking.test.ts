@@ -123,7 +123,7 @@ describe('the lists of a verdict', () => {
     assert.deepEqual(hoursOf(changes.flatMap(({ plain }) => plain.rows)), [3, 2]);
   });
 
-  it('give an incident the span, the highest level and the ongoing state of its findings', () => {
+  it('give an incident the time span, the highest level and the ongoing state of its findings', () => {
     const on = (hours: number) => row(hours, { users: ['alice'] });
     const [incident] = verdictOf([
       finding('flood', [on(1), on(5)], { isOngoing: true }),
@@ -160,7 +160,7 @@ describe('the lists of a verdict', () => {
     assert.deepEqual(left, ['1,1,3,0', '1,1,2,1', '0,1,1,1', '0,0,0,1']);
   });
 
-  it('turn the low rest of an incident into a change when a search leaves only that', () => {
+  it('show an incident’s low finding as a minor change if a search matches only that finding', () => {
     const verdict = verdictOf([
       finding('key-created', [row(1, { keys: ['7'] })]),
       finding('burst', [row(2, { keys: ['7'] })]),
@@ -192,7 +192,7 @@ describe('the lists of a verdict', () => {
 });
 
 describe('the gate', () => {
-  it('fails from the given level on, and not for a known exception', () => {
+  it('fails at or above the given level, but not for a known exception', () => {
     const verdict = verdictOf([finding('flood', [1]), finding('burst', [2], { exception })]);
     assert.deepEqual(
       (['low', 'medium', 'high'] as const).map((level) => gate(verdict, level)),

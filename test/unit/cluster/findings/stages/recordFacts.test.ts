@@ -26,7 +26,7 @@ describe('a masked copy of a key', () => {
   };
   const other = [...alive(0, 'b'), ...alive(900, 'b')];
 
-  it('was received if another HSM inserted it, and was not if that HSM went on without it', () => {
+  it('counts as received if another HSM inserted it, but not if that HSM kept logging without it', () => {
     assert.deepEqual(
       [isTakenIn([...other, '100.1 b 1.1 INSERT_MASKED_OBJECT_USER 7']), isTakenIn(other)],
       [true, false],
@@ -47,22 +47,22 @@ describe('a masked copy of a key', () => {
     assert.deepEqual([madeAt(91), madeAt(90), madeAt(91, 'a')], [true, false, false]);
   });
 
-  it('has an unknown fate if the log of one other HSM ends before it', () => {
+  it('may or may not have been received if another HSM’s log ends before it', () => {
     assert.equal(isTakenIn([...other, ...alive(0, 'c')]), undefined);
   });
 
-  it('has an unknown fate if a gap begins within ten seconds', () => {
+  it('may or may not have been received if a gap begins within ten seconds', () => {
     assert.deepEqual(
       [110, 111].map((at) => isTakenIn([...other, ...gap(at, 200, 'b')])),
       [undefined, false],
     );
   });
 
-  it('has an unknown fate if the log of another HSM is evidently absent', () => {
+  it('may or may not have been received if another HSM’s log is evidently absent', () => {
     assert.equal(isTakenIn(['5 a 1.1 INSERT_MASKED_OBJECT_USER 8']), undefined);
   });
 
-  it('has an unknown fate if only a part of the logs was loaded', () => {
+  it('may or may not have been received if only a part of the logs was loaded', () => {
     assert.equal(isTakenIn(other, { isPart: true }), undefined);
   });
 });
@@ -110,7 +110,7 @@ describe('the facts of a record', () => {
     );
   });
 
-  it('end a login that is still open with the period', () => {
+  it('end a login that is still open at the end of the period', () => {
     const lines = [login, '100 a 1.1 LOGOUT bob', ...alive(900)];
     assert.deepEqual(
       [50, 500].map((to) => factsOf(lines, { to: second(to) + 1 }).lastLoginOf('bob')?.until),
@@ -126,7 +126,7 @@ describe('the facts of a record', () => {
     );
   });
 
-  it('take a name that is not yet in use for its first user', () => {
+  it('resolve a name that is not yet in use to its first user', () => {
     const facts = factsOf([
       login,
       '100 a 1.1 CREATE_USER ann',

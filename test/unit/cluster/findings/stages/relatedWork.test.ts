@@ -45,7 +45,7 @@ describe('the other work in the login of a finding', () => {
   it('includes the acts before and after it, but not those of the next login', () =>
     assert.deepEqual(added(about(deletions(), [1])), [[0, 2]]));
 
-  it('is a circumstance, and is described together with the finding', () => {
+  it('is circumstantial, and is described together with the finding', () => {
     const [work] = sameLoginWork([about(deletions(), [1])], context());
     assert.deepEqual(
       [work!.lowered, work!.isContext, work!.isCircumstantial, work!.mergeKey],
@@ -53,7 +53,7 @@ describe('the other work in the login of a finding', () => {
     );
   });
 
-  it('has each act once, and none that a finding has', () => {
+  it('includes each act once, and none that is already in a finding', () => {
     assert.deepEqual(added(about(deletions(), [0]), about(deletions(), [1])), [[2]]);
     assert.deepEqual(added(about(deletions(), [0]), about(deletions(), [1], { level: 'low' })), [
       [2],
@@ -78,7 +78,7 @@ describe('the other work in the login of a finding', () => {
     assert.deepEqual(sameLoginWork([about(actsOf(asking, 'delete'), [1])], asking), []);
   });
 
-  it('follows the reset of a password only if that is serious, and not the creation of a user', () => {
+  it('is added after a serious password reset, but not after a low one or the creation of a user', () => {
     const { context: own } = judge((cluster) => {
       visit(cluster, 'security_officer', (client) => {
         client.createUser('report_app');
@@ -131,7 +131,7 @@ describe('the other work in the login of a finding', () => {
       return indexesIn(acts, sameLoginWork([about(acts, [1, 4])], old()));
     };
 
-    it('is only the exports during the finding whose wrapping key is unknown', () =>
+    it('is limited to the exports during the finding whose wrapping key is unknown', () =>
       assert.deepEqual([around('export'), around('delete')], [[[2]], []]));
   });
 });
@@ -158,7 +158,7 @@ describe('the routine changes to users around a finding', () => {
   const at = (days: readonly number[], more: Partial<Finding> = {}) =>
     finding('flood', days.map(after), more);
 
-  it('are added as a whole if they touch its day, the day before or the day after', () => {
+  it('are all added if any falls on its day, the day before or the day after', () => {
     assert.deepEqual(
       [-2.5, -1.5, 1.5, 2.5].map((days) => added(at([days]))),
       [[], [[0, 1]], [[0, 1]], []],
@@ -179,7 +179,7 @@ describe('the routine changes to users around a finding', () => {
       assert.deepEqual(added(at([0], more)), []);
   });
 
-  it('are added all through a long finding, but only at the start of a silence or a state', () => {
+  it('are added throughout a long finding, but only at the start of a silence or a state', () => {
     const state = at([], { rows: [{ ...after(3), event: undefined }], began: after(-3).time });
     assert.deepEqual(
       [at([-3, 3]), at([-3, 3], { joins: 'start' }), state].map((one) => added(one)),
@@ -187,7 +187,7 @@ describe('the routine changes to users around a finding', () => {
     );
   });
 
-  it('leave out what a finding reports, unless that is the silence after it', () => {
+  it('leave out the acts that a finding already reports, unless it is about the silence after them', () => {
     assert.deepEqual(
       [about(resets(), [0]), about(resets(), [0, 1]), about(resets(), [1], { joins: 'start' })].map(
         (one) => added(one),

@@ -84,7 +84,7 @@ describe('the remedies for an incident', () => {
     );
   });
 
-  it('speak of “the keys” if the log names none', () => {
+  it('say “the keys” if the log names none', () => {
     assert.match(advice(['WRAP_KEY'], whole('key-exported')), /replace the keys\.$/);
   });
 
@@ -115,7 +115,7 @@ describe('the remedies for an incident', () => {
     );
   });
 
-  it('leave an admin who is on some HSMs only to the advice of that rule', () => {
+  it('give way to the rule’s own advice for an admin who exists on only some HSMs', () => {
     const findings: Findings = (acts) => [
       described('user-on-some-hsms', [0]),
       described('admin-changed', acts),
@@ -123,7 +123,7 @@ describe('the remedies for an incident', () => {
     assert.equal(advice(['CREATE_CO admin2'], findings), ruleAdvice('user-on-some-hsms'));
   });
 
-  it('follow the advice of the main rule if the harm is in another finding, or is a masked copy', () => {
+  it('come after the main rule’s advice if the harm is in another finding, or is a masked copy', () => {
     const rest = 'If this was not planned, change the password of bob and replace key 7.';
     assert.equal(
       advice(['WRAP_KEY 7'], (acts) => [described('flood', [0]), described('key-exported', acts)]),
@@ -154,7 +154,7 @@ describe('the remedies for an incident', () => {
     assert.equal(advice(['CHANGE_PSWD ann'], whole('admin-changed')), ruleAdvice('admin-changed'));
   });
 
-  it('leave out what only a team’s rule found, and everything if such a rule leads', () => {
+  it('ignore what only a team’s rule found, and are left out if such a rule leads the incident', () => {
     const rule = { ...finding('key-exported', [0]).rule, method: undefined, advice: 'Call us.' };
     const findings: Findings = ([first, other]) => [
       described('key-exported', [first!]),
@@ -192,7 +192,7 @@ describe('the remedies for an incident', () => {
     assert.match(repaired(['TOMBSTONE_OBJECT 7'], false), /restore key 7 from/);
   });
 
-  it('count a key as new from the first finding of the incident on, whichever comes last', () => {
+  it('do not include restoring a key that was created after the incident began', () => {
     const text = advice(['WRAP_KEY 6', 'GENERATE_KEY 7', 'TOMBSTONE_OBJECT 7'], (acts) => [
       described('key-exported', [acts[0]!]),
       described('key-deleted', [acts[2]!]),
@@ -243,7 +243,7 @@ describe('a new wrapping key', () => {
     ]);
   });
 
-  it('is a reason only for a serious step', () => {
+  it('is given as a reason only for a serious step', () => {
     const { acts, context } = exported('GENERATE_KEY', 300);
     const why = (level: 'high' | 'low') =>
       storyOf(topicsOf([described('key-exported', acts, { level, why: () => '' })]), context)

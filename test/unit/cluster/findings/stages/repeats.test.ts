@@ -23,20 +23,20 @@ function unlowered(findings: readonly Finding[]): readonly number[] {
 }
 
 describe('a finding that keeps coming back', () => {
-  it('is no habit without a key, or if the rules file sets its level', () => {
+  it('is not a habit without a repeat key, or if the rules file sets its level', () => {
     for (const more of [{ repeatKey: undefined }, { rule: setRule('flood') }]) {
       const findings = onDays([0, 3, 7], more);
       assert.deepEqual(fold(findings), findings);
     }
   });
 
-  it('is no habit if it changes its rule, its level or its question', () => {
+  it('is not a habit if its rule, its level or its question changes', () => {
     const { rule } = finding('spree', []);
     for (const more of [{ rule }, { level: 'high' }, { question: 'new' }] as const)
       assert.deepEqual(unlowered(fold([...onDays([0, 3]), ...onDays([7], more)])), [0, 3, 7]);
   });
 
-  it('is a habit of a family of accounts from the fourth time on, within any time', () => {
+  it('is a habit of a family of accounts from the fourth time on, however short the time span', () => {
     const family = { repeatKey: { label: 'ci_*', isShortLived: true } };
     assert.deepEqual(unlowered(fold(onDays([0, 1, 2], family))), [0, 1, 2]);
     assert.deepEqual(unlowered(fold(onDays([0, 1, 2, 3], family))), [0]);
@@ -59,7 +59,7 @@ describe('a finding that keeps coming back', () => {
   it('keeps its level once when it grows, and not on every later occasion', () =>
     assert.deepEqual(unlowered(fold(sized({ 0: 10, 3: 30, 7: 30 }))), [0, 3]));
 
-  it('may grow in the log’s first two weeks, if half that size turns out to be usual', () => {
+  it('stays low when it grows in the log’s first two weeks, if half that size turns out to be usual', () => {
     const after = (later: number, firstDay: number) =>
       unlowered(
         fold(
@@ -70,7 +70,7 @@ describe('a finding that keeps coming back', () => {
     assert.deepEqual([after(15, -12), after(14, -12), after(15, -13)], [[0], [0, 1], [0, 1]]);
   });
 
-  it('is counted in times instead of days if it happens twice on a day', () => {
+  it('is counted in occurrences instead of days if it happens twice in a day', () => {
     const folded = fold(onDays([0, 0.125, 3, 7], { why: () => 'It is odd.' }));
     assert.deepEqual(
       folded.slice(0, 2).map((one) => reasonsOf(one)),
@@ -86,7 +86,7 @@ describe('a finding that keeps coming back', () => {
     );
   });
 
-  it('describes only those of its merged repeats that are asked for', () => {
+  it('describes only the requested rows of its merged repeats', () => {
     const merged = fold(onDays([0, 2, 4, 6, 8]))[1]!;
     assert.deepEqual(
       [2, 3].map((from) => merged.describe(merged.rows.slice(from)).sentence),
@@ -101,7 +101,7 @@ describe('a habit that began before the audited period', () => {
   it('is reported once, by its first repeat in the period', () =>
     assert.deepEqual(cut(fold(onDays([0, 5, 7]))), ['medium flood 120', 'low flood 168']));
 
-  it('passes over a repeat that an exception covers', () => {
+  it('skips a repeat that an exception covers', () => {
     const [first, second, third] = fold(onDays([0, 5, 7]));
     assert.deepEqual(cut([first!, { ...second!, exception }, third!]), [
       'medium flood 168',
@@ -109,7 +109,7 @@ describe('a habit that began before the audited period', () => {
     ]);
   });
 
-  it('does not hand its incident to a repeat if it was low', () => {
+  it('does not pass its incident on to a repeat if it was low', () => {
     const [first, ...repeats] = fold(onDays([0, 5, 7], { level: 'low' }));
     assert.deepEqual(cutToPeriod([{ ...first!, incident: 'id' }, ...repeats], at(100)), repeats);
   });

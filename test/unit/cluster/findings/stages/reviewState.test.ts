@@ -51,7 +51,7 @@ function refusal(hours: number): FactRow {
 }
 
 describe('a review', () => {
-  it('ends with the latest event and occasion of any finding', () => {
+  it('records the latest event and the latest occasion of any of its findings', () => {
     const { through, latest } = extentOf(
       [finding('burst', [1, 5, 5.5]), finding('flood', [2])],
       quietContext(),
@@ -73,14 +73,14 @@ describe('a review', () => {
     assert.deepEqual(written('abcdefg'.split('')), { ...plain, cluster: 'abcdef'.split('') });
   });
 
-  it('is held to its counts, unless its incident has merged with another', () => {
+  it('lapses if its counts are exceeded, unless its incident has merged with another', () => {
     const members = [finding('burst', [row(1, alice)]), finding('flood', [row(2, bob)])];
     const one = { covers: { users: 1 } };
     assert.equal(newsOf(members, reviewOf(1, 2, one)), 'further users (1)');
     assert.equal(newsOf(members, reviewOf(1, 1, one), reviewOf(2, 2, one)), 'holds');
   });
 
-  it('is held to its counts, unless its first event has expired and is gone', () => {
+  it('lapses if its counts are exceeded, unless its first event has expired and is gone from the log', () => {
     const from = (first: number) =>
       newsOf(
         [finding('burst', [row(first, alice), row(0, bob)])],
@@ -89,7 +89,7 @@ describe('a review', () => {
     assert.deepEqual([from(-0.5), from(-0.2)], ['further users (1)', 'holds']);
   });
 
-  it('whose first event has expired covers only a finding in an incident that has its last', () => {
+  it('whose first event has expired holds only if the incident still has its last event', () => {
     const [early, last] = [finding('burst', [1]), finding('flood', [2])];
     const habit = { ...early, laterRows: () => [row(2)] };
     assert.deepEqual(
@@ -98,7 +98,7 @@ describe('a review', () => {
     );
   });
 
-  it('is not reopened by a minor change or a state from before its incident', () => {
+  it('does not lapse because of a minor change or a state from before its incident', () => {
     const beside = (other: Finding) =>
       newsOf([other, finding('burst', [row(2, alice)])], reviewOf(2, 2, { covers: { users: 1 } }));
     const change = (hours: number, level: Finding['level']) =>
@@ -114,10 +114,10 @@ describe('a review', () => {
     );
   });
 
-  it('covers a finding that goes on without a pause, and without anything new', () =>
+  it('covers a finding that continues without a pause and adds nothing new', () =>
     assert.equal(newsOf([finding('burst', [1, 1.5])], reviewOf(1, 1)), 'holds'));
 
-  it('of an earlier part covers what began in its time, if that is refusals or it has no counts', () => {
+  it('of a merged incident’s earlier part covers its continuation only for refusals, or if it has no counts', () => {
     const merged = (rows: readonly (number | FactRow)[], more: Partial<Review> = {}) =>
       newsOf([finding('burst', rows), finding('flood', [2])], reviewOf(1, 1, more), reviewOf(2, 2));
     assert.deepEqual(
@@ -141,7 +141,7 @@ describe('a review', () => {
     assert.deepEqual([observed(false), observed(true)], ['holds', 'backup-shared']);
   });
 
-  it('covers a surge that it names and that now begins later, but no further occasion of it', () => {
+  it('covers the surge that it names even if that now begins later, but no further occasion', () => {
     const login = { user: 'alice', time: at(1), event: 1 };
     const of = (rows: readonly (number | FactRow)[], question: Finding['question']) =>
       newsOf([finding('flood', rows, { question })], reviewOf(1, 1));
@@ -160,7 +160,7 @@ describe('a review', () => {
     assert.match(counting(1), /^more findings than were reviewed/);
   });
 
-  it('covers a circumstance of work that goes on, for an hour at most', () => {
+  it('covers a circumstantial finding during continuing work, for an hour at most', () => {
     const beside = (hours: number) =>
       newsOf(
         [
@@ -173,7 +173,7 @@ describe('a review', () => {
     assert.deepEqual([beside(2), beside(2.01)], ['holds', 'long-login']);
   });
 
-  it('of a mere circumstance covers another only during the one that it names', () => {
+  it('of a circumstantial finding covers another such finding only if that begins during it', () => {
     const circumstance = { isCircumstantial: true };
     const members = [
       finding('unusual-login', [0.5], circumstance),
@@ -196,7 +196,7 @@ describe('a review', () => {
         reviewOf(1, 1, { covers: undefined, through }),
       );
 
-    it('covers a whole occasion if it gives the second in which that began', () => {
+    it('covers a whole occasion if its time is the second in which the occasion began', () => {
       assert.deepEqual([after(at(1) + second), after(at(1) + second + 1)], ['holds', 'user bob']);
       assert.equal(
         newsOf([finding('burst', work)], reviewOf(1, 1, { covers: { users: 2 } })),
@@ -204,7 +204,7 @@ describe('a review', () => {
       );
     });
 
-    it('covers a later occasion in the same way, but none that begins after it', () => {
+    it('covers a later occasion that began by its time, but none that began after it', () => {
       const through = (time: number) =>
         newsOf(
           [finding('burst', [row(1, alice), row(5, alice), row(5.1, bob)])],
@@ -213,7 +213,7 @@ describe('a review', () => {
       assert.deepEqual([through(at(5) + 1), through(at(5))], ['holds', 'user bob']);
     });
 
-    it('covers a surge if it gives a time within an hour of its start', () => {
+    it('covers a surge if its time is within an hour of the surge’s start', () => {
       const ending = (hours: number) =>
         newsOf(
           [
@@ -234,14 +234,14 @@ describe('the id under which an incident was reviewed', () => {
       ({ id }) => id,
     );
 
-  it('is found by its last event, if its first has expired', () => {
+  it('is matched by the incident’s last event, if the first has expired', () => {
     assert.deepEqual(
       [-1, 0].flatMap((first) => idsOf([finding('burst', [1, 2])], [reviewOf(first, 2)])),
       [idAt(at(-1)), idAt(at(1))],
     );
   });
 
-  it('is found only by an event in its last second', () => {
+  it('is matched only by an event in the last second of the review', () => {
     const isFound = (through: number) =>
       idsEndingIn([finding('burst', [1, 2])], [reviewOf(0, 0, { through })]).length === 1;
     assert.deepEqual(
@@ -273,7 +273,7 @@ describe('the id under which an incident was reviewed', () => {
   });
 });
 
-describe('the report of a finding whose first event has expired', () => {
+describe('the baseline’s entry for a finding whose first event has expired', () => {
   const before: Reported = {
     rule: 'flood',
     level: 'medium',
@@ -294,7 +294,7 @@ describe('the report of a finding whose first event has expired', () => {
       contextWith({ expiredUntil: at(0) }),
     );
 
-  it('is the one that ended with one of its events, at its own level and without counts', () => {
+  it('is the one that ended with one of the finding’s events, at the expired entry’s level and without counts', () => {
     assert.deepEqual(
       reportOf([
         { ...before, last: at(0.5) },
@@ -309,13 +309,13 @@ describe('the report of a finding whose first event has expired', () => {
     assert.equal(reportOf([{ ...before, last: at(0.5) }]), undefined);
   });
 
-  it('needs an expired report that is as high', () =>
+  it('is found only if an expired entry has at least the finding’s level', () =>
     assert.deepEqual(
       [reportOf([low]), reportOf([recent]), reportOf([low, recent])],
       [undefined, undefined, undefined],
     ));
 
-  it('needs none for a repeat, if that is low', () => {
+  it('is found without an expired entry if the finding is a low repeat', () => {
     const isFound = (more: Partial<Finding>) => reportOf([recent], more) !== undefined;
     assert.deepEqual(
       [
@@ -327,7 +327,7 @@ describe('the report of a finding whose first event has expired', () => {
     );
   });
 
-  it('replaces the finding’s own report only if that is lower, and the finding is over', () => {
+  it('replaces the finding’s own entry only if that is lower, and the finding is over', () => {
     assert.deepEqual(
       [
         reportOf([before], {}, low),
@@ -340,7 +340,7 @@ describe('the report of a finding whose first event has expired', () => {
 });
 
 describe('a reported finding that has become ongoing', () => {
-  it('is updated', () => {
+  it('counts as updated', () => {
     const before: Reported = {
       rule: 'flood',
       level: 'medium',

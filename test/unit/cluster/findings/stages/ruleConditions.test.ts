@@ -29,7 +29,7 @@ describe('a comparison in a rule', () => {
     assert.deepEqual([2, 3].map(testOf({ atLeast: 2, not: 2 })), [false, true]);
   });
 
-  it('holds for an uncertain age only if it holds at both limits, and may hold if at one', () => {
+  it('holds for an age range only if it holds at both ends, and may hold if it holds at one', () => {
     const ages = [
       { least: 1, most: 4 },
       { least: 4, most: 5 },
@@ -115,7 +115,7 @@ describe('the level of a finding', () => {
     );
   });
 
-  it('turns on the condition of a built-in rule only if that has one beside its detector', () => {
+  it('turns on a built-in rule’s condition when it is set, if the rule has both that and a detector', () => {
     const uses = (id: string) =>
       [{}, { [id]: 'high' }].map((levels) => usesCondition(ruleIn({ levels }, id)));
     assert.deepEqual(['key-exported', 'burst', 'shared-account'].map(uses), [
@@ -229,7 +229,7 @@ describe('the values in a rules file', () => {
     );
   });
 
-  it('end a review after the whole of its day, and an exception at its exact time', () => {
+  it('make a review cover its whole last day, and an exception end at its exact time', () => {
     const { reviews, exceptions } = readRules(
       JSON.stringify({
         reviews: [{ ...review, through: '2030-01-01' }],
@@ -239,7 +239,7 @@ describe('the values in a rules file', () => {
     assert.deepEqual([reviews?.[0]?.through, exceptions[0]?.until], [at(24), at(10)]);
   });
 
-  it('end each innocent cause with one full stop', () => {
+  it('get exactly one full stop after each innocent explanation', () => {
     const rule = ruleIn({ rules: [{ ...own, falsepositives: ['A drill', 'A job.'] }] }, 'own');
     assert.equal(guidanceOf(rule).innocent, 'A drill. A job.');
   });

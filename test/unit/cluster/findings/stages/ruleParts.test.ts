@@ -31,7 +31,7 @@ describe('the test of a value', () => {
     ]);
   });
 
-  it('ignores case, and takes any value of a list', () => {
+  it('ignores case, and accepts any value in a list', () => {
     assert.deepEqual(['ANN', 'Bobby', 'eve'].map(testOf(['Ann', 'BOB*', 'x*'])), [
       true,
       true,
@@ -39,7 +39,7 @@ describe('the test of a value', () => {
     ]);
   });
 
-  it('compares a duration, a flag and a count of earlier events exactly', () => {
+  it('compares a duration, a flag and a number exactly', () => {
     assert.deepEqual(
       [
         testOf(['2h', '1h'])(hour),
@@ -97,7 +97,7 @@ describe('the test of a value', () => {
     assert.deepEqual([{ not: 'a' }, ['a', 'b*']].map(exactValues), [undefined, undefined]);
   });
 
-  it('takes an escaped asterisk for an asterisk, and not for a backslash', () => {
+  it('treats an escaped asterisk as a literal asterisk, without the backslash', () => {
     assert.deepEqual(['a*', 'a\\*'].map(testOf('a\\*')), [true, false]);
   });
 });
@@ -128,7 +128,7 @@ describe('the level of a finding', () => {
     assert.deepEqual([level, lowered], ['high', []]);
   });
 
-  it('is raised to a limit, but never lowered to it', () => {
+  it('can be raised to a minimum, which never lowers it', () => {
     assert.deepEqual([atLeast('low', 'medium'), atLeast('high', 'medium')], ['medium', 'high']);
   });
 });
@@ -160,7 +160,7 @@ describe('a rule', () => {
     );
   });
 
-  it('is explained by its id in any case, with its link apart from its requirements', () => {
+  it('is looked up by its id in any letter case, with its link listed apart from its requirements', () => {
     for (const one of bundledRules) {
       const [links, standards] = [true, false].map((isLink) =>
         one.references.filter((text) => text.startsWith('https://') === isLink),

@@ -38,7 +38,7 @@ describe('reading a rules file', () => {
     assert.deepEqual(read({ $schema: 'rules.json', rules: [rule] }).rules.at(-1), rule);
   });
 
-  it('takes a key handle or an opcode as a number', () => {
+  it('accepts a key handle or an opcode as a number', () => {
     assert.deepEqual(
       read({ rules: [{ ...own, where: { key: 7, opcode: [26] } }] }).rules.at(-1)?.where,
       { key: '7', opcode: ['26'] },
@@ -67,7 +67,7 @@ describe('reading a rules file', () => {
     );
   });
 
-  it('ends an exception at the very time that it gives', () => {
+  it('ends an exception at exactly the time that it gives', () => {
     assert.deepEqual(
       read({ exceptions: [{ ...exception, until: '2026-12-31T18:00:00.5Z' }] }).exceptions,
       [{ ...exception, where: {}, until: usecs('2026-12-31T18:00:00.5Z') }],
@@ -92,16 +92,16 @@ describe('reading a rules file', () => {
     );
   });
 
-  it('takes a duration of zero as a threshold', () => {
+  it('accepts a duration of zero as a threshold', () => {
     assert.equal(read({ thresholds: { deliveryDelay: '0s' } }).thresholds?.deliveryDelay, 0);
   });
 
-  it('gives a review no cluster and no size unless the file does', () => {
+  it('gives a review no cluster, counts or author unless the file does', () => {
     const [{ cluster, covers, by } = assert.fail()] = read({ reviews: [review] }).reviews ?? [];
     assert.deepEqual([cluster, covers, by], [undefined, undefined, undefined]);
   });
 
-  it('does not count lists that are closed again as nesting', () => {
+  it('does not count sibling lists, or brackets in a string, as nesting', () => {
     assert.equal(
       read({ reviews: Array(40).fill({ ...review, cluster: ['[[['] }) }).reviews?.length,
       40,
@@ -229,7 +229,7 @@ describe('editing a rules file', () => {
 });
 
 describe('the cluster of a review', () => {
-  it('is another one only if ids of the same kind all differ', () => {
+  it('counts as a different cluster only if its ids of the same kind all differ', () => {
     const named = [[], ['cluster-b'], ['hsm-b'], ['hsm-b', 'hsm-a']];
     assert.deepEqual(
       named.map((cluster) => isOfCluster({ ...review, cluster }, ['hsm-a'])),

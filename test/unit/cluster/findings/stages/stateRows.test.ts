@@ -49,7 +49,7 @@ describe('the row of a user', () => {
     );
   });
 
-  it('is about its silence for a rule that does not ask about HSMs', () => {
+  it('describes its silence for a rule that does not ask about HSMs', () => {
     const { row, facts } = annIn([...skipped, '200 a 2.1 LOGIN ann', '300 a 2.1 LOGOUT ann']);
     const shown = row.shownFor!({ silence: { atLeast: '1m' } });
     assert.match(shown.sentence!, /^ann has not logged in for 10 ?m/);
@@ -77,14 +77,14 @@ describe('the row of a user', () => {
     assert.deepEqual(secondsOf(facts, row.events), [100, 300]);
   });
 
-  it('is not missing on an HSM in the first ten seconds', () => {
+  it('does not show it as missing on an HSM in the first ten seconds after its creation', () => {
     assert.deepEqual(
       [110, 111].map((end) => missingOn(skipped, { to: second(end) + 1 })),
       [0, 1],
     );
   });
 
-  it('is not missing on an HSM that has a gap, that came later, or whose log has ended', () => {
+  it('does not show it as missing on an HSM that has a gap, joined later or has stopped logging', () => {
     const others = [
       [...skipped, ...gap(500, 600, 'b')],
       [creation, ...alive(101, 'b'), ...alive(900, 'ab')],
@@ -96,28 +96,28 @@ describe('the row of a user', () => {
     );
   });
 
-  it('is not missing on an HSM if it is older than the log', () => {
+  it('does not show it as missing on an HSM if the user is older than the log', () => {
     assert.equal(missingOn(['100 a 2.1 LOGIN ann', ...alive(0, 'b'), ...alive(900, 'ab')]), 0);
   });
 
-  it('is missing on an HSM that was restored from a backup made before its creation', () => {
+  it('shows it as missing on an HSM that was restored from a backup made before its creation', () => {
     const backedUpAt = (at: number) =>
       missingOn([creation, ...backup(at), ...restore(300), ...alive(900, 'ab')]);
     assert.deepEqual([50, 150].map(backedUpAt), [1, 0]);
   });
 
-  it('is not missing on a restored HSM if a gap could hide a newer backup', () => {
+  it('does not show it as missing on a restored HSM if a gap could hide a newer backup', () => {
     assert.equal(
       missingOn([creation, ...backup(50), ...gap(150, 160), ...restore(300), ...alive(900, 'ab')]),
       0,
     );
   });
 
-  it('is not missing on an HSM whose backup is not in the log', () => {
+  it('does not show it as missing on an HSM whose backup is not in the log', () => {
     assert.equal(missingOn([creation, ...restore(300), ...alive(900, 'ab')]), 0);
   });
 
-  it('is missing on an HSM that was restored before its creation and then missed it', () => {
+  it('shows it as missing on an HSM that was restored earlier and then missed its creation', () => {
     assert.equal(missingOn([...restore(50), creation, ...alive(900, 'ab')]), 1);
   });
 
@@ -128,7 +128,7 @@ describe('the row of a user', () => {
     ...alive(900, 'ab'),
   ];
 
-  it('says where it still exists after its deletion, and dates from that', () => {
+  it('says where it still exists after its deletion, and is dated from the deletion', () => {
     const { row, facts } = annIn(halfDeleted);
     assert.deepEqual(
       [row.sentence, row.since, secondsOf(facts, row.events)],
@@ -144,11 +144,11 @@ describe('the row of a user', () => {
     );
   });
 
-  it('is missing where it was deleted even if that HSM has a gap later', () => {
+  it('shows it as missing on the HSM that deleted it, even if that HSM has a gap later', () => {
     assert.equal(missingOn([...halfDeleted, ...gap(600, 700)]), 1);
   });
 
-  it('comes back with a restore only if no gap could hide a newer backup', () => {
+  it('shows it as brought back by a restore only if no gap could hide a newer backup', () => {
     const lines = [
       creation,
       ...backup(150),
@@ -176,21 +176,21 @@ describe('the row of a user', () => {
     assert.deepEqual(secondsOf(facts, row.events), [100, 900]);
   });
 
-  it('is not missing where it was deleted in the first ten seconds', () => {
+  it('does not show it as missing on an HSM in the first ten seconds after its deletion', () => {
     assert.deepEqual(
       [510, 511].map((end) => missingOn(halfDeleted, { to: second(end) + 1 })),
       [0, 1],
     );
   });
 
-  it('is missing on an HSM that was erased after its creation', () => {
+  it('shows it as missing on an HSM that was erased after its creation', () => {
     assert.equal(
       missingOn([...onBoth(100, '1.1 CREATE_USER ann'), '300 b 0.1 ZEROIZE', ...alive(900, 'ab')]),
       1,
     );
   });
 
-  it('is missing on an HSM that was restored from the backup of one that lacked it', () => {
+  it('shows it as missing on an HSM that was restored from the backup of one that lacked it', () => {
     const lines = [
       '200 b 0.1 BACKUP_BEGIN',
       '201 b 0.1 BACKUP_END',
@@ -200,11 +200,11 @@ describe('the row of a user', () => {
     assert.equal(missingOn([...skipped, ...lines, ...alive(900, 'c')]), 2);
   });
 
-  it('is not missing on an HSM that joined after its creation, and then went on logging', () => {
+  it('does not show it as missing on an HSM that joined after its creation and kept logging', () => {
     assert.equal(missingOn([creation, ...alive(200, 'b'), ...alive(900, 'ab'), ...alive(950)]), 0);
   });
 
-  it('is not missing anywhere if it is unclear which HSM wrote each event', () => {
+  it('does not show it as missing anywhere if it is unclear which HSM wrote each event', () => {
     const rows = rowsOf(userRows(withUnclearHsms(annIn(skipped).facts)));
     assert.equal(rows.find((row) => row.value('user') === 'ann')?.value('missingOn'), 0);
   });
@@ -255,15 +255,15 @@ describe('the row of a new key', () => {
     assert.deepEqual([row.sentence, row.value('missingOn')], ['bob created key 7.', 0]);
   });
 
-  it('is not made for a key from the end of the period on', () => {
+  it('is not created for a key that is created at or after the end of the period', () => {
     assert.equal(keyIn(there, 2, { to: second(1000) }).row, undefined);
   });
 
-  it('counts as missing only if most persistent keys reached every HSM', () => {
+  it('shows it as missing only if most persistent keys reached every HSM', () => {
     assert.equal(missingOn(there, 1), undefined);
   });
 
-  it('is not outvoted by session keys, which are never copied', () => {
+  it('ignores session keys, which are never copied, in judging what reaches every HSM', () => {
     const sessions = [100, 200, 300].flatMap((at) => [
       `${at} a 1.1 GENERATE_KEY ${at}`,
       `${at + 50} a 1.1 DESTROY_OBJECT ${at}`,
@@ -271,39 +271,39 @@ describe('the row of a new key', () => {
     assert.equal(missingOn([...there, ...sessions]), 1);
   });
 
-  it('is not judged if it was deleted within ten seconds', () => {
+  it('leaves missingOn unknown if the key was deleted within ten seconds', () => {
     assert.deepEqual(
       [1009, 1010].map((at) => missingOn([...there, `${at} a 1.1 TOMBSTONE_OBJECT 7`])),
       [undefined, 1],
     );
   });
 
-  it('is not judged if the other HSM has a gap within ten seconds', () => {
+  it('leaves missingOn unknown if the other HSM has a gap within ten seconds', () => {
     assert.deepEqual(
       [1010, 1011].map((at) => missingOn([...there, ...gap(at, 2000, 'b')])),
       [undefined, 1],
     );
   });
 
-  it('is not judged if the cluster had only one HSM', () => {
+  it('leaves missingOn unknown if the cluster had only one HSM', () => {
     assert.equal(missingOn([]), undefined);
   });
 
-  it('is not missing on an HSM that was restored later', () => {
+  it('does not show it as missing on an HSM that was restored later', () => {
     assert.deepEqual(
       [100, 2000].map((at) => missingOn([...there, ...restore(at)])),
       [1, 0],
     );
   });
 
-  it('is not missing on an HSM that joined less than ten minutes before, unknown to the client', () => {
+  it('does not show it as missing on an HSM under ten minutes old, which the client may not know', () => {
     assert.deepEqual(
       [400, 401].map((at) => missingOn(alive(at, 'b'))),
       [1, 0],
     );
   });
 
-  it('is made for a session key only if the rule may want those', () => {
+  it('is created for a session key only if the rule could match one', () => {
     const { facts } = keyIn(['100 a 1.1 GENERATE_KEY 9', '101 a 1.1 DESTROY_OBJECT 9'], 0);
     assert.deepEqual(
       [{}, { kind: 'token' }].map((where) => rowsOf(keyRows(facts, where)).length),
@@ -311,7 +311,7 @@ describe('the row of a new key', () => {
     );
   });
 
-  it('is missing on an HSM that the client had logged in to, however new that is', () => {
+  it('shows it as missing on an HSM that the client had logged in to, however new that HSM is', () => {
     const loggedInAt = (at: number) =>
       missingOn([
         ...alive(500, 'b'),
@@ -322,13 +322,13 @@ describe('the row of a new key', () => {
     assert.deepEqual([911, 912].map(loggedInAt), [1, 0]);
   });
 
-  it('is not missing on an HSM whose log ends with its creation', () => {
+  it('leaves missingOn unknown if another HSM’s log ends before its creation', () => {
     const later = [100, 200, 300].flatMap((at) => copied(at, at));
     const { facts } = scripted(['0 a 1.1 LOGIN bob', ...there, ...later, ...made(1000, 7)]);
     assert.equal(rowsOf(keyRows(facts, {})).at(-1)?.value('missingOn'), undefined);
   });
 
-  it('is on every HSM if only a key list shows that it is persistent, unless the list says otherwise', () => {
+  it('assumes that a key known as persistent only from a list is on every HSM, unless the list disagrees', () => {
     const listedAs = (coverage: string) => {
       const key = verboseKey(8, 'root', 'bob');
       const list = keyList([
@@ -344,12 +344,12 @@ describe('the row of a new key', () => {
     assert.deepEqual(['full', 'inconsistent'].map(listedAs), [0, 1]);
   });
 
-  it('is not judged if it is unclear which HSM wrote each event', () => {
+  it('names no HSM if it is unclear which HSM wrote each event', () => {
     const [row] = rowsOf(keyRows(withUnclearHsms(keyIn(there).facts), {}));
     assert.equal(row?.sentence, 'bob created key 7.');
   });
 
-  it('is missing on an HSM whose log begins within ten seconds of the others', () => {
+  it('names an HSM as lacking it if that HSM’s log begins within ten seconds of the others', () => {
     const beginningAt = (at: number) => {
       const { facts } = scripted([
         '0 a 1.1 LOGIN bob',
@@ -401,7 +401,7 @@ describe('the row of the cluster', () => {
     );
   });
 
-  it('is not made for a period that ends before the log', () => {
+  it('is not created for a period that ends before the log', () => {
     assert.deepEqual(
       [0, 1].map((more) => rowFor(admins(0), { to: second(0) + more }).row !== undefined),
       [false, true],

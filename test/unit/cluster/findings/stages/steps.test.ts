@@ -41,7 +41,7 @@ describe('the story of an incident', () => {
     assert.equal(story(...others, ...oneStep).moreFindings, 2);
   });
 
-  it('has a step for every topic before a second one for any', () => {
+  it('gives every topic one step before any topic gets a second', () => {
     const many = times(13, (index) => described('burst', [index], { mergeKey: 'a' }));
     assert.equal(sentences(...many, described('key-created', [20])).at(-1), 'key-created at 20.');
   });
@@ -57,7 +57,7 @@ describe('the story of an incident', () => {
     );
   });
 
-  it('explains a low finding only if it is a circumstance', () => {
+  it('explains a low finding only if it is circumstantial', () => {
     const whyOf = (isCircumstantial: boolean) =>
       story(described('key-created', [1], { why: () => 'Rare.', isCircumstantial })).steps[0]?.why;
     assert.deepEqual([whyOf(true), whyOf(false)], ['Rare.', undefined]);
@@ -74,7 +74,7 @@ describe('the story of an incident', () => {
     );
   });
 
-  it('keeps the length of a silence if the return shares a step', () => {
+  it('still mentions a silence if the login that ends it shares a step with another finding', () => {
     const back = described('unusual-login', [1], {
       question: 'back',
       activity: activity('alice', 'login', 'cluster'),
@@ -84,7 +84,7 @@ describe('the story of an incident', () => {
     assert.equal(steps[0]?.why, 'Large. unusual-login at 1. Retired.');
   });
 
-  it('gives something that lasts a step of its own', () => {
+  it('gives a finding that has a duration a step of its own', () => {
     assert.equal(
       sentences(described('burst', [1]), described('hsm-silent', [{ ...row(1), last: at(2) }]))
         .length,

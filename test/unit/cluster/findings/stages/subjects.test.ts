@@ -25,8 +25,8 @@ function exportsOn(days: readonly number[], connection: number): readonly string
   return days.map((day) => `${day * aDay} a ${connection}.1 WRAP_KEY 7`);
 }
 
-describe('the stakes of an act', () => {
-  it('are covered by one rule for each kind of object, and by none for session keys', () => {
+describe('acts', () => {
+  it('each fall under one rule, except logins and acts on session keys', () => {
     const rules = [
       ['create', 'persistent keys', 'key-created'],
       ['import', 'persistent keys', 'key-imported'],
@@ -47,7 +47,7 @@ describe('the stakes of an act', () => {
     );
   });
 
-  it('are described apart for different kinds of acts of one user', () => {
+  it('of different kinds are described separately, even for one user', () => {
     const keys = [
       activity('alice', 'import', 'persistent keys'),
       activity('alice', 'create', 'persistent keys'),
@@ -57,7 +57,7 @@ describe('the stakes of an act', () => {
     assert.equal(new Set(keys).size, 4);
   });
 
-  it('are described apart for each connection without a name, and for each kind of its acts', () => {
+  it('of unnamed connections are described separately for each connection and each kind', () => {
     const { history } = scripted([
       lateStart,
       ...exportsOn([0], 1),
@@ -67,7 +67,7 @@ describe('the stakes of an act', () => {
     assert.equal(new Set(history.activities.map(mergeKeyOf)).size, 3);
   });
 
-  it('rank the acts on persistent keys among themselves, exports before deletions', () => {
+  it('on persistent keys rank in the order export, import, creation, deletion', () => {
     const verbs = ['export', 'import', 'create', 'delete'] as const;
     const weight = (verb: Act['verb']) => weightOf({ verb, object: 'persistent keys' });
     assert.deepEqual(
@@ -76,7 +76,7 @@ describe('the stakes of an act', () => {
     );
   });
 
-  it('are no longer small once the sender’s own key is a day old', () => {
+  it('on the sender’s own key are no longer low-risk once the key is a day old', () => {
     const isNew = (age: number) => {
       const context = scripted([
         '0 a 1.1 LOGIN bob',
@@ -95,7 +95,7 @@ describe('the sender of a command', () => {
     assert.deepEqual(counts('export', lines), ['connection 0x280a 2', 'connection 0x280b 1']);
   });
 
-  it('is another one if a connection with the same number is opened after a restart', () => {
+  it('is a different sender if a connection with the same number is opened after a restart', () => {
     const { events } = play((cluster) => {
       const hsm = cluster.hsms[0]!;
       for (const key of [7, 8]) {
@@ -117,7 +117,7 @@ describe('the sender of a command', () => {
   });
 });
 
-describe('connections without a name that do the same', () => {
+describe('unnamed connections that do the same work', () => {
   const both = (first: readonly number[], other: readonly number[]) =>
     counts('export', [
       ...first.map((at) => `${at} a 1.1 WRAP_KEY 7`),
@@ -132,7 +132,7 @@ describe('connections without a name that do the same', () => {
     ]);
   });
 
-  it('are counted apart if one works for a day or more', () => {
+  it('are counted separately if one works for a day or more', () => {
     assert.deepEqual(
       [aDay - 1, aDay].map((last) => both([0, last], [5]).length),
       [1, 2],
@@ -145,7 +145,7 @@ describe('connections without a name that do the same', () => {
   });
 });
 
-describe('work without a name that a named user takes over', () => {
+describe('an unnamed sender’s work that a named user takes over', () => {
   /** Connection 1 has no login in the log, and connection 2 is bob’s. */
   const isJoined = (unnamed: readonly number[], named: readonly number[]) =>
     counts('export', [
@@ -176,7 +176,7 @@ describe('work without a name that a named user takes over', () => {
     );
   });
 
-  it('may be brief if it is early in the log, and the user makes it a routine within a day', () => {
+  it('is counted as that user’s even if brief, if it is early in the log and a routine follows within a day', () => {
     assert.deepEqual(
       [
         isJoined([13], [14, 18, 22]),
@@ -199,14 +199,14 @@ describe('work without a name that a named user takes over', () => {
     assert.deepEqual(counts('export', lines), ['ann 1', 'bob 5']);
   });
 
-  it('stays apart if it consists of failures', () => {
+  it('stays separate if it consists of failures', () => {
     const failures = [...exportsOn([20, 24, 28], 1), ...exportsOn([29], 2)].map(
       (line) => `${line} !1`,
     );
     assert.equal(counts('fail', [`${28.5 * aDay} a 2.1 LOGIN bob`, ...failures]).length, 2);
   });
 
-  it('differs from that of another named user, which stays its own', () => {
+  it('is the only work that is reassigned, never that of another named user', () => {
     const lines = [
       '0 a 1.1 LOGIN ann',
       '1 a 2.1 LOGIN bob',
@@ -217,7 +217,7 @@ describe('work without a name that a named user takes over', () => {
   });
 });
 
-describe('work without a name that follows a user’s routine', () => {
+describe('an unnamed sender’s work that follows a user’s routine', () => {
   const isJoined = (routine: readonly number[], gapAt?: number) =>
     counts('export', [
       '0 a 2.1 LOGIN bob',
@@ -227,7 +227,7 @@ describe('work without a name that follows a user’s routine', () => {
     ]).length === 1;
   const everyDay = times(9, (day) => 1 + day);
 
-  it('continues it only if a gap in the day before could hide the login', () => {
+  it('continues that routine only if a gap in the previous day could hide the login', () => {
     assert.deepEqual(
       [undefined, 19, 18.99].map((at) => isJoined(everyDay, at)),
       [false, true, false],
@@ -241,7 +241,7 @@ describe('work without a name that follows a user’s routine', () => {
     );
   });
 
-  it('continues it if an old gap has only cast doubt on the login', () => {
+  it('continues that routine if the user’s login is in the log, and only an old gap casts doubt on it', () => {
     const lines = [
       '0 a 2.1 LOGIN bob',
       '5 a 1.1 LOGIN bob',
@@ -253,7 +253,7 @@ describe('work without a name that follows a user’s routine', () => {
     assert.deepEqual(counts('export', lines), ['bob 10']);
   });
 
-  it('continues it without any gap if nothing tells its sender from others', () => {
+  it('continues that routine even without a gap if nothing distinguishes its sender from others', () => {
     const searches = [...exportsOn(everyDay, 2), ...exportsOn([20], 1)].map((line) =>
       line.replace('WRAP_KEY 7', 'FIND_OBJECTS'),
     );

@@ -84,7 +84,7 @@ describe('the tables that a rule can query', () => {
     assert.deepEqual([users(2), users(3)], [['security_officer'], ['signing_app']]);
   });
 
-  it('mention one wrong password before a login, but two before a command', () => {
+  it('mention even one wrong password before a login, but only two or more before a command', () => {
     const sentence = (count: number, table: string, where: object): string =>
       matches(
         (cluster) => {
@@ -162,7 +162,7 @@ describe('the commands without a known sender', () => {
 });
 
 describe('the usual work of a user', () => {
-  it('leaves out a login that was made for an incident, but not one from over an hour before it', () => {
+  it('leaves out the login of an incident, unless it came over an hour before the incident', () => {
     const usualLogins = (seconds: number): number => {
       const { context, history } = judge((cluster) => {
         visit(cluster, 'payments_app');

@@ -57,7 +57,7 @@ describe('a series of times', () => {
     assert.deepEqual([[5], [0, 3, 4], [0, 1, 4]].map(longestPause), [0, 3, 3]);
   });
 
-  it('does not take half for most', () => {
+  it('does not count exactly half as a majority', () => {
     assert.deepEqual([isMost(2, 4), isMost(3, 5)], [false, true]);
   });
 
@@ -83,8 +83,8 @@ describe('a series of times', () => {
   });
 });
 
-describe('what counts as routine', () => {
-  it('takes three days, the first and last of them a week apart', () => {
+describe('routine work', () => {
+  it('needs three days, the first and last of them a week apart', () => {
     const all = [[23, 48, 168], [0, 48, 167], [0, 168], []];
     assert.deepEqual(
       all.map((hours) => quietContext().isRegular(hours.map(at))),
@@ -92,7 +92,7 @@ describe('what counts as routine', () => {
     );
   });
 
-  it('takes only four occasions for a family of accounts', () => {
+  it('needs only four occasions for a family of accounts', () => {
     const family = { label: 'ci_*', isShortLived: true };
     const isRoutine = (count: number, subject: Activity['subject']) =>
       quietContext().isRoutine(
@@ -127,7 +127,7 @@ describe('what counts as routine', () => {
 });
 
 describe('the time up to which a silence counts', () => {
-  it('ends with the log, an hour before a log group was read, or with the period', () => {
+  it('is the end of the log, an hour before a log group was read, or the end of the period', () => {
     const { events } = play(() => undefined);
     const { end } = verdictOn(events).facts;
     const scopes = [

@@ -31,7 +31,7 @@ describe('the topics of an incident', () => {
     assert.deepEqual([isOngoing(true), isOngoing(false)], [true, false]);
   });
 
-  it('give every rule a turn before any has a second', () => {
+  it('list one topic of every rule before a second of any', () => {
     assert.deepEqual(
       order(described('burst', [1]), described('burst', [2]), described('key-created', [3])),
       ['1', '3', '2'],

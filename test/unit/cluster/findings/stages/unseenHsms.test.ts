@@ -27,14 +27,14 @@ describe('the copies to an HSM whose log is absent', () => {
     assert.deepEqual(unseen(copyAt(101).slice(1)), []);
   });
 
-  it('are not claimed if the logs have a second HSM, or if only a part was loaded', () => {
+  it('are not inferred if the logs have a second HSM, or if only a part was loaded', () => {
     assert.deepEqual(
       [unseen([...copyAt(101), ...alive(0, 'b')]), unseen(copyAt(101), true)],
       [[], []],
     );
   });
 
-  it('are not claimed within ten seconds of a gap', () => {
+  it('are not inferred within ten seconds of a gap', () => {
     const gaps = [gap(80, 90), gap(80, 91), gap(111, 120), gap(112, 120)];
     assert.deepEqual(
       gaps.map((lines) => unseen([...copyAt(101), ...lines]).length),
@@ -42,15 +42,15 @@ describe('the copies to an HSM whose log is absent', () => {
     );
   });
 
-  it('include a key that comes in from nowhere, in time order', () => {
+  it('include an inserted key of unknown origin, in time order', () => {
     assert.deepEqual(unseen([...copyAt(101), insertion]), [50, 101]);
   });
 
-  it('do not include a key that comes in during a login whose logout is in the logs', () => {
+  it('do not include a key that is inserted during a login whose logout is in the logs', () => {
     assert.deepEqual(unseen([insertion, '60 a 1.1 LOGOUT bob']), []);
   });
 
-  it('include a key that comes in without a login, whoever else logs out', () => {
+  it('include a key that is inserted without a login, even if another connection logs out', () => {
     assert.deepEqual(unseen(['50 a 2.1 INSERT_MASKED_OBJECT_USER 8', '60 a 0.1 LOGOUT']), [50]);
   });
 
@@ -58,7 +58,7 @@ describe('the copies to an HSM whose log is absent', () => {
     assert.deepEqual(unseen([...copyAt(101), '101.1 b 1.1 INSERT_MASKED_OBJECT_USER 7']), []);
   });
 
-  it('are not claimed until the events of every HSM have arrived', () => {
+  it('are not inferred until the events of every HSM have arrived', () => {
     const { record } = scripted([login, ...copyAt(101)]).facts;
     const count = (arrived: number) => {
       const delivery = new Map([[record.hsms[0]!, second(arrived)]]);
@@ -68,11 +68,11 @@ describe('the copies to an HSM whose log is absent', () => {
     assert.deepEqual([100, 101].map(count), [0, 1]);
   });
 
-  it('do not include a key that comes back in after its creation in the logs', () => {
+  it('do not include an inserted key whose creation is in the logs', () => {
     assert.deepEqual(unseen(['10 a 1.1 GENERATE_KEY 8', insertion]), []);
   });
 
-  it('are not claimed if it is unclear which HSM wrote each event', () => {
+  it('are not inferred if it is unclear which HSM wrote each event', () => {
     const { facts } = scripted([login, ...copyAt(101)]);
     assert.deepEqual(
       [facts, withUnclearHsms(facts)].map((one) => atOnce(copiesOfUnseenHsms(one)).length),

@@ -131,7 +131,7 @@ describe('a verdict', () => {
     assert.equal(exportCount(audit([login, ...routine(20), ...burst])), 20);
   });
 
-  it('keeps in the routine what a team’s rule finds, how it began, and its last run before it stopped', () => {
+  it('counts a routine’s commands even if a team’s rule, its start or its stop is an incident', () => {
     const rules = [{ id: 'own', level: 'high', title: 'Own', table: 'actions', where: { key: 7 } }];
     const verdicts = [
       audit([login, ...routine(20)], {}, { rules }),
@@ -194,7 +194,7 @@ describe('a verdict', () => {
     );
   });
 
-  it('is untested if a rule or an input is at fault, but not if the log is too short', () => {
+  it('makes the gate “untested” if a rule or an input is at fault, but not if the log is too short', () => {
     const verdict = verdictOf([finding('burst', [1])]);
     const gateWith = (...causes: NotTested['cause'][]) =>
       gate(
@@ -231,7 +231,7 @@ describe('a verdict', () => {
     assert.deepEqual([verdict.incidents.length, exportCount(verdict)], [1, 20]);
   });
 
-  it('keeps a login among the usual ones although a team’s rule finds its commands', () => {
+  it('counts a login as usual even if a team’s rule matches its commands', () => {
     const rules = [
       {
         id: 'own',
@@ -283,7 +283,7 @@ describe('the groups of incidents', () => {
     assert.deepEqual(inGroups([], undefined, clock), []);
   });
 
-  it('say at the end of what nothing is failing', () => {
+  it('say that nothing is failing at the end of the log, the period or the loaded part', () => {
     assert.deepEqual(
       [{}, { to: second(50) }, { isPart: true }].map((scope) => noteOn(audit(lines, scope))),
       ['the audit log, second 100', 'the period, second 50', 'the loaded part, second 100'].map(
@@ -356,7 +356,7 @@ describe('an incident of an earlier audit', () => {
     );
   });
 
-  it('is resolved without a time only if its rule was tested', () => {
+  it('that has no time is noted as gone only if its rule was tested', () => {
     const untested = (id: 'key-gone' | 'flood') =>
       ({ rule: finding(id, [0]).rule, cause: 'log', reason: '' }) as const;
     const id = `key-gone-${hashOf('7')}`;
@@ -387,7 +387,7 @@ describe('an incident of an earlier audit', () => {
     assert.deepEqual(notes(idAt(second(60.5)), [...lines, '60.5 a 1.1 WRAP_KEY 7']), nowRoutine);
   });
 
-  it('is put down to the routine that matters most, and never to mere logins', () => {
+  it('is attributed to the most significant routine, and never to logins alone', () => {
     const logins = times(8, (day) => `${day * aDay + 5} a ${day + 2}.1 LOGIN ann`);
     const deletions = times(8, (day) => `${day * aDay + 30} a 1.1 TOMBSTONE_OBJECT ${day + 20}`);
     assert.deepEqual(
@@ -396,7 +396,7 @@ describe('an incident of an earlier audit', () => {
     );
   });
 
-  it('is not mentioned if it has no time and is still there', () => {
+  it('is not mentioned if it has no time and still exists', () => {
     const { incidents, context } = verdictOf([
       finding('burst', [1], { anchor: { subject: '7', isDated: false } }),
     ]);

@@ -12,13 +12,13 @@ describe('while the events of an HSM are late', () => {
   const left = (...findings: Finding[]) =>
     summaries(dropWaiting(findings, contextWith({ caughtUp: at(10) })));
 
-  it('a silence waits, unless it began before they stopped', () => {
+  it('a silence is held back, unless it began before that HSM’s events stopped', () => {
     const silence = (hours: number) =>
       finding('routine-stopped', [1], { question: 'stopped', began: at(hours) });
     assert.deepEqual([left(silence(9.99)), left(silence(10))], [['medium routine-stopped 1'], []]);
   });
 
-  it('an insertion or a missing approval is reported only up to that time', () => {
+  it('an insertion or a missing approval is reported only up to that HSM’s last event', () => {
     assert.deepEqual(
       left(
         finding('key-inserted', [10, 10.01]),
@@ -29,7 +29,7 @@ describe('while the events of an HSM are late', () => {
     );
   });
 
-  it('what one HSM shows is reported at once', () => {
+  it('a finding that needs only one HSM’s log is reported at once', () => {
     const logins = { activity: activity('app', 'login', 'session keys') };
     assert.deepEqual(left(finding('hsm-restarted', [11]), finding('flood', [11], logins)), [
       'medium hsm-restarted 11',
@@ -61,7 +61,7 @@ describe('while the events of an HSM are late', () => {
     }).context;
 
   for (const fresh of ['key', 'wrapping key'] as const)
-    it(`a routine export waits only if its ${fresh} has appeared since`, () => {
+    it(`a routine export is held back only if its ${fresh} appeared after that HSM’s last event`, () => {
       const context = exporting(8, fresh);
       assert.deepEqual(
         [waits(context, 'export', 7200), waits(context, 'export', 60)],
@@ -69,10 +69,10 @@ describe('while the events of an HSM are late', () => {
       );
     });
 
-  it('an export that is no routine does not wait, however new its key', () =>
+  it('an export that is not routine is not held back, however new its key', () =>
     assert.equal(waits(exporting(1, 'key'), 'export', 7200), false));
 
-  it('a session key waits unless its own connection has deleted it', () => {
+  it('a new session key is held back unless its own connection has deleted it', () => {
     const { context } = judge((cluster) => {
       visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeSessionKey()));
       visit(cluster, 'signing_app', (client) => client.makeSessionKey());
