@@ -132,7 +132,7 @@ describe('a new kind of work', () => {
 });
 
 describe('an account that returns', () => {
-  it('is medium after a month without any login, and low for an admin', () => {
+  it('is medium after a month without any login, and no alarm for an admin', () => {
     const after = (days: number, user: string): readonly string[] =>
       alarms(
         judge((cluster) => {

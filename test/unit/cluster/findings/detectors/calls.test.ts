@@ -83,6 +83,15 @@ describe('a call in CloudTrail', () => {
       );
   });
 
+  it('that is refused is an incident if it tried to clone the cluster from a backup', () => {
+    const refused = (parameters: object): string =>
+      levels('call-refused', [call(5, 'CreateCluster', parameters, { errorCode: 'AccessDenied' })]);
+    assert.deepEqual(
+      [refused({ sourceBackupId: 'backup-aaaaaaaaaaa' }), refused({})],
+      ['medium', 'low'],
+    );
+  });
+
   it('that copies a backup is low if an earlier copy went to the same region', () => {
     assert.deepEqual(
       ['eu-west-1', 'us-east-2'].map((region) =>

@@ -307,6 +307,12 @@ describe('a shortage of HSMs', () => {
     );
   });
 
+  it('begins at the last event of a deleted HSM if that comes after the call', () => {
+    const script = [onEach('ab', 0), onEach('ab', 9000), onEach('a', 17_200)];
+    const verdict = verdictFor(script, { listings: [hsmDeletion('b', 8700)] });
+    assert.equal(secondOf(findingsOf('few-hsms', verdict)[0]?.time), 9000);
+  });
+
   it('ignores a deletion that CloudTrail shows after the end of the log', () => {
     assert.deepEqual(
       found([onEach('ab', 0)], { listings: [hsmDeletion('b', 100)], readAt: second(aDay) }),

@@ -6,7 +6,9 @@ import {
 import { Activity } from '../../../../../src/cluster/findings/activity/activity';
 import { day } from '../../../../../src/cluster/findings/series';
 import { atOnce } from '../../../../../src/log/slices';
-import { second } from '../detectors/contexts';
+import { AuditLog } from '../../../../../src/log/table/auditLog';
+import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
+import { contextOn, second } from '../detectors/contexts';
 import { play, times, verdictOn } from '../scenarios';
 import { actsAt } from './madeUpStages';
 import { scripted, secondOf, secondsOf } from './scriptedAudit';
@@ -32,6 +34,17 @@ describe('the history of a cluster', () => {
     assert.deepEqual(
       history.activities.map(({ user, verb }) => `${user} ${verb}`),
       ['bob export', 'bob delete', 'ann export'],
+    );
+  });
+
+  it('counts the first admin as an admin before it has set its password', () => {
+    const lines = ['0 a 1.1 LOGIN admin', '1 a 2.1 LOGIN ann', '2 a 2.1 DELETE_USER admin'];
+    const [[name, text] = ['', '']] = scriptedTexts(lines);
+    const { table } = AuditLog.of(text.replaceAll('OFFICER (2)', 'PRE_OFFICER (6)'));
+    const { history, facts } = contextOn([{ name, table }]);
+    assert.deepEqual(
+      [facts.usersNamed('admin')[0]?.type, history.activities[0]?.object],
+      ['CN_CRYPTO_PRE_OFFICER', 'admins'],
     );
   });
 
