@@ -12,7 +12,7 @@ import { countWords, runBench } from './report';
 
 const bytes = amount(1e9, 5e5);
 const rounds = 3;
-const commands = ['check', 'decode --format ndjson', 'decode --format csv', 'decode', 'audit'];
+const commands = ['check', 'decode --format ndjson', 'decode --format csv', 'decode', 'state'];
 
 runBench(() => {
   const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-'));
@@ -25,6 +25,7 @@ runBench(() => {
       [
         { ours: `summary ${logs}`, theirs: `wc -l ${logs}/*` },
         ...commands.map((command) => ({ ours: `${command} ${logs}` })),
+        { ours: `audit ${logs}`, theirs: `cloudhsm-logs state ${logs}` },
       ],
       folder,
       rounds,
