@@ -31,9 +31,9 @@ export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command 
   return entryOf(opcode)?.command ?? 'other';
 }
 
-/** Whether the reference has no row for an opcode. */
+/** Whether the reference has neither this name nor a meaning for it. */
 export function isUnknownOpcode(opcode: string): boolean {
-  return opcode !== '' && opcodeByName(opcode) === undefined && entryOf(opcode) === undefined;
+  return opcode !== '' && opcodeByName(opcode) === undefined && commandOf({ opcode }) === 'other';
 }
 
 export function verbOf(opcode: string): Verb | undefined {

@@ -30,7 +30,7 @@ export function* undecidedKeys(
     256,
   );
   const { listings } = facts.record.names;
-  const lists = listings.filter(({ isApplied }) => isApplied);
+  const lists = listings.filter((one) => one.isApplied && one.keys.length > 0);
   const unseen = { least: 0, most: oldestUnseen(facts) };
   const mayLackKeys =
     unseen.most >= 0 &&

@@ -93,7 +93,7 @@ interface Sample {
 function momentsOf(times: Float64Array, grain: number, most: number): number {
   let moments = 0;
   for (let at = 0; at < times.length && moments < most; moments++)
-    at = firstAtLeast(times, (times[at] ?? 0) + grain);
+    at = Math.max(at + 1, firstAtLeast(times, (times[at] ?? 0) + grain));
   return moments;
 }
 
