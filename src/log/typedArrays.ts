@@ -6,3 +6,17 @@ export function widened<List extends Numbers>(list: List, length: number): List 
   wider.set(list);
   return wider;
 }
+
+/** A new list of the given type with the values of all parts. */
+export function concatenatedAs<List extends Numbers>(
+  type: new (length: number) => List,
+  parts: readonly ArrayLike<number>[],
+): List {
+  const all = new type(parts.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const part of parts) {
+    all.set(part, at);
+    at += part.length;
+  }
+  return all;
+}

@@ -5,6 +5,7 @@ import { unreadableResults } from '../../cluster/findings/detect/notTested';
 import type { Level } from '../../cluster/findings/rules/rule';
 import { gate, type Verdict } from '../../cluster/findings/verdict';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
+import { atOnce } from '../../log/slices';
 import { sinceOption, validateTimeRange, untilOption } from '../cloudwatch/timeOption';
 import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
@@ -170,7 +171,9 @@ function blindSpots(
   const { facts } = verdict;
   // A long log must not hide that its newest events, the only ones that can be news, were not audited.
   const news =
-    baseline && !facts.lacksResults ? facts.events.unreadable(baseline.endUsecs + 1) : undefined;
+    baseline && !facts.lacksResults
+      ? atOnce(facts.events.unreadable(baseline.endUsecs + 1))
+      : undefined;
   const outage = trailOutage(verdict, safety);
   return [
     news?.areTooMany === true &&

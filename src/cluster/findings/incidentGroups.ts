@@ -1,5 +1,6 @@
 /** The three groups of open incidents, in the words of every front end. */
 import * as l10n from '@vscode/l10n';
+import { atOnce } from '../../log/slices';
 import { formatInteger } from '../../log/text/quantities';
 import { groups, type Group } from './rules/rule';
 import { day } from './series';
@@ -34,7 +35,7 @@ export function inGroups<Item extends { readonly group: Group }>(
 function atEnd({ failing, facts, isPart }: Verdict, clock: (usecs: number) => string): string {
   const whole = facts.end < facts.record.last ? l10n.t('the period') : l10n.t('the audit log');
   const end = `${isPart ? l10n.t('the loaded part') : whole}, ${clock(facts.end)}`;
-  if (facts.lacksResults || facts.events.unreadable(facts.end - day)?.areTooMany === true)
+  if (facts.lacksResults || atOnce(facts.events.unreadable(facts.end - day))?.areTooMany === true)
     return l10n.t('Unknown, because results in the log cannot be read.');
   if (failing === undefined) return l10n.t('Nothing is failing at the end of {0}.', end);
   const { review, exception, headline } = failing;

@@ -1,6 +1,7 @@
 import { orderByTime } from '../../../log/ordering/orderByTime';
 import type { Command } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
+import { concatenatedAs } from '../../../log/typedArrays';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { commandOf } from '../../record/commands';
 import { logOf, rowOf } from '../../record/recordLog';
@@ -55,14 +56,23 @@ export class AuditedEvents {
    * @param since Unix µs; the count never begins before the audited period
    * @returns undefined if there are none
    */
-  unreadable(since = -Infinity): UnreadableResults | undefined {
+  *unreadable(since = -Infinity): Steps<UnreadableResults | undefined> {
     const from = Math.max(this.from, since);
-    const countOf = (list: Float64Array): number =>
-      list.reduce((sum, event) => sum + Number(this.record.timeOf(event) >= from), 0);
-    const count = countOf(this.withCopies(Unsuccessful.unreadable));
+    const count = yield* this.countFrom(this.withCopies(Unsuccessful.unreadable), from);
     if (count === 0) return undefined;
-    const all = [...this.lists.values()].reduce((sum, list) => sum + countOf(list), 0);
+    let all = 0;
+    for (const list of this.lists.values()) all += yield* this.countFrom(list, from);
     return { count, all, areTooMany: 10 * count >= all };
+  }
+
+  private *countFrom(list: Float64Array, from: number): Steps<number> {
+    if (from <= this.record.first) return list.length;
+    let count = 0;
+    const visit = (at: number): void => {
+      if (this.record.timeOf(list[at] ?? 0) >= from) count++;
+    };
+    yield* eachInSteps(list.length, visit, rowsPerStep);
+    return count;
   }
 
   /** The events of one list, with their copies, and only roughly in time order. */
@@ -75,16 +85,10 @@ export class AuditedEvents {
     return [...this.opcodes.keys()].filter((opcode) => commands.includes(commandOf({ opcode })));
   }
 
-  /** Like `withCopies`, for all opcodes of a command. */
+  /** Like `withCopies`, for all opcodes of a command. The list is new, so the caller may change it. */
   ofCommand(command: Command): Float64Array {
     const lists = this.opcodesOf(command).map((opcode) => this.withCopies(opcode));
-    const all = new Float64Array(lists.reduce((sum, { length }) => sum + length, 0));
-    let at = 0;
-    for (const list of lists) {
-      all.set(list, at);
-      at += list.length;
-    }
-    return all;
+    return concatenatedAs(Float64Array, lists);
   }
 
   /** The successful commands whose opcode is wanted, given its documented name. */

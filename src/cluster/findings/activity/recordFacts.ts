@@ -57,7 +57,7 @@ export class RecordFacts {
   /** When a quorum was first set; Infinity if none was. */
   readonly firstQuorum: number;
   readonly senders: Senders;
-  readonly unreadable: UnreadableResults | undefined;
+  unreadable: UnreadableResults | undefined;
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
   readonly expiredUntil: number;
   /** Maps each failed command or refused login to its events on all HSMs. */
@@ -81,7 +81,6 @@ export class RecordFacts {
     const lost = record.gaps.filter((gap) => gap.isBeginning && gap.to < this.first + 3 * day);
     this.expiredUntil = Math.max(this.first, ...lost.map((gap) => gap.to));
     this.senders = new Senders(record);
-    this.unreadable = events.unreadable();
     this.end = Math.min(to - 1, record.last);
     this.firstQuorum = record.quorums.reduce((least, { time }) => Math.min(least, time), Infinity);
   }
@@ -101,6 +100,7 @@ export class RecordFacts {
     const events = yield* AuditedEvents.of(record, from, to);
     const refusedLogins = yield* RefusedLogins.read(record, events);
     const facts = new RecordFacts(record, from, to, events, isPart, refusedLogins, delivery);
+    facts.unreadable = yield* events.unreadable();
     yield* facts.readCopies();
     yield* eachInSteps(record.keys.length, (at) => facts.readKey(at), 4096);
     return facts;

@@ -1,5 +1,6 @@
 import { wideBlanks } from '../../text/blanks';
 import { skipBlanks } from '../../text/fieldLine';
+import { concatenatedAs } from '../../typedArrays';
 
 /**
  * A view of bytes with one character per byte, so string offsets equal file offsets whatever the
@@ -70,11 +71,5 @@ export function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
 }
 
 export function concatenated(parts: readonly Uint8Array[]): Uint8Array {
-  const all = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const part of parts) {
-    all.set(part, at);
-    at += part.length;
-  }
-  return all;
+  return concatenatedAs(Uint8Array, parts);
 }

@@ -106,7 +106,7 @@ describe('results that cannot be read', () => {
   it('make the end of a log inconclusive if they affect a tenth of the commands since a given time', () => {
     const { events } = unreadable(15);
     assert.deepEqual(
-      [4, 5, 6, 99].map((at) => events.unreadable(second(at))?.areTooMany === true),
+      [4, 5, 6, 99].map((at) => atOnce(events.unreadable(second(at)))?.areTooMany === true),
       [false, true, false, false],
     );
   });
