@@ -2,6 +2,7 @@ import { firstAtLeast } from '../../../log/ordering/binarySearch';
 import { orderByTime } from '../../../log/ordering/orderByTime';
 import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
+import { isUnknownOpcode } from '../../record/commands';
 import type { Place } from '../../record/recordLog';
 import { IntegerList, none, NumberList } from '../../record/tables/columns';
 import type { Login } from '../../record/tables/loginColumns';
@@ -151,6 +152,10 @@ export class Activity implements Act {
   get knownBy(): 'id' | 'connection' | undefined {
     if (typeof this.subject !== 'symbol') return undefined;
     return typeof this.facts.record.traceOf(this.places.at(0)) === 'string' ? 'id' : 'connection';
+  }
+
+  get isOfUnknownCommand(): boolean {
+    return this.verb === 'run' && isUnknownOpcode(this.detail ?? '');
   }
 
   /** A key that is equal for all activities with the same kind of act. */

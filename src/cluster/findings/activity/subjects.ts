@@ -1,7 +1,6 @@
 /** Joins what each account did into what each subject did, and builds the context of an audit from that. */
 import { groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
-import { isUnknownOpcode } from '../../record/commands';
 import { thresholdsOf, type RuleSet } from '../rules/rule';
 import { day, longestPause } from '../series';
 import { Activity } from './activity';
@@ -33,7 +32,7 @@ export function* readContext(
 
 /** The replay pairs only commands that it knows. Another HSM records the same within a second. */
 function withoutCopies(activity: Activity): Activity {
-  if (activity.verb !== 'run' || !isUnknownOpcode(activity.detail ?? '')) return activity;
+  if (!activity.isOfUnknownCommand) return activity;
   let first = { time: -Infinity, hsms: new Set<string>() };
   return activity.filtered((at) => {
     const { time, hsm } = activity.rowAt(at);

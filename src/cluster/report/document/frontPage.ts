@@ -3,7 +3,6 @@ import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
-import { isUnknownOpcode } from '../../record/commands';
 import { formatLength, formatNames } from '../../findings/phrases';
 import { isSerious, rankOf } from '../../findings/rules/rule';
 import { day, distinct } from '../../findings/series';
@@ -194,7 +193,7 @@ function routineSentence({ verdict }: DocumentFacts): Text {
 
 function unknownCommands({ verdict }: DocumentFacts): readonly Text[] {
   const all = verdict.context.activities
-    .filter(({ verb, detail = '' }) => verb === 'run' && isUnknownOpcode(detail))
+    .filter(({ isOfUnknownCommand }) => isOfUnknownCommand)
     .map((one) => ({ detail: one.detail, count: one.between(verdict.from, verdict.to) }))
     .filter(({ count }) => count > 0);
   if (all.length === 0) return [];

@@ -1,6 +1,6 @@
 /** Finds commands that no other rule can judge. They need no past to be a finding. */
 import * as l10n from '@vscode/l10n';
-import { commandOf, isUnknownOpcode } from '../../../record/commands';
+import { commandOf } from '../../../record/commands';
 import { copyDelay } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import { sendersOf } from '../../activity/actionWords';
@@ -20,8 +20,8 @@ interface Strange extends Detection<ActionRow> {
 }
 
 /** Whether one of the detectors in this file covers an activity. */
-export function isStrange({ verb, detail = '' }: Activity): boolean {
-  return verb === 'run' && (isUnknownOpcode(detail) || isInsertion(detail));
+export function isStrange({ verb, detail, isOfUnknownCommand }: Activity): boolean {
+  return isOfUnknownCommand || (verb === 'run' && isInsertion(detail));
 }
 
 function isInsertion(opcode: string | undefined): boolean {
@@ -58,8 +58,7 @@ export const unknownCommands: Detector<Strange> = {
   needs: [],
   *find(context) {
     for (const activity of context.activities)
-      if (isStrange(activity) && !isInsertion(activity.detail))
-        yield* occasionsOf('unknown-command', activity, context);
+      if (activity.isOfUnknownCommand) yield* occasionsOf('unknown-command', activity, context);
   },
   describe: ({ activity }, rows) => describeActs(activity, rows),
 };

@@ -3,7 +3,7 @@ import { formatUtcDay } from '../../../../log/time/moments';
 import type { ComparedListing } from '../../../names/comparedListings';
 import type { Wording } from '../../activity/wording';
 
-/** Words what some lists show. The sentence names every key or user, and the lists. */
+/** Returns the headline and the sentence for what some lists show. The sentence also names the lists. */
 export function describeListed(
   clause: (isShort: boolean) => string,
   members: readonly Listed[],

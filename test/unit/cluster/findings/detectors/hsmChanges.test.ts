@@ -15,6 +15,7 @@ import {
   nameOf,
   onEach,
   secondOf,
+  untested,
   verdictFor,
   type Script,
   type ScriptScope,
@@ -284,8 +285,7 @@ describe('a shortage of HSMs', () => {
         end('a', 100),
         onEach(others, 700),
       ]);
-      const { reason } = verdict.notTested.find(({ rule }) => rule.id === 'few-hsms') ?? {};
-      return reason ?? findingsOf('few-hsms', verdict).length;
+      return untested('few-hsms', verdict) || findingsOf('few-hsms', verdict).length;
     },
     [
       ['b', 'The logs show only one HSM at a time, but keys were copied, so there may be others.'],
