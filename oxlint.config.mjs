@@ -238,6 +238,20 @@ export default defineConfig({
         ],
       },
     },
+    {
+      files: ['src/vscode/**/*.ts'],
+      rules: {
+        'no-restricted-properties': [
+          'error',
+          ...['showQuickPick', 'showInputBox', 'createQuickPick', 'createInputBox'].map(
+            (property) => ({
+              property,
+              message: 'Use src/vscode/prompts.ts, whose prompts survive a change of focus.',
+            }),
+          ),
+        ],
+      },
+    },
     { files: ['test/**/*.ts'], rules: { 'typescript/no-non-null-assertion': 'off' } },
     {
       files: ['**/*.{js,cjs,mjs}'],

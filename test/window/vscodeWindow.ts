@@ -119,7 +119,7 @@ export class VSCodeWindow {
     const input = this.quickInput();
     await input.waitFor();
     await input.fill(text);
-    await this.page.keyboard.press('Enter');
+    await input.press('Enter');
   }
 
   /**
@@ -360,7 +360,8 @@ export class VSCodeWindow {
 
   private async choose(label: string | RegExp, filter: string, withinMs: number): Promise<void> {
     const input = this.quickInput();
-    // A webview that has just been shown takes the focus late, which closes the list at any step.
+    // A webview can take the focus at any step. That closes VS Code's own lists. Ours stay open, so
+    // each key goes to the input itself.
     await input.fill(filter, { timeout: withinMs });
     const row = this.page
       .locator('.quick-input-list .monaco-list-row')
@@ -371,10 +372,10 @@ export class VSCodeWindow {
     await until(`the row ${String(label)} has the focus`, async () => {
       const look = await row.getAttribute('class', { timeout: withinMs });
       if (look?.split(' ').includes('focused') === true) return true;
-      await this.page.keyboard.press('ArrowDown');
+      await input.press('ArrowDown', { timeout: withinMs });
       return false;
     });
-    await this.page.keyboard.press('Enter');
+    await input.press('Enter', { timeout: withinMs });
   }
 
   private quickInput(): Locator {

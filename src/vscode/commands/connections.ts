@@ -16,6 +16,7 @@ import { pickConnectionRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
 import { sampleUri } from './views/explore';
 import { pickName } from './pickers/namePick';
+import { askText } from '../prompts';
 
 const steps = 3;
 
@@ -33,11 +34,10 @@ export const addConnection: CommandFactory = (context) => async () => {
   if (profile === undefined) return;
   const region = await askForRegion(stepTitle(2), await defaultRegion(profile.name));
   if (region === undefined) return;
-  const name = await vscode.window.showInputBox({
+  const name = await askText({
     title: stepTitle(3),
     prompt: vscode.l10n.t('The name to show in the sidebar.'),
     value: defaultName(profile.name, region),
-    ignoreFocusOut: true,
     validateInput: (text) => {
       const others = connections.all();
       const [problem] = checkConnections([...others, { name: text, region }]).problems;

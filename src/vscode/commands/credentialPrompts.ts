@@ -2,14 +2,14 @@ import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { mfaCode, type AskForMfaCode } from '../../sources/cloudwatch/mfaSessions';
+import { askText } from '../prompts';
 
 /** Prompts for an MFA code. The code is used once and never stored. */
 export const askForMfaCode: AskForMfaCode = async (profile, device) => {
-  const text = await vscode.window.showInputBox({
+  const text = await askText({
     title: vscode.l10n.t('MFA code for profile {0}', printable(profile)),
     prompt: withoutLinks(vscode.l10n.t('The six digits that {0} shows now.', printable(device))),
     placeHolder: '123456',
-    ignoreFocusOut: true, // the user may switch to an authenticator app
     validateInput: (typed) =>
       mfaCode(typed) === undefined
         ? vscode.l10n.t('A code has six digits. Press Escape to cancel.')

@@ -34,6 +34,7 @@ import { pickOrType } from './pickers/pickOrType';
 import { type ShowProgress, withCancellableProgress } from './progress';
 import { pickCluster } from './pickers/clusterPick';
 import { orWarn } from './errorReporting';
+import { pickItem } from '../prompts';
 
 /** The range of a new query, as text and in ms. */
 const firstRange = { typed: '7d', length: 7 * 86_400_000 };
@@ -89,7 +90,7 @@ async function pickQuery(title: string, placeHolder: string): Promise<QueryItem 
       text: 'fields @timestamp, @logStream, @message\n| sort @timestamp desc\n',
     },
   ];
-  return vscode.window.showQuickPick(items, { title, placeHolder, matchOnDetail: true });
+  return pickItem(items, { title, placeHolder, matchOnDetail: true });
 }
 
 function itemOf({ title, description, ...query }: LibraryQuery): QueryItem {

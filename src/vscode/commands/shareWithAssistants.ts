@@ -7,6 +7,7 @@ import { canRegisterServers } from '../serverProvider';
 import { connectionOf } from '../sidebar/nodes';
 import type { CommandFactory, Context } from './context';
 import { askForLogs, type Chosen } from './views/explorerTarget';
+import { pickItem } from '../prompts';
 
 export const shareWithAssistants: CommandFactory = (context) => async (chosen?: Chosen) => {
   if (!vscode.workspace.isTrusted) {
@@ -44,7 +45,7 @@ export const stopSharing: CommandFactory =
       return;
     }
     const title = vscode.l10n.t('Stop Sharing with Assistants');
-    const picked = await vscode.window.showQuickPick(items, { title });
+    const picked = await pickItem(items, { title });
     if (picked !== undefined)
       await assistants.setShared(assistants.shared.filter((one) => !isSame(one, picked.logs)));
   };

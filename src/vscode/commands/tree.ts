@@ -12,6 +12,7 @@ import { consoleLink } from '../../sources/cloudwatch/arn';
 import { HumanError } from '../../sources/humanError';
 import type { Command, CommandFactory, Context } from './context';
 import { pickAmong, pickListRow, pickLogRow } from './pickers/rowPick';
+import { askText } from '../prompts';
 
 /** The Command Palette passes no row. With none selected, as from a key, commands ask for one. */
 function selectedLog({ tree: { selected } }: Context): ClusterNode | StreamNode | undefined {
@@ -58,7 +59,7 @@ export const filterNames: CommandFactory =
     const node = chosen ?? (await pickListRow(context, title));
     if (node === undefined) return;
     const list = node.kind === 'filter' ? node.parent : node;
-    const text = await vscode.window.showInputBox({
+    const text = await askText({
       title:
         list.kind === 'connection'
           ? vscode.l10n.t('Filter the clusters of {0}', list.name)

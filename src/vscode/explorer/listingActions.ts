@@ -6,6 +6,7 @@ import { givenTime } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import type { ViewContext } from './tabView';
+import { askText, pickItem } from '../prompts';
 
 type ListingContext = Pick<ViewContext, 'document' | 'host'>;
 
@@ -32,19 +33,18 @@ async function offerActions(path: string, context: ListingContext): Promise<void
     { label: vscode.l10n.t('Set Its Time…'), run: () => setTime(path, context) },
     ...(isAdded ? [remove] : []),
   ];
-  await (await vscode.window.showQuickPick(items, { title: titleOf(path) }))?.run();
+  await (await pickItem(items, { title: titleOf(path) }))?.run();
 }
 
 async function setTime(path: string, { document, host }: ListingContext): Promise<void> {
   const now = document.explored.now();
   const hint = vscode.l10n.t('Type a day such as 2026-04-17, or a time (UTC).');
-  const typed = await vscode.window.showInputBox({
+  const typed = await askText({
     title: titleOf(path),
     prompt: vscode.l10n.t(
       'When was this list made? {0} Leave empty for the date in its name, or else the end of the log.',
       hint,
     ),
-    ignoreFocusOut: true,
     validateInput: (text) => (text.trim() === '' || givenTime(text.trim(), now) ? undefined : hint),
   });
   if (typed === undefined) return;

@@ -9,6 +9,7 @@ import type { PageOutbox } from './pageOutbox';
 import { SavedSearches } from './savedSearches';
 import { SearchHistory } from './searchHistory';
 import type { TabLink } from './tabView';
+import { askText } from '../prompts';
 
 type SearchMessage = Extract<
   FromPage,
@@ -86,7 +87,7 @@ export class TabSearches {
     const search = text.trim();
     const { all } = this.saved;
     const isShared = vscode.workspace.workspaceFolders !== undefined;
-    const typed = await vscode.window.showInputBox({
+    const typed = await askText({
       title: vscode.l10n.t('Save This Search'),
       placeHolder: vscode.l10n.t('A name, such as Key exports'),
       prompt: isShared

@@ -81,6 +81,16 @@ describe('a client log in the explorer', () => {
     await window().page.getByRole('button', { name: 'Ln 123, Col 1' }).waitFor();
   });
 
+  it('keeps the list of clusters open when the explorer takes the focus', async () => {
+    await explore();
+    await explorer.page.getByRole('button', { name: 'Add the audit log…' }).click();
+    await window().pick('A Cluster…');
+    await window().page.getByPlaceholder('Choose a cluster').waitFor();
+    await explorer.search.focus();
+    await window().pick('cluster-sampledemo2');
+    await explorer.covered(/\d events, 124 client lines/);
+  });
+
   it('goes from a line of its text to the audit log', async () => {
     await window().openFile('cloudhsm-pkcs11.log');
     await window().goToLine(122);

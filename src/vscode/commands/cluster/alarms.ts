@@ -18,6 +18,7 @@ import { withCancellableProgress } from '../progress';
 import { pickClusterRow } from '../pickers/rowPick';
 import { activeText, addressOf, explorerTarget } from '../views/explorerTarget';
 import { orWarn } from '../errorReporting';
+import { pickItem } from '../../prompts';
 
 /** Opens a document with the alarms that AWS advises for a cluster. */
 export const writeAlarms: CommandFactory =
@@ -112,7 +113,7 @@ function alarmPlace(aws: AwsConnection | undefined, { arn }: Pick<Cluster, 'arn'
 
 /** Asks for a format and opens the alarms as an untitled document. Creates nothing in AWS. */
 async function openAlarms(plan: AlarmPlan): Promise<void> {
-  const form = await vscode.window.showQuickPick(
+  const form = await pickItem(
     alarmFormats().map((one) => ({ label: one.title, description: one.detail, one })),
     {
       title: plan.title,

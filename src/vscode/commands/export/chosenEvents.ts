@@ -7,6 +7,7 @@ import type { EventList } from '../../documents/export/exportedEvents';
 import { HumanError } from '../../../sources/humanError';
 import { activeLog, type ActiveLog, type ChosenEvents, type LogContext } from '../activeLog';
 import { LogSet } from '../../../answers/logSet';
+import { pickItem } from '../../prompts';
 
 /** @throws HumanError if the active editor shows no audit events, nor client lines that the command takes */
 export async function chosenEvents(
@@ -92,7 +93,7 @@ export async function exportChoice(
     },
   ];
   const title = vscode.l10n.t('Export which events?');
-  const chosen = await vscode.window.showQuickPick(items, { title });
+  const chosen = await pickItem(items, { title });
   if (chosen === undefined) return undefined;
   const { isSelection } = chosen;
   return isSelection ? { list: { sources, logs, events: selected }, isSelection } : all();

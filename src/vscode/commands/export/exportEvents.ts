@@ -16,6 +16,7 @@ import type { CommandFactory } from '../context';
 import { allChosenEvents, exportChoice } from './chosenEvents';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
+import { pickItem } from '../../prompts';
 
 /** Writes the events and client lines that the editor shows, or the selected ones, into a file. */
 export const exportEvents: CommandFactory = (context) => async () => {
@@ -123,8 +124,7 @@ async function askForFormat(): Promise<Format | undefined> {
     },
   ];
   // When the palette closes, an explorer takes the focus back, sometimes after this has opened.
-  return vscode.window.showQuickPick(items, {
+  return pickItem(items, {
     title: vscode.l10n.t('Export as'),
-    ignoreFocusOut: true,
   });
 }

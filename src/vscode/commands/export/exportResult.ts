@@ -7,6 +7,7 @@ import type { InsightsTable } from '../../../sources/insights/insightsTable';
 import { resultCsv, resultNdjson } from '../../../sources/insights/tableText';
 import type { CommandFactory } from '../context';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
+import { pickItem } from '../../prompts';
 
 /** Writes the whole result of a query into a file, as CSV or JSON lines. */
 export const exportResult: CommandFactory =
@@ -17,7 +18,7 @@ export const exportResult: CommandFactory =
     if (uri === undefined || result === undefined) {
       throw new HumanError(vscode.l10n.t('Open the result of a query first.'));
     }
-    const format = await vscode.window.showQuickPick(
+    const format = await pickItem(
       [
         {
           label: vscode.l10n.t('CSV'),

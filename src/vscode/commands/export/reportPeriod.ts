@@ -4,6 +4,7 @@ import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
 import { parsePeriod, periodAt, type PeriodUnit } from '../../../log/time/calendarPeriods';
 import { formatUtc, formatUtcDay } from '../../../log/time/moments';
 import { parseTimeRange, type TimeSpan } from '../../../log/time/timeRange';
+import { askText, pickItem } from '../../prompts';
 
 export interface ReportPeriod extends TimeSpan {
   /** For the name of a file. */
@@ -42,10 +43,9 @@ export async function askForPeriod(log: LogTimes, now: number): Promise<ReportPe
     ...offered('month', vscode.l10n.t('last month')),
     { label: vscode.l10n.t('Another period…'), alwaysShow: true, period: undefined },
   ];
-  const chosen = await vscode.window.showQuickPick(items, {
+  const chosen = await pickItem(items, {
     title: vscode.l10n.t('Write a report on which period?'),
     matchOnDescription: true,
-    ignoreFocusOut: true,
   });
   return chosen && (chosen.period ?? typedPeriod(log, now));
 }
@@ -58,14 +58,13 @@ async function typedPeriod(
     const span = parseTimeRange(text, { near: last, first, last });
     return parsePeriod(text, now) ?? (span && byDays(span));
   };
-  const typed = await vscode.window.showInputBox({
+  const typed = await askText({
     title: vscode.l10n.t('Write a report on which period?'),
     prompt: vscode.l10n.t(
       'The log holds {0} to {1} (UTC). Type a year, a quarter, a month, a day or two times.',
       formatUtc(first),
       formatUtc(last),
     ),
-    ignoreFocusOut: true,
     validateInput(text) {
       const period = periodOf(text);
       if (period === undefined) {

@@ -5,6 +5,7 @@ import { formatUtc } from '../../../log/time/moments';
 import { baseName } from '../../documents/files/tabName';
 import { plainLabel } from '../../editor/plainLabel';
 import { showResult } from '../record/verify';
+import { pickItem } from '../../prompts';
 
 /**
  * Says where a report and its checkpoint were saved, and offers to show the report rendered.
@@ -60,7 +61,7 @@ async function askForReviews(incidents: readonly Incident[]): Promise<void> {
     incident,
   }));
   while (items.length > 0) {
-    const picked = await vscode.window.showQuickPick(items, {
+    const picked = await pickItem(items, {
       title: vscode.l10n.t('Open incidents of the report'),
       placeHolder: vscode.l10n.t('Choose one to review. Then write the report again.'),
     });

@@ -15,6 +15,7 @@ import { HumanError } from '../../../sources/humanError';
 import { activeLog, requireSelection } from '../activeLog';
 import type { CommandFactory } from '../context';
 import { formatHex } from '../../../log/text/exactNumber';
+import { askText } from '../../prompts';
 
 type Kind = Subject['kind'];
 
@@ -103,7 +104,7 @@ const noneBefore: Readonly<Record<Kind, () => string>> = {
 export const goToSequence: CommandFactory = (context) => async () => {
   const { events, at, show } = await activeLog(context);
   const here = events.at(at);
-  const typed = await vscode.window.showInputBox({
+  const typed = await askText({
     title: vscode.l10n.t('Go to Event by Sequence Number'),
     prompt: vscode.l10n.t(
       'Hexadecimal (0x1d) or decimal (29). You can prefix the reboot counter: 0xe8:0x1d',
@@ -183,7 +184,7 @@ async function askForTime(
   context: TimeContext,
   what: (usecs: number) => string,
 ): Promise<number | undefined> {
-  const typed = await vscode.window.showInputBox({
+  const typed = await askText({
     title: vscode.l10n.t('Go to Event by Time'),
     prompt: vscode.l10n.t(
       'Shown here: {0} to {1}. Type or paste a time (03:12), a date, a line of a log, seconds since 1970, or how far it is from the cursor (-2h) or from now (2h ago). UTC; end with “local” for the time of this machine.',
@@ -191,7 +192,6 @@ async function askForTime(
       isoTime(context.last),
     ),
     placeHolder: isoTime(context.near),
-    ignoreFocusOut: true,
     validateInput: (text) => {
       if (text.trim() === '') return undefined;
       const usecs = parsePastedTime(text, context);

@@ -5,6 +5,7 @@ import { sampleConnectionName } from '../../../sources/connections/connection';
 import { asHumanError, HumanError } from '../../../sources/humanError';
 import { allItems, type Cluster } from '../../../sources/logSource';
 import type { Context } from '../context';
+import { createPick } from '../../prompts';
 
 export interface PickedCluster {
   /** The connection's name. */
@@ -44,7 +45,7 @@ export async function pickCluster(
   if (names.length === 0) throw noConnectionError();
   const lists = names.map((connection) => ({ connection, items: [] as Item[] }));
   const abort = new AbortController();
-  const pick = vscode.window.createQuickPick<Item>();
+  const pick = createPick<Item>(title);
   const show = (): void => {
     const [active] = pick.activeItems;
     const isFirst = active === pick.items[0];
@@ -68,8 +69,6 @@ export async function pickCluster(
       if (!abort.signal.aborted) show();
     }
   };
-  pick.title = title;
-  pick.matchOnDescription = true;
   pick.keepScrollPosition = true;
   pick.busy = true;
   pick.placeholder = vscode.l10n.t('Listing the clusters…');

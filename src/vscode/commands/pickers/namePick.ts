@@ -1,5 +1,6 @@
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
+import { pickItem } from '../../prompts';
 
 /** Shows untrusted names as plain text. Returns undefined on Escape. */
 export async function pickName(
@@ -8,5 +9,5 @@ export async function pickName(
   description = '',
 ): Promise<string | undefined> {
   const items = names.map((name) => ({ label: plainLabel(name), description, name }));
-  return (await vscode.window.showQuickPick(items, options))?.name;
+  return (await pickItem(items, options))?.name;
 }

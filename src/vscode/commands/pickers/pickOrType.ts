@@ -1,5 +1,6 @@
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
+import { createPick } from '../../prompts';
 
 export interface PickOrType {
   readonly title: string;
@@ -18,13 +19,10 @@ export interface PickOrType {
  * @returns the label chosen or typed; undefined on Escape
  */
 export function pickOrType(options: PickOrType): Promise<string | undefined> {
-  const pick = vscode.window.createQuickPick();
-  pick.title = options.title;
+  const pick = createPick(options.title);
   pick.placeholder = options.placeholder;
   const { items } = options;
   pick.items = items;
-  pick.matchOnDescription = true;
-  pick.ignoreFocusOut = true;
   let refusal: vscode.QuickPickItem | undefined;
   return new Promise((resolve) => {
     pick.onDidChangeValue((text) => {

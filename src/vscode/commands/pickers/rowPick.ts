@@ -6,6 +6,7 @@ import { allItems } from '../../../sources/logSource';
 import type { Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import { clustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';
+import { pickItem } from '../../prompts';
 
 /*
  * Pickers for tree commands run from the Command Palette, which passes no row. All return undefined
@@ -131,5 +132,5 @@ async function pickOne<One extends Row>(
     const description = describe?.(row, at) ?? plainText(item.description);
     return { label: plainText(item.label), description, row };
   });
-  return (await vscode.window.showQuickPick(items, { title, matchOnDescription: true }))?.row;
+  return (await pickItem(items, { title, matchOnDescription: true }))?.row;
 }

@@ -17,6 +17,7 @@ import { openDocument } from '../../openTexts';
 import type { CommandFactory, Context } from '../context';
 import { askForTarget, folderOf } from '../export/exportTarget';
 import { defaultRulesFile, unusableRules, unwrittenRules, type TeamRules } from './teamRules';
+import { askText, pickItems } from '../../prompts';
 
 type RulesEdit = (text: string) => string;
 type Subject = Incident[] | { readonly normal: Incident } | { readonly finding: DescribedFinding };
@@ -64,7 +65,7 @@ async function pick(incident: Incident): Promise<readonly DescribedFinding[]> {
     finding,
   }));
   const title = vscode.l10n.t('Tick What Is Normal Here');
-  const ticked = await vscode.window.showQuickPick(items, { title, canPickMany: true });
+  const ticked = await pickItems(items, title);
   return ticked?.map(({ finding }) => finding) ?? [];
 }
 
@@ -112,11 +113,10 @@ async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
 }
 
 function askForText(title: string, prompt: string, value = ''): Thenable<string | undefined> {
-  return vscode.window.showInputBox({
+  return askText({
     title,
     prompt,
     value,
-    ignoreFocusOut: true,
     validateInput: (text) => (text.trim() === '' ? vscode.l10n.t('Type an answer.') : undefined),
   });
 }
@@ -127,11 +127,10 @@ function askForLastDay(title: string, all: readonly DescribedFinding[]) {
   const what = withoutLinks(distinct(all.map(formatSilenced)).join('; '));
   const effect = vscode.l10n.t('From {0} through this day (UTC), this silences {1}.', since, what);
   const also = vscode.l10n.t('That includes related findings, such as a burst or refused logins.');
-  return vscode.window.showInputBox({
+  return askText({
     title,
     prompt: `${effect} ${also}`,
     value: formatUtcDay(Math.max(...all.map(({ last }) => last))),
-    ignoreFocusOut: true,
     validateInput: (text) => {
       const ms = Date.parse(text);
       const isValid = ms >= Date.parse(first) && formatUtcDay(ms * 1000) === text;

@@ -7,6 +7,7 @@ import { plainLabel } from '../../editor/plainLabel';
 import type { Context } from '../context';
 import { folderOf } from '../export/exportTarget';
 import type { VerifiedLogs } from './verifiedLogs';
+import { pickItem } from '../../prompts';
 
 /** The last one that was `used`, and the checkpoint that was `written` with the last report. */
 type Role = 'used' | 'written';
@@ -77,7 +78,7 @@ export async function askForReference(
     ...(isForReport ? [none] : []),
   ];
   const title = vscode.l10n.t('Verify {0} against', withoutLinks(logs.name));
-  const choice = await vscode.window.showQuickPick(items, { title, ignoreFocusOut: true });
+  const choice = await pickItem(items, { title });
   if (choice === undefined || choice.reference !== undefined) return choice?.reference;
   const { isFolder = false } = choice;
   const folder = folderOf(logs.files[0]);

@@ -15,6 +15,7 @@ import { showState } from '../views/explore';
 import { LogSet, unreadOf } from '../../../answers/logSet';
 import { noteText } from '../../../answers/note';
 import { atOnce } from '../../../log/slices';
+import { askText } from '../../prompts';
 
 /** The moment to show, and an earlier one to compare it with. Unix µs. */
 interface Moments {
@@ -127,10 +128,9 @@ async function askForMoments(
     formatUtc(log.first),
     formatUtc(log.last),
   );
-  const typed = await vscode.window.showInputBox({
+  const typed = await askText({
     title,
     prompt: `${span} ${hint}`,
-    ignoreFocusOut: true,
     validateInput: (text) => {
       const moments = parse(text.trim(), log);
       if (moments === undefined) return ambiguousTimeMessage(text) ?? hint;

@@ -21,6 +21,7 @@ import { activeFile } from '../activeLog';
 import type { Context } from '../context';
 import { pickClusterRow } from '../pickers/rowPick';
 import { statOf } from '../../documents/files/atomicFiles';
+import { pickItem } from '../../prompts';
 
 /** The argument that a menu passes to a command. */
 export type Chosen = vscode.Uri | ClusterNode | StreamNode;
@@ -144,6 +145,6 @@ export async function askForLogs(
         vscode.window.showOpenDialog({ title, canSelectFolders: true, canSelectFiles: false }),
     },
   ];
-  const choice = await vscode.window.showQuickPick(choices, { title, ignoreFocusOut: true });
+  const choice = await pickItem(choices, { title });
   return [(await choice?.ask()) ?? []].flat();
 }

@@ -4,6 +4,7 @@ import { auditLanguage } from '../../editor/languages';
 import { findingSource, problemCode, problemSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../../sources/humanError';
 import type { Command, CommandFactory } from '../context';
+import { pickItem } from '../../prompts';
 
 export const foldSuccessfulEvents = onSuccessfulEvents('editor.fold');
 export const unfoldSuccessfulEvents = onSuccessfulEvents('editor.unfold');
@@ -48,7 +49,7 @@ async function askForCode(uri: vscode.Uri): Promise<string | undefined> {
     return { label: code, description: vscode.l10n.t('{0} in this file', count) };
   });
   const title = vscode.l10n.t('Hide which problems in this file?');
-  return (await vscode.window.showQuickPick(items, { title }))?.label;
+  return (await pickItem(items, { title }))?.label;
 }
 
 export const showHiddenProblems: CommandFactory =

@@ -61,6 +61,6 @@ async function linkedCluster(context: Context, link: ClusterLink): Promise<vscod
     group,
   );
   // After its question about the link, VS Code gives the focus back to an open explorer.
-  const connection = await pickName(names, { ignoreFocusOut: true, placeHolder }, region);
+  const connection = await pickName(names, { placeHolder }, region);
   return connection === undefined ? undefined : clusterUri(connection, logGroup);
 }
