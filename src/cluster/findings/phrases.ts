@@ -44,3 +44,8 @@ export function formatTimes(count: number): string {
   if (count === 1) return l10n.t('once');
   return count === 2 ? l10n.t('twice') : l10n.t('{0} times', formatInteger(count));
 }
+
+/** Joins the sentences that apply. */
+export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ');
+}

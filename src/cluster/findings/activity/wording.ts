@@ -1,5 +1,6 @@
 import { capitalised } from '../../../log/text/printable';
 import type { Place } from '../../record/recordLog';
+import type { Guidance } from '../rules/ruleWords';
 
 /** One line in the story of an incident. */
 export interface IncidentStep {
@@ -37,6 +38,8 @@ export interface Wording {
   readonly events?: readonly Place[];
   /** By default, one step with the sentence. */
   readonly steps?: readonly IncidentStep[];
+  /** Replaces the advice or the innocent explanation of the rule where those do not fit. */
+  readonly guidance?: Guidance | undefined;
 }
 
 /** Someone or something as the subject of a clause. A plain string is a name, whose case never changes. */

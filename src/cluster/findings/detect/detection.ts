@@ -6,8 +6,8 @@ import type { RecordFacts } from '../activity/recordFacts';
 import { mergeKeyOf, ruleOf } from '../activity/stakes';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import { gradeOf } from '../rules/levels';
-import { atLeast, isRule } from '../rules/rule';
-import { guidanceOf, ruleText } from '../rules/ruleWords';
+import { atLeast } from '../rules/rule';
+import { ruleText } from '../rules/ruleWords';
 import { endOf } from '../series';
 import type { Detection, Detector } from './detector';
 import type { Finding } from './finding';
@@ -28,7 +28,7 @@ export function* runDetectors(context: AuditContext): Steps<readonly Finding[]> 
   return findings;
 }
 
-/** Adds the level and the words. Undefined if the rule is off. */
+/** Adds the level, and the reasons that any detector may have. Undefined if the rule is off. */
 function findingOf(
   detector: Detector,
   found: Detection,
@@ -50,17 +50,10 @@ function findingOf(
     ...grade,
     ...(isRaised && { level: atLeast(grade.level, 'high'), lastingLevel: grade.level }),
     isCircumstantial: detector.isCircumstantial,
-    describe: (rows) => detector.describe(found, rows, context),
     why(rows) {
       if (isSetUp && ruleOfAct !== undefined) return l10n.t('It is part of the cluster’s set-up.');
-      const reasons = detector.why?.({ ...found, rows }, context) ?? ruleText(rule.description);
+      const reasons = found.why?.(rows) ?? ruleText(rule.description);
       return [reasons, isExport && exposureOf(actionsIn(rows), context.facts)].flat();
-    },
-    guidance() {
-      // A burst or spree uses the advice of the rule for its commands.
-      const fitting = activity?.verb === 'create' ? 'surge' : ruleOfAct;
-      const other = isRule(rule, 'burst', 'spree') ? context.rule(fitting) : undefined;
-      return detector.guidance?.(found, context) ?? (other && guidanceOf(other));
     },
   };
 }

@@ -12,7 +12,7 @@ import {
   type Review,
   type RuleId,
 } from '../rules/rule';
-import { ruleText, type Guidance } from '../rules/ruleWords';
+import { ruleText } from '../rules/ruleWords';
 import { day, distinct, startOf } from '../series';
 
 /** The ways in which an activity can depart from its past. */
@@ -114,8 +114,6 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   describe(rows: readonly Row[]): Wording;
   /** By default, the description of its rule. */
   why?(rows: readonly Row[]): Reasons;
-  /** Replaces the advice or the innocent explanation of its rule. */
-  guidance?(): Guidance | undefined;
 }
 
 /** Keeps only some rows. Without the first, a finding loses its start; without the last, it is not ongoing. */

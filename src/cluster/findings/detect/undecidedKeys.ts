@@ -7,6 +7,7 @@ import { listCommand } from '../../names/listingNotes';
 import { formatKeys } from '../activity/keyWords';
 import type { RecordFacts } from '../activity/recordFacts';
 import { currentKeys, type CurrentKeyRow } from '../activity/tables/currentKeyTable';
+import { joinSentences } from '../phrases';
 import type { Rule } from '../rules/rule';
 import { mayTest, rowTest, testOf, type Value, type Where } from '../rules/values';
 import { visitInSteps } from '../series';
@@ -37,7 +38,7 @@ export function* undecidedKeys(
     (where.age === undefined || mayTest(where.age)(unseen)) &&
     !hasAllLists(lists, yield* inventoryAtEnd(facts), where, facts);
   const lacksList = [...open].some(isListed);
-  const sentences = [
+  const reason = joinSentences(
     keys.length > 0 &&
       l10n.t('It cannot be decided for {0}.', formatKeys(keys.map(({ mention }) => mention))),
     open.has('age') &&
@@ -46,10 +47,10 @@ export function* undecidedKeys(
     mayLackKeys && l10n.t('The cluster may have keys that no event in the log names.'),
     (lacksList || mayLackKeys) &&
       l10n.t('It needs the output of “{0}” from each crypto user.', listCommand()),
-  ].filter((sentence) => sentence !== false);
-  if (sentences.length === 0) return undefined;
+  );
+  if (reason === '') return undefined;
   const needsList = lacksList || (mayLackKeys && Object.keys(where).some(isListed));
-  return { cause: needsList && lists.length === 0 ? 'input' : 'log', reason: sentences.join(' ') };
+  return { cause: needsList && lists.length === 0 ? 'input' : 'log', reason };
 }
 
 /** Whether a column needs a key list, at least for a key whose creation is not in the log. */

@@ -6,7 +6,7 @@ import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
 import { formatCounts, type Assumption } from '../detect/assumptions/assumptions';
 import { involvedIn, type Finding } from '../detect/finding';
-import { formatNames } from '../phrases';
+import { formatNames, joinSentences } from '../phrases';
 import { gradeOf } from '../rules/levels';
 import { atLeast, byLevel, isRule, type Rule } from '../rules/rule';
 import { byTime, distinct, endOf, firstOfEach } from '../series';
@@ -55,7 +55,7 @@ function failureOf(
   const hsms = distinct(folded.flatMap((one) => (one.joins === 'hsm' ? involvedIn(one).hsms : [])));
   const rows = folded.flatMap((one) => one.rows).sort(byTime);
   const missing = rows.reduce((sum, { amounts }) => sum + (amounts?.missing ?? 0), 0);
-  const sentence = [
+  const sentence = joinSentences(
     l10n.t('The audit assumes that {0}, which holds for {1}.', claim, formatCounts(assumption)),
     missing > 0 &&
       l10n.t('Missing events: {0}. Gaps: {1}.', formatInteger(missing), formatInteger(rows.length)),
@@ -64,9 +64,7 @@ function failureOf(
       missing === 0 &&
       l10n.t('This stands for {0} findings ({1}).', formatInteger(folded.length), rules),
     hsms.length > 0 && l10n.t('It concerns {0}.', formatNames(hsms)),
-  ]
-    .filter((part) => part !== false)
-    .join(' ');
+  );
   const row: FactRow = {
     time: facts.end,
     events: distinct(rows.map(({ event, events }) => event ?? events.at(-1))).slice(-maxEvents),

@@ -113,11 +113,11 @@ export class DescribedFinding implements IncidentStep {
 
   /** What to do, and what else could explain it; empty if its rule does not say. */
   get advice(): string {
-    return this.plain.guidance?.()?.advice ?? guidanceOf(this.rule).advice;
+    return this.wording.guidance?.advice ?? guidanceOf(this.rule).advice;
   }
 
   get innocent(): string {
-    return this.plain.guidance?.()?.innocent ?? guidanceOf(this.rule).innocent;
+    return this.wording.guidance?.innocent ?? guidanceOf(this.rule).innocent;
   }
 
   get sure(): 'recorded' | 'inferred' {

@@ -96,10 +96,13 @@ export class Incident implements ReviewState {
   get innocent(): string {
     const { lead } = this;
     const isChange = lead?.plain.rows[0] instanceof ActionRow && lead.plain.question !== 'failing';
-    const isOutage = ({ plain }: DescribedFinding): boolean => {
+    const isOutage = (finding: DescribedFinding): boolean => {
+      const { plain } = finding;
       const hasFailed =
         plain.activity?.verb === 'fail' || (plain.causedBy !== undefined && !hasActs(plain));
-      return (isChange && hasFailed) || (isNotable(plain) && plain.guidance?.()?.isOutage === true);
+      return (
+        (isChange && hasFailed) || (isNotable(plain) && finding.wording.guidance?.isOutage === true)
+      );
     };
     return this.findings.some(isOutage) ? '' : (lead?.innocent ?? '');
   }

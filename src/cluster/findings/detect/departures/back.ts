@@ -4,7 +4,7 @@ import type { Steps } from '../../../../log/slices';
 import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
-import { describeClause } from '../../activity/wording';
+import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../phrases';
 import { dayOf, daysOf, eachInSteps, longestPause } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
@@ -12,41 +12,39 @@ import type { Measure } from '../finding';
 import { adminLogins, isAdmin, isReconnection, loginsOfClients, UsualHours } from './offHours';
 import { olderLogins } from './olderLogins';
 
-interface Return extends Detection<LoginRow> {
-  readonly measure: Measure;
-}
-
-export const returningAccounts: Detector<Return> = {
+export const returningAccounts: Detector<LoginRow> = {
   rules: ['unusual-login'],
   needs: ['whole log', ({ retiredAfter }) => retiredAfter],
   isCircumstantial: true,
   *find(context) {
     for (const logins of loginsOfClients(context)) yield* returnsOf(logins, context);
   },
-  describe({ measure: { measured, days } }, [login]) {
-    const length = formatLength(measured);
-    const did =
-      days === 0
-        ? l10n.t('logged in for the first time in at least {0}', length)
-        : l10n.t('logged in after {0} of silence', length);
-    const asCause = l10n.t(
-      days === 0 ? 'at least {0} without a login' : '{0} without a login',
-      length,
-    );
-    return { ...describeClause(formatName(login?.user ?? ''), did), asCause };
-  },
-  why({ measure: { usual = 0, days = 0 } }) {
-    if (days === 0) return l10n.t('The log has no earlier login of this account.');
-    if (days === 1) return l10n.t('Before that it had logged in on only one day.');
-    return l10n.t(
-      'Before that it had logged in on {0} days, with pauses of at most {1}.',
-      days,
-      formatLength(usual),
-    );
-  },
 };
 
-function* returnsOf(logins: Activity, context: AuditContext): Search<Return> {
+function describeReturn({ user }: LoginRow, { measured, days }: Measure): Wording {
+  const length = formatLength(measured);
+  const did =
+    days === 0
+      ? l10n.t('logged in for the first time in at least {0}', length)
+      : l10n.t('logged in after {0} of silence', length);
+  const asCause = l10n.t(
+    days === 0 ? 'at least {0} without a login' : '{0} without a login',
+    length,
+  );
+  return { ...describeClause(formatName(user), did), asCause };
+}
+
+function formatEarlierLogins({ usual = 0, days = 0 }: Measure): string {
+  if (days === 0) return l10n.t('The log has no earlier login of this account.');
+  if (days === 1) return l10n.t('Before that it had logged in on only one day.');
+  return l10n.t(
+    'Before that it had logged in on {0} days, with pauses of at most {1}.',
+    days,
+    formatLength(usual),
+  );
+}
+
+function* returnsOf(logins: Activity, context: AuditContext): Search<Detection<LoginRow>> {
   const { facts, thresholds } = context;
   const { retiredAfter, unusedAfter, rhythmDays, pauseFactor, routineSpan } = thresholds;
   const { times, user } = logins;
@@ -93,6 +91,8 @@ function* returnsOf(logins: Activity, context: AuditContext): Search<Return> {
       rows: [login],
       measure,
       lowered: [isThin && 'thin-past'],
+      describe: () => describeReturn(login, measure),
+      why: () => formatEarlierLogins(measure),
     };
   }
 }

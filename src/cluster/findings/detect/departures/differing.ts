@@ -15,7 +15,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
 import type { Involved } from '../../activity/tables/factRow';
-import { describeClause } from '../../activity/wording';
+import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatNames, formatTimes } from '../../phrases';
 import {
   byTime,
@@ -51,7 +51,7 @@ class PartialRow extends ActionRow {
   }
 }
 
-export const differing: Detector<Detection<PartialRow>> = {
+export const differing: Detector<PartialRow> = {
   rules: ['hsms-differ'],
   needs: ['whole log', 'named HSMs', 'two HSMs'],
   isCircumstantial: true,
@@ -90,38 +90,31 @@ export const differing: Detector<Detection<PartialRow>> = {
       }
     }
   },
-  describe(_, rows) {
-    const hsms = formatNames(distinct(rows.flatMap(({ missing }) => missing)));
-    if (rows[0]?.activity.verb !== 'login') {
-      const { did = '' } = describeActions(rows);
-      return describeClause(sendersOf(rows), l10n.t('{0}, but not on {1}', did, hsms));
-    }
-    const wording = rows[0].isRefused
-      ? describeClause(
-          sendersOf(rows),
-          l10n.t(
-            'was refused {0} by {1} and let in by another HSM',
-            formatTimes(rows.length),
-            hsms,
-          ),
-        )
-      : describeClause(
-          l10n.t('{0} logins of {1}', formatInteger(rows.length), formatSenders(rows)),
-          l10n.t('have no matching event on {0}', hsms),
-        );
-    const length = formatLength(lengthOf(rows));
-    const didAfterChange = l10n.t('was refused {0} by {1}', formatTimes(rows.length), hsms);
-    return {
-      ...wording,
-      ...(rows.length > 1 && { sentence: l10n.t('{0}, within {1}.', wording.headline, length) }),
-      ...(rows[0].isRefused && { didAfterChange }),
-    };
-  },
-  why: ({ rows: [first] }) =>
-    first?.isRefused === true
-      ? l10n.t('The HSMs disagree on this user or its password.')
-      : undefined,
 };
+
+function describeDifference(rows: readonly PartialRow[]): Wording {
+  const hsms = formatNames(distinct(rows.flatMap(({ missing }) => missing)));
+  if (rows[0]?.activity.verb !== 'login') {
+    const { did = '' } = describeActions(rows);
+    return describeClause(sendersOf(rows), l10n.t('{0}, but not on {1}', did, hsms));
+  }
+  const wording = rows[0].isRefused
+    ? describeClause(
+        sendersOf(rows),
+        l10n.t('was refused {0} by {1} and let in by another HSM', formatTimes(rows.length), hsms),
+      )
+    : describeClause(
+        l10n.t('{0} logins of {1}', formatInteger(rows.length), formatSenders(rows)),
+        l10n.t('have no matching event on {0}', hsms),
+      );
+  const length = formatLength(lengthOf(rows));
+  const didAfterChange = l10n.t('was refused {0} by {1}', formatTimes(rows.length), hsms);
+  return {
+    ...wording,
+    ...(rows.length > 1 && { sentence: l10n.t('{0}, within {1}.', wording.headline, length) }),
+    ...(rows[0].isRefused && { didAfterChange }),
+  };
+}
 
 function factsOf(rows: readonly PartialRow[], unit: 'commands' | 'logins'): Detection<PartialRow> {
   return {
@@ -129,6 +122,7 @@ function factsOf(rows: readonly PartialRow[], unit: 'commands' | 'logins'): Dete
     question: 'differing',
     rows,
     measure: { unit, measured: rows.length, usual: 0 },
+    describe: describeDifference,
   };
 }
 
@@ -153,7 +147,8 @@ function* refusedBySome(
     // The last change to the user is to blame only if no login has worked on all HSMs since.
     const isFirst = change !== undefined && activity?.indexAt(change.time) === own[0]?.index;
     const causedBy = isFirst ? change.event : undefined;
-    yield { ...factsOf(own, 'logins'), isOngoing, causedBy, repeatKey: activity };
+    const why = (): string => l10n.t('The HSMs disagree on this user or its password.');
+    yield { ...factsOf(own, 'logins'), isOngoing, causedBy, repeatKey: activity, why };
   }
 }
 

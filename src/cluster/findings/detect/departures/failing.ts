@@ -14,6 +14,7 @@ import { busyResponses } from '../../../record/tables/eventLists';
 import { formatSenders, sendersOf } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import { formatSubject } from '../../activity/activityWords';
+import type { AuditContext } from '../../activity/auditContext';
 import { formatKeys } from '../../activity/keyWords';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { ActionRow } from '../../activity/tables/actionTable';
@@ -21,20 +22,21 @@ import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatNames, formatTimes } from '../../phrases';
 import type { Guidance } from '../../rules/ruleWords';
 import { daysOf, distinct, endOf, lengthOf } from '../../series';
-import type { Detection, Detector } from '../detector';
+import type { Detector } from '../detector';
 import { formatRefusers } from '../events/refusalWords';
 import { isStillGoing } from '../events/refusals';
 
 /** Refused attempts to take, change or delete something are serious, as are many new failures. */
-export const failing: Detector<Detection<ActionRow> & { readonly activity: Activity }> = {
+export const failing: Detector<ActionRow> = {
   rules: ['failed-commands'],
   needs: [],
   *find(context) {
-    const { occasionPause, failedCommands, manyFailures, burstFactor } = context.thresholds;
+    const { facts, thresholds } = context;
+    const { occasionPause, failedCommands, manyFailures, burstFactor } = thresholds;
     for (const activity of context.activities) {
       if (activity.verb !== 'fail') continue;
       const first = activity.rowAt(0);
-      const isTried = areAttempts([first], context.facts);
+      const isTried = areAttempts([first], facts);
       const isUsual = context.isRoutine(activity);
       const isOld = isUsual && context.isEarly(first.time);
       let peak = 0;
@@ -64,20 +66,24 @@ export const failing: Detector<Detection<ActionRow> & { readonly activity: Activ
           isOngoing,
           lowered,
           repeatKey: `${activity.kind} ${formatSubject(activity)}`,
+          describe: (own) => ({
+            ...describeFailures(own, facts),
+            guidance: failureGuidance(rows, facts),
+          }),
+          why: () => formatFailingDays(activity, context),
         };
       }
       yield;
     }
   },
-  describe: (_, rows, { facts }) => describeFailures(rows, facts),
-  guidance: ({ rows }, { facts }) => failureGuidance(rows, facts),
-  why({ activity }, context) {
-    const [length, days] = [formatLength(context.length), daysOf(activity.times)];
-    return days === 1
-      ? l10n.t('In {0}, this failure occurred on no other day.', length)
-      : l10n.t('In {0}, this failure occurred on {1} days.', length, days);
-  },
 };
+
+function formatFailingDays(activity: Activity, context: AuditContext): string {
+  const [length, days] = [formatLength(context.length), daysOf(activity.times)];
+  return days === 1
+    ? l10n.t('In {0}, this failure occurred on no other day.', length)
+    : l10n.t('In {0}, this failure occurred on {1} days.', length, days);
+}
 
 function responseOf(
   row: ActionRow | undefined,

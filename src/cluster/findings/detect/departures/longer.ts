@@ -2,21 +2,14 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { LoginRow } from '../../activity/tables/loginTable';
-import { describeClause } from '../../activity/wording';
+import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../phrases';
 import { daysOf, eachInSteps } from '../../series';
 import type { Detection, Detector } from '../detector';
-import type { Measure } from '../finding';
 import { loginsOfClients } from './offHours';
 import { olderLogins } from './olderLogins';
 
-interface LongLogin extends Detection<LoginRow> {
-  readonly measure: Measure;
-  readonly earlier: number;
-  readonly isOpen: boolean;
-}
-
-export const longLogins: Detector<LongLogin> = {
+export const longLogins: Detector<LoginRow> = {
   rules: ['long-login'],
   needs: ['whole log', 'separate HSMs', ({ longLoginLength }) => longLoginLength],
   isCircumstantial: true,
@@ -26,7 +19,7 @@ export const longLogins: Detector<LongLogin> = {
     const older = yield* context.shared(olderLogins);
     for (const logins of loginsOfClients(context)) {
       const { times } = logins;
-      const found: LongLogin[] = [];
+      const found: Detection<LoginRow>[] = [];
       let [longest, ended, lost] = [older.get(logins.subject)?.longest ?? 0, 0, 0];
       yield* eachInSteps(times.length, (at) => {
         const time = times[at] ?? 0;
@@ -45,6 +38,7 @@ export const longLogins: Detector<LongLogin> = {
         const days =
           measured >= limit && ended >= longLoginCount ? daysOf(times.subarray(0, at)) : 0;
         const login = days >= pastDays ? logins.loginAt(at) : undefined;
+        const [earlier, usual] = [ended, longest];
         if (login !== undefined)
           found.push({
             rule: 'long-login',
@@ -53,9 +47,9 @@ export const longLogins: Detector<LongLogin> = {
             repeatKey: logins,
             size: measured,
             rows: [login],
-            earlier: ended,
-            isOpen: (left ?? Infinity) > facts.end,
-            measure: { unit: 'µs', measured, usual: longest, limit, days },
+            measure: { unit: 'µs', measured, usual, limit, days },
+            describe: () => describeStay(login, measured, (left ?? Infinity) > facts.end),
+            why: () => formatUsualStay(earlier, usual),
           });
         // A long login does not raise the usual length until such logins have become a habit.
         if (left !== undefined && (login === undefined || found.length > thresholds.habitOccasions))
@@ -64,19 +58,21 @@ export const longLogins: Detector<LongLogin> = {
       yield* found;
     }
   },
-  describe({ measure, isOpen }, [login]) {
-    const length = formatLength(measure.measured);
-    return describeClause(
-      formatName(login?.user ?? ''),
-      isOpen
-        ? l10n.t('has been logged in for {0}', length)
-        : l10n.t('stayed logged in for {0}', length),
-    );
-  },
-  why: ({ earlier, measure }) =>
-    l10n.t(
-      'None of its {0} usual logins before lasted longer than {1}.',
-      formatInteger(earlier),
-      formatLength(measure.usual ?? 0),
-    ),
 };
+
+function describeStay({ user }: LoginRow, length: number, isOpen: boolean): Wording {
+  return describeClause(
+    formatName(user),
+    isOpen
+      ? l10n.t('has been logged in for {0}', formatLength(length))
+      : l10n.t('stayed logged in for {0}', formatLength(length)),
+  );
+}
+
+function formatUsualStay(logins: number, longest: number): string {
+  return l10n.t(
+    'None of its {0} usual logins before lasted longer than {1}.',
+    formatInteger(logins),
+    formatLength(longest),
+  );
+}

@@ -9,59 +9,18 @@ import { describeActs, formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { isHarmful, mergeKeyOf, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
-import { formatLength } from '../../phrases';
+import { formatLength, joinSentences } from '../../phrases';
 import type { RuleId } from '../../rules/rule';
+import { guidanceOf, type Guidance } from '../../rules/ruleWords';
 import { day, lengthOf, startOf } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import type { Measure } from '../finding';
 import { formatRarity } from './rarity';
 import { measureOf, surgesOf, type Surge, type SurgeLimits } from './surges';
 
-interface More extends Detection<ActionRow> {
-  readonly activity: Activity;
-  readonly measure: Measure;
-  readonly surge: Surge;
-  /** In µs. */
-  readonly window: number;
-}
+type More = Detection<ActionRow>;
 
-const words: Pick<Detector<More>, 'describe' | 'why'> = {
-  describe: ({ activity }, rows) => describeActs(activity, rows),
-  why(
-    { activity, rule, rows, measure: { unit }, surge: { size, peak, laterDays }, window },
-    context,
-  ) {
-    const count = formatInteger(size);
-    const amounts: Partial<Record<Measure['unit'], string>> = {
-      keys: arePairs(rows) ? l10n.t('{0} key pairs', count) : l10n.t('{0} keys', count),
-      users: l10n.t('{0} users', count),
-      occasions: l10n.t('{0} occasions', count),
-      logins: l10n.t('{0} logins', count),
-      commands: l10n.t('{0} commands', count),
-    };
-    const who = formatSubject(activity);
-    // The event of a share may name no key, and that of a key pair names two.
-    const isOneEach = arePairs(rows) || rows.every(({ handles }) => handles.length === 1);
-    const counted = unit === 'keys' && !isOneEach ? 'commands' : unit;
-    const amount = amounts[counted] ?? count;
-    const before =
-      peak > 0
-        ? l10n.t('Its usual peak is {0}.', formatInteger(peak))
-        : rule === 'burst'
-          ? formatRarity(activity, rows.length, context)
-          : l10n.t('This is new for {0}.', who);
-    const [rarity, usualWork] = [before].flat();
-    const scale =
-      lengthOf(rows) > window
-        ? l10n.t('It peaked at {0} within {1}.', amount, formatLength(window))
-        : l10n.t('That is {0} within {1}.', amount, formatLength(window));
-    const half = formatInteger(Math.ceil(size / context.thresholds.alikeFactor));
-    const days = laterDays === 1 ? l10n.t('1 later day') : l10n.t('{0} later days', laterDays);
-    const later = laterDays > 0 && l10n.t('It reached {0} or more on {1}.', half, days);
-    return [[scale, rarity, later].filter(Boolean).join(' '), usualWork];
-  },
-};
-
+/** @param window in µs */
 function moreOf(
   rule: RuleId,
   activity: Activity,
@@ -72,12 +31,59 @@ function moreOf(
 ): More {
   const rows = activity.rows(surge);
   const days = context.pastOf(activity.subject, startOf(rows));
-  const measure = { ...measureOf(surge, unit), days };
-  return { rule, activity, question: 'more', rows, measure, surge, window, size: surge.size };
+  const { size, peak, laterDays } = surge;
+  return {
+    rule,
+    activity,
+    question: 'more',
+    rows,
+    measure: { ...measureOf(surge, unit), days },
+    size,
+    describe: (own) => ({
+      ...describeActs(activity, own),
+      guidance: rule === 'burst' || rule === 'spree' ? guidanceFor(activity, context) : undefined,
+    }),
+    why(own) {
+      const count = formatInteger(size);
+      const amounts: Partial<Record<Measure['unit'], string>> = {
+        keys: arePairs(own) ? l10n.t('{0} key pairs', count) : l10n.t('{0} keys', count),
+        users: l10n.t('{0} users', count),
+        occasions: l10n.t('{0} occasions', count),
+        logins: l10n.t('{0} logins', count),
+        commands: l10n.t('{0} commands', count),
+      };
+      const who = formatSubject(activity);
+      // The event of a share may name no key, and that of a key pair names two.
+      const isOneEach = arePairs(own) || own.every(({ handles }) => handles.length === 1);
+      const counted = unit === 'keys' && !isOneEach ? 'commands' : unit;
+      const amount = amounts[counted] ?? count;
+      const before =
+        peak > 0
+          ? l10n.t('Its usual peak is {0}.', formatInteger(peak))
+          : rule === 'burst'
+            ? formatRarity(activity, own.length, context)
+            : l10n.t('This is new for {0}.', who);
+      const [rarity, usualWork] = [before].flat();
+      const scale =
+        lengthOf(own) > window
+          ? l10n.t('It peaked at {0} within {1}.', amount, formatLength(window))
+          : l10n.t('That is {0} within {1}.', amount, formatLength(window));
+      const half = formatInteger(Math.ceil(size / context.thresholds.alikeFactor));
+      const laterOn = laterDays === 1 ? l10n.t('1 later day') : l10n.t('{0} later days', laterDays);
+      const later = laterDays > 0 && l10n.t('It reached {0} or more on {1}.', half, laterOn);
+      return [joinSentences(scale, rarity, later), usualWork];
+    },
+  };
+}
+
+/** A burst or spree has the advice of the rule for its commands. */
+function guidanceFor(activity: Activity, context: AuditContext): Guidance | undefined {
+  const rule = context.rule(activity.verb === 'create' ? 'surge' : ruleOf(activity));
+  return rule && guidanceOf(rule);
 }
 
 /** Many acts on persistent keys or users within an hour. This needs no history. */
-export const bursts: Detector<More> = {
+export const bursts: Detector<ActionRow> = {
   rules: ['burst'],
   needs: ['whole log'],
   *find(context) {
@@ -116,7 +122,6 @@ export const bursts: Detector<More> = {
       }
     }
   },
-  ...words,
 };
 
 /** Numbers the key or user of each act. */
@@ -130,7 +135,7 @@ function* targetsOf(activity: Activity): Steps<Int32Array | undefined> {
 }
 
 /** Many occasions of harmful work within a few days. */
-export const sprees: Detector<More> = {
+export const sprees: Detector<ActionRow> = {
   rules: ['spree'],
   needs: ['whole log'],
   *find(context) {
@@ -165,11 +170,10 @@ export const sprees: Detector<More> = {
       }
     }
   },
-  ...words,
 };
 
 /** Work that is harmless in itself, but far more of it than the subject has ever done. */
-export const floods: Detector<More> = {
+export const floods: Detector<ActionRow> = {
   rules: ['flood', 'surge'],
   needs: ['whole log', ({ pastDays }) => pastDays * day],
   isCircumstantial: true,
@@ -198,7 +202,6 @@ export const floods: Detector<More> = {
       }
     }
   },
-  ...words,
 };
 
 function* beyondPast(

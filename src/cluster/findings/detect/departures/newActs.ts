@@ -1,110 +1,110 @@
 /** Finds work that is new for its subject, or too rare to be routine. */
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../../log/maps';
-import { describeActions, sendersOf } from '../../activity/actionWords';
+import { sendersOf } from '../../activity/actionWords';
 import type { Activity, Range } from '../../activity/activity';
 import { describeActs, formatActivity, formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { isOnOwnNewKeys, keyRules, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
-import { describeClause } from '../../activity/wording';
+import { describeClause, type Wording } from '../../activity/wording';
 import { formatTimes } from '../../phrases';
+import type { RuleId } from '../../rules/rule';
 import { day, daysOf, endOf, once, startOf } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { isAlwaysReported } from '../events/changesOfControl';
 import { isStrange } from '../events/strangeCommands';
 import { formatRarity } from './rarity';
 
-interface NewAct extends Detection<ActionRow> {
-  readonly activity: Activity;
-}
+type NewAct = Detection<ActionRow>;
 
 const rules = [...Object.values(keyRules), 'user-changed'] as const;
 
 /** The work on persistent keys and users, which is a finding even without any history. */
-function* workOf(context: AuditContext): Generator<Pick<NewAct, 'rule' | 'activity' | 'question'>> {
+function* workOf(context: AuditContext): Generator<readonly [RuleId, Activity]> {
   for (const activity of context.activities) {
     const rule = ruleOf(activity);
-    if (rule !== undefined && !isAlwaysReported(activity, context))
-      yield { rule, activity, question: 'new' };
+    if (rule !== undefined && !isAlwaysReported(activity, context)) yield [rule, activity];
   }
 }
 
-function measured(
-  activity: Activity,
-  range: Range,
-  context: AuditContext,
-): Pick<NewAct, 'rows' | 'measure'> {
+/** One occasion of an activity, as rare work. */
+function newAct(rule: RuleId, activity: Activity, range: Range, context: AuditContext): NewAct {
   const rows = activity.rows(range);
   const days = context.pastOf(activity.subject, startOf(rows));
-  return { rows, measure: { unit: 'commands', measured: rows.length, usual: 0, days } };
+  return {
+    rule,
+    activity,
+    question: 'new',
+    rows,
+    measure: { unit: 'commands', measured: rows.length, usual: 0, days },
+    describe: (own) => describeActs(activity, own),
+    why: (own) => formatRarity(activity, own.length, context),
+  };
 }
 
 /**
  * The first occasion of such work. That it later becomes routine lowers its level only if it began early
  * in the log.
  */
-export const firstOccasions: Detector<NewAct> = {
+export const firstOccasions: Detector<ActionRow> = {
   rules,
   needs: ['whole log'],
   *find(context) {
     const { occasionPause } = context.thresholds;
-    for (const work of workOf(context)) {
-      const { activity } = work;
-      const { verb } = activity;
+    for (const [rule, activity] of workOf(context)) {
       const isRoutine = context.isRoutine(activity);
       const [first] = activity.runs(occasionPause, undefined, isRoutine ? day : Infinity);
       if (first === undefined) continue;
-      const found = { ...work, ...measured(activity, first, context) };
-      if (!isRoutine) {
-        yield found;
-        continue;
-      }
-      const isOld = context.isEarly(activity.first);
-      const later = (): readonly ActionRow[] => {
-        const usual = context.usualOf(activity);
-        const from = usual.indexAt(endOf(found.rows) + 1);
-        return usual.rows({ from, to: usual.count });
-      };
-      yield {
-        ...found,
-        occasions: () => [...context.usualOf(activity).runs(occasionPause, undefined, day)].length,
-        laterRows: isOld || verb === 'create' ? undefined : once(later),
-        lowered: [isOld && 'from-the-start'],
-      };
+      const found = newAct(rule, activity, first, context);
+      yield isRoutine ? startOfRoutine(found, activity, context) : found;
     }
-  },
-  describe({ occasions, rows: own }, rows, context) {
-    const wording = describeActions(rows);
-    const since = (occasions?.() ?? 0) - 1;
-    if (since < 1 || startOf(rows) > endOf(own)) return wording;
-    const routine = mayBeOlder(own, context)
-      ? l10n.t('It is routine, and has happened {0} since.', formatTimes(since))
-      : l10n.t('It has become routine, and has happened {0} since.', formatTimes(since));
-    return { ...wording, sentence: `${wording.sentence} ${routine}` };
-  },
-  why({ activity, occasions, rows }, context) {
-    if (occasions === undefined) return formatRarity(activity, rows.length, context);
-    return l10n.t(
-      mayBeOlder(rows, context)
-        ? 'This routine may be older than the log: {0} {1}, {2}.'
-        : 'A routine begins here: {0} {1}, {2}.',
-      formatSubject(activity),
-      formatActivity(activity),
-      formatUsualRate(activity, context),
-    );
   },
 };
 
+function startOfRoutine(found: NewAct, activity: Activity, context: AuditContext): NewAct {
+  const { occasionPause } = context.thresholds;
+  const [isOld, end] = [context.isEarly(activity.first), endOf(found.rows)];
+  const occasions = (): number =>
+    [...context.usualOf(activity).runs(occasionPause, undefined, day)].length;
+  const later = (): readonly ActionRow[] => {
+    const usual = context.usualOf(activity);
+    return usual.rows({ from: usual.indexAt(end + 1), to: usual.count });
+  };
+  return {
+    ...found,
+    occasions,
+    laterRows: isOld || activity.verb === 'create' ? undefined : once(later),
+    lowered: [isOld && 'from-the-start'],
+    describe(rows) {
+      const wording = found.describe(rows);
+      const since = occasions() - 1;
+      if (since < 1 || startOf(rows) > end) return wording;
+      const routine = mayBeOlder(found.rows, context)
+        ? l10n.t('It is routine, and has happened {0} since.', formatTimes(since))
+        : l10n.t('It has become routine, and has happened {0} since.', formatTimes(since));
+      return { ...wording, sentence: `${wording.sentence} ${routine}` };
+    },
+    why: (rows) =>
+      l10n.t(
+        mayBeOlder(rows, context)
+          ? 'This routine may be older than the log: {0} {1}, {2}.'
+          : 'A routine begins here: {0} {1}, {2}.',
+        formatSubject(activity),
+        formatActivity(activity),
+        formatUsualRate(activity, context),
+      ),
+  };
+}
+
 /** The further occasions of such work, as long as it is not routine. */
-export const laterOccasions: Detector<NewAct> = {
+export const laterOccasions: Detector<ActionRow> = {
   rules,
   needs: ['whole log'],
   *find(context) {
     const { occasionPause, routineSpan, toldOccasions, burstKeys } = context.thresholds;
-    for (const work of workOf(context)) {
-      const { activity } = work;
+    for (const [rule, activity] of workOf(context)) {
       const { verb, times } = activity;
       if (context.isRoutine(activity)) continue;
       for (const run of activity.runs(routineSpan)) {
@@ -114,7 +114,7 @@ export const laterOccasions: Detector<NewAct> = {
         if (next !== undefined) occasions.push({ from: next.from, to: run.to });
         for (const [at, range] of occasions.entries()) {
           if (range.from === 0) continue;
-          const found = { ...work, ...measured(activity, range, context) };
+          const found = newAct(rule, activity, range, context);
           const before = occasions[at - 1];
           // A migration goes on for days, so only its first day keeps its level.
           const isSequel =
@@ -128,12 +128,10 @@ export const laterOccasions: Detector<NewAct> = {
       }
     }
   },
-  describe: (_, rows) => describeActions(rows),
-  why: ({ activity, rows }, context) => formatRarity(activity, rows.length, context),
 };
 
 /** Any other command that a subject with a steady past has never sent before. */
-export const newCommands: Detector<NewAct> = {
+export const newCommands: Detector<ActionRow> = {
   rules: ['unusual-command'],
   needs: ['whole log', ({ pastDays }) => pastDays * day],
   isCircumstantial: true,
@@ -155,30 +153,16 @@ export const newCommands: Detector<NewAct> = {
         (verb === 'run' && !isStrange(activity)) ||
         (object === 'session keys' && (verb === 'export' || verb === 'import'));
       if (!isAsked || (context.isEarly(activity.first) && context.isRegular(times))) continue;
-      yield {
-        rule: 'unusual-command',
-        activity,
-        question: 'new',
-        alsoExcusedBy: 'session-keys',
-        ...measured(activity, first, context),
-      };
-    }
-  },
-  describe: ({ activity }, rows) => describeActs(activity, rows),
-  why({ activity, measure }) {
-    const [days, who] = [measure?.days ?? 0, formatSubject(activity)];
-    return activity.verb === 'copy'
-      ? l10n.t(
-          'On {0} earlier days, the new keys of {1} stayed on one HSM, as session keys do. These remain until they are deleted.',
-          days,
-          who,
-        )
-      : l10n.t(
+      const found = newAct('unusual-command', activity, first, context);
+      const why = (): string =>
+        l10n.t(
           'On {0} earlier days of work, {1} never {2}.',
-          days,
-          who,
+          found.measure?.days ?? 0,
+          formatSubject(activity),
           formatActivity(activity, 'past'),
         );
+      yield { ...found, alsoExcusedBy: 'session-keys', why };
+    }
   },
 };
 
@@ -211,34 +195,36 @@ function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {
   const hadOthers = facts.membersAt(time - thresholds.pastDays * day).length > 1;
   if (days < thresholds.pastDays || !hadOthers || !isOnOwnNewKeys(rows, context)) return undefined;
   if (context.isEarly(time) && context.isRegular(copies.times.subarray(from))) return undefined;
-  const measure = {
-    unit: 'keys',
-    measured: rows.length,
-    usual: 0,
-    limit: thresholds.burstKeys,
-    days,
-  } as const;
-  return { rule: 'unusual-command', activity: copies, question: 'new', rows, measure };
+  return {
+    ...newAct('unusual-command', copies, first, context),
+    measure: { unit: 'keys', measured: rows.length, usual: 0, limit: thresholds.burstKeys, days },
+    why: () =>
+      l10n.t(
+        'On {0} earlier days, the new keys of {1} stayed on one HSM, as session keys do. These remain until they are deleted.',
+        days,
+        formatSubject(copies),
+      ),
+  };
 }
 
 /** A subject's first work with session keys. */
-export const sessionKeys: Detector<Detection<ActionRow>> = {
+export const sessionKeys: Detector<ActionRow> = {
   rules: ['session-keys'],
   needs: ['whole log'],
   *find(context) {
     const all = context.history.activities.filter(({ object }) => object === 'session keys');
     const subjectOf = ({ knownBy, subject }: Activity): unknown =>
       knownBy === 'connection' || context.subjectOf(subject);
+    const describe = (rows: readonly ActionRow[]): Wording =>
+      describeClause(
+        sendersOf(rows),
+        mayBeOlder(rows, context)
+          ? l10n.t('worked with session keys')
+          : l10n.t('began to work with session keys'),
+      );
     for (const [first] of groupedBy(all, subjectOf).values())
-      yield { rule: 'session-keys', question: 'new', rows: [first.rowAt(0)] };
+      yield { rule: 'session-keys', question: 'new', rows: [first.rowAt(0)], describe };
   },
-  describe: (_, rows, context) =>
-    describeClause(
-      sendersOf(rows),
-      mayBeOlder(rows, context)
-        ? l10n.t('worked with session keys')
-        : l10n.t('began to work with session keys'),
-    ),
 };
 
 /** Whether work that the log first shows in these acts may have begun before the log. */

@@ -11,7 +11,7 @@ import { describeClause, type IncidentStep, type Wording } from '../../activity/
 import { formatLength } from '../../phrases';
 import type { Thresholds } from '../../rules/rule';
 import { day, dayOf, distinct, eachInSteps, firstOfEach, hour, startOf, week } from '../../series';
-import type { Detection, Detector } from '../detector';
+import type { Detector } from '../detector';
 
 /** The UTC hour of the day. */
 function hourOf(time: number): number {
@@ -127,7 +127,7 @@ export function* adminLogins({ activities }: AuditContext): Steps<Activity | und
   return first && (yield* Activity.merged([first, ...rest], undefined));
 }
 
-export const unusualHours: Detector<Detection<LoginRow> & { readonly activity: Activity }> = {
+export const unusualHours: Detector<LoginRow> = {
   rules: ['unusual-login'],
   needs: ['whole log', ({ hourDays }) => hourDays * day],
   isCircumstantial: true,
@@ -146,30 +146,32 @@ export const unusualHours: Detector<Detection<LoginRow> & { readonly activity: A
           repeatKey: activity,
           rows,
           measure,
+          describe: describeLogins,
+          why: (own) =>
+            l10n.t(
+              'On {0} earlier days, {1} never logged in within {2} of {3} UTC.',
+              days,
+              activity.subject === undefined ? l10n.t('the admins') : formatSubject(activity),
+              formatLength(Math.ceil(context.thresholds.unusualHours / hour) * hour),
+              formatUtc(startOf(own)).slice(11, 16),
+            ),
         };
       }
     }
   },
-  describe(_, rows) {
-    const wordingOf = (own: readonly LoginRow[]): Wording =>
-      describeClause(
-        formatUsers(distinct(own.map(({ user }) => user)), false),
-        l10n.t('logged in at an unusual hour'),
-      );
-    const firsts = firstOfEach(rows, ({ user }) => user);
-    if (firsts.length === 1) return wordingOf(rows);
-    const steps = firsts.map((one): IncidentStep => {
-      const { time, events, event, sure } = one;
-      return { time, events, event, sure, sentence: wordingOf([one]).sentence };
-    });
-    return { ...wordingOf(rows), steps };
-  },
-  why: ({ activity, rows, measure }, { thresholds }) =>
-    l10n.t(
-      'On {0} earlier days, {1} never logged in within {2} of {3} UTC.',
-      measure?.days ?? 0,
-      activity.subject === undefined ? l10n.t('the admins') : formatSubject(activity),
-      formatLength(Math.ceil(thresholds.unusualHours / hour) * hour),
-      formatUtc(startOf(rows)).slice(11, 16),
-    ),
 };
+
+function describeLogins(rows: readonly LoginRow[]): Wording {
+  const wordingOf = (own: readonly LoginRow[]): Wording =>
+    describeClause(
+      formatUsers(distinct(own.map(({ user }) => user)), false),
+      l10n.t('logged in at an unusual hour'),
+    );
+  const firsts = firstOfEach(rows, ({ user }) => user);
+  if (firsts.length === 1) return wordingOf(rows);
+  const steps = firsts.map((one): IncidentStep => {
+    const { time, events, event, sure } = one;
+    return { time, events, event, sure, sentence: wordingOf([one]).sentence };
+  });
+  return { ...wordingOf(rows), steps };
+}

@@ -16,15 +16,9 @@ import { dayOf, eachInSteps, startOf, timesOf } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { newValuesOf, type NewValue } from './newValues';
 
-interface Odd extends Detection<ActionRow> {
-  readonly activity: Activity;
-  readonly trait: 'wrapping key' | 'key' | 'age';
-  readonly newValue?: NewValue;
-  /** The wrapping key of each export of the activity. */
-  readonly values?: Int32Array;
-}
+type Odd = Detection<ActionRow>;
 
-export const outOfPattern: Detector<Odd> = {
+export const outOfPattern: Detector<ActionRow> = {
   rules: [...Object.values(keyRules).filter((id) => id !== keyRules.create), 'unusual-command'],
   needs: ['whole log'],
   *find(context) {
@@ -37,51 +31,25 @@ export const outOfPattern: Detector<Odd> = {
       yield* olderKeys(activity, context);
     }
   },
-  describe: ({ activity }, rows) => describeActs(activity, rows),
-  why({ activity, trait, newValue, measure, values, rows }) {
-    const usual = newValue?.usual().map((index) => activity.rowAt(index)) ?? [];
-    const earlier = formatInteger(newValue?.earlier ?? 0);
-    if (trait === 'age')
-      return l10n.t(
-        'The key was at least {0} old. None of the earlier keys in this routine was older than {1}.',
-        formatLength(measure?.measured ?? 0),
-        formatLength(measure?.usual ?? 0),
-      );
-    if (trait === 'key')
-      return l10n.t(
-        'The earlier commands of this routine, {0} in all, were only on {1}.',
-        earlier,
-        formatKeys(usual.flatMap(({ labelledKeys }) => labelledKeys)),
-      );
-    if (newValue?.pause !== undefined)
-      return l10n.t('This wrapping key had not been used for {0}.', formatLength(newValue.pause));
-    const before = values?.subarray(0, newValue?.earlier) ?? [];
-    const named = before.filter((value) => value !== none && value !== unnamed).length;
-    if (named === 0)
-      return l10n.t('The log names no wrapping key for the earlier exports, {0} in all.', earlier);
-    const share =
-      named === before.length
-        ? l10n.t('All {0} earlier exports', earlier)
-        : l10n.t('The {0} earlier exports whose wrapping key the log shows', formatInteger(named));
-    const keys = usual.flatMap(({ labelledWrappingKey }) => labelledWrappingKey ?? []);
-    const past =
-      typeof activity.subject === 'object'
-        ? l10n.t('{0} were wrapped in another way.', share)
-        : l10n.t('{0} were wrapped with {1}.', share, formatKeys(keys));
-    if (rows[0]?.wrappingKey !== undefined) return past;
-    return `${l10n.t('The log does not show its wrapping key, so another mechanism or key may have been used.')} ${past}`;
-  },
 };
 
-function oddOf(activity: Activity, trait: Odd['trait'], newValue: NewValue): Odd {
-  const { indexes, pause, days } = newValue;
+function oddOf(activity: Activity, rows: readonly ActionRow[]): Odd {
   return {
-    activity,
-    trait,
-    newValue,
     rule: ruleOf(activity) ?? 'unusual-command',
+    activity,
+    question: 'new',
+    rows,
+    describe: (own) => describeActs(activity, own),
+  };
+}
+
+function usesOf(activity: Activity, { indexes, pause, days }: NewValue): Odd {
+  return {
+    ...oddOf(
+      activity,
+      indexes.map((index) => activity.rowAt(index)),
+    ),
     question: pause === undefined ? 'new' : 'back',
-    rows: indexes.map((index) => activity.rowAt(index)),
     measure: { unit: 'commands', measured: indexes.length, usual: 0, days },
   };
 }
@@ -133,7 +101,7 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
     const isRotation = isOnSessionKeys
       ? values[first] === unnamed || isJustGenerated(first, thresholds.routineSpan)
       : newValue.isAdopted && adopted++ > 0;
-    const odd = oddOf(activity, 'wrapping key', newValue);
+    const odd = usesOf(activity, newValue);
     // An application with several keys of its own uses some of them seldom.
     const isFew =
       isOnSessionKeys &&
@@ -142,8 +110,39 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
         ({ wrappingKey = 0, time }) =>
           record.keys.withHandleAt(wrappingKey, time)?.origin !== 'imported',
       );
-    yield { ...odd, values, lowered: [isRotation ? 'rotation' : isFew && 'few'] };
+    yield {
+      ...odd,
+      lowered: [isRotation ? 'rotation' : isFew && 'few'],
+      why: (rows) => formatUsualWrapping(activity, newValue, values, rows),
+    };
   }
+}
+
+/** @param values the wrapping key of each export of the activity */
+function formatUsualWrapping(
+  activity: Activity,
+  newValue: NewValue,
+  values: Int32Array,
+  rows: readonly ActionRow[],
+): string {
+  if (newValue.pause !== undefined)
+    return l10n.t('This wrapping key had not been used for {0}.', formatLength(newValue.pause));
+  const earlier = formatInteger(newValue.earlier);
+  const before = values.subarray(0, newValue.earlier);
+  const named = before.filter((value) => value !== none && value !== unnamed).length;
+  if (named === 0)
+    return l10n.t('The log names no wrapping key for the earlier exports, {0} in all.', earlier);
+  const share =
+    named === before.length
+      ? l10n.t('All {0} earlier exports', earlier)
+      : l10n.t('The {0} earlier exports whose wrapping key the log shows', formatInteger(named));
+  const keys = newValue.usual().flatMap((at) => activity.rowAt(at).labelledWrappingKey ?? []);
+  const past =
+    typeof activity.subject === 'object'
+      ? l10n.t('{0} were wrapped in another way.', share)
+      : l10n.t('{0} were wrapped with {1}.', share, formatKeys(keys));
+  if (rows[0]?.wrappingKey !== undefined) return past;
+  return `${l10n.t('The log does not show its wrapping key, so another mechanism or key may have been used.')} ${past}`;
 }
 
 /** Commands on another key than the few that the routine always works on. */
@@ -154,7 +153,13 @@ function* otherKeys(activity: Activity, context: AuditContext): Search<Odd> {
   for (const newValue of found) {
     if (newValue.pause !== undefined) continue;
     const isRotation = newValue.isAdopted && adopted++ > 0;
-    yield { ...oddOf(activity, 'key', newValue), lowered: [isRotation && 'rotation'] };
+    const why = (): string =>
+      l10n.t(
+        'The earlier commands of this routine, {0} in all, were only on {1}.',
+        formatInteger(newValue.earlier),
+        formatKeys(newValue.usual().flatMap((at) => activity.rowAt(at).labelledKeys)),
+      );
+    yield { ...usesOf(activity, newValue), lowered: [isRotation && 'rotation'], why };
   }
 }
 
@@ -189,13 +194,16 @@ function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
   const odd = [...measures.keys()];
   const isUsual = context.isRegular(timesOf(odd));
   for (const rows of context.occasionsOf(odd).slice(0, isUsual ? 1 : Infinity)) {
+    const measure = rows[0] && measures.get(rows[0]);
     yield {
-      activity,
-      rows,
-      trait: 'age',
-      question: 'new',
-      rule: ruleOf(activity) ?? 'unusual-command',
-      measure: rows[0] && measures.get(rows[0]),
+      ...oddOf(activity, rows),
+      measure,
+      why: () =>
+        l10n.t(
+          'The key was at least {0} old. None of the earlier keys in this routine was older than {1}.',
+          formatLength(measure?.measured ?? 0),
+          formatLength(measure?.usual ?? 0),
+        ),
       lowered: [isUsual && context.isEarly(startOf(rows)) && 'from-the-start'],
     };
   }

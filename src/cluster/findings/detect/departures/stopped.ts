@@ -6,13 +6,12 @@ import type { Activity } from '../../activity/activity';
 import { commandIn, doerOf, formatActivity } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
-import { describeClause } from '../../activity/wording';
-import { formatLength, formatTimes } from '../../phrases';
+import { describeClause, type Wording } from '../../activity/wording';
+import { formatLength, formatTimes, joinSentences } from '../../phrases';
 import { day, daysOf, distinct, eachInSteps } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
 import { refusalSeries } from '../events/refusals';
-import type { Measure } from '../finding';
 import {
   deletionOf,
   isExplained,
@@ -23,17 +22,6 @@ import {
 } from './quietTimes';
 import { shortestSpan } from './surges';
 import { overdueAfter, usualWork, type Stretch } from './usualWork';
-
-interface Silence extends Detection {
-  readonly activity: Activity;
-  readonly stretch: Stretch;
-  readonly isOpen: boolean;
-  readonly measure: Measure;
-  /** The length of the periods that it was compared with, in µs. */
-  readonly compared?: number | undefined;
-  /** Whether it is about being logged in, and not about logging in. */
-  readonly isAbsence?: boolean;
-}
 
 /** A pause that may be a silence. */
 interface Pause extends Stretch {
@@ -46,7 +34,7 @@ interface Pause extends Stretch {
 /** Nothing is failing if another account does the work. */
 const handedOver = { lowered: ['handover'], isOngoing: false } as const;
 
-export const stopped: Detector<Silence> = {
+export const stopped: Detector = {
   rules: ['routine-stopped'],
   needs: ['whole log', 'separate HSMs', ({ pastDays }) => pastDays * day],
   isCircumstantial: true,
@@ -60,70 +48,58 @@ export const stopped: Detector<Silence> = {
       if (activity.verb === 'login') yield* absencesOf(activity, context);
     }
   },
-  describe({ activity, stretch, isOpen, isAbsence, began = stretch.from }, _rows, context) {
-    const { from, to } = stretch;
-    const [who, length] = [doerOf(activity), formatLength(to - from)];
-    if (isAbsence === true) {
-      const wording = describeClause(
-        who,
-        isOpen
-          ? l10n.t('has not been logged in for {0}', length)
-          : l10n.t('was not logged in for {0}', length),
-      );
-      const sentence = l10n.t('{0}, after its last connection ended.', wording.headline);
-      if (!areAllCutOff(stretch, context)) return { ...wording, sentence };
-      const did = isOpen
-        ? l10n.t('have lost their connections')
-        : l10n.t('lost their connections for {0}', length);
-      return { ...describeClause({ phrase: l10n.t('all clients') }, did), sentence, isOfAll: true };
-    }
-    const what = formatActivity(activity, 'gerund', commandIn(activity));
-    const wording = describeClause(
-      who,
-      isOpen ? l10n.t('has stopped {0}', what) : l10n.t('stopped {0} for {1}', what, length),
-    );
-    const when =
-      began === from
-        ? l10n.t('This was the last time')
-        : l10n.t('It was due at about this time, {0} after the last', formatLength(began - from));
-    const refused = refusalsIn(stretch, activity, context);
-    const sentences = [
-      wording.sentence,
-      isOpen ? l10n.t('{0}, and the pause has lasted {1}.', when, length) : `${when}.`,
-      refused > 0 && l10n.t('Its login was refused {0} in that time.', formatTimes(refused)),
-    ];
-    return { ...wording, sentence: sentences.filter(Boolean).join(' ') };
-  },
-  guidance: ({ isAbsence, stretch }, context) =>
-    isAbsence === true && areAllCutOff(stretch, context)
-      ? {
-          advice: l10n.t(
-            'Check CloudTrail for changes to the cluster’s security groups, network ACLs and routes at that time.',
-          ),
-          isOutage: true,
-        }
-      : undefined,
-  why({ activity, measure: { usual = 0, days = 0 }, compared, isAbsence, stretch }, context) {
-    if (isAbsence === true)
-      return usual === 0
-        ? l10n.t('In the {0} days before, it was always logged in.', days)
-        : l10n.t(
-            'In the {0} days before, it was never away for more than {1}.',
-            days,
-            formatLength(usual),
-          );
-    if (compared === undefined)
-      return l10n.t(
-        'Its rate until then was {0}.',
-        formatUsualRate(activity, context, stretch.from + 1),
-      );
-    return l10n.t(
-      'In a comparable period of {0}, it usually did so {1}.',
-      formatLength(compared),
-      formatTimes(usual),
-    );
-  },
 };
+
+/** @param due when the next act was due, Unix µs */
+function describeSilence(
+  activity: Activity,
+  pause: Pause,
+  due: number,
+  context: AuditContext,
+): Wording {
+  const { from, to } = pause;
+  const [isOpen, length] = [to >= context.horizon, formatLength(to - from)];
+  const what = formatActivity(activity, 'gerund', commandIn(activity));
+  const wording = describeClause(
+    doerOf(activity),
+    isOpen ? l10n.t('has stopped {0}', what) : l10n.t('stopped {0} for {1}', what, length),
+  );
+  const when =
+    due === from
+      ? l10n.t('This was the last time')
+      : l10n.t('It was due at about this time, {0} after the last', formatLength(due - from));
+  const refused = refusalsIn(pause, activity, context);
+  const sentence = joinSentences(
+    wording.sentence,
+    isOpen ? l10n.t('{0}, and the pause has lasted {1}.', when, length) : `${when}.`,
+    refused > 0 && l10n.t('Its login was refused {0} in that time.', formatTimes(refused)),
+  );
+  return { ...wording, sentence };
+}
+
+function describeAbsence(logins: Activity, pause: Pause, context: AuditContext): Wording {
+  const [isOpen, length] = [pause.to >= context.horizon, formatLength(pause.to - pause.from)];
+  const wording = describeClause(
+    doerOf(logins),
+    isOpen
+      ? l10n.t('has not been logged in for {0}', length)
+      : l10n.t('was not logged in for {0}', length),
+  );
+  const sentence = l10n.t('{0}, after its last connection ended.', wording.headline);
+  if (!areAllCutOff(pause, context)) return { ...wording, sentence };
+  const did = isOpen
+    ? l10n.t('have lost their connections')
+    : l10n.t('lost their connections for {0}', length);
+  const advice = l10n.t(
+    'Check CloudTrail for changes to the cluster’s security groups, network ACLs and routes at that time.',
+  );
+  return {
+    ...describeClause({ phrase: l10n.t('all clients') }, did),
+    sentence,
+    isOfAll: true,
+    guidance: { advice, isOutage: true },
+  };
+}
 
 /** Whether several connections ended as a silence began, and no crypto user was logged in or at work during it. */
 function areAllCutOff(
@@ -152,10 +128,11 @@ function refusalsIn({ from, to }: Stretch, { user }: Activity, context: AuditCon
 
 function silenceOf(
   activity: Activity,
-  { from, to, index }: Pause,
+  pause: Pause,
   due: number,
   context: AuditContext,
-): Omit<Silence, 'measure'> {
+): Detection {
+  const { from, to, index } = pause;
   const { facts, horizon, thresholds } = context;
   const { verb, user } = activity;
   const isOpen = to >= horizon;
@@ -182,16 +159,15 @@ function silenceOf(
     },
     alsoExcusedBy: undefined,
     rows: [row],
-    stretch: { from, to },
     began: due,
     repeatKey: activity,
     size: to - from,
-    isOpen,
     isOngoing: isOpen && horizon <= limit && deletionOf(activity, from, context) === Infinity,
+    describe: () => describeSilence(activity, pause, due, context),
   };
 }
 
-function* silencesOf(activity: Activity, context: AuditContext): Search<Silence> {
+function* silencesOf(activity: Activity, context: AuditContext): Search<Detection> {
   const { thresholds, horizon } = context;
   const { stopLength, stopCount, stopMargin, stopRuns, ongoingLimit, overdueCount } = thresholds;
   const { times } = activity;
@@ -244,13 +220,20 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Silence>
       yield {
         ...silenceOf(activity, pause, usual.due, context),
         measure,
-        compared: usual.length,
+        why: () =>
+          l10n.t(
+            'In a comparable period of {0}, it usually did so {1}.',
+            formatLength(usual.length),
+            formatTimes(usual.count),
+          ),
         lowered: [isHoliday && 'holiday'],
         ...(isHandover(activity, pause, context) && handedOver),
       };
     } else {
       const measure = { unit: 'µs', measured: length, usual: pause.longest } as const;
-      yield { ...silenceOf(activity, pause, pause.from, context), measure };
+      const why = (): string =>
+        l10n.t('Its rate until then was {0}.', formatUsualRate(activity, context, pause.from + 1));
+      yield { ...silenceOf(activity, pause, pause.from, context), measure, why };
     }
   }
 }
@@ -287,7 +270,7 @@ function* pausesOf(times: Float64Array, horizon: number, least: number): Steps<r
 }
 
 /** The times in which an account that is always logged in somewhere was not. */
-function* absencesOf(logins: Activity, context: AuditContext): Search<Silence> {
+function* absencesOf(logins: Activity, context: AuditContext): Search<Detection> {
   const { facts, thresholds, horizon } = context;
   const { occasionPause, longLoginFactor, pastDays } = thresholds;
   const { times } = logins;
@@ -312,16 +295,19 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Silence> {
       continue;
     if (deletionOf(logins, from, context) <= to || isExplained(logins, pause, [], context))
       continue;
-    const measure = {
-      unit: 'µs',
-      measured: to - from,
-      usual: pause.longest,
-      days: Math.floor((from - logins.first) / day),
-    } as const;
+    const days = Math.floor((from - logins.first) / day);
     yield {
       ...silenceOf(logins, pause, from, context),
-      measure,
-      isAbsence: true,
+      measure: { unit: 'µs', measured: to - from, usual: pause.longest, days },
+      describe: () => describeAbsence(logins, pause, context),
+      why: () =>
+        pause.longest === 0
+          ? l10n.t('In the {0} days before, it was always logged in.', days)
+          : l10n.t(
+              'In the {0} days before, it was never away for more than {1}.',
+              days,
+              formatLength(pause.longest),
+            ),
       ...(isHandover(logins, pause, context) && handedOver),
     };
   }

@@ -2,22 +2,15 @@
 import * as l10n from '@vscode/l10n';
 import { formatUtc } from '../../../../log/time/moments';
 import { copyDelay } from '../../../record/tables/copies';
-import type { Change } from '../../../record/tables/presence';
 import { formatSenders, sendersOf } from '../../activity/actionWords';
 import { ActionRow } from '../../activity/tables/actionTable';
 import type { LoginRow } from '../../activity/tables/loginTable';
-import { describeClause, formatDoer } from '../../activity/wording';
+import { describeClause, formatDoer, type Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../phrases';
 import { distinct } from '../../series';
-import type { Detection, Detector } from '../detector';
+import type { Detector } from '../detector';
 
-interface ShortLife extends Detection<ActionRow> {
-  readonly name: string;
-  readonly creation: ActionRow;
-  readonly deletion: ActionRow;
-}
-
-export const shortLivedUsers: Detector<ShortLife> = {
+export const shortLivedUsers: Detector<ActionRow> = {
   rules: ['short-lived-user'],
   needs: [],
   *find(context) {
@@ -32,48 +25,45 @@ export const shortLivedUsers: Detector<ShortLife> = {
       const subject = context.subjectOf(name);
       yield {
         rule: 'short-lived-user',
-        name,
-        creation,
-        deletion,
         rows: [deletion],
         evidence: [creation],
         began: made.time,
         measure: { unit: 'µs', measured, limit: thresholds.shortLife },
         repeatKey: typeof subject === 'object' ? subject : (creation.sender ?? ''),
         lowered: [context.isSetUp(ended.time) && 'set-up'],
+        describe: () => describeLife(name, creation, deletion),
+        why: () =>
+          l10n.t(
+            '{0} was deleted {1} later. A temporary account can hide who did something.',
+            formatName(name),
+            formatLength(measured),
+          ),
       };
     }
   },
-  describe({ name, creation, deletion }) {
-    const [user, life] = [formatName(name), formatLength(deletion.time - creation.time)];
-    const [creator, deleter] = [formatDoer(sendersOf([creation]), true), formatSenders([deletion])];
-    return {
-      ...describeClause(user, l10n.t('existed for only {0}', life)),
-      sentence:
-        creation.sender !== undefined && creation.sender === deletion.sender
-          ? l10n.t('{0} created {1} and deleted it {2} later.', creator, user, life)
-          : l10n.t('{0} created {1}, and {2} deleted it {3} later.', creator, user, deleter, life),
-      events: distinct([...creation.events, ...deletion.events]),
-      steps: [creation, deletion].map(({ time, sentence, events, event, sure }) => ({
-        time,
-        sentence,
-        events,
-        event,
-        sure,
-      })),
-    };
-  },
-  why: ({ name, creation, deletion }) =>
-    l10n.t(
-      '{0} was deleted {1} later. A temporary account can hide who did something.',
-      formatName(name),
-      formatLength(deletion.time - creation.time),
-    ),
 };
 
-export const deletedUserLogins: Detector<
-  Detection<LoginRow> & { readonly login: LoginRow; readonly ended: Change }
-> = {
+function describeLife(name: string, creation: ActionRow, deletion: ActionRow): Wording {
+  const [user, life] = [formatName(name), formatLength(deletion.time - creation.time)];
+  const [creator, deleter] = [formatDoer(sendersOf([creation]), true), formatSenders([deletion])];
+  return {
+    ...describeClause(user, l10n.t('existed for only {0}', life)),
+    sentence:
+      creation.sender !== undefined && creation.sender === deletion.sender
+        ? l10n.t('{0} created {1} and deleted it {2} later.', creator, user, life)
+        : l10n.t('{0} created {1}, and {2} deleted it {3} later.', creator, user, deleter, life),
+    events: distinct([...creation.events, ...deletion.events]),
+    steps: [creation, deletion].map(({ time, sentence, events, event, sure }) => ({
+      time,
+      sentence,
+      events,
+      event,
+      sure,
+    })),
+  };
+}
+
+export const deletedUserLogins: Detector<LoginRow> = {
   rules: ['deleted-user-login'],
   needs: ['separate HSMs', 'whole log'],
   *find({ facts, history }) {
@@ -87,22 +77,27 @@ export const deletedUserLogins: Detector<
         if (ended === undefined || ended.time < facts.wholeSince) continue;
         while ((creations[next] ?? Infinity) < ended.time) next++;
         const login = logins.loginAfter(ended.time + copyDelay);
-        if (login !== undefined && login.time + copyDelay < (creations[next] ?? Infinity))
-          yield { rule: 'deleted-user-login', rows: [login], login, ended };
+        if (login === undefined || login.time + copyDelay >= (creations[next] ?? Infinity))
+          continue;
+        const did = l10n.t(
+          'logged in {0} after it was deleted',
+          formatLength(login.time - ended.time),
+        );
+        yield {
+          rule: 'deleted-user-login',
+          rows: [login],
+          describe: () => ({
+            ...describeClause(formatName(user), did),
+            events: [ended.event, login.event],
+          }),
+          why: () =>
+            l10n.t(
+              'The user was deleted at {0} UTC, and no event created it again.',
+              formatUtc(ended.time),
+            ),
+        };
       }
       yield;
     }
   },
-  describe: ({ login: { user, time, event }, ended }) => ({
-    ...describeClause(
-      formatName(user),
-      l10n.t('logged in {0} after it was deleted', formatLength(time - ended.time)),
-    ),
-    events: [ended.event, event],
-  }),
-  why: ({ ended }) =>
-    l10n.t(
-      'The user was deleted at {0} UTC, and no event created it again.',
-      formatUtc(ended.time),
-    ),
 };

@@ -4,10 +4,10 @@ import type { AuditContext } from '../../activity/auditContext';
 import { ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatRarity } from '../departures/rarity';
-import type { Detection, Detector } from '../detector';
+import type { Detector } from '../detector';
 
 /** Changes to admins and to the quorum are findings however regular they are. */
-export const changesOfControl: Detector<Detection<ActionRow> & { readonly activity: Activity }> = {
+export const changesOfControl: Detector<ActionRow> = {
   rules: ['admin-changed', 'quorum-changed', 'user-changed'],
   needs: [],
   *find(context) {
@@ -15,11 +15,15 @@ export const changesOfControl: Detector<Detection<ActionRow> & { readonly activi
       const rule = ruleOf(activity);
       if (rule === undefined || !isAlwaysReported(activity, context)) continue;
       for (const range of activity.runs(context.thresholds.occasionPause))
-        yield { rule, activity, rows: activity.rows(range) };
+        yield {
+          rule,
+          activity,
+          rows: activity.rows(range),
+          describe: describeActions,
+          why: (rows) => formatRarity(activity, rows.length, context),
+        };
     }
   },
-  describe: (_, rows) => describeActions(rows),
-  why: ({ activity, rows }, context) => formatRarity(activity, rows.length, context),
 };
 
 /**

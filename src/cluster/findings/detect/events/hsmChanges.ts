@@ -1,24 +1,17 @@
 /** Finds what happens to the HSMs themselves. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
-import type { ClusterCall } from '../../../names/clusterCalls';
 import type { Hsm, Turn } from '../../../record/tables/hsms';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
-import { describeClause } from '../../activity/wording';
-import { formatLength, formatName, formatTimes } from '../../phrases';
+import { describeClause, type Wording } from '../../activity/wording';
+import { formatLength, formatName, formatTimes, joinSentences } from '../../phrases';
 import { byTime, day, endOf, lengthOf } from '../../series';
 import { formatCaller } from '../calls/callWords';
-import type { Detection, Detector } from '../detector';
-import type { Measure } from '../finding';
+import type { Detector } from '../detector';
 import { absence } from './missing';
 
 export type TurnRow = FactRow & { readonly turn: Turn };
-
-interface Turns extends Detection<TurnRow> {
-  readonly hsm: string;
-  readonly isJoining?: boolean;
-}
 
 function turnRow(turn: Turn, { name: hsm }: Hsm, last = turn.time): TurnRow {
   const { time, place, before } = turn;
@@ -36,7 +29,7 @@ export function turnsOf(hsm: Hsm, what: Turn['what'], { to }: RecordFacts): Turn
   return turns.sort(byTime).map((turn) => turnRow(turn, hsm));
 }
 
-export const hsmTurns: Detector<Turns> = {
+export const hsmTurns: Detector<TurnRow> = {
   rules: ['hsm-restarted', 'hsm-restored'],
   needs: ['separate HSMs'],
   isCircumstantial: true,
@@ -46,7 +39,8 @@ export const hsmTurns: Detector<Turns> = {
     for (const hsm of facts.record.hsms) {
       const isCut = !facts.isPart && facts.lacksBeginning(hsm);
       const isJoining = ({ time }: Pick<Turn, 'time'>): boolean => time - hsm.first < occasionPause;
-      const about = { hsm: hsm.name, joins: 'hsm', repeatKey: hsm.name } as const;
+      const name = formatName(hsm.name);
+      const about = { joins: 'hsm', repeatKey: hsm.name } as const;
       for (const rows of context.occasionsOf(turnsOf(hsm, 'restart', facts)))
         yield {
           ...about,
@@ -55,51 +49,43 @@ export const hsmTurns: Detector<Turns> = {
           cause: { key: 'restart', until: endOf(rows) + thresholds.startPeriod },
           mergeKey: `restarts ${hsm.name}`,
           lowered: [!isCut && rows.every(isJoining) && 'new-hsm'],
+          describe: (own) => describeTurns(name, l10n.t('restarted'), own),
         };
       const restores = turnsOf(hsm, 'restore', facts).filter(({ time }) => !context.isSetUp(time));
       for (const rows of context.occasionsOf(restores)) {
-        if (!rows.every(isJoining)) yield { ...about, rule: 'hsm-restored', rows };
+        if (!rows.every(isJoining))
+          yield {
+            ...about,
+            rule: 'hsm-restored',
+            rows,
+            describe: (own) => describeTurns(name, l10n.t('was restored from a backup'), own),
+          };
         // All new HSMs are one habit.
         else
           yield {
-            hsm: hsm.name,
             rule: 'hsm-restored',
             rows,
-            isJoining: true,
             repeatKey: '',
             lowered: ['new-hsm'],
+            describe: () =>
+              describeClause(name, l10n.t('joined the cluster, restored from a backup')),
+            why: () => l10n.t('Every new HSM starts from a backup of the cluster.'),
           };
       }
     }
   },
-  describe({ rule, hsm, isJoining }, rows) {
-    const name = formatName(hsm);
-    if (isJoining === true)
-      return describeClause(name, l10n.t('joined the cluster, restored from a backup'));
-    const did =
-      rule === 'hsm-restarted' ? l10n.t('restarted') : l10n.t('was restored from a backup');
-    const [count, length] = [formatTimes(rows.length), formatLength(lengthOf(rows))];
-    return describeClause(
-      name,
-      rows.length === 1 ? did : l10n.t('{0} {1} in {2}', did, count, length),
-    );
-  },
-  why: ({ isJoining }) =>
-    isJoining === true ? l10n.t('Every new HSM starts from a backup of the cluster.') : undefined,
 };
 
-interface Shortage extends Detection<TurnRow> {
-  readonly hsm: string;
-  /** How many HSMs were left, and the most that the cluster had at once before. */
-  readonly measure: Measure;
-  /** In µs. */
-  readonly size: number;
-  readonly isOpen: boolean;
-  readonly deletion: ClusterCall | undefined;
+function describeTurns(hsm: string, did: string, rows: readonly TurnRow[]): Wording {
+  const [count, length] = [formatTimes(rows.length), formatLength(lengthOf(rows))];
+  return describeClause(
+    hsm,
+    rows.length === 1 ? did : l10n.t('{0} {1} in {2}', did, count, length),
+  );
 }
 
 /** The times with no HSM, with one for longer than a replacement takes, or with fewer than usual for a day. */
-export const fewHsms: Detector<Shortage> = {
+export const fewHsms: Detector<TurnRow> = {
   rules: ['few-hsms'],
   needs: ['whole log', 'named HSMs', 'two HSMs', 'all HSMs'],
   isCircumstantial: true,
@@ -125,48 +111,57 @@ export const fewHsms: Detector<Shortage> = {
         continue;
       const members = facts.membersAt(turn.time - thresholds.occasionPause);
       const involved = { hsms: [...members, hsm].map(({ name }) => name) };
+      const measure = { unit: 'HSMs', measured: left, usual: most } as const;
       yield {
         rule: 'few-hsms',
         rows: [{ ...turnRow(turn, hsm, until), involved }],
         joins: 'hsm',
         repeatKey: '',
-        hsm: hsm.name,
         size,
-        deletion: facts.record.names.calls?.on(hsm, 'DeleteHsm'),
-        measure: { unit: 'HSMs', measured: left, usual: most },
-        isOpen: next === undefined,
+        measure,
         // A cluster that is emptied every night is not failing until it stays empty for longer.
         isOngoing: next === undefined && left === 0 && size >= longest,
         lowered: [left > 0 && 'some-left'],
+        describe: () => describeShortage(hsm, measure.measured, next && size, facts),
+        why: () => formatRisk(measure.measured, measure.usual),
       };
       if (left === 0) longest = Math.max(longest, size);
     }
   },
-  describe({ hsm, measure: { measured: left }, size, isOpen, deletion }) {
-    const amount =
-      [l10n.t('no HSM'), l10n.t('only one HSM')][left] ?? l10n.t('only {0} HSMs', left);
-    const wording = describeClause(
-      { phrase: l10n.t('the cluster') },
-      isOpen
-        ? l10n.t('has {0} left', amount)
-        : l10n.t('had {0} for {1}', amount, formatLength(size)),
-    );
-    const { headline } = wording;
-    const sentence =
-      deletion === undefined
-        ? l10n.t('{0}, after {1} ended.', headline, formatName(hsm))
-        : l10n.t('{0}, after {1} deleted {2}.', headline, formatCaller(deletion), formatName(hsm));
-    return { ...wording, sentence };
-  },
-  why: ({ measure: { measured: left, usual: most = 0 } }) =>
-    [
-      most > 1 && l10n.t('Before that, the logs show {0} HSMs at once.', formatInteger(most)),
-      left === 0 && l10n.t('Without an HSM, no key can be used.'),
-      left === 1 && l10n.t('With only one, a single failure stops all work.'),
-    ]
-      .filter(Boolean)
-      .join(' '),
 };
+
+/**
+ * @param hsm the one that ended
+ * @param length in µs; undefined if the shortage still lasts
+ */
+function describeShortage(
+  hsm: Hsm,
+  left: number,
+  length: number | undefined,
+  { record }: RecordFacts,
+): Wording {
+  const amount = [l10n.t('no HSM'), l10n.t('only one HSM')][left] ?? l10n.t('only {0} HSMs', left);
+  const wording = describeClause(
+    { phrase: l10n.t('the cluster') },
+    length === undefined
+      ? l10n.t('has {0} left', amount)
+      : l10n.t('had {0} for {1}', amount, formatLength(length)),
+  );
+  const [name, deletion] = [formatName(hsm.name), record.names.calls?.on(hsm, 'DeleteHsm')];
+  const sentence =
+    deletion === undefined
+      ? l10n.t('{0}, after {1} ended.', wording.headline, name)
+      : l10n.t('{0}, after {1} deleted {2}.', wording.headline, formatCaller(deletion), name);
+  return { ...wording, sentence };
+}
+
+function formatRisk(left: number, most: number): string {
+  return joinSentences(
+    most > 1 && l10n.t('Before that, the logs show {0} HSMs at once.', formatInteger(most)),
+    left === 0 && l10n.t('Without an HSM, no key can be used.'),
+    left === 1 && l10n.t('With only one, a single failure stops all work.'),
+  );
+}
 
 /** When each HSM joined, and when it ended. One whose first events have expired was always there. */
 function changesOf(facts: RecordFacts): readonly { hsm: Hsm; time: number; turn?: Turn }[] {

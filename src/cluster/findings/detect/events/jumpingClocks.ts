@@ -4,13 +4,13 @@
  * other HSMs cannot tell it from a schedule that repeats.
  */
 import * as l10n from '@vscode/l10n';
-import { describeClause } from '../../activity/wording';
+import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName, formatTimes } from '../../phrases';
 import { lengthOf } from '../../series';
-import type { Detection, Detector } from '../detector';
+import type { Detector } from '../detector';
 import { turnsOf, type TurnRow } from './hsmChanges';
 
-export const jumpingClocks: Detector<Detection<TurnRow> & { readonly hsm: string }> = {
+export const jumpingClocks: Detector<TurnRow> = {
   rules: ['clock-jumped'],
   needs: ['separate HSMs'],
   isCircumstantial: true,
@@ -23,23 +23,24 @@ export const jumpingClocks: Detector<Detection<TurnRow> & { readonly hsm: string
         yield {
           rule: 'clock-jumped',
           rows,
-          hsm: hsm.name,
           joins: 'hsm',
           repeatKey: hsm.name,
           size,
           measure: { unit: 'µs', measured: size, limit: thresholds.clockJump },
+          describe: (own) => describeSetbacks(hsm.name, own),
         };
       }
     }
   },
-  describe({ hsm }, rows) {
-    const clock = { phrase: l10n.t('the clock of {0}', formatName(hsm)) };
-    const size = formatLength(largest(rows));
-    if (rows.length === 1) return describeClause(clock, l10n.t('went back by {0}', size));
-    const [count, length] = [formatTimes(rows.length), formatLength(lengthOf(rows))];
-    return describeClause(clock, l10n.t('went back by up to {0}, {1} in {2}', size, count, length));
-  },
 };
+
+function describeSetbacks(hsm: string, rows: readonly TurnRow[]): Wording {
+  const clock = { phrase: l10n.t('the clock of {0}', formatName(hsm)) };
+  const size = formatLength(largest(rows));
+  if (rows.length === 1) return describeClause(clock, l10n.t('went back by {0}', size));
+  const [count, length] = [formatTimes(rows.length), formatLength(lengthOf(rows))];
+  return describeClause(clock, l10n.t('went back by up to {0}, {1} in {2}', size, count, length));
+}
 
 /** How far the time went back at most, in µs. */
 function largest(rows: readonly TurnRow[]): number {

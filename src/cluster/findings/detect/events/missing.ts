@@ -8,7 +8,7 @@ import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
 import { formatLength, formatNames } from '../../phrases';
 import { byTime, distinct, endOf, lengthOf, type Timed } from '../../series';
-import type { Detection, Detector } from '../detector';
+import type { Detector } from '../detector';
 
 interface Absence extends Required<Timed> {
   readonly hsm?: string;
@@ -30,7 +30,7 @@ export function absence(
 
 type GapRow = FactRow & { readonly gap: Gap };
 
-export const gapsInLogs: Detector<Detection<GapRow>> = {
+export const gapsInLogs: Detector<GapRow> = {
   rules: ['events-missing'],
   needs: ['whole log', 'separate HSMs'],
   *find(context) {
@@ -62,18 +62,15 @@ export const gapsInLogs: Detector<Detection<GapRow>> = {
           joins: 'hsm',
           cause: { key: 'gap', until: endOf(rows) },
           mergeKey: 'gaps',
+          describe: describeGaps,
         };
       }
     }
   },
-  describe: (_, rows) =>
-    describeGaps(
-      rows.map(({ gap }) => gap),
-      lengthOf(rows),
-    ),
 };
 
-function describeGaps(gaps: readonly Gap[], length: number): Wording {
+function describeGaps(rows: readonly GapRow[]): Wording {
+  const gaps = rows.map(({ gap }) => gap);
   const count = missingEvents(gaps);
   const hsms = distinct(gaps.map(({ hsm }) => hsm));
   const logs =
@@ -91,6 +88,6 @@ function describeGaps(gaps: readonly Gap[], length: number): Wording {
       : l10n.t('{0} gaps', formatInteger(gaps.length));
   return {
     headline,
-    sentence: l10n.t('{0} ({1}), within {2}.', headline, where, formatLength(length)),
+    sentence: l10n.t('{0} ({1}), within {2}.', headline, where, formatLength(lengthOf(rows))),
   };
 }

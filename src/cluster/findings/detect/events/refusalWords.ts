@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
+import type { Change } from '../../../record/tables/presence';
 import { formatUsers } from '../../activity/actionWords';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
@@ -102,6 +103,29 @@ export function formatAbsence(rows: readonly Refusal[], facts: RecordFacts): str
     );
   const isUnknown = facts.isWhole && facts.usersNamed(user).length === 0;
   return isUnknown ? l10n.t('The cluster has never had a user of this name.') : undefined;
+}
+
+/** Who changed the password before some refusals, and when. */
+export function formatChange(
+  change: Change | undefined,
+  refusals: readonly Refusal[],
+  { record }: RecordFacts,
+): string | undefined {
+  return (
+    change &&
+    l10n.t(
+      '{0} changed the password {1} before the first refusal.',
+      formatSender(record.actor(change.event).name),
+      formatLength(startOf(refusals) - change.time),
+    )
+  );
+}
+
+/** @param login the first after the refusals */
+export function formatOutcome(refusals: readonly Refusal[], login: LoginRow | undefined): string {
+  return login === undefined
+    ? l10n.t('It has not logged in since.')
+    : l10n.t('A login succeeded {0} after the last.', formatLength(login.time - endOf(refusals)));
 }
 
 /** @param isOver whether the refusals were an outage that has ended */

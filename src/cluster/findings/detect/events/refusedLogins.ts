@@ -1,13 +1,14 @@
 /** Finds guessed, outdated and sprayed passwords. */
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../../log/maps';
-import type { Steps } from '../../../../log/slices';
+import { atOnce, type Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
-import { formatLength, formatName, formatSender, formatTimes } from '../../phrases';
+import { formatLength, formatName, formatTimes, joinSentences } from '../../phrases';
+import type { RuleId } from '../../rules/rule';
 import { byTime, endOf, lengthOf, runsOf, startOf } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { changeBefore, isOutage, linksOf } from './refusalCauses';
@@ -16,19 +17,13 @@ import {
   describeRefusals,
   describeSpray,
   formatAbsence,
+  formatChange,
+  formatOutcome,
   refusalGuidance,
 } from './refusalWords';
 import { refusalSeries, type Refusal, type Series } from './refusals';
 
-interface Refusals extends Detection<Refusal | LoginRow> {
-  readonly refusals: readonly Refusal[];
-  /** The change of the password that may explain them. */
-  readonly change?: Change | undefined;
-  /** The login that followed. */
-  readonly login?: LoginRow | undefined;
-  /** Whether the password was changed between the refusals and that login. */
-  readonly wasReset?: boolean;
-}
+type Refusals = Detection<Refusal | LoginRow>;
 
 /** The refused logins by cause. Each series has one: an old password, a spray, or else a guess. */
 interface Causes {
@@ -57,73 +52,12 @@ export function* causesOf(context: AuditContext): Steps<Causes> {
   return { found, unreported: fresh.map((own) => own.filter((one) => !reported.has(one))), total };
 }
 
-export const refusedLogins: Detector<Refusals & { readonly total: number }> = {
+export const refusedLogins: Detector<Refusal | LoginRow> = {
   rules: ['old-password', 'password-spray', 'login-after-failures', 'refused-logins'],
   needs: [],
   *find(context) {
-    const { found, total } = yield* context.shared(causesOf);
-    for (const one of found)
-      yield { ...one, ...linksOf(one.rule, one.refusals, context, one.change), total };
+    yield* (yield* context.shared(causesOf)).found;
   },
-  describe({ rule, refusals, login }, some, { facts }) {
-    if (rule === 'login-after-failures' && login !== undefined)
-      return describeLogin(login, refusals, facts);
-    const rows = some as readonly Refusal[];
-    if (rule === 'password-spray') return describeSpray(rows, facts);
-    const plain = describeRefusals(rows, facts);
-    if (rule !== 'old-password' && login === undefined) return plain;
-    const outcome =
-      login === undefined
-        ? l10n.t('It has not logged in since.')
-        : l10n.t(
-            'A login succeeded {0} after the last.',
-            formatLength(login.time - (refusals.at(-1)?.time ?? 0)),
-          );
-    const sentence = `${plain.sentence} ${outcome}`;
-    if (rule !== 'old-password') return { ...plain, sentence };
-    const [user, times] = [formatName(rows[0]?.user ?? ''), formatTimes(rows.length)];
-    return {
-      ...describeClause(user, l10n.t('was refused {0} after a password change', times)),
-      didAfterChange: l10n.t('was refused {0}', times),
-      sentence,
-    };
-  },
-  why({ rule, refusals, change, wasReset, total }, context) {
-    const [own, length] = [formatInteger(refusals.length), formatLength(context.length)];
-    const share =
-      refusals.length === total
-        ? l10n.t('These {0} are the only refused logins in {1}.', own, length)
-        : l10n.t(
-            'These are {0} of the {1} refused logins in {2}.',
-            own,
-            formatInteger(total),
-            length,
-          );
-    const changed =
-      change &&
-      l10n.t(
-        '{0} changed the password {1} before the first refusal.',
-        formatSender(context.facts.record.actor(change.event).name),
-        formatLength(startOf(refusals) - change.time),
-      );
-    const reset = wasReset === true && l10n.t('The password was changed before that login.');
-    const absent = formatAbsence(refusals, context.facts);
-    const logins =
-      rule === 'login-after-failures'
-        ? context.history.logins.get(refusals[0]?.user ?? '')
-        : undefined;
-    const count = logins?.between(startOf(refusals), endOf(refusals)) ?? 0;
-    const between = count > 0 && l10n.t('It also logged in {0} between them.', formatTimes(count));
-    return (
-      rule === 'old-password' ? [absent, changed, share] : [absent, share, between, changed, reset]
-    )
-      .filter(Boolean)
-      .join(' ');
-  },
-  guidance: ({ rule, refusals, login, isOngoing }, { facts }) =>
-    rule === 'login-after-failures'
-      ? undefined
-      : refusalGuidance(refusals, facts, login !== undefined && isOngoing !== true),
 };
 
 export function claim(series: readonly Series[], reported: Set<Series>): readonly Refusal[] {
@@ -131,25 +65,45 @@ export function claim(series: readonly Series[], reported: Set<Series>): readonl
   return series.flatMap(({ rows }) => rows).sort(byTime);
 }
 
+/** @param change the change of the password that may explain the refusals */
 function failingOf(
+  rule: RuleId,
   refusals: readonly Refusal[],
   limit: number,
-): Pick<Refusals, 'rows' | 'refusals' | 'question' | 'measure' | 'size'> {
+  context: AuditContext,
+  change?: Change,
+): Omit<Detection<Refusal>, 'describe'> {
   const size = refusals.length;
   return {
+    ...linksOf(rule, refusals, context, change),
+    rule,
     rows: refusals,
-    refusals,
     size,
     question: 'failing',
     measure: { unit: 'logins', measured: size, limit },
+    why: () =>
+      joinSentences(
+        formatAbsence(refusals, context.facts),
+        formatShare(refusals, context),
+        formatChange(change, refusals, context.facts),
+      ),
   };
+}
+
+function formatShare({ length: count }: readonly Refusal[], context: AuditContext): string {
+  const { total } = atOnce(context.shared(causesOf));
+  const [own, length] = [formatInteger(count), formatLength(context.length)];
+  return count === total
+    ? l10n.t('These {0} are the only refused logins in {1}.', own, length)
+    : l10n.t('These are {0} of the {1} refused logins in {2}.', own, formatInteger(total), length);
 }
 
 function oldPasswords(
   all: readonly Series[],
   reported: Set<Series>,
   context: AuditContext,
-): readonly Refusals[] {
+): readonly Detection<Refusal>[] {
+  const { facts } = context;
   const {
     oldPasswordWindow,
     refusalsBeforeLogin,
@@ -169,7 +123,7 @@ function oldPasswords(
     else if (change !== undefined && one.time - change.time <= oldPasswordWindow)
       outages.push({ change, series: [one] });
   }
-  return outages.flatMap(({ change, series }): Refusals | [] => {
+  return outages.flatMap(({ change, series }): Detection<Refusal> | [] => {
     const rows = claim(series, reported);
     const last = series.at(-1);
     if (last === undefined || rows.length < refusalsBeforeLogin) return [];
@@ -183,14 +137,26 @@ function oldPasswords(
       rows.length >= manyFailures * (isDown ? 1 : 2) ||
       lengthOf(rows) > occasionPause;
     return {
-      ...failingOf(rows, refusalsBeforeLogin),
-      rule: 'old-password',
-      change,
-      login,
+      ...failingOf('old-password', rows, refusalsBeforeLogin, context, change),
       isOngoing,
       repeatKey: user,
       alsoExcusedBy: 'login-after-failures',
       lowered: isOngoing ? [] : ['over', !isLoss && 'few'],
+      describe: (own) => ({
+        ...describeClause(
+          formatName(user),
+          l10n.t('was refused {0} after a password change', formatTimes(own.length)),
+        ),
+        didAfterChange: l10n.t('was refused {0}', formatTimes(own.length)),
+        sentence: `${describeRefusals(own, facts).sentence} ${formatOutcome(rows, login)}`,
+        guidance: refusalGuidance(rows, facts, login !== undefined && !isOngoing),
+      }),
+      why: () =>
+        joinSentences(
+          formatAbsence(rows, facts),
+          formatChange(change, rows, facts),
+          formatShare(rows, context),
+        ),
     };
   });
 }
@@ -199,7 +165,7 @@ function sprays(
   all: readonly Series[],
   reported: Set<Series>,
   context: AuditContext,
-): readonly Refusals[] {
+): readonly Detection<Refusal>[] {
   const { sprayNames, sprayPause, occasionPause } = context.thresholds;
   if (context.rule('password-spray') === undefined) return [];
   // The continuous refusals of one client must not link unrelated typing mistakes into a spray.
@@ -211,16 +177,20 @@ function sprays(
       last: runsOf(one.rows, sprayPause, occasionPause)[0]?.at(-1)?.time,
     }))
     .sort(byTime);
-  return runsOf(spans, sprayPause).flatMap((run): Refusals | [] => {
+  return runsOf(spans, sprayPause).flatMap((run): Detection<Refusal> | [] => {
     const series = run.map(({ one }) => one);
     const measured = new Set(series.map(({ user }) => user)).size;
     if (measured < sprayNames) return [];
+    const rows = claim(series, reported);
     return {
-      ...failingOf(claim(series, reported), sprayNames),
-      rule: 'password-spray',
+      ...failingOf('password-spray', rows, sprayNames, context),
       repeatKey: '',
       isOngoing: series.some((one) => one.isOngoing),
       measure: { unit: 'users', measured, limit: sprayNames },
+      describe: (own) => ({
+        ...describeSpray(own, context.facts),
+        guidance: refusalGuidance(rows, context.facts),
+      }),
     };
   });
 }
@@ -234,45 +204,61 @@ function guesses(
   reported: Set<Series>,
   context: AuditContext,
 ): readonly Refusals[] {
-  const { refusalsBeforeLogin: least, refusalsWithoutLogin } = context.thresholds;
+  const { facts, history, thresholds } = context;
+  const { refusalsBeforeLogin: least, refusalsWithoutLogin } = thresholds;
   const { rows, isOngoing, user, time } = series;
   if (rows.length < Math.min(least, refusalsWithoutLogin)) return [];
   const isSprayed = reported.has(series);
   const latest = changeBefore(user, time, context);
-  const isUnused =
-    latest && (context.history.logins.get(user)?.loginAfter(latest.time)?.time ?? Infinity) > time;
+  const logins = history.logins.get(user);
+  const isUnused = latest && (logins?.loginAfter(latest.time)?.time ?? Infinity) > time;
   const change = isUnused === true ? latest : undefined;
   const found: Refusals[] = [];
   const isDown = isOutage(series, context) && context.rule('refused-logins') !== undefined;
   const { login, refusals = [] } = loginAfter(series, context) ?? {};
   if (login !== undefined && !isDown && context.rule('login-after-failures') !== undefined) {
+    const between = logins?.between(startOf(refusals), endOf(refusals)) ?? 0;
+    const wasReset = (changeBefore(user, login.time, context)?.time ?? -Infinity) > time;
     found.push({
-      ...failingOf(refusals, least),
-      rule: 'login-after-failures',
+      ...failingOf('login-after-failures', refusals, least, context, change),
       rows: [login],
       evidence: refusals,
       began: startOf(refusals),
-      login,
-      change,
       repeatKey: user,
-      wasReset: (changeBefore(user, login.time, context)?.time ?? -Infinity) > time,
       // People mistype, so each further refusal raises the level.
       lowered: [refusals.length === least && 'few', refusals.length === least + 1 && 'several'],
+      describe: () => describeLogin(login, refusals, facts),
+      why: () =>
+        joinSentences(
+          formatAbsence(refusals, facts),
+          formatShare(refusals, context),
+          between > 0 && l10n.t('It also logged in {0} between them.', formatTimes(between)),
+          formatChange(change, refusals, facts),
+          wasReset && l10n.t('The password was changed before that login.'),
+        ),
     });
     if (refusals.length > least) reported.add(series);
   }
   const isBack = endsInLogin(series, context);
   if (!isSprayed && (isDown || !isBack) && rows.length >= refusalsWithoutLogin) {
-    const failing = failingOf(claim([series], reported), refusalsWithoutLogin);
+    reported.add(series);
     found.push({
-      ...failing,
-      rule: 'refused-logins',
+      ...failingOf('refused-logins', rows, refusalsWithoutLogin, context, change),
       aliases: isDown && login ? [{ rule: 'login-after-failures', time: login.time }] : undefined,
-      login: isBack ? series.nextLogin : undefined,
-      change,
       isOngoing,
       repeatKey: user,
       alsoExcusedBy: 'login-after-failures',
+      describe(own: readonly Refusal[]) {
+        const wording = describeRefusals(own, facts);
+        return {
+          ...wording,
+          sentence: joinSentences(
+            wording.sentence,
+            isBack && formatOutcome(rows, series.nextLogin),
+          ),
+          guidance: refusalGuidance(rows, facts, isBack && !isOngoing),
+        };
+      },
     });
   }
   return found;

@@ -7,6 +7,7 @@ import { copyDelay } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
 import type { FactRow } from '../../activity/tables/factRow';
+import type { Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../phrases';
 import { byTime, day, isMost, lengthOf, startOf, visitInSteps } from '../../series';
 import type { Detection, Detector } from '../detector';
@@ -19,46 +20,42 @@ interface Silence extends Detection<SilenceRow> {
   readonly hsm: string;
   /** Whether it lasts until the end of the period. */
   readonly isOpen: boolean;
-  /** An HSM that joined soon after such a silence began. */
-  readonly successor: Hsm | undefined;
 }
 
-const words: Pick<Detector<Silence>, 'describe' | 'why'> = {
-  describe({ hsm, isOpen, successor }, rows) {
-    const [name, length] = [formatName(hsm), formatLength(lengthOf(rows))];
-    const headline = isOpen
-      ? l10n.t('{0} has been silent for {1}', name, length)
-      : l10n.t('{0} was silent for {1}', name, length);
-    const sentence = l10n.t('{0}, while the other HSMs kept logging.', headline);
-    if (successor === undefined) return { headline, sentence };
-    const later = formatLength(successor.first - startOf(rows.slice(-1)));
-    const joined = l10n.t(
-      '{0} joined {1} after its last event, and may have replaced it.',
-      formatName(successor.name),
-      later,
-    );
-    return { headline, sentence: `${sentence} ${joined}` };
-  },
-  why: ({ measure }) =>
-    l10n.t(
-      'The other HSMs logged {0} logins in that time, and no end marker says that this one was deleted.',
-      formatInteger(measure?.measured ?? 0),
-    ),
-};
+/** @param successor an HSM that joined soon after a silence began that still lasts */
+function describeSilence(
+  hsm: string,
+  rows: readonly SilenceRow[],
+  isOpen: boolean,
+  successor: Hsm | undefined,
+): Wording {
+  const [name, length] = [formatName(hsm), formatLength(lengthOf(rows))];
+  const headline = isOpen
+    ? l10n.t('{0} has been silent for {1}', name, length)
+    : l10n.t('{0} was silent for {1}', name, length);
+  const sentence = l10n.t('{0}, while the other HSMs kept logging.', headline);
+  if (successor === undefined) return { headline, sentence };
+  const later = formatLength(successor.first - startOf(rows.slice(-1)));
+  const joined = l10n.t(
+    '{0} joined {1} after its last event, and may have replaced it.',
+    formatName(successor.name),
+    later,
+  );
+  return { headline, sentence: `${sentence} ${joined}` };
+}
 
 /** Clients log in to every HSM, so the logins on the others show what a silent one has missed. */
-export const silentHsms: Detector<Silence> = {
+export const silentHsms: Detector<SilenceRow> = {
   rules: ['hsm-silent'],
   needs: ['named HSMs', 'two HSMs'],
   *find(context) {
     for (const one of yield* context.shared(silencesOf)) if (!one.isOpen) yield one;
   },
-  ...words,
 };
 
 /** A silence at the end looks the same as a log that is not loaded, so this needs the whole log. */
-export const stillSilentHsms: Detector<Silence> = {
-  ...silentHsms,
+export const stillSilentHsms: Detector<SilenceRow> = {
+  rules: ['hsm-silent'],
   needs: ['named HSMs', 'two HSMs', 'whole log'],
   *find(context) {
     for (const one of yield* context.shared(silencesOf)) if (one.isOpen) yield one;
@@ -128,8 +125,13 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
         measure: { unit: 'logins', measured, limit: thresholds.silenceLogins },
         size: lengthOf(own),
         isOpen,
-        successor,
         isOngoing: isOpen && successor === undefined,
+        describe: (some) => describeSilence(hsm, some, isOpen, successor),
+        why: () =>
+          l10n.t(
+            'The other HSMs logged {0} logins in that time, and no end marker says that this one was deleted.',
+            formatInteger(measured),
+          ),
       });
     }
     yield;

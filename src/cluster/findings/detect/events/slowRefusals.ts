@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import type { AuditContext } from '../../activity/auditContext';
-import { formatLength } from '../../phrases';
-import { byTime, distinct, startOf, timesOf, type Timed } from '../../series';
+import { formatLength, joinSentences } from '../../phrases';
+import { byTime, startOf, timesOf, type Timed } from '../../series';
 import { measureOf, surgesOf, type Surge } from '../departures/surges';
 import type { Detection, Detector } from '../detector';
 import { linksOf } from './refusalCauses';
@@ -11,7 +11,7 @@ import { isStillGoing, type Refusal, type Series } from './refusals';
 import { causesOf, claim, endsInLogin } from './refusedLogins';
 
 /** Finds a few guesses every few hours, at one name or at many, which stay below the threshold for one series. */
-export const slowRefusals: Detector<Detection<Refusal>> = {
+export const slowRefusals: Detector<Refusal> = {
   rules: ['password-spray', 'refused-logins'],
   needs: ['whole log'],
   *find(context) {
@@ -27,8 +27,7 @@ export const slowRefusals: Detector<Detection<Refusal>> = {
       const users = Int32Array.from(failed, ({ user }) => numbers.get(user) ?? -1);
       for (const surge of yield* slowSurges(failed, users, sprayNames, context)) {
         const rows = claim(failed.slice(surge.from, surge.to), reported);
-        const measure = measureOf(surge, 'users');
-        yield { rule: 'password-spray', question: 'more', rows, measure, lowered: ['several'] };
+        yield { ...slowOf('password-spray', rows, surge, context), lowered: ['several'] };
       }
     }
     for (const own of unreported) {
@@ -38,31 +37,38 @@ export const slowRefusals: Detector<Detection<Refusal>> = {
         const rows = all.slice(surge.from, surge.to);
         const hasSucceeded = logins?.loginAfter(startOf(rows)) !== undefined;
         yield {
+          ...slowOf('refused-logins', rows, surge, context),
           ...linksOf('refused-logins', rows, context),
           // They are too spread out to coincide with those of another admin.
           cause: undefined,
-          rule: 'refused-logins',
-          question: 'more',
-          rows,
-          measure: measureOf(surge, 'logins'),
           isOngoing: !hasSucceeded && isStillGoing(rows, false, context),
           alsoExcusedBy: 'login-after-failures',
         };
       }
     }
   },
-  describe: (_, rows, { facts }) => describeSpray(rows, facts),
-  why({ rule, rows, measure: { measured = 0, usual = 0 } = {} }, { facts, thresholds }) {
-    const length = formatLength(thresholds.spreeWindow);
-    const sentence =
-      rule === 'password-spray'
-        ? 'That is {0} names within {1}. The usual peak is {2}.'
-        : 'That is {0} refusals within {1}. Its usual peak is {2}.';
-    const amount = l10n.t(sentence, measured, length, usual);
-    return distinct([formatAbsence(rows, facts), amount]).join(' ');
-  },
-  guidance: ({ rows }, { facts }) => refusalGuidance(rows, facts),
 };
+
+function slowOf(
+  rule: 'password-spray' | 'refused-logins',
+  rows: readonly Refusal[],
+  surge: Surge,
+  { facts, thresholds }: AuditContext,
+): Detection<Refusal> {
+  const [unit, sentence] =
+    rule === 'password-spray'
+      ? (['users', 'That is {0} names within {1}. The usual peak is {2}.'] as const)
+      : (['logins', 'That is {0} refusals within {1}. Its usual peak is {2}.'] as const);
+  const amount = l10n.t(sentence, surge.size, formatLength(thresholds.spreeWindow), surge.peak);
+  return {
+    rule,
+    question: 'more',
+    rows,
+    measure: measureOf(surge, unit),
+    describe: (own) => ({ ...describeSpray(own, facts), guidance: refusalGuidance(rows, facts) }),
+    why: (own) => joinSentences(formatAbsence(own, facts), amount),
+  };
+}
 
 /** Ignores surges that began early in the log and then became routine. */
 function* slowSurges(

@@ -15,10 +15,6 @@ import { day, daysOf, once } from '../../series';
 import { extractionTimes, isNear } from '../assumptions/measures';
 import type { Detection, Detector } from '../detector';
 
-interface Strange extends Detection<ActionRow> {
-  readonly activity: Activity;
-}
-
 /** Whether one of the detectors in this file covers an activity. */
 export function isStrange({ verb, detail, isOfUnknownCommand }: Activity): boolean {
   return isOfUnknownCommand || (verb === 'run' && isInsertion(detail));
@@ -29,11 +25,22 @@ function isInsertion(opcode: string | undefined): boolean {
 }
 
 /** Medium when it is new for its sender, and low as a routine. */
-function* occasionsOf(rule: RuleId, activity: Activity, context: AuditContext): Generator<Strange> {
+function* occasionsOf(
+  rule: RuleId,
+  activity: Activity,
+  context: AuditContext,
+): Generator<Detection<ActionRow>> {
   const isRoutine = context.isRoutine(activity);
   const [first, ...later] = activity.runs(context.thresholds.occasionPause, undefined, day);
   if (first === undefined) return;
-  const found = { rule, activity, question: 'new', alsoExcusedBy: 'unusual-command' } as const;
+  const describe = (rows: readonly ActionRow[]): Wording => describeActs(activity, rows);
+  const found = {
+    rule,
+    activity,
+    question: 'new',
+    alsoExcusedBy: 'unusual-command',
+    describe,
+  } as const;
   const isOld = isRoutine && context.isEarly(activity.first);
   const rest = (): readonly ActionRow[] => activity.rows({ from: first.to, to: activity.count });
   yield {
@@ -53,18 +60,17 @@ function* occasionsOf(rule: RuleId, activity: Activity, context: AuditContext): 
 }
 
 /** AWS publishes no opcode for changes to mTLS or MFA, for example. */
-export const unknownCommands: Detector<Strange> = {
+export const unknownCommands: Detector<ActionRow> = {
   rules: ['unknown-command'],
   needs: [],
   *find(context) {
     for (const activity of context.activities)
       if (activity.isOfUnknownCommand) yield* occasionsOf('unknown-command', activity, context);
   },
-  describe: ({ activity }, rows) => describeActs(activity, rows),
 };
 
 /** Finds inserted keys that no HSM in the logs had extracted. */
-export const insertedKeys: Detector<Strange> = {
+export const insertedKeys: Detector<ActionRow> = {
   rules: ['key-inserted'],
   needs: ['whole log', 'named HSMs'],
   *find(context) {
@@ -102,19 +108,25 @@ export const insertedKeys: Detector<Strange> = {
             (by === undefined || by === facts.senders.of(keyDeletion)),
         );
         const causedBy = isRepair ? rows[0]?.keyDeletion : undefined;
-        yield { ...found, causedBy, lowered: [...lowered, isCopy && 'unseen-hsm'] };
+        yield {
+          ...found,
+          causedBy,
+          lowered: [...lowered, isCopy && 'unseen-hsm'],
+          describe: (own) => describeInsertions(own, isRepair),
+        };
       }
     }
   },
-  describe({ causedBy }, rows) {
-    const keys = rows.flatMap(({ labelledKeys }) => labelledKeys);
-    const wording = (isShort: boolean): Wording =>
-      describeClause(
-        sendersOf(rows),
-        causedBy === undefined
-          ? l10n.t('inserted {0} from outside these HSMs', formatKeys(keys, isShort))
-          : l10n.t('inserted {0} again, from outside these HSMs', formatKeys(keys, isShort)),
-      );
-    return { ...wording(true), sentence: wording(false).sentence };
-  },
 };
+
+function describeInsertions(rows: readonly ActionRow[], isRepair: boolean): Wording {
+  const keys = rows.flatMap(({ labelledKeys }) => labelledKeys);
+  const wording = (isShort: boolean): Wording =>
+    describeClause(
+      sendersOf(rows),
+      isRepair
+        ? l10n.t('inserted {0} again, from outside these HSMs', formatKeys(keys, isShort))
+        : l10n.t('inserted {0} from outside these HSMs', formatKeys(keys, isShort)),
+    );
+  return { ...wording(true), sentence: wording(false).sentence };
+}

@@ -5,7 +5,7 @@ import { formatInteger } from '../../../../log/text/quantities';
 import type { KeyStore } from '../../../names/keyStore';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Wording } from '../../activity/wording';
-import { formatSome } from '../../phrases';
+import { formatSome, joinSentences } from '../../phrases';
 import { dayOf } from '../../series';
 import type { Member, ObservationGroup, Observed } from '../observations';
 
@@ -31,18 +31,16 @@ export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeySto
     groupedBy(members, ({ time }) => dayOf(time)).values(),
     (own): ObservationGroup => ({ rule, members: own, sure: 'recorded', describe }),
   );
-  const reasons = [
-    isAmbiguous
-      ? l10n.t('The CloudTrail events are of several clusters, and the logs do not name theirs.')
-      : [],
-    listing.lookUp?.unread ?? [],
-    listing.lookUp !== undefined && Math.max(from, record.first) < listing.lookUp.from
-      ? l10n.t(
-          'CloudTrail’s event history has only the last 90 days. For older events, add the files of a trail.',
-        )
-      : [],
-  ].flat();
-  const notTested = [{ rule, reason: reasons.join(' ') }];
+  const reason = joinSentences(
+    isAmbiguous &&
+      l10n.t('The CloudTrail events are of several clusters, and the logs do not name theirs.'),
+    listing.lookUp?.unread,
+    Math.max(from, record.first) < (listing.lookUp?.from ?? -Infinity) &&
+      l10n.t(
+        'CloudTrail’s event history has only the last 90 days. For older events, add the files of a trail.',
+      ),
+  );
+  const notTested = [{ rule, reason }];
   // For a CloudTrail file, the notes on the input already say this.
   const notes =
     listing.lookUp === undefined || calls.length === 0

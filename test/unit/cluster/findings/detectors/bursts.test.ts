@@ -91,7 +91,7 @@ describe('the finding for a burst', () => {
       }),
     );
     assert.match(why, /^That is 3 users within 1 hour\./);
-    assert.equal(measure.unit, 'users');
+    assert.equal(measure!.unit, 'users');
   });
 
   it('counts commands instead of keys if one of them names no key', () => {

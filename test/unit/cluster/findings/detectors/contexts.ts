@@ -2,7 +2,6 @@
 import type { AuditContext } from '../../../../../src/cluster/findings/activity/auditContext';
 import { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
 import { readContext } from '../../../../../src/cluster/findings/activity/subjects';
-import type { Detection, Detector } from '../../../../../src/cluster/findings/detect/detector';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import type { RecordLog } from '../../../../../src/cluster/record/recordLog';
@@ -25,18 +24,6 @@ export function contextOn(logs: readonly RecordLog[], scope: Scope = {}): AuditC
   const record = new ClusterRecord(logs, undefined, listings);
   const facts = atOnce(RecordFacts.read(record, from, to, isPart));
   return atOnce(readContext(facts, readRules(JSON.stringify(rules)), readAt));
-}
-
-/** What a detector finds, each with its words. */
-export function worded<Found extends Detection>(detector: Detector<Found>, context: AuditContext) {
-  return [...detector.find(context)]
-    .filter((one) => one !== undefined)
-    .map((one) => ({
-      ...one,
-      ...detector.describe(one, one.rows, context),
-      why: detector.why?.(one, context),
-      advice: detector.guidance?.(one, context)?.advice,
-    }));
 }
 
 /** A second of a scripted log, in Unix µs. */

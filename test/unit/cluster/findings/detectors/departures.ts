@@ -8,7 +8,8 @@ import {
 import { AuditContext } from '../../../../../src/cluster/findings/activity/auditContext';
 import { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
 import { readContext } from '../../../../../src/cluster/findings/activity/subjects';
-import type { Detection, Detector } from '../../../../../src/cluster/findings/detect/detector';
+import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
+import type { Detector } from '../../../../../src/cluster/findings/detect/detector';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { hour } from '../../../../../src/cluster/findings/series';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
@@ -33,26 +34,22 @@ export function outcomes<const Value>(
 }
 
 /** What a detector finds, with all that it says about it. */
-export function worded<Found extends Detection>(
-  detector: Detector<Found>,
+export function worded<Row extends FactRow>(
+  detector: Detector<Row>,
   given: Scenario | AuditContext,
 ) {
   const context = given instanceof AuditContext ? given : contextOf(given);
   return [...detector.find(context)]
     .filter((one) => one !== undefined)
-    .map((one) => ({
-      ...one,
-      ...detector.describe(one, one.rows, context),
-      ...detector.guidance?.(one, context),
-      why: [detector.why?.(one, context)].flat().filter(Boolean).join(' '),
-    }));
+    .map((one) => {
+      const wording = one.describe(one.rows);
+      const why = [one.why?.(one.rows)].flat().filter(Boolean).join(' ');
+      return { ...one, ...wording, ...wording.guidance, why };
+    });
 }
 
 /** Like `worded`, for a scenario with exactly one detection. */
-export function only<Found extends Detection>(
-  detector: Detector<Found>,
-  given: Scenario | AuditContext,
-) {
+export function only<Row extends FactRow>(detector: Detector<Row>, given: Scenario | AuditContext) {
   const all = worded(detector, given);
   assert.equal(all.length, 1, `Found ${all.length}: ${all.map((one) => one.headline).join('; ')}`);
   return all[0]!;

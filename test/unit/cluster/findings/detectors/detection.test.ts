@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { runDetectors } from '../../../../../src/cluster/findings/detect/detection';
-import { reasonsOf } from '../../../../../src/cluster/findings/detect/finding';
+import { reasonsOf, type Finding } from '../../../../../src/cluster/findings/detect/finding';
 import { guidanceOf, ruleText } from '../../../../../src/cluster/findings/rules/ruleWords';
 import { atOnce } from '../../../../../src/log/slices';
 import { keyList, verboseKey } from '../../../../fixtures/listings';
@@ -90,12 +90,13 @@ describe('what a detector finds', () => {
 
 describe('a burst', () => {
   const exports = [login, ...times(10, (at) => exportOf(at + 1)).flat()];
+  const ownGuidance = (one: Finding) => one.describe(one.rows).guidance;
   const adviceOf = (id: 'key-exported' | 'surge') => guidanceOf(contextFor([login]).rule(id)!);
 
   it('is also excused by an exception for one of its acts, and has the same advice', () => {
     const one = first('burst', exports);
     assert.deepEqual(
-      [one.alsoExcusedBy, one.guidance?.()],
+      [one.alsoExcusedBy, ownGuidance(one)],
       ['key-exported', adviceOf('key-exported')],
     );
   });
@@ -106,11 +107,11 @@ describe('a burst', () => {
       newKey(aDay, 500),
       ...times(120, (at) => newKey(9 * aDay + 5 * at, at + 1)),
     ];
-    assert.deepEqual(first('burst', script).guidance?.(), adviceOf('surge'));
+    assert.deepEqual(ownGuidance(first('burst', script)), adviceOf('surge'));
   });
 
   it('takes its advice from another rule, unlike a plain finding about a new key', () => {
-    assert.equal(first('key-created', [login, newKey(9 * aDay, 7)]).guidance?.(), undefined);
+    assert.equal(ownGuidance(first('key-created', [login, newKey(9 * aDay, 7)])), undefined);
   });
 });
 

@@ -87,7 +87,7 @@ describe('a series of failures', () => {
     'shares a cause with other findings, unless it is short or is a refused attempt',
     (failures: Failures) => {
       const { cause, activity, rows } = series(failures);
-      return cause && [cause.key === activity.kind, cause.until === rows.at(-1)?.time];
+      return cause && [cause.key === activity!.kind, cause.until === rows.at(-1)?.time];
     },
     [
       [{ count: 10, code: tooBusy }, [true, true]],
@@ -157,7 +157,7 @@ describe('the headline of failed commands', () => {
     });
     const found = worded(failing, context);
     const rows = found.flatMap((one) => one.rows);
-    return (count: number) => failing.describe(found[0]!, rows.slice(0, count), context);
+    return (count: number) => found[0]!.describe(rows.slice(0, count));
   };
 
   it('says “commands” if they are of several kinds', () => {

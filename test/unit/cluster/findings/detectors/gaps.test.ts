@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { absence, gapsInLogs } from '../../../../../src/cluster/findings/detect/events/missing';
 import { times } from '../scenarios';
-import { contextOn, second, worded } from './contexts';
-import { outcomes } from './departures';
+import { contextOn, second } from './contexts';
+import { outcomes, worded } from './departures';
 import {
   cited,
   contextFor,

@@ -4,8 +4,8 @@ import { fewHsms, hsmTurns } from '../../../../../src/cluster/findings/detect/ev
 import { jumpingClocks } from '../../../../../src/cluster/findings/detect/events/jumpingClocks';
 import { atOnce } from '../../../../../src/log/slices';
 import { aDay, anHour } from '../scenarios';
-import { second, worded } from './contexts';
-import { outcomes } from './departures';
+import { second } from './contexts';
+import { outcomes, worded } from './departures';
 import {
   cited,
   contextFor,
@@ -56,7 +56,7 @@ describe('a restart', () => {
     ]);
     assert.deepEqual(
       [joins, repeatKey, cause, why],
-      ['hsm', nameOf('a'), { key: 'restart', until: second(5100 + 12 * anHour) }, undefined],
+      ['hsm', nameOf('a'), { key: 'restart', until: second(5100 + 12 * anHour) }, ''],
     );
     const keys = turns([onEach('b', 0), restart(9000), restart(9000, 'b')]).map(
       (one) => one.mergeKey,
@@ -104,14 +104,7 @@ describe('a restore', () => {
         repeatKey,
         why,
       ]),
-      [
-        [
-          'hsm-aaaaaaaaaaa was restored from a backup twice in 10 minutes.',
-          'hsm',
-          nameOf('a'),
-          undefined,
-        ],
-      ],
+      [['hsm-aaaaaaaaaaa was restored from a backup twice in 10 minutes.', 'hsm', nameOf('a'), '']],
     );
   });
 
@@ -182,8 +175,7 @@ describe('a clock that goes back', () => {
 
 describe('a shortage of HSMs', () => {
   const found = (script: Script, scope?: ScriptScope) => worded(fewHsms, contextFor(script, scope));
-  const told = (script: Script) =>
-    found(script).map(({ sentence, why }) => `${sentence} ${String(why)}`);
+  const told = (script: Script) => found(script).map(({ sentence, why }) => `${sentence} ${why}`);
   const oneLeft: Script = [onEach('ab', 0), end('b', 10_000), onEach('a', 17_200)];
 
   it('says that one HSM is a risk', () => {

@@ -39,11 +39,14 @@ describe('the finding for a long login', () => {
 
   it('has the login, its length and the limit', () => {
     const { question, rows, activity, measure, size } = found();
-    const hours = [size, measure.measured, measure.usual, measure.limit].map((one) =>
+    const hours = [size, measure!.measured, measure!.usual, measure!.limit].map((one) =>
       (one! / hour).toFixed(1),
     );
     assert.deepEqual([question, rows.map(({ time }) => time)], ['longer', [activity?.last]]);
-    assert.deepEqual([measure.unit, measure.days, hours], ['µs', 5, ['3.0', '3.0', '0.5', '2.5']]);
+    assert.deepEqual(
+      [measure!.unit, measure!.days, hours],
+      ['µs', 5, ['3.0', '3.0', '0.5', '2.5']],
+    );
   });
 
   it('counts as a repeat of earlier long logins of the same account', () => {

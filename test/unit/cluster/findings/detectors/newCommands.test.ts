@@ -101,7 +101,7 @@ describe('an account that switches from session keys to persistent keys', () => 
     });
     assert.match(why, /^On 6 earlier days, the new keys of payments_app stayed on one HSM, /);
     assert.deepEqual(measure, { unit: 'keys', measured: 11, usual: 0, limit: 10, days: 6 });
-    assert.deepEqual([question, activity.verb], ['new', 'copy']);
+    assert.deepEqual([question, activity!.verb], ['new', 'copy']);
   });
 
   cases(

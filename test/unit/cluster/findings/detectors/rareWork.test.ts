@@ -128,7 +128,7 @@ describe('the description of a routine that begins', () => {
   it('mentions no routine for rare work, or if only later commands are described', () => {
     const context = contextOf(routine);
     const found = worded(firstOccasions, context).find(({ rule }) => rule === 'key-exported')!;
-    const later = firstOccasions.describe(found, found.activity.rows().slice(1), context);
+    const later = found.describe(found.activity!.rows().slice(1));
     assert.doesNotMatch(later.sentence, /routine/);
     assert.doesNotMatch(firstExport(exportKey).sentence, /routine/);
   });
@@ -224,7 +224,7 @@ describe('the reason why work is rare', () => {
     }, options);
     const all = worded(firstOccasions, context);
     return /It normally (.*)\.$/.exec(
-      all.findLast(({ activity }) => activity.user === user)!.why,
+      all.findLast(({ activity }) => activity!.user === user)!.why,
     )?.[1];
   };
   const createKey = (client: SimulatedClient): number => client.makeSessionKey();

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { describeSpray } from '../../../../../src/cluster/findings/detect/events/refusalWords';
+import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import { isStillGoing } from '../../../../../src/cluster/findings/detect/events/refusals';
 import { refusedLogins } from '../../../../../src/cluster/findings/detect/events/refusedLogins';
 import { slowRefusals } from '../../../../../src/cluster/findings/detect/events/slowRefusals';
 import { scriptedLogs } from '../../../../fixtures/cluster/scriptedLog';
 import { aDay, anHour, guess, times, visit, type Scenario } from '../scenarios';
-import { contextOn, second, worded } from './contexts';
+import { contextOn, second } from './contexts';
+import { worded } from './departures';
 import { contextOf, user } from './detected';
 
 /** Refusals for a wrong password, some seconds apart. */
@@ -31,7 +32,7 @@ const off = (id: string) => ({ levels: { [id]: 'off' } });
 
 describe('a refusal', () => {
   it('has a user, an HSM and a role for exceptions to test', () => {
-    const [row] = found(refused('bob', 100, 5))[0]?.refusals ?? [];
+    const [row]: readonly FactRow[] = found(refused('bob', 100, 5))[0]?.rows ?? [];
     assert.deepEqual(
       ['user', 'hsm', 'role', 'key'].map((column) => row?.value(column)),
       ['bob', 'hsm-aaaaaaaaaaa', 'crypto user', undefined],
@@ -92,11 +93,8 @@ describe('the text for refused logins', () => {
 
   it('names the user if an exception leaves one refusal of a spray', () => {
     const context = contextFor(times(5, (at) => refused(`name${'abcde'[at]}`, 100 + at, 1)));
-    const [{ refusals } = assert.fail()] = worded(refusedLogins, context);
-    assert.equal(
-      describeSpray(refusals.slice(0, 1), context.facts).headline,
-      'namea was refused once',
-    );
+    const [spray = assert.fail()] = worded(refusedLogins, context);
+    assert.equal(spray.describe(spray.rows.slice(0, 1)).headline, 'namea was refused once');
   });
 
   it('gives their share of all refusals', () => {
@@ -115,14 +113,14 @@ describe('the text for refused logins', () => {
       ...found(refused('mallory', 100, 5)),
     ];
     assert.deepEqual(
-      others.map(({ why, advice }) => [String(why).includes('never had'), advice]),
+      others.map(({ why, advice }) => [why.includes('never had'), advice]),
       times(3, () => [false, undefined]),
     );
   });
 
   it('mentions logins in between only if the password may have been guessed', () => {
     const whyOf = (...more: readonly string[][]) =>
-      found(refused('bob', 100, 5), ...more).map(({ why }) => String(why).split('. ').slice(1));
+      found(refused('bob', 100, 5), ...more).map(({ why }) => why.split('. ').slice(1));
     assert.deepEqual(whyOf(login('bob', 200)), [[]]);
     assert.deepEqual(whyOf(login('bob', 115), login('bob', 200)), [
       ['It also logged in once between them.'],
@@ -323,6 +321,7 @@ describe('a login among refusals', () => {
       cluster.pass(2 * anHour);
       visit(cluster, user);
     });
-    assert.deepEqual([one?.rule, one?.login], ['refused-logins', undefined]);
+    assert.equal(one?.rule, 'refused-logins');
+    assert.doesNotMatch(one.sentence, /login succeeded|not logged in/);
   });
 });

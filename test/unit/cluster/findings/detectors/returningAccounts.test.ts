@@ -57,14 +57,14 @@ describe('the finding for an account that returns', () => {
       logInDaily(cluster, 6);
       comeBack(cluster, 20);
     });
-    const inDays = [measure.measured, measure.usual!, measure.limit!].map((one) =>
+    const inDays = [measure!.measured, measure!.usual!, measure!.limit!].map((one) =>
       Math.round(one / day),
     );
     assert.deepEqual(
       [question, activity?.user, rows.map(({ time }) => time)],
       ['back', user, [activity?.last]],
     );
-    assert.deepEqual([measure.unit, measure.days, inDays], ['µs', 7, [20, 2, 14]]);
+    assert.deepEqual([measure!.unit, measure!.days, inDays], ['µs', 7, [20, 2, 14]]);
   });
 });
 

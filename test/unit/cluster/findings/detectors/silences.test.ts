@@ -4,8 +4,8 @@ import {
   stillSilentHsms,
 } from '../../../../../src/cluster/findings/detect/events/silentHsms';
 import { aDay } from '../scenarios';
-import { second, worded } from './contexts';
-import { outcomes } from './departures';
+import { second } from './contexts';
+import { outcomes, worded } from './departures';
 import {
   cited,
   contextFor,

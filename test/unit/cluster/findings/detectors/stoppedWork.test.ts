@@ -299,7 +299,7 @@ describe('clients that lose their connections', () => {
       }
       cluster.pass((120 - minutesApart) * 60);
       if (isBack) logIn(user);
-    }).find(({ activity }) => activity.user === user)!;
+    }).find(({ activity }) => activity!.user === user)!;
   const headlineOf = (what: Outage): string => outage(what).headline;
 
   outcomes('are described as “all clients” if several disconnect within ten minutes', headlineOf, [

@@ -4,8 +4,7 @@ import {
   unknownCommands,
 } from '../../../../../src/cluster/findings/detect/events/strangeCommands';
 import { aDay, anHour, times } from '../scenarios';
-import { worded } from './contexts';
-import { outcomes } from './departures';
+import { outcomes, worded } from './departures';
 import {
   cited,
   contextFor,

@@ -37,7 +37,7 @@ describe('the finding for an unusual hour', () => {
     assert.deepEqual(measure, { unit: 'logins', measured: 2, usual: 0, days: 10 });
     assert.deepEqual(
       rows.map(({ time }) => time),
-      [...activity.times.slice(-2)],
+      [...activity!.times.slice(-2)],
     );
     assert.equal(question, 'off-hours');
     assert.equal(repeatKey, activity);

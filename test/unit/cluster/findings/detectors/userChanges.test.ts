@@ -5,8 +5,8 @@ import {
 } from '../../../../../src/cluster/findings/detect/events/accounts';
 import { changesOfControl } from '../../../../../src/cluster/findings/detect/events/changesOfControl';
 import { aDay, anHour, times } from '../scenarios';
-import { second, worded } from './contexts';
-import { outcomes } from './departures';
+import { second } from './contexts';
+import { outcomes, worded } from './departures';
 import {
   cited,
   contextFor,

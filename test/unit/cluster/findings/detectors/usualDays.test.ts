@@ -4,7 +4,9 @@ import { contextWith, outcomes, workAt, worded } from './departures';
 import { user } from './detected';
 
 function isMissed(hours: readonly number[], end: number): boolean {
-  return worded(stopped, contextWith([workAt(user, hours)], end)).some((one) => one.isOpen);
+  return worded(stopped, contextWith([workAt(user, hours)], end)).some(({ did }) =>
+    did?.startsWith('has stopped'),
+  );
 }
 
 describe('the schedule of a weekly job', () => {

@@ -87,7 +87,10 @@ describe('an incident', () => {
 
   it('has no innocent explanation if a serious finding is an outage', () => {
     const outage = (level: 'medium' | 'low') =>
-      described('flood', [3], { level, guidance: () => ({ isOutage: true }) });
+      described('flood', [3], {
+        level,
+        ...saying('ann', 'failed', { guidance: { isOutage: true } }),
+      });
     assert.deepEqual(
       [mayBeInnocent(early, outage('medium')), mayBeInnocent(early, outage('low'))],
       [false, true],
@@ -188,9 +191,11 @@ describe('a described finding', () => {
   });
 
   it('prefers its own advice and innocent explanation to those of its rule', () => {
-    const { advice, innocent } = described('burst', [1], {
-      guidance: () => ({ advice: 'Wait.', innocent: 'A drill.' }),
-    });
+    const { advice, innocent } = described(
+      'burst',
+      [1],
+      saying('ann', 'acted', { guidance: { advice: 'Wait.', innocent: 'A drill.' } }),
+    );
     assert.deepEqual([advice, innocent], ['Wait.', 'A drill.']);
   });
 
