@@ -48,7 +48,7 @@ function findingOf(
     mergeKey: activity && found.question !== 'stopped' ? mergeKeyOf(activity) : undefined,
     ...found,
     ...grade,
-    ...(isRaised && { level: atLeast(grade.level, 'high'), lastingLevel: grade.level }),
+    ...(isRaised && { level: atLeast(grade.level, 'high') }),
     isCircumstantial: detector.isCircumstantial,
     why(rows) {
       if (isSetUp && ruleOfAct !== undefined) return l10n.t('It is part of the cluster’s set-up.');

@@ -3,7 +3,7 @@ import type { Activity } from '../activity/activity';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import type { FactRow, LoginEvent } from '../activity/tables/factRow';
 import type { Wording } from '../activity/wording';
-import type { Grade } from '../rules/levels';
+import { gradeOf, type Grade } from '../rules/levels';
 import {
   isSerious,
   rankOf,
@@ -61,8 +61,6 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   readonly began?: number | undefined;
   /** Whether it was still failing at the end of the period, which makes it high. */
   readonly isOngoing?: boolean | undefined;
-  /** For an ongoing finding: the level that it keeps once it is over. */
-  readonly lastingLevel?: Level | undefined;
   /** Whether it describes the circumstances of an incident, rather than what was done to keys and users. */
   readonly isCircumstantial?: boolean | undefined;
   /** Whether the `where` of its rule found it, rather than a detector. */
@@ -118,13 +116,20 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
 
 /** Keeps only some rows. Without the first, a finding loses its start; without the last, it is not ongoing. */
 export function withRows(finding: Finding, rows: readonly FactRow[]): Finding {
-  const { lastingLevel: level = finding.level } = finding;
   return {
     ...finding,
     rows,
     ...(rows[0] !== finding.rows[0] && { began: undefined, occasions: undefined }),
-    ...(rows.at(-1) !== finding.rows.at(-1) && { isOngoing: false, level }),
+    ...(rows.at(-1) !== finding.rows.at(-1) && {
+      isOngoing: false,
+      level: lastingLevelOf(finding),
+    }),
   };
+}
+
+/** The level that a finding keeps once it is over. */
+export function lastingLevelOf({ rule, level, lowered, isOngoing }: Finding): Level {
+  return isOngoing === true ? gradeOf(rule, lowered).level : level;
 }
 
 /** When a finding began, Unix µs. For a state without a known start, the end of the period. */

@@ -1,5 +1,5 @@
 import type { AuditContext } from '../activity/auditContext';
-import { timeOf, type Finding } from '../detect/finding';
+import { lastingLevelOf, timeOf, type Finding } from '../detect/finding';
 import { isSerious, rankOf, type Covers, type Level } from '../rules/rule';
 import { endOf } from '../series';
 import { eventTimesOf, isOfRefusals } from './coverage';
@@ -32,7 +32,7 @@ export function noveltyOf(finding: Finding, now: Reported, before: Reported): No
   const hasRecurred =
     hasGrown && !isOfRefusals(finding) && (now.through ?? 0) > (before.through ?? Infinity);
   const isRegraded = before.isOfFirstVersion === true && finding.rule.isLevelSet !== true;
-  const level = isRegraded ? (finding.lastingLevel ?? now.level) : now.level;
+  const level = isRegraded && finding.isOngoing === true ? lastingLevelOf(finding) : now.level;
   const hasRisen = rankOf(level) > rankOf(before.level) && (hasGrown || !isRegraded);
   return hasRecurred || hasRisen ? 'updated' : 'unchanged';
 }

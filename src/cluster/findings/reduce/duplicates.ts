@@ -5,7 +5,13 @@ import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import { ruleOf, weightOf } from '../activity/stakes';
 import type { FactRow } from '../activity/tables/factRow';
-import { reasonsOf, type Alias, type Finding, type Question } from '../detect/finding';
+import {
+  lastingLevelOf,
+  reasonsOf,
+  type Alias,
+  type Finding,
+  type Question,
+} from '../detect/finding';
 import { rankOf, usesCondition, type Rule } from '../rules/rule';
 import { endOf, flatMapInSteps, startOf } from '../series';
 
@@ -20,7 +26,7 @@ export function* dropDuplicates(
 
 /** Highest first. The same finding must win while a failure lasts and after it has ended. */
 function byLastingLevel(one: Finding, other: Finding): number {
-  return rankOf(other.lastingLevel ?? other.level) - rankOf(one.lastingLevel ?? one.level);
+  return rankOf(lastingLevelOf(other)) - rankOf(lastingLevelOf(one));
 }
 
 /** Gives each act to the first finding that has it. Later findings keep only their other acts. */

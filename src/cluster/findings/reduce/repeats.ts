@@ -4,7 +4,7 @@ import { groupedBy } from '../../../log/maps';
 import { formatInteger } from '../../../log/text/quantities';
 import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
-import { reasonsOf, type Finding, type Reasons } from '../detect/finding';
+import { lastingLevelOf, reasonsOf, type Finding, type Reasons } from '../detect/finding';
 import { formatTimes } from '../phrases';
 import { gradeOf } from '../rules/levels';
 import { byTime, daysOf, once, startOf } from '../series';
@@ -16,10 +16,10 @@ export function foldRepeats(
   context: AuditContext,
 ): readonly Finding[] {
   const kindOf = (finding: Finding): string => {
-    const { rule, level, lastingLevel = level, question, rows } = finding;
+    const { rule, question, rows } = finding;
     // Excused findings are grouped separately, or an excused first one would lower the later ones.
     const isExcused = rows.every((row) => exceptionOf(finding, row) !== undefined);
-    return `${rule.id} ${lastingLevel} ${question} ${isExcused}`;
+    return `${rule.id} ${lastingLevelOf(finding)} ${question} ${isExcused}`;
   };
   return [...groupedBy(findings, ({ repeatKey }) => repeatKey)].flatMap(([key, own]) =>
     key === undefined
@@ -73,7 +73,7 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
   const habit = Symbol('habit');
   const laterRows = once(() => repeats.flatMap(({ rows }) => rows).sort(byTime));
   const why = (rows: readonly FactRow[]): Reasons => [...reasonsOf(first, rows), count].join(' ');
-  const { level, lowered } = gradeOf(first.rule, ['repeat'], first.lastingLevel ?? first.level);
+  const { level, lowered } = gradeOf(first.rule, ['repeat'], lastingLevelOf(first));
   const repeat = {
     level,
     lowered: [...first.lowered, ...lowered],

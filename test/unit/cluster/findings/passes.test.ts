@@ -304,7 +304,7 @@ describe('the pass for exceptions', () => {
   });
 
   it('lowers an ongoing finding whose last row is excused', () => {
-    const ongoing = { isOngoing: true, level: 'high', lastingLevel: 'medium' } as const;
+    const ongoing = { isOngoing: true, level: 'high', lowered: ['harmless'] } as const;
     const [open] = run(finding('key-exported', [by('mallory', 1), by('escrow', 2)], ongoing));
     assert.deepEqual([open!.level, open!.isOngoing], ['medium', false]);
   });

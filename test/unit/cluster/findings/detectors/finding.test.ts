@@ -29,7 +29,6 @@ describe('a finding that loses rows', () => {
     occasions: () => 4,
     isOngoing: true,
     level: 'high',
-    lastingLevel: 'medium',
   });
   const left = (from: number, to: number) => {
     const part = withRows(whole, whole.rows.slice(from, to));

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { applyConditions } from '../../../../../src/cluster/findings/detect/conditions';
 import { runDetectors } from '../../../../../src/cluster/findings/detect/detection';
+import { lastingLevelOf } from '../../../../../src/cluster/findings/detect/finding';
 import { lengthReason, unmetNeed } from '../../../../../src/cluster/findings/detect/needs';
 import { notesOn } from '../../../../../src/cluster/findings/detect/notTested';
 import { bundledRules } from '../../../../../src/cluster/findings/rules/rule';
@@ -72,9 +73,9 @@ describe('the level of a detection', () => {
           cluster.pass(seconds);
         },
         longSetUp,
-      ).map(({ level, lastingLevel }) => [level, lastingLevel]);
+      ).map((one) => [one.level, lastingLevelOf(one)]);
     assert.deepEqual(after(0), [['high', 'medium']]);
-    assert.deepEqual(after(anHour), [['low', undefined]]);
+    assert.deepEqual(after(anHour), [['low', 'low']]);
   });
 
   it('is not raised for an ongoing failure if the rules file sets it', () => {

@@ -44,7 +44,7 @@ describe('an act that is in several findings', () => {
   });
 
   it('goes to the same finding whether or not a failure is ongoing', () => {
-    const ongoing = { ...exporting(), level: 'high', lastingLevel: 'low' } as const;
+    const ongoing = { ...exporting(), level: 'high', isOngoing: true, lowered: ['few'] } as const;
     assert.deepEqual(kept(finding('flood', [1], ongoing), finding('spree', [1], exporting())), [
       'medium spree 1',
     ]);

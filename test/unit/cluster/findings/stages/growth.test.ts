@@ -281,7 +281,7 @@ describe('a finding that a baseline has reported', () => {
     [
       'unchanged',
       'it has risen since version 0.1.0 only because it is ongoing',
-      { ...plain, lastingLevel: 'medium' },
+      { ...plain, isOngoing: true, lowered: ['harmless'] },
       { level: 'high', last: at(3) },
       old,
     ],

@@ -349,7 +349,7 @@ describe('a reported finding that has become ongoing', () => {
       incident: 'a',
       covers: {},
     };
-    const ongoing = finding('flood', [1], { level: 'high', lastingLevel: 'medium' });
+    const ongoing = finding('flood', [1], { level: 'high', isOngoing: true });
     assert.equal(noveltyOf(ongoing, { ...before, level: 'high' }, before), 'updated');
   });
 });
