@@ -3,17 +3,10 @@ import { formatCounts } from '../../../../../src/cluster/findings/detect/assumpt
 import { runDetectors } from '../../../../../src/cluster/findings/detect/detection';
 import { atOnce } from '../../../../../src/log/slices';
 import { aDay, times } from '../scenarios';
+import { gap } from '../stages/scriptedAudit';
 import { second } from './contexts';
 import { outcomes } from './departures';
-import {
-  contextFor,
-  gap,
-  newKey,
-  onEach,
-  type Script,
-  type ScriptScope,
-  measured,
-} from './scripts';
+import { contextFor, newKey, onEach, type Script, type ScriptScope, measured } from './scripts';
 
 const login = onEach('ab', 0, '1.1 LOGIN bob');
 

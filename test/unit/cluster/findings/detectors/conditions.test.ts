@@ -3,13 +3,13 @@ import { applyConditions } from '../../../../../src/cluster/findings/detect/cond
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { atOnce } from '../../../../../src/log/slices';
 import { aDay, times } from '../scenarios';
+import { secondOf } from './contexts';
 import { outcomes } from './departures';
 import {
   contextFor,
   findingsOf,
   newKey,
   onEach,
-  secondOf,
   teamRule,
   verdictFor,
   type Script,

@@ -30,3 +30,8 @@ export function contextOn(logs: readonly RecordLog[], scope: Scope = {}): AuditC
 export function second(count: number): number {
   return scriptStart + count * 1e6;
 }
+
+/** The inverse of `second`; NaN without a time. */
+export function secondOf(time = NaN): number {
+  return (time - scriptStart) / 1e6;
+}

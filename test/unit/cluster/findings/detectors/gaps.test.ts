@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { absence, gapsInLogs } from '../../../../../src/cluster/findings/detect/events/missing';
 import { times } from '../scenarios';
-import { contextOn, second } from './contexts';
+import { contextOn, second, secondOf } from './contexts';
 import { outcomes, worded } from './departures';
 import {
   cited,
@@ -10,7 +10,6 @@ import {
   logsOf,
   nameOf,
   onEach,
-  secondOf,
   untested,
   verdictFor,
   type Script,

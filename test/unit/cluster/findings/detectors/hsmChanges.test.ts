@@ -4,7 +4,7 @@ import { fewHsms, hsmTurns } from '../../../../../src/cluster/findings/detect/ev
 import { jumpingClocks } from '../../../../../src/cluster/findings/detect/events/jumpingClocks';
 import { atOnce } from '../../../../../src/log/slices';
 import { aDay, anHour } from '../scenarios';
-import { second } from './contexts';
+import { second, secondOf } from './contexts';
 import { outcomes, worded } from './departures';
 import {
   cited,
@@ -14,7 +14,6 @@ import {
   hsmDeletion,
   nameOf,
   onEach,
-  secondOf,
   untested,
   verdictFor,
   type Script,

@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import type { NamedListing } from '../../../../../src/log/listings/listing';
 import { cliAnswer, keyList, plainKey, userList, verboseKey } from '../../../../fixtures/listings';
 import { aDay, times } from '../scenarios';
+import { gap } from '../stages/scriptedAudit';
 import { outcomes } from './departures';
-import { cited, findingsOf, gap, listing, newKey, onEach, untested, type Script } from './scripts';
+import { cited, findingsOf, listing, newKey, onEach, untested, type Script } from './scripts';
 import { audit, deletion, end, key, keysOf, list } from './threeKeys';
 
 describe('a listed key that the log deleted', () => {

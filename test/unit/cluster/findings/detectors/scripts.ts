@@ -13,9 +13,9 @@ import type { Place, RecordLog } from '../../../../../src/cluster/record/recordL
 import type { NamedListing } from '../../../../../src/log/listings/listing';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
-import { scriptedLogs, scriptedTexts, scriptStart } from '../../../../fixtures/cluster/scriptedLog';
+import { scriptedLogs, scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
 import { namedListings } from '../../../../fixtures/listings';
-import { contextOn, second, type Scope } from './contexts';
+import { contextOn, second, secondOf, type Scope } from './contexts';
 
 /** In any order. A line such as `100 a RESTART` restarts an HSM before its next event. */
 export type Script = readonly (string | readonly string[])[];
@@ -107,11 +107,6 @@ export function nameOf(hsm: string): string {
   return `hsm-${hsm.repeat(11)}`;
 }
 
-/** The inverse of `second`. */
-export function secondOf(time: number | undefined): number | undefined {
-  return time === undefined ? undefined : (time - scriptStart) / 1e6;
-}
-
 /** The HSM and the second of each event: `a 100`. */
 export function cited(
   { facts }: Pick<Verdict, 'facts'>,
@@ -159,11 +154,6 @@ export function newKey(at: number, key: number, opcode = 'GENERATE_KEY', connect
     `${at + 1} a ${connection}.1 EXTRACT_MASKED_OBJECT_USER ${key}`,
     `${at + 2} b ${connection}.1 INSERT_MASKED_OBJECT_USER ${key}`,
   ];
-}
-
-/** One event of each of these HSMs is missing from the two seconds after a time. */
-export function gap(at: number, hsms = 'a'): Script {
-  return [onEach(hsms, at), onEach(hsms, at + 1, '0.0 -'), onEach(hsms, at + 2)];
 }
 
 /** A rules file with one rule, whose id is `own`. */

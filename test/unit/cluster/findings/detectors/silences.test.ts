@@ -4,7 +4,7 @@ import {
   stillSilentHsms,
 } from '../../../../../src/cluster/findings/detect/events/silentHsms';
 import { aDay } from '../scenarios';
-import { second } from './contexts';
+import { second, secondOf } from './contexts';
 import { outcomes, worded } from './departures';
 import {
   cited,
@@ -14,7 +14,6 @@ import {
   hsmDeletion,
   nameOf,
   onEach,
-  secondOf,
   untested,
   verdictFor,
   type Script,

@@ -4,16 +4,9 @@ import {
   unknownCommands,
 } from '../../../../../src/cluster/findings/detect/events/strangeCommands';
 import { aDay, anHour, times } from '../scenarios';
+import { secondOf } from './contexts';
 import { outcomes, worded } from './departures';
-import {
-  cited,
-  contextFor,
-  findingsOf,
-  onEach,
-  secondOf,
-  verdictFor,
-  type Script,
-} from './scripts';
+import { cited, contextFor, findingsOf, onEach, verdictFor, type Script } from './scripts';
 
 const login = onEach('ab', 0, '1.1 LOGIN bob');
 const secondsOf = (rows: readonly { time: number }[] = []) =>

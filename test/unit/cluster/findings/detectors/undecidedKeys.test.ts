@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import type { NamedListing } from '../../../../../src/log/listings/listing';
 import { keyList, plainKey, verboseKey } from '../../../../fixtures/listings';
 import { aDay } from '../scenarios';
+import { gap } from '../stages/scriptedAudit';
 import { outcomes } from './departures';
 import {
-  gap,
   listing,
   newCluster,
   newKey,

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { aDay, anHour, times } from '../scenarios';
+import { gap } from '../stages/scriptedAudit';
 import { second } from './contexts';
 import { outcomes } from './departures';
 import {
   findingsOf,
-  gap,
   teamRule,
   newKey,
   onEach,
@@ -78,7 +78,7 @@ describe('a team’s rule that the log cannot decide', () => {
       [['10d', []], ''],
       [['20d', []], 'It needs 20 days of log without a gap, and the log has 10 days.'],
       [
-        ['10d', gap(4 * aDay, 'ab')],
+        ['10d', gap(4 * aDay, 4 * aDay + 2, 'ab')],
         'It needs 10 days of log without a gap, and the log has 6 days.',
       ],
     ],

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { aDay } from '../scenarios';
+import { gap } from '../stages/scriptedAudit';
 import { outcomes } from './departures';
-import { cited, findingsOf, gap, newKey, onEach, untested, type Script } from './scripts';
+import { cited, findingsOf, newKey, onEach, untested, type Script } from './scripts';
 import { audit, deletion, end, keysOf, list } from './threeKeys';
 
 describe('a listed key that the log never created', () => {

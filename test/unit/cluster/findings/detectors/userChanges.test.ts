@@ -5,13 +5,12 @@ import {
 } from '../../../../../src/cluster/findings/detect/events/accounts';
 import { changesOfControl } from '../../../../../src/cluster/findings/detect/events/changesOfControl';
 import { aDay, anHour, times } from '../scenarios';
-import { second } from './contexts';
+import { second, secondOf } from './contexts';
 import { outcomes, worded } from './departures';
 import {
   cited,
   contextFor,
   findingsOf,
-  secondOf,
   verdictFor,
   withFirstAdmin,
   type Script,

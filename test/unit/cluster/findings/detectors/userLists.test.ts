@@ -3,7 +3,7 @@ import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import type { NamedListing } from '../../../../../src/log/listings/listing';
 import { keyList, userList, verboseKey } from '../../../../fixtures/listings';
 import { aDay, times } from '../scenarios';
-import { second } from './contexts';
+import { second, secondOf } from './contexts';
 import { outcomes } from './departures';
 import {
   cited,
@@ -11,7 +11,6 @@ import {
   listing,
   newKey,
   onEach,
-  secondOf,
   untested,
   verdictFor,
   withFirstAdmin,

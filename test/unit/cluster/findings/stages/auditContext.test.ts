@@ -3,9 +3,9 @@ import { initialisation } from '../../../../../src/cluster/findings/activity/aud
 import { formatUsualRate } from '../../../../../src/cluster/findings/activity/rates';
 import { routineOf } from '../../../../../src/cluster/findings/activity/routine';
 import { atOnce } from '../../../../../src/log/slices';
-import { second } from '../detectors/contexts';
+import { second, secondOf } from '../detectors/contexts';
 import { aDay, anHour, times } from '../scenarios';
-import { alive, lateStart, scripted, secondOf, secondsOf } from './scriptedAudit';
+import { alive, lateStart, scripted, secondsOf } from './scriptedAudit';
 
 const login = '0 a 1.1 LOGIN bob';
 

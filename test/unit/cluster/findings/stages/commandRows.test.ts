@@ -9,18 +9,8 @@ import { loginRows } from '../../../../../src/cluster/findings/activity/tables/l
 import type { EarlierEvents, Where } from '../../../../../src/cluster/findings/rules/values';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { command, judge } from '../scenarios';
-import { second, type Scope } from '../detectors/contexts';
-import {
-  alive,
-  gap,
-  hsmA,
-  hsmB,
-  lateStart,
-  rowsOf,
-  scripted,
-  secondOf,
-  secondsOf,
-} from './scriptedAudit';
+import { second, secondOf, type Scope } from '../detectors/contexts';
+import { alive, gap, hsmA, hsmB, lateStart, rowsOf, scripted, secondsOf } from './scriptedAudit';
 
 const login = '10 a 1.1 LOGIN bob';
 

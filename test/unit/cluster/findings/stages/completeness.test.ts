@@ -6,9 +6,9 @@ import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedRecord, scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
-import { second, type Scope } from '../detectors/contexts';
+import { second, secondOf, type Scope } from '../detectors/contexts';
 import { aDay, anHour, judge, times, visit } from '../scenarios';
-import { alive, gap, hsmA, hsmB, scripted, secondOf } from './scriptedAudit';
+import { alive, gap, hsmA, hsmB, scripted } from './scriptedAudit';
 
 function factsOf(lines: readonly string[], scope?: Scope): RecordFacts {
   return scripted(lines, scope).facts;

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { Act } from '../../../../../src/cluster/findings/activity/activity';
-import { second } from '../detectors/contexts';
+import { second, secondOf } from '../detectors/contexts';
 import { aDay, times } from '../scenarios';
-import { alive, scripted, secondOf } from './scriptedAudit';
+import { alive, scripted } from './scriptedAudit';
 
 describe('the accounts of a job', () => {
   /** An admin creates four accounts two hours apart, and deletes the first few after some seconds. */

@@ -8,10 +8,10 @@ import { day } from '../../../../../src/cluster/findings/series';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
-import { contextOn, second } from '../detectors/contexts';
+import { contextOn, second, secondOf } from '../detectors/contexts';
 import { play, times, verdictOn } from '../scenarios';
 import { actsAt } from './madeUpStages';
-import { scripted, secondOf, secondsOf } from './scriptedAudit';
+import { scripted, secondsOf } from './scriptedAudit';
 
 const login = '0 a 1.1 LOGIN bob';
 

@@ -6,9 +6,9 @@ import { atOnce } from '../../../../../src/log/slices';
 import { responses } from '../../../../fixtures/sample/codes';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
-import { contextOn, second, type Scope } from '../detectors/contexts';
+import { contextOn, second, secondOf, type Scope } from '../detectors/contexts';
 import { aDay } from '../scenarios';
-import { alive, gap, hsmA, hsmB, scripted, secondOf } from './scriptedAudit';
+import { alive, gap, hsmA, hsmB, scripted } from './scriptedAudit';
 
 function factsOf(lines: readonly string[], scope?: Scope): RecordFacts {
   return scripted(lines, scope).facts;

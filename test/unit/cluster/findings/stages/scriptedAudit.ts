@@ -11,8 +11,8 @@ import type {
   TableRows,
 } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Place } from '../../../../../src/cluster/record/recordLog';
-import { scriptedLogs, scriptStart } from '../../../../fixtures/cluster/scriptedLog';
-import { contextOn, type Scope } from '../detectors/contexts';
+import { scriptedLogs } from '../../../../fixtures/cluster/scriptedLog';
+import { contextOn, secondOf, type Scope } from '../detectors/contexts';
 
 /** The HSMs that a script calls a, b and c. */
 export const [hsmA, hsmB, hsmC] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'];
@@ -28,9 +28,10 @@ export function alive(second: number, hsms = 'a'): readonly string[] {
   return Array.from(hsms, (hsm) => `${second} ${hsm} 0.1 FIPS_RAND`);
 }
 
-/** An event of an HSM is missing between two seconds. */
-export function gap(from: number, to: number, hsm = 'a'): readonly string[] {
-  return [...alive(from, hsm), `${(from + to) / 2} ${hsm} 0.1 -`, ...alive(to, hsm)];
+/** One event of each of these HSMs is missing between two seconds. */
+export function gap(from: number, to = from + 2, hsms = 'a'): readonly string[] {
+  const missing = Array.from(hsms, (hsm) => `${(from + to) / 2} ${hsm} 0.1 -`);
+  return [...alive(from, hsms), ...missing, ...alive(to, hsms)];
 }
 
 /** The first event of HSM a is missing, so that its connections may have logged in before the log. */
@@ -39,10 +40,6 @@ export const lateStart = '-1 a 0.1 -';
 /** The same facts, as if the logs did not say which HSM wrote each event. */
 export function withUnclearHsms(facts: RecordFacts): RecordFacts {
   return Object.create(facts, { canCompareHsms: { value: false } }) as RecordFacts;
-}
-
-export function secondOf(time: number): number {
-  return (time - scriptStart) / 1e6;
 }
 
 export function secondsOf({ record }: RecordFacts, events: Iterable<Place>): readonly number[] {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
 import { copiesOfUnseenHsms } from '../../../../../src/cluster/findings/activity/unseenHsms';
 import { atOnce } from '../../../../../src/log/slices';
-import { second } from '../detectors/contexts';
-import { alive, gap, scripted, secondOf, withUnclearHsms } from './scriptedAudit';
+import { second, secondOf } from '../detectors/contexts';
+import { alive, gap, scripted, withUnclearHsms } from './scriptedAudit';
 
 const login = '0 a 1.1 LOGIN bob';
 

@@ -19,11 +19,11 @@ import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
-import { second, type Scope } from '../detectors/contexts';
+import { second, secondOf, type Scope } from '../detectors/contexts';
 import { at, finding } from '../madeUpFindings';
 import { aDay, times } from '../scenarios';
 import { described, verdictOf } from './madeUpStages';
-import { alive, lateStart, scripted, secondOf } from './scriptedAudit';
+import { alive, lateStart, scripted } from './scriptedAudit';
 
 /** A command that ends in `!9` has no response. */
 function audit(lines: readonly string[], scope: VerdictScope = {}, rules: object = {}): Verdict {
