@@ -9,14 +9,7 @@ import { unseenHsmNotes } from '../activity/unseenHsms';
 import { formatLength, formatNames } from '../phrases';
 import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
 import { amount, isList } from '../rules/values';
-import {
-  lengthReason,
-  oneHsmReason,
-  partReason,
-  unmetNeed,
-  type NotTested,
-  type Need,
-} from './needs';
+import { lengthReason, oneHsmReason, unmetNeed, type NotTested, type Need } from './needs';
 import { detectors } from './registry';
 import { undecidedKeys } from './undecidedKeys';
 
@@ -39,8 +32,8 @@ function lackOfLog(rule: Rule, context: AuditContext): string | undefined {
         .filter(({ rules }) => rules.some((id) => id === rule.id))
         .map(({ needs }) => unmetNeed(needs, context));
   const reason = reasons.find((one) => one !== undefined);
-  if (reason !== partReason() || usesCondition(rule)) return reason;
   const { facts, history } = context;
+  if (reason === undefined || !facts.isPart || usesCondition(rule)) return reason;
   const commands = history.activities
     .filter((one) => one.object === 'persistent keys' && ruleOf(one) === rule.id)
     .reduce((sum, one) => sum + one.between(facts.from, Infinity), 0);
