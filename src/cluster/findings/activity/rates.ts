@@ -36,7 +36,9 @@ export function formatRate(times: Float64Array): string {
   ] as const;
   const [length, period] =
     periods.find(([one]) => interval <= slack * one && isRound(perDay * one)) ?? periods[4];
-  const count = Math.max(1, Math.round(perDay * length));
+  const rate = perDay * length;
+  if (rate < 1 && !isRound(rate)) return l10n.t('less than once {0}', period);
+  const count = Math.round(rate);
   return count === 1
     ? l10n.t('about once {0}', period)
     : l10n.t('about {0} {1}', formatInteger(count), period);

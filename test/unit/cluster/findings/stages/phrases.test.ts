@@ -190,4 +190,14 @@ describe('a rate', () => {
       'about 11 a week',
     );
   });
+
+  it('is less than once a year if the work is much rarer than that', () => {
+    const every = (days: number): string =>
+      formatRate(Float64Array.from(times(3, (index) => at(24 * days * index))));
+    assert.deepEqual([400, 450, 900].map(every), [
+      'about once a year',
+      'less than once a year',
+      'less than once a year',
+    ]);
+  });
 });
