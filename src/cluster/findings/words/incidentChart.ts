@@ -49,7 +49,9 @@ export function incidentChart(
   const { activity, own, stretch } = seriesOf(lead, context) ?? {};
   if (activity === undefined || own === undefined || stretch === undefined) return undefined;
   const log = { from: context.facts.first, to: context.facts.end };
-  const { from, to, width } = axisOf(activity, stretch, log, lead.plain.question === 'off-hours');
+  const axis = axisOf(activity, stretch, log, lead.plain.question === 'off-hours');
+  const { from, width } = axis;
+  const to = Math.min(axis.to, from + maxBars * width - 1);
   const barOf = (time: number): number => Math.floor((time - from) / width);
   const bars = Array.from({ length: barOf(to) + 1 }, (_, bar) =>
     activity.between(from + bar * width, from + (bar + 1) * width),
@@ -110,7 +112,7 @@ function seriesOf(
 
 /**
  * Hours if the incident is short and the days before it are busy, or if its hour is the point.
- * Otherwise days, with more of the past than of what followed.
+ * Otherwise days, with more of the past than of what followed. The incident ends within `maxBars`.
  */
 function axisOf(
   activity: Activity,
@@ -128,11 +130,11 @@ function axisOf(
   for (let start = hours.from; start + hour <= own.from; start += hour, past++)
     busy += Number(activity.between(start, start + hour) > 0);
   const isBusy = isAboutHour ? busy >= leastBars : busy > past / 3;
-  const fits = own.to - own.from <= hourlyPast;
+  const fits = own.to - own.from <= hourlyPast && own.to - hours.from < maxBars * hour;
   if (fits && (isBusy || log.to - log.from <= 2 * hourlyPast)) return hours;
   const reach = maxBars * day;
   const { from, to } = around(day, 0.75 * reach, Math.max(0.25 * reach, log.from + reach - own.to));
-  return { from, to, width: Math.max(1, Math.round((to - from) / day / maxBars)) * day };
+  return { from, to, width: (Math.floor((own.to - from) / reach) + 1) * day };
 }
 
 function formatUnit(width: number): string {

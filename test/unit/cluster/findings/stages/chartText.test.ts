@@ -73,7 +73,8 @@ describe('a chart', () => {
   });
 
   it('shows 120 days even if the incident is early in the log', () => {
-    assert.equal(chartOf(days(200), [240], 24 * 200)?.to, second(120 * 24 * anHour));
+    const { from, to, bars } = chartOf(days(200), [240], 24 * 200)!;
+    assert.deepEqual([to + 1 - from, bars.length], [120 * 24 * anHour * 1e6, 120]);
   });
 
   it('shows two days before the incident and one after it, if it is hourly', () => {

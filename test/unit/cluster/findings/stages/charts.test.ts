@@ -62,13 +62,37 @@ describe('the bars of a chart', () => {
     assert.deepEqual([isHourly(404, 440, 470), isHourly(403, 440, 470)], [true, false]);
   });
 
-  it('show 90 days before the incident and 30 after it', () => {
+  it('show 90 days before the incident and 30 from its start', () => {
     const chart = chartOf(
       times(300, (index) => 24 * index),
       [24 * 200],
       24 * 300,
     );
-    assert.deepEqual([chart?.from, chart?.to], [at(24 * 110), at(24 * 230)]);
+    assert.deepEqual([chart?.from, chart?.to], [at(24 * 110), at(24 * 230) - 1]);
+  });
+
+  it('are at most 120 and include the whole incident, however long it lasts', () => {
+    const usual = times(900, (index) => 24 * index);
+    for (const length of [1, 29, 30, 59, 149, 150, 400]) {
+      const chart = chartOf(usual, [24 * 200, 24 * (200 + length)], 24 * 900)!;
+      assert.ok(chart.bars.length <= 120, `${chart.bars.length} bars for ${length} days`);
+      assert.equal(chart.marked.length, 2);
+    }
+  });
+
+  it('are at most 120 for an unusual hour too', () => {
+    const usual = times(40, (index) => 24 * index);
+    const chartUntil = (last: number) =>
+      chartOf(usual, [500, last], 960, { question: 'off-hours' })!;
+    assert.deepEqual(
+      [523, 524]
+        .map(chartUntil)
+        .map(({ isHourly, bars, marked }) => [isHourly, bars.length, marked.length]),
+      [
+        [true, 120, 2],
+        [false, 41, 2],
+      ],
+    );
   });
 
   it('show a silence only if a bar has less than half the usual count', () => {
