@@ -62,7 +62,8 @@ const verbOrder: readonly Act['verb'][] = ['export', 'import', 'create', 'copy',
 /** The order in which acts describe a change best; lower is better. */
 export function weightOf({ verb, object }: Act): number {
   const place = verbOrder.indexOf(verb);
-  if (object === 'persistent keys') return place - verbOrder.length;
+  // To share or change a persistent key comes between its export and its import.
+  if (object === 'persistent keys') return (place < 0 ? 0.5 : place) - verbOrder.length;
   return place < 0 ? verbOrder.length : place;
 }
 

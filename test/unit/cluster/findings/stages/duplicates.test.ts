@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { Act } from '../../../../../src/cluster/findings/activity/activity';
 import { reasonsOf, type Finding } from '../../../../../src/cluster/findings/detect/finding';
 import {
   dropDuplicates,
@@ -85,6 +86,14 @@ describe('a finding of a fallback rule', () => {
 
   it('is kept for the keys rather than the logins, if both surge', () => {
     assert.deepEqual(kept(finding('surge', [10], of('login')), surge(10.5)), ['medium surge 10.5']);
+  });
+
+  it('is kept for the exports, if shares or changes of persistent keys surge too', () => {
+    const on = (verb: Act['verb'], hours: number) =>
+      surge(hours, { activity: activity('app', verb, 'persistent keys') });
+    assert.deepEqual(kept(on('share', 10), on('modify', 10.2), on('export', 10.5)), [
+      'medium surge 10.5',
+    ]);
   });
 });
 

@@ -67,8 +67,8 @@ describe('acts', () => {
     assert.equal(new Set(history.activities.map(mergeKeyOf)).size, 3);
   });
 
-  it('on persistent keys rank in the order export, import, creation, deletion', () => {
-    const verbs = ['export', 'import', 'create', 'delete'] as const;
+  it('on persistent keys rank in the order export, share, import, creation, deletion', () => {
+    const verbs = ['export', 'share', 'import', 'create', 'delete'] as const;
     const weight = (verb: Act['verb']) => weightOf({ verb, object: 'persistent keys' });
     assert.deepEqual(
       verbs.toReversed().sort((one, other) => weight(one) - weight(other)),
