@@ -77,7 +77,7 @@ const common = (mode) => ({
   performance: {
     hints: mode === 'production' && 'error',
     assetFilter: (name) => name === 'extension.js',
-    maxAssetSize: 20_000,
+    maxAssetSize: 21_000,
   },
   stats: 'errors-warnings',
 });
@@ -102,6 +102,9 @@ const node = ({ output, optimization, ...rest }, bench) => ({
   output: { ...output, library: { type: 'commonjs2' } },
   optimization: {
     ...optimization,
+    // Modules that give their exports the same short names become dictionaries in V8, which then
+    // cannot inline calls between them.
+    mangleExports: false,
     splitChunks: {
       chunks: 'async',
       // Code that two chunks need is bundled once.
