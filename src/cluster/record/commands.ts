@@ -31,9 +31,9 @@ export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command 
   return entryOf(opcode)?.command ?? 'other';
 }
 
-/** Whether the reference has neither this name nor a meaning for it. */
+/** Whether the reference has no row for this name, with or without a version suffix. */
 export function isUnknownOpcode(opcode: string): boolean {
-  return opcode !== '' && opcodeByName(opcode) === undefined && commandOf({ opcode }) === 'other';
+  return opcode !== '' && entryOf(opcode) === undefined;
 }
 
 export function verbOf(opcode: string): Verb | undefined {

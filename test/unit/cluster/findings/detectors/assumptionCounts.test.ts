@@ -30,6 +30,10 @@ describe('the assumption', () => {
         ['not-seen', 'fails', '502 of 505 successful events'],
       );
     });
+
+    it('knows a documented command whose own name ends in a digit', () => {
+      assert.equal(counts('known-opcodes', [login, '5 a 1.1 CLONE_SOURCE_STAGE1']), '3/3');
+    });
   });
 
   describe('that the session handles of an HSM share their first byte', () => {
