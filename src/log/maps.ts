@@ -9,6 +9,24 @@ export function getOrAdd<Key, Value>(
   return value;
 }
 
+/**
+ * Computes the result for each key once.
+ * @param most how many results are kept; with more, all are forgotten
+ */
+export function memoized<Key, Value>(
+  compute: (key: Key) => Value,
+  most = Infinity,
+): (key: Key) => Value {
+  const known = new Map<Key, Value>();
+  return (key) => {
+    let value = known.get(key);
+    if (value !== undefined) return value;
+    if (known.size >= most) known.clear();
+    known.set(key, (value = compute(key)));
+    return value;
+  };
+}
+
 export function addTo<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
   const group = groups.get(key);
   if (group === undefined) groups.set(key, [item]);

@@ -1,4 +1,4 @@
-import { getOrAdd } from '../maps';
+import { memoized } from '../maps';
 import { certificateOutcome, responseFault, responseOutcome, OutcomeCode } from '../event/outcome';
 import { parseHex, parseNamed, parseResponse } from '../text/values';
 import { ValueClass } from './scanLabels';
@@ -12,16 +12,8 @@ interface Named {
   readonly code: bigint | undefined;
 }
 
-/**
- * Memoises a parser: the same few opcodes, types and responses recur in thousands of small files.
- */
-function memoised<Value>(read: (text: string) => Value): (text: string) => Value {
-  const known = new Map<string, Value>();
-  return (text) => {
-    if (known.size > 4096) known.clear();
-    return getOrAdd(known, text, () => read(text));
-  };
-}
+/** The same few opcodes, types and responses recur in thousands of small files, so they are parsed once. */
+const maxParsed = 4096;
 
 const utf8 = new TextDecoder();
 
@@ -35,11 +27,11 @@ export class ScannedValues {
   private knownShapes = 0;
   /** Indexed by value class, then by number. */
   private texts: string[][] = [];
-  private readonly named = memoised((printed): Named => {
+  private readonly named = memoized((printed: string): Named => {
     const { nameEnd, code } = parseNamed(printed);
     return { name: printed.slice(0, nameEnd), code };
-  });
-  private readonly response = memoised(parseResponse);
+  }, maxParsed);
+  private readonly response = memoized(parseResponse, maxParsed);
 
   constructor(private readonly memory: ScanMemory) {}
 

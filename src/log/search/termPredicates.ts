@@ -1,4 +1,4 @@
-import { getOrAdd } from '../maps';
+import { memoized } from '../maps';
 import { OutcomeCode } from '../event/outcome';
 import { sessionBits } from '../event/sessionHandle';
 import { printedActor } from '../event/who';
@@ -221,17 +221,8 @@ function answersOf(
 
 function byTest(by: SearchedLog['by'], isOne: (name: string) => boolean): false | RowTest {
   if (by === undefined) return false;
-  const asked = memoized(isOne);
+  const asked = memoized((text: string | undefined) => text !== undefined && isOne(text));
   return (_piece, _at, row) => asked(by(row));
-}
-
-/** Memoizes a predicate over a small set of strings. */
-function memoized(ask: (text: string) => boolean): (text: string | undefined) => boolean {
-  const answers = new Map<string, boolean>();
-  return (text) => {
-    if (text === undefined) return false;
-    return getOrAdd(answers, text, () => ask(text));
-  };
 }
 
 function streamTest(
@@ -245,7 +236,7 @@ function streamTest(
     return stream !== undefined && isOne(stream);
   });
   if (streamOf === undefined && answers === undefined && !isOther) return false;
-  const asked = memoized(isOne);
+  const asked = memoized((text: string | undefined) => text !== undefined && isOne(text));
   return ({ reboots }, at, row) => {
     const number = reboots[at] ?? 0;
     if (vocabulary.start(number)?.stream !== undefined) return answers?.[number] === 1;
