@@ -1,5 +1,6 @@
 import { OutcomeCode } from '../../log/event/outcome';
 import { connectionOf } from '../../log/event/sessionHandle';
+import { getOrAdd } from '../../log/maps';
 import type { ConnectionSession, LoginStart } from './tables/connections';
 import type { EventReader } from './replay/eventReader';
 import { none, unlessNaN, Timeline } from './tables/columns';
@@ -107,42 +108,52 @@ export function hsmLoginOf(event: EventReader, start: LoginStart): number {
   return isFailedLogin ? none : start.hsmLoginAt(connectionOf(session), sequence, event.time);
 }
 
+/** When a name was first created, and when it was deleted for good. Its id is then given out again. */
+interface NameLife {
+  readonly name: string;
+  from: number;
+  to: number;
+}
+
 /** Maps the `User id` of newer firmware to names, learned from events that print both. */
 export class UserIds {
   /** By `LoginStart.hsmNumber`. */
-  private readonly hsms: (Map<string, Timeline<string>> | undefined)[] = [];
+  private readonly hsms: (Map<string, Timeline<NameLife>> | undefined)[] = [];
   /** Cluster-wide; undefined for an id that belonged to several users. */
-  private readonly everywhere = new Map<string, string | undefined>();
-  /** When each name was first created, and when it was deleted for good. Its id is then given out again. */
-  private readonly lives = new Map<string, { readonly from: number; readonly to: number }>();
+  private readonly everywhere = new Map<string, NameLife | undefined>();
+  private readonly lives = new Map<string, NameLife>();
   /** Counts learned names. Each also applies to earlier events. */
   learned = 0;
 
   learn(hsm: number, id: string, name: string, time: number): void {
+    const ids = (this.hsms[hsm] ??= new Map<string, Timeline<NameLife>>());
+    let lives = ids.get(id);
+    if (lives === undefined) ids.set(id, (lives = new Timeline()));
+    const last = lives.values.at(-1);
+    const life = last?.name === name ? last : this.lifeOf(name, -Infinity);
     // The user exists, even if it was deleted on another HSM.
-    if (this.lives.get(name)?.to !== Infinity) this.change(name, -Infinity, true);
-    const ids = (this.hsms[hsm] ??= new Map<string, Timeline<string>>());
-    let names = ids.get(id);
-    if (names === undefined) ids.set(id, (names = new Timeline()));
-    else if (names.values[names.values.length - 1] === name) return;
-    names.add(time, name);
+    life.to = Infinity;
+    if (life === last) return;
+    lives.add(time, life);
     this.learned++;
-    const known = this.everywhere.has(id) ? this.everywhere.get(id) : name;
-    this.everywhere.set(id, known === name ? name : undefined);
+    const known = this.everywhere.has(id) ? this.everywhere.get(id) : life;
+    this.everywhere.set(id, known === life ? life : undefined);
   }
 
   /** Notes that a user was created or deleted. */
   change(name: string, time: number, isCreated: boolean): void {
-    const from = this.lives.get(name)?.from ?? (isCreated ? time : -Infinity);
-    this.lives.set(name, { from, to: isCreated ? Infinity : time });
+    this.lifeOf(name, isCreated ? time : -Infinity).to = isCreated ? Infinity : time;
+  }
+
+  private lifeOf(name: string, from: number): NameLife {
+    return getOrAdd(this.lives, name, () => ({ name, from, to: Infinity }));
   }
 
   /** The name that an id had at a time, if known. */
   nameOf(hsm: number, id: string, time: number): string | undefined {
-    const names = this.hsms[hsm]?.get(id);
-    const at = names?.indexAt(time) ?? none;
-    const name = names === undefined ? this.everywhere.get(id) : names.values[Math.max(0, at)];
-    const life = this.lives.get(name ?? '');
-    return life && (time > life.to || (at === none && time < life.from)) ? undefined : name;
+    const lives = this.hsms[hsm]?.get(id);
+    const at = lives?.indexAt(time) ?? none;
+    const life = lives === undefined ? this.everywhere.get(id) : lives.values[Math.max(0, at)];
+    return life && (time > life.to || (at === none && time < life.from)) ? undefined : life?.name;
   }
 }

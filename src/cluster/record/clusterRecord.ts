@@ -22,6 +22,7 @@ import { connectionOf } from '../../log/event/sessionHandle';
 import { atOnce, type Steps } from '../../log/slices';
 import type { EventTable } from '../../log/table/eventTable';
 import { tallyOf } from '../../log/table/pieceTally';
+import type { ExactNumber } from '../../log/text/exactNumber';
 import { hsmOf } from './replay/startEvents';
 
 /** The start is undefined if the log mixes several HSMs. */
@@ -233,6 +234,11 @@ export class ClusterRecord {
 
   tableOf(event: Place): EventTable {
     return this.logAt(logOf(event)).table;
+  }
+
+  /** The first key that a command was run on, or 0. */
+  keyOf(event: Place): ExactNumber {
+    return this.eventAt(logOf(event), rowOf(event)).fields.key;
   }
 
   /** The printed time of an event, Unix µs; NaN if it has none. */

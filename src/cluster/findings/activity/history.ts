@@ -1,4 +1,4 @@
-import { getOrAdd } from '../../../log/maps';
+import { getOrAdd, memoized } from '../../../log/maps';
 import type { Command, Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
@@ -66,19 +66,16 @@ function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
     const { handle } = lastingKeys.at(at);
     lasting.set(handle, (lasting.get(handle) ?? 0) + 1);
   });
-  const sure = new Set<ExactNumber>();
+  const areAllLasting = new Map<ExactNumber, boolean>([[0, false]]);
   for (const [handle, count] of lasting)
-    if (record.keys.withHandle(handle).length === count) sure.add(handle);
+    areAllLasting.set(handle, record.keys.withHandle(handle).length === count);
   for (const verb of distinct([...events.opcodes.keys()].map(verbOf))) {
-    const acts = new Map<ObjectClass, Act>();
+    const actOn = memoized((object: ObjectClass): Act => ({ verb, object }));
     const actOf = (place: Place, time: number): Act => {
-      const handle = record.tableOf(place).exactHandle(rowOf(place), 'privateKey');
-      const object = sure.has(handle)
-        ? 'persistent keys'
-        : handle === 0 || lasting.has(handle)
-          ? objectOf(new ActionRow(facts, place, time), verb, facts)
-          : 'session keys';
-      return getOrAdd(acts, object, () => ({ verb, object }));
+      const handle = record.keyOf(place);
+      const isSure = areAllLasting.get(handle);
+      if (isSure === false) return actOn(objectOf(new ActionRow(facts, place, time), verb, facts));
+      return actOn(isSure ? 'persistent keys' : 'session keys');
     };
     const commands = yield* events.commands((opcode) => verbOf(opcode) === verb);
     activities.push(yield* bySender(commands, actOf, facts));
@@ -110,12 +107,11 @@ export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activit
         : { verb: 'run', object: 'cluster', detail: opcode };
     activities.push(yield* bySender(yield* events.originals(opcode), () => act, facts));
   }
-  const failures = new Map<string, Act>();
+  const failing = memoized((detail: string): Act => ({ verb: 'fail', object: 'cluster', detail }));
   const failureOf = (place: Place): Act => {
     const shape = record.tableOf(place).facts(rowOf(place));
     // Whatever the command, failures with the same response have one cause.
-    const detail = String(shape?.responseCode ?? shape?.responseText);
-    return getOrAdd(failures, detail, () => ({ verb: 'fail', object: 'cluster', detail }));
+    return failing(String(shape?.responseCode ?? shape?.responseText));
   };
   activities.push(yield* bySender(yield* events.originals(Unsuccessful.failed), failureOf, facts));
   return activities.flat();
@@ -127,17 +123,18 @@ function* bySender(
   actOf: (place: Place, time: number) => Act,
   facts: RecordFacts,
 ): Steps<Activity[]> {
-  const byAct = new Map<Act, Map<Subject, Activity>>();
   const activities: Activity[] = [];
+  const activityOf = memoized((act: Act) =>
+    memoized((sender: Subject) => {
+      const activity = new Activity(facts, sender, act);
+      activities.push(activity);
+      return activity;
+    }),
+  );
   yield* eachInSteps(places.length, (at) => {
     const place = places[at] ?? 0;
     const time = times[at] ?? 0;
-    const act = actOf(place, time);
-    const user = facts.senders.of(place);
-    const byUser = getOrAdd(byAct, act, () => new Map());
-    const activity = getOrAdd(byUser, user, () => new Activity(facts, user, act));
-    if (activity.count === 0) activities.push(activity);
-    activity.add(place, time);
+    activityOf(actOf(place, time))(facts.senders.of(place)).add(place, time);
   });
   return activities;
 }

@@ -23,8 +23,9 @@ export class NumberList {
     this.buffer[index] = value;
   }
 
+  /** NaN outside the list. A read outside the buffer would make V8 box every later result. */
   at(index: number): number {
-    return this.buffer[index] ?? NaN;
+    return index >= 0 && index < this.length ? (this.buffer[index] ?? NaN) : NaN;
   }
 
   /** A view that is valid until the next `add`. */
@@ -55,7 +56,7 @@ export class IntegerList {
   }
 
   at(index: number): number {
-    return ~(this.buffer[index] ?? 0);
+    return index >= 0 && index < this.length ? ~(this.buffer[index] ?? 0) : none;
   }
 }
 

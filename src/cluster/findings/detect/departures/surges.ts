@@ -2,7 +2,7 @@ import { inBatches } from '../../../../log/batches';
 import type { Steps } from '../../../../log/slices';
 import type { Range } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { day, dayOf, daysOf, eachInSteps } from '../../series';
+import { day, dayOf, daysOf } from '../../series';
 import type { Measure } from '../finding';
 
 /** Far more within a window of time than in any earlier one. */
@@ -79,11 +79,12 @@ export function* surgesOf(
     return last;
   };
   let next = 0;
-  const step = (at: number): void => {
+  const search = (from: number, to: number): void => {
     // The peak only grows, so most windows can be passed over at a glance.
-    if (at >= next && (sizes[at] ?? 0) >= Math.max(least, factor * peak)) next = visit(at) + 1;
+    for (let at = from; at < to; at++)
+      if (at >= next && (sizes[at] ?? 0) >= Math.max(least, factor * peak)) next = visit(at) + 1;
   };
-  yield* eachInSteps(times.length, step, 32_768);
+  yield* inBatches(0, times.length, search, 32_768);
   return surges;
 }
 
@@ -118,8 +119,8 @@ function* windowsOf(
     const value = values?.[at] ?? -1;
     return value < 0 ? ~at : value;
   };
-  let start = 0;
   const measure = (from: number, to: number): void => {
+    let start = starts[Math.max(0, from - 1)] ?? 0;
     for (let at = from; at < to; at++) {
       if (values !== undefined) latest.set(valueAt(at), at);
       for (; start < at && (times[start] ?? 0) <= (times[at] ?? 0) - window; start++) {
