@@ -127,6 +127,14 @@ export function longestPause(times: ArrayLike<number>): number {
   return longest;
 }
 
+/** The least time that so many items in a row have taken. */
+export function shortestSpan(times: Float64Array, count: number): number {
+  let shortest = Infinity;
+  for (let at = count - 1; at < times.length; at++)
+    shortest = Math.min(shortest, (times[at] ?? 0) - (times[at - count + 1] ?? 0));
+  return shortest;
+}
+
 /** Whether a part is more than half of the whole. */
 export function isMost(part: number, whole: number): boolean {
   return 2 * part > whole;

@@ -22,7 +22,6 @@ import { connectionOf } from '../../log/event/sessionHandle';
 import { atOnce, type Steps } from '../../log/slices';
 import type { EventTable } from '../../log/table/eventTable';
 import { tallyOf } from '../../log/table/pieceTally';
-import type { ExactNumber } from '../../log/text/exactNumber';
 import { hsmOf } from './replay/startEvents';
 
 /** The start is undefined if the log mixes several HSMs. */
@@ -236,9 +235,9 @@ export class ClusterRecord {
     return this.logAt(logOf(event)).table;
   }
 
-  /** The first key that a command was run on, or 0. */
-  keyOf(event: Place): ExactNumber {
-    return this.eventAt(logOf(event), rowOf(event)).fields.key;
+  /** Reads several fields of an event with one look-up. Valid until the next call on this record. */
+  fieldsOf(event: Place): EventReader {
+    return this.eventAt(logOf(event), rowOf(event)).fields;
   }
 
   /** The printed time of an event, Unix µs; NaN if it has none. */

@@ -50,6 +50,11 @@ export function opcodesWith(verbs: readonly Verb[]): readonly string[] {
   return [...byDocumentedName.keys()].filter((name) => verbs.some((verb) => verb === verbOf(name)));
 }
 
+/** Whether an opcode records the wrapping key of an export or import. */
+export function isWrappingStep(opcode: string): boolean {
+  return opcode.startsWith('CN_NIST_AES_WRAP');
+}
+
 /** The service sends these, whatever connection number they have. */
 const ofService: ReadonlySet<Command> = new Set([
   'backup-begin',
@@ -81,6 +86,7 @@ export interface CommandFacts {
   readonly isOfService: boolean;
   /** Whether other HSMs record no copy of it. */
   readonly isExecutedOnce: boolean;
+  readonly isWrappingStep: boolean;
   /** A value of `OutcomeCode`. */
   readonly ended: number;
   readonly responseCode: number | undefined;
@@ -105,6 +111,7 @@ export function commandFacts(shape: Shape): CommandFacts {
     verb: verbOf(opcode),
     isOfService: ofService.has(command),
     isExecutedOnce: executedOnce.has(command),
+    isWrappingStep: isWrappingStep(opcode),
     opcode: known?.name ?? opcode,
     ended,
     responseCode,

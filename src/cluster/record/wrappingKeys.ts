@@ -13,7 +13,7 @@ const maxDistance = 128;
  * it in a CN_NIST_AES_WRAP, right after an export and right before an import.
  */
 export function wrappingKeyOf(table: EventTable, row: number): ExactNumber | undefined {
-  const key = stepOf(readerAt(table, row))?.key;
+  const key = moveToWrappingStep(readerAt(table, row))?.key;
   return key === 0 ? undefined : key;
 }
 
@@ -22,12 +22,12 @@ export function exportOfStep(table: EventTable, row: number): number | undefined
   const event = readerAt(table, row);
   if (!isSuccessfulStep(event.facts) || !moveInSession(event, -1)) return undefined;
   const before = event.row;
-  return stepOf(event)?.row === row ? before : undefined;
+  return moveToWrappingStep(event)?.row === row ? before : undefined;
 }
 
 /** The row that records the wrapping key of an export or import. */
 export function wrappingStepOf(table: EventTable, row: number): number | undefined {
-  return stepOf(readerAt(table, row))?.row;
+  return moveToWrappingStep(readerAt(table, row))?.row;
 }
 
 function readerAt(table: EventTable, row: number): EventReader {
@@ -37,7 +37,7 @@ function readerAt(table: EventTable, row: number): EventReader {
 }
 
 /** Moves from an export or import to the event that records its wrapping key. */
-function stepOf(event: EventReader): EventReader | undefined {
+export function moveToWrappingStep(event: EventReader): EventReader | undefined {
   const step = directionOf(event.facts);
   if (step === undefined || !moveInSession(event, step) || !isSuccessfulStep(event.facts))
     return undefined;
@@ -54,12 +54,8 @@ function directionOf({ ended, verb, opcode }: CommandFacts): 1 | -1 | undefined 
   return verb === 'export' ? 1 : documentedName(opcode) === 'CN_UNWRAP_KEY' ? -1 : undefined;
 }
 
-export function isWrappingStep(opcode: string): boolean {
-  return opcode.startsWith('CN_NIST_AES_WRAP');
-}
-
-function isSuccessfulStep({ ended, opcode }: CommandFacts): boolean {
-  return ended === OutcomeCode.success && isWrappingStep(opcode);
+function isSuccessfulStep({ ended, isWrappingStep }: CommandFacts): boolean {
+  return ended === OutcomeCode.success && isWrappingStep;
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Command } from '../../../log/reference/opcode';
-import { isWrappingStep } from '../../../cluster/record/wrappingKeys';
+import { isWrappingStep } from '../../../cluster/record/commands';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
 

@@ -6,7 +6,7 @@ import { isUnknownOpcode } from '../../record/commands';
 import type { Place } from '../../record/recordLog';
 import { IntegerList, none, NumberList } from '../../record/tables/columns';
 import type { Login } from '../../record/tables/loginColumns';
-import { day, dayOf, eachInSteps } from '../series';
+import { day, dayOf, eachInSteps, shortestSpan } from '../series';
 import { arePairs } from './actionWords';
 import type { RecordFacts } from './recordFacts';
 import type { Sender } from './senders';
@@ -82,10 +82,16 @@ export class Activity implements Act {
     if (parts.length === 1 && first.subject === subject) return first;
     const joined = new Activity(first.facts, subject, first);
     for (const part of parts) yield* eachInSteps(part.count, (at) => joined.take(part, at));
-    const order = yield* orderByTime(joined.times);
-    const merged = new Activity(first.facts, subject, first);
-    yield* eachInSteps(order.length, (at) => merged.take(joined, order[at] ?? 0));
-    return merged;
+    return yield* joined.inOrder();
+  }
+
+  /** The same acts, sorted by time if they were not added in that order. */
+  *inOrder(): Steps<Activity> {
+    if (shortestSpan(this.times, 2) >= 0) return this;
+    const order = yield* orderByTime(this.times);
+    const sorted = new Activity(this.facts, this.subject, this);
+    yield* eachInSteps(order.length, (at) => sorted.take(this, order[at] ?? 0));
+    return sorted;
   }
 
   /** @param login for a login, its index among the record's logins */

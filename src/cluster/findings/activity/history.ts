@@ -2,13 +2,13 @@ import { getOrAdd, memoized } from '../../../log/maps';
 import type { Command, Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { commandOf, verbOf } from '../../record/commands';
-import { rowOf, type Place } from '../../record/recordLog';
+import { commandOf } from '../../record/commands';
+import type { Place } from '../../record/recordLog';
+import type { EventReader } from '../../record/replay/eventReader';
 import { NumberList } from '../../record/tables/columns';
 import { Unsuccessful } from '../../record/tables/eventLists';
-import { distinct, eachInSteps } from '../series';
+import { eachInSteps } from '../series';
 import { Activity, type Act, type ObjectClass, type Subject } from './activity';
-import type { TimedEvents } from './auditedEvents';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
 import { copiesOfUnseenHsms } from './unseenHsms';
@@ -57,8 +57,7 @@ function* ofService(command: Command, facts: RecordFacts): Steps<Activity> {
 }
 
 function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
-  const { events, record } = facts;
-  const activities: Activity[][] = [];
+  const { record } = facts;
   // Handles are reused, but most are only ever given to one kind of key. Those need no look-up for each command.
   const lasting = new Map<ExactNumber, number>();
   const { lastingKeys } = facts;
@@ -69,18 +68,15 @@ function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
   const areAllLasting = new Map<ExactNumber, boolean>([[0, false]]);
   for (const [handle, count] of lasting)
     areAllLasting.set(handle, record.keys.withHandle(handle).length === count);
-  for (const verb of distinct([...events.opcodes.keys()].map(verbOf))) {
-    const actOn = memoized((object: ObjectClass): Act => ({ verb, object }));
-    const actOf = (place: Place, time: number): Act => {
-      const handle = record.keyOf(place);
-      const isSure = areAllLasting.get(handle);
-      if (isSure === false) return actOn(objectOf(new ActionRow(facts, place, time), verb, facts));
-      return actOn(isSure ? 'persistent keys' : 'session keys');
-    };
-    const commands = yield* events.commands((opcode) => verbOf(opcode) === verb);
-    activities.push(yield* bySender(commands, actOf, facts));
-  }
-  return activities.flat().sort((one, other) => one.first - other.first);
+  const actsOf = memoized((verb: Verb) => memoized((object: ObjectClass) => ({ verb, object })));
+  const actOf: ActOf = ({ facts: { verb }, key, time }, place) => {
+    if (verb === undefined) return undefined;
+    const isSure = areAllLasting.get(key);
+    if (isSure !== false) return actsOf(verb)(isSure ? 'persistent keys' : 'session keys');
+    return actsOf(verb)(objectOf(new ActionRow(facts, place, time), verb, facts));
+  };
+  const activities = yield* bySender(record.events.work.values(), actOf, facts);
+  return activities.sort((one, other) => one.first - other.first);
 }
 
 export function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): ObjectClass {
@@ -98,31 +94,28 @@ export function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): Object
  * not. Commands that are only a part of another act, such as a logout, are left out.
  */
 export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activity[]> {
-  const { events, record } = facts;
+  const { events } = facts;
   const activities: Activity[][] = [];
   for (const opcode of events.opcodesOf('other', 'insert-key', 'extract-key')) {
     const act: Act =
       commandOf({ opcode }) === 'extract-key'
         ? { verb: 'copy', object: 'cluster' }
         : { verb: 'run', object: 'cluster', detail: opcode };
-    activities.push(yield* bySender(yield* events.originals(opcode), () => act, facts));
+    activities.push(yield* bySender(events.withCopies(opcode), () => act, facts));
   }
   const failing = memoized((detail: string): Act => ({ verb: 'fail', object: 'cluster', detail }));
-  const failureOf = (place: Place): Act => {
-    const shape = record.tableOf(place).facts(rowOf(place));
-    // Whatever the command, failures with the same response have one cause.
-    return failing(String(shape?.responseCode ?? shape?.responseText));
-  };
-  activities.push(yield* bySender(yield* events.originals(Unsuccessful.failed), failureOf, facts));
+  // Whatever the command, failures with the same response have one cause.
+  const failureOf: ActOf = ({ facts: { responseCode, shape } }) =>
+    failing(String(responseCode ?? shape.facts.responseText));
+  activities.push(yield* bySender(events.withCopies(Unsuccessful.failed), failureOf, facts));
   return activities.flat();
 }
 
-/** @param actOf returns the same object for the same act */
-function* bySender(
-  { places, times }: TimedEvents,
-  actOf: (place: Place, time: number) => Act,
-  facts: RecordFacts,
-): Steps<Activity[]> {
+/** Returns the same object for the same act, and undefined for a command that is none. */
+type ActOf = (event: EventReader, place: Place) => Act | undefined;
+
+/** Groups commands into activities, without their copies and up to the end of the audited period. */
+function* bySender(places: Float64Array, actOf: ActOf, facts: RecordFacts): Steps<Activity[]> {
   const activities: Activity[] = [];
   const activityOf = memoized((act: Act) =>
     memoized((sender: Subject) => {
@@ -133,8 +126,12 @@ function* bySender(
   );
   yield* eachInSteps(places.length, (at) => {
     const place = places[at] ?? 0;
-    const time = times[at] ?? 0;
-    activityOf(actOf(place, time))(facts.senders.of(place)).add(place, time);
+    const event = facts.record.fieldsOf(place);
+    const { time } = event;
+    const act = time < facts.to && facts.originalOf(place) === place && actOf(event, place);
+    if (act) activityOf(act)(facts.senders.of(place)).add(place, time);
   });
+  // The replay goes by the cluster's clock and by sequence numbers, not by the printed times.
+  for (const [at, activity] of activities.entries()) activities[at] = yield* activity.inOrder();
   return activities;
 }

@@ -41,7 +41,6 @@ function mark(
   isHabit: boolean,
   context: AuditContext,
 ): void {
-  const { facts, thresholds } = context;
   const add = (kind: Kind, values: readonly (string | undefined)[] = []): void => {
     for (const value of distinct(values)) marks[kind].add(value);
   };
@@ -71,8 +70,8 @@ function mark(
   // The log does not show the new value, so every change of the quorum is new.
   if (verb === 'changeQuorum') add('quorum', [String(time)]);
   if (wrappingKey !== undefined) {
-    const { origin, made } = facts.record.keys.withHandleAt(wrappingKey, time) ?? {};
-    const isOwn = origin === 'generated' && time - (made?.time ?? 0) < thresholds.newKeyAge;
+    const { origin, made } = row.wrappingLife ?? {};
+    const isOwn = origin === 'generated' && time - (made?.time ?? 0) < context.thresholds.newKeyAge;
     const isFamily = typeof context.subjectOf(row.by) === 'object';
     add('wrappingKeys', [isFamily && isOwn ? ownKey : String(wrappingKey)]);
   }

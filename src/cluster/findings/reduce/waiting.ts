@@ -23,11 +23,10 @@ export function dropWaiting(
 function needsOthers({ rule, activity }: Finding, row: FactRow, context: AuditContext): boolean {
   if (rule.waitsForHsms === true || 'approvals' in rule.where) return true;
   if (activity === undefined || !(row instanceof ActionRow)) return false;
-  const { record, caughtUp } = context.facts;
-  const { key, wrappingKey, time } = row;
-  const keys = [key, record.keys.withHandleAt(wrappingKey ?? 0, time)];
+  const { caughtUp } = context.facts;
+  const { key, wrappingLife } = row;
   // Routine work on a key that has only just arrived looks unusual until its creation arrives too.
-  const hasNewKey = keys.some((one) => (one?.appeared?.time ?? 0) > caughtUp);
+  const hasNewKey = [key, wrappingLife].some((one) => (one?.appeared?.time ?? 0) > caughtUp);
   if (hasNewKey && context.isRoutine(activity)) return true;
   // Unless its own connection deleted it, a key may yet turn up on another HSM.
   return activity.object === 'session keys' && (key?.ended === undefined || key.wentUnseen);

@@ -12,14 +12,14 @@ const maxWrappingKeys = 2;
 /** Says which wrapping keys of a finding had only just been created or imported. */
 export function newWrappingKeys(
   { plain }: DescribedFinding,
-  { facts, thresholds }: AuditContext,
+  { thresholds }: AuditContext,
 ): readonly string[] {
   const exports = actsOf(plain).filter(({ verb }) => verb === 'export');
   const firsts = firstOfEach(exports, ({ wrappingKey }) => wrappingKey);
-  return firsts.slice(0, maxWrappingKeys).flatMap(({ wrappingKey, labelledWrappingKey, time }) => {
-    if (wrappingKey === undefined || labelledWrappingKey === undefined) return [];
-    const { made, origin } = facts.record.keys.withHandleAt(wrappingKey, time) ?? {};
-    if (made === undefined || time - made.time >= thresholds.newKeyAge) return [];
+  return firsts.slice(0, maxWrappingKeys).flatMap(({ wrappingLife, labelledWrappingKey, time }) => {
+    const { made, origin } = wrappingLife ?? {};
+    if (made === undefined || labelledWrappingKey === undefined) return [];
+    if (time - made.time >= thresholds.newKeyAge) return [];
     const key =
       firsts.length === 1
         ? l10n.t('The wrapping key')

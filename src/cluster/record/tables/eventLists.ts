@@ -20,6 +20,8 @@ export type ListName = string | number;
 /** The commands of a cluster by opcode and outcome, in the order of the replay and with their copies. */
 export class EventLists {
   readonly lists = new Map<ListName, NumberList>();
+  /** The successful commands on keys, users and the quorum, whatever their opcode. */
+  readonly work = new NumberList();
   /** The documented name of each opcode in the logs, with its number. */
   readonly opcodes = new Map<string, bigint | undefined>();
   private readonly byShape = new Map<CommandFacts, NumberList | null>();
@@ -27,7 +29,9 @@ export class EventLists {
   add(place: Place, facts: CommandFacts): void {
     let list = this.byShape.get(facts);
     if (list === undefined) this.byShape.set(facts, (list = this.listOf(facts.shape.facts)));
-    list?.add(place);
+    if (list === null) return;
+    list.add(place);
+    if (facts.verb !== undefined && facts.ended === OutcomeCode.success) this.work.add(place);
   }
 
   private listOf(facts: ShapeFacts): NumberList | null {

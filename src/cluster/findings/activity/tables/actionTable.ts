@@ -6,7 +6,7 @@ import type { Actor } from '../../../record/actors';
 import { createdTypeOf, documentedName, verbOf } from '../../../record/commands';
 import { logOf, placeOf, rowOf, type Place } from '../../../record/recordLog';
 import type { KeyLife } from '../../../record/tables/keys';
-import { wrappingStepOf } from '../../../record/wrappingKeys';
+import { moveToWrappingStep } from '../../../record/wrappingKeys';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { testOf, type Value, type Where } from '../../rules/values';
 import { distinct } from '../../series';
@@ -126,12 +126,15 @@ export class ActionRow implements FactRow<Columns> {
     return (this.wrapping = step === undefined ? undefined : this.facts.keysOf(step)[0]);
   }
 
+  get wrappingLife(): KeyLife | undefined {
+    return this.facts.record.keys.withHandleAt(this.wrappingKey ?? 0, this.time);
+  }
+
   /** The event that names the wrapping key. */
   get wrappingEvent(): Place | undefined {
     const { event, facts, verb } = this;
-    const row =
-      verb === 'export' ? wrappingStepOf(facts.record.tableOf(event), rowOf(event)) : undefined;
-    return row === undefined ? undefined : placeOf(logOf(event), row);
+    const step = verb === 'export' ? moveToWrappingStep(facts.record.fieldsOf(event)) : undefined;
+    return step && placeOf(logOf(event), step.row);
   }
 
   /** Only a password change can target the sender's own account. */

@@ -1,9 +1,9 @@
 /** Finds a routine that works on, or wraps with, a key that does not fit its pattern. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
-import { rowOf, type Place } from '../../../record/recordLog';
+import type { Place } from '../../../record/recordLog';
 import { none } from '../../../record/tables/columns';
-import { wrappingKeyOf } from '../../../record/wrappingKeys';
+import { moveToWrappingStep } from '../../../record/wrappingKeys';
 import type { Activity } from '../../activity/activity';
 import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
@@ -61,9 +61,9 @@ const [unnamed, generated] = [2 ** 31 - 1, 2 ** 31 - 2];
 
 /** The wrapping key of an export, as its index among the record's keys. */
 function wrappingValueOf(event: Place, time: number, facts: RecordFacts): number {
+  const wrappingKey = moveToWrappingStep(facts.record.fieldsOf(event))?.key ?? 0;
+  if (wrappingKey !== 0) return facts.record.keys.indexAt(wrappingKey, time);
   const table = facts.record.tableOf(event);
-  const wrappingKey = wrappingKeyOf(table, rowOf(event));
-  if (wrappingKey !== undefined) return facts.record.keys.indexAt(wrappingKey, time);
   // Not every mechanism logs its key, so a missing one is a change unless it may have been lost.
   const isAtEdge = [0, table.length - 1].some(
     (row) => Math.abs(table.time(row) - time) <= wrapDelay,
@@ -106,10 +106,7 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
     const isFew =
       isOnSessionKeys &&
       odd.rows.length < thresholds.burstKeys &&
-      odd.rows.every(
-        ({ wrappingKey = 0, time }) =>
-          record.keys.withHandleAt(wrappingKey, time)?.origin !== 'imported',
-      );
+      odd.rows.every(({ wrappingLife }) => wrappingLife?.origin !== 'imported');
     yield {
       ...odd,
       lowered: [isRotation ? 'rotation' : isFew && 'few'],

@@ -8,7 +8,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatTimes, joinSentences } from '../../phrases';
-import { day, daysOf, distinct, eachInSteps } from '../../series';
+import { day, daysOf, distinct, eachInSteps, shortestSpan } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
 import { refusalSeries } from '../events/refusals';
@@ -20,7 +20,6 @@ import {
   mayBeHoliday,
   unseenTimes,
 } from './quietTimes';
-import { shortestSpan } from './surges';
 import { overdueAfter, usualWork, type Stretch } from './usualWork';
 
 /** A pause that may be a silence. */

@@ -2,7 +2,7 @@ import { inBatches } from '../../../../log/batches';
 import type { Steps } from '../../../../log/slices';
 import type { Range } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { day, dayOf, daysOf } from '../../series';
+import { day, dayOf, daysOf, shortestSpan } from '../../series';
 import type { Measure } from '../finding';
 
 /** Far more within a window of time than in any earlier one. */
@@ -90,14 +90,6 @@ export function* surgesOf(
 
 export function measureOf({ size, peak, limit }: Surge, unit: Measure['unit']): Measure {
   return { unit, measured: size, usual: peak, limit };
-}
-
-/** The least time that so many items in a row have taken. */
-export function shortestSpan(times: Float64Array, count: number): number {
-  let shortest = Infinity;
-  for (let at = count - 1; at < times.length; at++)
-    shortest = Math.min(shortest, (times[at] ?? 0) - (times[at - count + 1] ?? 0));
-  return shortest;
 }
 
 /** @param from -1 for none */

@@ -7,7 +7,7 @@ import { Activity } from '../../../../../src/cluster/findings/activity/activity'
 import { day } from '../../../../../src/cluster/findings/series';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
-import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
+import { scriptedLogs, scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
 import { contextOn, second, secondOf } from '../detectors/contexts';
 import { play, times, verdictOn } from '../scenarios';
 import { actsAt } from './madeUpStages';
@@ -34,6 +34,16 @@ describe('the history of a cluster', () => {
     assert.deepEqual(
       history.activities.map(({ user, verb }) => `${user} ${verb}`),
       ['bob export', 'bob delete', 'ann export'],
+    );
+  });
+
+  it('sorts an activity by the printed times when a clock has gone back', () => {
+    const { history } = contextOn(
+      scriptedLogs(login, '50 a 1.1 WRAP_KEY 7', '20 a 1.1 WRAP_KEY 8', '30 a 1.1 WRAP_KEY 9'),
+    );
+    assert.deepEqual(
+      history.activities[0]?.rows().map(({ time, handles }) => `${secondOf(time)} ${handles[0]}`),
+      ['20 8', '30 9', '50 7'],
     );
   });
 
