@@ -1,5 +1,4 @@
 import { OutcomeCode } from '../../../log/event/outcome';
-import { partitionPoint } from '../../../log/ordering/binarySearch';
 import type { HsmLife, Backup, Turn } from '../tables/hsms';
 import type { ReplayEvent, RecordTables, ReplayStart } from '../tables/recordTables';
 
@@ -7,13 +6,16 @@ import type { ReplayEvent, RecordTables, ReplayStart } from '../tables/recordTab
 const maxWitnesses = 256;
 /** An HSM may number two events in another order than it timed them. In µs. */
 const maxDisorder = 1_000_000;
+/** An HSM replaces another only if it joins within a day of the other's end. In µs. */
+const maxVacancy = 86_400e6;
 
 /** Tracks each HSM's restarts, gaps, backups and end of log. */
 export class HsmEvents {
   private readonly current = new Map<HsmLife, ReplayStart>();
-  /** HSMs whose log has ended at some time, in the order of `RecordTables.hsms`. */
-  private readonly ended: HsmLife[] = [];
-  private readonly replaced = new Set<HsmLife>();
+  /** The HSMs that have ended and have no successor yet, the latest last. */
+  private readonly vacancies: HsmLife[] = [];
+  /** When HSMs joined without replacing one, the latest last. */
+  private readonly additions: number[] = [];
   private backup: Backup | undefined;
 
   constructor(private readonly tables: RecordTables) {}
@@ -58,7 +60,7 @@ export class HsmEvents {
     life.ahead = start.ahead;
     if (life.index >= 0) return;
     const isNew = sequence === 0 && command !== 'initialise';
-    if (isNew) life.replaces = this.takeReplaced()?.name;
+    if (isNew) this.join(life, time);
     // An HSM that joins later is restored from a backup, even if its log does not show it.
     if (isNew && command !== 'restore-begin' && this.tables.hsms.length > 0) this.addRestore(event);
     if (command === 'initialise' && this.tables.hsms.length === 0) {
@@ -68,24 +70,17 @@ export class HsmEvents {
     life.index = this.tables.hsms.push(life) - 1;
   }
 
-  /** The latest HSM that has ended and has no successor yet. */
-  private takeReplaced(): HsmLife | undefined {
-    for (let life = this.ended.pop(); life !== undefined; life = this.ended.pop()) {
-      if (life.ended === undefined || this.replaced.has(life)) continue;
-      this.replaced.add(life);
-      return life;
-    }
-    return undefined;
+  private join(life: HsmLife, time: number): void {
+    const { name, ended = -Infinity } = this.vacancies.pop() ?? {};
+    if (time - ended < maxVacancy) life.replaces = name;
+    else this.additions.push(time);
   }
 
+  /** If its successor was added first, an HSM leaves no vacancy. */
   private end(life: HsmLife, time: number): void {
-    const { ended } = this;
+    if (life.ended === undefined && time - (this.additions.pop() ?? -Infinity) >= maxVacancy)
+      this.vacancies.push(life);
     life.ended = time;
-    ended.splice(
-      partitionPoint(ended.length, (at) => (ended[at]?.index ?? 0) <= life.index),
-      0,
-      life,
-    );
   }
 
   /** @param previous the start that has the event before it */

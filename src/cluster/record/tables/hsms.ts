@@ -14,7 +14,7 @@ export interface Hsm {
   readonly restarts: readonly number[];
   /** The time of its end marker, Unix µs. */
   readonly ended: number | undefined;
-  /** The HSM that ended before this one joined. */
+  /** The HSM that ended at most a day before this one joined, and had no other successor. */
   readonly replaces: string | undefined;
   readonly restores: readonly Restore[];
   /** What happened to the HSM itself, in the order of its log. */

@@ -126,7 +126,10 @@ function hsmChanges({ facts }: DocumentFacts): readonly Change[] {
     return [
       ...(replaces === undefined
         ? []
-        : change(first, l10n.t('HSM {0} replaced {1}.', hsm, shortHsm(replaces)))),
+        : change(
+            first,
+            l10n.t('HSM {0} joined the cluster after {1} had left.', hsm, shortHsm(replaces)),
+          )),
       ...change(ended, l10n.t('HSM {0} left the cluster.', hsm)),
     ];
   });

@@ -9,6 +9,7 @@ import {
   recordLogs,
   smallCluster,
 } from '../../../fixtures/cluster/clusterStory';
+import { scriptedRecord } from '../../../fixtures/cluster/scriptedLog';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent, SimulatedHsm } from '../../../fixtures/cluster/simulatedHsm';
 
@@ -171,5 +172,32 @@ describe('the replay of a cluster', () => {
     admin.setQuorum();
     admin.setQuorum();
     assert.equal(endOf(cluster).quorum.length, 2);
+  });
+});
+
+describe('a new HSM', () => {
+  const [hour, day] = [3600, 86_400];
+  const join = (time: number, hsm: string): string => `${time} ${hsm} 0.1 RESTORE_BEGIN`;
+  const leave = (time: number, hsm: string): string => `${time} ${hsm} 0.1 END_MARKER_OPCODE`;
+  /** `c for a` for each HSM that replaced another. */
+  const replacements = (...lines: string[]): readonly string[] =>
+    scriptedRecord(join(-9 * day, 'a'), join(-9 * day, 'b'), ...lines).hsms.flatMap(
+      ({ name, replaces }) =>
+        replaces === undefined ? [] : `${name.at(-1)} for ${replaces.at(-1)}`,
+    );
+
+  it('replaces one that ended less than a day before', () => {
+    assert.deepEqual(replacements(leave(0, 'a'), join(day - 1, 'c')), ['c for a']);
+    assert.deepEqual(replacements(leave(0, 'a'), join(day, 'c')), []);
+  });
+
+  it('does not replace one whose successor was added first', () => {
+    const lines = [join(0, 'c'), leave(60, 'a'), join(hour, 'd'), leave(hour + 60, 'b')];
+    assert.deepEqual(replacements(...lines), []);
+  });
+
+  it('does not replace one that already has a successor', () => {
+    const lines = [leave(0, 'a'), leave(1, 'a'), join(60, 'c'), join(hour, 'd')];
+    assert.deepEqual(replacements(...lines), ['c for a']);
   });
 });
