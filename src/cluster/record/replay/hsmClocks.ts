@@ -50,6 +50,12 @@ export class HsmClocks {
     return this.offsets.get(start) ?? 0;
   }
 
+  /** How wrong the difference between two clocks may be: all of it may be the time that logins take. */
+  get maxError(): number {
+    const all = Float64Array.from(this.offsets.values()).sort();
+    return this.areLoginsSlow ? copyDelay : (all.at(-1) ?? 0) - (all[0] ?? 0);
+  }
+
   /**
    * Reads new events, in steps.
    * @returns false if they contradict an earlier estimate
@@ -127,6 +133,10 @@ function offsetBetween(
   );
   const matches = near.filter((pairs) => pairs.length > 0).length;
   if (2 * matches <= samples.length) return undefined;
+  // Running clients all log in to a new HSM at once, each some time after its login to the others.
+  const times = near.flat().map((pair) => own.times.at(pair.own));
+  const isOneBurst = Math.max(...times) - Math.min(...times) < copyDelay;
+  if (isOneBurst && Math.abs(centre) > maxWeakOffset) return undefined;
   // The HSM that records the logout got the login first, so the delay of the copy has a known sign.
   const certain = near.flatMap((pairs) => (pairs.length === 1 ? pairs : []));
   const ends = certain.map((pair) => ({

@@ -92,6 +92,7 @@ export class Replay implements EventVisitor {
     const areSeveral = this.lives.size > 1 || events.some(({ hsm }) => hsm !== events[0]?.hsm);
     if (areSeveral && !(yield* this.clocks.read(events, logs))) return false;
     this.tables.logins.areSlow = this.clocks.areLoginsSlow;
+    this.tables.copies.clockError = this.clocks.maxError;
     const late = this.lateFacts;
     const starts = events.map((one) => ({ start: this.startFor(one), rows: one.rows }));
     if (this.read.length === 0)

@@ -109,6 +109,8 @@ export class Copies {
   private readonly extractions = new Recent(copyDelay);
   /** Those that no extraction has explained so far. */
   private readonly insertions = new Recent(copyDelay);
+  /** See `HsmClocks.maxError`. */
+  clockError = 0;
 
   add(copy: Place, original: Place): void {
     (this.indexes[logOf(copy)] ??= new IntegerList()).set(rowOf(copy), this.copies.length);
@@ -129,8 +131,10 @@ export class Copies {
     hasFailed: boolean,
   ): Action | undefined {
     let recent = this.commands.get(command);
-    if (recent === undefined)
-      this.commands.set(command, (recent = new Recent(hasFailed ? failureDelay : copyDelay)));
+    if (recent === undefined) {
+      const delay = hasFailed ? Math.min(failureDelay + this.clockError, copyDelay) : copyDelay;
+      this.commands.set(command, (recent = new Recent(delay)));
+    }
     return this.folded(recent, subject, event, by);
   }
 

@@ -155,3 +155,21 @@ describe('twin logins and clocks that differ', () => {
     assert.equal(atOnce(ClusterRecord.inSteps(scriptedLogs(...lines), before)).logins.length, 4);
   });
 });
+
+describe('a refused login on a cluster whose logins take seconds', () => {
+  it('counts once, although it reaches the HSMs sooner than a successful one', () => {
+    const logins = [1, 2, 3, 4].flatMap((one) => [
+      `${one * 1000} a ${one}.1 LOGIN bob`,
+      `${one * 1000 + 3} b ${one}.1 LOGIN bob`,
+    ]);
+    const record = scriptedRecord(
+      ...logins,
+      '9000 a 9.1 LOGIN bob !163',
+      '9000.1 b 9.1 LOGIN bob !163',
+    );
+    assert.equal(
+      [record.copyOf(0, 4), record.copyOf(1, 4)].filter((one) => one !== undefined).length,
+      1,
+    );
+  });
+});
