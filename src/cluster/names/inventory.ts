@@ -20,6 +20,8 @@ import {
 export interface Spread {
   /** The cluster's HSMs that are not known to have it; null if HSMs cannot be told apart. */
   readonly notOn: readonly string[] | null;
+  /** Whether the log of one of those goes on after its creation, and so could have shown it. */
+  readonly isMissing: boolean;
   /** What a listing says about its cluster coverage. */
   readonly coverage: 'full' | 'partial' | null;
 }
@@ -56,9 +58,12 @@ export function isLasting({ kind }: { readonly kind: string | null }): boolean {
 export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inventory> {
   const { names, isMixed } = facts.record;
   const { at } = state;
-  const members = facts.membersAt(at).map(({ name }) => name);
-  const notOn = ({ on }: NamedKeyState | NamedUserState): Spread['notOn'] =>
-    isMixed ? null : members.filter((name) => !on.includes(name));
+  const members = facts.membersAt(at);
+  const spreadOf = ({ on, made }: NamedKeyState | NamedUserState): Omit<Spread, 'coverage'> => {
+    const others = members.filter(({ name }) => !on.includes(name));
+    const isMissing = !isMixed && others.some(({ last }) => last >= (made ?? Infinity));
+    return { notOn: isMixed ? null : others.map(({ name }) => name), isMissing };
+  };
   const completeSince = completeBefore(facts, at);
   const exports = yield* lastExports(facts, state);
   const keys: InventoryKey[] = [];
@@ -69,8 +74,7 @@ export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inven
     const own = last && last.time >= beginOf(facts, key, listed, at) ? last : undefined;
     // A spread with further members is several times slower.
     keys.push(
-      Object.assign({}, key, {
-        notOn: notOn(key),
+      Object.assign({}, key, spreadOf(key), {
         coverage: coverageOf(listed),
         match: listed?.match ?? null,
         inferredOwner: key.owner === null ? key.madeBy : null,
@@ -86,8 +90,7 @@ export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inven
     const lockout = lockouts.get(user.name) ?? null;
     const isRefuted = listed?.isLocked === false && listed.listing.time.at >= (lockout ?? 0);
     const isPartial = listed?.inconsistent.includes('cluster-coverage');
-    return Object.assign({}, user, {
-      notOn: notOn(user),
+    return Object.assign({}, user, spreadOf(user), {
       coverage: isPartial === undefined ? null : isPartial ? 'partial' : 'full',
       lockedOut: isRefuted ? null : lockout,
     } as const);

@@ -171,10 +171,10 @@ function lockByPasswords({ locked, lockedOut }: InventoryUser): Reading | undefi
 }
 
 /** On how many HSMs it is. The log shows absence only for what it saw created. */
-function spread({ on, notOn, made, coverage }: Held): Reading | undefined {
+function spread({ on, notOn, isMissing, coverage }: Held): Reading | undefined {
   const total = on.length + (notOn?.length ?? 0);
   const text = total === 1 ? l10n.t('1 HSM') : l10n.t('{0} of {1} HSMs', on.length, total);
-  if (made !== null && notOn !== null && notOn.length > 0) {
+  if (isMissing && notOn !== null) {
     const sentences = [
       l10n.t('The log does not show it on {0}.', formatNames(notOn)),
       coverage === 'full' ? l10n.t('The list has it on all HSMs.') : [],

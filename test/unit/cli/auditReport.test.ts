@@ -105,6 +105,15 @@ describe('the body of a report', () => {
     assert.deepEqual((await report('md', story)).match(/(?<=^## ).*/gm), titles);
   });
 
+  it('says if the logins of a name include those of an earlier user', async () => {
+    const lines = ['0 a 1.1 LOGIN ann', '10 a 1.1 CREATE_USER temp', '20 a 2.1 LOGIN temp'];
+    const again = ['30 a 1.1 DELETE_USER temp', '40 a 1.1 CREATE_USER temp'];
+    const noteIn = async (script: readonly string[]) =>
+      /same name: .*/.exec(await report('md', Object.fromEntries(scriptedTexts(script))))?.[0];
+    assert.equal(await noteIn(lines), undefined);
+    assert.match((await noteIn([...lines, ...again])) ?? '', /^same name: temp\./);
+  });
+
   it('gives the first admin one role, although it logs in with two', async () => {
     const {
       usersBefore = [],

@@ -16,6 +16,7 @@ import {
 } from '../../names/inventoryColumns';
 import { userRole } from '../periodFacts';
 import type { Block, Column, Inline, Section, Text } from './document';
+import type { UserLife } from '../../record/tables/users';
 import type { DocumentFacts } from './documentFacts';
 import { isPartlyRead } from './logSentence';
 import { column, counted, heading, muted, note, tableOf } from './wording';
@@ -34,6 +35,8 @@ export function usersSection(known: DocumentFacts): Section {
   const others = access.filter(({ user }) => !names.has(user));
   const gone = others.filter(({ logins }) => logins > 0).map(({ user }) => user);
   const refused = others.filter(({ logins }) => logins === 0);
+  const hasEnded = ({ ended }: UserLife): boolean => facts.isInTime(ended?.time ?? NaN);
+  const reused = [...names].filter((name) => facts.usersNamed(name).slice(0, -1).some(hasEnded));
   const blocks = [
     ...userTable(known, state.users.slice(0, maxUsers)),
     ...inAppendix(state.users.length - maxUsers),
@@ -41,6 +44,10 @@ export function usersSection(known: DocumentFacts): Section {
   if (gone.length > 0)
     blocks.push(
       note(l10n.t('Logged in during this period, and no longer there: {0}.', formatNames(gone))),
+    );
+  if (reused.length > 0)
+    blocks.push(
+      note(l10n.t('The counts include earlier users of the same name: {0}.', formatNames(reused))),
     );
   if (refused.length > 0) {
     const count = formatInteger(refused.reduce((sum, one) => sum + one.refused, 0));
