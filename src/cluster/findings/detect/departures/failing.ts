@@ -26,7 +26,6 @@ import type { Detector } from '../detector';
 import { formatRefusers } from '../events/refusalWords';
 import { isStillGoing } from '../events/refusals';
 
-/** Refused attempts to take, change or delete something are serious, as are many new failures. */
 export const failing: Detector<ActionRow> = {
   rules: ['failed-commands'],
   needs: [],
@@ -35,10 +34,8 @@ export const failing: Detector<ActionRow> = {
     const { occasionPause, failedCommands, manyFailures, burstFactor } = thresholds;
     for (const activity of context.activities) {
       if (activity.verb !== 'fail') continue;
-      const first = activity.rowAt(0);
-      const isTried = areAttempts([first], facts);
       const isUsual = context.isRoutine(activity);
-      const isOld = isUsual && context.isEarly(first.time);
+      const isOld = isUsual && context.isEarly(activity.first);
       let peak = 0;
       for (const range of activity.runs(occasionPause)) {
         const measured = range.to - range.from;
@@ -49,7 +46,9 @@ export const failing: Detector<ActionRow> = {
         peak = Math.max(peak, measured);
         if (measured < failedCommands) continue;
         const rows = activity.rows(range);
+        const isTried = areAttempts(rows, facts);
         const isOngoing = isNew && isStillGoing(rows, false, context);
+        // Refused attempts to take, change or delete something are serious, however few they are.
         const isFew = !isOngoing && !isTried && measured < manyFailures;
         const lowered = [!isNew && 'repeat', isFew && 'few'] as const;
         const cause = { key: activity.kind, until: endOf(rows) };
@@ -98,8 +97,10 @@ export function isAttempt(opcode: string, response: number | undefined): boolean
   return verb !== undefined && verb !== 'create' && !busyResponses.has(response);
 }
 
-function areAttempts([first]: readonly ActionRow[], facts: RecordFacts): boolean {
-  return isAttempt(first?.opcode ?? '', responseOf(first, facts).responseCode);
+/** Whether at least half of some failures are attempts. They share a response, but not an opcode. */
+function areAttempts(rows: readonly ActionRow[], facts: RecordFacts): boolean {
+  const { responseCode } = responseOf(rows[0], facts);
+  return 2 * rows.filter(({ opcode }) => isAttempt(opcode, responseCode)).length >= rows.length;
 }
 
 /** What a headline calls several commands, by their verb or command. */

@@ -45,6 +45,20 @@ describe('a series of failures', () => {
     onDays(cluster, apart, counts);
     cluster.pass(2 * anHour);
   };
+  cases(
+    'is serious if half of it are refused exports, whatever failed first or earlier',
+    (cluster, exports) => {
+      fail(cluster, { count: 1, opcode: opcodes.generateKey });
+      cluster.pass(2 * aDay);
+      fail(cluster, { opcode: opcodes.generateKey });
+      fail(cluster, { count: exports });
+      cluster.pass(2 * anHour);
+    },
+    [
+      [2, `${failed} few`],
+      [3, failed],
+    ],
+  );
   cases('is not a repeat until the failures are routine', overOnDays(1), [
     [[3, 3], `${failed}, ${failed}`],
   ]);
