@@ -92,7 +92,7 @@ export const layerRules = [
     restricted(`cluster/findings/${stage}/**/*`, [
       ...restrictionsOf('cluster'),
       {
-        regex: `^(\\.\\./)+((${[...stages.slice(at + 1), 'findings'].join('|')})/|(verdict|findings)$)`,
+        regex: `^(\\.\\./)+((${[...stages.slice(at + 1), 'findings'].join('|')})/|(verdict|findings|incidentGroups)$)`,
         message: `${stage}/ may import only earlier stages (ARCHITECTURE.md, From a record to a verdict).`,
       },
     ]),
@@ -100,7 +100,7 @@ export const layerRules = [
   restricted('cluster/findings/{series,phrases}', [
     ...restrictionsOf('cluster'),
     {
-      regex: '^\\./(\\w+/|verdict$|findings$)',
+      regex: '^\\./(\\w+/|verdict$|findings$|incidentGroups$)',
       message: 'Every stage uses this file, so it imports none.',
     },
   ]),

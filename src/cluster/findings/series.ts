@@ -1,9 +1,8 @@
+/** Helpers for lists in time order. Times and durations are in µs. */
 import { inBatches } from '../../log/batches';
 import { groupedBy } from '../../log/maps';
 import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { Steps } from '../../log/slices';
-
-/** Helpers for lists in time order. Times and durations are in µs. */
 
 export const hour = 3600e6;
 export const day = 24 * hour;
@@ -127,7 +126,7 @@ export function longestPause(times: ArrayLike<number>): number {
   return longest;
 }
 
-/** The least time that so many items in a row have taken. */
+/** The shortest time that `count` consecutive items span. */
 export function shortestSpan(times: Float64Array, count: number): number {
   let shortest = Infinity;
   for (let at = count - 1; at < times.length; at++)

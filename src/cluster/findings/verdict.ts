@@ -89,10 +89,10 @@ export function ranked(
   const others = all
     .filter(({ incident }) => !ids.has(incident))
     .sort((one, other) => other.time - one.time);
-  const standing = (finding: DescribedFinding): number =>
+  const openFirst = (finding: DescribedFinding): number =>
     isOpen(finding) ? 0 : finding.review ? 1 : 2;
   const findings = [...incidents.flatMap((incident) => incident.findings), ...others].sort(
-    (one, other) => standing(one) - standing(other) || byLevel(one, other),
+    (one, other) => openFirst(one) - openFirst(other) || byLevel(one, other),
   );
   return { incidents, changes: others.filter(isOpen), findings };
 }

@@ -1,3 +1,4 @@
+/** Describes a run of commands of one kind. Names from the log are quoted where needed. */
 import * as l10n from '@vscode/l10n';
 import { opcodeByName } from '../../../log/reference/opcodes';
 import { formatInteger } from '../../../log/text/quantities';
@@ -7,8 +8,6 @@ import { distinct, lengthOf, type Timed } from '../series';
 import { formatKeys, nameOf, type MentionedKey } from './keyWords';
 import type { Sender } from './senders';
 import { describeClause, formatDoer, type Doer, type Wording } from './wording';
-
-/** Describes a run of commands of one kind. Names from the log are quoted where needed. */
 
 /** What these sentences need to know about a command. */
 export interface Action extends Timed {

@@ -25,7 +25,7 @@ export type ObjectClass =
 
 /** What all acts of an activity have in common. */
 export interface Act {
-  /** `copy` takes a masked key out of an HSM, `run` is any other command, and `fail` is a failure. */
+  /** `copy` extracts a key for another HSM, `run` is any other command, and `fail` is a failure. */
   readonly verb: Verb | 'login' | 'backup' | 'copy' | 'run' | 'fail';
   readonly object: ObjectClass;
   /** Distinguishes acts with the same verb: the opcode for `run`, and the response for `fail`. */
@@ -230,7 +230,7 @@ export class Activity implements Act {
     return (this.knownKeys = keys);
   }
 
-  /** This method and the next two are only for an activity of logins. */
+  /** The login of an act. Like the next two methods, it is only for an activity of logins. */
   loginOf(index: number): Login {
     return this.facts.record.logins.at(this.logins.at(index));
   }

@@ -38,6 +38,7 @@ export function formatActivity(
   const users = object === 'admins' ? l10n.t('admins') : l10n.t('users');
   const of = (what: string, present: string, past: string, gerund: string): string =>
     l10n.t({ present, past, gerund }[tense], what);
+  const changing = (what: string): string => of(what, 'changes {0}', 'changed {0}', 'changing {0}');
   switch (verb) {
     case 'create':
     case 'createUser':
@@ -54,12 +55,12 @@ export function formatActivity(
     case 'copy':
       return of(keys, 'copies {0}', 'copied {0}', 'copying {0}');
     case 'modify':
-      return formatChanging(l10n.t('the attributes of {0}', keys), tense);
+      return changing(l10n.t('the attributes of {0}', keys));
     case 'resetPassword':
-      if (object === 'own password') return formatChanging(l10n.t('its own password'), tense);
+      if (object === 'own password') return changing(l10n.t('its own password'));
       return of(l10n.t('the passwords of {0}', users), 'resets {0}', 'reset {0}', 'resetting {0}');
     case 'changeQuorum':
-      return formatChanging(l10n.t('the quorum'), tense);
+      return changing(l10n.t('the quorum'));
     case 'login':
       return of('', 'logs in', 'logged in', 'logging in');
     case 'backup':
@@ -69,13 +70,6 @@ export function formatActivity(
     case 'fail':
       return of('', 'has this failure', 'had this failure', 'having this failure');
   }
-}
-
-function formatChanging(what: string, tense: Tense): string {
-  return l10n.t(
-    { present: 'changes {0}', past: 'changed {0}', gerund: 'changing {0}' }[tense],
-    what,
-  );
 }
 
 /** Describes some acts of an activity. Persistent keys and users are named, and the rest is counted. */

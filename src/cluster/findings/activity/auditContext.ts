@@ -19,8 +19,8 @@ export interface AuditInput {
   readonly readAt: number | undefined;
 }
 
-/** The part of a finding that says which acts belong to an incident. */
-interface Departure {
+/** The members of a finding that `setApart` reads. */
+interface ReportedActs {
   readonly activity?: Activity | undefined;
   readonly rows: readonly FactRow[];
   readonly evidence?: readonly FactRow[] | undefined;
@@ -36,7 +36,7 @@ export class AuditContext {
   /** The end of the cluster's set-up, Unix µs; -Infinity if the log does not show it. */
   private readonly setUpEnd: number;
   private readonly usual = new Map<Activity, Activity>();
-  private departures: ReadonlyMap<Subject, readonly Departure[]> = new Map();
+  private reported: ReadonlyMap<Subject, readonly ReportedActs[]> = new Map();
   /**
    * For each subject, the periods to leave out of its usual work: from a login just before a finding to
    * that finding's last act.
@@ -109,9 +109,9 @@ export class AuditContext {
   }
 
   /** Records which acts belong to incidents, so that descriptions of usual work can leave them out. */
-  setApart(departures: readonly Departure[]): void {
-    this.departures = groupedBy(departures, ({ activity }) => activity?.subject);
-    for (const { rows, evidence = [] } of departures)
+  setApart(reported: readonly ReportedActs[]): void {
+    this.reported = groupedBy(reported, ({ activity }) => activity?.subject);
+    for (const { rows, evidence = [] } of reported)
       for (const own of [evidence, rows]) {
         const [first] = own;
         const login = first instanceof ActionRow ? first.login : undefined;
@@ -127,7 +127,7 @@ export class AuditContext {
   usualOf(activity: Activity): Activity {
     return getOrAdd(this.usual, activity, () => {
       const { subject, kind, places } = activity;
-      const own = this.departures.get(subject)?.filter((one) => one.activity?.kind === kind) ?? [];
+      const own = this.reported.get(subject)?.filter((one) => one.activity?.kind === kind) ?? [];
       const apart = new Set(own.flatMap(({ rows }) => rows.map(({ event }) => event)));
       return apart.size === 0 ? activity : activity.filtered((at) => !apart.has(places.at(at)));
     });

@@ -111,7 +111,7 @@ export class AuditedEvents {
       };
       yield* eachInSteps(list.length, add, rowsPerStep);
     }
-    // The replay goes by the cluster's clock and by sequence numbers, not by the printed times.
+    // The order of the replay can differ from that of the printed times.
     const order = yield* orderByTime(read.times.subarray(0, count));
     const [places, times] = [new Float64Array(count), new Float64Array(count)];
     const move = (at: number): void => {

@@ -58,7 +58,7 @@ function* ofService(command: Command, facts: RecordFacts): Steps<Activity> {
 
 function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
   const { record } = facts;
-  // Handles are reused, but most are only ever given to one kind of key. Those need no look-up for each command.
+  // Most handles only ever name one kind of key, so their kind is looked up once, not for each command.
   const lasting = new Map<ExactNumber, number>();
   const { lastingKeys } = facts;
   yield* eachInSteps(lastingKeys.length, (at) => {
@@ -111,7 +111,7 @@ export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activit
   return activities.flat();
 }
 
-/** Returns the same object for the same act, and undefined for a command that is none. */
+/** Equal acts must be the same object. Undefined for a command that is not counted. */
 type ActOf = (event: EventReader, place: Place) => Act | undefined;
 
 /** Groups commands into activities, without their copies and up to the end of the audited period. */
@@ -131,7 +131,7 @@ function* bySender(places: Float64Array, actOf: ActOf, facts: RecordFacts): Step
     const act = time < facts.to && facts.originalOf(place) === place && actOf(event, place);
     if (act) activityOf(act)(facts.senders.of(place)).add(place, time);
   });
-  // The replay goes by the cluster's clock and by sequence numbers, not by the printed times.
+  // The order of the replay can differ from that of the printed times.
   for (const [at, activity] of activities.entries()) activities[at] = yield* activity.inOrder();
   return activities;
 }

@@ -13,7 +13,7 @@ const slack = 1.2;
 
 /**
  * Says how often something happens, per the shortest period in which it usually does: `about 195 a day`,
- * `about 9 on working days`, `about 6 a month`.
+ * `about 9 each working day`, `about 6 a month`.
  * @param times ascending, Unix µs
  */
 export function formatRate(times: Float64Array): string {
@@ -26,7 +26,7 @@ export function formatRate(times: Float64Array): string {
   if (onWorkingDays !== undefined)
     return onWorkingDays === 1
       ? l10n.t('about once each working day')
-      : l10n.t('about {0} on working days', formatInteger(onWorkingDays));
+      : l10n.t('about {0} each working day', formatInteger(onWorkingDays));
   const periods = [
     [1, l10n.t('a day')],
     [7, l10n.t('a week')],

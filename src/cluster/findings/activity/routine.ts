@@ -47,7 +47,8 @@ export function routineOf(context: AuditContext): readonly Routine[] {
     .toSorted((one, other) => objectOrder.indexOf(one.object) - objectOrder.indexOf(other.object))
     .flatMap((activity) => {
       const { user, verb, object, count, first, last, perDay, places } = context.usualOf(activity);
-      if (count === 0) return [];
+      // Incidents may leave too little of it to be a routine.
+      if (count < activity.count && perDay.length < 2) return [];
       const words = {
         who: formatDoer(doerOf(activity), true),
         laterWho: formatDoer(doerOf(activity)),

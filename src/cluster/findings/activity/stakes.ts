@@ -59,7 +59,7 @@ export function mergeKeyOf(activity: Activity): string | undefined {
 /** One change often shows in several activities of a subject. An earlier verb in this list describes it better. */
 const verbOrder: readonly Act['verb'][] = ['export', 'import', 'create', 'copy', 'login', 'delete'];
 
-/** The order in which acts describe a change best; lower is better. */
+/** Sorts acts by how well they describe a change, the best first. */
 export function weightOf({ verb, object }: Act): number {
   const place = verbOrder.indexOf(verb);
   // To share or change a persistent key comes between its export and its import.

@@ -30,7 +30,7 @@ export function* readContext(
   return new AuditContext(input, all.map(withoutCopies), routines);
 }
 
-/** The replay pairs only commands that it knows. Another HSM records the same within a second. */
+/** Drops the copies of an unknown command, which the replay does not pair: the same on another HSM within a second. */
 function withoutCopies(activity: Activity): Activity {
   if (!activity.isOfUnknownCommand) return activity;
   let first = { time: -Infinity, hsms: new Set<string>() };
@@ -143,7 +143,7 @@ function continuedRoutine(
   const { facts, thresholds } = context;
   const { first, last, places } = unknown;
   if (!unknown.isUnnamed || unknown.verb === 'fail') return undefined;
-  // If a user id were that of a named user, it would have that name.
+  // A sender with a user id is none of the named users, or the replay would have named it.
   if (unknown.knownBy === 'id') return undefined;
   const pause = Math.max(day, thresholds.alikeFactor * longestPause(unknown.times));
   const isRoutine = context.isRegular(unknown.times);

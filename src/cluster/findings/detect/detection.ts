@@ -28,7 +28,7 @@ export function* runDetectors(context: AuditContext): Steps<readonly Finding[]> 
   return findings;
 }
 
-/** Adds the level, and the reasons that any detector may have. Undefined if the rule is off. */
+/** Adds the level, and lowers it during the cluster's set-up. Undefined if the rule is off. */
 function findingOf(
   detector: Detector,
   found: Detection,

@@ -8,7 +8,7 @@ import type { Need } from './needs';
 /** What a detector reports. `detection.ts` adds the rule and the level, which makes it a finding. */
 export interface Detection<Row extends FactRow = FactRow> extends Omit<Finding<Row>, keyof Grade> {
   readonly rule: RuleId;
-  /** The level before any lowering, if it is not that of the rule. Not for what can be ongoing. */
+  /** The level before any lowering, if it is not that of the rule. Do not set it if the finding can be ongoing. */
   readonly level?: Level | undefined;
   /** The reasons for a lower level that apply. */
   readonly lowered?: readonly (Lowering | false)[] | undefined;

@@ -165,7 +165,7 @@ export function isNotable({ level, lowered }: Finding): boolean {
   return isSerious(level) || lowered.includes('same-login');
 }
 
-/** See `Rule.weight`. To delete a key on the day of its creation does no harm. */
+/** See `Rule.weight`. Deleting a key that is less than a day old counts as harmless. */
 export function harmOf(finding: Finding): number {
   const { rule, lowered, activity } = finding;
   const isNew = ({ key, time }: ActionRow): boolean => time - (key?.made?.time ?? -Infinity) < day;

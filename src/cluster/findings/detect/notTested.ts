@@ -1,3 +1,4 @@
+/** Says where the log cannot decide a rule, so that "nothing found" is never claimed for it. */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import { formatInteger } from '../../../log/text/quantities';
@@ -12,8 +13,6 @@ import { amount, isList } from '../rules/values';
 import { lengthReason, oneHsmReason, unmetNeed, type NotTested, type Need } from './needs';
 import { detectors } from './registry';
 import { undecidedKeys } from './undecidedKeys';
-
-/** Says where the log cannot decide a rule, so that "nothing found" is never claimed for it. */
 
 /** Why the log cannot decide a rule, wholly or in part; undefined if it can. */
 export function* undecided(

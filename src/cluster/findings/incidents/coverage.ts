@@ -236,8 +236,8 @@ function endOfLegacyReview(
 }
 
 /**
- * Whether a gap of several events extends past a review. Only for reviews without `covers`, which count
- * the missing events.
+ * Whether a gap of several events extends past a review. Only for reviews without `covers`: the others
+ * count the missing events.
  */
 function isWiderGap(
   { amounts, last = -Infinity }: FactRow,

@@ -60,7 +60,7 @@ export function expiredReportOf(
 
 /**
  * Whether a baseline of version 0.1.0 covers a finding that it does not have. That is so for a
- * circumstance of a reported incident, and for a surge whose start is now drawn elsewhere.
+ * circumstance of a reported incident, and for a surge whose start is now dated differently.
  * @param reported what it has reported of that incident
  */
 export function isCovered(finding: Finding, reported: readonly Reported[]): boolean {

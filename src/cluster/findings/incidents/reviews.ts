@@ -45,7 +45,7 @@ interface Reviewable {
 /** The review that closes an incident as it stands, as a rules file writes it. */
 export function writtenReview({ id, cluster, extent }: Reviewable, reason: string): object {
   const through = `${formatUtc(extent.through).replace(' ', 'T')}Z`;
-  // Where HSMs are replaced often, those around the incident are enough.
+  // List only the nearest ids, because some clusters replace their HSMs often.
   const ids = cluster.length > 0 && { cluster: cluster.slice(0, 6) };
   const { findings, covers } = extent;
   return { incident: id, ...ids, findings, through, covers, reason };
@@ -160,7 +160,7 @@ function skippedFindings(
  */
 function beginsAt(finding: Finding, through: number, context: AuditContext): boolean {
   const time = timeOf(finding);
-  // Another version may have drawn the start of a surge elsewhere.
+  // Another version may have dated the start of a surge differently.
   if (finding.question === 'more' && Math.abs(time - through) < context.thresholds.burstWindow)
     return true;
   const starts = [time, ...context.occasionsOf(finding.rows).map(startOf)];
@@ -183,7 +183,7 @@ function unseenFindings(
   const count = reviews.reduce((sum, { findings = Infinity }) => sum + findings, 0);
   const isNamed = (one: Finding): boolean =>
     possibleIdsOf([one], context).some((id) => reviews.some(({ incident }) => incident === id));
-  // A surge that the review names was seen, even if its start is now drawn a little later.
+  // A surge that the review names was seen, even if this version dates its start a little later.
   const isSeen = (one: Finding): boolean =>
     !isDated ||
     latestOf(one, context) < through ||

@@ -32,7 +32,7 @@ export function applyExceptions(
       }),
     );
     if (parts.some(isOpen)) return parts;
-    // If the start of a routine is excused, its first occasion that is not takes its place.
+    // If an exception covers a routine's first occasion, report the first one that it does not cover.
     const [rows, ...later] = runsOf(laterRows?.() ?? [], thresholds.occasionPause, day);
     if (rows === undefined) return parts;
     const why = (): string => l10n.t('An exception covers how this routine began, but not this.');

@@ -36,7 +36,7 @@ export function withoutReviews(
   );
 }
 
-/** `modify` breaks a list on one line if it removes the last item. */
+/** Does not use `modify`, which corrupts a one-line list when it removes the last item. */
 function withoutReview(text: string, at: number): string {
   const root = parseTree(text);
   const list = root && findNodeAtLocation(root, ['reviews']);

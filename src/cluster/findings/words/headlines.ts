@@ -50,7 +50,7 @@ function companionOf(
   const candidates = topics.filter((one) => {
     const { event, time, rule, users, plain } = one;
     if (isAlike(one, main)) return false;
-    // An oddity, such as an unusual hour, is left to the steps unless a few words say it.
+    // Mention an oddity, such as an unusual login, only if it has a short phrase (`asCause`).
     if (
       harmOf(plain) < 0
         ? one.wording.asCause === undefined

@@ -52,7 +52,7 @@ export function storyOf(topics: readonly Topic[], context: AuditContext): Story 
       const key = isOwnStep ? step : (step.event ?? step);
       const same = steps.get(key);
       const kept = same === undefined || count > same.count ? { step, count } : same;
-      // If a return after a silence loses the step, keep its sentence: it says how long the silence was.
+      // If a login after a silence shares another finding's step, keep its sentence as a reason.
       const silence = kept === same && isReturn(merged) ? step.sentence : undefined;
       const why = distinct([same?.step.why, silence, ...(at === 0 ? reasons : [])]).join(' ');
       steps.set(key, { count: kept.count, step: { ...kept.step, why: why || undefined } });

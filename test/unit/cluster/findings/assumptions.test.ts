@@ -230,7 +230,7 @@ describe('a simulated cluster on other hardware @slow', () => {
     });
 });
 
-describe('a command that no other rule can judge', () => {
+describe('an unknown command, or a key inserted from outside', () => {
   const policy = { ...opcodes.deleteUser, name: 'CN_SET_SOME_POLICY', code: 0x7abc };
 
   it('is medium when it is new, and low as a routine', () => {

@@ -96,7 +96,7 @@ for (const [what, recipes, planted, least] of sets) {
       assert.ok(recounts.every(({ numbers }) => numbers > 0));
     });
 
-    it('would fail the recount with a wrong number, a wrong time or a number that it cannot read', () => {
+    it('has a recount that catches a wrong number, a wrong time and an unreadable number', () => {
       const { name, events, verdict } = audits[0] ?? assert.fail();
       const incident = verdict.incidents.find(({ headline }) =>
         /\b\d+ (keys|times)/.test(headline),

@@ -20,9 +20,15 @@ const factRules: ReadonlySet<string> = new Set<RuleId>([
   'key-inserted',
   'key-not-copied',
   'masked-copy-out',
+  'password-spray',
   'user-on-some-hsms',
   'user-without-quorum',
 ]);
+
+/** These clusters have fewer than two HSMs for ten minutes at most, which is too short for a finding. */
+function statesFault({ rule, plain }: DescribedFinding): boolean {
+  return rule.id === 'few-hsms' ? plain.measure!.measured < 2 : factRules.has(rule.id);
+}
 
 /** Whether a finding says that the HSM which did lack the repaired user lacked it. */
 function isAboutRepairedUser({ sentence }: DescribedFinding, lacking: string | undefined): boolean {
@@ -37,16 +43,20 @@ function falseStatements(seed: number): readonly string[] {
   const printed = new Set(logs.flat().map(({ usecs }) => Number(usecs)));
   // A silence is dated when the work was due, and a state at the end of the log.
   const dated = findings.filter(({ rule, isState }) => !isState && rule.id !== 'routine-stopped');
-  const steps = incidents.flatMap((one) => one.steps).filter(({ time }) => printed.has(time));
+  const derived = new Set(findings.filter((one) => !dated.includes(one)).map(({ time }) => time));
+  const steps = incidents.flatMap((one) => one.steps);
   return [
     ...findings
-      .filter((one) => factRules.has(one.rule.id) && !isAboutRepairedUser(one, lacking))
+      .filter((one) => statesFault(one) && !isAboutRepairedUser(one, lacking))
       .map(({ rule, sentence }) => `did not happen, ${rule.id}: ${sentence}`),
     ...dated
       .filter(
         ({ time, allEvents }) => !allEvents.some((one) => Number(eventAt(one)?.usecs) === time),
       )
       .map(({ sentence }) => `not at a printed time: ${sentence}`),
+    ...steps
+      .filter(({ time }) => !printed.has(time) && !derived.has(time))
+      .map(({ sentence }) => `a step at no printed time: ${sentence}`),
     ...steps
       .flatMap(({ events }) => events)
       .filter((event) => facts.record.timeOf(event) !== Number(eventAt(event)?.usecs))
@@ -75,6 +85,7 @@ describe('the audit of clusters that are composed of innocent parts @slow', () =
     ['slow logins spoil the estimate of the clocks', 1_018_400_526],
     ['running clients log in to a new HSM only', 1596],
     ['a key is created while an HSM is joining', 3149],
+    ['running clients log in to a new HSM at once, which imitates a wrong clock', 1_182_004_862],
   ] as const)
     it(`states nothing false if ${what}`, () => assert.deepEqual(falseStatements(seed), []));
 

@@ -109,7 +109,7 @@ describe('a list of keys that is compared with the log', () => {
       assert.match(reason(verdict, id), /only one HSM .* keys were copied, so there may be others/);
   });
 
-  it('makes no finding if no key matches', () => {
+  it('is not used if none of its keys matches the log, and says so', () => {
     const verdict = judgeListed(cluster, { [`keys-${day}`]: keyList(own(5, 6)) });
     assert.deepEqual(told(verdict), []);
     assert.match(reason(verdict, 'key-not-logged'), /does not match the current keys/);

@@ -201,7 +201,7 @@ describe('an outage', () => {
     assert.deepEqual(alarms(verdict), ['medium refused-logins']);
   });
 
-  it('is reported as a guessed password for an admin, or after only a working day’s login', () => {
+  it('is a guessed password instead if the user is an admin, or was logged in for only a working day', () => {
     for (const [user, hours] of [
       ['security_officer', 30],
       ['payments_app', 8],

@@ -26,7 +26,7 @@ export interface FactRow<Column extends string = string> {
   readonly time: number;
   /** The end of a row that lasts, such as a gap. */
   readonly last?: number | undefined;
-  /** For a row about state: when it came about, if the log shows that. An earlier review does not cover it. */
+  /** For a state: when it began, if that is known. A review from before then does not cover it. */
   readonly since?: number | undefined;
   /** What it adds to the numbers that a review records or compares. */
   readonly amounts?:

@@ -43,7 +43,7 @@ function* counted(
   return occasions;
 }
 
-/** Every successful event. */
+/** Counts the successful events whose opcode is known. */
 export function* knownOpcodes({ facts }: AuditContext): Steps<Occasions> {
   const occasions = new Occasions(1);
   for (const opcode of facts.events.opcodes.keys()) {
@@ -72,7 +72,7 @@ export function onePartition({ facts }: AuditContext): Steps<Occasions> {
   });
 }
 
-/** Changes to other users after a quorum was set. One token shows that tokens are logged. */
+/** Counts the approved changes to other users after a quorum was set. One approval shows that tokens are logged. */
 export function approvalTokens({ facts }: AuditContext): Steps<Occasions> {
   const changes = sampleOf(facts, 'create-user', 'delete-user', 'change-password');
   return counted(changes, 0, facts, (event, time) => {
@@ -83,13 +83,13 @@ export function approvalTokens({ facts }: AuditContext): Steps<Occasions> {
   });
 }
 
-/** Events that create, use or delete a key. */
+/** Counts the creations and deletions of keys that have a readable handle. */
 export function readableKeyHandles({ facts }: AuditContext): Steps<Occasions> {
   const events = sampleOf(facts, 'generate-key', 'import-key', 'destroy-key', 'tombstone-key');
   return counted(events, 0.9, facts, (event) => facts.keysOf(event).length > 0);
 }
 
-/** Insertions that follow an extraction, and name its key. */
+/** Counts the insertions near an extraction that name the extracted key. */
 export function* equalKeyHandles(context: AuditContext): Steps<Occasions> {
   const { facts } = context;
   const extractions = yield* context.shared(extractionTimes);
@@ -133,7 +133,7 @@ export function isNear(times: ArrayLike<number>, time: number): boolean {
   return (times[firstAtLeast(times, time - copyDelay)] ?? Infinity) <= time + copyDelay;
 }
 
-/** HSMs whose logs end while the others go on. */
+/** Counts the HSMs whose logs end with a marker, among those that end while the others go on. */
 export function* endMarkers(context: AuditContext): Steps<Occasions> {
   const { record, to, isPart, canCompareHsms } = context.facts;
   const occasions = new Occasions(0.5);

@@ -30,7 +30,7 @@ export interface RuledCall extends ClusterCall {
 /** Source: AWS CloudHSM User Guide, manage-backup-retention. */
 const defaultRetentionDays = 90;
 
-/** The calls up to the end of the period that are worth telling, in time order. */
+/** The calls up to the end of the period that fall under a rule, in time order. */
 export function ruledCalls(facts: RecordFacts, calls: ClusterCalls): readonly RuledCall[] {
   const retention = new Map<string | undefined, number>();
   const deleted = new Set<string | undefined>();

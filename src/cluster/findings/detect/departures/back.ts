@@ -120,7 +120,7 @@ function* isRareVisit(
   const isOdd = hours.days >= pastDays && hours.isUnusual(time);
   if (isAdmin(logins)) return !isOdd;
   if (daysOf(later) >= routineDays && pauseFactor * longestPause(later) >= measured) return true;
-  // One login does not show the pauses of an account whose earlier logins have expired.
+  // If earlier logins may have expired, one day of history says nothing about an account's pauses.
   const isUnknown = days === 0 || (days === 1 && !context.facts.record.isFromStart);
   // Someone who works on and off may have been on holiday.
   return !isOdd && (isUnknown || days >= rhythmDays) && measured < unusedAfter;

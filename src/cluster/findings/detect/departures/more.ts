@@ -5,7 +5,7 @@ import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { arePairs } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
-import { describeActs, formatSubject } from '../../activity/activityWords';
+import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { isHarmful, mergeKeyOf, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
@@ -52,7 +52,6 @@ function moreOf(
         logins: l10n.t('{0} logins', count),
         commands: l10n.t('{0} commands', count),
       };
-      const who = formatSubject(activity);
       // The event of a share may name no key, and that of a key pair names two.
       const isOneEach = arePairs(own) || own.every(({ handles }) => handles.length === 1);
       const counted = unit === 'keys' && !isOneEach ? 'commands' : unit;
@@ -60,9 +59,7 @@ function moreOf(
       const before =
         peak > 0
           ? l10n.t('Its usual peak is {0}.', formatInteger(peak))
-          : rule === 'burst'
-            ? formatRarity(activity, own.length, context)
-            : l10n.t('This is new for {0}.', who);
+          : formatRarity(activity, own.length, context);
       const [rarity, usualWork] = [before].flat();
       const scale =
         lengthOf(own) > window

@@ -4,7 +4,7 @@ import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import { day, dayOf, daysOf, eachInSteps, runsOf } from '../../series';
 
-/** An occasion on which a routine used a value that it did not begin with, or had long given up. */
+/** An occasion on which a routine used a new key, or one that it had not used for a long time. */
 export interface NewValue {
   /** Its acts in the activity. */
   readonly indexes: readonly number[];

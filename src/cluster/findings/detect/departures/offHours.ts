@@ -8,7 +8,7 @@ import { formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, type IncidentStep, type Wording } from '../../activity/wording';
-import { formatLength } from '../../phrases';
+import { formatLeftOut, formatLength } from '../../phrases';
 import type { Thresholds } from '../../rules/rule';
 import { day, dayOf, distinct, eachInSteps, firstOfEach, hour, startOf, week } from '../../series';
 import type { Detector } from '../detector';
@@ -114,7 +114,7 @@ export function isAdmin(logins: Activity): boolean {
   );
 }
 
-/** The logins of each subject but the appliance user, which comes whenever AWS has work to do. */
+/** The logins of each subject except the appliance user, which AWS uses at any hour. */
 export function loginsOfClients({ activities }: AuditContext): readonly Activity[] {
   return activities.filter(
     (one) => one.verb === 'login' && one.loginOf(0).userType !== 'CN_APPLIANCE_USER',
@@ -134,7 +134,8 @@ export const unusualHours: Detector<LoginRow> = {
   *find(context) {
     const users = loginsOfClients(context).filter((one) => !isAdmin(one));
     for (const activity of distinct([...users, yield* context.shared(adminLogins)])) {
-      for (const { from, to, days } of yield* unusualOccasions(activity, context)) {
+      const occasions = yield* unusualOccasions(activity, context);
+      for (const [earlier, { from, to, days }] of occasions.entries()) {
         const rows = distinct(
           Array.from({ length: to - from }, (_, at) => activity.loginAt(from + at)),
         );
@@ -147,7 +148,7 @@ export const unusualHours: Detector<LoginRow> = {
           rows,
           measure,
           describe: describeLogins,
-          why: (own) =>
+          why: (own) => [
             l10n.t(
               'On {0} earlier days, {1} never logged in within {2} of {3} UTC.',
               days,
@@ -155,6 +156,8 @@ export const unusualHours: Detector<LoginRow> = {
               formatLength(Math.ceil(context.thresholds.unusualHours / hour) * hour),
               formatUtc(startOf(own)).slice(11, 16),
             ),
+            formatLeftOut(earlier),
+          ],
         };
       }
     }

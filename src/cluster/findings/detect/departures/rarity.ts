@@ -8,7 +8,7 @@ import { formatLength } from '../../phrases';
 import { daysOf } from '../../series';
 import type { Reasons } from '../finding';
 
-/** Says in numbers how rare an occasion of so many acts is, and what its subject does otherwise. */
+/** Says how rare some work of `count` acts is, and what its subject usually does. */
 export function formatRarity(activity: Activity, count: number, context: AuditContext): Reasons {
   if (context.facts.isPart || context.isRoutine(activity)) return undefined;
   const length = formatLength(context.length);

@@ -7,7 +7,7 @@ import { commandIn, doerOf, formatActivity } from '../../activity/activityWords'
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatLength, formatTimes, joinSentences } from '../../phrases';
+import { formatLeftOut, formatLength, formatTimes, joinSentences } from '../../phrases';
 import { day, daysOf, distinct, eachInSteps, shortestSpan } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
@@ -274,7 +274,7 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Detection>
   const { occasionPause, longLoginFactor, pastDays } = thresholds;
   const { times } = logins;
   const pauses: Pause[] = [];
-  /** Until when it was certainly logged in, and until when it may have been. */
+  // It was certainly logged in up to `left`, and may have been up to `until`.
   let [left, until, longest] = [-Infinity, -Infinity, 0];
   yield* eachInSteps(times.length, (index) => {
     if (longest >= thresholds.stopLength) return;
@@ -288,7 +288,7 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Detection>
     else if (!context.isSetUp(to))
       longest = Math.max(longest, to - (facts.isJoinTime(to, occasionPause) ? until : left));
   });
-  for (const pause of pauses) {
+  for (const [earlier, pause] of pauses.entries()) {
     const { from, to } = pause;
     if (context.workOf(logins.subject).some((one) => one.between(from + copyDelay, to) > 0))
       continue;
@@ -299,7 +299,7 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Detection>
       ...silenceOf(logins, pause, from, context),
       measure: { unit: 'µs', measured: to - from, usual: pause.longest, days },
       describe: () => describeAbsence(logins, pause, context),
-      why: () =>
+      why: () => [
         pause.longest === 0
           ? l10n.t('In the {0} days before, it was always logged in.', days)
           : l10n.t(
@@ -307,6 +307,8 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Detection>
               days,
               formatLength(pause.longest),
             ),
+        formatLeftOut(earlier),
+      ],
       ...(isHandover(logins, pause, context) && handedOver),
     };
   }

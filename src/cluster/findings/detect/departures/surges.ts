@@ -75,12 +75,14 @@ export function* surgesOf(
     if (laterDays === 0 && !setsPeak)
       for (let own = range.from; own < past.length && (starts[own] ?? 0) < range.to; own++)
         past[own] = 0;
-    surges.push({ ...range, size, peak: usual, limit, laterDays });
+    // Acts that began less than a window earlier show no usual peak.
+    const hasPast = usual > peak || timeAt(start) - timeAt(0) >= window;
+    surges.push({ ...range, size, peak: hasPast ? usual : 0, limit, laterDays });
     return last;
   };
   let next = 0;
   const search = (from: number, to: number): void => {
-    // The peak only grows, so most windows can be passed over at a glance.
+    // The peak never falls, so windows below the current limit can be skipped.
     for (let at = from; at < to; at++)
       if (at >= next && (sizes[at] ?? 0) >= Math.max(least, factor * peak)) next = visit(at) + 1;
   };

@@ -22,8 +22,9 @@ export interface UsualWork {
 export interface Comparison {
   /** Acts that are closer together than this, in µs, count as one moment. */
   readonly grain: number;
-  /** The moments that make a stretch busy, and the median that the compared stretches need. */
+  /** How many moments make a stretch busy. */
   readonly least: number;
+  /** The median number of moments that the other days must reach. */
   readonly needed: number;
   /** Whether later days count too, because there are few earlier ones. */
   readonly isEarly: boolean;

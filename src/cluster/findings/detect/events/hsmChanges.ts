@@ -23,7 +23,7 @@ function turnRow(turn: Turn, { name: hsm }: Hsm, last = turn.time): TurnRow {
   };
 }
 
-/** The turns of one kind up to the end of the period, in time order. */
+/** An HSM's restarts, restores or clock setbacks up to the end of the period, in time order. */
 export function turnsOf(hsm: Hsm, what: Turn['what'], { to }: RecordFacts): TurnRow[] {
   const turns = hsm.turns.filter((turn) => turn.what === what && turn.time < to);
   return turns.sort(byTime).map((turn) => turnRow(turn, hsm));
@@ -114,7 +114,7 @@ export const fewHsms: Detector<TurnRow> = {
       const measure = { unit: 'HSMs', measured: left, usual: most } as const;
       yield {
         rule: 'few-hsms',
-        rows: [{ ...turnRow(turn, hsm, until), involved }],
+        rows: [{ ...turnRow(turn, hsm, until), involved, sure: 'inferred' }],
         joins: 'hsm',
         repeatKey: '',
         size,

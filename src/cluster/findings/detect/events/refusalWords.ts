@@ -90,7 +90,7 @@ export function describeSpray(rows: readonly Refusal[], facts: RecordFacts): Wor
   return { headline, sentence: `${headline}: ${formatNames(names)}.` };
 }
 
-/** Why no password could work for the one account that was refused, if that is so. */
+/** Says so if the one refused account had been deleted or never existed. */
 export function formatAbsence(rows: readonly Refusal[], facts: RecordFacts): string | undefined {
   const [{ user, time } = { user: '', time: 0 }] = rows;
   if (rows.some((row) => row.user !== user)) return undefined;

@@ -91,6 +91,6 @@ export function isStillGoing(
   const lastPause = lengthOf(rows.slice(-2));
   const due =
     thresholds.alikeFactor * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));
-  const patience = hasSucceeded ? due : Math.max(due, thresholds.graceTime);
-  return horizon - endOf(rows) <= Math.min(thresholds.occasionPause, patience);
+  const maxWait = hasSucceeded ? due : Math.max(due, thresholds.graceTime);
+  return horizon - endOf(rows) <= Math.min(thresholds.occasionPause, maxWait);
 }

@@ -84,8 +84,8 @@ function failingOf(
     why: () =>
       joinSentences(
         formatAbsence(refusals, context.facts),
-        formatShare(refusals, context),
         formatChange(change, refusals, context.facts),
+        formatShare(refusals, context),
       ),
   };
 }
@@ -151,12 +151,6 @@ function oldPasswords(
         sentence: `${describeRefusals(own, facts).sentence} ${formatOutcome(rows, login)}`,
         guidance: refusalGuidance(rows, facts, login !== undefined && !isOngoing),
       }),
-      why: () =>
-        joinSentences(
-          formatAbsence(rows, facts),
-          formatChange(change, rows, facts),
-          formatShare(rows, context),
-        ),
     };
   });
 }

@@ -88,9 +88,7 @@ export const insertedKeys: Detector<ActionRow> = {
           key === undefined
             ? isNear(extractions, time)
             : time - (received ?? -Infinity) < copyDelay;
-        // An HSM that has fallen silent may have made the key.
-        const isHeard = (hsm: Hsm): boolean =>
-          facts.wroteAfter(hsm, time) || facts.end - hsm.last < context.thresholds.silenceLength;
+        const isHeard = (hsm: Hsm): boolean => facts.wroteAfter(hsm, time) || isIdle(hsm, context);
         return (
           !isKnown &&
           facts.gapsBetween(time - copyDelay, time).length === 0 &&
@@ -118,6 +116,15 @@ export const insertedKeys: Detector<ActionRow> = {
     }
   },
 };
+
+/**
+ * Whether an HSM has merely had nothing to log. If it has long been quiet, or lacks a later login, its log
+ * may end early, and it may have made the key.
+ */
+function isIdle({ last }: Hsm, { facts, history, thresholds }: AuditContext): boolean {
+  const lastLogin = history.loginTimes.at(-1) ?? -Infinity;
+  return facts.end - last < thresholds.silenceLength && lastLogin <= last + copyDelay;
+}
 
 function describeInsertions(rows: readonly ActionRow[], isRepair: boolean): Wording {
   const keys = rows.flatMap(({ labelledKeys }) => labelledKeys);

@@ -110,7 +110,7 @@ describe('the Users and Keys views of the sample @slow', () => {
 
   it('say what a user usually does, and when a key was last exported', () => {
     const [payments] = shownInventory(model, 'users', 'user:pay*').cells;
-    assert.equal(textOf(payments!.usual!.words), 'Exports session keys, about 2 on working days');
+    assert.equal(textOf(payments!.usual!.words), 'Exports session keys, about 2 each working day');
     assert.equal(textOf(payments!.lastLogin!.below!), '68 refused since');
     const exported = shownInventory(model, 'keys', 'release').rows.map((row) => row.exported);
     assert.deepEqual(exported, ['16 Apr 23:44', 'Never']);
@@ -243,6 +243,17 @@ describe('the Users and Keys views', () => {
     assert.deepEqual([textOf(first!.on!.words), first!.on!.tone], ['1 of 2 HSMs', 'warning']);
     assert.equal(first!.on!.title, 'The log does not show it on hsm-bbbbbbbbbbb.');
     assert.deepEqual([textOf(second!.on!.words), second!.on!.tone], ['2 of 2 HSMs', undefined]);
+  });
+
+  it('do not warn of a key that is newer than the log of the other HSM', () => {
+    const logs = scriptedLogs(
+      '0 a 1.1 LOGIN bob',
+      '0 b 1.1 LOGIN bob',
+      '60 a 1.1 GENERATE_KEY 8',
+      '60.1 a 1.1 EXTRACT_MASKED_OBJECT_USER 8',
+    );
+    const [key] = shownInventory(listedExplorer(logs), 'keys', '').cells;
+    assert.deepEqual([textOf(key!.on!.words), key!.on!.tone], ['At least 1', undefined]);
   });
 
   it('show a lockout that only the wrong passwords suggest', () => {

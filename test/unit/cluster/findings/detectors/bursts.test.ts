@@ -40,6 +40,12 @@ describe('the finding for a burst', () => {
     assert.match(headline, /^payments_app exported 13 /);
   });
 
+  it('has no usual peak if steady work has only just begun', () => {
+    const steady = times(12, (index) => [7 * index * minute, 1] as const);
+    const [first] = burstsOf([...steady, [80 * minute, 1]]);
+    assert.deepEqual([first?.measure?.measured, first?.measure?.usual], [10, 0]);
+  });
+
   outcomes(
     'is compared with the usual peak, or says how rare such work is',
     (counts: readonly number[]) =>
@@ -241,7 +247,10 @@ describe('a spree', () => {
       limit: 10,
       days: 0,
     });
-    assert.equal(found.why, 'That is 10 occasions within 3 days. This is new for payments_app.');
+    assert.match(
+      found.why,
+      /^That is 10 occasions within 3 days\. Nothing shows that this is routine/,
+    );
   });
 
   outcomes(

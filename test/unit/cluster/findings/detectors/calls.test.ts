@@ -245,7 +245,7 @@ describe('the time that CloudTrail covers', () => {
     assert.match(unread([lookedUp(0.5)]), /only the last 90 days/);
   });
 
-  it('must run from a backup’s copy to the end of the log in the destination region, give or take a day', () => {
+  it('must cover the region that got a backup’s copy, from that day to the last day of the log', () => {
     const isRead = (...spans: readonly [number, number][]): boolean =>
       observe([saved([copy(5)]), ...spans.map((span) => saved([], span, 'eu-west-1'))]).reason(
         'cluster-cloned',

@@ -102,12 +102,15 @@ describe('the finding for a surge', () => {
     ],
   );
 
-  it('says so if the account has never done such work', () => {
+  it('gives no usual peak if the account has never done such work', () => {
     const [first] = found(
       batches(user, login, ...eachDay(20, 30)),
       batches(user, creation, [32, 20]),
     );
-    assert.equal(first?.why, 'That is 20 commands within 1 hour. This is new for payments_app.');
+    assert.match(
+      first?.why ?? '',
+      /^That is 20 commands within 1 hour\. Nothing shows that this is routine/,
+    );
   });
 
   it('counts as a repeat of earlier surges of the same work', () => {

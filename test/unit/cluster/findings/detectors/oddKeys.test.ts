@@ -4,7 +4,7 @@ import { day } from '../../../../../src/cluster/findings/series';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { aDay, command, daily, exportKeys, makeKeys, times, visit } from '../scenarios';
-import { only } from './departures';
+import { only, worded } from './departures';
 import { casesOf, every, user } from './detected';
 import { expire, sendAs } from './pasts';
 
@@ -121,6 +121,15 @@ describe('a key that is older than those of a routine', () => {
       [3, deleted],
     ],
   );
+
+  it('says that an earlier old key is not counted', () => {
+    const [, second] = worded(outOfPattern, (cluster) => {
+      removeTwoDaysOld(cluster, 30);
+      removeAfter(cluster, 7);
+      removeAfter(cluster, 7);
+    });
+    assert.match(second?.why ?? '', /than 2 days\. Earlier unusual occasions are not counted\.$/);
+  });
 
   it('is described with its age and that of the oldest before', () => {
     const { why, question, measure } = only(outOfPattern, (cluster) => {

@@ -77,6 +77,16 @@ describe('an account that is always logged in', () => {
     visit(cluster, user, () => cluster.pass(days * aDay));
     cluster.pass(minutes * 60);
   };
+  it('is not said to have always been logged in after an earlier absence', () => {
+    const found = worded(stopped, (cluster) => times(3, () => leave(cluster, 6, 300)));
+    assert.deepEqual(
+      found.slice(0, 2).map(({ why }) => why),
+      [
+        'In the 6 days before, it was always logged in.',
+        'In the 12 days before, it was always logged in. Earlier unusual occasions are not counted.',
+      ],
+    );
+  });
   cases(
     'is reported after an hour without a login',
     (cluster, minutes) => leave(cluster, 6, minutes),

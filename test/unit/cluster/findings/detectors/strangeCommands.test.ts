@@ -140,6 +140,11 @@ describe('an inserted key', () => {
     ],
   );
 
+  it('is not reported if the log of another HSM ends before a login', () => {
+    const script = [login, '90 b 2.1 LOGIN bob', insert(100, 7, 'b 2.1')];
+    assert.deepEqual(worded(insertedKeys, contextFor(script)), []);
+  });
+
   outcomes(
     'is low if copies on several days point to an HSM whose log is absent',
     (script: Script) => found(...script).map(({ lowered }) => lowered?.includes('unseen-hsm')),

@@ -142,7 +142,7 @@ describe('a listed key that the log never created', () => {
       );
     });
 
-    it('is low like a listed key that was deleted, and like a key that the list lacks', () => {
+    it('also lowers the findings on a deleted key that is listed, and on a current key that is not', () => {
       const verdict = audit([list([1, 2, 21, 22, 23, 24], end + 1)], [...busy, deletion(500, 1)]);
       assert.deepEqual(
         [keysOf('deleted-key-listed', verdict), keysOf('key-gone', verdict)],

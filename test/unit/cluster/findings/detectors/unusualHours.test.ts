@@ -32,6 +32,17 @@ describe('the finding for an unusual hour', () => {
     assert.equal(steps, undefined);
   });
 
+  it('says that earlier unusual logins are not counted, if there were any', () => {
+    const found = worded(unusualHours, (cluster) => {
+      untilEvening(cluster);
+      logInDaily(cluster, 2);
+    });
+    assert.deepEqual(
+      found.map(({ why }) => why.endsWith('UTC. Earlier unusual occasions are not counted.')),
+      [false, true],
+    );
+  });
+
   it('counts the logins, and is a repeat of earlier findings of the same account', () => {
     const { question, measure, rows, activity, repeatKey } = evening(user, user);
     assert.deepEqual(measure, { unit: 'logins', measured: 2, usual: 0, days: 10 });

@@ -40,14 +40,14 @@ describe('a listed routine', () => {
     assert.equal(routineOf(scripted([lateStart, ...lines.slice(1)]))[0]?.who, 'Connection 0x2801');
   });
 
-  it('leaves out the commands of an incident, and is not listed if none are left', () => {
+  it('leaves out the commands of an incident, and is not listed unless two days are left', () => {
     const countsWithout = (count: number) => {
       const context = scripted(lines);
       const activity = context.routines[0]!;
       context.setApart([{ activity, rows: activity.rows().slice(0, count) }]);
       return routineOf(context).map((one) => one.count);
     };
-    assert.deepEqual([3, 8].map(countsWithout), [[5], []]);
+    assert.deepEqual([3, 6, 7, 8].map(countsWithout), [[5], [2], [], []]);
   });
 
   it('comes in the order quorum, admins, persistent keys, users, session keys, cluster', () => {

@@ -134,7 +134,7 @@ describe('the approvals of a command', () => {
   const request = '15 a 1.1 GET_TOKEN bob';
   const token = '20 a 1.1 APPROVE_TOKEN bob';
 
-  it('are one after an approved token, and none without', () => {
+  it('are 1 with an approved token, and 0 without', () => {
     assert.deepEqual([approvals([login, token]), approvals([login])], [1, 0]);
   });
 

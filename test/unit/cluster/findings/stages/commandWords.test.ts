@@ -335,7 +335,7 @@ describe('the rate of regular work', () => {
     assert.deepEqual([21, 22].map(withExtra), ['about once a day', 'about 9 a week']);
   });
 
-  it('is given per working day only once the work has skipped a weekend', () => {
+  it('is given per working day only once the log spans a weekend', () => {
     assert.deepEqual(
       [rateOn([0, 1, 2, 3, 4]), rateOn([0, 1, 2, 3, 4, 7])],
       ['about once a day', 'about once each working day'],

@@ -203,7 +203,7 @@ describe('the list of what is new since a review', () => {
     since,
   });
 
-  it('includes the keys and HSMs of a state that began after the review, but not those of a login', () => {
+  it('names the keys and HSMs of a state only if it began after the review, and never those of a login', () => {
     const involved = { keys: ['7'], hsms: ['hsm-a'] };
     assert.deepEqual(
       [state(involved, at(10)), state(involved, at(9)), row(11, involved)].map((one) =>
@@ -258,7 +258,7 @@ describe('the list of what is new since a review', () => {
     );
   });
 
-  it('leaves out a gap that extends past the review, if it is one event or the review counted its events', () => {
+  it('does not include a gap that spans the review if only one event is missing, or the review has its count', () => {
     const gap = (missing: number) => [{ ...counted(9, { missing }), last: at(11) }];
     assert.deepEqual([news(gap(1)), news(gap(2), { covers: { missing: 2 } })], [[], []]);
   });

@@ -37,7 +37,7 @@ describe('an act that is in several findings', () => {
     ]);
   });
 
-  it('makes the other rule an alias only if both findings begin with it', () => {
+  it('records the dropped finding’s rule as an alias only if both findings begin with the same act', () => {
     const aliases = (hours: number) =>
       run(finding('burst', [1, 2], exporting()), finding('spree', [hours], exporting()))[0]!
         .aliases;

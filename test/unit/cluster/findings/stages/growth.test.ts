@@ -92,7 +92,7 @@ describe('what is new since a review', () => {
     assert.deepEqual([after(9), after(11)], [[], ['user bob']]);
   });
 
-  it('lets a review of version 0.1.0 continue through three times the longest earlier pause', () => {
+  it('excludes, for a review of version 0.1.0, what follows after at most three times the longest earlier pause', () => {
     const after = (minutes: number) =>
       news([row(9.5, alice), row(9.9999, alice), row(10 + minutes / 60, bob)], { isStart: true });
     assert.deepEqual([after(89), after(91)], [[], ['user bob']]);
@@ -167,7 +167,7 @@ describe('the reviews of an incident', () => {
         );
       });
 
-    it('do not cover what the earlier part gained before the later part began', () => {
+    it('do not cover an event that was added to the first incident after its review', () => {
       assert.ok(!holds([finding('burst', [1, 1.5]), finding('flood', [2])], of(1), of(2)));
     });
   });

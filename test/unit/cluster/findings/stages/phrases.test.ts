@@ -169,14 +169,14 @@ describe('a rate', () => {
   it('is given per working day only if weekends have less than a twentieth of the work', () => {
     const withWeekend = (count: number) =>
       rateOf((index) => (index % 7 < 5 ? 19 : index === 5 ? count : 0));
-    assert.equal(withWeekend(19), 'about 19 on working days');
+    assert.equal(withWeekend(19), 'about 19 each working day');
     assert.doesNotMatch(withWeekend(20), /working/);
   });
 
   it('is given per working day only if the work happens on five in six of them', () => {
     const without = (...free: number[]) =>
       rateOf((index) => (index % 7 < 5 && !free.includes(index) ? 20 : 0));
-    assert.equal(without(2, 9, 16), 'about 17 on working days');
+    assert.equal(without(2, 9, 16), 'about 17 each working day');
     assert.doesNotMatch(without(2, 9, 16, 23), /working/);
   });
 

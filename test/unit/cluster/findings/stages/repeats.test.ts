@@ -59,7 +59,7 @@ describe('a finding that keeps coming back', () => {
   it('keeps its level once when it grows, and not on every later occasion', () =>
     assert.deepEqual(unlowered(fold(sized({ 0: 10, 3: 30, 7: 30 }))), [0, 3]));
 
-  it('stays low when it grows in the log’s first two weeks, if half that size turns out to be usual', () => {
+  it('stays low if it grows in the log’s first two weeks and later occasions are at least half as large', () => {
     const after = (later: number, firstDay: number) =>
       unlowered(
         fold(

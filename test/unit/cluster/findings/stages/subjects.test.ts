@@ -76,7 +76,7 @@ describe('acts', () => {
     );
   });
 
-  it('on the sender’s own key are no longer low-risk once the key is a day old', () => {
+  it('count as work on the sender’s own new key only until the key is a day old', () => {
     const isNew = (age: number) => {
       const context = scripted([
         '0 a 1.1 LOGIN bob',
@@ -206,7 +206,7 @@ describe('an unnamed sender’s work that a named user takes over', () => {
     assert.equal(counts('fail', [`${28.5 * aDay} a 2.1 LOGIN bob`, ...failures]).length, 2);
   });
 
-  it('is the only work that is reassigned, never that of another named user', () => {
+  it('does not include the work of another named user', () => {
     const lines = [
       '0 a 1.1 LOGIN ann',
       '1 a 2.1 LOGIN bob',
@@ -241,7 +241,7 @@ describe('an unnamed sender’s work that follows a user’s routine', () => {
     );
   });
 
-  it('continues that routine if the user’s login is in the log, and only an old gap casts doubt on it', () => {
+  it('continues that routine if an earlier gap only made the sender of a logged login uncertain', () => {
     const lines = [
       '0 a 2.1 LOGIN bob',
       '5 a 1.1 LOGIN bob',

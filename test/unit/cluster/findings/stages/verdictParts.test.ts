@@ -131,7 +131,7 @@ describe('a verdict', () => {
     assert.equal(exportCount(audit([login, ...routine(20), ...burst])), 20);
   });
 
-  it('counts a routine’s commands even if a team’s rule, its start or its stop is an incident', () => {
+  it('still counts commands as routine if a team’s rule matches them, or the routine’s start or end is an incident', () => {
     const rules = [{ id: 'own', level: 'high', title: 'Own', table: 'actions', where: { key: 7 } }];
     const verdicts = [
       audit([login, ...routine(20)], {}, { rules }),
@@ -377,7 +377,7 @@ describe('an incident of an earlier audit', () => {
     );
   });
 
-  it('is not part of a routine whose work began an hour after that login', () => {
+  it('is attributed to a routine only if the work began within an hour of its login', () => {
     const after = (seconds: number) =>
       notes(idAt(second(0)), [login, `${seconds} a 1.1 WRAP_KEY 7`, ...routine(8, 1)]);
     assert.deepEqual([3599, 3600].map(after), [nowRoutine, gone]);
