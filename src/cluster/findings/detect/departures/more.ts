@@ -56,11 +56,8 @@ function moreOf(
       const isOneEach = arePairs(own) || own.every(({ handles }) => handles.length === 1);
       const counted = unit === 'keys' && !isOneEach ? 'commands' : unit;
       const amount = amounts[counted] ?? count;
-      const before =
-        peak > 0
-          ? l10n.t('Its usual peak is {0}.', formatInteger(peak))
-          : formatRarity(activity, own.length, context);
-      const [rarity, usualWork] = [before].flat();
+      const usual = peak > 0 && l10n.t('Its usual peak is {0}.', formatInteger(peak));
+      const rarity = peak > 0 ? undefined : formatRarity(activity, own.length, context);
       const scale =
         lengthOf(own) > window
           ? l10n.t('It peaked at {0} within {1}.', amount, formatLength(window))
@@ -68,7 +65,7 @@ function moreOf(
       const half = formatInteger(Math.ceil(size / context.thresholds.alikeFactor));
       const laterOn = laterDays === 1 ? l10n.t('1 later day') : l10n.t('{0} later days', laterDays);
       const later = laterDays > 0 && l10n.t('It reached {0} or more on {1}.', half, laterOn);
-      return [joinSentences(scale, rarity, later), usualWork];
+      return [joinSentences(scale, usual, later), rarity].flat();
     },
   };
 }
