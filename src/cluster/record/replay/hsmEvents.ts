@@ -73,7 +73,8 @@ export class HsmEvents {
   private join(life: HsmLife, time: number): void {
     const { name, ended = -Infinity } = this.vacancies.pop() ?? {};
     if (time - ended < maxVacancy) life.replaces = name;
-    else this.additions.push(time);
+    // The HSMs of the first day make up the cluster, and succeed none.
+    else if (time - (this.tables.hsms[0]?.first ?? time) >= maxVacancy) this.additions.push(time);
   }
 
   /** If its successor was added first, an HSM leaves no vacancy. */
