@@ -2,7 +2,11 @@
 import * as l10n from '@vscode/l10n';
 import { formatRetention, minRetentionDays } from '../../cluster/checkpoints/retention';
 import { formatLength, formatName, formatSender } from '../../cluster/findings/phrases';
-import type { Observation, Observed } from '../../cluster/findings/detect/observations';
+import {
+  groupOfOne,
+  type Observation,
+  type Observed,
+} from '../../cluster/findings/detect/observations';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { printable } from '../../log/text/printable';
 import { formatUtc, isoTime } from '../../log/time/moments';
@@ -46,13 +50,14 @@ export function observedSafety(
   };
   return {
     rules: Object.keys(reasons),
-    observations: [
-      ...weakSettings(safety),
-      ...lateStreams(safety, record),
-      ...deletions.value.map(deletion),
-      ...retentionChanges.value.map((call) => retentionChange(call, settings.value)),
-      ...savedLogCalls(record, [...deletions.value, ...retentionChanges.value]),
-    ],
+    groups: () =>
+      [
+        ...weakSettings(safety),
+        ...lateStreams(safety, record),
+        ...deletions.value.map(deletion),
+        ...retentionChanges.value.map((call) => retentionChange(call, settings.value)),
+        ...savedLogCalls(record, [...deletions.value, ...retentionChanges.value]),
+      ].map(groupOfOne),
     notTested: Object.entries(reasons).flatMap(([rule, reason]) =>
       reason === undefined ? [] : { rule, reason: printable(reason, 1000) },
     ),

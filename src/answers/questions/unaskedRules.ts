@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { callRules } from '../../cluster/findings/detect/calls/callRules';
-import type { Observed } from '../../cluster/findings/detect/observations';
+import { groupOfOne, type Observed } from '../../cluster/findings/detect/observations';
 import type { RuleId } from '../../cluster/findings/rules/rule';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { savedLogCalls } from './logSafety';
@@ -26,5 +26,5 @@ export function unaskedRules(record: ClusterRecord): Observed {
           'The log group’s settings were not read, and saved events may lack calls on it. Audit the log group itself.',
         );
   const notTested = rules.map((rule) => ({ rule, reason }));
-  return { rules, observations: savedLogCalls(record), notTested };
+  return { rules, groups: () => savedLogCalls(record).map(groupOfOne), notTested };
 }

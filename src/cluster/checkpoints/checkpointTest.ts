@@ -4,7 +4,7 @@ import { formatHex } from '../../log/text/exactNumber';
 import { formatInteger } from '../../log/text/quantities';
 import { isoTime } from '../../log/time/moments';
 import { formatLength, formatName } from '../findings/phrases';
-import type { Observation, Observed } from '../findings/detect/observations';
+import { groupOfOne, type Observation, type Observed } from '../findings/detect/observations';
 import type { NewHash } from './canonicalForm';
 import { bootKey, formatDay } from './checkpoint';
 import { type Range, type RangeRun, rangeRuns, reasonWords, type Verdict } from './ranges';
@@ -47,12 +47,13 @@ export function observedByCheckpoint(test: CheckpointTest, hash: ReturnType<NewH
   const reason = uncomparedReason(test);
   return {
     rules: [rule],
-    observations: [
-      ...rangeRuns(differing).map((run) => {
-        return { rule, subject, headline, sentence: differenceIn(run), hsm: run.first.boot.hsm };
-      }),
-      ...shortenedRetention(test),
-    ],
+    groups: () =>
+      [
+        ...rangeRuns(differing).map((run) => {
+          return { rule, subject, headline, sentence: differenceIn(run), hsm: run.first.boot.hsm };
+        }),
+        ...shortenedRetention(test),
+      ].map(groupOfOne),
     notTested: reason === undefined ? [] : [{ rule, reason, cause: 'input' }],
     notes: checkpointNotes(test),
   };

@@ -45,11 +45,6 @@ export function formatTimes(count: number): string {
   return count === 2 ? l10n.t('twice') : l10n.t('{0} times', formatInteger(count));
 }
 
-/** Follows a sentence about the past if that leaves out earlier departures. */
-export function formatLeftOut(departures: number): string | false {
-  return departures > 0 && l10n.t('Earlier unusual occasions are not counted.');
-}
-
 /** Joins the sentences that apply. */
 export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
   return sentences.filter(Boolean).join(' ');

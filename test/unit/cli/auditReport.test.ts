@@ -173,7 +173,7 @@ describe('the body of a report', () => {
       visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeSessionKey()));
     });
     const text = await report('md', logsOf(hsms));
-    assert.match(firstPage(text), / 3 keys were created, .*, not counting session keys\./);
+    assert.match(firstPage(text), / 3 keys were created, .*\. Session keys are not counted\./);
     assert.match(text, /Created in this period: 3 persistent keys and 1 session key\./);
   });
 

@@ -178,7 +178,7 @@ describe('the explorer in the window', () => {
     await rulesTab.click({ button: 'middle' });
     await rm(rules);
     // The page was unloaded while the file covered it.
-    await guessed.getByText('19 minutes after the last refusal').waitFor();
+    await guessed.getByText('19 minutes after the last of these refusals').waitFor();
     await findings.getByText('Only the built-in rules apply').waitFor({ state: 'detached' });
   });
 

@@ -40,6 +40,8 @@ interface LastLogin {
 export class RecordFacts {
   /** The extractions that another HSM received. */
   readonly takenIn = new Set<Place>();
+  /** The extractions of keys that had just been created. Clients do that only if the cluster has other HSMs. */
+  readonly newKeysOut: Place[] = [];
   /** Whether some HSMs' logs are evidently missing. */
   private areOthersUnseen = false;
   private readonly gapLists = new Map<string | undefined, GapList>();
@@ -123,16 +125,15 @@ export class RecordFacts {
     yield* eachInSteps(copiesIn.length, (at) =>
       this.takenIn.add(this.originalOf(copiesIn[at] ?? 0)),
     );
-    this.areOthersUnseen = record.hsms.length === 1 && copiesIn.length > 0;
-    // Clients copy a new key only if the cluster has other HSMs.
-    const { places, times } = yield* events.originals(...events.opcodesOf('extract-key'));
-    yield* eachInSteps(places.length, (at) => {
-      if (this.areOthersUnseen) return;
-      const [handle] = this.keysOf(places[at] ?? 0);
-      const time = times[at] ?? 0;
-      const made = handle === undefined ? undefined : record.keys.withHandleAt(handle, time)?.made;
-      this.areOthersUnseen = made !== undefined && time - made.time < copyDelay;
+    const copiesOut = events.ofCommand('extract-key');
+    yield* eachInSteps(copiesOut.length, (at) => {
+      const event = copiesOut[at] ?? 0;
+      const time = record.timeOf(event);
+      if (time - (this.keyOf(event)?.made?.time ?? -Infinity) < copyDelay)
+        this.newKeysOut.push(event);
     });
+    this.areOthersUnseen =
+      this.newKeysOut.length > 0 || (record.hsms.length === 1 && copiesIn.length > 0);
   }
 
   /** Computes something that several parts of an audit need, once. */
@@ -333,7 +334,7 @@ export class RecordFacts {
     const time = record.timeOf(copy);
     const own = this.hsmOf(copy);
     // A new key that another HSM has was received, whatever that HSM's clock says.
-    const key = record.keys.withHandleAt(this.keysOf(copy)[0] ?? 0, time);
+    const key = this.keyOf(copy);
     const isNew = time - (key?.made?.time ?? -Infinity) < copyDelay;
     if (isNew && key?.marks.some(({ hsm }) => hsm.name !== own) === true) return true;
     const others = this.membersAt(time).filter(({ name }) => name !== own);
@@ -351,6 +352,11 @@ export class RecordFacts {
   /** A handle, with its label at a time. */
   labelled(handle: ExactNumber, time: number): MentionedKey {
     return { handle: String(handle), label: this.record.names.label(handle, time) };
+  }
+
+  /** The first key that a command was run on. */
+  keyOf(event: Place): KeyLife | undefined {
+    return this.record.keys.withHandleAt(this.keysOf(event)[0] ?? 0, this.record.timeOf(event));
   }
 
   keysOf(event: Place): readonly ExactNumber[] {

@@ -43,6 +43,7 @@ export class RefusedLogins {
     /** Only the wrong passwords. */
     private readonly attempts: ReadonlyMap<string, readonly TimedEvent[]>,
     private readonly logins: ReadonlyMap<string, NumberList>,
+    readonly total: number,
   ) {}
 
   static *read(record: ClusterRecord, events: AuditedEvents): Steps<RefusedLogins> {
@@ -58,7 +59,12 @@ export class RefusedLogins {
       addTo(byUser, record.userName(user), refusal);
       if (isWrongPassword) addTo(attempts, record.userName(user), refusal);
     });
-    return new RefusedLogins(byUser, attempts, record.logins.timesOf(attempts.keys()));
+    return new RefusedLogins(
+      byUser,
+      attempts,
+      record.logins.timesOf(attempts.keys()),
+      places.length,
+    );
   }
 
   /** A user's wrong passwords between the previous login and the one at `login`, Unix µs. */

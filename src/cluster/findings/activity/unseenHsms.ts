@@ -11,23 +11,13 @@ import type { RecordFacts } from './recordFacts';
 export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]> {
   const { record, events } = facts;
   if (facts.isPart || !facts.canCompareHsms) return [];
-  const madeAt = (event: Place): number | undefined => {
-    const [handle] = facts.keysOf(event);
-    if (handle === undefined) return undefined;
-    return record.keys.withHandleAt(handle, facts.record.timeOf(event))?.made?.time;
-  };
   const loginOf = (event: Place): Place | undefined => record.hsmLoginOf(event)?.login.event;
   const each = (events: ArrayLike<Place>, visit: (event: Place) => unknown): Steps<void> =>
     eachInSteps(events.length, (at) => visit(events[at] ?? 0));
-  const found: Place[] = [];
+  const isAlone = (event: Place): boolean => facts.membersAt(record.timeOf(event)).length === 1;
+  const found = facts.newKeysOut.filter((event) => !facts.takenIn.has(event) && isAlone(event));
   const inserted = new Set(facts.takenIn);
-  yield* each(events.ofCommand('extract-key'), (event) => {
-    if (inserted.delete(event)) return;
-    // Clients copy a new key only if the cluster has other HSMs.
-    const time = facts.record.timeOf(event);
-    if (time - (madeAt(event) ?? -Infinity) < copyDelay && facts.membersAt(time).length === 1)
-      found.push(event);
-  });
+  for (const event of events.ofCommand('extract-key')) inserted.delete(event);
   // Only the HSM that executes a client's commands logs its logout. If these logs have it, no HSM is missing, and
   // the key is from another cluster.
   const ended = new Set<Place | undefined>();
@@ -35,7 +25,7 @@ export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]
     yield* each(events.ofCommand('logout'), (event) => ended.add(loginOf(event)));
   ended.delete(undefined);
   yield* each([...inserted], (event) => {
-    if (madeAt(event) === undefined && !ended.has(loginOf(event))) found.push(event);
+    if (facts.keyOf(event)?.made === undefined && !ended.has(loginOf(event))) found.push(event);
   });
   return found
     .map((event) => facts.record.timeOf(event))

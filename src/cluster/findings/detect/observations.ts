@@ -51,7 +51,6 @@ export type Observation = Member &
 export interface Observed {
   /** The ids of the rules that it tests. A rule that no source tests is not part of the verdict. */
   readonly rules: readonly string[];
-  readonly observations: readonly Observation[];
   /** @param found the findings in the events, which may explain what was observed */
   groups?(found: readonly Finding[], context: AuditContext): readonly ObservationGroup[];
   /** Regular work that it has shown, which is no finding. */
@@ -82,10 +81,7 @@ export function observedFindings(
     events: one.events ?? [],
     sure,
   });
-  const all = observed.flatMap((one) => [
-    ...one.observations.map(groupOfOne),
-    ...(one.groups?.(found, context) ?? []),
-  ]);
+  const all = observed.flatMap((one) => one.groups?.(found, context) ?? []);
   return all.flatMap((group): Finding | [] => {
     const rule = observingRule(rules, group.rule);
     const members = group.members.filter(({ time = -Infinity }) => time < context.facts.to);
@@ -105,7 +101,7 @@ export function observedFindings(
   });
 }
 
-function groupOfOne(observation: Observation): ObservationGroup {
+export function groupOfOne(observation: Observation): ObservationGroup {
   const { rule, why, level, headline, sentence } = observation;
   const describe = () => ({ headline, sentence });
   return { rule, why, level, members: [observation], sure: 'recorded', describe };

@@ -51,7 +51,7 @@ export function routineSection(known: DocumentFacts): Section {
   return {
     id: 'routine',
     title: l10n.t('Routine'),
-    aside: l10n.t('Regular activity that is not counted as a finding'),
+    aside: l10n.t('Regular activity, without the commands of incidents'),
     blocks: routine.length === 0 ? table : [...table, note(remark)],
   };
 }

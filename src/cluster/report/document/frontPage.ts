@@ -109,7 +109,7 @@ function incidentSentence(known: DocumentFacts): Text {
   const { last = 0, time = 0 } = first.lead?.plain.rows[0] ?? {};
   const isOnOneDay = last <= time && first.findings.some((one) => isDated(one, facts));
   const rest = isOnOneDay
-    ? l10n.t('{0} ({1}).', headline, calendar.day(first.time))
+    ? l10n.t('{0} ({1}).', headline, calendar.day(first.lead?.time ?? first.time))
     : `${headline}.`;
   return [
     { kind: urgent > 0 ? 'alarm' : 'strong', text: openCount(open.length, urgent) },
@@ -167,7 +167,7 @@ function inventorySentence(known: DocumentFacts): Text {
       ? l10n.t('none was created or deleted in this period')
       : l10n.t('in this period, {0}, and {1}', made || ended, second);
   const rest =
-    facts.sessionKeys === 0 ? `${changes}.` : l10n.t('{0}, not counting session keys.', changes);
+    facts.sessionKeys === 0 ? `${changes}.` : l10n.t('{0}. Session keys are not counted.', changes);
   const hasPairs = known.verdict.history.activities.some(({ isOfPairs }) => isOfPairs);
   return statement(lead, hasPairs ? l10n.t('{0} A key pair counts as two keys.', rest) : rest);
 }

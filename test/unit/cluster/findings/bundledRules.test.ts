@@ -302,7 +302,7 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
       daily(cluster, 10, () => visit(cluster, 'signing_app'));
       cluster.pass(2 * aDay);
     },
-    /^high: signing_app has stopped logging in\. It was due at about this time, 24 hours after the last, and the pause has lasted 3 days\.$/,
+    /^high: signing_app has stopped logging in\. It was due at about this time, 24 hours after the last\. The pause has lasted 3 days\.$/,
   ],
 };
 

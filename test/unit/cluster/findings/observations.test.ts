@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
-import type { Observation, Observed } from '../../../../src/cluster/findings/detect/observations';
+import {
+  groupOfOne,
+  type Observation,
+  type Observed,
+} from '../../../../src/cluster/findings/detect/observations';
 import { writtenReview } from '../../../../src/cluster/findings/incidents/reviews';
 import { gate, narrowed, type VerdictScope } from '../../../../src/cluster/findings/verdict';
 import { aDay, alarms, judge } from './scenarios';
@@ -11,7 +15,7 @@ function seen(subject: string, more: Partial<Observation> = {}): Observation {
 }
 
 function scopeOf(observations: Observation[], more: Partial<Observed> = {}): VerdictScope {
-  return { observed: [{ rules: [rule], observations, ...more }] };
+  return { observed: [{ rules: [rule], groups: () => observations.map(groupOfOne), ...more }] };
 }
 
 const quiet = (): undefined => undefined;
@@ -70,7 +74,7 @@ describe('findings from outside the events', () => {
     ];
     const describe = () => ({ headline: 'Changed', sentence: 'Changed.' });
     const groups = () => [{ rule: 'log-changed', sure: 'recorded', members, describe } as const];
-    const observed = [{ rules: ['log-changed'], observations: [], groups }];
+    const observed = [{ rules: ['log-changed'], groups }];
     const exceptions = [
       { rule: 'log-changed', where: { subject: 'a' }, reason: 'Known', until: '2099-01-01' },
     ];

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { groupOfOne } from '../../../../src/cluster/findings/detect/observations';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -286,7 +287,7 @@ describe('a review', () => {
         sentence: 'Short.',
       };
       const observations = [{ ...seen, level: 'medium', amounts: { retentionDays } } as const];
-      return { observed: [{ rules: [seen.rule], observations }] };
+      return { observed: [{ rules: [seen.rule], groups: () => observations.map(groupOfOne) }] };
     };
     const quiet = (): undefined => undefined;
     const rules = reviewsOf(judge(quiet, {}, keeping(14)), 'today');

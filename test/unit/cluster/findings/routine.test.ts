@@ -165,7 +165,7 @@ describe('a departure from routine', () => {
         visit(cluster, 'payments_app', (client) => client.deleteKey(old));
       },
       'medium key-deleted',
-      /^The key was at least 11 days old\. None of the earlier keys/,
+      /^The key was at least 11 days old\. The usual keys/,
     ],
     [
       'three times the earlier peak',

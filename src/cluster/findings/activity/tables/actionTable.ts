@@ -98,10 +98,7 @@ export class ActionRow implements FactRow<Columns> {
   }
 
   get key(): KeyLife | undefined {
-    if (this.life !== null) return this.life;
-    const [handle] = this.facts.keysOf(this.event);
-    this.life =
-      handle === undefined ? undefined : this.facts.record.keys.withHandleAt(handle, this.time);
+    if (this.life === null) this.life = this.facts.keyOf(this.event);
     return this.life;
   }
 

@@ -33,7 +33,7 @@ export function observedCalls(facts: RecordFacts): readonly Observed[] {
     habits(context).flatMap(({ reported }) => reported.map((one) => groupOf(one, found)));
   const routine: Observed['routine'] = (context) =>
     habits(context).flatMap(({ usual }) => routineOf(usual, context));
-  return [{ rules: callRules, observations: [], groups, routine, notTested }];
+  return [{ rules: callRules, groups, routine, notTested }];
 }
 
 /** Says which part of the audited period CloudTrail was not read for. */

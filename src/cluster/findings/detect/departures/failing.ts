@@ -26,6 +26,9 @@ import type { Detector } from '../detector';
 import { formatRefusers } from '../events/refusalWords';
 import { isStillGoing } from '../events/refusals';
 
+/** An hourly job may start a little late, which must not split its failures. In µs. */
+const jitter = 60e6;
+
 export const failing: Detector<ActionRow> = {
   rules: ['failed-commands'],
   needs: [],
@@ -37,7 +40,7 @@ export const failing: Detector<ActionRow> = {
       const isUsual = context.isRoutine(activity);
       const isOld = isUsual && context.isEarly(activity.first);
       let peak = 0;
-      for (const range of activity.runs(occasionPause)) {
+      for (const range of activity.runs(occasionPause + jitter)) {
         const measured = range.to - range.from;
         const limit =
           isUsual && peak > 0 ? Math.max(manyFailures, burstFactor * peak) : failedCommands;

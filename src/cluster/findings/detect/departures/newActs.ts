@@ -1,6 +1,7 @@
 /** Finds work that is new for its subject, or too rare to be routine. */
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../../log/maps';
+import { formatUtcDay } from '../../../../log/time/moments';
 import { sendersOf } from '../../activity/actionWords';
 import type { Activity, Range } from '../../activity/activity';
 import { describeActs, formatActivity, formatSubject } from '../../activity/activityWords';
@@ -66,8 +67,7 @@ export const firstOccasions: Detector<ActionRow> = {
 function startOfRoutine(found: NewAct, activity: Activity, context: AuditContext): NewAct {
   const { occasionPause } = context.thresholds;
   const [isOld, end] = [context.isEarly(activity.first), endOf(found.rows)];
-  const occasions = (): number =>
-    [...context.usualOf(activity).runs(occasionPause, undefined, day)].length;
+  const occasions = (): number => [...activity.runs(occasionPause, undefined, day)].length;
   const later = (): readonly ActionRow[] => {
     const usual = context.usualOf(activity);
     return usual.rows({ from: usual.indexAt(end + 1), to: usual.count });
@@ -81,19 +81,21 @@ function startOfRoutine(found: NewAct, activity: Activity, context: AuditContext
       const wording = found.describe(rows);
       const since = occasions() - 1;
       if (since < 1 || startOf(rows) > end) return wording;
-      const routine = mayBeOlder(found.rows, context)
-        ? l10n.t('It is routine, and has happened {0} since.', formatTimes(since))
-        : l10n.t('It has become routine, and has happened {0} since.', formatTimes(since));
+      const routine = l10n.t(
+        'Such work is routine, and has happened {0} since.',
+        formatTimes(since),
+      );
       return { ...wording, sentence: `${wording.sentence} ${routine}` };
     },
     why: (rows) =>
       l10n.t(
         mayBeOlder(rows, context)
           ? 'This routine may be older than the log: {0} {1}, {2}.'
-          : 'A routine begins here: {0} {1}, {2}.',
+          : 'A routine began on {3}: {0} {1}, {2}.',
         formatSubject(activity),
         formatActivity(activity),
         formatUsualRate(activity, context),
+        formatUtcDay(activity.first),
       ),
   };
 }

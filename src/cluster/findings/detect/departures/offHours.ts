@@ -8,14 +8,21 @@ import { formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, type IncidentStep, type Wording } from '../../activity/wording';
-import { formatLeftOut, formatLength } from '../../phrases';
+import { formatLength } from '../../phrases';
 import type { Thresholds } from '../../rules/rule';
 import { day, dayOf, distinct, eachInSteps, firstOfEach, hour, startOf, week } from '../../series';
 import type { Detector } from '../detector';
+import type { Reasons } from '../finding';
 
 /** The UTC hour of the day. */
 function hourOf(time: number): number {
   return Math.floor((time - dayOf(time) * day) / hour);
+}
+
+/** Whether two hours of the day are at most `reach` µs apart. */
+function areNear(one: number, other: number, reach: number): boolean {
+  const distance = Math.abs(one - other);
+  return Math.min(distance, 24 - distance) <= Math.ceil(reach / hour);
 }
 
 /** Whether a time is on a weekend in every time zone: from Saturday 08:00 to Sunday 16:00 UTC. */
@@ -29,7 +36,7 @@ function isWeekend(time: number): boolean {
 export class UsualHours {
   days = 0;
   private count = 0;
-  private today = NaN;
+  today = NaN;
   private hasWeekend = false;
   private readonly hours = new Set<number>();
 
@@ -47,9 +54,7 @@ export class UsualHours {
   isUnusual(time: number): boolean {
     const own = hourOf(time);
     if (this.hours.has(own)) return false;
-    const reach = Math.ceil(this.thresholds.unusualHours / hour);
-    const isNear = (other: number): boolean =>
-      Math.min(Math.abs(own - other), 24 - Math.abs(own - other)) <= reach;
+    const isNear = (other: number): boolean => areNear(own, other, this.thresholds.unusualHours);
     return this.hasPattern && ![...this.hours].some(isNear);
   }
 
@@ -86,7 +91,7 @@ function* unusualOccasions(
     if (isUnusual && open?.to === at && time - (times[at - 1] ?? 0) <= occasionPause) open.to++;
     else if (!isUnusual || count > habitOccasions) usual.add(time);
     else {
-      found.push({ from: at, to: at + 1, days: usual.days });
+      found.push({ from: at, to: at + 1, days: usual.days - Number(usual.today === dayOf(time)) });
       counts[hourOf(time)] = count + 1;
     }
   };
@@ -134,8 +139,7 @@ export const unusualHours: Detector<LoginRow> = {
   *find(context) {
     const users = loginsOfClients(context).filter((one) => !isAdmin(one));
     for (const activity of distinct([...users, yield* context.shared(adminLogins)])) {
-      const occasions = yield* unusualOccasions(activity, context);
-      for (const [earlier, { from, to, days }] of occasions.entries()) {
+      for (const { from, to, days } of yield* unusualOccasions(activity, context)) {
         const rows = distinct(
           Array.from({ length: to - from }, (_, at) => activity.loginAt(from + at)),
         );
@@ -148,21 +152,33 @@ export const unusualHours: Detector<LoginRow> = {
           rows,
           measure,
           describe: describeLogins,
-          why: (own) => [
-            l10n.t(
-              'On {0} earlier days, {1} never logged in within {2} of {3} UTC.',
-              days,
-              activity.subject === undefined ? l10n.t('the admins') : formatSubject(activity),
-              formatLength(Math.ceil(context.thresholds.unusualHours / hour) * hour),
-              formatUtc(startOf(own)).slice(11, 16),
-            ),
-            formatLeftOut(earlier),
-          ],
+          why: (own) => formatUsualHours(activity, startOf(own), days, context),
         };
       }
     }
   },
 };
+
+function formatUsualHours(
+  logins: Activity,
+  time: number,
+  days: number,
+  { thresholds }: AuditContext,
+): Reasons {
+  const { unusualHours: reach } = thresholds;
+  const before = logins.times.subarray(0, logins.indexAt(dayOf(time) * day));
+  return [
+    l10n.t(
+      'On {0} earlier days, {1} never logged in within {2} of {3} UTC.',
+      days,
+      logins.subject === undefined ? l10n.t('the admins') : formatSubject(logins),
+      formatLength(Math.ceil(reach / hour) * hour),
+      formatUtc(time).slice(11, 16),
+    ),
+    before.some((one) => areNear(hourOf(one), hourOf(time), reach)) &&
+      l10n.t('That leaves out logins that were unusual too, or part of the cluster’s set-up.'),
+  ];
+}
 
 function describeLogins(rows: readonly LoginRow[]): Wording {
   const wordingOf = (own: readonly LoginRow[]): Wording =>

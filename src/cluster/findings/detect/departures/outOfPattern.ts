@@ -11,7 +11,7 @@ import { formatKeys } from '../../activity/keyWords';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { keyRules, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
-import { formatLeftOut, formatLength } from '../../phrases';
+import { formatLength } from '../../phrases';
 import { dayOf, eachInSteps, startOf, timesOf } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { newValuesOf, type NewValue } from './newValues';
@@ -190,20 +190,17 @@ function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
   });
   const odd = [...measures.keys()];
   const isUsual = context.isRegular(timesOf(odd));
-  const occasions = context.occasionsOf(odd).slice(0, isUsual ? 1 : Infinity);
-  for (const [earlier, rows] of occasions.entries()) {
+  for (const rows of context.occasionsOf(odd).slice(0, isUsual ? 1 : Infinity)) {
     const measure = rows[0] && measures.get(rows[0]);
     yield {
       ...oddOf(activity, rows),
       measure,
-      why: () => [
+      why: () =>
         l10n.t(
-          'The key was at least {0} old. None of the earlier keys in this routine was older than {1}.',
+          'The key was at least {0} old. The usual keys of this routine were at most {1} old.',
           formatLength(measure?.measured ?? 0),
           formatLength(measure?.usual ?? 0),
         ),
-        formatLeftOut(earlier),
-      ],
       lowered: [isUsual && context.isEarly(startOf(rows)) && 'from-the-start'],
     };
   }

@@ -7,7 +7,7 @@ import { commandIn, doerOf, formatActivity } from '../../activity/activityWords'
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatLeftOut, formatLength, formatTimes, joinSentences } from '../../phrases';
+import { formatLength, formatTimes, joinSentences } from '../../phrases';
 import { day, daysOf, distinct, eachInSteps, shortestSpan } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
@@ -65,12 +65,13 @@ function describeSilence(
   );
   const when =
     due === from
-      ? l10n.t('This was the last time')
+      ? l10n.t('This was the last time before the pause')
       : l10n.t('It was due at about this time, {0} after the last', formatLength(due - from));
   const refused = refusalsIn(pause, activity, context);
   const sentence = joinSentences(
     wording.sentence,
-    isOpen ? l10n.t('{0}, and the pause has lasted {1}.', when, length) : `${when}.`,
+    `${when}.`,
+    isOpen && l10n.t('The pause has lasted {0}.', length),
     refused > 0 && l10n.t('Its login was refused {0} in that time.', formatTimes(refused)),
   );
   return { ...wording, sentence };
@@ -208,6 +209,8 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Detectio
       continue;
     if (usual !== undefined) {
       excluded.push(pause);
+      // Work that goes on all the time is not due at any one moment.
+      const isSteady = missed === Infinity && usual.due - pause.from < 2 * margin;
       const isHoliday = pause.to < horizon && mayBeHoliday(activity, pause, context);
       const measure = {
         unit: 'commands',
@@ -217,12 +220,13 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Detectio
         days: usual.days,
       } as const;
       yield {
-        ...silenceOf(activity, pause, usual.due, context),
+        ...silenceOf(activity, pause, isSteady ? pause.from : usual.due, context),
         measure,
         why: () =>
           l10n.t(
-            'In a comparable period of {0}, it usually did so {1}.',
+            'In a comparable period of {0}, it usually {1} {2}.',
             formatLength(usual.length),
+            formatActivity(activity, 'past'),
             formatTimes(usual.count),
           ),
         lowered: [isHoliday && 'holiday'],
@@ -288,7 +292,7 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Detection>
     else if (!context.isSetUp(to))
       longest = Math.max(longest, to - (facts.isJoinTime(to, occasionPause) ? until : left));
   });
-  for (const [earlier, pause] of pauses.entries()) {
+  for (const pause of pauses) {
     const { from, to } = pause;
     if (context.workOf(logins.subject).some((one) => one.between(from + copyDelay, to) > 0))
       continue;
@@ -299,16 +303,14 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Detection>
       ...silenceOf(logins, pause, from, context),
       measure: { unit: 'µs', measured: to - from, usual: pause.longest, days },
       describe: () => describeAbsence(logins, pause, context),
-      why: () => [
+      why: () =>
         pause.longest === 0
-          ? l10n.t('In the {0} days before, it was always logged in.', days)
+          ? l10n.t('In the {0} days before, it was normally logged in all the time.', days)
           : l10n.t(
-              'In the {0} days before, it was never away for more than {1}.',
+              'In the {0} days before, it was normally away for at most {1}.',
               days,
               formatLength(pause.longest),
             ),
-        formatLeftOut(earlier),
-      ],
       ...(isHandover(logins, pause, context) && handedOver),
     };
   }

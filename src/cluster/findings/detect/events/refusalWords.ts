@@ -70,7 +70,7 @@ export function describeLogin(
       },
       {
         time,
-        sentence: l10n.t('{0} logged in {1} after the last refusal.', user, pause),
+        sentence: l10n.t('{0} logged in {1} after the last of these refusals.', user, pause),
         events: [event],
         event,
         sure,

@@ -1,7 +1,7 @@
 /** Finds guessed, outdated and sprayed passwords. */
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../../log/maps';
-import { atOnce, type Steps } from '../../../../log/slices';
+import { type Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
 import type { AuditContext } from '../../activity/auditContext';
@@ -30,8 +30,6 @@ interface Causes {
   readonly found: readonly Refusals[];
   /** By user, the series that are too short to be a finding by themselves. */
   readonly unreported: readonly (readonly Series[])[];
-  /** The number of all refusals. */
-  readonly total: number;
 }
 
 export function* causesOf(context: AuditContext): Steps<Causes> {
@@ -48,8 +46,7 @@ export function* causesOf(context: AuditContext): Steps<Causes> {
     for (const series of own) found.push(...guesses(series, reported, context));
     yield;
   }
-  const total = all.flat().reduce((sum, { rows }) => sum + rows.length, 0);
-  return { found, unreported: fresh.map((own) => own.filter((one) => !reported.has(one))), total };
+  return { found, unreported: fresh.map((own) => own.filter((one) => !reported.has(one))) };
 }
 
 export const refusedLogins: Detector<Refusal | LoginRow> = {
@@ -91,7 +88,7 @@ function failingOf(
 }
 
 function formatShare({ length: count }: readonly Refusal[], context: AuditContext): string {
-  const { total } = atOnce(context.shared(causesOf));
+  const { total } = context.facts.refusedLogins;
   const [own, length] = [formatInteger(count), formatLength(context.length)];
   return count === total
     ? l10n.t('These {0} are the only refused logins in {1}.', own, length)

@@ -77,7 +77,7 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
         l10n.t('The HSMs disagree about {0} ({1})', keys, formatAttributes(members)),
     ),
   ];
-  return { rules, observations: [], groups: () => groups, notTested };
+  return { rules, groups: () => groups, notTested };
 }
 
 /** One difference for each handle: the first certain one, or else the first. */

@@ -33,7 +33,7 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
       : given.length > 0
         ? unmatchedReason()
         : l10n.t('It needs the output of “user list”.');
-    return { rules, observations: [], notTested: rules.map((rule) => ({ rule, reason })) };
+    return { rules, notTested: rules.map((rule) => ({ rule, reason })) };
   }
   const users = newestUsers(facts, usable);
   const comparable = usable.filter((listing) => blindSpot(facts, listing) === undefined);
@@ -70,7 +70,7 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
     const blind = rule === 'user-not-logged' ? usable.map((one) => blindSpot(facts, one)) : [];
     return { rule, reason: distinct([...cut, ...blind]).join(' ') };
   });
-  return { rules, observations: [], groups, notTested };
+  return { rules, groups, notTested };
 }
 
 /** Why the creation of a listed user may be missing from the log; undefined if it must be there. */

@@ -46,7 +46,7 @@ export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeySto
     listing.lookUp === undefined || calls.length === 0
       ? []
       : [`CloudTrail: ${keyStore.note.sentence}`];
-  return { rules: [rule], observations: [], groups: () => groups, notTested, notes };
+  return { rules: [rule], groups: () => groups, notTested, notes };
 }
 
 function describe(members: readonly Member[]): Wording {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { groupOfOne } from '../../../../../src/cluster/findings/detect/observations';
 import { exploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import {
@@ -324,7 +325,10 @@ describe('the Findings view', () => {
     const rule = { ...defaults.rules[0]!, id: 'seen', method: 'observation' } as const;
     const observation = { rule: 'seen', subject: 'x', key: '9999', headline: 'Seen' };
     const observed = [
-      { rules: ['seen'], observations: [{ ...observation, sentence: 'It lacks key 9999.' }] },
+      {
+        rules: ['seen'],
+        groups: () => [{ ...observation, sentence: 'It lacks key 9999.' }].map(groupOfOne),
+      },
     ];
     const rules = { ...defaults, rules: [rule] };
     const verdict = atOnce(verdictInSteps(model.facts.record!, rules, { observed }));

@@ -75,14 +75,14 @@ describe('a series of failures', () => {
     ],
   );
   cases(
-    'ends after a pause of an hour',
+    'ends after a pause of an hour, but allows an hourly job to start a minute late',
     (cluster, minutes) => {
       every(cluster, minutes * 60, 3, () => fail(cluster, { count: 1 }));
       cluster.pass(2 * anHour);
     },
     [
-      [59, failed],
-      [61, ''],
+      [60.9, failed],
+      [61.1, ''],
     ],
   );
 

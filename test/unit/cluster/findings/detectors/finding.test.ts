@@ -12,9 +12,10 @@ import {
   timeOf,
   withRows,
 } from '../../../../../src/cluster/findings/detect/finding';
-import type {
-  Observation,
-  ObservationGroup,
+import {
+  groupOfOne,
+  type Observation,
+  type ObservationGroup,
 } from '../../../../../src/cluster/findings/detect/observations';
 import { atOnce } from '../../../../../src/log/slices';
 import { activity, at, finding, hoursOf, row } from '../madeUpFindings';
@@ -178,7 +179,9 @@ describe('a finding from outside the events', () => {
     ];
     return findingsOf(
       more.rule ?? rule,
-      verdictFor(script, { observed: [{ rules: [rule], observations }] }),
+      verdictFor(script, {
+        observed: [{ rules: [rule], groups: () => observations.map(groupOfOne) }],
+      }),
     );
   };
   const grouped = (...subjects: readonly string[]) => {
@@ -192,7 +195,7 @@ describe('a finding from outside the events', () => {
     return findingsOf(
       rule,
       verdictFor(script, {
-        observed: [{ rules: [rule], observations: [], groups: () => [group] }],
+        observed: [{ rules: [rule], groups: () => [group] }],
       }),
     )[0];
   };
@@ -234,7 +237,7 @@ describe('a finding from outside the events', () => {
 
   it('counts as tested if its source gives an empty reason', () => {
     const causes = ['', 'Not read.'].map((reason) => {
-      const observed = [{ rules: [rule], observations: [], notTested: [{ rule, reason }] }];
+      const observed = [{ rules: [rule], notTested: [{ rule, reason }] }];
       return verdictFor(script, { observed }).notTested.find((one) => one.rule.id === rule)?.cause;
     });
     assert.deepEqual(causes, [undefined, 'log']);

@@ -4,7 +4,7 @@ import { day } from '../../../../../src/cluster/findings/series';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { aDay, command, daily, exportKeys, makeKeys, times, visit } from '../scenarios';
-import { only, worded } from './departures';
+import { only } from './departures';
 import { casesOf, every, user } from './detected';
 import { expire, sendAs } from './pasts';
 
@@ -122,15 +122,6 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
 
-  it('says that an earlier old key is not counted', () => {
-    const [, second] = worded(outOfPattern, (cluster) => {
-      removeTwoDaysOld(cluster, 30);
-      removeAfter(cluster, 7);
-      removeAfter(cluster, 7);
-    });
-    assert.match(second?.why ?? '', /than 2 days\. Earlier unusual occasions are not counted\.$/);
-  });
-
   it('is described with its age and that of the oldest before', () => {
     const { why, question, measure } = only(outOfPattern, (cluster) => {
       removeTwoDaysOld(cluster, 30);
@@ -138,7 +129,7 @@ describe('a key that is older than those of a routine', () => {
     });
     assert.equal(
       why,
-      'The key was at least 7 days old. None of the earlier keys in this routine was older than 2 days.',
+      'The key was at least 7 days old. The usual keys of this routine were at most 2 days old.',
     );
     assert.deepEqual(
       [question, measure?.unit, measure?.days, Math.round(measure!.limit! / day)],

@@ -94,15 +94,13 @@ describe('the description of a routine that begins', () => {
     'a family in a whole log': (cluster: SimulatedCluster) =>
       dailyJobs(cluster, 4, (client, day) => client.exportKey(7 + day, 77)),
   };
-  const begins = ['It has become routine', 'A routine begins here'];
-  const mayBeOlder = ['It is routine', 'This routine may be older than the log'];
+  const begins = 'A routine began';
+  const mayBeOlder = 'This routine may be older than the log';
 
   outcomes(
     'says whether it may be older than the log',
-    (beginning: keyof typeof beginnings) => {
-      const { sentence, why } = firstExport(beginnings[beginning]);
-      return [/It \w+( become)? routine/.exec(sentence)?.[0], why.split(':')[0]];
-    },
+    (beginning: keyof typeof beginnings) =>
+      firstExport(beginnings[beginning]).why.split(/:| on /)[0],
     [
       ['a whole log', begins],
       ['an early start', mayBeOlder],
@@ -113,15 +111,23 @@ describe('the description of a routine that begins', () => {
     ],
   );
 
+  it('counts the later occasions that are incidents too', () => {
+    const context = contextOf(routine);
+    const activity = context.routines.find(({ verb }) => verb === 'export')!;
+    context.setApart([{ activity, rows: activity.rows().slice(-1) }]);
+    const found = worded(firstOccasions, context).find((one) => one.activity?.verb === 'export');
+    assert.match(found?.sentence ?? '', /has happened twice since\.$/);
+  });
+
   it('says how often it has happened since, and at what rate', () => {
     const { sentence, why } = firstExport(routine);
     assert.match(
       sentence,
-      /^payments_app exported .*\. It has .*, and has happened twice since\.$/,
+      /^payments_app exported .*\. Such work is routine, and has happened twice since\.$/,
     );
     assert.equal(
       why,
-      'A routine begins here: payments_app exports persistent keys, about 2 a week.',
+      'A routine began on 2026-03-04: payments_app exports persistent keys, about 2 a week.',
     );
   });
 

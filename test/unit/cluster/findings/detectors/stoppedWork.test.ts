@@ -77,16 +77,6 @@ describe('an account that is always logged in', () => {
     visit(cluster, user, () => cluster.pass(days * aDay));
     cluster.pass(minutes * 60);
   };
-  it('is not said to have always been logged in after an earlier absence', () => {
-    const found = worded(stopped, (cluster) => times(3, () => leave(cluster, 6, 300)));
-    assert.deepEqual(
-      found.slice(0, 2).map(({ why }) => why),
-      [
-        'In the 6 days before, it was always logged in.',
-        'In the 12 days before, it was always logged in. Earlier unusual occasions are not counted.',
-      ],
-    );
-  });
   cases(
     'is reported after an hour without a login',
     (cluster, minutes) => leave(cluster, 6, minutes),
@@ -258,6 +248,15 @@ describe('backups that stop', () => {
 });
 
 describe('the description of a job that stops', () => {
+  it('dates the silence of frequent work at its last run', () => {
+    const [found] = worded(stopped, (cluster) => {
+      every(cluster, 20 * 60, 8 * 72, () => visit(cluster, user));
+      cluster.pass(2 * aDay);
+    });
+    assert.equal(found!.began, found!.rows[0]!.time);
+    assert.match(found!.sentence, /This was the last time before the pause/);
+  });
+
   it('says whether it is still silent, and links to the next run if it is not', () => {
     const [open, ended] = [false, true].map((isBack) =>
       only(stopped, (cluster) => {
@@ -266,7 +265,7 @@ describe('the description of a job that stops', () => {
         if (isBack) visit(cluster, user);
       }),
     );
-    assert.match(open!.sentence, /24 hours after the last, and the pause has lasted 3 days\.$/);
+    assert.match(open!.sentence, /24 hours after the last\. The pause has lasted 3 days\.$/);
     assert.match(ended!.sentence, /for 3 days\. It was due at .*24 hours after the last\.$/);
     assert.deepEqual([open!.rows[0]!.events.length, ended!.rows[0]!.events.length], [1, 2]);
   });
@@ -332,7 +331,7 @@ describe('clients that lose their connections', () => {
   });
 
   it('are compared with the days on which they were always logged in', () => {
-    assert.equal(outage().why, 'In the 6 days before, it was always logged in.');
+    assert.equal(outage().why, 'In the 6 days before, it was normally logged in all the time.');
   });
 
   cases(

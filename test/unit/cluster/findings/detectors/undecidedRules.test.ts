@@ -201,7 +201,7 @@ describe('results that cannot be read', () => {
   const audit = (all: number) =>
     verdictFor([times(all, (at) => `${at} a 1.1 GENERATE_KEY ${at + 1}`)], {
       edit: (text) => text.replace('0:HSM Return: SUCCESS', '?'),
-      observed: [{ rules: ['log-changed'], observations: [] }],
+      observed: [{ rules: ['log-changed'] }],
     });
 
   it('are noted once, however many there are', () => {

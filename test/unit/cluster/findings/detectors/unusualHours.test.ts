@@ -38,7 +38,7 @@ describe('the finding for an unusual hour', () => {
       logInDaily(cluster, 2);
     });
     assert.deepEqual(
-      found.map(({ why }) => why.endsWith('UTC. Earlier unusual occasions are not counted.')),
+      found.map(({ why }) => why.includes('UTC. That leaves out logins that were unusual too')),
       [false, true],
     );
   });

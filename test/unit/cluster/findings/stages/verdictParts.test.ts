@@ -67,10 +67,7 @@ describe('a verdict', () => {
   });
 
   it('applies a rule on observations only if some source tests it', () => {
-    const observed = [
-      { rules: ['log-deleted'], observations: [] },
-      { rules: [], observations: [] },
-    ];
+    const observed = [{ rules: ['log-deleted'] }, { rules: [] }];
     const { rules, rulesWithoutInput } = audit([login], { observed });
     const among = (all: Verdict['rulesWithoutInput']) =>
       ['burst', 'assumption-fails', 'log-deleted', 'log-changed'].filter((id) =>
@@ -86,7 +83,6 @@ describe('a verdict', () => {
     const [listed] = audit([login, ...routine(8)]).routine;
     const source: Observed = {
       rules: ['log-deleted'],
-      observations: [],
       notes: ['A note.'],
       routine: () => [listed!],
       notTested: [{ rule: 'log-deleted', reason: 'No access.' }],
