@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { groupOfOne } from '../../../../src/cluster/findings/detect/observations';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
+import { groupOfOne } from '../../../../src/cluster/findings/detect/observations';
 import { gunzipSync } from 'node:zlib';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
 import { withReview, writtenReview } from '../../../../src/cluster/findings/incidents/reviews';

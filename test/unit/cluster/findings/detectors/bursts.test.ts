@@ -247,9 +247,9 @@ describe('a spree', () => {
       limit: 10,
       days: 0,
     });
-    assert.match(
+    assert.equal(
       found.why,
-      /^That is 10 occasions within 3 days\. Nothing shows that this is routine/,
+      'That is 10 occasions within 3 days. Nothing shows that this is routine: that takes 7 days, and the log covers 2 days.',
     );
   });
 

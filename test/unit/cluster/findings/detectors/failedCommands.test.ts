@@ -46,7 +46,7 @@ describe('a series of failures', () => {
     cluster.pass(2 * anHour);
   };
   cases(
-    'is serious if half of it are refused exports, whatever failed first or earlier',
+    'is serious if half of its commands are exports, whatever failed first or earlier',
     (cluster, exports) => {
       fail(cluster, { count: 1, opcode: opcodes.generateKey });
       cluster.pass(2 * aDay);

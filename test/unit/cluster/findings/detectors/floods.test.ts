@@ -107,9 +107,9 @@ describe('the finding for a surge', () => {
       batches(user, login, ...eachDay(20, 30)),
       batches(user, creation, [32, 20]),
     );
-    assert.match(
-      first?.why ?? '',
-      /^That is 20 commands within 1 hour\. Nothing shows that this is routine/,
+    assert.equal(
+      first?.why,
+      'That is 20 commands within 1 hour. Nothing shows that this is routine: that takes 7 days, and the log covers 2 days.',
     );
   });
 
