@@ -12,7 +12,7 @@ import { eachInSteps } from '../series';
 const rowsPerStep = 8192;
 
 /** Events in time order, without their copies on other HSMs. */
-export interface TimedEvents {
+interface TimedEvents {
   readonly places: Float64Array;
   /** Unix µs. */
   readonly times: Float64Array;

@@ -42,8 +42,6 @@ export class RecordFacts {
   readonly takenIn = new Set<Place>();
   /** The extractions of keys that had just been created. Clients do that only if the cluster has other HSMs. */
   readonly newKeysOut: Place[] = [];
-  /** Whether some HSMs' logs are evidently missing. */
-  private areOthersUnseen = false;
   private readonly gapLists = new Map<string | undefined, GapList>();
   private lives: ReadonlyMap<string, readonly UserLife[]> | undefined;
   /** The last moment of the audited period, at which state is evaluated. */
@@ -120,7 +118,7 @@ export class RecordFacts {
   }
 
   private *readCopies(): Steps<void> {
-    const { record, events } = this;
+    const { events } = this;
     const copiesIn = events.ofCommand('insert-key');
     yield* eachInSteps(copiesIn.length, (at) =>
       this.takenIn.add(this.originalOf(copiesIn[at] ?? 0)),
@@ -128,12 +126,14 @@ export class RecordFacts {
     const copiesOut = events.ofCommand('extract-key');
     yield* eachInSteps(copiesOut.length, (at) => {
       const event = copiesOut[at] ?? 0;
-      const time = record.timeOf(event);
-      if (time - (this.keyOf(event)?.made?.time ?? -Infinity) < copyDelay)
-        this.newKeysOut.push(event);
+      if (this.newKeyOf(event) !== undefined) this.newKeysOut.push(event);
     });
-    this.areOthersUnseen =
-      this.newKeysOut.length > 0 || (record.hsms.length === 1 && copiesIn.length > 0);
+  }
+
+  /** The key of a command, if it had only just been created. */
+  private newKeyOf(event: Place): KeyLife | undefined {
+    const key = this.keyOf(event);
+    return this.record.timeOf(event) - (key?.made?.time ?? -Infinity) < copyDelay ? key : undefined;
   }
 
   /** Computes something that several parts of an audit need, once. */
@@ -334,9 +334,7 @@ export class RecordFacts {
     const time = record.timeOf(copy);
     const own = this.hsmOf(copy);
     // A new key that another HSM has was received, whatever that HSM's clock says.
-    const key = this.keyOf(copy);
-    const isNew = time - (key?.made?.time ?? -Infinity) < copyDelay;
-    if (isNew && key?.marks.some(({ hsm }) => hsm.name !== own) === true) return true;
+    if (this.newKeyOf(copy)?.marks.some(({ hsm }) => hsm.name !== own) === true) return true;
     const others = this.membersAt(time).filter(({ name }) => name !== own);
     if (this.isPart || !this.canCompareHsms || this.lacksOtherHsms(time)) return undefined;
     const isSeen = others.every((hsm) => this.wroteAfter(hsm, time));
@@ -346,7 +344,8 @@ export class RecordFacts {
   /** Whether the logs show only one HSM at that time although the cluster may have more. */
   lacksOtherHsms(time: number): boolean {
     if (this.membersAt(time).length > 1) return false;
-    return this.isPart || this.areOthersUnseen;
+    const hasForeignCopies = this.record.hsms.length === 1 && this.takenIn.size > 0;
+    return this.isPart || hasForeignCopies || this.newKeysOut.length > 0;
   }
 
   /** A handle, with its label at a time. */

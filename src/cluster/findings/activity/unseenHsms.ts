@@ -14,10 +14,13 @@ export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]
   const loginOf = (event: Place): Place | undefined => record.hsmLoginOf(event)?.login.event;
   const each = (events: ArrayLike<Place>, visit: (event: Place) => unknown): Steps<void> =>
     eachInSteps(events.length, (at) => visit(events[at] ?? 0));
-  const isAlone = (event: Place): boolean => facts.membersAt(record.timeOf(event)).length === 1;
-  const found = facts.newKeysOut.filter((event) => !facts.takenIn.has(event) && isAlone(event));
+  const found: Place[] = [];
+  yield* each(facts.newKeysOut, (event) => {
+    if (!facts.takenIn.has(event) && facts.membersAt(record.timeOf(event)).length === 1)
+      found.push(event);
+  });
   const inserted = new Set(facts.takenIn);
-  for (const event of events.ofCommand('extract-key')) inserted.delete(event);
+  yield* each(events.ofCommand('extract-key'), (event) => inserted.delete(event));
   // Only the HSM that executes a client's commands logs its logout. If these logs have it, no HSM is missing, and
   // the key is from another cluster.
   const ended = new Set<Place | undefined>();

@@ -136,7 +136,8 @@ function offsetBetween(
   // Running clients all log in to a new HSM at once, each some time after its login to the others.
   const times = near.flat().map((pair) => own.times.at(pair.own));
   const isOneBurst = Math.max(...times) - Math.min(...times) < copyDelay;
-  if (isOneBurst && Math.abs(centre) > maxWeakOffset) return undefined;
+  const isLarge = Math.abs(centre) > maxWeakOffset;
+  if (isLarge && isOneBurst) return undefined;
   // The HSM that records the logout got the login first, so the delay of the copy has a known sign.
   const certain = near.flatMap((pairs) => (pairs.length === 1 ? pairs : []));
   const ends = certain.map((pair) => ({
@@ -144,7 +145,7 @@ function offsetBetween(
     isHere: own.endsHere(pair.own),
     isThere: other.endsHere(pair.other),
   }));
-  const isWeak = Math.abs(centre) > maxWeakOffset || ends.some((end) => end.isHere && end.isThere);
+  const isWeak = isLarge || ends.some((end) => end.isHere && end.isThere);
   if (matches < minMatches && isWeak) return undefined;
   const typical = (isOwn: boolean): number | undefined => {
     const some = ends.filter(({ isHere, isThere }) => isHere === isOwn && isThere !== isOwn);

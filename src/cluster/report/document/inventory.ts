@@ -14,9 +14,9 @@ import {
   type UserColumn,
   userColumns,
 } from '../../names/inventoryColumns';
+import type { UserLife } from '../../record/tables/users';
 import { userRole } from '../periodFacts';
 import type { Block, Column, Inline, Section, Text } from './document';
-import type { UserLife } from '../../record/tables/users';
 import type { DocumentFacts } from './documentFacts';
 import { isPartlyRead } from './logSentence';
 import { column, counted, heading, muted, note, tableOf } from './wording';

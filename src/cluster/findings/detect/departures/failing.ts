@@ -51,7 +51,7 @@ export const failing: Detector<ActionRow> = {
         const rows = activity.rows(range);
         const isTried = areAttempts(rows, facts);
         const isOngoing = isNew && isStillGoing(rows, false, context);
-        // Refused attempts to take, change or delete something are serious, however few they are.
+        // Refused attempts to take, change or delete something are serious even without `manyFailures`.
         const isFew = !isOngoing && !isTried && measured < manyFailures;
         const lowered = [!isNew && 'repeat', isFew && 'few'] as const;
         const cause = { key: activity.kind, until: endOf(rows) };

@@ -36,7 +36,7 @@ function isWeekend(time: number): boolean {
 export class UsualHours {
   days = 0;
   private count = 0;
-  today = NaN;
+  private today = NaN;
   private hasWeekend = false;
   private readonly hours = new Set<number>();
 
@@ -48,6 +48,11 @@ export class UsualHours {
     this.count++;
     this.hasWeekend ||= isWeekend(time);
     this.hours.add(hourOf(time));
+  }
+
+  /** @param time not before any that was added */
+  daysBefore(time: number): number {
+    return dayOf(time) === this.today ? this.days - 1 : this.days;
   }
 
   /** Whether a time is far from all those hours, and they show a pattern. */
@@ -91,7 +96,7 @@ function* unusualOccasions(
     if (isUnusual && open?.to === at && time - (times[at - 1] ?? 0) <= occasionPause) open.to++;
     else if (!isUnusual || count > habitOccasions) usual.add(time);
     else {
-      found.push({ from: at, to: at + 1, days: usual.days - Number(usual.today === dayOf(time)) });
+      found.push({ from: at, to: at + 1, days: usual.daysBefore(time) });
       counts[hourOf(time)] = count + 1;
     }
   };

@@ -1,7 +1,7 @@
 /** Finds guessed, outdated and sprayed passwords. */
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../../log/maps';
-import { type Steps } from '../../../../log/slices';
+import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
 import type { AuditContext } from '../../activity/auditContext';
