@@ -397,7 +397,7 @@ describe('the built-in rules', () => {
     const thresholds = Object.fromEntries(all.map(([name, one]) => [name, one.default]));
     assert.deepEqual(schemaFaults('rules', JSON.stringify({ thresholds })), []);
     assert.deepEqual(judge(() => undefined, { thresholds }).notes.slice(0, 1), [
-      'These thresholds no longer have an effect: habitDays, weekendDays, weekendHours, clockLogins.',
+      'These thresholds no longer have an effect: habitDays, weekendDays, weekendHours, differingLogins, clockLogins.',
     ]);
   });
 

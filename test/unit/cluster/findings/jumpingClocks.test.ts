@@ -79,10 +79,8 @@ describe('a clock that jumps', () => {
     });
   }
 
-  it('shows as logins that the other HSMs lack, with a wrong clock as a possible cause', () => {
-    const [incident] = verdictOn(shifted(events, second, 180, before[20])).incidents;
-    assert.match(incident?.headline ?? '', /logins of .* have no matching event/);
-    assert.match(incident?.innocent ?? '', /clock is wrong/);
+  it('does not make the logins of its HSM look as if the others lacked them', () => {
+    assert.deepEqual(alarms(verdictOn(shifted(events, second, 180, before[20]))), []);
   });
 
   it('is not reported for clocks that have always been a little apart', () => {

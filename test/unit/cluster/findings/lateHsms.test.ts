@@ -128,7 +128,7 @@ describe('an HSM whose stream is late', () => {
       },
     );
     assert.deepEqual(alarms(after(5)), []);
-    assert.deepEqual(alarms(after(61)).toSorted(), ['medium hsms-differ', 'medium key-inserted']);
+    assert.deepEqual(alarms(after(61)), ['medium key-inserted']);
   });
 
   it('looks like an idle HSM, so a key that is copied out is reported only after deliveryDelay', () => {

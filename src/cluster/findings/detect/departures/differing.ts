@@ -1,15 +1,14 @@
-/** Finds commands and logins that some HSMs logged or accepted, and others did not. */
+/** Finds commands that only some HSMs logged, and logins that only some accepted. */
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../../log/maps';
 import { partitionPoint } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
-import { formatInteger } from '../../../../log/text/quantities';
 import { commandOf } from '../../../record/commands';
-import { logOf, rowOf, type Place } from '../../../record/recordLog';
+import type { Place } from '../../../record/recordLog';
 import { copyDelay } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import { isOn, lastMark } from '../../../record/tables/presence';
-import { describeActions, formatSenders, sendersOf } from '../../activity/actionWords';
+import { describeActions, sendersOf } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
@@ -18,25 +17,20 @@ import type { Involved } from '../../activity/tables/factRow';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatNames, formatTimes } from '../../phrases';
 import {
-  byTime,
-  day,
   distinct,
   eachInSteps,
-  endOf,
   isMost,
   lengthOf,
   runsOf,
   startOf,
+  visitInSteps,
 } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { isStillGoing } from '../events/refusals';
-import { silencesOf } from '../events/silentHsms';
 
-/** An act that some HSMs certainly lack. */
+/** A command that some HSMs certainly lack, or a login that they refused. */
 class PartialRow extends ActionRow {
   missing: readonly string[] = [];
-  /** Whether one of them refused it. */
-  isRefused = false;
 
   constructor(
     facts: RecordFacts,
@@ -60,34 +54,16 @@ export const differing: Detector<PartialRow> = {
     const sentToAll = activities.filter(({ verb, object }) =>
       object.endsWith('keys') ? verb === 'delete' && object === 'persistent keys' : true,
     );
-    const partial = yield* partialRows([...sentToAll, ...logins.values()], context);
-    const unanswered: PartialRow[] = [];
+    const refused = distinct(
+      [...context.facts.refusedLogins.byUser.keys()].map((user) => logins.get(user)),
+    );
+    const partial = yield* partialRows([...sentToAll, ...refused], context);
     for (const [activity, rows] of groupedBy(partial, (row) => row.activity)) {
-      // If most of these acts miss an HSM, the client is probably set up that way.
-      const isUsual = isMost(rows.length, activity.count);
-      if (activity.verb === 'login') {
-        yield* refusedBySome(
-          rows.filter(({ isRefused }) => isRefused),
-          context,
-        );
-        if (!isUsual) for (const row of rows) if (!row.isRefused) unanswered.push(row);
-      } else if (activity.verb !== 'delete' || !isUsual) {
+      if (activity.verb === 'login') yield* refusedBySome(rows, context);
+      // If most deletions miss an HSM, the client is probably set up that way.
+      else if (activity.verb !== 'delete' || !isMost(rows.length, activity.count))
         for (const own of context.occasionsOf(rows))
           yield { ...factsOf(own, 'commands'), repeatKey: activity };
-      }
-    }
-    // An HSM that logs nothing at all is a finding of its own.
-    const silences = groupedBy(yield* context.shared(silencesOf), ({ hsm }) => hsm);
-    const isSilent = (hsm: string, time: number): boolean =>
-      silences.get(hsm)?.some(({ rows }) => startOf(rows) <= time && time <= endOf(rows)) === true;
-    const others = unanswered.filter(
-      ({ missing, time }) => !missing.every((hsm) => isSilent(hsm, time)),
-    );
-    for (const [hsms, rows] of groupedBy(others.sort(byTime), ({ missing }) => missing.join())) {
-      for (const own of runsOf(rows, day)) {
-        if (own.length >= context.thresholds.differingLogins)
-          yield { ...factsOf(own, 'logins'), repeatKey: hsms, joins: 'hsm' };
-      }
     }
   },
 };
@@ -98,21 +74,13 @@ function describeDifference(rows: readonly PartialRow[]): Wording {
     const { did = '' } = describeActions(rows);
     return describeClause(sendersOf(rows), l10n.t('{0}, but not on {1}', did, hsms));
   }
-  const wording = rows[0].isRefused
-    ? describeClause(
-        sendersOf(rows),
-        l10n.t('was refused {0} by {1} and let in by another HSM', formatTimes(rows.length), hsms),
-      )
-    : describeClause(
-        l10n.t('{0} logins of {1}', formatInteger(rows.length), formatSenders(rows)),
-        l10n.t('have no matching event on {0}', hsms),
-      );
+  const refused = l10n.t('was refused {0} by {1}', formatTimes(rows.length), hsms);
+  const wording = describeClause(sendersOf(rows), l10n.t('{0} and let in by another HSM', refused));
   const length = formatLength(lengthOf(rows));
-  const didAfterChange = l10n.t('was refused {0} by {1}', formatTimes(rows.length), hsms);
   return {
     ...wording,
     ...(rows.length > 1 && { sentence: l10n.t('{0}, within {1}.', wording.headline, length) }),
-    ...(rows[0].isRefused && { didAfterChange }),
+    didAfterChange: refused,
   };
 }
 
@@ -159,50 +127,36 @@ function* partialRows(
 ): Steps<readonly PartialRow[]> {
   const { facts } = context;
   const { record } = facts;
-  const copies = record.logs.map(({ table }) => new Uint8Array(table.length));
-  record.visitCopies((_, original) => {
-    const counts = copies[logOf(original)];
-    if (counts !== undefined) counts[rowOf(original)] = (counts[rowOf(original)] ?? 0) + 1;
-  });
-  yield;
   const suspects = new Map<Place, { readonly row: PartialRow; readonly on: string[] }>();
   for (const activity of activities) {
     yield* eachInSteps(activity.count, (at) => {
-      const [place, time] = [activity.places.at(at), activity.timeAt(at)];
-      let serving = 0;
-      for (const hsm of record.hsms) if (isServing(hsm, time, context)) serving++;
-      if ((copies[logOf(place)]?.[rowOf(place)] ?? 0) + 1 >= serving) return;
       const row = new PartialRow(facts, activity, at);
-      // Only the command for persistent keys is sent to every HSM.
-      if (activity.verb !== 'delete' || commandOf(row) === 'tombstone-key')
-        suspects.set(place, { row, on: [row.hsm] });
+      // Of the two commands that delete a key, only that for persistent keys is sent to every HSM.
+      if (activity.verb === 'delete' && commandOf(row) !== 'tombstone-key') return;
+      if (activity.verb !== 'login' || refusersAround(row, facts).length > 0)
+        suspects.set(row.event, { row, on: [row.hsm] });
     });
   }
   if (suspects.size === 0) return [];
   record.visitCopies((copy, original) => suspects.get(original)?.on.push(facts.hsmOf(copy)));
   const rows: PartialRow[] = [];
-  for (const { row, on } of suspects.values()) {
+  yield* visitInSteps([...suspects.values()], ({ row, on }) => {
     const { time, activity } = row;
-    const refusers = activity.verb === 'login' ? refusersAround(row, facts) : [];
-    const isRefusing = ({ name }: Hsm): boolean => refusers.includes(name);
     // A refusal shows that the HSM was working, even if it is the last event of its log.
+    const hasMissed = (hsm: Hsm): boolean =>
+      activity.verb === 'login'
+        ? refusersAround(row, facts).includes(hsm.name)
+        : facts.wroteAfter(hsm, time) && !isAlreadyDone(row, hsm, facts);
     const missing = record.hsms.filter(
       (hsm) =>
         !on.includes(hsm.name) &&
-        !isAlreadyDone(row, hsm, facts) &&
         isServing(hsm, time, context) &&
-        (facts.wroteAfter(hsm, time) || isRefusing(hsm)) &&
+        hasMissed(hsm) &&
         facts.gapsBetween(time - copyDelay, time + copyDelay, hsm.name).length === 0,
     );
-    const refusing = missing.filter(isRefusing);
-    row.isRefused = refusing.length > 0;
-    row.missing = (row.isRefused ? refusing : missing).map(({ name }) => name);
-    // Running clients log in to an HSM that has just joined or restarted, and to no other.
-    const isJoining =
-      activity.verb === 'login' &&
-      record.hsms.some((hsm) => on.includes(hsm.name) && !isServing(hsm, time, context));
-    if (missing.length > 0 && (row.isRefused || !isJoining) && rows.push(row) % 256 === 0) yield;
-  }
+    row.missing = missing.map(({ name }) => name);
+    if (missing.length > 0) rows.push(row);
+  });
   return rows;
 }
 

@@ -5,13 +5,13 @@ import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedClu
 import { aDay, anHour, times, visit } from '../scenarios';
 import { only, outcomes, worded } from './departures';
 import { casesOf, contextOf, every, user } from './detected';
-import { addHsm, reset, without } from './partialWork';
+import { reset, without } from './partialWork';
 
 const cases = casesOf(differing);
 const differ = 'hsms-differ';
 
-function logIn(cluster: SimulatedCluster, count: number, name = user): void {
-  times(count, () => visit(cluster, name));
+function logIn(cluster: SimulatedCluster, count: number): void {
+  times(count, () => visit(cluster, user));
 }
 
 /** The third HSM refuses a login that the others accept. */
@@ -21,79 +21,19 @@ function refuse(cluster: SimulatedCluster): void {
   cluster.hsms[2]!.users.add(user);
 }
 
-describe('logins that an HSM lacks', () => {
-  const miss = (cluster: SimulatedCluster, count: number, hsms = [2], name = user): void =>
-    without(cluster, hsms, () => logIn(cluster, count, name));
-
-  it('are counted across accounts, and join the other findings on that HSM', () => {
-    const found = only(differing, (cluster) => {
-      for (const name of [user, 'signing_app']) logIn(cluster, 3, name);
-      every(cluster, 600, 6, (index) => miss(cluster, 1, [2], index % 2 ? user : 'signing_app'));
-    });
-    assert.equal(
-      found.sentence,
-      `6 logins of signing_app and payments_app have no matching event on ${hsmNames.third}, within 50 minutes.`,
-    );
-    assert.deepEqual(found.measure, { unit: 'logins', measured: 6, usual: 0 });
-    assert.deepEqual(
-      [found.joins, found.repeatKey, found.why, found.didAfterChange],
-      ['hsm', hsmNames.third, '', undefined],
-    );
-  });
-
+describe('logins that an HSM merely lacks', () => {
   cases(
-    'are counted separately for each HSM',
-    (cluster, second) => {
-      logIn(cluster, 6);
-      miss(cluster, 3, [2]);
-      miss(cluster, 3, [second]);
+    'are no difference between HSMs, but a refusal by one of them is',
+    (cluster, isRefused) => {
+      logIn(cluster, 10);
+      without(cluster, [2], () => logIn(cluster, 6));
+      cluster.pass(aDay);
+      if (isRefused) refuse(cluster);
+      cluster.pass(aDay);
     },
     [
-      [2, differ],
-      [1, ''],
-    ],
-  );
-  cases(
-    'are not found while clients log in to an HSM that has just restarted',
-    (cluster, restarted) => {
-      logIn(cluster, 5);
-      addHsm(cluster);
-      cluster.pass(anHour);
-      cluster.restart(cluster.hsms[restarted]!);
-      miss(cluster, 5, [1, 2]);
-    },
-    [
-      [0, ''],
-      [1, differ],
-    ],
-  );
-  const silence = (cluster: SimulatedCluster, hsms = [2]): void =>
-    without(cluster, hsms, () => every(cluster, anHour, 5, () => logIn(cluster, 1)));
-  cases(
-    'are found before and after a time in which that HSM was silent',
-    (cluster, steps: readonly ('miss' | 'silence')[]) => {
-      for (const step of steps) {
-        logIn(cluster, 6);
-        if (step === 'miss') miss(cluster, 5);
-        else silence(cluster);
-      }
-    },
-    [
-      [['miss', 'silence'], differ],
-      [['silence', 'miss'], differ],
-      [['silence'], ''],
-    ],
-  );
-  cases(
-    'are found if only one of the HSMs that lack them is silent',
-    (cluster, areBothSilent) => {
-      logIn(cluster, 6);
-      if (areBothSilent) silence(cluster, [1, 2]);
-      else without(cluster, [2], () => every(cluster, anHour, 5, () => miss(cluster, 1, [1])));
-    },
-    [
-      [true, ''],
-      [false, differ],
+      [false, ''],
+      [true, differ],
     ],
   );
 });

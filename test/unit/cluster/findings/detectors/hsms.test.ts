@@ -99,50 +99,6 @@ describe('a silent HSM', () => {
 
 describe('HSMs that differ', () => {
   const cases = casesOf(differing);
-  const miss = (cluster: SimulatedCluster, count: number, minutes: number, usual = 10): void => {
-    logIn(cluster, usual, 1);
-    cluster.pass(60);
-    every(cluster, minutes * 60, count, () => {
-      withoutThird(cluster, () => visit(cluster, user));
-      cluster.backUp(cluster.hsms[2]!);
-    });
-  };
-  cases(
-    'are found once one of them lacks five logins',
-    (cluster, count) => miss(cluster, count, 5),
-    [
-      [4, ''],
-      [5, 'hsms-differ'],
-    ],
-  );
-  cases(
-    'are not found if the missing logins are over a day apart',
-    (cluster, hours) => miss(cluster, 5, hours * 60),
-    [
-      [23, 'hsms-differ'],
-      [25, ''],
-    ],
-  );
-  cases(
-    'are not found if the client never reaches the HSM that lacks its logins',
-    (cluster, usual) => miss(cluster, 5, 5, usual),
-    [
-      [0, ''],
-      [10, 'hsms-differ'],
-    ],
-  );
-  cases(
-    'are not found if the HSM that lacks the logins is completely silent',
-    (cluster, minutes) => {
-      logIn(cluster, 10, 1);
-      cluster.pass(60);
-      withoutThird(cluster, () => logIn(cluster, 5, minutes));
-    },
-    [
-      [10, 'hsms-differ'],
-      [20, ''],
-    ],
-  );
   const reset = (cluster: SimulatedCluster): void =>
     visit(cluster, 'security_officer', (client) => client.changePassword(user));
   cases(
