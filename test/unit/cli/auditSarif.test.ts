@@ -122,15 +122,12 @@ describe('an audit with a baseline', () => {
     assert.match(output, /^New since the baseline, in 2026\S+: key 8\.$/m);
   });
 
-  it('says that a reported incident has become routine', async () => {
+  it('says that a reported incident is gone once its work has become routine', async () => {
     const cluster = play(oneExport);
     const last = (await audit(filesOf(cluster), '--format', 'sarif')).output;
     daily(cluster, 10, () => oneExport(cluster));
     const { output } = await audit({ ...filesOf(cluster), last }, '--baseline', 'last');
-    assert.match(
-      output,
-      /^Reported earlier, and now part of the routine that payments_app exports/m,
-    );
+    assert.match(output, /^Reported earlier, and no longer an incident: 2026/m);
   });
 
   it('refuses the baseline of another cluster', async () => {

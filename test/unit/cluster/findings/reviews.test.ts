@@ -302,21 +302,7 @@ describe('a review', () => {
       daily(cluster, 10, () => oneExport(cluster)),
     );
     assert.deepEqual(verdict.incidents, []);
-    assert.match(
-      verdict.notes.join(),
-      /^Reported earlier, and now part of the routine that payments_app exports persistent keys: 2026\S+\.$/,
-    );
-  });
-
-  it('gets no note about an unrelated routine that ran at the same time', () => {
-    const routine: Scenario = (cluster) => daily(cluster, 10, () => makeKeys(cluster, 1));
-    const guessing: Scenario = (cluster) => guess(cluster, 'signing_app', 6);
-    const happens = inTurn(routine, guessing, routine);
-    const rules = { ...reviewsOf(judge(happens), 'today'), levels: { 'refused-logins': 'off' } };
-    assert.match(
-      judge(happens, rules).notes.join(),
-      /^Reported earlier, and no longer an incident/,
-    );
+    assert.match(verdict.notes.join(), /^Reported earlier, and no longer an incident: 2026\S+\.$/);
   });
 
   it('gets a note when a newer list no longer shows the problem, but not when there is no list', () => {

@@ -338,9 +338,6 @@ describe('an incident of an earlier audit', () => {
       [id],
     ).map((note) => note.replace(id, 'ID'));
   const gone = ['Reported earlier, and no longer an incident: ID.'];
-  const nowRoutine = [
-    'Reported earlier, and now part of the routine that bob exports persistent keys: ID.',
-  ];
   const lines = [login, ...routine(8)];
 
   it('is not mentioned if it is before the period, or if only a part was loaded', () => {
@@ -363,32 +360,6 @@ describe('an incident of an earlier audit', () => {
         notes(id, lines, { rules: { levels: { 'key-gone': 'off' } } }),
       ],
       [gone, [], []],
-    );
-  });
-
-  it('is part of a routine if it began with one of that routine’s commands, or with its login', () => {
-    assert.deepEqual(
-      [60, 0, 30].map((time) => notes(idAt(second(time)), lines)),
-      [nowRoutine, nowRoutine, gone],
-    );
-  });
-
-  it('is attributed to a routine only if the work began within an hour of its login', () => {
-    const after = (seconds: number) =>
-      notes(idAt(second(0)), [login, `${seconds} a 1.1 WRAP_KEY 7`, ...routine(8, 1)]);
-    assert.deepEqual([3599, 3600].map(after), [nowRoutine, gone]);
-  });
-
-  it('is found among several commands in the same second', () => {
-    assert.deepEqual(notes(idAt(second(60.5)), [...lines, '60.5 a 1.1 WRAP_KEY 7']), nowRoutine);
-  });
-
-  it('is attributed to the most significant routine, and never to logins alone', () => {
-    const logins = times(8, (day) => `${day * aDay + 5} a ${day + 2}.1 LOGIN ann`);
-    const deletions = times(8, (day) => `${day * aDay + 30} a 1.1 TOMBSTONE_OBJECT ${day + 20}`);
-    assert.deepEqual(
-      [0, 5].map((time) => notes(idAt(second(time)), [...lines, ...logins, ...deletions])),
-      [nowRoutine, gone],
     );
   });
 
