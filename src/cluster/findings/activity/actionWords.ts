@@ -30,14 +30,7 @@ const maxInHeadline = 2;
 export function describeActions(rows: readonly Action[]): Wording {
   const did = predicateOf(rows, true);
   const counted = isOnUnnamedKeys(rows) ? `${did} ${formatTimes(rows.length)}` : did;
-  const [handle, ...others] = distinct(rows.flatMap(({ handles }) => handles));
-  const endsWithKey =
-    handle !== undefined && others.length === 0 && verbOf(rows[0]?.opcode ?? '') !== undefined;
-  return {
-    ...describeClause(subjectOf(rows), counted),
-    key: endsWithKey ? { handle, didToIt: predicateOf(rows, true, true) } : undefined,
-    sentence: actionSentence(rows),
-  };
+  return { ...describeClause(subjectOf(rows), counted), sentence: actionSentence(rows) };
 }
 
 /** Whether there are several commands on keys, and none of their events names the key. */
@@ -131,19 +124,12 @@ function formatHsms(rows: readonly Action[]): string {
   return hsms.length === 1 ? formatNames(hsms) : l10n.t('{0} HSMs', hsms.length);
 }
 
-/**
- * What was done, without the subject: `exported 12 keys`.
- * @param isKeyKnown whether the sentence has already named the one key
- */
-function predicateOf(rows: readonly Action[], isShort: boolean, isKeyKnown = false): string {
+/** What was done, without the subject: `exported 12 keys`. */
+function predicateOf(rows: readonly Action[], isShort: boolean): string {
   const [first] = rows;
   if (first === undefined) return '';
   const named = rows.flatMap(({ labelledKeys }) => labelledKeys);
-  const keys = isKeyKnown
-    ? l10n.t('it')
-    : isOnUnnamedKeys(rows)
-      ? l10n.t('keys')
-      : formatKeys(named, isShort);
+  const keys = isOnUnnamedKeys(rows) ? l10n.t('keys') : formatKeys(named, isShort);
   const whom = formatUsers(distinct(rows.map(({ user }) => user)), isShort);
   const isOneHsm = rows.every(({ hsm }) => hsm === first.hsm);
   switch (verbOf(first.opcode) ?? commandOf(first)) {
@@ -161,9 +147,7 @@ function predicateOf(rows: readonly Action[], isShort: boolean, isKeyKnown = fal
         ? l10n.t('changed who can use {0}', keys)
         : l10n.t('shared or unshared {0}', keys);
     case 'modify':
-      return isKeyKnown
-        ? l10n.t('changed its attributes')
-        : l10n.t('changed the attributes of {0}', keys);
+      return l10n.t('changed the attributes of {0}', keys);
     case 'delete':
       return l10n.t('deleted {0}', keys);
     case 'createUser':

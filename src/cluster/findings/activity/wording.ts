@@ -32,8 +32,6 @@ export interface Wording {
   readonly asCause?: string;
   /** Whether the headline already covers the incident's other findings of the same rule. */
   readonly isOfAll?: boolean;
-  /** If `did` ends with one key: its handle, and `did` with a pronoun instead (`exported it`). */
-  readonly key?: { readonly handle: string; readonly didToIt: string } | undefined;
   /** By default, the evidence of the first and the last row. */
   readonly events?: readonly Place[];
   /** By default, one step with the sentence. */

@@ -70,29 +70,25 @@ function companionOf(
   );
 }
 
-/** Joins two headlines, without repeating who acted, on which key, or that a password was changed. */
+/** Joins two headlines, without repeating who acted or that a password was changed. */
 function joinHeadlines(main: DescribedFinding, other: DescribedFinding | undefined): string {
   if (other === undefined) return main.headline;
-  const { headline, who, laterWho = '', asCause, key } = other.wording;
+  const { headline, who, laterWho = '', asCause } = other.wording;
   const isSameUser =
     who === main.wording.who && other.users.some((user) => formatName(user) === who);
   const [own, did] = [didBeside(main, other), didBeside(other, main)];
   const first = own === undefined ? main.headline : `${main.wording.who ?? ''} ${own}`;
   const quoted = headline === ruleText(other.rule.title) ? `“${headline}”` : headline;
-  const clause = (rest: string | undefined): string =>
-    rest === undefined ? quoted : isSameUser ? rest : `${laterWho} ${rest}`;
+  const clause = did === undefined ? quoted : isSameUser ? did : `${laterWho} ${did}`;
   // Say “after” if the other command began earlier, or if the other condition had ended.
   const isCommand = other.plain.isCircumstantial !== true && actsOf(other.plain).length > 0;
   if ((isCommand ? startOf(other.plain.rows) : other.last) <= main.time) {
-    const cause =
-      isSameUser && did !== undefined ? (asCause ?? l10n.t('it {0}', did)) : clause(did);
+    const cause = isSameUser && did !== undefined ? (asCause ?? l10n.t('it {0}', did)) : clause;
     return l10n.t('{0}, after {1}', first, cause);
   }
-  const isSameKey = key !== undefined && key.handle === main.wording.key?.handle;
-  const then = clause(isSameKey ? key.didToIt : did);
   return other.time < main.last
-    ? l10n.t('{0}, and {1}', first, then)
-    : l10n.t('{0}, then {1}', first, then);
+    ? l10n.t('{0}, and {1}', first, clause)
+    : l10n.t('{0}, then {1}', first, clause);
 }
 
 function didBeside({ wording }: DescribedFinding, { plain }: DescribedFinding): string | undefined {

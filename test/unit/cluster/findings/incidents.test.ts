@@ -60,14 +60,14 @@ describe('an incident', () => {
     assert.ok(incident.innocent !== '' && incident.advice !== '');
   });
 
-  it('names who acted, and the key, only once in its headline', () => {
+  it('names who acted only once in its headline', () => {
     const verdict = judge((cluster) =>
       visit(cluster, 'payments_app', (client) => {
         client.exportKey(7, 77);
         client.deleteKey(7);
       }),
     );
-    assert.deepEqual(headlines(verdict), ['payments_app exported key 7, then deleted it']);
+    assert.deepEqual(headlines(verdict), ['payments_app exported key 7, then deleted key 7']);
     const shared = judge((cluster) =>
       visit(cluster, 'admin', (client) => client.changePassword('signing_app')),
     );

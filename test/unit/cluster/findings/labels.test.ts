@@ -45,7 +45,7 @@ describe('findings with a list', () => {
     const [incident] = named.incidents;
     assert.equal(
       incident?.headline,
-      `payments_app exported key "ledger master" ${key}, then deleted it`,
+      `payments_app exported key "ledger master" ${key}, then deleted key "ledger master" ${key}`,
     );
     assert.ok(
       incident.steps.some(({ sentence }) =>

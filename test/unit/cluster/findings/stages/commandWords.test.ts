@@ -122,15 +122,6 @@ describe('the headline and the sentence for commands', () => {
     );
   });
 
-  it('can say “its attributes” for a changed key, but use no pronoun for a copied one', () => {
-    assert.deepEqual(
-      ['MODIFY_OBJECT 7', 'EXTRACT_MASKED_OBJECT_USER 7', 'WRAP_KEY'].map(
-        (one) => describeActions(rowsFor([one])).key,
-      ),
-      [{ handle: '7', didToIt: 'changed its attributes' }, undefined, undefined],
-    );
-  });
-
   it('put an unnamed sender in lower case in the middle of a sentence', () => {
     assert.equal(formatSenders(rowsFor(['a 5.1 WRAP_KEY 7'])), 'connection 0x2805');
   });

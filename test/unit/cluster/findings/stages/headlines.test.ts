@@ -118,22 +118,6 @@ describe('a headline', () => {
     assert.equal(headlineOf(both), 'Someone exported, then someone deleted');
   });
 
-  it('says “it” only for the same key', () => {
-    const onKey = (id: RuleId, hours: number, handle: string) =>
-      did(id, 'alice', '', [hours], {
-        describe: () => ({
-          ...describeClause('alice', `used ${handle}`),
-          key: { handle, didToIt: 'used it' },
-        }),
-      });
-    assert.deepEqual(
-      ['7', '8'].map((handle) =>
-        headlineOf([onKey('key-exported', 1, '7'), onKey('key-deleted', 2, handle)]),
-      ),
-      ['alice used 7, then used it', 'alice used 7, then used 8'],
-    );
-  });
-
   it('quotes the second headline if that is the title of a rule', () => {
     const { title } = finding('key-deleted', [6]).rule;
     const titled = described('key-deleted', [6], {

@@ -123,13 +123,6 @@ describe('a sentence about commands', () => {
     );
   });
 
-  it('can say “it” only if there is a single key', () => {
-    assert.deepEqual(
-      [wordsFor(seven, seven).key?.didToIt, wordsFor(seven, eight).key],
-      ['exported it', undefined],
-    );
-  });
-
   it('mentions the admin role only if every new user has it', () => {
     const both = (opcode: string) =>
       wordsFor({ opcode: 'CN_CREATE_CO', user: 'bob' }, { opcode, user: 'eve' }).did;
