@@ -32,6 +32,7 @@ export class AuditContext {
   readonly history: History;
   readonly thresholds: Thresholds;
   private readonly bySubject: ReadonlyMap<Subject, readonly Activity[]>;
+  private readonly byKind: ReadonlyMap<string, readonly Activity[]>;
   private readonly rules: ReadonlyMap<string, Rule>;
   /** The end of the cluster's set-up, Unix µs; -Infinity if the log does not show it. */
   private readonly setUpEnd: number;
@@ -57,6 +58,7 @@ export class AuditContext {
     this.rules = new Map(rules.rules.filter(({ method }) => method).map((rule) => [rule.id, rule]));
     this.setUpEnd = initialisation(facts) + this.thresholds.setUpPeriod;
     this.bySubject = groupedBy(activities, ({ subject }) => subject);
+    this.byKind = groupedBy(activities, ({ kind }) => kind);
   }
 
   /** A built-in rule; undefined if it is off, or if a team's rule has replaced it. */
@@ -80,6 +82,11 @@ export class AuditContext {
 
   activitiesOf(subject: Subject): readonly Activity[] {
     return this.bySubject.get(subject) ?? [];
+  }
+
+  /** The activities of all subjects with the same kind of act, its own included. */
+  alike({ kind }: Activity): readonly Activity[] {
+    return this.byKind.get(kind) ?? [];
   }
 
   /** The activities of a subject, without its failures. */

@@ -1,17 +1,22 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditContext } from '../activity/auditContext';
+import type { RecordFacts } from '../activity/recordFacts';
 import { formatLength } from '../phrases';
 import type { Rule, Thresholds } from '../rules/rule';
 
+/** What a test may need from the logs. Each gives the reason why it cannot run, or false if it can. */
+const lacks = {
+  'whole log': ({ isPart }) =>
+    isPart && l10n.t('It needs the whole log, and only a part is loaded.'),
+  'separate HSMs': ({ record }) => record.isMixed && mixedReason(),
+  'named HSMs': ({ canCompareHsms }) => !canCompareHsms && mixedReason(),
+  'two HSMs': ({ record }) =>
+    record.hsms.length < 2 && l10n.t('It needs the logs of at least two HSMs.'),
+  'first day': ({ isWhole }) => !isWhole && firstDayReason(),
+} satisfies Record<string, (facts: RecordFacts) => string | false>;
+
 /** What a detector cannot do without. A function gives the length that the log must have, in µs. */
-export type Need =
-  | 'whole log'
-  | 'separate HSMs'
-  | 'named HSMs'
-  | 'two HSMs'
-  | 'all HSMs'
-  | 'first day'
-  | ((thresholds: Thresholds) => number);
+export type Need = keyof typeof lacks | 'all HSMs' | ((thresholds: Thresholds) => number);
 
 /** A rule that could not be applied, wholly or in part. */
 export interface NotTested {
@@ -26,41 +31,32 @@ export interface NotTested {
   readonly reason: string;
 }
 
+/** The reason for the first of these needs that the logs do not meet; undefined if they meet all. */
+export function lackOf(
+  facts: RecordFacts,
+  ...needs: readonly (keyof typeof lacks)[]
+): string | undefined {
+  return needs.map((need) => lacks[need](facts)).find((reason) => reason !== false);
+}
+
 /** Why a detector cannot run; undefined if it can. */
 export function unmetNeed(needs: readonly Need[], context: AuditContext): string | undefined {
   const { facts, thresholds, length } = context;
   const reasonOf = (need: Need): string | undefined => {
-    switch (need) {
-      case 'whole log':
-        return facts.isPart ? partReason() : undefined;
-      case 'separate HSMs':
-        return facts.record.isMixed ? mixedReason() : undefined;
-      case 'named HSMs':
-        return facts.canCompareHsms ? undefined : mixedReason();
-      case 'two HSMs':
-        return facts.record.hsms.length < 2 ? aloneReason() : undefined;
-      case 'all HSMs': {
-        const hadSeveral = facts.record.hsms.some(({ first }) => facts.membersAt(first).length > 1);
-        return hadSeveral || context.history.unseenCopies.length === 0 ? undefined : oneHsmReason();
-      }
-      case 'first day':
-        return facts.isWhole ? undefined : firstDayReason();
-      default:
-        return lengthReason(need(thresholds), length);
-    }
+    if (typeof need === 'function') return lengthReason(need(thresholds), length);
+    if (need !== 'all HSMs') return lackOf(facts, need);
+    const hadSeveral = facts.record.hsms.some(({ first }) => facts.membersAt(first).length > 1);
+    return hadSeveral || context.history.unseenCopies.length === 0 ? undefined : oneHsmReason();
   };
   return needs.map(reasonOf).find((reason) => reason !== undefined);
 }
 
-export const partReason = (): string =>
-  l10n.t('It needs the whole log, and only a part is loaded.');
-export const mixedReason = (): string => l10n.t('The logs do not say which HSM wrote each event.');
+const mixedReason = (): string => l10n.t('The logs do not say which HSM wrote each event.');
 /** A copy does not prove that the cluster has another HSM: it may be from or for another cluster. */
 export const oneHsmReason = (): string =>
   l10n.t('The logs show only one HSM at a time, but keys were copied, so there may be others.');
 export const firstDayReason = (): string =>
   l10n.t('It needs the complete log from the cluster’s first day.');
-const aloneReason = (): string => l10n.t('It needs the logs of at least two HSMs.');
 
 export function lengthReason(needed: number, length: number): string | undefined {
   if (length >= needed) return undefined;

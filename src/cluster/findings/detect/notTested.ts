@@ -10,7 +10,7 @@ import { unseenHsmNotes } from '../activity/unseenHsms';
 import { formatLength, formatNames } from '../phrases';
 import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
 import { amount, isList } from '../rules/values';
-import { lengthReason, oneHsmReason, unmetNeed, type NotTested, type Need } from './needs';
+import { lackOf, lengthReason, oneHsmReason, unmetNeed, type NotTested } from './needs';
 import { detectors } from './registry';
 import { undecidedKeys } from './undecidedKeys';
 
@@ -26,7 +26,7 @@ export function* undecided(
 
 function lackOfLog(rule: Rule, context: AuditContext): string | undefined {
   const reasons = usesCondition(rule)
-    ? Object.keys(rule.where).map((column) => undecidedColumn(rule, column, context))
+    ? Object.keys(rule.where).map((column) => undecidedColumn(rule, column, context.facts))
     : detectors
         .filter(({ rules }) => rules.some((id) => id === rule.id))
         .map(({ needs }) => unmetNeed(needs, context));
@@ -43,36 +43,30 @@ function lackOfLog(rule: Rule, context: AuditContext): string | undefined {
   );
 }
 
-function undecidedColumn(
-  { where }: Rule,
-  column: string,
-  context: AuditContext,
-): string | undefined {
-  const { facts } = context;
+function undecidedColumn({ where }: Rule, column: string, facts: RecordFacts): string | undefined {
   const { record, end } = facts;
-  const unmet = (...needs: readonly Need[]) => unmetNeed(needs, context);
   const condition = where[column];
   const isRange = typeof condition === 'object' && !isList(condition);
   const least = isRange ? amount(condition.atLeast ?? 0) : 0;
   switch (column) {
     case 'silence':
       return (
-        unmet('separate HSMs', 'whole log') ??
+        lackOf(facts, 'separate HSMs', 'whole log') ??
         lengthReason(least, end - Math.max(facts.first, facts.wholeSince))
       );
     case 'officers':
-      return unmet('separate HSMs', 'whole log', 'first day');
+      return lackOf(facts, 'separate HSMs', 'whole log', 'first day');
     case 'hsms':
-      return unmet('named HSMs', 'whole log');
+      return lackOf(facts, 'named HSMs', 'whole log');
     case 'missingOn':
-      return unmet('named HSMs', 'two HSMs');
+      return lackOf(facts, 'named HSMs', 'two HSMs');
     case 'takenIn':
       return (
-        unmet('named HSMs', 'whole log') ??
+        lackOf(facts, 'named HSMs', 'whole log') ??
         (record.hsms.length < 2 && facts.lacksOtherHsms(end) ? oneHsmReason() : undefined)
       );
     case 'approvals':
-      return unmet('separate HSMs');
+      return lackOf(facts, 'separate HSMs');
     case 'quorumAge':
       return facts.firstQuorum <= end
         ? undefined

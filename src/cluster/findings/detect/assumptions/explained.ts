@@ -11,12 +11,8 @@ export const isSmallGap: Test = ({ rows }, { thresholds }) =>
   rows.every(({ amounts }) => (amounts?.missing ?? 0) <= thresholds.smallGap);
 
 /** If only a few users send an unknown command, it is not a trait of the HSMs, and stays a finding. */
-export const isWidelySent: Test = ({ activity }, { activities, thresholds }) => {
-  let senders = 0;
-  return activities.some(
-    ({ kind }) => kind === activity?.kind && ++senders > thresholds.habitOccasions,
-  );
-};
+export const isWidelySent: Test = ({ activity }, context) =>
+  activity !== undefined && context.alike(activity).length > context.thresholds.habitOccasions;
 
 /** HSMs can also differ in their users and logins, which key handles do not explain. */
 export const isOnKeys: Test = ({ rule, rows, measure }) => {

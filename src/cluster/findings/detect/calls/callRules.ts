@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { hsmId, type ClusterCall, type ClusterCalls } from '../../../names/clusterCalls';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Level, RuleId } from '../../rules/rule';
-import { partReason } from '../needs';
+import { lackOf } from '../needs';
 
 export const callRules: readonly RuleId[] = [
   'backup-shared',
@@ -92,7 +92,7 @@ export function ruledCalls(facts: RecordFacts, calls: ClusterCalls): readonly Ru
 /** Why the logs cannot show which HSM was the last; undefined if they can. */
 export function uncountedHsms(facts: RecordFacts): string | undefined {
   const { record, isPart } = facts;
-  if (isPart) return partReason();
+  if (isPart) return lackOf(facts, 'whole log');
   if (record.hsms.length === 1 && facts.lacksOtherHsms(record.last - 1))
     return l10n.t('The logs of the other HSMs are missing.');
   return record.hsms.some((hsm) => hsmId(hsm) === undefined)

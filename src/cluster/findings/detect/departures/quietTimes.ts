@@ -1,7 +1,6 @@
 /** The harmless explanations for a silence. */
-import { groupedBy } from '../../../../log/maps';
 import { median } from '../../../../log/ordering/median';
-import { atOnce, type Steps } from '../../../../log/slices';
+import type { Steps } from '../../../../log/slices';
 import type { Place } from '../../../record/recordLog';
 import { Unsuccessful } from '../../../record/tables/eventLists';
 import type { Activity, Subject } from '../../activity/activity';
@@ -34,7 +33,7 @@ export function isExplained(
   context: AuditContext,
 ): boolean {
   const { facts } = context;
-  const { isUnnamed, knownBy, subject, kind, verb } = activity;
+  const { isUnnamed, knownBy, subject, verb } = activity;
   const lost = [...facts.gapsBetween(from, to), ...unseen].reduce(
     (most, gap) => Math.max(most, Math.min(to, gap.to) - Math.max(from, gap.from)),
     0,
@@ -56,16 +55,11 @@ export function isExplained(
     if (knownBy === 'id') return other.knownBy !== 'id' && other.first > from - day;
     return isUnnamed ? other.first > activity.first : other.isUnnamed && other.knownBy !== 'id';
   };
-  const alike = atOnce(context.shared(latestFirst)).get(kind) ?? [];
-  return alike.some((other) => mayBeSame(other) && other.between(from, to) > 0);
-}
-
-/** The activities of each kind, those that began last first: they are the likeliest successors. */
-function* latestFirst({
-  activities,
-}: AuditContext): Steps<ReadonlyMap<string, readonly Activity[]>> {
-  yield;
-  return groupedBy(activities.toReversed(), ({ kind }) => kind);
+  // Those that began last are the likeliest successors.
+  const successor = context
+    .alike(activity)
+    .findLast((one) => mayBeSame(one) && one.between(from, to) > 0);
+  return successor !== undefined;
 }
 
 /**
@@ -91,12 +85,8 @@ export function isHandover(
     const isPrompt = taken.between(from - span / 4, from + occasionPause) > 0;
     return isPrompt && alikeFactor * Math.min(before, after) >= Math.max(before, after);
   };
-  return (
-    span > day &&
-    context.activities.some(
-      (other) => other.kind === work[0]?.kind && work.every((one) => takesOver(other.subject, one)),
-    )
-  );
+  const others = span > day && work[0] ? context.alike(work[0]) : [];
+  return others.some((other) => work.every((one) => takesOver(other.subject, one)));
 }
 
 /**

@@ -19,7 +19,7 @@ import type { KeyLife } from '../../../record/tables/keys';
 import { initialisation } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { day, dayOf, once } from '../../series';
-import { mixedReason, oneHsmReason, partReason, firstDayReason } from '../needs';
+import { firstDayReason, lackOf, oneHsmReason } from '../needs';
 import { mayBeFiltered } from './filteredLists';
 
 /** A cluster is busy if keys were created on this many of the log's last seven days. */
@@ -202,8 +202,8 @@ function blindSpot(
   from: number,
   { time }: ComparedListing,
 ): string | undefined {
-  if (facts.isPart) return partReason();
-  if (facts.record.isMixed) return mixedReason();
+  const lack = lackOf(facts, 'whole log', 'separate HSMs');
+  if (lack !== undefined) return lack;
   if (facts.lacksOtherHsms(time.at)) return oneHsmReason();
   return facts.gapsBetween(from, time.at).length > 0
     ? l10n.t('Events are missing from the log, and could explain a difference from the list.')

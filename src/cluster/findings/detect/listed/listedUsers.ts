@@ -8,7 +8,7 @@ import { formatNames } from '../../phrases';
 import { isSerious } from '../../rules/rule';
 import { distinct, endOf } from '../../series';
 import { involvedIn, timeOf, type Finding } from '../finding';
-import { mixedReason, partReason, firstDayReason } from '../needs';
+import { lackOf } from '../needs';
 import type { Member, ObservationGroup, Observed } from '../observations';
 import { earlyEnd } from './keyComparison';
 import { cutReasons, describeListed, unmatchedReason } from './listingWords';
@@ -75,9 +75,7 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
 
 /** Why the creation of a listed user may be missing from the log; undefined if it must be there. */
 function blindSpot(facts: RecordFacts, listing: ComparedListing): string | undefined {
-  if (facts.isPart) return partReason();
-  if (facts.record.isMixed) return mixedReason();
-  return facts.isWhole ? earlyEnd(facts, listing) : firstDayReason();
+  return lackOf(facts, 'whole log', 'separate HSMs', 'first day') ?? earlyEnd(facts, listing);
 }
 
 /** The listed users whom the log never created, and those whom it had deleted. */
