@@ -1,3 +1,4 @@
+import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
 import type { Grade, Lowering } from '../rules/levels';
@@ -24,4 +25,6 @@ export interface Detector<Row extends FactRow = FactRow> {
   /** See `Finding.isCircumstantial`. */
   readonly isCircumstantial?: boolean;
   find(context: AuditContext): Search<Detection<Row>>;
+  /** Says what it had to leave open although it ran, so that its rules count as not fully tested. */
+  undecided?(context: AuditContext): Steps<string | undefined>;
 }

@@ -20,19 +20,20 @@ export function* undecided(
   context: AuditContext,
 ): Steps<Pick<NotTested, 'cause' | 'reason'> | undefined> {
   if (rule.table === 'currentKeys') return yield* undecidedKeys(rule, context.facts);
-  const reason = lackOfLog(rule, context);
+  const reason = yield* lackOfLog(rule, context);
   return reason === undefined ? undefined : { cause: 'log', reason };
 }
 
-function lackOfLog(rule: Rule, context: AuditContext): string | undefined {
-  const reasons = usesCondition(rule)
-    ? Object.keys(rule.where).map((column) => undecidedColumn(rule, column, context.facts))
-    : detectors
-        .filter(({ rules }) => rules.some((id) => id === rule.id))
-        .map(({ needs }) => unmetNeed(needs, context));
-  const reason = reasons.find((one) => one !== undefined);
+function* lackOfLog(rule: Rule, context: AuditContext): Steps<string | undefined> {
   const { facts, history } = context;
-  if (reason === undefined || !facts.isPart || usesCondition(rule)) return reason;
+  let reason: string | undefined;
+  if (usesCondition(rule)) {
+    for (const column of Object.keys(rule.where)) reason ??= undecidedColumn(rule, column, facts);
+    return reason;
+  }
+  for (const one of detectors.filter(({ rules }) => rules.some((id) => id === rule.id)))
+    reason ??= unmetNeed(one.needs, context) ?? (one.undecided && (yield* one.undecided(context)));
+  if (reason === undefined || !facts.isPart) return reason;
   const commands = history.activities
     .filter((one) => one.object === 'persistent keys' && ruleOf(one) === rule.id)
     .reduce((sum, one) => sum + one.between(facts.from, Infinity), 0);

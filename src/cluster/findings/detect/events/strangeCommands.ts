@@ -1,5 +1,6 @@
 /** Finds commands that no other rule can judge. They need no past to be a finding. */
 import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../../log/slices';
 import { commandOf } from '../../../record/commands';
 import { copyDelay } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
@@ -76,25 +77,10 @@ export const insertedKeys: Detector<ActionRow> = {
   *find(context) {
     const { facts } = context;
     const unseen = context.history.unseenCopies;
-    const extractions = yield* context.shared(extractionTimes);
     // Copies on several days suggest an HSM whose log is absent. On a single day, they may be an attack.
     const explained = new Set(daysOf(unseen, 2) > 1 ? unseen : []);
-    for (const activity of context.activities.filter(({ detail }) => isInsertion(detail))) {
-      const foreign = activity.filtered((at) => {
-        const { time, key, hsm: own } = activity.rowAt(at);
-        // An HSM's first copy of a key that another HSM made is not from outside, whatever the clocks say.
-        const received = key?.made && key.marks.find(({ hsm }) => hsm.name === own)?.time;
-        const isKnown =
-          key === undefined
-            ? isNear(extractions, time)
-            : time - (received ?? -Infinity) < copyDelay;
-        const isHeard = (hsm: Hsm): boolean => facts.wroteAfter(hsm, time) || isIdle(hsm, context);
-        return (
-          !isKnown &&
-          facts.gapsBetween(time - copyDelay, time).length === 0 &&
-          facts.membersAt(time).every(isHeard)
-        );
-      });
+    for (const activity of yield* context.shared(unexplainedInsertions)) {
+      const foreign = activity.filtered((at) => areAllHeard(activity.timeAt(at), context));
       for (const found of occasionsOf('key-inserted', foreign, context)) {
         const { rows, lowered = [] } = found;
         const isCopy = rows.every(({ time }) => explained.has(time));
@@ -115,15 +101,42 @@ export const insertedKeys: Detector<ActionRow> = {
       }
     }
   },
+  *undecided(context) {
+    const keys = (yield* context.shared(unexplainedInsertions))
+      .flatMap((activity) => activity.rows())
+      .filter(({ time }) => context.facts.isInTime(time) && !areAllHeard(time, context));
+    if (keys.length === 0) return undefined;
+    return l10n.t(
+      'It cannot be decided for {0}, because the log of another HSM ends too early.',
+      formatKeys(keys.flatMap(({ labelledKeys }) => labelledKeys)),
+    );
+  },
 };
 
+/** The insertions that neither an HSM's copy nor a gap in the logs explains. */
+function* unexplainedInsertions(context: AuditContext): Steps<readonly Activity[]> {
+  const extractions = yield* context.shared(extractionTimes);
+  const isUnexplained = ({ time, key, hsm: own }: ActionRow): boolean => {
+    // An HSM's first copy of a key that another HSM made is not from outside, whatever the clocks say.
+    const received = key?.made && key.marks.find(({ hsm }) => hsm.name === own)?.time;
+    const isKnown =
+      key === undefined ? isNear(extractions, time) : time - (received ?? -Infinity) < copyDelay;
+    return !isKnown && context.facts.gapsBetween(time - copyDelay, time).length === 0;
+  };
+  return context.activities
+    .filter(({ detail }) => isInsertion(detail))
+    .map((activity) => activity.filtered((at) => isUnexplained(activity.rowAt(at))));
+}
+
 /**
- * Whether an HSM has merely had nothing to log. If it has long been quiet, or lacks a later login, its log
- * may end early, and it may have made the key.
+ * Whether each HSM has logged since a time, or has merely had nothing to log. If one has long been quiet, or
+ * lacks a later login, its log may end early.
  */
-function isIdle({ last }: Hsm, { facts, history, thresholds }: AuditContext): boolean {
+function areAllHeard(time: number, { facts, history, thresholds }: AuditContext): boolean {
   const lastLogin = history.loginTimes.at(-1) ?? -Infinity;
-  return facts.end - last < thresholds.silenceLength && lastLogin <= last + copyDelay;
+  const isIdle = ({ last }: Hsm): boolean =>
+    facts.end - last < thresholds.silenceLength && lastLogin <= last + copyDelay;
+  return facts.membersAt(time).every((hsm) => facts.wroteAfter(hsm, time) || isIdle(hsm));
 }
 
 function describeInsertions(rows: readonly ActionRow[], isRepair: boolean): Wording {

@@ -140,9 +140,17 @@ describe('an inserted key', () => {
     ],
   );
 
-  it('is not reported if the log of another HSM ends before a login', () => {
-    const script = [login, '90 b 2.1 LOGIN bob', insert(100, 7, 'b 2.1')];
-    assert.deepEqual(worded(insertedKeys, contextFor(script)), []);
+  it('is listed as not tested if the log of another HSM ends before a login', () => {
+    const outcome = (...more: Script) => {
+      const verdict = verdictFor([login, '90 b 2.1 LOGIN bob', insert(100, 7, 'b 2.1'), ...more]);
+      const untested = verdict.notTested.find(({ rule }) => rule.id === 'key-inserted');
+      return [findingsOf('key-inserted', verdict).length, untested?.reason];
+    };
+    assert.deepEqual(outcome(), [
+      0,
+      'It cannot be decided for key 7, because the log of another HSM ends too early.',
+    ]);
+    assert.deepEqual(outcome(onEach('ab', 200)), [1, undefined]);
   });
 
   outcomes(
