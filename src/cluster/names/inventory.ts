@@ -61,7 +61,7 @@ export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inven
   const members = facts.membersAt(at);
   const spreadOf = ({ on, made }: NamedKeyState | NamedUserState): Omit<Spread, 'coverage'> => {
     const others = members.filter(({ name }) => !on.includes(name));
-    const isMissing = !isMixed && others.some(({ last }) => last >= (made ?? Infinity));
+    const isMissing = !isMixed && others.some((hsm) => facts.wroteAfter(hsm, made ?? Infinity));
     return { notOn: isMixed ? null : others.map(({ name }) => name), isMissing };
   };
   const completeSince = completeBefore(facts, at);

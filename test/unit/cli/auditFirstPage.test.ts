@@ -5,6 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { parseCommandLine } from '../../../src/cli/commandLine';
 import { commands } from '../../../src/cli/commands';
 import { projectRoot } from '../../host/projectPaths';
+import { play, visit } from '../cluster/findings/scenarios';
 import { runCommand } from './fakeIo';
 
 type Logs = Readonly<Record<string, string>>;
@@ -279,5 +280,20 @@ describe('the first page of a report on the sample', () => {
     const text = await page({ '-': Object.values(keeping(() => true)).join('') });
     assert.match(text, /\*\*Completeness\.\*\* \d+ events\n/);
     assert.match(text, /\*\* an unknown user exports/);
+  });
+});
+
+describe('the first incident on page 1', () => {
+  it('has the date of its main event, even if it began the day before', async () => {
+    const cluster = play((own) => {
+      own.now = BigInt(Date.UTC(2026, 2, 9, 23, 50)) * 1000n;
+      visit(own, 'security_officer', (client) => client.changePassword('payments_app'));
+      own.pass(1200);
+      visit(own, 'payments_app', (client) => client.exportKey(7, 77));
+    });
+    const logs = cluster.hsms.map(
+      ({ name, events }) => [`${name}.log`, events.map(({ text }) => text).join('\n\n')] as const,
+    );
+    assert.match(await page(Object.fromEntries(logs)), /exported key 7, after .* \(10 March\)\./);
   });
 });

@@ -57,16 +57,17 @@ function slowOf(
 ): Detection<Refusal> {
   const [unit, sentence] =
     rule === 'password-spray'
-      ? (['users', 'That is {0} names within {1}. The usual peak is {2}.'] as const)
-      : (['logins', 'That is {0} refusals within {1}. Its usual peak is {2}.'] as const);
-  const amount = l10n.t(sentence, surge.size, formatLength(thresholds.spreeWindow), surge.peak);
+      ? (['users', 'That is {0} names within {1}.'] as const)
+      : (['logins', 'That is {0} refusals within {1}.'] as const);
+  const amount = l10n.t(sentence, surge.size, formatLength(thresholds.spreeWindow));
+  const usual = surge.peak > 0 && l10n.t('The usual peak is {0}.', surge.peak);
   return {
     rule,
     question: 'more',
     rows,
     measure: measureOf(surge, unit),
     describe: (own) => ({ ...describeSpray(own, facts), guidance: refusalGuidance(rows, facts) }),
-    why: (own) => joinSentences(formatAbsence(own, facts), amount),
+    why: (own) => joinSentences(formatAbsence(own, facts), amount, usual),
   };
 }
 

@@ -245,12 +245,13 @@ describe('the Users and Keys views', () => {
     assert.deepEqual([textOf(second!.on!.words), second!.on!.tone], ['2 of 2 HSMs', undefined]);
   });
 
-  it('do not warn of a key that is newer than the log of the other HSM', () => {
+  it('do not warn of a key whose copy may have come just after the other HSM’s log ends', () => {
     const logs = scriptedLogs(
       '0 a 1.1 LOGIN bob',
       '0 b 1.1 LOGIN bob',
       '60 a 1.1 GENERATE_KEY 8',
       '60.1 a 1.1 EXTRACT_MASKED_OBJECT_USER 8',
+      '60.1 b 2.1 LOGIN ann',
     );
     const [key] = shownInventory(listedExplorer(logs), 'keys', '').cells;
     assert.deepEqual([textOf(key!.on!.words), key!.on!.tone], ['At least 1', undefined]);

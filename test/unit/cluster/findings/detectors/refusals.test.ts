@@ -103,6 +103,11 @@ describe('the text for refused logins', () => {
     assert.match(String(found(own, refused('eve', 200, 2))[0]?.why), /^These are 5 of the 7 /);
   });
 
+  it('counts in that total a refusal by one HSM of a login that another accepted', () => {
+    const partial = ['200 a 4.1 LOGIN eve', '200 b 4.1 LOGIN eve !162'];
+    assert.match(String(found(refused('bob', 100, 5), partial)[0]?.why), /^These are 5 of the 6 /);
+  });
+
   it('says that a user never existed only for a single name, and only in a complete log', () => {
     const [stranger] = played((cluster) => guess(cluster, 'mallory', 5));
     assert.match(String(stranger?.why), /^The cluster has never had a user of this name\./);
@@ -261,6 +266,16 @@ describe('slow refusals', () => {
   it('of an admin are not tied to those of other admins by their time', () => {
     const [one] = worded(slowRefusals, contextFor([refused('admin2', 100, 10, 3 * anHour)]));
     assert.deepEqual([one?.rule, one?.cause], ['refused-logins', undefined]);
+  });
+
+  it('give a usual peak only if there were earlier refusals', () => {
+    const why = (...earlier: readonly string[]) =>
+      worded(slowRefusals, contextFor([earlier, refused('bob', 9 * aDay, 10, 3 * anHour)]))[0]?.why;
+    const amount = 'That is 10 refusals within 3 days.';
+    assert.deepEqual(
+      [why(), why(...refused('bob', 100, 2))],
+      [amount, `${amount} The usual peak is 2.`],
+    );
   });
 });
 
