@@ -17,7 +17,7 @@ import { dropDuplicates, dropRequested } from './reduce/duplicates';
 import { applyExceptions, exceptionLookup } from './reduce/exceptions';
 import { foldFailedAssumptions } from './reduce/failedAssumptions';
 import { cutToPeriod } from './reduce/period';
-import { backgroundWork, workAfterResets } from './reduce/related';
+import { backgroundWork, sameLoginWork } from './reduce/related';
 import { foldRepeats } from './reduce/repeats';
 import { dropWaiting } from './reduce/waiting';
 import { isOfCluster, thresholdsOf, type Rule, type RuleSet } from './rules/rule';
@@ -61,7 +61,7 @@ export function* verdictInSteps(
 
   findings = yield* dropDuplicates(dropWaiting(findings, context), context);
   findings = foldRepeats(findings, exceptionOf, context);
-  findings = [...findings, ...workAfterResets(findings, context)];
+  findings = [...findings, ...sameLoginWork(findings, context)];
   // From here on, descriptions and later occasions of a routine leave out the acts of incidents.
   context.setApart(findings.filter(isDeparture));
   findings = yield* applyExceptions(dropRequested(findings), exceptionOf, context);

@@ -160,7 +160,7 @@ export function actsOf(finding: Finding): readonly ActionRow[] {
   return hasActs(finding) ? actionsIn(finding.rows) : [];
 }
 
-/** Whether a finding is serious, or is harmful work just after a password reset that is. */
+/** Whether a finding is serious, or is harmful work in the login of one that is. */
 export function isNotable({ level, lowered }: Finding): boolean {
   return isSerious(level) || lowered.includes('same-login');
 }

@@ -7,41 +7,41 @@ import type { Activity } from '../activity/activity';
 import { describeActs } from '../activity/activityWords';
 import type { AuditContext } from '../activity/auditContext';
 import { isHarmful, mergeKeyOf, ruleOf } from '../activity/stakes';
-import { actionsIn } from '../activity/tables/actionTable';
+import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import type { Wording } from '../activity/wording';
 import { actsOf, isState, timeOf, type Finding } from '../detect/finding';
 import { gradeOf } from '../rules/levels';
 import { isSerious, type Rule } from '../rules/rule';
-import { day, dayOf, endOf } from '../series';
+import { day, dayOf, endOf, startOf } from '../series';
 
 /**
- * Finds the routine exports, shares and deletions of a user who logs in just after a serious password
- * reset. They may be those of an intruder.
+ * Finds routine exports, shares and deletions in the login of a serious finding, or just after a password
+ * reset. They may be part of the attack.
  */
-export function workAfterResets(
+export function sameLoginWork(
   findings: readonly Finding[],
   context: AuditContext,
 ): readonly Finding[] {
   const byActivity = groupedBy(findings, ({ activity }) => activity);
-  const acts = findings.filter(({ level }) => isSerious(level)).flatMap(actsOf);
+  const serious = findings.filter(({ level }) => isSerious(level));
   const resets = groupedBy(
-    acts.filter((act) => act.verb === 'resetPassword' && !act.isOwnAccount),
+    serious.flatMap(actsOf).filter((act) => act.verb === 'resetPassword' && !act.isOwnAccount),
     ({ user }) => user,
   );
   return context.activities.flatMap((activity) => {
     if (activity.object !== 'persistent keys' || !isHarmful(activity)) return [];
     const rule = context.rule(ruleOf(activity));
     if (rule === undefined || rule.isLevelSet === true) return [];
-    const own = byActivity.get(activity)?.filter(({ question }) => question !== 'stopped') ?? [];
-    const reported = new Set(own.flatMap(({ rows }) => rows.map(({ event }) => event)));
-    return (resets.get(activity.user ?? '') ?? []).flatMap(({ time }): Finding | [] => {
-      const to = activity.indexAt(time + context.thresholds.occasionPause);
-      const rows = activity
-        .rows({ from: activity.indexAt(time), to })
-        .filter(({ login, event }) => (login?.time ?? time) > time && !reported.has(event));
+    const acts = byActivity.get(activity)?.filter(({ question }) => question !== 'stopped') ?? [];
+    const reported = new Set(acts.flatMap(({ rows }) => rows.map(({ event }) => event)));
+    const occasions = [
+      ...acts.flatMap(({ level, rows }) => (isSerious(level) ? [actionsIn(rows)] : [])),
+      ...(resets.get(activity.user ?? '') ?? []).map((reset) => [reset]),
+    ];
+    return occasions.flatMap((occasion): Finding | [] => {
+      const rows = actsAround(activity, occasion, reported, context);
       if (rows.length === 0) return [];
-      for (const { event } of rows) reported.add(event);
       return {
         ...gradeOf(rule, ['same-login']),
         rows,
@@ -54,6 +54,35 @@ export function workAfterResets(
       };
     });
   });
+}
+
+/**
+ * The other acts of an activity in the logins of some commands, or in those that follow a reset.
+ * @param reported the acts that are in some finding; those that are returned are added to it
+ */
+function actsAround(
+  activity: Activity,
+  rows: readonly ActionRow[],
+  reported: Set<Place | undefined>,
+  { thresholds: { occasionPause } }: AuditContext,
+): readonly ActionRow[] {
+  const [start, end] = [startOf(rows), endOf(rows)];
+  const logins = new Set(rows.map(({ login }) => login?.event));
+  const reset = rows[0]?.verb === 'resetPassword' ? start : Infinity;
+  const rest: ActionRow[] = [];
+  const last = activity.indexAt(end + occasionPause);
+  for (let at = activity.indexAt(start - occasionPause); at < last; at++) {
+    if (reported.has(activity.places.at(at))) continue;
+    const row = activity.rowAt(at);
+    const { login, time } = row;
+    if (login === undefined || !(logins.has(login.event) || login.time > reset)) continue;
+    // If an application has been logged in for days, its usual work goes on in the same login.
+    const isFresh = start - login.time <= occasionPause;
+    const mayBeAlike = activity.verb === 'export' && time >= start && time <= end;
+    if (isFresh || (mayBeAlike && row.wrappingKey === undefined)) rest.push(row);
+  }
+  for (const { event } of rest) reported.add(event);
+  return rest;
 }
 
 /**

@@ -8,7 +8,7 @@ const lowerings = {
   'from-the-start': 'low',
   /** An earlier finding reports the same thing. */
   repeat: 'low',
-  /** It is routine by itself, and was done in a login just after a password reset. */
+  /** It is routine by itself, and was done in the login of another finding. */
   'same-login': 'low',
   /** A routine moved on to a new key, as it does from time to time. */
   rotation: 'low',

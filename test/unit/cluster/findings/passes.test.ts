@@ -20,7 +20,7 @@ import {
 } from '../../../../src/cluster/findings/reduce/exceptions';
 import { foldFailedAssumptions } from '../../../../src/cluster/findings/reduce/failedAssumptions';
 import { cutToPeriod } from '../../../../src/cluster/findings/reduce/period';
-import { backgroundWork, workAfterResets } from '../../../../src/cluster/findings/reduce/related';
+import { backgroundWork, sameLoginWork } from '../../../../src/cluster/findings/reduce/related';
 import { foldRepeats } from '../../../../src/cluster/findings/reduce/repeats';
 import {
   bundledRules,
@@ -175,27 +175,37 @@ describe('the pass for repeats', () => {
 });
 
 describe('the pass for related work', () => {
-  /** A daily password reset for ten days. Then a key is deleted. */
+  /** A daily password reset for ten days. Then two keys are deleted in one login, and a third in the next. */
   const contextOf = () =>
     judge((cluster) => {
-      const [key] = makeKeys(cluster, 1);
+      const [one, two, three] = makeKeys(cluster, 3);
       daily(cluster, 10, () =>
         visit(cluster, 'security_officer', (client) => client.changePassword('archive_app')),
       );
       cluster.pass(anHour - aDay);
-      visit(cluster, 'payments_app', (client) => client.deleteKey(key!));
+      visit(cluster, 'payments_app', (client) =>
+        [one, two].forEach((key) => client.deleteKey(key!)),
+      );
+      visit(cluster, 'payments_app', (client) => client.deleteKey(three!));
     }).context;
   const added = (level: Level) => {
     const context = contextOf();
     const deletions = context.activities.find(({ verb }) => verb === 'delete')!;
     const first = finding('key-deleted', [deletions.rowAt(0)], { activity: deletions, level });
-    const related = atOnce(backgroundWork([first], context));
+    const related = [
+      ...sameLoginWork([first], context),
+      ...atOnce(backgroundWork([first], context)),
+    ];
     assert.ok(related.every(({ isContext }) => isContext));
     return related.map(({ level: own, rule, rows }) => `${own} ${rule.id} ${rows.length}`);
   };
 
-  it('adds the changes to users within a day', () => {
-    assert.deepEqual(added('medium'), ['low user-changed 1', 'low user-changed 1']);
+  it('adds the other acts of the same login, and the changes to users within a day', () => {
+    assert.deepEqual(added('medium'), [
+      'low key-deleted 1',
+      'low user-changed 1',
+      'low user-changed 1',
+    ]);
   });
 
   it('adds nothing to a low finding', () => assert.deepEqual(added('low'), []));
@@ -211,7 +221,7 @@ describe('the pass for related work', () => {
         activity: changes,
         level: 'medium',
       });
-      return workAfterResets([change], context).length;
+      return sameLoginWork([change], context).length;
     };
     assert.deepEqual(['security_officer', 'payments_app'].map(addedAfter), [1, 0]);
   });

@@ -49,6 +49,18 @@ describe('the headline of an incident', () => {
     assert.match(advice, /replace the 6 keys\.$/);
   });
 
+  it('counts every export of the login, including those with the usual wrapping key', () => {
+    const { headline, keys, steps } = first((cluster) => {
+      const [usual = 0, other = 0, ...own] = makeKeys(cluster, 6);
+      daily(cluster, 12, () => exportKeys(cluster, own, usual));
+      visit(cluster, 'payments_app', (client) => {
+        for (const [at, key] of own.entries()) client.exportKey(key, at === 2 ? other : usual);
+      });
+    });
+    assert.equal(headline, 'payments_app exported 4 keys');
+    assert.deepEqual([keys.length, steps.length], [6, 1]);
+  });
+
   it('says how often a habit has happened', () => {
     const { headline } = first((cluster) => {
       cluster.pass(20 * aDay);
@@ -290,6 +302,22 @@ describe('the routine of a verdict', () => {
       }),
     );
     assert.deepEqual(incidents, []);
+  });
+
+  it('learns the weekends of a job that begins weeks into the log', () => {
+    const { findings } = judge((cluster) =>
+      onDays(cluster, 56, (at, isWeekend) => {
+        if (at < 21 || isWeekend) return;
+        times(4, () => {
+          visit(cluster, 'payments_app');
+          cluster.pass(6 * anHour - 60);
+        });
+      }),
+    );
+    assert.deepEqual(
+      findings.filter(({ rule }) => rule.id === 'routine-stopped').map(({ sentence }) => sentence),
+      [],
+    );
   });
 
   const monday = Date.UTC(2026, 0, 5, 12) * 1000;

@@ -135,6 +135,16 @@ export function mayBeHoliday(
   );
 }
 
+/**
+ * Whether a pause in a schedule's first week comes again a week later, as a weekend does.
+ * @param slack how early or late a run may be, in µs
+ */
+export function isFirstRest(activity: Activity, { from, to }: Stretch, slack: number): boolean {
+  const isComparable =
+    from - week < activity.first && to - from < week && to + week <= activity.last;
+  return isComparable && activity.between(from + week + slack, to + week - slack) === 0;
+}
+
 /** Whether some day of the week usually has far less than the others. */
 function rests(activity: Activity, { thresholds }: AuditContext): boolean {
   const counts = Array.from({ length: 7 }, () => 0);

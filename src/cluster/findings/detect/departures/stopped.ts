@@ -12,7 +12,14 @@ import { day, daysOf, distinct, eachInSteps, shortestSpan } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
 import { refusalSeries } from '../events/refusals';
-import { deletionOf, isExplained, isHandover, mayBeHoliday, unseenTimes } from './quietTimes';
+import {
+  deletionOf,
+  isExplained,
+  isFirstRest,
+  isHandover,
+  mayBeHoliday,
+  unseenTimes,
+} from './quietTimes';
 import { overdueAfter, usualWork, type Stretch } from './usualWork';
 
 /** A pause that may be a silence. */
@@ -175,10 +182,11 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Detectio
     // Trim both ends of the pause, because runs may start a little early or late.
     const margin = Math.min(Math.min(length, day) / stopCount, missed / (2 * stopRuns + 1));
     const compared = Math.min(length, Math.max(ongoingLimit, missed === Infinity ? 0 : missed));
+    const isMissed = length >= missed && !isFirstRest(activity, pause, missed / (2 * stopRuns + 1));
     // The silence of a deleted account is reported only if it was active until its deletion.
     const isDeleted = deletionOf(activity, pause.from, context) <= pause.to;
     if (isDeleted && activity.between(pause.from - day, pause.from) < overdueCount) continue;
-    const limit = length >= missed && !isDeleted ? stopRuns : stopCount;
+    const limit = isMissed && !isDeleted ? stopRuns : stopCount;
     const comparison = {
       grain: Math.min(stopLength, length / stopRuns / stopCount),
       least: Math.ceil(limit / stopMargin),

@@ -1,11 +1,12 @@
 /** Finds what happens to the HSMs themselves. */
 import * as l10n from '@vscode/l10n';
+import { formatInteger } from '../../../../log/text/quantities';
 import type { Hsm, Turn } from '../../../record/tables/hsms';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatLength, formatName, formatTimes } from '../../phrases';
-import { byTime, endOf, lengthOf } from '../../series';
+import { formatLength, formatName, formatTimes, joinSentences } from '../../phrases';
+import { byTime, day, endOf, lengthOf } from '../../series';
 import { formatCaller } from '../calls/callWords';
 import type { Detector } from '../detector';
 import { absence } from './missing';
@@ -83,7 +84,7 @@ function describeTurns(hsm: string, did: string, rows: readonly TurnRow[]): Word
   );
 }
 
-/** The times with no HSM, or with one for longer than a replacement takes. */
+/** The times with no HSM, with one for longer than a replacement takes, or with fewer than usual for a day. */
 export const fewHsms: Detector<TurnRow> = {
   rules: ['few-hsms'],
   needs: ['whole log', 'named HSMs', 'two HSMs', 'all HSMs'],
@@ -95,11 +96,19 @@ export const fewHsms: Detector<TurnRow> = {
     for (const [at, { hsm, turn }] of changes.entries()) {
       left += turn === undefined ? 1 : -1;
       most = Math.max(most, left);
-      if (turn === undefined || left > 1) continue;
+      if (turn === undefined) continue;
       const next = changes[at + 1];
       const until = next?.time ?? horizon;
       const size = until - turn.time;
       if (left === 1 && size < thresholds.occasionPause) continue;
+      // An HSM that was added for a few days is not missed.
+      if (
+        left > 1 &&
+        (size < day ||
+          facts.membersAt(Math.max(facts.first + day, turn.time - thresholds.routineSpan)).length <=
+            left)
+      )
+        continue;
       const members = facts.membersAt(turn.time - thresholds.occasionPause);
       const involved = { hsms: [...members, hsm].map(({ name }) => name) };
       const measure = { unit: 'HSMs', measured: left, usual: most } as const;
@@ -114,6 +123,7 @@ export const fewHsms: Detector<TurnRow> = {
         isOngoing: next === undefined && left === 0 && size >= longest,
         lowered: [left > 0 && 'some-left'],
         describe: () => describeShortage(hsm, measure.measured, next && size, facts),
+        why: () => formatRisk(measure.measured, measure.usual),
       };
       if (left === 0) longest = Math.max(longest, size);
     }
@@ -130,7 +140,7 @@ function describeShortage(
   length: number | undefined,
   { record }: RecordFacts,
 ): Wording {
-  const amount = left === 0 ? l10n.t('no HSM') : l10n.t('only one HSM');
+  const amount = [l10n.t('no HSM'), l10n.t('only one HSM')][left] ?? l10n.t('only {0} HSMs', left);
   const wording = describeClause(
     { phrase: l10n.t('the cluster') },
     length === undefined
@@ -143,6 +153,14 @@ function describeShortage(
       ? l10n.t('{0}, after {1} ended.', wording.headline, name)
       : l10n.t('{0}, after {1} deleted {2}.', wording.headline, formatCaller(deletion), name);
   return { ...wording, sentence };
+}
+
+function formatRisk(left: number, most: number): string {
+  return joinSentences(
+    most > 1 && l10n.t('Before that, the logs show {0} HSMs at once.', formatInteger(most)),
+    left === 0 && l10n.t('Without an HSM, no key can be used.'),
+    left === 1 && l10n.t('With only one, a single failure stops all work.'),
+  );
 }
 
 /** When each HSM joined, and when it ended. One whose first events have expired was always there. */

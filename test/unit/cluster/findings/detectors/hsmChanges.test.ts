@@ -174,18 +174,24 @@ describe('a clock that goes back', () => {
 
 describe('a shortage of HSMs', () => {
   const found = (script: Script, scope?: ScriptScope) => worded(fewHsms, contextFor(script, scope));
-  const told = (script: Script) => found(script).map(({ sentence }) => sentence);
+  const told = (script: Script) => found(script).map(({ sentence, why }) => `${sentence} ${why}`);
   const oneLeft: Script = [onEach('ab', 0), end('b', 10_000), onEach('a', 17_200)];
 
-  it('says that only one HSM is left', () => {
+  it('says that one HSM is a risk', () => {
     assert.deepEqual(told(oneLeft), [
-      'The cluster has only one HSM left, after hsm-bbbbbbbbbbb ended.',
+      'The cluster has only one HSM left, after hsm-bbbbbbbbbbb ended. Before that, the logs show 2 HSMs at once. With only one, a single failure stops all work.',
     ]);
   });
 
   it('says how long the cluster was without an HSM', () => {
     assert.deepEqual(told([onEach('a', 0), end('a', 100), onEach('b', 700)]), [
-      'The cluster had no HSM for 10 minutes, after hsm-aaaaaaaaaaa ended.',
+      'The cluster had no HSM for 10 minutes, after hsm-aaaaaaaaaaa ended. Without an HSM, no key can be used.',
+    ]);
+  });
+
+  it('says how many HSMs are left, and how many there were', () => {
+    assert.deepEqual(told([onEach('abc', 0), end('c', 2 * aDay), onEach('ab', 3 * aDay)]), [
+      'The cluster has only 2 HSMs left, after hsm-ccccccccccc ended. Before that, the logs show 3 HSMs at once.',
     ]);
   });
 

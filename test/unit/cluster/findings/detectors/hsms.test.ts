@@ -143,17 +143,29 @@ describe('a cluster with few HSMs', () => {
     ],
   );
   cases(
-    'is not found while two are left, however long that lasts',
-    (cluster, count) => remove(cluster, count, 2 * aDay),
+    'is found after a day with two of its three HSMs',
+    (cluster, hours) => remove(cluster, 1, hours * anHour),
     [
-      [1, ''],
-      [2, 'few-hsms some-left'],
+      [23.9, ''],
+      [24.1, 'few-hsms some-left'],
     ],
   );
   cases('is found at once if no HSM is left', (cluster, count) => remove(cluster, count, 0), [
     [2, ''],
     [3, 'few-hsms ongoing'],
   ]);
+  cases(
+    'is not found after losing an HSM that it had for less than a week',
+    (cluster, days) => {
+      addHsm(cluster);
+      cluster.pass(days * aDay);
+      remove(cluster, 1, 2 * aDay);
+    },
+    [
+      [6.9, ''],
+      [7.1, 'few-hsms some-left'],
+    ],
+  );
 });
 
 describe('a restart or restore', () => {

@@ -3,6 +3,7 @@ import type { Activity } from '../../../../../src/cluster/findings/activity/acti
 import {
   deletionOf,
   isExplained,
+  isFirstRest,
   isHandover,
   mayBeHoliday,
 } from '../../../../../src/cluster/findings/detect/departures/quietTimes';
@@ -297,4 +298,30 @@ describe('a holiday', () => {
     it(`is not ruled out by ${what}`, () => {
       assert.equal(isHoliday(without(office), other()), true);
     });
+});
+
+describe('the first weekend of a schedule', () => {
+  /** Whether a pause is a rest, for a daily job that does not run on some days. */
+  const isRest = ([from, to, ...idle]: readonly [number, number, ...number[]]): boolean => {
+    const days = times(35, (day) => day).filter(
+      (day) => !idle.includes(day) && (day <= from || day >= to),
+    );
+    const job = workAt(
+      user,
+      days.map((day) => 24 * day),
+    );
+    return isFirstRest(job, stretch(24 * from, 24 * to), hour);
+  };
+  outcomes('must recur a week later', isRest, [
+    [[4, 7, 12, 13], true],
+    [[4, 7, 12], false],
+  ]);
+  outcomes('is in the first week', isRest, [
+    [[6, 9, 14, 15], true],
+    [[8, 11, 16, 17], false],
+  ]);
+  outcomes('is shorter than a week', isRest, [
+    [[4, 10, 12, 13, 14, 15, 16], true],
+    [[4, 11, 12, 13, 14, 15, 16, 17], false],
+  ]);
 });

@@ -2,15 +2,12 @@ import assert from 'node:assert/strict';
 import type { Act, Activity } from '../../../../../src/cluster/findings/activity/activity';
 import type { AuditContext } from '../../../../../src/cluster/findings/activity/auditContext';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
-import {
-  backgroundWork,
-  workAfterResets,
-} from '../../../../../src/cluster/findings/reduce/related';
+import { backgroundWork, sameLoginWork } from '../../../../../src/cluster/findings/reduce/related';
 import { day, dayOf, hour, once } from '../../../../../src/cluster/findings/series';
 import { atOnce } from '../../../../../src/log/slices';
-import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
+import { opcodes } from '../../../../fixtures/sample/codes';
 import { finding, row } from '../madeUpFindings';
-import { aDay, anHour, judge, makeKeys, times, visit, type Scenario } from '../scenarios';
+import { aDay, anHour, judge, makeKeys, visit, type Scenario } from '../scenarios';
 
 function actsOf(context: AuditContext, verb: Act['verb']): Activity {
   return context.activities.findLast((one) => one.verb === verb)!;
@@ -30,67 +27,112 @@ function indexesIn(acts: Activity, findings: readonly Finding[]): readonly (read
   return findings.map(({ rows }) => rows.map(({ time }) => acts.indexAt(time)));
 }
 
-describe('the routine work after a password reset', () => {
-  const reset = (cluster: SimulatedCluster): void =>
-    visit(cluster, 'security_officer', (client) => client.changePassword('payments_app'));
-  /** Five deletions: before two resets, in a login that was already open, twice in a new one, and an hour later. */
+describe('the other work in the login of a finding', () => {
+  /** One login creates two keys and deletes three, and a later login deletes a fourth. */
   const deleting: Scenario = (cluster) => {
-    const keys = [...makeKeys(cluster, 5)];
-    const deleteKeys = (count: number): unknown =>
-      visit(cluster, 'payments_app', (client) => times(count, () => client.deleteKey(keys.pop()!)));
-    visit(cluster, 'payments_app', (client) => {
-      client.deleteKey(keys.pop()!);
-      times(2, () => reset(cluster));
-      client.deleteKey(keys.pop()!);
-    });
-    deleteKeys(2);
-    makeKeys(cluster, 1);
-    cluster.pass(anHour);
-    deleteKeys(1);
+    const [last, ...keys] = makeKeys(cluster, 4);
+    visit(cluster, 'payments_app', (client) => keys.forEach((key) => client.deleteKey(key)));
+    visit(cluster, 'payments_app', (client) => client.deleteKey(last!));
+    visit(cluster, 'security_officer', (client) =>
+      ['signing_app', 'archive_app'].forEach((name) => client.deleteUser(name)),
+    );
   };
   const context = once(() => judge(deleting).context);
   const deletions = () => actsOf(context(), 'delete');
-  const resets = (more?: Partial<Finding>, own = context()) =>
-    about(actsOf(own, 'resetPassword'), [0, 1], more);
   const added = (...findings: Finding[]) =>
-    indexesIn(deletions(), workAfterResets(findings, context()));
+    indexesIn(deletions(), sameLoginWork(findings, context()));
 
-  it('is each deletion in a new login within an hour, once, and no new key', () =>
-    assert.deepEqual(added(resets()), [[2, 3]]));
+  it('includes the acts before and after it, but not those of the next login', () =>
+    assert.deepEqual(added(about(deletions(), [1])), [[0, 2]]));
 
-  it('is circumstantial, and is described together with other deletions', () => {
-    const [work] = workAfterResets([resets()], context());
+  it('is circumstantial, and is described together with the finding', () => {
+    const [work] = sameLoginWork([about(deletions(), [1])], context());
     assert.deepEqual(
       [work!.lowered, work!.isContext, work!.isCircumstantial, work!.mergeKey],
       [['same-login'], true, true, deletions().kind],
     );
   });
 
-  it('leaves out the acts that a finding already reports, unless it is about the silence after them', () =>
-    assert.deepEqual(
-      [{}, { question: 'stopped' } as const].map((more) =>
-        added(resets(), about(deletions(), [2], more)),
-      ),
-      [[[3]], [[2, 3]]],
-    ));
-
-  it('is not added after a low reset, or after a finding about anything else', () => {
-    assert.deepEqual(added(resets({ level: 'low' })), []);
-    assert.deepEqual(added(about(deletions(), [2])), []);
+  it('includes each act once, and none that is already in a finding', () => {
+    assert.deepEqual(added(about(deletions(), [0]), about(deletions(), [1])), [[2]]);
+    assert.deepEqual(added(about(deletions(), [0]), about(deletions(), [1], { level: 'low' })), [
+      [2],
+    ]);
   });
 
-  it('is not added after the creation of a user', () => {
-    const { context: own } = judge((cluster) => {
-      visit(cluster, 'security_officer', (client) => client.createUser('report_app'));
-      visit(cluster, 'report_app', (client) => client.deleteKey(7));
-    });
-    const acts = own.activitiesOf('security_officer').find(({ verb }) => verb === 'createUser')!;
-    assert.deepEqual(workAfterResets([about(acts, [0])], own), []);
+  it('is not added for a low finding or a silence', () => {
+    for (const more of [{ level: 'low' }, { question: 'stopped' }] as const)
+      assert.deepEqual(added(about(deletions(), [1], more)), []);
+  });
+
+  it('is not added for new keys or deleted users', () => {
+    for (const verb of ['create', 'deleteUser'] as const) {
+      const acts = actsOf(context(), verb);
+      assert.ok(acts.count > 1);
+      assert.deepEqual(added(about(acts, [0])), []);
+    }
   });
 
   it('is not added if the rules file asks for every such act anyway', () => {
     const asking = judge(deleting, { levels: { 'key-deleted': 'high' } }).context;
-    assert.deepEqual(workAfterResets([resets({}, asking)], asking), []);
+    assert.deepEqual(sameLoginWork([about(actsOf(asking, 'delete'), [1])], asking), []);
+  });
+
+  it('is added after a serious password reset, but not after a low one or the creation of a user', () => {
+    const { context: own } = judge((cluster) => {
+      visit(cluster, 'security_officer', (client) => {
+        client.createUser('report_app');
+        client.changePassword('report_app');
+      });
+      visit(cluster, 'report_app', (client) => client.deleteKey(7));
+    });
+    const after = (verb: Act['verb'], level: Finding['level']) => {
+      const acts = own.activitiesOf('security_officer').find((one) => one.verb === verb)!;
+      return sameLoginWork([about(acts, [0], { level })], own).length;
+    };
+    assert.deepEqual(
+      [
+        after('resetPassword', 'medium'),
+        after('resetPassword', 'low'),
+        after('createUser', 'medium'),
+      ],
+      [1, 0, 0],
+    );
+  });
+
+  describe('that is hours old', () => {
+    /** Five deletions and six exports, of which only the fourth names its wrapping key. */
+    const old = once(
+      () =>
+        judge((cluster) => {
+          const [wrapping, ...keys] = makeKeys(cluster, 7);
+          visit(cluster, 'payments_app', (client) => {
+            const sessionHandle = Number(
+              /Session Handle\s*:\s*(\w+)/.exec(cluster.events[0]!.at(-1)!.text)![1],
+            );
+            cluster.pass(2 * anHour);
+            for (const [at, key] of keys.entries()) {
+              if (at === 3) client.exportKey(key, wrapping!);
+              else
+                cluster.hsms[0]!.write({
+                  usecs: cluster.now,
+                  opcode: opcodes.wrapKey,
+                  sessionHandle,
+                  details: { kind: 'keys', secret: key, public: 0 },
+                });
+              cluster.pass(60);
+              client.deleteKey(key);
+            }
+          });
+        }).context,
+    );
+    const around = (verb: Act['verb']) => {
+      const acts = actsOf(old(), verb);
+      return indexesIn(acts, sameLoginWork([about(acts, [1, 4])], old()));
+    };
+
+    it('is limited to the exports during the finding whose wrapping key is unknown', () =>
+      assert.deepEqual([around('export'), around('delete')], [[[2]], []]));
   });
 });
 
