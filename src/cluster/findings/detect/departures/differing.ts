@@ -133,7 +133,8 @@ function* partialRows(
       const row = new PartialRow(facts, activity, at);
       // Of the two commands that delete a key, only that for persistent keys is sent to every HSM.
       if (activity.verb === 'delete' && commandOf(row) !== 'tombstone-key') return;
-      if (activity.verb !== 'login' || refusersAround(row, facts).length > 0)
+      const near = activity.verb === 'login' ? refusalsAround(row, facts) : undefined;
+      if (near === undefined || near.from < near.to)
         suspects.set(row.event, { row, on: [row.hsm] });
     });
   }
@@ -145,7 +146,7 @@ function* partialRows(
     // A refusal shows that the HSM was working, even if it is the last event of its log.
     const hasMissed = (hsm: Hsm): boolean =>
       activity.verb === 'login'
-        ? refusersAround(row, facts).includes(hsm.name)
+        ? hasRefused(hsm, row, facts)
         : facts.wroteAfter(hsm, time) && !isAlreadyDone(row, hsm, facts);
     const missing = record.hsms.filter(
       (hsm) =>
@@ -160,13 +161,17 @@ function* partialRows(
   return rows;
 }
 
-/** The HSMs that refused the user of a login at about its time. */
-function refusersAround({ user = '', time }: PartialRow, facts: RecordFacts): readonly string[] {
+/** The refusals of a login's user at about its time, as a range of all that user's refusals. */
+function refusalsAround({ user = '', time }: PartialRow, facts: RecordFacts) {
   const all = facts.refusedLogins.byUser.get(user) ?? [];
   const indexAt = (limit: number): number =>
     partitionPoint(all.length, (at) => (all[at]?.time ?? 0) < limit);
-  const near = all.slice(indexAt(time - copyDelay), indexAt(time + copyDelay + 1));
-  return near.flatMap(({ place }) => facts.refusersOf(place));
+  return { all, from: indexAt(time - copyDelay), to: indexAt(time + copyDelay + 1) };
+}
+
+function hasRefused({ name }: Hsm, login: PartialRow, facts: RecordFacts): boolean {
+  const { all, from, to } = refusalsAround(login, facts);
+  return all.slice(from, to).some(({ place }) => facts.refusersOf(place).includes(name));
 }
 
 /** Whether an HSM had no need of a command, as when a user is created again for the HSM that lacks it. */
