@@ -80,7 +80,7 @@ export const insertedKeys: Detector<ActionRow> = {
     // Copies on several days suggest an HSM whose log is absent. On a single day, they may be an attack.
     const explained = new Set(daysOf(unseen, 2) > 1 ? unseen : []);
     for (const activity of yield* context.shared(unexplainedInsertions)) {
-      const foreign = activity.filtered((at) => areAllHeard(activity.timeAt(at), context));
+      const foreign = activity.filtered((at) => areOthersHeard(activity.rowAt(at), context));
       for (const found of occasionsOf('key-inserted', foreign, context)) {
         const { rows, lowered = [] } = found;
         const isCopy = rows.every(({ time }) => explained.has(time));
@@ -104,10 +104,10 @@ export const insertedKeys: Detector<ActionRow> = {
   *undecided(context) {
     const keys = (yield* context.shared(unexplainedInsertions))
       .flatMap((activity) => activity.rows())
-      .filter(({ time }) => context.facts.isInTime(time) && !areAllHeard(time, context));
+      .filter((row) => context.facts.isInTime(row.time) && !areOthersHeard(row, context));
     if (keys.length === 0) return undefined;
     return l10n.t(
-      'It cannot be decided for {0}, because the log of another HSM ends too early.',
+      'It cannot be decided for {0}, because the log of another HSM may lack events from that time.',
       formatKeys(keys.flatMap(({ labelledKeys }) => labelledKeys)),
     );
   },
@@ -129,14 +129,19 @@ function* unexplainedInsertions(context: AuditContext): Steps<readonly Activity[
 }
 
 /**
- * Whether each HSM has logged since a time, or has merely had nothing to log. If one has long been quiet, or
- * lacks a later login, its log may end early.
+ * Whether the other HSMs have logged since a command, or have merely had nothing to log. If one has long been
+ * quiet, or lacks a later login, its log may end early.
  */
-function areAllHeard(time: number, { facts, history, thresholds }: AuditContext): boolean {
+function areOthersHeard(
+  { time, hsm: own }: ActionRow,
+  { facts, history, thresholds }: AuditContext,
+): boolean {
   const lastLogin = history.loginTimes.at(-1) ?? -Infinity;
   const isIdle = ({ last }: Hsm): boolean =>
     facts.end - last < thresholds.silenceLength && lastLogin <= last + copyDelay;
-  return facts.membersAt(time).every((hsm) => facts.wroteAfter(hsm, time) || isIdle(hsm));
+  return facts
+    .membersAt(time)
+    .every((hsm) => hsm.name === own || facts.wroteAfter(hsm, time) || isIdle(hsm));
 }
 
 function describeInsertions(rows: readonly ActionRow[], isRepair: boolean): Wording {

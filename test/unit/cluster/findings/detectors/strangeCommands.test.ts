@@ -148,9 +148,14 @@ describe('an inserted key', () => {
     };
     assert.deepEqual(outcome(), [
       0,
-      'It cannot be decided for key 7, because the log of another HSM ends too early.',
+      'It cannot be decided for key 7, because the log of another HSM may lack events from that time.',
     ]);
     assert.deepEqual(outcome(onEach('ab', 200)), [1, undefined]);
+  });
+
+  it('is reported if only the log of its own HSM ends there', () => {
+    const script = [login, insert(100, 7, 'b 2.1'), '200 a 3.1 LOGIN bob', onEach('a', aDay)];
+    assert.equal(worded(insertedKeys, contextFor(script)).length, 1);
   });
 
   outcomes(
