@@ -37,6 +37,13 @@ describe('the history of a cluster', () => {
     );
   });
 
+  it('does not take a password change by an unknown sender for the user’s own', () => {
+    assert.deepEqual(activitiesIn('1 a 1.1 CHANGE_PSWD bob', '2 a 5.1 CHANGE_PSWD ann'), [
+      'bob changes its own password: 1',
+      'connection 0x2805 resets the passwords of users: 1',
+    ]);
+  });
+
   it('sorts an activity by the printed times when a clock has gone back', () => {
     const { history } = contextOn(
       scriptedLogs(login, '50 a 1.1 WRAP_KEY 7', '20 a 1.1 WRAP_KEY 8', '30 a 1.1 WRAP_KEY 9'),
