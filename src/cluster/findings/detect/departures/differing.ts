@@ -130,11 +130,13 @@ function* partialRows(
   const suspects = new Map<Place, { readonly row: PartialRow; readonly on: string[] }>();
   for (const activity of activities) {
     yield* eachInSteps(activity.count, (at) => {
+      if (activity.verb === 'login') {
+        const { from, to } = refusalsAround(activity, at, facts);
+        if (from === to) return;
+      }
       const row = new PartialRow(facts, activity, at);
       // Of the two commands that delete a key, only that for persistent keys is sent to every HSM.
-      if (activity.verb === 'delete' && commandOf(row) !== 'tombstone-key') return;
-      const near = activity.verb === 'login' ? refusalsAround(row, facts) : undefined;
-      if (near === undefined || near.from < near.to)
+      if (activity.verb !== 'delete' || commandOf(row) === 'tombstone-key')
         suspects.set(row.event, { row, on: [row.hsm] });
     });
   }
@@ -162,15 +164,18 @@ function* partialRows(
 }
 
 /** The refusals of a login's user at about its time, as a range of all that user's refusals. */
-function refusalsAround({ user = '', time }: PartialRow, facts: RecordFacts) {
-  const all = facts.refusedLogins.byUser.get(user) ?? [];
+function refusalsAround(logins: Activity, index: number, facts: RecordFacts) {
+  const [all = [], time] = [
+    facts.refusedLogins.byUser.get(logins.user ?? ''),
+    logins.timeAt(index),
+  ];
   const indexAt = (limit: number): number =>
     partitionPoint(all.length, (at) => (all[at]?.time ?? 0) < limit);
   return { all, from: indexAt(time - copyDelay), to: indexAt(time + copyDelay + 1) };
 }
 
 function hasRefused({ name }: Hsm, login: PartialRow, facts: RecordFacts): boolean {
-  const { all, from, to } = refusalsAround(login, facts);
+  const { all, from, to } = refusalsAround(login.activity, login.index, facts);
   return all.slice(from, to).some(({ place }) => facts.refusersOf(place).includes(name));
 }
 
