@@ -5,9 +5,9 @@
 import type { AuditContext } from '../activity/auditContext';
 import { involvedIn, timeOf, type Finding } from '../detect/finding';
 import type { Review } from '../rules/rule';
-import { distinct, once, startOf, timesOf } from '../series';
+import { distinct, startOf, timesOf } from '../series';
 import { eventTimesOf, isOfRefusals } from './coverage';
-import { idAfter, idAt, timeOfId } from './incidentIds';
+import { idAfter, idAt } from './incidentIds';
 
 /** Limits the logins, and the acts on either side of the start of a surge, that are tried. */
 const maxNeighbours = 256;
@@ -43,19 +43,13 @@ export function possibleIdsOf(
   return distinct(findings.flatMap(idsOf));
 }
 
-/**
- * The ids of the reviews whose last event is in these findings, and whose first came earlier: it may have
- * expired, or no longer be a finding. Reviews give their last event to the second.
- * @param findings in time order
- */
+/** The ids of those reviews whose last event is in these findings. Reviews give it to the second. */
 export function idsEndingIn(
   findings: readonly Finding[],
   reviews: readonly Review[],
 ): readonly string[] {
-  const start = findings[0] === undefined ? NaN : timeOf(findings[0]);
-  const times = once(() => findings.flatMap(eventTimesOf));
-  return reviews.flatMap(({ incident, through = NaN }) => {
-    const spans = through > start && timeOfId(incident) <= start;
-    return spans && times().some((time) => time < through && time >= through - 1e6) ? incident : [];
-  });
+  const times = reviews.length === 0 ? [] : findings.flatMap(eventTimesOf);
+  return reviews.flatMap(({ incident, through = NaN }) =>
+    times.some((time) => time < through && time >= through - 1e6) ? incident : [],
+  );
 }

@@ -56,9 +56,7 @@ describe('the cluster of a review @slow', () => {
   });
 
   it('is the only cluster whose audit notes that the incident is gone', () => {
-    const rules = reviewed('{}', own[0])
-      .replace(/\d{8}-\d{6}-/, '20260321-100000-')
-      .replace(/(?<="through": ")[^"]+/, '2026-03-21T10:05:00Z');
+    const rules = reviewed('{}', own[0]).replace(/\d{8}-\d{6}-/, '20260321-100000-');
     assert.match(audit(rules, own[0]).notes.join(), /Reported earlier/);
     assert.doesNotMatch(audit(rules, other[0]).notes.join(), /Reported earlier/);
   });

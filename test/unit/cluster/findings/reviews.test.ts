@@ -305,6 +305,23 @@ describe('a review', () => {
     assert.match(verdict.notes.join(), /^Reported earlier, and no longer an incident: 2026\S+\.$/);
   });
 
+  it('does not close another incident that also lasts until the end of the log', () => {
+    const stopping: Scenario = (cluster) => {
+      daily(cluster, 21, (at) => {
+        if (at < 19) visit(cluster, 'signing_app');
+        visit(cluster, 'payments_app');
+      });
+      cluster.pass(3 * aDay);
+    };
+    const retired = judge(stopping).incidents.find(({ users }) => users.includes('signing_app'))!;
+    const where = { by: 'signing_app' };
+    const verdict = judge(stopping, {
+      reviews: [writtenReview(retired, 'Retired')],
+      exceptions: [{ rule: 'routine-stopped', where, reason: 'Retired', until: '2099-01-01' }],
+    });
+    assert.deepEqual(news(verdict), ['payments_app has stopped logging in']);
+  });
+
   it('gets a note when a newer list no longer shows the problem, but not when there is no list', () => {
     const cluster = play(days(1));
     const listed = (locked: string) => ({ users: userList({ username: 'payments_app', locked }) });

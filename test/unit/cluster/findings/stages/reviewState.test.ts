@@ -234,10 +234,10 @@ describe('the id under which an incident was reviewed', () => {
       ({ id }) => id,
     );
 
-  it('is matched by the incident’s last event, if its first is gone, but not if it began earlier than the review', () => {
+  it('is matched by the incident’s last event, if the first has expired', () => {
     assert.deepEqual(
-      [-1, 0, 1.5].flatMap((first) => idsOf([finding('burst', [1, 2])], [reviewOf(first, 2)])),
-      [idAt(at(-1)), idAt(at(0)), idAt(at(1))],
+      [-1, 0].flatMap((first) => idsOf([finding('burst', [1, 2])], [reviewOf(first, 2)])),
+      [idAt(at(-1)), idAt(at(1))],
     );
   });
 
