@@ -91,8 +91,9 @@ export function ruledCalls(facts: RecordFacts, calls: ClusterCalls): readonly Ru
 
 /** Why the logs cannot show which HSM was the last; undefined if they can. */
 export function uncountedHsms(facts: RecordFacts): string | undefined {
-  const { record, isPart } = facts;
-  if (isPart) return lackOf(facts, 'whole log');
+  const { record } = facts;
+  const lack = lackOf(facts, 'whole log');
+  if (lack !== undefined) return lack;
   if (record.hsms.length === 1 && facts.lacksOtherHsms(record.last - 1))
     return l10n.t('The logs of the other HSMs are missing.');
   return record.hsms.some((hsm) => hsmId(hsm) === undefined)

@@ -19,11 +19,11 @@ import { formatLength, formatNames, formatTimes } from '../../phrases';
 import {
   distinct,
   eachInSteps,
+  flatMapInSteps,
   isMost,
   lengthOf,
   runsOf,
   startOf,
-  visitInSteps,
 } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { isStillGoing } from '../events/refusals';
@@ -142,33 +142,31 @@ function* partialRows(
   }
   if (suspects.size === 0) return [];
   record.visitCopies((copy, original) => suspects.get(original)?.on.push(facts.hsmOf(copy)));
-  const rows: PartialRow[] = [];
-  yield* visitInSteps([...suspects.values()], ({ row, on }) => {
-    const { time, activity } = row;
-    // A refusal shows that the HSM was working, even if it is the last event of its log.
-    const hasMissed = (hsm: Hsm): boolean =>
-      activity.verb === 'login'
-        ? hasRefused(hsm, row, facts)
-        : facts.wroteAfter(hsm, time) && !isAlreadyDone(row, hsm, facts);
+  return yield* flatMapInSteps([...suspects.values()], ({ row, on }) => {
     const missing = record.hsms.filter(
-      (hsm) =>
-        !on.includes(hsm.name) &&
-        isServing(hsm, time, context) &&
-        hasMissed(hsm) &&
-        facts.gapsBetween(time - copyDelay, time + copyDelay, hsm.name).length === 0,
+      (hsm) => !on.includes(hsm.name) && hasMissed(hsm, row, context),
     );
     row.missing = missing.map(({ name }) => name);
-    if (missing.length > 0) rows.push(row);
+    return missing.length > 0 ? [row] : [];
   });
-  return rows;
+}
+
+/** Whether an HSM that has no copy of an act should have one, and no gap could hide it. */
+function hasMissed(hsm: Hsm, row: PartialRow, context: AuditContext): boolean {
+  const { facts } = context;
+  const { time, activity } = row;
+  if (!isServing(hsm, time, context)) return false;
+  if (facts.gapsBetween(time - copyDelay, time + copyDelay, hsm.name).length > 0) return false;
+  // A refusal shows that the HSM was working, even if it is the last event of its log.
+  return activity.verb === 'login'
+    ? hasRefused(hsm, row, facts)
+    : facts.wroteAfter(hsm, time) && !isAlreadyDone(row, hsm, facts);
 }
 
 /** The refusals of a login's user at about its time, as a range of all that user's refusals. */
 function refusalsAround(logins: Activity, index: number, facts: RecordFacts) {
-  const [all = [], time] = [
-    facts.refusedLogins.byUser.get(logins.user ?? ''),
-    logins.timeAt(index),
-  ];
+  const all = facts.refusedLogins.byUser.get(logins.user ?? '') ?? [];
+  const time = logins.timeAt(index);
   const indexAt = (limit: number): number =>
     partitionPoint(all.length, (at) => (all[at]?.time ?? 0) < limit);
   return { all, from: indexAt(time - copyDelay), to: indexAt(time + copyDelay + 1) };

@@ -102,13 +102,13 @@ export const insertedKeys: Detector<ActionRow> = {
     }
   },
   *undecided(context) {
-    const keys = (yield* context.shared(unexplainedInsertions))
+    const open = (yield* context.shared(unexplainedInsertions))
       .flatMap((activity) => activity.rows())
       .filter((row) => context.facts.isInTime(row.time) && !areOthersHeard(row, context));
-    if (keys.length === 0) return undefined;
+    if (open.length === 0) return undefined;
     return l10n.t(
       'It cannot be decided for {0}, because the log of another HSM may lack events from that time.',
-      formatKeys(keys.flatMap(({ labelledKeys }) => labelledKeys)),
+      formatKeys(open.flatMap(({ labelledKeys }) => labelledKeys)),
     );
   },
 };
