@@ -4,6 +4,7 @@ import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { parseCommandLine } from '../../../src/cli/commandLine';
 import { commands } from '../../../src/cli/commands';
+import { logFiles } from '../../fixtures/cluster/clusterStory';
 import { projectRoot } from '../../host/projectPaths';
 import { play, visit } from '../cluster/findings/scenarios';
 import { runCommand } from './fakeIo';
@@ -291,9 +292,6 @@ describe('the first incident on page 1', () => {
       own.pass(1200);
       visit(own, 'payments_app', (client) => client.exportKey(7, 77));
     });
-    const logs = cluster.hsms.map(
-      ({ name, events }) => [`${name}.log`, events.map(({ text }) => text).join('\n\n')] as const,
-    );
-    assert.match(await page(Object.fromEntries(logs)), /exported key 7, after .* \(10 March\)\./);
+    assert.match(await page(logFiles(cluster.hsms)), /exported key 7, after .* \(10 March\)\./);
   });
 });

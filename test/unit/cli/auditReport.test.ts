@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import * as path from 'node:path';
-import { clusterStory } from '../../fixtures/cluster/clusterStory';
+import { clusterStory, logFiles } from '../../fixtures/cluster/clusterStory';
 import { scriptedTexts } from '../../fixtures/cluster/scriptedLog';
 import { schemaFaults } from '../../fixtures/reportSchema';
 import { projectRoot } from '../../host/projectPaths';
@@ -11,16 +11,7 @@ import { runCommand, runOnDisk } from './fakeIo';
 type Logs = Readonly<Record<string, string>>;
 type Tables = Readonly<Record<string, readonly Record<string, unknown>[]>>;
 
-function logsOf(hsms: readonly { name: string; events: readonly { text: string }[] }[]): Logs {
-  return Object.fromEntries(
-    hsms.map(({ name, events }) => [
-      `${name}.log`,
-      events.map(({ text }) => `${text}\n\n`).join(''),
-    ]),
-  );
-}
-
-const story = logsOf(clusterStory().hsms);
+const story = logFiles(clusterStory().hsms);
 const [first = ''] = Object.keys(story);
 const sample = path.join(projectRoot, 'sample/cluster-sampledemo2');
 
@@ -131,10 +122,10 @@ describe('the body of a report', () => {
       command(cluster, { name: 'CN_MODIFY_OBJECT', code: 0x7e0e }, 7),
     );
     assert.match(
-      await report('md', logsOf(hsms)),
+      await report('md', logFiles(hsms)),
       /### Changes of attributes\n\n.*\n.*\n.*changed the attributes of key 7/,
     );
-    const { attributeChanges = [] } = JSON.parse(await report('json', logsOf(hsms))) as Tables;
+    const { attributeChanges = [] } = JSON.parse(await report('json', logFiles(hsms))) as Tables;
     assert.deepEqual(
       attributeChanges.map(({ keys }) => keys),
       [['7']],
@@ -161,7 +152,7 @@ describe('the body of a report', () => {
     const { hsms } = play((cluster) => {
       makeKeys(cluster, 50);
     });
-    const text = await report('md', logsOf(hsms));
+    const text = await report('md', logFiles(hsms));
     assert.match(text, /### Keys created and deleted\n\n.*\n.*\n.* created 50 keys .*\n\n/);
     const [, from, to] = /\n\| (\d+)–(\d+) \| \S+ \| Generated \|/.exec(text) ?? [];
     assert.equal(Number(to) - Number(from) + 1, 50);
@@ -172,7 +163,7 @@ describe('the body of a report', () => {
       makeKeys(cluster, 3);
       visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeSessionKey()));
     });
-    const text = await report('md', logsOf(hsms));
+    const text = await report('md', logFiles(hsms));
     assert.match(firstPage(text), / 3 keys were created, .*\. Session keys are not counted\./);
     assert.match(text, /Created in this period: 3 persistent keys and 1 session key\./);
   });
@@ -185,7 +176,7 @@ describe('the body of a report', () => {
   });
 
   it('says that a key was never exported only if every file was read', async () => {
-    const logs = logsOf(play((cluster) => makeKeys(cluster, 1)).hsms);
+    const logs = logFiles(play((cluster) => makeKeys(cluster, 1)).hsms);
     assert.match(await report('md', logs), /\| Never \|/);
     const words = ['audit', '--format', 'md', ...Object.keys(logs), 'gone.log'];
     assert.match((await runCommand(words, logs)).output, /\| Not in log \| 3 of 3 HSMs/);

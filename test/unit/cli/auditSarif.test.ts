@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { clusterStory } from '../../fixtures/cluster/clusterStory';
+import { clusterStory, logFiles } from '../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../fixtures/cluster/simulatedCluster';
 import { alertFaults, type Sarif, type SarifResult } from '../../fixtures/sarif';
 import { aDay, daily, exportKeys, guess, play, times, visit } from '../cluster/findings/scenarios';
@@ -8,12 +8,7 @@ import { type Content, type Outcome, runCommand } from './fakeIo';
 type Files = Record<string, Content>;
 
 function filesOf({ hsms }: SimulatedCluster): Files {
-  return Object.fromEntries(
-    hsms.map(({ name, events }) => [
-      `logs/${name}.log`,
-      events.map(({ text }) => `${text}\n\n`).join(''),
-    ]),
-  );
+  return logFiles(hsms, 'logs/');
 }
 
 const audit = (files: Files, ...words: readonly string[]): Promise<Outcome> =>
