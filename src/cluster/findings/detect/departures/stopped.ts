@@ -1,6 +1,6 @@
 /** Finds a silence at a time at which other days always had work. */
 import * as l10n from '@vscode/l10n';
-import { atOnce, type Steps } from '../../../../log/slices';
+import { atOnce } from '../../../../log/slices';
 import { copyDelay } from '../../../record/tables/copies';
 import type { Activity } from '../../activity/activity';
 import { commandIn, doerOf, formatActivity } from '../../activity/activityWords';
@@ -8,7 +8,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatTimes, joinSentences } from '../../phrases';
-import { day, daysOf, distinct, eachInSteps, shortestSpan } from '../../series';
+import { day, daysOf, distinct, eachInSteps, longestPause, shortestSpan } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
 import { refusalSeries } from '../events/refusals';
@@ -26,8 +26,6 @@ import { overdueAfter, usualWork, type Stretch } from './usualWork';
 interface Pause extends Stretch {
   /** The act before it. */
   readonly index: number;
-  /** The longest pause before it, in µs. */
-  readonly longest: number;
 }
 
 /** Nothing is failing if another account does the work. */
@@ -171,14 +169,17 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Detectio
   const { thresholds, horizon } = context;
   const { stopLength, stopCount, stopMargin, stopRuns, ongoingLimit, overdueCount } = thresholds;
   const { times } = activity;
+  const runs = [...activity.runs(stopLength)];
   const missed = overdueAfter(activity, thresholds);
-  const dense = Math.max(stopLength, shortestSpan(times, stopCount));
+  const dense = shortestSpan(times, stopCount);
   const excluded: Stretch[] = [];
   // Every HSM records a login, but any other command may be on an HSM whose log is silent.
   const unseen = activity.verb === 'login' ? [] : yield* context.shared(unseenTimes);
   const least = Math.min(dense, missed, activity.verb === 'backup' ? day : Infinity);
-  for (const pause of yield* pausesOf(times, horizon, Math.max(stopLength, least))) {
+  for (const { to: next } of runs) {
+    const pause = { from: times[next - 1] ?? 0, to: times[next] ?? horizon, index: next - 1 };
     const length = pause.to - pause.from;
+    if (length < Math.max(stopLength, least)) continue;
     // Trim both ends of the pause, because runs may start a little early or late.
     const margin = Math.min(Math.min(length, day) / stopCount, missed / (2 * stopRuns + 1));
     const compared = Math.min(length, Math.max(ongoingLimit, missed === Infinity ? 0 : missed));
@@ -233,7 +234,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Detectio
         ...(isHandover(activity, pause, context) && handedOver),
       };
     } else {
-      const measure = { unit: 'µs', measured: length, usual: pause.longest } as const;
+      const measure = { unit: 'µs', measured: length, usual: longestPause(times) } as const;
       const why = (): string =>
         l10n.t('Its rate until then was {0}.', formatUsualRate(activity, context, pause.from + 1));
       yield { ...silenceOf(activity, pause, pause.from, context), measure, why };
@@ -247,29 +248,15 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Detectio
  */
 function areBackupsOverdue(
   { times }: Activity,
-  { from, to, longest }: Pause,
+  { from, to }: Pause,
   { horizon, thresholds }: AuditContext,
 ): boolean {
   const { pauseFactor, rhythmDays } = thresholds;
   return (
     to >= horizon &&
-    to - from > pauseFactor * Math.max(longest, day) &&
+    to - from > pauseFactor * Math.max(longestPause(times), day) &&
     daysOf(times, rhythmDays) >= rhythmDays
   );
-}
-
-/** The pauses of at least some length. */
-function* pausesOf(times: Float64Array, horizon: number, least: number): Steps<readonly Pause[]> {
-  const pauses: Pause[] = [];
-  let longest = 0;
-  const add = (index: number): void => {
-    const from = times[index] ?? 0;
-    const to = times[index + 1] ?? horizon;
-    if (to - from >= least) pauses.push({ from, to, index, longest });
-    longest = Math.max(longest, to - from);
-  };
-  yield* eachInSteps(times.length, add, 32_768);
-  return pauses;
 }
 
 /** The times in which an account that is always logged in somewhere was not. */
@@ -277,7 +264,7 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Detection>
   const { facts, thresholds, horizon } = context;
   const { occasionPause, longLoginFactor, pastDays } = thresholds;
   const { times } = logins;
-  const pauses: Pause[] = [];
+  const pauses: (Pause & { readonly longest: number })[] = [];
   // It was certainly logged in up to `left`, and may have been up to `until`.
   let [left, until, longest] = [-Infinity, -Infinity, 0];
   yield* eachInSteps(times.length, (index) => {
