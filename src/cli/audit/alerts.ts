@@ -79,10 +79,15 @@ export function alertsOf(
   const fingerprintOf = fingerprinter();
   const fingerprints = open.map(({ identity }) => fingerprintOf(identity));
   const claimed = new Set(fingerprints);
-  const endOf = ({ incident, last }: Reported): string => `${incident} ${last}`;
+  // A finding whose start has moved is recognised by its last event, within its incident or its rule. The rule
+  // is not enough for one that lasts until the end of the log, because all of those end together.
+  const endsOf = ({ incident, rule, last }: Reported): readonly string[] =>
+    (last < (baseline?.endUsecs ?? 0) ? [incident, rule] : [incident]).map(
+      (one) => `${one} ${last}`,
+    );
   const unclaimed = new Map(
     [...(results ?? [])].flatMap(([print, one]) =>
-      claimed.has(print) || one.incident === undefined ? [] : [[endOf(one), one]],
+      claimed.has(print) || one.incident === undefined ? [] : endsOf(one).map((end) => [end, one]),
     ),
   );
   const ofFirstVersion = [...(results?.values() ?? [])].filter((one) => one.isOfFirstVersion);
@@ -105,12 +110,13 @@ export function alertsOf(
     const reported = { rule: rule.id, level, last, through, incident, covers };
     const alert = { finding, fingerprint, reported, news: [] };
     if (baseline === undefined) return { ...alert, novelty: undefined };
-    // Another rule may have told the same commands.
-    const same =
-      [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))]
-        .map((one) => results?.get(one))
-        .find((one) => one !== undefined) ??
-      (isState || rule.method === undefined ? undefined : unclaimed.get(endOf(reported)));
+    // Another rule may have reported the same commands.
+    const prints = [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))];
+    const ends = isState || rule.method === undefined ? [] : endsOf(reported);
+    const [same] = distinct([
+      ...prints.map((one) => results?.get(one)),
+      ...ends.map((one) => unclaimed.get(one)),
+    ]);
     // A baseline has no results for an incident that a review closed at the time.
     const isJudged =
       wasJudged(plain) && (same !== undefined || !byId.get(incident ?? '')?.lapsedReview);

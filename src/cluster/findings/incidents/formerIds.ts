@@ -6,8 +6,8 @@ import type { AuditContext } from '../activity/auditContext';
 import { involvedIn, timeOf, type Finding } from '../detect/finding';
 import type { Review } from '../rules/rule';
 import { distinct, startOf, timesOf } from '../series';
-import { eventTimesOf, isOfRefusals } from './coverage';
-import { idAfter, idAt } from './incidentIds';
+import { coversOf, eventTimesOf, isOfRefusals } from './coverage';
+import { idAfter, idAt, timeOfId } from './incidentIds';
 
 /** Limits the logins, and the acts on either side of the start of a surge, that are tried. */
 const maxNeighbours = 256;
@@ -43,13 +43,34 @@ export function possibleIdsOf(
   return distinct(findings.flatMap(idsOf));
 }
 
-/** The ids of those reviews whose last event is in these findings. Reviews give it to the second. */
+/**
+ * The ids of the reviews that began with something that is no longer a finding, and end in these findings.
+ * Unrelated incidents can end in the same second, so a review must also cover the same kinds of things,
+ * and its first event must have expired or be an act of the same user.
+ */
 export function idsEndingIn(
   findings: readonly Finding[],
   reviews: readonly Review[],
+  context: AuditContext,
 ): readonly string[] {
-  const times = reviews.length === 0 ? [] : findings.flatMap(eventTimesOf);
-  return reviews.flatMap(({ incident, through = NaN }) =>
-    times.some((time) => time < through && time >= through - 1e6) ? incident : [],
-  );
+  const times = findings.map(eventTimesOf);
+  return reviews.flatMap(({ incident, covers, through = NaN }) => {
+    const isLast = (time: number): boolean => time < through && time >= through - 1e6;
+    const last = findings.filter((_, at) => times[at]?.some(isLast));
+    const isAlike = (one: Finding): boolean =>
+      covers === undefined || Object.keys(coversOf([one], context)).every((kind) => kind in covers);
+    if (!last.some(isAlike)) return [];
+    const hasExpired = timeOfId(incident) < context.facts.expiredUntil;
+    return hasExpired || findings.some((one) => namesActOf(one, incident, context)) ? incident : [];
+  });
+}
+
+/** Whether an id is named after any act of a finding's users. */
+function namesActOf(finding: Finding, id: string, context: AuditContext): boolean {
+  const [second, kind] = [timeOfId(id), finding.joins === 'start' && finding.rule.id];
+  const { users } = involvedIn(finding);
+  return users
+    .flatMap((user) => context.activitiesOf(context.subjectOf(user)))
+    .flatMap((one) => [...one.times.subarray(one.indexAt(second), one.indexAt(second + 1e6))])
+    .some((time) => idAt(time, kind) === id);
 }

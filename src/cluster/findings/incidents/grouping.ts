@@ -5,7 +5,7 @@ import { isOpen, timeOf, type Finding } from '../detect/finding';
 import { isSerious, type Review } from '../rules/rule';
 import { distinct, flatMapInSteps, once } from '../series';
 import { idsEndingIn, possibleIdsOf } from './formerIds';
-import { idOf, timeOfId } from './incidentIds';
+import { idOf } from './incidentIds';
 import { linkFindings } from './links';
 import { extentOf, reviewStateOf, type Extent, type ReviewState } from './reviews';
 
@@ -42,17 +42,14 @@ export function* groupFindings(
   });
   const reviewsOf = groupedBy(reviews, ({ incident }) => incident);
   const taken = new Set(named.map(({ own }) => own));
-  const hasOtherIds = reviews.some(({ incident }) => !taken.has(incident));
-  const expired = reviews.filter((one) => timeOfId(one.incident) < context.facts.expiredUntil);
+  const unmatched = reviews.filter(({ incident }) => !taken.has(incident));
   const incidentOf = new Map<Finding, IncidentRecord>();
   const incidents = yield* flatMapInSteps(named, ({ members, own }) => {
     const possibleIds = (): readonly string[] => possibleIdsOf(members, context);
     // An incident keeps the id under which it was reviewed, whatever has been found around it since.
-    const former = hasOtherIds
-      ? distinct([...possibleIds(), ...idsEndingIn(members, expired)]).filter(
-          (id) => reviewsOf.has(id) && !taken.has(id),
-        )
-      : [];
+    const candidates =
+      unmatched.length > 0 ? [...possibleIds(), ...idsEndingIn(members, unmatched, context)] : [];
+    const former = distinct(candidates).filter((id) => reviewsOf.has(id) && !taken.has(id));
     for (const id of former) taken.add(id);
     const reviewed = [own, ...former].filter((id) => reviewsOf.has(id));
     const [id = own, ...formerIds] = reviewed;

@@ -322,6 +322,23 @@ describe('a review', () => {
     assert.deepEqual(news(verdict), ['payments_app has stopped logging in']);
   });
 
+  it('still closes an incident whose first finding is no longer reported', () => {
+    const exporting: Scenario = (cluster) => {
+      const [key = 0, wrapping = 0, spare = 0] = makeKeys(cluster, 3);
+      cluster.pass(aDay);
+      visit(cluster, 'payments_app', (client) => client.deleteKey(spare));
+      cluster.pass(600);
+      exportKeys(cluster, [key], wrapping);
+    };
+    const [before, levels] = [judge(exporting), { 'key-deleted': 'off' }];
+    assert.notEqual(judge(exporting, { levels }).incidents[0]?.id, before.incidents[0]?.id);
+    const { incidents } = judge(exporting, { ...reviewsOf(before, 'today'), levels });
+    assert.deepEqual(
+      incidents.map(({ id, review }) => [id, review?.reason]),
+      [[before.incidents[0]?.id, 'Planned']],
+    );
+  });
+
   it('gets a note when a newer list no longer shows the problem, but not when there is no list', () => {
     const cluster = play(days(1));
     const listed = (locked: string) => ({ users: userList({ username: 'payments_app', locked }) });

@@ -241,9 +241,20 @@ describe('the id under which an incident was reviewed', () => {
     );
   });
 
+  it('is not given to an incident of another kind that has an event in the same second', () => {
+    const refusals = [1, 2].map((hours) => ({ ...row(hours, bob), amounts: { refusals: 1 } }));
+    const idFor = (covers: Review['covers']) =>
+      idsOf([finding('refused-logins', refusals)], [reviewOf(-1, 2, { covers })]);
+    assert.deepEqual([{}, { users: 1, refusals: 9 }].flatMap(idFor), [idAt(at(1)), idAt(at(-1))]);
+  });
+
   it('is matched only by an event in the last second of the review', () => {
     const isFound = (through: number) =>
-      idsEndingIn([finding('burst', [1, 2])], [reviewOf(0, 0, { through })]).length === 1;
+      idsEndingIn(
+        [finding('burst', [1, 2])],
+        [reviewOf(-1, 0, { through })],
+        contextWith({ expiredUntil: at(0) }),
+      ).length === 1;
     assert.deepEqual(
       [0, 1, second, second + 1].map((after) => isFound(at(2) + after)),
       [false, true, true, false],
