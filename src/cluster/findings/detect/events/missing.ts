@@ -39,7 +39,7 @@ export const gapsInLogs: Detector<GapRow> = {
     const hasExpired = (gap: Gap): boolean =>
       gap.isBeginning ||
       expired.some(({ hsm, time }) => hsm === gap.hsm && gap.from <= time && time <= gap.to);
-    const gaps = record.gaps.filter((gap) => !hasExpired(gap) && gap.to < end);
+    const gaps = record.gaps.filter((gap) => !hasExpired(gap) && Math.min(gap.from, gap.to) < end);
     for (const [hsm, own] of groupedBy(gaps, (gap) => gap.hsm)) {
       const all = own.map((gap): GapRow => {
         const time = Math.min(gap.from, gap.to);

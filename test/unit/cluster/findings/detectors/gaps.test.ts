@@ -90,11 +90,11 @@ describe('missing events', () => {
   });
 
   outcomes(
-    'are found only if the gap ends within the audited period',
+    'are found if the gap begins within the audited period, even if it ends later',
     (to: number) => found([missing('a', 100)], { to: second(to) }).length,
     [
-      [160, 0],
-      [161, 1],
+      [100, 0],
+      [101, 1],
     ],
   );
 
