@@ -26,6 +26,34 @@ function reset(cluster: SimulatedCluster): void {
 }
 
 describe('refused logins', () => {
+  it('that keep coming back are still going on during their usual pause, for at most a day', () => {
+    const isOngoing = (series: number, pause: number, wait: number): boolean =>
+      judge((cluster) => {
+        times(series, () => {
+          cluster.pass(pause * anHour);
+          guess(cluster, user, 6);
+        });
+        cluster.pass(wait * anHour);
+      }).failing !== undefined;
+    assert.deepEqual(
+      [isOngoing(4, 16, 15), isOngoing(4, 16, 17), isOngoing(3, 16, 15), isOngoing(4, 48, 25)],
+      [true, false, false, false],
+    );
+  });
+
+  it('that are slow say how many more a quick series between them had', () => {
+    const { findings } = judge((cluster) =>
+      times(12, (at) => {
+        cluster.pass(2 * anHour);
+        guess(cluster, user, at === 5 ? 6 : 1);
+      }),
+    );
+    assert.equal(
+      findings.find(({ count }) => count === 11)?.why,
+      'That is 11 refusals within 3 days. That leaves out 6 more in the same period.',
+    );
+  });
+
   it('that end in a login are low for three, medium for four and high for more', () => {
     const after = (count: number): readonly string[] =>
       found((cluster) => {

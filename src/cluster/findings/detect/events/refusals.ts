@@ -7,7 +7,16 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow, Involved } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import type { Value } from '../../rules/values';
-import { endOf, flatMapInSteps, lengthOf, startOf, type Timed } from '../../series';
+import {
+  day,
+  endOf,
+  flatMapInSteps,
+  lengthOf,
+  longestPause,
+  startOf,
+  timesOf,
+  type Timed,
+} from '../../series';
 
 /** A refused login, with the columns of the `logins` table that exceptions can test. */
 export class Refusal implements FactRow {
@@ -69,9 +78,13 @@ export function* refusalSeries(
       const isRefused = isWrongPassword || next >= time + copyDelay;
       return isRefused ? [new Refusal(facts, place, time, user, isWrongPassword)] : [];
     });
+    const lastLogin = logins.get(user)?.last ?? -Infinity;
+    const unresolved = refusals.filter(({ time }) => time > lastLogin);
     const seriesOf = (rows: readonly Refusal[]): Series => {
       const nextLogin = logins.get(user)?.loginAfter(endOf(rows));
-      const isOngoing = isStillGoing(rows, nextLogin !== undefined, context);
+      const isOngoing =
+        isStillGoing(rows, nextLogin !== undefined, context) ||
+        (rows.at(-1) === unresolved.at(-1) && isStillGoing(unresolved, false, context));
       return { user, rows, time: startOf(rows), last: endOf(rows), nextLogin, isOngoing };
     };
     all.set(user, context.occasionsOf(refusals).map(seriesOf));
@@ -86,11 +99,16 @@ export function* refusalSeries(
 export function isStillGoing(
   rows: readonly Timed[],
   hasSucceeded: boolean,
-  { horizon, thresholds }: AuditContext,
+  context: AuditContext,
 ): boolean {
+  const { horizon, thresholds } = context;
   const lastPause = lengthOf(rows.slice(-2));
   const due =
     thresholds.alikeFactor * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));
   const maxWait = hasSucceeded ? due : Math.max(due, thresholds.graceTime);
-  return horizon - endOf(rows) <= Math.min(thresholds.occasionPause, maxWait);
+  // A client that keeps coming back may rest overnight.
+  const isPersistent =
+    !hasSucceeded && context.occasionsOf(rows).length > thresholds.habitOccasions;
+  const rest = isPersistent ? Math.min(day, longestPause(timesOf(rows))) : 0;
+  return horizon - endOf(rows) <= Math.max(rest, Math.min(thresholds.occasionPause, maxWait));
 }

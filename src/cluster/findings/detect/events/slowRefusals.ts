@@ -1,8 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import type { AuditContext } from '../../activity/auditContext';
+import type { RecordFacts } from '../../activity/recordFacts';
 import { formatLength, joinSentences } from '../../phrases';
-import { byTime, startOf, timesOf, type Timed } from '../../series';
+import { byTime, endOf, startOf, timesOf, type Timed } from '../../series';
 import { measureOf, surgesOf, type Surge } from '../departures/surges';
 import type { Detection, Detector } from '../detector';
 import { linksOf } from './refusalCauses';
@@ -67,8 +68,22 @@ function slowOf(
     rows,
     measure: measureOf(surge, unit),
     describe: (own) => ({ ...describeSpray(own, facts), guidance: refusalGuidance(rows, facts) }),
-    why: (own) => joinSentences(formatAbsence(own, facts), amount, usual),
+    why: (own) =>
+      joinSentences(
+        formatAbsence(own, facts),
+        amount,
+        usual,
+        rule === 'refused-logins' && formatOthers(rows, facts),
+      ),
   };
+}
+
+/** A series that is a finding of its own is not among a user's slow refusals, even if it lies between them. */
+function formatOthers(rows: readonly Refusal[], { refusedLogins }: RecordFacts): string | false {
+  const all = refusedLogins.byUser.get(rows[0]?.user ?? '') ?? [];
+  const others =
+    all.filter(({ time }) => time >= startOf(rows) && time <= endOf(rows)).length - rows.length;
+  return others > 0 && l10n.t('That leaves out {0} more in the same period.', others);
 }
 
 /** Ignores surges that began early in the log and then became routine. */
