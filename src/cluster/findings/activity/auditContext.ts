@@ -40,7 +40,7 @@ export class AuditContext {
   private reported: ReadonlyMap<Subject, readonly ReportedActs[]> = new Map();
   /**
    * For each subject, the periods to leave out of its usual work: from a login just before a finding to
-   * that finding's last act.
+   * the end of that finding's first occasion.
    */
   private readonly visits = new Map<Subject, Timed[]>();
 
@@ -122,8 +122,9 @@ export class AuditContext {
       for (const own of [evidence, rows]) {
         const [first] = own;
         const login = first instanceof ActionRow ? first.login : undefined;
-        if (login && startOf(own) - login.time <= this.thresholds.occasionPause)
-          addTo(this.visits, this.subjectOf(login.user), { time: login.time, last: endOf(own) });
+        if (!login || startOf(own) - login.time > this.thresholds.occasionPause) continue;
+        const last = endOf(this.occasionsOf(own)[0] ?? []);
+        addTo(this.visits, this.subjectOf(login.user), { time: login.time, last });
       }
   }
 

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
+import { formatUtc } from '../../../log/time/moments';
 import { placeOf, type Place } from '../../record/recordLog';
 import type { Gap } from '../../record/tables/hsms';
 import type { IncidentStep, Wording } from '../activity/wording';
@@ -104,7 +105,13 @@ export class DescribedFinding implements IncidentStep {
 
   /** Why it stands out, in numbers where there are any. */
   get reasons(): readonly string[] {
-    return reasonsOf(this.plain.whole ?? this.plain);
+    const { whole } = this.plain;
+    if (whole === undefined) return reasonsOf(this.plain);
+    const began = l10n.t(
+      'This began at {0} UTC, before the audited period. What follows includes that earlier part.',
+      formatUtc(timeOf(whole)),
+    );
+    return [began, ...reasonsOf(whole)];
   }
 
   get why(): string {

@@ -5,8 +5,8 @@ import { actsOf, harmOf, isNotable } from '../detect/finding';
 import { formatName, formatTimes } from '../phrases';
 import { isSerious } from '../rules/rule';
 import { ruleText } from '../rules/ruleWords';
-import { byTime, startOf } from '../series';
-import type { DescribedFinding } from './describedFinding';
+import { byTime, isMost } from '../series';
+import { DescribedFinding } from './describedFinding';
 
 /**
  * The main topic of an incident, and then what it led to or what led up to it. Without a full stop.
@@ -71,8 +71,9 @@ function companionOf(
 }
 
 /** Joins two headlines, without repeating who acted or that a password was changed. */
-function joinHeadlines(main: DescribedFinding, other: DescribedFinding | undefined): string {
-  if (other === undefined) return main.headline;
+function joinHeadlines(main: DescribedFinding, companion: DescribedFinding | undefined): string {
+  if (companion === undefined) return main.headline;
+  const other = partBefore(main, companion) ?? companion;
   const { headline, who, laterWho = '', asCause } = other.wording;
   const isSameUser =
     who === main.wording.who && other.users.some((user) => formatName(user) === who);
@@ -80,15 +81,24 @@ function joinHeadlines(main: DescribedFinding, other: DescribedFinding | undefin
   const first = own === undefined ? main.headline : `${main.wording.who ?? ''} ${own}`;
   const quoted = headline === ruleText(other.rule.title) ? `“${headline}”` : headline;
   const clause = did === undefined ? quoted : isSameUser ? did : `${laterWho} ${did}`;
-  // Say “after” if the other command began earlier, or if the other condition had ended.
-  const isCommand = other.plain.isCircumstantial !== true && actsOf(other.plain).length > 0;
-  if ((isCommand ? startOf(other.plain.rows) : other.last) <= main.time) {
+  if (other.last <= main.time) {
     const cause = isSameUser && did !== undefined ? (asCause ?? l10n.t('it {0}', did)) : clause;
     return l10n.t('{0}, after {1}', first, cause);
   }
   return other.time < main.last
     ? l10n.t('{0}, and {1}', first, clause)
     : l10n.t('{0}, then {1}', first, clause);
+}
+
+/** The commands that led up to a finding, such as a reset without its later repair. Undefined if most came later. */
+function partBefore(
+  main: DescribedFinding,
+  { plain, count }: DescribedFinding,
+): DescribedFinding | undefined {
+  const rows = actsOf(plain).filter(({ time }) => time <= main.time);
+  return plain.isCircumstantial === true || isMost(count - rows.length, count)
+    ? undefined
+    : new DescribedFinding({ ...plain, rows });
 }
 
 function didBeside({ wording }: DescribedFinding, { plain }: DescribedFinding): string | undefined {

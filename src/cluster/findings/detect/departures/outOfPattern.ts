@@ -197,7 +197,8 @@ function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
       measure,
       why: () =>
         l10n.t(
-          'The key was at least {0} old. The usual keys of this routine were at most {1} old.',
+          '{0} was at least {1} old. The usual keys of this routine were at most {2} old.',
+          rows.length === 1 ? l10n.t('The key') : l10n.t('The first key'),
           formatLength(measure?.measured ?? 0),
           formatLength(measure?.usual ?? 0),
         ),

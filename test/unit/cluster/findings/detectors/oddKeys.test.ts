@@ -122,6 +122,16 @@ describe('a key that is older than those of a routine', () => {
     ],
   );
 
+  it('is called the first key if others were deleted with it', () => {
+    const { why } = only(outOfPattern, (cluster) => {
+      removeTwoDaysOld(cluster, 30);
+      const keys = makeKeys(cluster, 2);
+      cluster.pass(7 * aDay);
+      remove(cluster, ...keys);
+    });
+    assert.match(why, /^The first key was at least 7 days old\./);
+  });
+
   it('is described with its age and that of the oldest before', () => {
     const { why, question, measure } = only(outOfPattern, (cluster) => {
       removeTwoDaysOld(cluster, 30);

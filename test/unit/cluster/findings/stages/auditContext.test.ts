@@ -142,6 +142,20 @@ describe('the past of a user', () => {
     assert.deepEqual(Array.from(context.usualTimes(exports!), secondOf), [5, 3901]);
   });
 
+  it('keeps the work between the occasions of a finding that lasts for hours', () => {
+    const context = scripted([
+      login,
+      '5 a 1.1 WRAP_KEY 7',
+      '9 a 1.1 TOMBSTONE_OBJECT 8',
+      '5000 a 1.1 WRAP_KEY 7',
+      '9000 a 1.1 TOMBSTONE_OBJECT 9',
+      '9900 a 1.1 WRAP_KEY 7',
+    ]);
+    const [exports, deletions] = context.activitiesOf('bob');
+    context.setApart([{ activity: deletions, rows: deletions!.rows() }]);
+    assert.deepEqual(Array.from(context.usualTimes(exports!), secondOf), [5000, 9900]);
+  });
+
   it('keeps an act that is only cited by a finding about another kind of act', () => {
     const context = scripted([login, '5 a 1.1 WRAP_KEY 7', '9 a 1.1 TOMBSTONE_OBJECT 8']);
     const [exports, deletions] = context.activitiesOf('bob');

@@ -61,11 +61,11 @@ describe('a finding as front ends show it', () => {
     );
   });
 
-  it('gives the reasons of the whole finding if a period cuts it', () => {
+  it('gives the reasons of the whole finding if a period cuts it, and says so', () => {
     const why = (rows: readonly FactRow[]): string => `${rows.length} keys.`;
     assert.equal(
       described('burst', [2], { why, whole: finding('burst', [1, 2], { why }) }).why,
-      '2 keys.',
+      'This began at 2030-01-01 01:00:00 UTC, before the audited period. What follows includes that earlier part. 2 keys.',
     );
   });
 

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { describeClause } from '../../../../../src/cluster/findings/activity/wording';
 import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
@@ -76,6 +77,23 @@ describe('the headline of several findings', () => {
       'ann exported, after eve worked',
       'ann exported, and eve worked',
     ]);
+  });
+
+  it('says “after” only of the commands that came before, and “and” if most came later', () => {
+    const { first, next, third, late } = acts();
+    const describe = ({ length }: readonly unknown[]) => describeClause('eve', `sent ${length}`);
+    const beside = (rows: readonly (typeof first)[]) =>
+      headlineOf([
+        described('burst', [next], saying('ann', 'exported')),
+        described('flood', rows, { describe }),
+      ]);
+    assert.deepEqual(
+      [
+        [first, late],
+        [first, third, late],
+      ].map(beside),
+      ['ann exported, after eve sent 1', 'ann exported, and eve sent 3'],
+    );
   });
 
   it('uses its short form next to a password reset, or a command on which the HSMs differ', () => {
