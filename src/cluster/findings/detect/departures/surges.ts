@@ -1,8 +1,9 @@
 import { inBatches } from '../../../../log/batches';
+import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import type { Range } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { day, dayOf, daysOf, shortestSpan } from '../../series';
+import { day, dayOf, daysOf, once } from '../../series';
 import type { Measure } from '../finding';
 
 /** Far more within a window of time than in any earlier one. */
@@ -27,12 +28,6 @@ export interface SurgeLimits {
   readonly setsPeak?: boolean;
 }
 
-/** For the window that ends at each item: its first item, and its size. */
-interface Windows {
-  readonly starts: Uint32Array;
-  readonly sizes: Uint32Array;
-}
-
 /**
  * Compares each window with the earlier ones. An earlier surge does not count among them unless it
  * became routine, so that a second theft is found like the first.
@@ -45,22 +40,19 @@ export function* surgesOf(
   { window, least, factor, pastFrom = -Infinity, setsPeak = false }: SurgeLimits,
   context: AuditContext,
 ): Steps<readonly Surge[]> {
-  if (shortestSpan(times, least) >= window) return [];
-  const windows = yield* windowsOf(times, values, window);
-  const { starts, sizes } = windows;
+  const sizes = yield* windowSizes(times, values, window);
   const timeAt = (index: number): number => times[index] ?? Infinity;
-  const later = largest(
-    sizes,
-    times.findIndex((time) => time >= pastFrom + window),
-  );
+  /** The first item that is at least a window after another. */
+  const after = (index: number): number => firstAtLeast(times, timeAt(index) + window);
+  const later = once(() => largest(sizes.subarray(firstAtLeast(times, pastFrom + window))));
   /** The sizes of the windows, with those of earlier surges set to 0. */
   const past = sizes.slice();
   const surges: Surge[] = [];
   let [peak, passed, done] = [0, 0, 0];
   const visit = (at: number): number => {
-    const start = Math.max(starts[at] ?? 0, done);
+    const start = Math.max(Math.min(at, firstAtLeast(times, timeAt(at) - window + 1)), done);
     for (; passed < start; passed++) peak = Math.max(peak, past[passed] ?? 0);
-    const usual = Math.max(peak, timeAt(at) < pastFrom ? later : 0);
+    const usual = Math.max(peak, timeAt(at) < pastFrom ? later() : 0);
     const limit = Math.max(least, factor * usual);
     if ((sizes[at] ?? 0) < limit || at + 1 - start < least) return at;
     // A surge that goes on for as long as a routine is the new normal.
@@ -69,12 +61,10 @@ export function* surgesOf(
     for (let next = at + 1; timeAt(next) <= Math.min(latest, timeAt(last) + window); next++)
       if ((sizes[next] ?? 0) >= limit) last = next;
     done = last + 1;
-    const size = largest(sizes.subarray(0, done), at);
+    const size = largest(sizes.subarray(at, done));
     const range = trimmed(times, { from: start, to: done }, size, usual, window, least);
-    const laterDays = laterDaysOf(times, windows, range.from, done, size, context);
-    if (laterDays === 0 && !setsPeak)
-      for (let own = range.from; own < past.length && (starts[own] ?? 0) < range.to; own++)
-        past[own] = 0;
+    const laterDays = laterDaysOf(times, sizes, range.from, after(last), size, context);
+    if (laterDays === 0 && !setsPeak) past.fill(0, range.from, after(range.to - 1));
     // Acts that began less than a window earlier show no usual peak.
     const hasPast = usual > peak || timeAt(start) - timeAt(0) >= window;
     surges.push({ ...range, size, peak: hasPast ? usual : 0, limit, laterDays });
@@ -94,19 +84,20 @@ export function measureOf({ size, peak, limit }: Surge, unit: Measure['unit']): 
   return { unit, measured: size, usual: peak, limit };
 }
 
-/** @param from -1 for none */
-function largest(sizes: Uint32Array, from: number): number {
+function largest(sizes: Uint32Array): number {
   let most = 0;
-  for (let at = from; at >= 0 && at < sizes.length; at++) most = Math.max(most, sizes[at] ?? 0);
+  for (let at = 0; at < sizes.length; at++) most = Math.max(most, sizes[at] ?? 0);
   return most;
 }
 
-function* windowsOf(
+/** The size of the window that ends at each item. */
+function* windowSizes(
   times: Float64Array,
   values: Int32Array | undefined,
   window: number,
-): Steps<Windows> {
-  const [starts, sizes] = [new Uint32Array(times.length), new Uint32Array(times.length)];
+): Steps<Uint32Array> {
+  const sizes = new Uint32Array(times.length);
+  let start = 0;
   /** The last index of each value in the window. */
   const latest = new Map<number, number>();
   const valueAt = (at: number): number => {
@@ -114,39 +105,32 @@ function* windowsOf(
     return value < 0 ? ~at : value;
   };
   const measure = (from: number, to: number): void => {
-    let start = starts[Math.max(0, from - 1)] ?? 0;
     for (let at = from; at < to; at++) {
       if (values !== undefined) latest.set(valueAt(at), at);
       for (; start < at && (times[start] ?? 0) <= (times[at] ?? 0) - window; start++) {
         if (values !== undefined && latest.get(valueAt(start)) === start)
           latest.delete(valueAt(start));
       }
-      starts[at] = start;
       sizes[at] = values === undefined ? at + 1 - start : latest.size;
     }
   };
   yield* inBatches(0, times.length, measure, values === undefined ? undefined : 4096);
-  return { starts, sizes };
+  return sizes;
 }
 
 function laterDaysOf(
   times: Float64Array,
-  { starts, sizes }: Windows,
+  sizes: Uint32Array,
   first: number,
-  done: number,
+  from: number,
   size: number,
   context: AuditContext,
 ): number {
   const alike = [times[first] ?? 0];
   let next = -Infinity;
-  for (let at = done; at < times.length; at++) {
+  for (let at = from; at < times.length; at++) {
     const time = times[at] ?? 0;
-    if (
-      context.thresholds.alikeFactor * (sizes[at] ?? 0) < size ||
-      (starts[at] ?? 0) < done ||
-      time < next
-    )
-      continue;
+    if (context.thresholds.alikeFactor * (sizes[at] ?? 0) < size || time < next) continue;
     alike.push(time);
     next = (dayOf(time) + 1) * day;
   }
