@@ -79,12 +79,13 @@ export function alertsOf(
   const fingerprintOf = fingerprinter();
   const fingerprints = open.map(({ identity }) => fingerprintOf(identity));
   const claimed = new Set(fingerprints);
-  // A finding whose start has moved is recognised by its last event, within its incident or its rule. The rule
-  // is not enough for one that lasts until the end of the log, because all of those end together.
+  // A finding whose start has moved is recognised by its incident and its last event. A silence gets another id
+  // with its start, so the event that ended it is enough. Those that last until the end of the log have none.
   const endsOf = ({ incident, rule, last }: Reported): readonly string[] =>
-    (last < (baseline?.endUsecs ?? 0) ? [incident, rule] : [incident]).map(
-      (one) => `${one} ${last}`,
-    );
+    (rule === 'routine-stopped' && last < (baseline?.endUsecs ?? 0)
+      ? [incident, rule]
+      : [incident]
+    ).map((one) => `${one} ${last}`);
   const unclaimed = new Map(
     [...(results ?? [])].flatMap(([print, one]) =>
       claimed.has(print) || one.incident === undefined ? [] : endsOf(one).map((end) => [end, one]),

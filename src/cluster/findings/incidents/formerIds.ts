@@ -5,7 +5,7 @@
 import type { AuditContext } from '../activity/auditContext';
 import { involvedIn, timeOf, type Finding } from '../detect/finding';
 import type { Review } from '../rules/rule';
-import { distinct, startOf, timesOf } from '../series';
+import { distinct, endOf, startOf, timesOf } from '../series';
 import { coversOf, eventTimesOf, isOfRefusals } from './coverage';
 import { idAfter, idAt, timeOfId } from './incidentIds';
 
@@ -44,9 +44,9 @@ export function possibleIdsOf(
 }
 
 /**
- * The ids of the reviews that began with something that is no longer a finding, and end in these findings.
- * Unrelated incidents can end in the same second, so a review must also cover the same kinds of things,
- * and its first event must have expired or be an act of the same user.
+ * The ids of the reviews that end in these findings, if their first event has expired or they began with the
+ * same silence. Unrelated incidents can end in the same second, so a review must also count the same kinds
+ * of things. Any other review that has lost a finding is not matched: its counts could hide unseen events.
  */
 export function idsEndingIn(
   findings: readonly Finding[],
@@ -61,16 +61,18 @@ export function idsEndingIn(
       covers === undefined || Object.keys(coversOf([one], context)).every((kind) => kind in covers);
     if (!last.some(isAlike)) return [];
     const hasExpired = timeOfId(incident) < context.facts.expiredUntil;
-    return hasExpired || findings.some((one) => namesActOf(one, incident, context)) ? incident : [];
+    return hasExpired || findings.some((one) => isSameSilence(one, incident, context))
+      ? incident
+      : [];
   });
 }
 
-/** Whether an id is named after any act of a finding's users. */
-function namesActOf(finding: Finding, id: string, context: AuditContext): boolean {
-  const [second, kind] = [timeOfId(id), finding.joins === 'start' && finding.rule.id];
-  const { users } = involvedIn(finding);
-  return users
-    .flatMap((user) => context.activitiesOf(context.subjectOf(user)))
-    .flatMap((one) => [...one.times.subarray(one.indexAt(second), one.indexAt(second + 1e6))])
-    .some((time) => idAt(time, kind) === id);
+/** A silence stops several kinds of a user's work, and may have been named after the last act of any. */
+function isSameSilence(finding: Finding, id: string, context: AuditContext): boolean {
+  const { joins, activity, rule, rows } = finding;
+  const middle = (startOf(rows) + endOf(rows)) / 2;
+  const work = joins === 'start' ? context.workOf(activity?.subject) : [];
+  return work.some(
+    (one) => one.first < middle && idAt(one.timeAt(one.indexAt(middle) - 1), rule.id) === id,
+  );
 }

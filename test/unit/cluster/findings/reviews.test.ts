@@ -4,6 +4,7 @@ import * as path from 'node:path';
 import { groupOfOne } from '../../../../src/cluster/findings/detect/observations';
 import { gunzipSync } from 'node:zlib';
 import { verdictInSteps } from '../../../../src/cluster/findings/findings';
+import { idAt } from '../../../../src/cluster/findings/incidents/incidentIds';
 import { withReview, writtenReview } from '../../../../src/cluster/findings/incidents/reviews';
 import { defaultRules } from '../../../../src/cluster/findings/rules/rule';
 import type { Verdict, VerdictScope } from '../../../../src/cluster/findings/verdict';
@@ -322,21 +323,22 @@ describe('a review', () => {
     assert.deepEqual(news(verdict), ['payments_app has stopped logging in']);
   });
 
-  it('still closes an incident whose first finding is no longer reported', () => {
-    const exporting: Scenario = (cluster) => {
-      const [key = 0, wrapping = 0, spare = 0] = makeKeys(cluster, 3);
-      cluster.pass(aDay);
-      visit(cluster, 'payments_app', (client) => client.deleteKey(spare));
-      cluster.pass(600);
-      exportKeys(cluster, [key], wrapping);
+  it('closes a silence that was named after the last act of another kind, but not after an earlier act', () => {
+    const pausing: Scenario = (cluster) =>
+      daily(cluster, 27, (at) => (at < 21 || at > 24) && makeKeys(cluster, 1));
+    const { incidents, history } = judge(pausing);
+    const creations = history.activities.find(({ verb }) => verb === 'create')!;
+    const namedAfter = (act: number): readonly string[] => {
+      const incident = idAt(creations.timeAt(act), 'routine-stopped');
+      assert.notEqual(incident, incidents[0]?.id);
+      return news(
+        judge(pausing, { reviews: [{ ...writtenReview(incidents[0]!, 'Planned'), incident }] }),
+      );
     };
-    const [before, levels] = [judge(exporting), { 'key-deleted': 'off' }];
-    assert.notEqual(judge(exporting, { levels }).incidents[0]?.id, before.incidents[0]?.id);
-    const { incidents } = judge(exporting, { ...reviewsOf(before, 'today'), levels });
-    assert.deepEqual(
-      incidents.map(({ id, review }) => [id, review?.reason]),
-      [[before.incidents[0]?.id, 'Planned']],
-    );
+    assert.deepEqual([20, 19].map(namedAfter), [
+      [],
+      ['payments_app stopped logging in for 5 days'],
+    ]);
   });
 
   it('gets a note when a newer list no longer shows the problem, but not when there is no list', () => {
