@@ -26,19 +26,33 @@ function reset(cluster: SimulatedCluster): void {
 }
 
 describe('refused logins', () => {
-  it('that keep coming back are still going on during their usual pause, for at most a day', () => {
-    const isOngoing = (series: number, pause: number, wait: number): boolean =>
+  describe('that keep coming back', () => {
+    const isOngoing = (sizes: readonly number[], pause: number, wait: number): boolean =>
       judge((cluster) => {
-        times(series, () => {
+        for (const size of sizes) {
           cluster.pass(pause * anHour);
-          guess(cluster, user, 6);
-        });
+          guess(cluster, user, size);
+        }
         cluster.pass(wait * anHour);
       }).failing !== undefined;
-    assert.deepEqual(
-      [isOngoing(4, 16, 15), isOngoing(4, 16, 17), isOngoing(3, 16, 15), isOngoing(4, 48, 25)],
-      [true, false, false, false],
-    );
+
+    it('are still going on for as long as their longest pause', () => {
+      assert.deepEqual(
+        [15, 17].map((wait) => isOngoing([6, 6, 6, 6], 16, wait)),
+        [true, false],
+      );
+    });
+
+    it('are still going on after one further refusal', () => {
+      assert.ok(isOngoing([6, 6, 6, 6, 1], 16, 15));
+    });
+
+    it('are over if there were fewer than four long series, or over a day between them', () => {
+      assert.deepEqual(
+        [isOngoing([1, 6, 6, 6], 16, 15), isOngoing([6, 6, 6, 6], 25, 15)],
+        [false, false],
+      );
+    });
   });
 
   it('that are slow say how many more a quick series between them had', () => {
@@ -50,7 +64,7 @@ describe('refused logins', () => {
     );
     assert.equal(
       findings.find(({ count }) => count === 11)?.why,
-      'That is 11 refusals within 3 days. That leaves out 6 more in the same period.',
+      'That is 11 refusals within 3 days. The user was also refused 6 times between them.',
     );
   });
 

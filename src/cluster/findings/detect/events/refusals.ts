@@ -13,6 +13,7 @@ import {
   flatMapInSteps,
   lengthOf,
   longestPause,
+  runsOf,
   startOf,
   timesOf,
   type Timed,
@@ -78,18 +79,33 @@ export function* refusalSeries(
       const isRefused = isWrongPassword || next >= time + copyDelay;
       return isRefused ? [new Refusal(facts, place, time, user, isWrongPassword)] : [];
     });
-    const lastLogin = logins.get(user)?.last ?? -Infinity;
-    const unresolved = refusals.filter(({ time }) => time > lastLogin);
+    const resting = restingSince(refusals, logins.get(user)?.last, context);
     const seriesOf = (rows: readonly Refusal[]): Series => {
       const nextLogin = logins.get(user)?.loginAfter(endOf(rows));
       const isOngoing =
-        isStillGoing(rows, nextLogin !== undefined, context) ||
-        (rows.at(-1) === unresolved.at(-1) && isStillGoing(unresolved, false, context));
+        endOf(rows) === resting || isStillGoing(rows, nextLogin !== undefined, context);
       return { user, rows, time: startOf(rows), last: endOf(rows), nextLogin, isOngoing };
     };
     all.set(user, context.occasionsOf(refusals).map(seriesOf));
   }
   return all;
+}
+
+/**
+ * A client that is refused day after day may rest overnight. If one may be resting at the end of the period,
+ * returns the end of its last series that is long enough for a finding. Times are Unix µs.
+ */
+function restingSince(
+  refusals: readonly Refusal[],
+  lastLogin: number | undefined,
+  context: AuditContext,
+): number | undefined {
+  const { refusalsWithoutLogin, habitOccasions } = context.thresholds;
+  const unresolved = refusals.filter(({ time }) => time > (lastLogin ?? -Infinity));
+  const recent = runsOf(unresolved, day).at(-1) ?? [];
+  const series = context.occasionsOf(recent).filter(({ length }) => length >= refusalsWithoutLogin);
+  const isResting = context.horizon - endOf(recent) <= longestPause(timesOf(recent));
+  return isResting && series.length > habitOccasions ? endOf(series.flat()) : undefined;
 }
 
 /**
@@ -99,16 +115,11 @@ export function* refusalSeries(
 export function isStillGoing(
   rows: readonly Timed[],
   hasSucceeded: boolean,
-  context: AuditContext,
+  { horizon, thresholds }: AuditContext,
 ): boolean {
-  const { horizon, thresholds } = context;
   const lastPause = lengthOf(rows.slice(-2));
   const due =
     thresholds.alikeFactor * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));
   const maxWait = hasSucceeded ? due : Math.max(due, thresholds.graceTime);
-  // A client that keeps coming back may rest overnight.
-  const isPersistent =
-    !hasSucceeded && context.occasionsOf(rows).length > thresholds.habitOccasions;
-  const rest = isPersistent ? Math.min(day, longestPause(timesOf(rows))) : 0;
-  return horizon - endOf(rows) <= Math.max(rest, Math.min(thresholds.occasionPause, maxWait));
+  return horizon - endOf(rows) <= Math.min(thresholds.occasionPause, maxWait);
 }

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
-import { formatLength, joinSentences } from '../../phrases';
+import { formatLength, formatTimes, joinSentences } from '../../phrases';
 import { byTime, endOf, startOf, timesOf, type Timed } from '../../series';
 import { measureOf, surgesOf, type Surge } from '../departures/surges';
 import type { Detection, Detector } from '../detector';
@@ -83,7 +83,7 @@ function formatOthers(rows: readonly Refusal[], { refusedLogins }: RecordFacts):
   const all = refusedLogins.byUser.get(rows[0]?.user ?? '') ?? [];
   const others =
     all.filter(({ time }) => time >= startOf(rows) && time <= endOf(rows)).length - rows.length;
-  return others > 0 && l10n.t('That leaves out {0} more in the same period.', others);
+  return others > 0 && l10n.t('The user was also refused {0} between them.', formatTimes(others));
 }
 
 /** Ignores surges that began early in the log and then became routine. */
