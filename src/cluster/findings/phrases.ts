@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
-import { day, hour } from './series';
 
 /** Quotes a name from a log if it could be mistaken for part of the sentence. */
 export function formatName(name: string): string {
@@ -38,13 +37,6 @@ export function formatLength(usecs: number): string {
   if (minutes < 120) return l10n.t('{0} minutes', minutes);
   const hours = Math.round(seconds / 3600);
   return hours < 48 ? l10n.t('{0} hours', hours) : l10n.t('{0} days', Math.round(seconds / 86_400));
-}
-
-/** Like `formatLength`, but rounds down, so that “at least” and “too short” stay true. */
-export function formatAge(usecs: number): string {
-  const unit = [day, hour, 60e6].find((one) => usecs >= 2 * one);
-  if (unit === undefined && usecs >= 2e6) return l10n.t('{0} seconds', Math.floor(usecs / 1e6));
-  return formatLength(usecs - (usecs % (unit ?? 1e6)));
 }
 
 /** `once`, `twice`, `1,200 times` */

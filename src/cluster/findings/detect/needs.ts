@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
-import { formatAge, formatLength } from '../phrases';
+import { formatLength } from '../phrases';
 import type { Rule, Thresholds } from '../rules/rule';
 
 /** What a test may need from the logs. Each gives the reason why it cannot run, or false if it can. */
@@ -60,6 +60,12 @@ export const firstDayReason = (): string =>
 
 export function lengthReason(needed: number, length: number): string | undefined {
   if (length >= needed) return undefined;
-  const [least, most] = [formatLength(needed), formatAge(length)];
-  return l10n.t('It needs {0} of log without a gap, and the log has {1}.', least, most);
+  const [least, most] = [formatLength(needed), formatLength(length)];
+  return least === most
+    ? l10n.t(
+        'It needs {0} of log without a gap, and the log is {1} short.',
+        least,
+        formatLength(needed - length),
+      )
+    : l10n.t('It needs {0} of log without a gap, and the log has {1}.', least, most);
 }

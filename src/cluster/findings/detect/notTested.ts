@@ -7,7 +7,7 @@ import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { ruleOf } from '../activity/stakes';
 import { unseenHsmNotes } from '../activity/unseenHsms';
-import { formatAge, formatLength, formatNames } from '../phrases';
+import { formatLength, formatNames } from '../phrases';
 import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
 import { amount, isList } from '../rules/values';
 import { lackOf, lengthReason, oneHsmReason, unmetNeed, type NotTested } from './needs';
@@ -119,7 +119,7 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
     note(
       'Routine takes {0} to show, and the log covers {1}, so nothing on persistent keys counts as routine.',
       formatLength(thresholds.routineSpan),
-      formatAge(context.length),
+      formatLength(context.length),
     );
   }
   const late = [...facts.delivery].flatMap(([{ name }, until]) => (until < facts.end ? name : []));

@@ -108,7 +108,7 @@ export class DescribedFinding implements IncidentStep {
     const { whole } = this.plain;
     if (whole === undefined) return reasonsOf(this.plain);
     const began = l10n.t(
-      'This began at {0} UTC, before the audited period. What follows includes that earlier part.',
+      'This began at {0} UTC, before the audited period. These reasons include that earlier part.',
       formatUtc(timeOf(whole)),
     );
     return [began, ...reasonsOf(whole)];

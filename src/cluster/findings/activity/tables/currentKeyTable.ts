@@ -7,10 +7,10 @@ import { inventoryAtEnd, isLasting, type InventoryKey } from '../../../names/inv
 import { keyColumns, readingOf } from '../../../names/inventoryColumns';
 import { endsEarly, firstSeen } from '../../../names/listedLives';
 import type { Place } from '../../../record/recordLog';
-import { formatAge } from '../../phrases';
+import { formatLength } from '../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { Bounds, Value, Where } from '../../rules/values';
-import { distinct } from '../../series';
+import { day, distinct, hour } from '../../series';
 import { formatKeys, type MentionedKey } from '../keyWords';
 import type { RecordFacts } from '../recordFacts';
 import type { FactRow, Involved, TableRows } from './factRow';
@@ -166,4 +166,11 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
       ? l10n.t('It was never exported.')
       : l10n.t('The log shows no export of it.');
   }
+}
+
+/** Rounds down, so that “at least” stays true. */
+function formatAge(usecs: number): string {
+  const unit = [day, hour, 60e6].find((one) => usecs >= 2 * one);
+  if (unit === undefined && usecs >= 2e6) return l10n.t('{0} seconds', Math.floor(usecs / 1e6));
+  return formatLength(usecs - (usecs % (unit ?? 1e6)));
 }

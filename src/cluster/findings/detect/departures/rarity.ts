@@ -4,7 +4,7 @@ import { formatActivity, formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { weightOf } from '../../activity/stakes';
-import { formatAge, formatLength } from '../../phrases';
+import { formatLength } from '../../phrases';
 import { daysOf } from '../../series';
 import type { Reasons } from '../finding';
 
@@ -17,7 +17,7 @@ export function formatRarity(activity: Activity, count: number, context: AuditCo
     return l10n.t(
       'Nothing shows that this is routine: that takes {0}, and the log covers {1}.',
       needed,
-      formatAge(context.length),
+      length,
     );
   }
   const days = daysOf(activity.times);

@@ -86,7 +86,7 @@ export function measureOf({ size, peak, limit }: Surge, unit: Measure['unit']): 
 
 function largest(sizes: Uint32Array): number {
   let most = 0;
-  for (let at = 0; at < sizes.length; at++) most = Math.max(most, sizes[at] ?? 0);
+  for (const size of sizes) most = Math.max(most, size);
   return most;
 }
 

@@ -99,8 +99,8 @@ describe('the requirement of a detector', () => {
     assert.notEqual(unmetNeed([() => context.length + 1], context), undefined);
   });
 
-  it('rounds the length of the log down, so that it never equals the required length', () => {
-    assert.match(lengthReason(90 * day, 90 * day - hour) ?? '', /the log has 89 days\.$/);
+  it('is reported as a shortfall if the required and the actual length would print the same', () => {
+    assert.match(lengthReason(90 * day, 90 * day - hour) ?? '', /the log is 1 hour short\.$/);
     assert.match(lengthReason(90 * day, 10 * day) ?? '', /the log has 10 days\.$/);
   });
 });

@@ -79,7 +79,7 @@ describe('a team’s rule that the log cannot decide', () => {
       [['20d', []], 'It needs 20 days of log without a gap, and the log has 10 days.'],
       [
         ['10d', gap(4 * aDay, 4 * aDay + 2, 'ab')],
-        'It needs 10 days of log without a gap, and the log has 5 days.',
+        'It needs 10 days of log without a gap, and the log has 6 days.',
       ],
     ],
   );

@@ -65,7 +65,7 @@ describe('a finding as front ends show it', () => {
     const why = (rows: readonly FactRow[]): string => `${rows.length} keys.`;
     assert.equal(
       described('burst', [2], { why, whole: finding('burst', [1, 2], { why }) }).why,
-      'This began at 2030-01-01 01:00:00 UTC, before the audited period. What follows includes that earlier part. 2 keys.',
+      'This began at 2030-01-01 01:00:00 UTC, before the audited period. These reasons include that earlier part. 2 keys.',
     );
   });
 
