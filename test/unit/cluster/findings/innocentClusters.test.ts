@@ -4,6 +4,7 @@ import type { RuleId } from '../../../../src/cluster/findings/rules/rule';
 import type { DescribedFinding } from '../../../../src/cluster/findings/words/describedFinding';
 import { logOf, rowOf, type Place } from '../../../../src/cluster/record/recordLog';
 import { innocentCluster, repairedUser } from '../../../fixtures/cluster/innocentCluster';
+import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 import { testEnvironment } from '../../../host/testEnvironment';
 import { verdictOn } from './scenarios';
 
@@ -25,9 +26,21 @@ const factRules: ReadonlySet<string> = new Set<RuleId>([
   'user-without-quorum',
 ]);
 
-/** These clusters have fewer than two HSMs for ten minutes at most, which is too short for a finding. */
-function statesFault({ rule, plain }: DescribedFinding): boolean {
-  return rule.id === 'few-hsms' ? plain.measure!.measured < 2 : factRules.has(rule.id);
+/**
+ * These clusters have only one HSM for ten minutes at most, which is too short for a finding. They have none
+ * if two replacements coincide: each HSM has then ended, or has yet to write its first event.
+ */
+function statesFault(
+  { rule, plain, time, last }: DescribedFinding,
+  logs: readonly (readonly KnownEvent[])[],
+): boolean {
+  if (rule.id !== 'few-hsms') return factRules.has(rule.id);
+  const showsAbsence = ({ text, usecs }: KnownEvent): boolean =>
+    text.includes('END_MARKER')
+      ? usecs <= time
+      : /Sequence No\s*: 0x0\b/.test(text) && usecs >= last;
+  const left = plain.measure!.measured;
+  return left === 0 ? !logs.every((log) => log.some(showsAbsence)) : left === 1;
 }
 
 /** Whether a finding says that the HSM which did lack the repaired user lacked it. */
@@ -47,7 +60,7 @@ function falseStatements(seed: number): readonly string[] {
   const steps = incidents.flatMap((one) => one.steps);
   return [
     ...findings
-      .filter((one) => statesFault(one) && !isAboutRepairedUser(one, lacking))
+      .filter((one) => statesFault(one, logs) && !isAboutRepairedUser(one, lacking))
       .map(({ rule, sentence }) => `did not happen, ${rule.id}: ${sentence}`),
     ...dated
       .filter(
@@ -86,6 +99,7 @@ describe('the audit of clusters that are composed of innocent parts @slow', () =
     ['running clients log in to a new HSM only', 1596],
     ['a key is created while an HSM is joining', 3149],
     ['running clients log in to a new HSM at once, which imitates a wrong clock', 1_182_004_862],
+    ['both HSMs are deleted before their successors join', 1_868_551_650],
   ] as const)
     it(`states nothing false if ${what}`, () => assert.deepEqual(falseStatements(seed), []));
 
