@@ -169,21 +169,23 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Detectio
   const { thresholds, horizon } = context;
   const { stopLength, stopCount, stopMargin, stopRuns, ongoingLimit, overdueCount } = thresholds;
   const { times } = activity;
-  const runs = [...activity.runs(stopLength)];
   const missed = overdueAfter(activity, thresholds);
+  const slack = missed / (2 * stopRuns + 1);
   const dense = shortestSpan(times, stopCount);
   const excluded: Stretch[] = [];
   // Every HSM records a login, but any other command may be on an HSM whose log is silent.
   const unseen = activity.verb === 'login' ? [] : yield* context.shared(unseenTimes);
   const least = Math.min(dense, missed, activity.verb === 'backup' ? day : Infinity);
-  for (const { to: next } of runs) {
+  const shortest = Math.max(stopLength, least);
+  yield;
+  for (const { to: next } of activity.runs(shortest - 1)) {
     const pause = { from: times[next - 1] ?? 0, to: times[next] ?? horizon, index: next - 1 };
     const length = pause.to - pause.from;
-    if (length < Math.max(stopLength, least)) continue;
+    if (length < shortest) continue;
     // Trim both ends of the pause, because runs may start a little early or late.
-    const margin = Math.min(Math.min(length, day) / stopCount, missed / (2 * stopRuns + 1));
+    const margin = Math.min(Math.min(length, day) / stopCount, slack);
     const compared = Math.min(length, Math.max(ongoingLimit, missed === Infinity ? 0 : missed));
-    const isMissed = length >= missed && !isFirstRest(activity, pause, missed / (2 * stopRuns + 1));
+    const isMissed = length >= missed && !isFirstRest(activity, pause, slack);
     // The silence of a deleted account is reported only if it was active until its deletion.
     const isDeleted = deletionOf(activity, pause.from, context) <= pause.to;
     if (isDeleted && activity.between(pause.from - day, pause.from) < overdueCount) continue;
