@@ -67,6 +67,14 @@ export class RefusedLogins {
     );
   }
 
+  /** A user's refusals in an inclusive time range, Unix µs, as indexes [from, to) of all of them. */
+  during(user: string | undefined, start: number, end: number) {
+    const all = this.byUser.get(user ?? '') ?? [];
+    const indexAt = (limit: number): number =>
+      partitionPoint(all.length, (at) => (all[at]?.time ?? 0) < limit);
+    return { all, from: indexAt(start), to: indexAt(end + 1) };
+  }
+
   /** A user's wrong passwords between the previous login and the one at `login`, Unix µs. */
   before(user: string, login: number): Failures {
     const attempts = this.attempts.get(user);

@@ -53,26 +53,23 @@ export function idsEndingIn(
   reviews: readonly Review[],
   context: AuditContext,
 ): readonly string[] {
+  const silences = new Set(findings.flatMap((one) => silenceIdsOf(one, context)));
   const times = findings.map(eventTimesOf);
   return reviews.flatMap(({ incident, covers, through = NaN }) => {
+    const hasExpired = timeOfId(incident) < context.facts.expiredUntil;
+    if (!hasExpired && !silences.has(incident)) return [];
     const isLast = (time: number): boolean => time < through && time >= through - 1e6;
-    const last = findings.filter((_, at) => times[at]?.some(isLast));
     const isAlike = (one: Finding): boolean =>
       covers === undefined || Object.keys(coversOf([one], context)).every((kind) => kind in covers);
-    if (!last.some(isAlike)) return [];
-    const hasExpired = timeOfId(incident) < context.facts.expiredUntil;
-    return hasExpired || findings.some((one) => isSameSilence(one, incident, context))
-      ? incident
-      : [];
+    return findings.some((one, at) => times[at]?.some(isLast) && isAlike(one)) ? incident : [];
   });
 }
 
 /** A silence stops several kinds of a user's work, and may have been named after the last act of any. */
-function isSameSilence(finding: Finding, id: string, context: AuditContext): boolean {
-  const { joins, activity, rule, rows } = finding;
+function silenceIdsOf({ joins, activity, rule, rows }: Finding, context: AuditContext): string[] {
   const middle = (startOf(rows) + endOf(rows)) / 2;
   const work = joins === 'start' ? context.workOf(activity?.subject) : [];
-  return work.some(
-    (one) => one.first < middle && idAt(one.timeAt(one.indexAt(middle) - 1), rule.id) === id,
-  );
+  return work
+    .filter(({ first }) => first < middle)
+    .map((one) => idAt(one.timeAt(one.indexAt(middle) - 1), rule.id));
 }

@@ -1,7 +1,6 @@
 /** Finds commands that only some HSMs logged, and logins that only some accepted. */
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../../log/maps';
-import { partitionPoint } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import { commandOf } from '../../../record/commands';
 import type { Place } from '../../../record/recordLog';
@@ -165,11 +164,8 @@ function hasMissed(hsm: Hsm, row: PartialRow, context: AuditContext): boolean {
 
 /** The refusals of a login's user at about its time, as a range of all that user's refusals. */
 function refusalsAround(logins: Activity, index: number, facts: RecordFacts) {
-  const all = facts.refusedLogins.byUser.get(logins.user ?? '') ?? [];
   const time = logins.timeAt(index);
-  const indexAt = (limit: number): number =>
-    partitionPoint(all.length, (at) => (all[at]?.time ?? 0) < limit);
-  return { all, from: indexAt(time - copyDelay), to: indexAt(time + copyDelay + 1) };
+  return facts.refusedLogins.during(logins.user, time - copyDelay, time + copyDelay);
 }
 
 function hasRefused({ name }: Hsm, login: PartialRow, facts: RecordFacts): boolean {

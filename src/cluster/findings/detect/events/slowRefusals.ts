@@ -80,9 +80,8 @@ function slowOf(
 
 /** A series that is a finding of its own is not among a user's slow refusals, even if it lies between them. */
 function formatOthers(rows: readonly Refusal[], { refusedLogins }: RecordFacts): string | false {
-  const all = refusedLogins.byUser.get(rows[0]?.user ?? '') ?? [];
-  const others =
-    all.filter(({ time }) => time >= startOf(rows) && time <= endOf(rows)).length - rows.length;
+  const { from, to } = refusedLogins.during(rows[0]?.user, startOf(rows), endOf(rows));
+  const others = to - from - rows.length;
   return others > 0 && l10n.t('The user was also refused {0} between them.', formatTimes(others));
 }
 
