@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { SimulatedCluster } from '../../fixtures/cluster/simulatedCluster';
 import { schemaFaults } from '../../fixtures/reportSchema';
-import { aDay, daily, play, visit } from '../cluster/findings/scenarios';
+import { aDay, daily, play, visit } from '../cluster/findings/scenarios/scenario';
 
 export const own = 'cluster-callstestab2';
 export const other = 'cluster-otherstore22';

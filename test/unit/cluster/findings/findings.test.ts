@@ -9,7 +9,7 @@ import { seededRandom } from '../../../fixtures/sample/random';
 import { clusterStory, recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { ordinaryMonth } from '../../../fixtures/cluster/ordinaryMonth';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
-import { aDay, judge, type Scenario } from './scenarios';
+import { aDay, judge, type Scenario } from './scenarios/scenario';
 
 const bundled = { rules: bundledRules, exceptions: [] };
 

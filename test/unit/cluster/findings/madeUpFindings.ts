@@ -6,7 +6,7 @@ import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { gradeOf } from '../../../../src/cluster/findings/rules/levels';
 import { bundledRules, type RuleId } from '../../../../src/cluster/findings/rules/rule';
 import { hour, once } from '../../../../src/cluster/findings/series';
-import { judge } from './scenarios';
+import { judge } from './scenarios/scenario';
 
 /** That of a small cluster in which nothing happens. */
 export const quietContext: () => AuditContext = once(() => judge(() => undefined).context);

@@ -1,0 +1,454 @@
+import assert from 'node:assert/strict';
+import { readListing } from '../../../../src/log/listings/readListing';
+import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { hostileTexts } from '../../../fixtures/hostileTexts';
+import { alertFaults, type Sarif } from '../../../fixtures/sarif';
+import { aDay, judgeListed, play, times } from '../../cluster/findings/scenarios/scenario';
+import { runCommand, runOnDisk } from '../fakeIo';
+import {
+  arnOf,
+  call,
+  deletedBackup,
+  other,
+  own,
+  ram,
+  read,
+  start,
+  steady,
+  working,
+} from '../trailCalls';
+
+const [first, second, third] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'];
+const untied = ' The call cannot be tied to a cluster, so it may be about another one.';
+const dayOf = ({ now }: SimulatedCluster): number => (Number(now / 1000n) - start) / (aDay * 1000);
+
+function copy(day: number, region: string, more?: object, sourceCluster = own) {
+  const request = { backupId: `backup-${Math.floor(day)}`, destinationRegion: region };
+  return call(day, 'CopyBackupToRegion', request, { destinationBackup: { sourceCluster } }, more);
+}
+
+/** A role whose session has a new name every time. */
+const job = (day: number) => ({
+  userIdentity: { arn: `arn:aws:sts::111122223333:assumed-role/Recovery/run-${day}` },
+});
+const deletion = (day: number, hsmId: string) =>
+  call(day, 'DeleteHsm', { clusterId: own, eniIp: '10.0.0.1' }, { hsmId });
+const retention = (day: number, value: string, clusterId = own) =>
+  call(day, 'ModifyCluster', { clusterId, backupRetentionPolicy: { type: 'DAYS', value } });
+const looks = [0, 30].map((day) => call(day, 'DescribeClusters', null));
+
+function audit(
+  trail: readonly object[] | string | undefined,
+  words: readonly string[] = [],
+  { hsms }: Pick<SimulatedCluster, 'hsms'> = steady,
+  folder = `${own}/`,
+) {
+  const files: Record<string, string> = Object.fromEntries(
+    hsms.map(({ name, events }) => [
+      `${folder}${name}.log`,
+      events.map(({ text }) => `${text.trimEnd()}\n\n`).join(''),
+    ]),
+  );
+  if (trail !== undefined)
+    files['trail.json'] = typeof trail === 'string' ? trail : JSON.stringify({ Records: trail });
+  return runCommand(['audit', ...Object.keys(files), ...words], files, {
+    identify: (id) => ({ id, isPipe: false }),
+    readListing: (file) => (file === 'trail.json' ? readListing(files[file]!) : undefined),
+  });
+}
+
+async function judged(calls: readonly object[], ...rest: [SimulatedCluster?, string?]) {
+  return read((await audit([...looks, ...calls], ['--format', 'json'], ...rest)).output);
+}
+
+describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
+  it('show a share by a resource policy, and a clone', async () => {
+    const Statement = { Effect: 'Allow', Principal: { AWS: ['444455556666'] } };
+    const { findings, untested } = await judged([
+      copy(3, 'eu-west-1', { awsRegion: 'eu-west-3' }),
+      call(4, 'DescribeBackups', null, {}, { awsRegion: 'eu-west-1' }),
+      call(5, 'PutResourcePolicy', {
+        resourceArn: arnOf('backup-3'),
+        policy: JSON.stringify({ Statement }),
+      }),
+      call(6, 'CreateCluster', { sourceBackupId: 'backup-3' }, { cluster: { clusterId: other } }),
+    ]);
+    assert.deepEqual(findings, [
+      'high: mallory copied backup-3 to eu-west-1 (CopyBackupToRegion from 192.0.2.1).',
+      `high: mallory created ${other} from backup-3 (CreateCluster from 192.0.2.1).`,
+      'high: mallory shared backup-3 with 444455556666 (PutResourcePolicy from 192.0.2.1).',
+    ]);
+    assert.deepEqual(untested, []);
+  });
+
+  it('leave shares and clones untested where a backup was copied to a region that is not read', async () => {
+    const { untested } = await judged([
+      copy(3, 'eu-west-1'),
+      copy(4, 'us-east-1', { errorCode: 'AccessDenied' }),
+      copy(5, 'us-east-2', {}, other),
+    ]);
+    assert.deepEqual(
+      untested.map(({ rule, reason }) => [rule, reason.split(',')[0]]),
+      ['backup-shared', 'cluster-cloned'].map((rule) => [rule, 'Backups were copied to eu-west-1']),
+    );
+  });
+
+  it('show a share through RAM, and a principal that is added to it later', async () => {
+    const resourceShareArn = 'arn:aws:ram:eu-west-3:111122223333:resource-share/1';
+    const subnet = 'arn:aws:ec2:eu-west-3:111122223333:subnet/subnet-1';
+    const resourceArns = [...times(20, () => subnet), arnOf('backup-x')];
+    const { findings } = await judged([
+      call(2, 'CreateResourceShare', { resourceArns: [subnet], principals: ['1'] }, {}, ram),
+      call(
+        3,
+        'CreateResourceShare',
+        { principals: ['2'] },
+        { resourceShare: { resourceShareArn } },
+        ram,
+      ),
+      call(4, 'AssociateResourceShare', { resourceShareArn, resourceArns }, {}, ram),
+      call(9, 'AssociateResourceShare', { resourceShareArn, principals: ['3'] }, {}, ram),
+    ]);
+    assert.deepEqual(
+      findings,
+      ['2', '3'].map(
+        (to) =>
+          `high: mallory shared backup-x with ${to} (AssociateResourceShare from 192.0.2.1).${untied}`,
+      ),
+    );
+  });
+
+  it('count daily copies and expiry as routine, but not a copy to another region', async () => {
+    const { findings, routine } = await judged([
+      ...times(20, (day) => copy(day + 1, 'eu-west-1', job(day))),
+      deletedBackup(8, 'backup-1', own, { eventType: 'AwsServiceEvent' }),
+      copy(12.5, 'ap-south-1', job(99)),
+      copy(14.5, 'eu-west-1'),
+    ]);
+    assert.deepEqual(findings, [
+      'high: "Recovery/run-99" copied backup-12 to ap-south-1 (CopyBackupToRegion from 192.0.2.1).',
+      'low: mallory copied backup-14 to eu-west-1 (CopyBackupToRegion from 192.0.2.1).',
+    ]);
+    assert.ok(routine.includes('Recovery copies backups to eu-west-1'), routine.join());
+  });
+
+  it('tell once of daily copies that begin later', async () => {
+    for (const days of [3, 12]) {
+      const { serious } = await judged(times(days, (day) => copy(day + 8, 'eu-west-1')));
+      assert.match(serious.join('\n'), /^high: mallory copied backup-8 to eu-west-1 [^\n]*$/);
+    }
+  });
+
+  it('tell of many deletions at once, even by a job that deletes one a day', async () => {
+    const { findings } = await judged([
+      ...times(20, (day) => deletedBackup(day + 1, `backup-${day}`)),
+      ...times(9, (at) => deletedBackup(15.5 + at / 1e4, `backup-x${at}`)),
+    ]);
+    assert.deepEqual(findings, [
+      'medium: mallory deleted 9 backups (DeleteBackup from 192.0.2.1).',
+    ]);
+  });
+
+  it('show a shorter retention, and not a longer one', async () => {
+    const { findings } = await judged([
+      ...[retention(1, '120'), retention(2, '200'), retention(3, '200'), retention(4, '150')],
+      ...[true, false].map((neverExpires) =>
+        call(5, 'ModifyBackupAttributes', { backupId: 'backup-x', neverExpires }),
+      ),
+    ]);
+    assert.deepEqual(findings, [
+      'low: mallory set the retention of backups to 120 days (ModifyCluster from 192.0.2.1).',
+      `medium: mallory allowed backup-x to expire (ModifyBackupAttributes from 192.0.2.1).${untied}`,
+      'medium: mallory set the retention of backups to 150 days (ModifyCluster from 192.0.2.1).',
+    ]);
+    assert.equal((await judged([retention(1, '7')])).serious.length, 1);
+  });
+
+  it('show a refused call that has no parameters', async () => {
+    const errorMessage = `User: x is not authorized to perform: y on resource: ${arnOf('backup-x')}`;
+    const denied = { errorCode: 'AccessDenied', errorMessage };
+    assert.deepEqual((await judged([call(3, 'DeleteBackup', null, undefined, denied)])).findings, [
+      `medium: mallory tried to delete backup-x (DeleteBackup from 192.0.2.1: AccessDenied).${untied}`,
+    ]);
+  });
+
+  it('leave out other clusters and other services, even if only the HSMs name the cluster', async () => {
+    const calls = [
+      call(0, 'CreateHsm', { clusterId: own }, { hsm: { hsmId: first } }),
+      copy(3, 'ap-south-1', {}, other),
+      call(4, 'PutResourcePolicy', { resourceArn: arnOf('backup-3') }),
+      call(4, 'CreateCluster', { sourceBackupId: 'backup-3' }, { cluster: { clusterId: own } }),
+      call(4, 'CreateCluster', { hsmType: 'hsm2m.medium' }, { cluster: { clusterId: other } }),
+      call(5, 'PutResourcePolicy', { policyName: 'x' }, {}, { eventSource: 'logs.amazonaws.com' }),
+      ...[deletedBackup(6, 'backup-x', other), retention(7, '7', other)],
+    ];
+    for (const folder of [`${own}/`, ''])
+      assert.deepEqual((await judged(calls, steady, folder)).findings, [
+        `low: mallory added ${first} (CreateHsm from 192.0.2.1).`,
+      ]);
+  });
+
+  it('show which HSM was the last', async () => {
+    const { serious } = await judged([first, second, third].map((id) => deletion(25, id)));
+    assert.deepEqual(serious, [
+      `high: mallory deleted the last HSM, ${third} (DeleteHsm from 192.0.2.1).`,
+    ]);
+    const replaced = call(24, 'CreateHsm', { clusterId: own }, { hsm: { hsmId: 'hsm-new' } });
+    const calls = [replaced, ...[first, second, third].map((id) => deletion(25, id))];
+    assert.deepEqual((await judged(calls)).serious, []);
+  });
+
+  it('explain HSMs that end without a marker, and the report names the caller', async () => {
+    let day = 0;
+    const cluster = play((one) => {
+      working(10)(one);
+      day = dayOf(one);
+      for (const hsm of one.hsms.slice(1)) {
+        one.fail(hsm);
+        hsm.events.pop();
+      }
+      working(10)(one);
+    });
+    const ofHsms = /^(hsm-silent|few-hsms)/;
+    assert.match((await judged([], cluster)).told(ofHsms).join(), /has been silent/);
+    const calls = [deletion(day, second), deletion(day + 0.001, third)];
+    assert.deepEqual((await judged(calls, cluster)).told(ofHsms), [
+      `medium: The cluster has only one HSM left, after mallory from 192.0.2.1 deleted ${third}.`,
+    ]);
+    const late = await judged([deletion(day + 6, second), deletion(day + 6, third)], cluster);
+    assert.match(late.told(ofHsms).join(), /hsm-bbbbbbbbbbb was silent for 7 days/);
+    const { output } = await audit(calls, ['--format', 'md'], cluster);
+    assert.match(output, /\| hsm-bbbbbbbbbbb \| Not in the events[^|]*\| mallory from 192/);
+    assert.match(output, /\| hsm-bbbbbbbbbbb \|.*\| Ended \|/);
+  });
+
+  it('are not tested without them, in one line that fails no gate', async () => {
+    const { code, output } = await audit(undefined, ['--fail-on', 'high']);
+    const lines = output.split('\n').filter((line) => /backup-shared|log-deleted/.test(line));
+    assert.equal(code, 0);
+    assert.match(lines.join('\n'), /^ {2}backup-shared, .*log-deleted.*were not read[^\n]*$/);
+  });
+
+  it('are not tested where the file ends early, begins late or is cut off', async () => {
+    const whole = JSON.stringify({ Records: [...looks, copy(3, 'eu-west-1'), looks[0]] });
+    const files = [
+      [[looks[0]!], /no call of CloudHSM after 2026-03-02/],
+      [[copy(9, 'eu-west-1'), looks[1]!], /from 2026-03-02 to 2026-03-11/],
+      [whole.slice(0, -50), /could not be read in full/],
+    ] as const;
+    for (const [trail, reason] of files) {
+      const { untested } = read((await audit(trail, ['--format', 'json'])).output);
+      assert.equal(untested.length, 8);
+      assert.match(untested[0]!.reason, reason);
+    }
+  });
+
+  const asText = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
+  const table = (rows: readonly (readonly unknown[])[], separator = ',') =>
+    rows
+      .map(
+        (row) =>
+          `${row.map((cell) => `"${asText(cell).replaceAll('"', '""')}"`).join(separator)}\r\n`,
+      )
+      .join('');
+  const flat = (value: unknown, name = ''): (readonly [string, unknown])[] =>
+    typeof value === 'object' && value !== null
+      ? Object.entries(value).flatMap(([own, inner]) => flat(inner, name ? `${name}.${own}` : own))
+      : [[name, value]];
+  const shared = call(
+    3,
+    'CreateResourceShare',
+    { resourceArns: [arnOf('backup-x')], principals: ['444455556666'] },
+    {},
+    ram,
+  );
+  const renamed = (rename: (name: string) => string, more?: object) =>
+    Object.entries({ ...shared, ...more }).map(([name, value]) => [rename(name), value] as const);
+  const columns = (entries: readonly (readonly [string, unknown])[], separator?: string) =>
+    table([entries.map(([name]) => name), entries.map(([, value]) => value)], separator);
+  const snake = (name: string) => name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase();
+  const sqlRows = (more?: object) => {
+    const entries = renamed((name) => name.toLowerCase(), { errorCode: '', ...more });
+    return [entries.map(([name]) => name), entries.map(([, value]) => asText(value))];
+  };
+  const drawn = (more?: object) => sqlRows(more).map((cells) => ` ${cells.join(' | ')} `);
+  const wrappings: Readonly<Record<string, string>> = {
+    'the JSON of Athena’s API': asText({
+      ResultSet: {
+        Rows: sqlRows().map((cells) => ({
+          Data: cells.map((cell) => (cell === '' ? {} : { VarCharValue: cell })),
+        })),
+      },
+    }),
+    'a table of psql': `${drawn().join('\n---+---\n')}\n(1 row)`,
+    'a table with a border': `+--+--+\n|${drawn().join('|\n+--+--+\n|')}|\n+--+--+`,
+    'an SNS message in an SQS message': asText({
+      Messages: [{ Body: asText({ Message: asText({ detail: shared }) }) }],
+    }),
+    'a row beside an excerpt': asText([
+      {
+        event_name: shared.eventName,
+        event_source: 'ram.amazonaws.com',
+        event_time: shared.eventTime,
+        raw: shared,
+      },
+    ]),
+    'a row with other names': asText({ rows: [Object.fromEntries(renamed(snake))] }),
+    'a row of Athena': columns(
+      renamed((name) => name.toLowerCase(), {
+        userIdentity:
+          '{type=IAMUser, username=mallory, sessioncontext={attributes={mfaauthenticated=false}, sessionissuer=null}}',
+        errorCode: '',
+        eventName: shared.eventName.toLowerCase(),
+      }),
+    ),
+    'a data frame of Python': columns(
+      renamed(String, {
+        userIdentity: `{'arn': None, u'userName': u'mallory', 'a': "it's", 'b': '\\'"', 'c': True}`,
+        requestParameters: asText(shared.requestParameters).replaceAll('"', "'"),
+      }),
+    ),
+    'a row of CloudTrail Lake': asText({
+      QueryResultRows: [
+        renamed(String, { eventTime: shared.eventTime.replace('T', ' ').slice(0, -1) }).map(
+          ([name, value]) => ({ [name]: asText(value) }),
+        ),
+      ],
+    }),
+    'fields of Logs Insights': asText({
+      results: [flat(shared).map(([field, value]) => ({ field, value }))],
+    }),
+    'flattened columns of a spreadsheet': `Calls;;\r\n${columns(flat({ detail: { ...shared, errorCode: '-' } }), ';')}`,
+    'a cell without a header': table([[1, shared]], '\t'),
+    'the text of lookup-events': `EVENTS\t${asText(shared)}\tid\tCreateResourceShare\nRESOURCES\tx\n`,
+    'a log of CI': JSON.stringify({ Records: [shared] }, null, 2).replace(
+      /^/gm,
+      '2026-05-04T08:00:01.3Z ',
+    ),
+    'the output of jq': `${JSON.stringify(asText(shared))}\n`.repeat(2),
+  };
+  for (const [name, text] of Object.entries(wrappings))
+    it(`are read from ${name}`, async () => {
+      const { code, output, complaints } = await audit(text, ['--format', 'json']);
+      assert.deepEqual(
+        [code, complaints, read(output).findings],
+        [
+          0,
+          '',
+          [
+            `high: mallory shared backup-x with 444455556666 (CreateResourceShare from 192.0.2.1).${untied}`,
+          ],
+        ],
+      );
+      assert.ok(output.includes(shared.eventTime.slice(0, 19)));
+    });
+
+  it('do not pass if a bar in a value has moved the cells of a table', async () => {
+    const { code, complaints } = await audit(`${drawn({ userAgent: 'a | b' }).join('\n')}\n`);
+    assert.equal(code, 2);
+    assert.match(complaints, /cut off or damaged/);
+  });
+
+  it('are read from the console’s CSV as far as they go, and do not pass', async () => {
+    const header = ['User name', 'Event time', 'Event source', 'Event name', 'User agent'];
+    const forged = asText(looks[0]);
+    const rows = ['DeleteBackup', 'CreateCluster'].map((name) => [
+      'dana',
+      shared.eventTime,
+      'cloudhsm.amazonaws.com',
+      name,
+      name === 'DeleteBackup' ? forged : 'event source',
+    ]);
+    const { code, output, complaints } = await audit(table([header, ...rows]), [
+      '--format',
+      'json',
+    ]);
+    assert.deepEqual([code, read(output).untested.length], [1, 8]);
+    assert.match(read(output).findings.join('\n'), /^medium: dana deleted a backup[^\n]*$/);
+    assert.match(complaints, /CloudTrail events without .* parameters: 2\. Save .* as JSON/);
+  });
+
+  it('exit with 2 wherever the file is cut off', async () => {
+    const whole = JSON.stringify({ Records: looks });
+    const rows = columns(renamed(String));
+    for (const text of [
+      whole.slice(0, 60),
+      whole.slice(0, -2),
+      whole.slice(100),
+      rows.slice(0, -9),
+    ]) {
+      const { code, complaints } = await audit(text);
+      assert.equal(code, 2, text);
+      assert.match(complaints, /cut off/);
+    }
+  });
+
+  it('are no fault if the file has none of them', async () => {
+    const query = { queryString: 'filter opcode = "CN_LOGIN"', locked: 'true' };
+    for (const trail of [
+      [call(3, 'StartQuery', query, {}, { eventSource: 'logs.amazonaws.com', eventID: '1' })],
+      [{ eventVersion: '1.08', eventType: 'AwsCloudTrailInsight', insightDetails: ram }],
+      [],
+      '{"Events": []}',
+      '{"awsAccountId":"111122223333","digestStartTime":"2026-03-02T08:00:00Z"}',
+    ]) {
+      const { code, output, complaints } = await audit(trail, ['--format', 'json']);
+      assert.deepEqual([code, complaints, read(output).untested.length], [0, '', 8]);
+    }
+  });
+
+  it('show what was done to this cluster’s log, and what was denied', async () => {
+    const logs = { eventSource: 'logs.amazonaws.com' };
+    const logGroupName = `/aws/cloudhsm/${own}`;
+    const errorMessage = `User: x is not authorized to perform: y on resource: arn:aws:logs:eu-west-3:111122223333:log-group:${logGroupName}:log-stream:${second} because z`;
+    const calls = [
+      call(3, 'DeleteLogStream', { logGroupName, logStreamName: first }, {}, logs),
+      call(4, 'DeleteLogStream', null, {}, { ...logs, errorCode: 'AccessDenied', errorMessage }),
+      call(5, 'PutRetentionPolicy', { logGroupName, retentionInDays: 1 }, {}, logs),
+      call(6, 'DeleteLogGroup', { logGroupName: '/aws/lambda/x' }, {}, logs),
+    ];
+    const ofOther = call(6, 'DeleteLogGroup', { logGroupName: `/aws/cloudhsm/${other}` }, {}, logs);
+    const rules = /^(log-deleted|retention-changed)/;
+    assert.deepEqual((await judged([...calls, ofOther])).told(rules), [
+      `high: mallory deleted the log stream ${first} (DeleteLogStream from 192.0.2.1).`,
+      'medium: mallory set the log group’s retention to 1 day (PutRetentionPolicy from 192.0.2.1).',
+      `medium: mallory tried to delete the log stream ${second} (DeleteLogStream from 192.0.2.1: AccessDenied).`,
+    ]);
+    assert.match((await judged([ofOther], steady, '')).told(rules).join(), /may be about another/);
+  });
+
+  it('say nothing of AWS KMS if the look-up for RAM found nothing', () => {
+    const files = {
+      'calls.json': JSON.stringify({ Records: looks }),
+      'ram.json': '{"Events": []}',
+    };
+    assert.deepEqual(judgeListed(steady, files).facts.record.names.notes, []);
+  });
+
+  it('fail a gate only in the period in which they happened', async () => {
+    const calls = [...looks, copy(3, 'eu-west-1')];
+    const gate = ['--format', 'sarif', '--fail-on', 'high'];
+    const { code, output } = await audit(calls, gate);
+    assert.deepEqual([code, alertFaults(JSON.parse(output) as Sarif)], [1, []]);
+    assert.equal((await audit(calls, [...gate, '--since', '2026-03-10'])).code, 0);
+  });
+
+  it('keep hostile text inert', async () => {
+    const calls = hostileTexts.map(({ text }, at) =>
+      copy(at / 2, text, { userIdentity: { userName: text }, sourceIPAddress: text }),
+    );
+    const refusals = calls.map((one) => ({ ...one, eventID: undefined, errorCode: 'x\u001b[2J' }));
+    for (const format of ['text', 'md', 'html']) {
+      const { output } = await audit([...calls, ...refusals], ['--format', format]);
+      assert.match(output, /evil\d\d/);
+      // oxlint-disable-next-line no-control-regex -- they must not be there
+      assert.doesNotMatch(output, /[\u0000\u001b\u202e\u2028\r]|x{300}/);
+      if (format === 'html') assert.doesNotMatch(output, /<b><b>|<script|<img/);
+    }
+  });
+
+  it('give the sample’s build agent its finding', async () => {
+    const { output } = await runOnDisk(['audit', '--sample']);
+    assert.match(output, /^medium: build-agent tried to copy backup-\w+ to ap-southeast-1/m);
+  });
+});

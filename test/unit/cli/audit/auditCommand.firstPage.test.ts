@@ -1,0 +1,297 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { commands } from '../../../../src/cli/commands';
+import { logFiles } from '../../../fixtures/cluster/clusterStory';
+import { projectRoot } from '../../../host/projectPaths';
+import { play, visit } from '../../cluster/findings/scenarios/scenario';
+import { runCommand } from '../fakeIo';
+
+type Logs = Readonly<Record<string, string>>;
+
+const folder = path.join(projectRoot, 'sample/cluster-sampledemo2');
+const sample: Logs = Object.fromEntries(
+  readdirSync(folder)
+    .filter((name) => name.endsWith('.log.gz'))
+    .map((name) => [
+      name.slice(0, -3),
+      gunzipSync(readFileSync(path.join(folder, name))).toString(),
+    ]),
+);
+const [oldest, deleted] = ['hsm-a4tzqk7wnme.log', 'hsm-b6jx3rfdhyu.log'];
+const now = Date.UTC(2026, 6, 18);
+const quietDays = ['--since', '2026-03-20', '--until', '2026-03-24'];
+
+const eventsOf = (text = ''): string[] => text.split(/(?=^Time:)/m);
+const timeOf = (event: string): number => Number(/usecs:(\d+)/.exec(event)?.[1]) / 1000;
+
+/** The sample's HSM logs, with only some of their events. */
+function keeping(isKept: (time: number, file: string) => boolean): Logs {
+  return Object.fromEntries(
+    Object.entries(sample)
+      .filter(([file]) => file.startsWith('hsm-'))
+      .map(
+        ([file, text]) =>
+          [
+            file,
+            eventsOf(text)
+              .filter((one) => isKept(timeOf(one), file))
+              .join(''),
+          ] as const,
+      )
+      .filter(([, text]) => text !== ''),
+  );
+}
+
+async function checkpointOf(logs: Logs, age = 90 * 86_400_000): Promise<Logs> {
+  return {
+    'kept.json': (
+      await runCommand(['checkpoint', ...Object.keys(logs)], logs, { now: () => now - age })
+    ).output,
+  };
+}
+
+async function report(
+  logs: Logs,
+  words: readonly string[] = [],
+  others: Logs = {},
+): Promise<string> {
+  const kept = 'kept.json' in others ? ['--checkpoint', 'kept.json'] : [];
+  const all = ['audit', '--format', 'md', ...kept, ...words, ...Object.keys(logs)];
+  return (await runCommand(all, { ...logs, ...others }, { now: () => now })).output;
+}
+
+async function page(...request: Parameters<typeof report>): Promise<string> {
+  return (await report(...request)).split('\n## ')[0] ?? '';
+}
+
+describe('the first page of a report on the sample', () => {
+  const late = keeping((time) => time >= Date.parse('2026-04-01'));
+  let kept: Logs = {};
+  before(async () => {
+    kept = await checkpointOf(sample);
+  });
+
+  it('leaves out certificate events, so that its figures agree', async () => {
+    const text = await page(sample, [], kept);
+    const [, same] = /(\d+) events \(2 March – 17 April\) are unch/.exec(text) ?? [];
+    assert.match(text, new RegExp(` ${same} events from 3 HSMs`));
+  });
+
+  it('says if two copies of a log differ, but not if they are the same or one is cut @slow', async () => {
+    const text = sample[oldest] ?? '';
+    const withCopy = (copy: string): Logs => ({ [`copy/${oldest}`]: copy, ...sample });
+    const edited = withCopy(text.replaceAll('backup_officer', 'someone_else'));
+    assert.match(await page(edited), /contradicts itself:\S* \d+ events occur twice/);
+    const { output } = await runCommand(['audit', ...Object.keys(edited)], edited);
+    assert.match(output, /occur twice with different content: \d+\./);
+    for (const copy of [text, text.slice(0, text.lastIndexOf('User Name'))])
+      assert.doesNotMatch(await page(withCopy(copy)), /contradicts/);
+  });
+
+  it('has a cut end and a renamed officer as its first incident, which is critical @slow', async () => {
+    const times = Object.values(keeping(() => true))
+      .flatMap(eventsOf)
+      .map(timeOf);
+    const end = times.sort((one, other) => one - other).at(-142) ?? 0;
+    const cut = await page({ ...sample, ...keeping((time) => time < end) }, [], kept);
+    assert.match(cut, /The log has changed:\*\* 142 events in the checkpoint of .* are gone/);
+    assert.match(cut, /^- Period: .*\n\n\*\*The log has changed:/m);
+    assert.match(cut, /\| \*\*1\*\* \| Critical \| Events have been removed/);
+    const renamed = { ...sample, [oldest]: sample[oldest]!.replaceAll('security_o', 'backup_o') };
+    assert.match(await page(renamed, [], kept), /\| \*\*1\*\* \| Critical \| The log has changed/);
+  });
+
+  it('does not call a period verified if the checkpoint ends before it', async () => {
+    const early = await checkpointOf(keeping((time) => time < Date.parse('2026-03-09')));
+    assert.match(
+      await page(sample, ['--since', '2026-04-01'], early),
+      /This period was not verified:\*\* the checkpoint of .* has none of its events\./,
+    );
+  });
+
+  it('takes a period by its name, and says above the signature what is attested', async () => {
+    const march = await page(sample, ['--period', '2026-03']);
+    assert.equal(march, await page(sample, ['--since', '2026-03-01', '--until', '2026-04-01']));
+    assert.match(march, /^I have reviewed this report .*\n\nReviewed by:/m);
+    for (const [words, mistake] of [
+      [['2026-Q5'], /is not a period/],
+      [['2026-Q1', '--since', '2d'], /use either --period/],
+    ] as const) {
+      const asked = parseCommandLine(['audit', '--period', ...words, oldest], commands);
+      assert.match(JSON.stringify(asked), mistake);
+    }
+  });
+
+  it('counts only the verified events of the period, and none if it cuts a day @slow', async () => {
+    const text = await page(sample, ['--period', '2026-03'], kept);
+    const [, same] = /(\d+) events \(2–31 March\) are unchanged/.exec(text) ?? [];
+    assert.match(text, new RegExp(` ${same} events from \\d HSMs`));
+    assert.match(
+      await page(sample, ['--since', '2026-04-02T12:00Z'], kept),
+      /its events \(2–17 April\) are unchanged/,
+    );
+  });
+
+  it('says if the log has changed only outside the period', async () => {
+    const cut = { ...sample, ...keeping((time) => time < Date.parse('2026-04-10')) };
+    assert.match(await page(cut, ['--period', '2026-03'], kept), /changed outside this period:/);
+  });
+
+  it('gives the age of the checkpoint, and does not trust one of a minute ago @slow', async () => {
+    assert.match(await page(sample, [], kept), /is verified.* of 19 April \(90 days old\)\.$/m);
+    const fresh = await page(sample, [], await checkpointOf(sample, 60_000));
+    assert.match(fresh, /too new to prove anything:.*\(less than an hour old\)/);
+    assert.doesNotMatch(fresh, /is verified/);
+  });
+
+  it('is titled after the folder if the logs name no cluster, which JSON does not repeat @slow', async () => {
+    const logs = Object.fromEntries(
+      Object.entries(late).map(([file, text], at) => [`logs/custody/${at}/${file}`, text]),
+    );
+    assert.match(await page(logs), /^# custody\n/);
+    const { output } = await runCommand(['audit', '--format', 'json', ...Object.keys(logs)], logs);
+    assert.equal('cluster' in (JSON.parse(output) as object), false);
+    assert.match(await page({ '-': late[oldest]! }), /^# AWS CloudHSM audit report\n/);
+  });
+
+  it('says when nothing could be compared', async () => {
+    const other = { 'kept.json': kept['kept.json']!.replace('sampledemo2', 'otherclust2') };
+    assert.match(
+      await page(sample, [], other),
+      /not verified:\*\* nothing could be compared with the checkpoint/,
+    );
+  });
+
+  it('does not call a log complete whose beginning is gone', async () => {
+    assert.match(
+      await page(late, [], await checkpointOf(late)),
+      /The log has no gaps:.*\n\n\*\*This period is verified/,
+    );
+    const one = keeping((time, file) => file !== oldest || time >= Date.parse('2026-04-01'));
+    assert.match(
+      await page(one),
+      /may be incomplete:\*\* it lacks the events of hsm-a4tz\w+ before 1 April/,
+    );
+  });
+
+  it('names the requested days that the log lacks, but not those before the cluster', async () => {
+    const halfYear = ['--since', '2026-01-01', '--until', '2026-07-01'];
+    const text = await page(late, halfYear);
+    assert.match(
+      text,
+      /only part of the requested period:\*\* its events go from 1 April to 17 April\./,
+    );
+    assert.match(
+      text,
+      /not in the log: \*\*1 January – 31 March 2026 and 18 April – 30 June 2026\*/,
+    );
+    assert.match(await page(sample, halfYear), /not in the log: \*\*18 April – 30 June 2026\*/);
+  });
+
+  it('says that the log of an HSM is absent, however many logs remain', async () => {
+    const { [oldest]: _gone, ...others } = sample;
+    assert.match(
+      await page(others),
+      /may be incomplete:\*\* keys were copied, but the HSM at the other end is not in it \(3[^]*there may be more/,
+    );
+    assert.doesNotMatch(await page(sample), /may be incomplete/);
+  });
+
+  it('does not speak for the cluster from one HSM of several, or across a gap', async () => {
+    const alone = await page({ [oldest]: sample[oldest]! });
+    assert.match(alone, /may be incomplete:\*\* it is that of one HSM/);
+    const holed = await page({
+      ...sample,
+      [oldest]: eventsOf(sample[oldest]).toSpliced(100, 30).join(''),
+    });
+    for (const text of [alone, holed])
+      assert.match(text, /The log shows .*, and there may be more/);
+  });
+
+  it('gives missing events no day on which they happened', async () => {
+    const [from, to] = [Date.parse('2026-03-21'), Date.parse('2026-03-22')];
+    const holed = keeping((time) => time < from || time > to);
+    assert.match(await page(holed, quietDays), /is open:\*\* \d+ events are missing from/);
+  });
+
+  it('says that events could not be understood, also if it finds no incident', async () => {
+    const text = await page(
+      { ...sample, [oldest]: `${sample[oldest]}${eventsOf(sample[oldest]).at(-1)?.slice(0, 70)}` },
+      quietDays,
+    );
+    assert.match(text, /No incident needs attention in the part that was read:/);
+    assert.match(text, /read only in part:\*\* 1 event could not be understood/);
+  });
+
+  it('does not count rules as passed in a period without events', async () => {
+    const minutes = ['--since', '2026-03-21T10:00Z', '--until', '2026-03-21T10:05Z'];
+    assert.match(
+      await page(sample, minutes),
+      /attention:\*\* no HSM logged an event in this period/,
+    );
+  });
+
+  it('accounts for the rules that lack their input or are turned off', async () => {
+    const rules = { 'rules.json': '{"levels":{"key-exported":"off"}}' };
+    const text = await report(sample, [...quietDays, '--rules', 'rules.json'], rules);
+    const untested = text.match(/\| Not tested \|\n/g)?.length;
+    assert.match(
+      text,
+      new RegExp(`; ${untested} more could not be tested and the rules file turns off 1 more`),
+    );
+    for (const id of ['key-gone', 'user-locked', 'log-changed', 'log-deleted', 'kms-material-left'])
+      assert.match(text, new RegExp(`\\| ${id} \\| \\w+ \\| Not tested \\|`));
+    assert.match(text, /\| key-exported \| High \| Turned off \|/);
+    assert.match(text, /\| A key was exported \| Turned off in the rules file\. \|/);
+    assert.match(text, /An admin has no MFA.* \| No list of keys or users was given\. \|/);
+  });
+
+  it('keeps the users of a cluster whose last HSM was deleted', async () => {
+    const marker = eventsOf(sample[deleted]).at(-1) ?? '';
+    const first = eventsOf(keeping((time) => time < Date.parse('2026-03-02T10:00Z'))[oldest]);
+    const ended = marker.replace(/(?<=Sequence No\s+: )\w+/, `0x${first.length.toString(16)}`);
+    assert.match(
+      await page({ [oldest]: first.join('') + ended }),
+      /The cluster’s last HSM had 2 users and 0 persistent keys when it was deleted:/,
+    );
+  });
+
+  it('lists fewer incidents beside a long verdict, to keep room for the signature', async () => {
+    const logs = Object.fromEntries(
+      Object.entries(sample).map(([file, text]) => [
+        file,
+        text.replaceAll('_app', '_application_of_europe'),
+      ]),
+    );
+    const own = await checkpointOf(logs);
+    const listed = async (...words: string[]): Promise<number> =>
+      (await page(logs, words, own)).match(/^\| \*\*\d/gm)?.length ?? 0;
+    assert.ok((await listed('--until', '2027-07-01')) < (await listed()));
+  });
+
+  it('gives a silence no day on which it happened', async () => {
+    const silent = keeping((time, file) => file !== oldest || time < Date.parse('2026-04-08'));
+    assert.match(await page(silent), /:\*\* hsm-a4tzqk7wnme has been silent for/);
+  });
+
+  it('does not count HSMs that it cannot tell apart', async () => {
+    const text = await page({ '-': Object.values(keeping(() => true)).join('') });
+    assert.match(text, /\*\*Completeness\.\*\* \d+ events\n/);
+    assert.match(text, /\*\* an unknown user exports/);
+  });
+});
+
+describe('the first incident on page 1', () => {
+  it('has the date of its main event, even if it began the day before', async () => {
+    const cluster = play((own) => {
+      own.now = BigInt(Date.UTC(2026, 2, 9, 23, 50)) * 1000n;
+      visit(own, 'security_officer', (client) => client.changePassword('payments_app'));
+      own.pass(1200);
+      visit(own, 'payments_app', (client) => client.exportKey(7, 77));
+    });
+    assert.match(await page(logFiles(cluster.hsms)), /exported key 7, after .* \(10 March\)\./);
+  });
+});

@@ -1,0 +1,157 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { gzipSync } from 'node:zlib';
+import type { Endpoint } from '../../../endpoint/server';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
+import { kmsCall } from '../../../fixtures/listings';
+import { schemaFaults } from '../../../fixtures/reportSchema';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
+import { runOnDisk } from '../fakeIo';
+
+const cluster = 'cluster-keystoreab2';
+const logGroup = `/aws/cloudhsm/${cluster}`;
+const hsm = 'hsm-aaaaaaaaaaa';
+/** Within CloudTrail's history. Unix ms. */
+const start = Math.floor(Date.now() / 1000) * 1000 - 86_400_000;
+
+function eventsOf(user: string, from = start): readonly { timestamp: number; message: string }[] {
+  const lines = [
+    `1 a 1.1 LOGIN ${user}`,
+    '100 a 1.1 GENERATE_KEY 7',
+    '200 a 1.1 GENERATE_KEY 8',
+    '300 a 1.1 TOMBSTONE_OBJECT 7',
+  ];
+  const [text = ''] = scriptedTexts(lines, from * 1000).values();
+  return text
+    .trim()
+    .split('\n\n')
+    .map((message) => ({ timestamp: Number(/usecs:(\d+)/.exec(message)?.[1]) / 1000, message }));
+}
+
+const failure = { deletionStatus: 'FAILURE' };
+const calls = [
+  kmsCall('DeleteKey', 3, start + 450_000, 'cluster-otherstore2', failure),
+  kmsCall('DeleteKey', 2, start + 400_000, cluster, failure),
+  kmsCall('CreateKey', 2, start + 200_000, cluster),
+  kmsCall('CreateKey', 1, start + 100_000, cluster),
+];
+
+function assertTold(output: string): void {
+  assert.match(output, /kmsuser deleted key 7 \(inferred to be KMS key 00000001…\)/);
+  assert.match(
+    output,
+    /AWS KMS could not delete the material of KMS key 00000002… \(inferred to be key 8\)/,
+  );
+  assert.doesNotMatch(output, /00000003|disconnect/i);
+}
+
+describe('the audit of a KMS key store', () => {
+  describe('in files', () => {
+    let scratch: TemporaryFolder;
+    let logs: string;
+    const write = (name: string, content: string | Buffer): string => {
+      writeFileSync(path.join(scratch.path, name), content);
+      return path.join(scratch.path, name);
+    };
+
+    before(async () => {
+      scratch = await temporaryFolder('cloudhsm-key-store');
+      mkdirSync((logs = path.join(scratch.path, cluster)));
+      write(
+        `${cluster}/${hsm}.log`,
+        eventsOf('kmsuser')
+          .map(({ message }) => `${message}\n\n`)
+          .join(''),
+      );
+    });
+    after(() => scratch.remove());
+
+    const lookedUp = { Events: calls.map((call) => ({ CloudTrailEvent: JSON.stringify(call) })) };
+    for (const [form, content] of Object.entries({
+      'a delivered file': gzipSync(JSON.stringify({ Records: calls })),
+      'the answer of lookup-events': JSON.stringify(lookedUp, undefined, 4),
+      'JSON lines': calls.map((call) => JSON.stringify(call)).join('\n'),
+    })) {
+      it(`names its keys, and finds material that was left, from ${form}`, async () => {
+        const none = write('none', '{\n    "Events": []\n}\n');
+        const { output, code } = await runOnDisk(['audit', logs, write('trail', content), none]);
+        assertTold(output);
+        assert.equal(code, 0);
+      });
+    }
+
+    it('shows those names in the state', async () => {
+      const trail = write('trail', JSON.stringify(lookedUp));
+      const { output, complaints } = await runOnDisk(['state', logs, trail, '--format=json']);
+      assert.deepEqual(schemaFaults('state', output, 2), []);
+      assert.match(output, /key\/00000002-/);
+      assert.match(complaints, /the log has 2 of the 2 KMS keys/);
+      assert.match(output, /00a",[^}]*"labelInferred": ?true/);
+    });
+
+    it('marks those names as inferred wherever they are shown', async () => {
+      const trail = write('trail', JSON.stringify(lookedUp));
+      for (const command of ['state', 'decode', 'count --by=key', 'life --key=00000002-0000']) {
+        const { output } = await runOnDisk([...command.split(' '), logs, trail]);
+        assert.match(output, /KMS key 00000002… \(inferred\)/, command);
+        assert.doesNotMatch(output, /KMS key \w+…(?! \(inferred\))/, command);
+      }
+    });
+
+    it('asks for the audit logs if there is only CloudTrail', async () => {
+      const { complaints, code } = await runOnDisk([
+        'check',
+        write('trail', JSON.stringify(lookedUp)),
+      ]);
+      assert.match(complaints, /It has CloudTrail events/);
+      assert.equal(code, 1);
+    });
+
+    it('says that a file is cut, and uses the rest', async () => {
+      const cut = write('trail', JSON.stringify({ Records: [...calls, calls[0]] }).slice(0, -50));
+      const { output, complaints } = await runOnDisk(['audit', logs, cut]);
+      assertTold(output);
+      assert.match(complaints, /trail: it is cut off/);
+    });
+  });
+
+  describe('in a log group', () => {
+    let endpoint: Endpoint;
+    const group = useGroupEndpoint(logGroup, (started) => (endpoint = started));
+    beforeEach(() => endpoint.surroundings.trail.push(...calls));
+
+    async function audit(user: string, ...words: readonly string[]) {
+      endpoint.store.seed(logGroup, hsm, eventsOf(user));
+      return group.run(['audit', ...words]);
+    }
+
+    it('asks CloudTrail @slow', async () => assertTold((await audit('kmsuser')).output));
+
+    it('does not ask without a kmsuser @slow', async () => {
+      assert.doesNotMatch((await audit('bob')).output, /KMS/i);
+      assert.doesNotMatch(JSON.stringify(endpoint.requests), /CreateKey/);
+    });
+
+    it('mentions CloudTrail’s 90 days only if the audited period is longer @slow', async () => {
+      endpoint.store.seed(
+        logGroup,
+        'hsm-bbbbbbbbbbb',
+        eventsOf('kmsuser', start - 100 * 86_400_000),
+      );
+      const limit = /kms-material-left: .*only the last 90 days/;
+      assert.match((await audit('kmsuser', '--since', '120d')).output, limit);
+      const { output } = await group.run(['audit', '--since', '30d']);
+      assert.match(output, /AWS KMS could not delete the material/);
+      assert.doesNotMatch(output, limit);
+    });
+
+    it('is not tested if CloudTrail refuses', async () => {
+      endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+      const { output, code } = await audit('kmsuser', '--fail-on', 'high');
+      assert.match(output, /kms-material-left: .*LookupEvents/);
+      assert.equal(code, 0);
+    });
+  });
+});

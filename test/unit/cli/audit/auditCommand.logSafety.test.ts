@@ -1,0 +1,206 @@
+import assert from 'node:assert/strict';
+import type { Endpoint } from '../../../endpoint/server';
+import { schemaFaults } from '../../../fixtures/reportSchema';
+import { clockText } from '../../../fixtures/sample/eventText';
+import { alertFaults, type Sarif } from '../../../fixtures/sarif';
+import { aDay, play, times, visit } from '../../cluster/findings/scenarios/scenario';
+import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
+import type { Content } from '../fakeIo';
+
+const logGroup = '/aws/cloudhsm/cluster-safetytest2';
+const rules = /retention|deletion-protection|created-late|log-deleted/;
+
+describe('the safety of an audited log group', () => {
+  let endpoint: Endpoint;
+  const cluster = play((one) => visit(one, 'payments_app'));
+  const [first] = cluster.hsms;
+  const { seed, run } = useGroupEndpoint(logGroup, (started) => (endpoint = started));
+  beforeEach(() => seed(...cluster.hsms));
+
+  const call = (eventName: string, parameters: object, more?: object): void => {
+    const { trail } = endpoint.surroundings;
+    trail.push({
+      eventID: `id-${trail.length}`,
+      eventName,
+      eventSource: 'logs.amazonaws.com',
+      eventTime: new Date(Date.now() - (trail.length + 1) * 60_000).toISOString(),
+      userIdentity: { userName: 'mallory' },
+      sourceIPAddress: '192.0.2.1',
+      requestParameters: { logGroupName: logGroup, ...parameters },
+      ...more,
+    });
+  };
+  const audit = (words: readonly string[], files: Record<string, Content> = {}) =>
+    run(['audit', ...words], files);
+  async function judged(...words: readonly string[]) {
+    const { code, output } = await audit(['--format', 'json', '--fail-on', 'medium', ...words]);
+    assert.deepEqual(schemaFaults('audit', output), []);
+    const report = JSON.parse(output) as Record<
+      'findings' | 'notTested',
+      readonly Record<'rule' | 'level' | 'sentence' | 'reason', string>[]
+    >;
+    const [findings, notTested] = [report.findings, report.notTested].map((rows) =>
+      rows.filter(({ rule }) => rules.test(rule)),
+    );
+    return {
+      code,
+      findings: findings!.map(({ level, sentence }) => `${level}: ${sentence}`).sort(),
+      notTested: notTested!.map(({ rule, reason }) => `${rule}: ${reason}`),
+    };
+  }
+
+  it('has no finding if it is protected, whatever happens to other log groups @slow', async () => {
+    const group = endpoint.store.group(logGroup);
+    Object.assign(group, { retentionInDays: 365, deletionProtectionEnabled: true });
+    call('DeleteLogGroup', { logGroupName: `${logGroup}-old` });
+    const { code, findings } = await judged();
+    assert.deepEqual([code, findings], [0, []]);
+  });
+
+  it('is put in doubt by a denied deletion, which names the log group only in its message @slow', async () => {
+    const errorMessage = `Not authorized on resource: arn:aws:logs:eu-west-3:1:log-group:${logGroup}:log-stream: because`;
+    call(
+      'DeleteLogGroup',
+      {},
+      { requestParameters: null, errorCode: 'AccessDenied', errorMessage },
+    );
+    assert.match(
+      (await judged()).findings.join('\n'),
+      /^medium: mallory tried to delete the log group/m,
+    );
+  });
+
+  it('is tested for deletions only in the 90 days that CloudTrail shows @slow', async () => {
+    const { notTested } = await judged();
+    assert.deepEqual(
+      notTested.map((line) => line.replace(/: .*only the last 90 days\. Calls before 20.*/, '')),
+      ['log-deleted', 'retention-changed'],
+    );
+    const usecs = BigInt(Date.now()) * 1000n;
+    const last = first!.events.at(-1)!;
+    const text = last.text.replace(/Time: .*/, `Time: ${clockText(usecs)}, usecs:${usecs}`);
+    seed({ name: 'hsm-zzzzzzzzzzz', events: [{ ...last, usecs, text }] });
+    assert.deepEqual((await judged('--since', '80d')).notTested, []);
+  });
+
+  it('is put in doubt by the account’s retention policies that may apply to it @slow', async () => {
+    Object.assign(endpoint.store.group(logGroup), {
+      retentionInDays: 30,
+      retentionPolicyName: 'all',
+      deletionProtectionEnabled: true,
+    });
+    const policy = (
+      policyName: string,
+      days?: number | string,
+      more?: object,
+      enforcementMode = 'RETROACTIVE',
+    ): void =>
+      call(days === undefined ? 'DeleteAccountPolicy' : 'PutAccountPolicy', {
+        logGroupName: undefined,
+        policyName,
+        policyType: 'RETENTION_POLICY',
+        policyDocument: days && JSON.stringify({ retentionInDays: days, enforcementMode }),
+        ...more,
+      });
+    // Newest first.
+    policy('all', 30);
+    policy('all', 60, { dryRun: true });
+    policy('masks', 30, { policyType: 'DATA_PROTECTION_POLICY' });
+    policy('later', 30, {}, 'NEW_ONLY');
+    policy('lambda');
+    policy('lambda', 30, { selectionCriteria: 'LogGroupNamePrefix IN ["/aws/lambda"]' });
+    policy('hsm');
+    policy('hsm', 'NEVER_EXPIRE', { selectionCriteria: 'LogGroupNamePrefix = "/aws/cloudhsm"' });
+    call('DeleteRetentionPolicy', {});
+    const { code, findings } = await judged();
+    assert.deepEqual(
+      findings.map((line) => line.replace(/ \(.*/, '')),
+      [
+        'low: The log group keeps events for only 30 days, because the account policy all overrides its own setting.',
+        'low: mallory set the account’s retention policy hsm to never expire',
+        'low: mallory set the log group’s own retention, now overridden by an account policy, to never expire',
+        'medium: mallory deleted the account’s retention policy hsm',
+        'medium: mallory set the account’s retention policy all to 30 days',
+      ],
+    );
+    assert.equal(code, 1);
+  });
+
+  it('fails an audit if it keeps events for less than a month, whatever CloudTrail shows', async () => {
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    Object.assign(endpoint.store.group(logGroup), { retentionInDays: 1 });
+    const { code, findings } = await judged();
+    assert.equal(code, 1);
+    assert.ok(
+      findings.includes('medium: The log group keeps events for only 1 day.'),
+      findings.join(),
+    );
+  });
+
+  it('is put in doubt by its settings, a stream written again, and calls in CloudTrail @slow', async () => {
+    const group = endpoint.store.group(logGroup);
+    group.retentionInDays = 30;
+    endpoint.store.deleteStream(logGroup, first!.name);
+    endpoint.store.createStream(
+      group,
+      first!.name,
+      Number(first!.events[0]!.usecs / 1000n) + 3 * aDay * 1000,
+    );
+    seed(first!);
+    call('DeleteLogStream', { logStreamName: 'hsm-\u001b[2J' });
+    call('DeleteLogGroup', {}, { errorCode: 'AccessDenied' });
+    call('PutRetentionPolicy', { retentionInDays: 1 });
+    call('DeleteRetentionPolicy', {});
+    const { code, findings } = await judged();
+    assert.deepEqual(findings, [
+      'high: mallory deleted the log stream "hsm-\\u001b[2J" (DeleteLogStream from 192.0.2.1).',
+      'low: The log group has no deletion protection.',
+      'low: The log group keeps events for only 30 days.',
+      'low: mallory set the log group’s retention to never expire (DeleteRetentionPolicy from 192.0.2.1).',
+      'medium: The log stream hsm-aaaaaaaaaaa was created 3 days after its first event, which is from 2026-03-02 07:59:59.',
+      'medium: mallory set the log group’s retention to 1 day (PutRetentionPolicy from 192.0.2.1).',
+      'medium: mallory tried to delete the log group (DeleteLogGroup from 192.0.2.1: AccessDenied).',
+    ]);
+    assert.equal(code, 1);
+  });
+
+  it('fails a nightly gate once, although the log grows @slow', async () => {
+    call('DeleteLogStream', { logStreamName: 'hsm-gone' });
+    const gate = ['--format', 'sarif', '--fail-on', 'low'];
+    const last = (await audit(gate)).output;
+    assert.match(last, /deleted the log stream hsm-gone/);
+    assert.deepEqual(alertFaults(JSON.parse(last) as Sarif), []);
+    const known = first!.events.length;
+    cluster.pass(3600);
+    cluster.backUp(first!);
+    seed({ name: first!.name, events: first!.events.slice(known) });
+    assert.equal((await audit([...gate, '--baseline', 'last'], { last })).code, 0);
+  });
+
+  it('is not tested where a permission is missing, which fails no gate', async () => {
+    for (const operation of ['DescribeLogGroups', 'LookupEvents'])
+      endpoint.faults.add({ kind: 'accessDenied' }, { operation });
+    const { code, findings, notTested } = await judged();
+    assert.deepEqual([code, findings], [0, []]);
+    assert.deepEqual(
+      notTested.map((line) => line.replace(/ .*(logs:\w+|cloudtrail:\w+).*/, ' $1')),
+      [
+        'short-retention: logs:DescribeLogGroups',
+        'no-deletion-protection: logs:DescribeLogGroups',
+        'log-deleted: cloudtrail:LookupEvents',
+        'retention-changed: cloudtrail:LookupEvents',
+      ],
+    );
+  });
+
+  it('says how far back it has read a busy history, and keeps what it found @slow', async () => {
+    call('DeleteLogStream', { logStreamName: 'hsm-gone' });
+    times(500, () => call('DeleteLogStream', { logGroupName: '/aws/lambda/busy' }));
+    const { findings, notTested } = await judged();
+    assert.match(findings[0]!, /^high: mallory deleted the log stream hsm-gone/);
+    assert.match(
+      notTested[0] ?? '',
+      /^log-deleted: .*too many DeleteLogStream calls.* before 20[^\n]*$/,
+    );
+  });
+});

@@ -1,0 +1,104 @@
+import assert from 'node:assert/strict';
+import type { Endpoint } from '../../../endpoint/server';
+import { alertFaults, type Sarif } from '../../../fixtures/sarif';
+import { useShortBackoff } from '../../../fixtures/shortBackoff';
+import { aDay, times } from '../../cluster/findings/scenarios/scenario';
+import { arnOf, call, deletedBackup, other, own, ram, read, start, steady } from '../trailCalls';
+import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
+
+describe('CloudHSM’s own calls for a log group @slow', () => {
+  let endpoint: Endpoint;
+  const logGroup = `/aws/cloudhsm/${own}`;
+  const today = (Date.now() - start) / (aDay * 1000);
+
+  const group = useGroupEndpoint(logGroup, (started) => (endpoint = started));
+  beforeEach(() => group.seed(...steady.hsms));
+
+  const asked = (...words: readonly string[]) => group.run(['audit', ...words]);
+
+  it('are found behind a monitor’s calls, and not tested before CloudTrail’s 90 days', async () => {
+    const share = { resourceArns: [arnOf('backup-x')], principals: ['444455556666'] };
+    endpoint.surroundings.trail.push(
+      ...times(520, (at) => call(today - 1 - at / 1e3, 'DescribeClusters', null)),
+      ...[deletedBackup(today - 5, 'backup-x'), deletedBackup(today - 0.5, 'backup-y')],
+      deletedBackup(today - 4, 'backup-z', other),
+      call(today - 6, 'CreateResourceShare', share, {}, ram),
+    );
+    const { findings, untested } = read((await asked('--format', 'json')).output);
+    assert.deepEqual(findings, [
+      'high: mallory shared backup-x with 444455556666 (CreateResourceShare from 192.0.2.1).',
+      'medium: mallory deleted backup-x (DeleteBackup from 192.0.2.1).',
+      'medium: mallory deleted backup-y (DeleteBackup from 192.0.2.1).',
+    ]);
+    assert.match(untested[0]!.reason, /only the last 90 days/);
+  });
+
+  it('keep one incident for a daily share whose oldest call expires', async () => {
+    const { trail } = endpoint.surroundings;
+    const shared = (day: number) =>
+      call(today - 89.5 + day, 'PutResourcePolicy', { resourceArn: arnOf(`backup-${day}`) });
+    trail.push(...times(12, shared));
+    const idOf = async () => /Incident: +(backup-shared-\w+)/.exec((await asked()).output)?.[1];
+    const id = await idOf();
+    trail.shift();
+    assert.deepEqual([typeof id, await idOf()], ['string', id]);
+  });
+
+  describe('while CloudTrail fails', () => {
+    useShortBackoff();
+    const scope = { operation: 'LookupEvents' };
+    beforeEach(() => endpoint.surroundings.trail.push(deletedBackup(today - 5, 'backup-x')));
+
+    it('are found if it recovers', async () => {
+      endpoint.faults.add({ kind: 'throttling' }, { ...scope, after: 2, next: 13 });
+      const { output, complaints } = await asked('--fail-on', 'medium');
+      assert.match(output, /mallory deleted backup-x/);
+      assert.equal(complaints, '');
+    });
+
+    it('stay in the baseline until they are reviewed, and are not new afterwards', async () => {
+      const night = async (last: string, rules = '{}') => {
+        const words = ['audit', '--format', 'sarif', '--baseline', 'last', '--rules', 'rules'];
+        const { output } = await group.run(words, { last, rules });
+        const log = JSON.parse(output) as Sarif;
+        assert.deepEqual(alertFaults(log), []);
+        const own = log.runs[0]!.results.filter(({ ruleId }) => ruleId === 'backup-deleted');
+        return { output, states: own.map(({ baselineState }) => baselineState) };
+      };
+      const first = (await asked('--format', 'sarif')).output;
+      const end = endpoint.faults.add({ kind: 'serviceUnavailable' }, scope);
+      const during = await night(first);
+      const incident = /backup-deleted-\w+/.exec(first)?.[0];
+      const reviews = JSON.stringify({
+        reviews: [{ incident, reason: 'Planned', through: new Date() }],
+      });
+      const reviewed = await night(first, reviews);
+      end();
+      const after = await night(during.output);
+      assert.deepEqual(
+        [during.states, reviewed.states, after.states],
+        [['unchanged'], [], ['unchanged']],
+      );
+    });
+
+    for (const kind of ['throttling', 'serviceUnavailable'] as const)
+      it(`make --fail-on exit with 2 for ${kind}, unless a finding gives 1`, async () => {
+        endpoint.faults.add({ kind }, scope);
+        const { code, complaints } = await asked('--fail-on', 'critical');
+        assert.equal(code, 2);
+        assert.match(complaints, /the rules that need CloudTrail were not tested/);
+        assert.equal((await asked('--fail-on', 'informational')).code, 1);
+        assert.equal((await asked()).code, 0);
+      });
+  });
+
+  it('are not tested without the permission', async () => {
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    const { untested } = read((await asked('--format', 'json')).output);
+    assert.equal(
+      untested.filter(({ reason }) => reason.includes('cloudtrail:LookupEvents')).length,
+      8,
+    );
+    assert.equal((await asked('--fail-on', 'critical')).code, 0);
+  });
+});

@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict';
+import { clusterStory } from '../../../fixtures/cluster/clusterStory';
+import { type Content, runCommand } from '../fakeIo';
+
+const { hsms } = clusterStory();
+const logs: Readonly<Record<string, string>> = Object.fromEntries(
+  hsms.map(({ name, events }) => [`${name}.log`, events.map(({ text }) => `${text}\n\n`).join('')]),
+);
+const names = Object.keys(logs);
+const [first = ''] = names;
+const renamed = {
+  ...logs,
+  [first]: logs[first]!.replace(': security_officer', ': security_offices'),
+};
+
+describe('audit --checkpoint', () => {
+  let checkpoint = '';
+  before(async () => {
+    checkpoint = (await runCommand(['checkpoint', ...names], logs)).output;
+  });
+  const audit = (files: Readonly<Record<string, Content>>, ...words: string[]) =>
+    runCommand(['audit', '--checkpoint', 'kept.json', ...words, ...names], {
+      'kept.json': checkpoint,
+      ...files,
+    });
+
+  it('passes an unchanged log, and says what that proves', async () => {
+    for (const format of ['text', 'sarif']) {
+      const { code, output } = await audit(logs, '--format', format, '--fail-on', 'critical');
+      assert.equal(code, 0);
+      assert.match(output, /Verified: [\d,]+ events are unchanged .* if somebody else keeps that/);
+    }
+  });
+
+  it('fails on a renamed user with or without a gate, until that change is reviewed @slow', async () => {
+    const { code, output } = await audit(renamed);
+    assert.equal(code, 1);
+    assert.match(
+      output,
+      /\ncritical: The log has changed since the checkpoint of .*\[log-changed\]/,
+    );
+    assert.equal((await audit(renamed, '--fail-on', 'critical', '--where', 'user:nobody')).code, 1);
+    const rules = { 'rules.json': `{"reviews":[${/\{"incident".*\}/.exec(output)?.[0]}]}` };
+    const reviewed = async (files: object): Promise<number> =>
+      (await audit({ ...files, ...rules }, '--rules', 'rules.json', '--fail-on', 'critical')).code;
+    assert.equal(await reviewed(renamed), 0);
+    const cut = renamed[first]!.slice(0, renamed[first]!.lastIndexOf('Time:'));
+    assert.equal(await reviewed({ ...renamed, [first]: cut }), 1);
+  });
+
+  it('verifies what comes through a pipe', async () => {
+    const own = (await runCommand(['checkpoint', first], logs)).output;
+    const words = ['audit', '--checkpoint', 'kept.json', '--stream', hsms[0]!.name, '-'];
+    const codeOf = async (text = ''): Promise<number> =>
+      (await runCommand(words, { 'kept.json': own, '-': text })).code;
+    assert.deepEqual([await codeOf(logs[first]), await codeOf(renamed[first])], [0, 1]);
+  });
+
+  it('never passes what it cannot compare, even if the rule is off', async () => {
+    const decoded = (await runCommand(['decode', '--format', 'csv', first], logs)).output;
+    const off = { 'rules.json': '{"levels":{"log-changed":"off"}}' };
+    const { code, complaints } = await audit(
+      { ...logs, [first]: decoded, ...off },
+      '--rules',
+      'rules.json',
+    );
+    assert.equal(code, 2);
+    assert.match(complaints, /the log could not be verified\. .*split into fields/);
+    const broken = await audit({ ...logs, 'kept.json': checkpoint.slice(0, 300) });
+    assert.deepEqual([broken.code, broken.output], [2, '']);
+  });
+});

@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { tellStory } from '../../../fixtures/sample/story';
+import { runCommand } from '../fakeIo';
+
+describe('the three groups of an audit @slow', () => {
+  async function audit(words: readonly string[], others = {}): Promise<string> {
+    const logs = Object.fromEntries(
+      tellStory(1).map(({ name, events }) => [
+        `${name}.log`,
+        events.map(({ message }) => `${message}\n\n`).join(''),
+      ]),
+    );
+    const all = ['audit', ...words, ...Object.keys(logs)];
+    return (await runCommand(all, { ...logs, ...others })).output;
+  }
+
+  it('lists each incident under the group that JSON gives it', async () => {
+    const { incidents } = JSON.parse(await audit(['--format', 'json'])) as {
+      incidents: { group: string; headline: string }[];
+    };
+    const titles = {
+      now: 'Happening now',
+      attention: 'Needs attention',
+      confirm: 'Changes to confirm',
+    };
+    const [text, report] = [await audit([]), await audit(['--format', 'md'])];
+    const sections = text.split(/^(?=[A-Z][a-z ]+ \(\d+\)$)/m).slice(1);
+    for (const [at, [group, title]] of Object.entries(titles).entries()) {
+      const own = incidents.filter((one) => one.group === group).map(({ headline }) => headline);
+      assert.equal(sections[at]?.split('\n')[0], `${title} (${own.length})`);
+      assert.deepEqual(sections[at].match(/(?<=^\w[\w, ]+: ).*(?= \[)/gm), own);
+      assert.ok(report.includes(`### ${title} (${own.length})`), title);
+      assert.equal(report.split(` · ${title} · `).length - 1, own.length);
+    }
+  });
+
+  it('says that nothing is failing, and as of when', async () => {
+    const march = ['--period', '2026-03'];
+    assert.match(
+      await audit(march),
+      /^Happening now\n {2}Nothing is failing at the end of the period, 2026-03-31 23:59:59\.$/m,
+    );
+    assert.match(await audit([...march, '--format', 'md']), /Nothing is failing .*, 31 Mar 23/);
+  });
+
+  it('does not say so if results cannot be read', async () => {
+    const text = tellStory(1)[0]!
+      .events.slice(0, 100)
+      .map(({ message }) => `${message}\n\n`)
+      .join('');
+    const { output } = await runCommand(['audit', 'a.log'], {
+      'a.log': text.replace(/^Response.*\n/gm, ''),
+    });
+    assert.match(output, /^Happening now\n {2}Unknown, because results/m);
+  });
+
+  it('names a failure that a baseline or a search hides', async () => {
+    const baseline = { 'old.sarif': await audit(['--format', 'sarif']) };
+    for (const words of [
+      ['--baseline', 'old.sarif'],
+      ['--where', 'key:262155'],
+    ])
+      assert.match(
+        await audit(words, baseline),
+        /^Happening now\n {2}Not listed, but unresolved at the end of the audit log, .*: payments_app /m,
+      );
+  });
+});

@@ -1,0 +1,234 @@
+import assert from 'node:assert/strict';
+import { clusterStory, logFiles } from '../../../fixtures/cluster/clusterStory';
+import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { alertFaults, type Sarif, type SarifResult } from '../../../fixtures/sarif';
+import {
+  aDay,
+  daily,
+  exportKeys,
+  guess,
+  play,
+  times,
+  visit,
+} from '../../cluster/findings/scenarios/scenario';
+import { type Content, type Outcome, runCommand } from '../fakeIo';
+
+type Files = Record<string, Content>;
+
+function filesOf({ hsms }: SimulatedCluster): Files {
+  return logFiles(hsms, 'logs/');
+}
+
+const audit = (files: Files, ...words: readonly string[]): Promise<Outcome> =>
+  runCommand(['audit', 'logs', ...words], files);
+
+async function sarif(files: Files, ...words: readonly string[]): Promise<Sarif['runs'][number]> {
+  const log = JSON.parse((await audit(files, '--format', 'sarif', ...words)).output) as Sarif;
+  assert.deepEqual(alertFaults(log), []);
+  return log.runs[0]!;
+}
+
+const hashOf = ({ partialFingerprints }: SarifResult): string | undefined =>
+  partialFingerprints?.primaryLocationLineHash;
+
+describe('an audit as SARIF', () => {
+  let files: Files;
+  before(() => void (files = filesOf(clusterStory())));
+
+  it('puts each finding at its event, also for a rule without any text of its own @slow', async () => {
+    const rule = { id: 'logins', level: 'low', title: 'A login', table: 'logins', where: {} };
+    const input = { ...files, rules: JSON.stringify({ rules: [rule] }) };
+    const { results } = await sarif(input, '--rules', 'rules');
+    assert.ok(results.some(({ ruleId }) => ruleId === 'logins'));
+    for (const { locations } of results) {
+      const { artifactLocation, region } = locations[0]!.physicalLocation;
+      const lines = String(files[artifactLocation.uri]).split('\n');
+      assert.match(lines[region!.startLine! - 1]!, /^Time/);
+      assert.equal(lines[region!.endLine!], '');
+    }
+  });
+
+  it('has no result for what is excepted or reviewed, and says why @slow', async () => {
+    const { results } = await sarif(files);
+    const of = (rule: string): SarifResult => results.find(({ ruleId }) => ruleId === rule)!;
+    const [, incident] = /Incident (\S+):/.exec(of('login-after-failures').message.text)!;
+    const exceptions = [{ rule: 'user-changed', reason: 'Onboarding', until: '2026-12-31' }];
+    const reviews = [{ incident, findings: 99, reason: 'Ticket 4711' }];
+    for (const [rule, rules, notice] of [
+      [
+        'user-changed',
+        { exceptions },
+        /Known exceptions to user-changed: \d+\. Reason: Onboarding/,
+      ],
+      ['login-after-failures', { reviews }, /Reviewed: incident [^"]*Reason: Ticket 4711/],
+    ] as const) {
+      const run = await sarif({ ...files, rules: JSON.stringify(rules) }, '--rules', 'rules');
+      assert.ok(!run.results.map(hashOf).includes(hashOf(of(rule))), rule);
+      assert.match(JSON.stringify(run.invocations), notice);
+    }
+  });
+
+  it('ranks each rule for code scanning by the highest of its results', async () => {
+    const logs = filesOf(play((cluster) => guess(cluster, 'signing_app', 6)));
+    const rules = JSON.stringify({ levels: { 'refused-logins': 'critical' } });
+    const { tool } = await sarif({ ...logs, rules }, '--rules', 'rules');
+    const scoreOf = (rule: string) =>
+      tool.driver.rules.find(({ id }) => id === rule)?.properties?.['security-severity'];
+    assert.equal(scoreOf('refused-logins'), '9.5');
+    // The admins of the first day are a low finding of a medium rule. Nothing is exported.
+    assert.deepEqual([scoreOf('admin-changed'), scoreOf('key-exported')], ['3.0', '8.0']);
+  });
+
+  it('doubles the braces in a name, which would be a placeholder', async () => {
+    const { results } = await sarif(filesOf(play((cluster) => guess(cluster, 'tenant-{0}', 6))));
+    assert.match(results[0]?.message.text ?? '', /^"tenant-\{\{0\}\}" was refused/);
+  });
+
+  it('keeps a fingerprint as the log grows, in another period and from a pipe', async () => {
+    const cluster = play((one) => guess(one, 'signing_app', 6));
+    const refusals = async (logs: Files, ...words: readonly string[]) =>
+      (await sarif(logs, ...words)).results
+        .filter(({ ruleId }) => ruleId === 'refused-logins')
+        .map(hashOf);
+    const first = await refusals(filesOf(cluster));
+    assert.equal(first.length, 1);
+    const since = new Date(Number(cluster.now / 1000n)).toISOString();
+    guess(cluster, 'signing_app', 6);
+    const grown = filesOf(cluster);
+    assert.deepEqual(await refusals(grown), first);
+    assert.deepEqual(await refusals(grown, '--since', since), first);
+    const piped = await runCommand(['audit', '-', '--format', 'sarif'], {
+      '-': Object.values(grown)[0]!,
+    });
+    const log = JSON.parse(piped.output) as Sarif;
+    assert.deepEqual(alertFaults(log), []);
+    assert.ok(log.runs[0]!.results.some((one) => hashOf(one) === first[0]));
+  });
+});
+
+describe('an audit with a baseline', () => {
+  const renamed = (files: Files, from: RegExp, to: string): Files =>
+    Object.fromEntries(Object.entries(files).map(([name, text]) => [name.replace(from, to), text]));
+  const oneExport = (cluster: SimulatedCluster): void => exportKeys(cluster, [7], 77);
+
+  it('fails for a further key that leaves within the hour, and names it', async () => {
+    const cluster = play(oneExport);
+    const last = (await audit(filesOf(cluster), '--format', 'sarif')).output;
+    const next = (key: number): Promise<Outcome> => {
+      cluster.pass(25 * 60);
+      exportKeys(cluster, [key], 77);
+      return audit({ ...filesOf(cluster), last }, '--baseline', 'last', '--fail-on', 'high');
+    };
+    assert.equal((await next(7)).code, 0);
+    const { code, output } = await next(8);
+    assert.equal(code, 1);
+    assert.match(output, /^New since the baseline, in 2026\S+: key 8\.$/m);
+  });
+
+  it('says that a reported incident is gone once its work has become routine', async () => {
+    const cluster = play(oneExport);
+    const last = (await audit(filesOf(cluster), '--format', 'sarif')).output;
+    daily(cluster, 10, () => oneExport(cluster));
+    const { output } = await audit({ ...filesOf(cluster), last }, '--baseline', 'last');
+    assert.match(output, /^Reported earlier, and no longer an incident: 2026/m);
+  });
+
+  it('refuses the baseline of another cluster', async () => {
+    const of = (id: string): Files =>
+      renamed(filesOf(play(oneExport)), /\//, `/cluster-${id.repeat(11)}/`);
+    const last = (await audit(of('a'), '--format', 'sarif')).output;
+    assert.equal((await audit({ ...of('a'), last }, '--baseline', 'last')).code, 0);
+    const { code, complaints } = await audit({ ...of('b'), last }, '--baseline', 'last');
+    assert.equal(code, 2);
+    assert.match(complaints, /last: it is the baseline of another cluster, cluster-a+, and/);
+  });
+
+  it('hides nothing behind an old baseline that cannot be tied to the logs', async () => {
+    const where = { role: 'crypto user' };
+    const rule = { id: 'has-user', level: 'critical', title: 'A user', table: 'users', where };
+    const files = { ...filesOf(play(() => undefined)), rules: JSON.stringify({ rules: [rule] }) };
+    const run = await sarif(files, '--rules', 'rules');
+    const results = run.results.filter(({ ruleId }) => ruleId === rule.id);
+    const last = JSON.stringify({ runs: [{ ...run, results, properties: undefined }] });
+    const words = ['--rules', 'rules', '--baseline', 'last', '--fail-on', 'critical'];
+    const against = (text: string): Promise<Outcome> => audit({ ...files, last: text }, ...words);
+    assert.equal((await against(last)).code, 0);
+    const { code, output } = await against(last.replaceAll('"hsm-', '"hsm-z'));
+    assert.equal(code, 1);
+    assert.match(output, /Nothing shows that the baseline is of the same cluster/);
+  });
+
+  it('says that a baseline without fingerprints is too old', async () => {
+    const last = (await audit(filesOf(play(oneExport)), '--format', 'sarif')).output;
+    const old = last.replaceAll('partialFingerprints', 'none');
+    const { code, complaints } = await audit({ last: old }, '--baseline', 'last');
+    assert.equal(code, 2);
+    assert.match(complaints, /last: it is from an older version/);
+  });
+
+  /** Returns a function that audits against its last answer, and says whether that failed. */
+  function nights(cluster: SimulatedCluster): () => Promise<number> {
+    let baseline: string | undefined;
+    return async () => {
+      const earlier = baseline === undefined ? [] : ['--baseline', 'last'];
+      const files = { ...filesOf(cluster), last: baseline ?? '' };
+      const outcome = await audit(files, '--format', 'sarif', '--fail-on', 'medium', ...earlier);
+      baseline = outcome.output;
+      return outcome.code;
+    };
+  }
+
+  it('does not fail again while refusals go on, but when they double or come back', async () => {
+    const cluster = play(() => undefined);
+    const night = nights(cluster);
+    const codes = [await night()];
+    for (const [pause, count] of [
+      [0, 6],
+      [60, 5],
+      [60, 11],
+      [aDay, 6],
+    ] as const) {
+      cluster.pass(pause);
+      guess(cluster, 'signing_app', count);
+      codes.push(await night());
+    }
+    assert.deepEqual([...codes.slice(1), await night()], [1, 0, 1, 1, 0]);
+  });
+
+  it('fails when refusals have doubled over several nights', async () => {
+    const cluster = play((one) => guess(one, 'signing_app', 6));
+    const night = nights(cluster);
+    const codes = [await night()];
+    for (const count of [4, 4, 4]) {
+      guess(cluster, 'signing_app', count);
+      codes.push(await night());
+    }
+    assert.deepEqual(codes.slice(1), [0, 1, 0]);
+  });
+
+  it('fails for a further occasion that joins a reported finding', async () => {
+    const cluster = play(() => undefined);
+    const night = nights(cluster);
+    for (const key of times(8, (index) => 7 + index)) {
+      visit(cluster, 'signing_app', (client) => client.exportKey(key, 77));
+      cluster.pass(aDay / 4);
+      assert.equal(await night(), 1, `key ${key}`);
+    }
+    assert.equal(await night(), 0);
+  });
+
+  it('says in the text how much it leaves out', async () => {
+    const files = filesOf(clusterStory());
+    const last = (await audit(files, '--format', 'sarif')).output;
+    const { output } = await audit({ ...files, last }, '--baseline', 'last');
+    assert.match(output, /the baseline has already reported[^\n]*: \d+\.\n\nNo new incidents\./);
+  });
+
+  it('refuses a file that is none, before it reads the logs', async () => {
+    for (const last of ['', '{"runs":[]}', '{"runs":[{"tool":{"driver":{}},"results":[]}]}']) {
+      const { code, complaints } = await audit({ last }, '--baseline', 'last');
+      assert.equal(code, 2);
+      assert.match(complaints, /^cloudhsm-logs: last: it is not a baseline\.[^\n]*\n$/);
+    }
+  });
+});

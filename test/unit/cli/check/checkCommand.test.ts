@@ -1,0 +1,405 @@
+import assert from 'node:assert/strict';
+import { readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { symlink, writeFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import { gzipSync } from 'node:zlib';
+import fc from 'fast-check';
+import { checks } from '../../../../src/cluster/check/checks';
+import type { Io } from '../../../../src/cli/io';
+import { version } from '../../../../src/cli/version';
+import { openRawFile } from '../../../../src/sources/files/indexedFile';
+import { auditLogText } from '../../../bench/fixtures/auditLog';
+import { alertFaults, sarifFaults, type Sarif } from '../../../fixtures/sarif';
+import { streamLogs } from '../../../fixtures/streamLogs';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { runCommand, runOnDisk, systemError } from '../fakeIo';
+import { skipOnWindows } from '../../../host/skips';
+
+const event = (sequence: number, opcode = 'CN_LOGIN (0xd)') =>
+  `Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x${sequence.toString(16)}\nReboot counter : 0x1\nCommand Type(hex) : CN_MGMT_CMD (0x0)\nOpcode : ${opcode}\nSession Handle : 0x1\nResponse : 0:HSM Return: SUCCESS\nLog type : MINIMAL_LOG_ENTRY (0)\n\n`;
+
+const sarif = async (files: Readonly<Record<string, string>>): Promise<Sarif> => {
+  const words = ['check', '--format', 'sarif', ...Object.keys(files)];
+  return JSON.parse((await runCommand(words, files)).output) as Sarif;
+};
+
+describe('the findings of a check as SARIF', () => {
+  it('fit the schema of SARIF 2.1.0, for logs with events left out, doubled and moved @slow', async () => {
+    await fc.assert(
+      fc.asyncProperty(
+        streamLogs,
+        fc.array(fc.tuple(fc.constantFrom('drop', 'double', 'move', 'cut'), fc.nat()), {
+          minLength: 1,
+          maxLength: 5,
+        }),
+        async ({ events, write }, changes) => {
+          const texts = events.map((one) => `${write(one)}\n\n`);
+          for (const [change, where] of changes) {
+            const at = where % texts.length;
+            const [text = ''] = texts.splice(at, 1);
+            if (change === 'double') texts.splice(at, 0, text, text);
+            if (change === 'move') texts.push(text);
+            if (change === 'cut') texts.splice(at, 0, `${text.slice(0, text.length / 2)}\n`);
+          }
+          assert.deepEqual(alertFaults(await sarif({ 'logs/a b#1%.log': texts.join('') })), []);
+        },
+      ),
+      { numRuns: 40 },
+    );
+  });
+
+  it('fit it without any', async () => {
+    const log = await sarif({ 'a.log': event(0) + event(1) });
+    assert.deepEqual(log.runs[0]?.results, []);
+    assert.deepEqual(sarifFaults(log), []);
+  });
+
+  it('name the rule, the file and the bytes of the event', async () => {
+    const text = event(0) + event(1) + event(5) + event(6, 'CN_LOGIN (0xe)');
+    const log = await sarif({ 'logs/a b#1.log': text });
+    const [run] = log.runs;
+    const results = run?.results ?? [];
+    assert.deepEqual(
+      results.map(({ ruleId, level }) => [ruleId, level]),
+      [
+        ['sequence-gap', 'warning'],
+        ['opcode-mismatch', 'warning'],
+      ],
+    );
+    for (const { ruleId, ruleIndex, locations } of results) {
+      assert.equal(run?.tool.driver.rules[ruleIndex]?.id, ruleId);
+      assert.equal(locations[0]?.physicalLocation.artifactLocation.uri, 'logs/a%20b%231.log');
+    }
+    const {
+      byteOffset = 0,
+      byteLength = 0,
+      startLine,
+    } = results[0]?.locations[0]?.physicalLocation.region ?? {};
+    assert.equal(text.slice(byteOffset, byteOffset + byteLength), event(5).trimEnd());
+    assert.equal(startLine, 19);
+  });
+
+  it('name the bytes of an event on standard input too', async () => {
+    const text = event(0) + event(5);
+    const { results } = (await sarif({ '-': text })).runs[0]!;
+    const { byteOffset = 0, byteLength = 0 } = results[0]!.locations[0]!.physicalLocation.region!;
+    assert.equal(text.slice(byteOffset, byteOffset + byteLength), event(5).trimEnd());
+  });
+
+  it('give the same text by lines and columns as by bytes, in any form', async () => {
+    const records = [0, 5, 9].map((number) => ({
+      note: 'é😀',
+      timestamp: 1,
+      message: event(number),
+    }));
+    const forms = {
+      'raw.log': `\ufeff${event(3)}${event(5)}`.replaceAll('\n', '\r\n'),
+      'line.json': JSON.stringify({ events: records }),
+      'indented.json': JSON.stringify({ events: records }, undefined, 2),
+    };
+    for (const [file, text] of Object.entries(forms)) {
+      const words = ['check', '--format', 'sarif', file];
+      const { output } = await runCommand(words, { [file]: text }, { chunkBytes: 7 });
+      const { results } = (JSON.parse(output) as Sarif).runs[0]!;
+      assert.equal(results.length, 2, file);
+      const lines = text.replace('\ufeff', '').split('\n');
+      for (const { locations } of results) {
+        const { region } = locations[0]!.physicalLocation;
+        const { startLine, startColumn, endLine, endColumn, byteOffset, byteLength } = region!;
+        const own = lines.slice(startLine! - 1, endLine);
+        const byLines = own.with(-1, own.at(-1)!.slice(0, endColumn! - 1)).join('\n');
+        const byBytes = Buffer.from(text).toString('utf8', byteOffset, byteOffset! + byteLength!);
+        assert.equal(byLines.slice(startColumn! - 1), byBytes, file);
+      }
+    }
+  });
+
+  it('name the version of the command that found them', async () => {
+    const log = await sarif({ 'a.log': event(0) });
+    assert.equal(log.runs[0]?.tool.driver.version, version);
+  });
+
+  it('list every check as a rule with its help', async () => {
+    const log = await sarif({ 'a.log': event(0) });
+    const rules = log.runs[0]?.tool.driver.rules.map(({ id }) => id);
+    assert.deepEqual(
+      rules,
+      checks.map(({ code }) => code),
+    );
+  });
+
+  it('say what is no event, and what could not be read', async () => {
+    const { output } = await runCommand(['check', '--format', 'sarif', 'a.log', 'b.log'], {
+      'a.log': `${event(0)}Timx: \u001b[2J\n\n${event(1)}`,
+      'b.log': systemError('EACCES'),
+    });
+    const log = JSON.parse(output) as Sarif;
+    assert.deepEqual(sarifFaults(log), []);
+    const [{ executionSuccessful, toolExecutionNotifications } = {}] =
+      log.runs[0]?.invocations ?? [];
+    assert.equal(executionSuccessful, false);
+    assert.deepEqual(
+      toolExecutionNotifications?.map(({ level, message: { text }, locations: [one] }) => [
+        level,
+        text,
+        one?.physicalLocation,
+      ]),
+      [
+        [
+          'warning',
+          'text on line 10 is not an audit event and is left out: “Timx: \\u001b[2J”.',
+          { artifactLocation: { uri: 'a.log' }, region: { startLine: 10 } },
+        ],
+        [
+          'error',
+          'permission denied. Grant read access, or use a readable copy.',
+          { artifactLocation: { uri: 'b.log' } },
+        ],
+      ],
+    );
+  });
+
+  it('do not fit it where they are wrong', () => {
+    assert.notDeepEqual(sarifFaults({ version: '2.1.0', runs: [{ tool: {} }] }), []);
+  });
+});
+
+describe('the findings of a check as JSON', () => {
+  it('are one object with a code, a sentence and a place each', async () => {
+    const files = { 'hsm-aaaaaaaaaaa.log': event(0) + event(3) };
+    const { output, code } = await runCommand(
+      ['check', '--format', 'json', 'hsm-aaaaaaaaaaa.log'],
+      files,
+    );
+    const { findings, ...rest } = JSON.parse(output) as {
+      readonly findings: readonly Readonly<Record<string, unknown>>[];
+    };
+    assert.equal(code, 1);
+    assert.deepEqual(rest, {
+      v: 1,
+      events: 2,
+      files: [
+        {
+          file: 'hsm-aaaaaaaaaaa.log',
+          events: 2,
+          placesInNoEvent: 0,
+          recordsWithoutEvents: 0,
+          complete: true,
+        },
+      ],
+    });
+    const [{ sentence, ...finding } = {}] = findings;
+    assert.match(String(sentence), /^2 events between 0x0 and 0x3 /);
+    assert.deepEqual(finding, {
+      code: 'sequence-gap',
+      severity: 'warning',
+      field: 'sequence',
+      stream: 'hsm-aaaaaaaaaaa',
+      sequence: '0x3',
+      source: {
+        file: 'hsm-aaaaaaaaaaa.log',
+        line: 10,
+        offset: event(0).length,
+        length: event(3).trimEnd().length,
+      },
+      related: {
+        file: 'hsm-aaaaaaaaaaa.log',
+        line: 1,
+        offset: 0,
+        length: event(0).trimEnd().length,
+      },
+    });
+  });
+});
+
+describe('the check of several files', () => {
+  const one = 'hsm-aaaaaaaaaaa';
+  let folder: TemporaryFolder;
+  beforeEach(async () => (folder = await temporaryFolder('cloudhsm-check')));
+  afterEach(() => folder.remove());
+
+  async function codesOf(files: Readonly<Record<string, string>>): Promise<readonly string[]> {
+    for (const [name, text] of Object.entries(files)) {
+      await writeFile(path.join(folder.path, name), text);
+    }
+    const { output, complaints } = await runOnDisk(['check', '--format', 'json', folder.path]);
+    assert.equal(complaints.replace(/.* counted once\.\n/, ''), '');
+    const { findings } = JSON.parse(output) as {
+      readonly findings: readonly { readonly code: string; readonly severity: string }[];
+    };
+    return findings.map(({ code, severity }) => `${severity} ${code}`);
+  }
+
+  it('takes an event as text and as JSON lines for one that is there twice', async () => {
+    const text = event(0) + event(1);
+    const decoded = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: event(1) });
+    const files = { [`${one}.log`]: text, [`again-${one}.ndjson`]: decoded.output };
+    assert.deepEqual(await codesOf(files), ['warning duplicate-event']);
+  });
+
+  it('reads exported evidence once', async () => {
+    const text = event(0) + event(1);
+    const decoded = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: text });
+    const files = {
+      [`source-1-${one}.log`]: text,
+      'events.ndjson': decoded.output,
+      'manifest.json': '{\n  "format": "cloudhsm-evidence/1"\n}\n',
+      'README.txt': 'Evidence from AWS CloudHSM audit logs.\n',
+      SHA256SUMS: '',
+    };
+    assert.deepEqual(await codesOf(files), []);
+  });
+
+  it('gives no warning for empty lines of a table or for times above its events', async () => {
+    const rows = [event(0), event(1)].map((text) => `"${text.trimEnd()}",${one}\n`);
+    const files = {
+      'a.csv': `@message,@logStream\n \n${rows.join(' \n,\n')}`,
+      'b.log': `2026-03-12T03:12:07.140Z\n${event(0)}03:12:07\n${event(1)}`,
+    };
+    assert.deepEqual(await codesOf(files), []);
+  });
+
+  it('gives no warning for a comment that somebody has written beside an event of a table', async () => {
+    const text = Array.from({ length: 12 }, (_, at) => event(at)).join('');
+    const { output } = await runCommand(['decode', '--format', 'csv', 'x'], { x: text });
+    const commented = output
+      .split('\r\n')
+      .map((line, at) => (line === '' ? '' : `${line},${['Comment', '', 'seen by Eva'][at] ?? ''}`))
+      .join('\r\n');
+    assert.deepEqual(await codesOf({ 'a.csv': commented }), []);
+  });
+
+  it('joins what their names say is of one HSM, in whatever order they come', async () => {
+    const files = { [`${one}-2.log`]: event(2) + event(3), [`${one}.log`]: event(0) + event(1) };
+    assert.deepEqual(await codesOf(files), []);
+  });
+
+  it('keeps apart what no id of an HSM joins', async () => {
+    const files = {
+      'hsm-production-1.log': event(0),
+      'hsm-production-2.log': event(0, 'CN_LOGOUT (0xe)'),
+    };
+    assert.deepEqual(await codesOf(files), []);
+  });
+
+  it('reads records that come in several batches as one stream', async () => {
+    const text = Array.from({ length: 700 }, (_, at) => event(at)).join('');
+    const { output } = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: text });
+    assert.deepEqual(await codesOf({ 'a.ndjson': output }), []);
+  });
+});
+
+describe('the check of what was not all read', () => {
+  let folder: TemporaryFolder;
+  before(async () => (folder = await temporaryFolder('cloudhsm-check')));
+  after(() => folder.remove());
+
+  it('says where in a compressed file an event is, and that the rest is missing', async () => {
+    const file = path.join(folder.path, 'hsm-aaaaaaaaaaa.gz');
+    const packed = gzipSync(event(0) + event(3));
+    await writeFile(file, packed.subarray(0, packed.length - 4));
+    const { output, code } = await runOnDisk(['check', '--format', 'sarif', file]);
+    const [run] = (JSON.parse(output) as Sarif).runs;
+    const [{ locations, properties } = { locations: [], properties: undefined }] =
+      run?.results ?? [];
+    const start = { startLine: 1, startColumn: 1, endLine: 1, endColumn: 1 };
+    assert.deepEqual(locations[0]?.physicalLocation.region, start);
+    assert.equal(
+      locations[0].logicalLocations?.[0]?.fullyQualifiedName,
+      'hsm-aaaaaaaaaaa/record 1',
+    );
+    assert.equal(properties?.sequence, '0x3');
+    assert.equal(run?.invocations[0]?.executionSuccessful, false);
+    assert.equal(code, 2);
+    const json = JSON.parse((await runOnDisk(['check', '--format', 'json', file])).output) as {
+      readonly files: readonly { readonly complete: boolean; readonly unread: readonly string[] }[];
+    };
+    assert.deepEqual([json.files[0]?.complete, json.files[0]?.unread.length], [false, 1]);
+  });
+
+  const changes: [string, (file: string) => void][] = [
+    ['deleted', (file) => rmSync(file)],
+    [
+      'overwritten',
+      (file) => {
+        writeFileSync(file, readFileSync(file, 'latin1').replaceAll('SUCCESS', 'FAILURE'));
+        utimesSync(file, 1, 1); // the file system's clock may be too coarse
+      },
+    ],
+  ];
+  for (const [what, change] of changes) {
+    it(`says that a log was ${what} while it was checked, and which one`, async () => {
+      const file = path.join(folder.path, 'gone.log');
+      await writeFile(file, auditLogText(1000, 5));
+      const openRaw: Io['openRaw'] = () => {
+        const raw = openRawFile(file, { workers: 0, partSize: 50_000 });
+        return (
+          raw && {
+            bytes: raw.bytes,
+            async *parts() {
+              yield* raw.parts();
+              change(file);
+            },
+          }
+        );
+      };
+      const { output, complaints, code } = await runCommand(['check', file], {}, { openRaw });
+      assert.match(complaints, /^cloudhsm-logs: \S+gone\.log: the file was deleted or replaced /);
+      assert.match(output, /Files not read completely: 1\.\n$/);
+      assert.equal(code, 2);
+    });
+  }
+
+  it('finds the same in a log that is read in many parts as in one @slow', async () => {
+    const file = path.join(folder.path, 'parts.log');
+    const lines = auditLogText(1500, 5).split('\n');
+    await writeFile(file, lines.filter((_, at) => at % 397 !== 396).join('\n'));
+    const inParts = (partSize: number) =>
+      runCommand(
+        ['check', file],
+        {},
+        { openRaw: () => openRawFile(file, { workers: 0, partSize }) },
+      );
+    const whole = await runOnDisk(['check', file]);
+    assert.match(whole.output, /cut-event/);
+    assert.equal((await inParts(3000)).output, whole.output);
+  });
+
+  it('reports thousands of equal findings in a row as one with a count', async () => {
+    const text = Array.from({ length: 2400 }, (_, at) => event(at >> 1)).join('');
+    const { output } = await runCommand(['check', 'a.log'], { 'a.log': text });
+    assert.equal(output.match(/duplicate-event/g)?.length, 1);
+    assert.match(output, /1199 more findings of this kind follow in a row/);
+  });
+
+  it('does so for each kind if two alternate', async () => {
+    const text = Array.from({ length: 1200 }, (_, at) =>
+      event(at + 1).replace(/(?<=Reboot counter : 0x).*/, at.toString(16)),
+    ).join('');
+    const { output } = await runCommand(['check', 'a.log'], { 'a.log': text });
+    assert.deepEqual(output.match(/(?<=\[)[a-z-]+(?=\])/g), ['late-start', 'reboot-change']);
+    assert.equal(output.match(/119\d more findings/g)?.length, 2);
+  });
+
+  it('ends with 1 where text is no event, and says so in the verdict', async () => {
+    const text = `${event(0)}Timx: lost\n\n${event(1)}`;
+    const { output, code } = await runCommand(['check', 'a.log'], { 'a.log': text });
+    assert.match(output, /notes: 0\.\nPlaces with text outside events: 1\.\n$/);
+    assert.equal(code, 1);
+  });
+
+  it('says that a link leads nowhere', async function () {
+    skipOnWindows(this, 'links');
+    const link = path.join(folder.path, 'link.log');
+    await symlink(path.join(folder.path, 'none.log'), link);
+    const { complaints, code } = await runOnDisk(['check', link]);
+    assert.match(complaints, /link\.log: this link leads to a file that is not there\./);
+    assert.equal(code, 2);
+  });
+
+  it('says which files of a folder are left out', async () => {
+    await writeFile(path.join(folder.path, '.hsm-b.log'), event(0));
+    const { complaints } = await runOnDisk(['summary', folder.path]);
+    assert.match(complaints, /: [^\n]*\.hsm-b\.log in it is skipped: it is hidden/);
+  });
+});

@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { execFile, spawnSync } from 'node:child_process';
+import { promisify } from 'node:util';
+import { commands } from '../../../../src/cli/commands';
+import { runCommand } from '../fakeIo';
+import { skip, skipOnWindows } from '../../../host/skips';
+
+/** Runs a shell and returns its completions for the last word. */
+type Offers = (script: string, ...words: readonly string[]) => Promise<readonly string[]>;
+
+async function output(program: string, ...args: readonly string[]): Promise<readonly string[]> {
+  const { stdout } = await promisify(execFile)(program, args);
+  return stdout.split(/\r?\n/).filter(Boolean);
+}
+
+const shells: Readonly<Record<string, Offers>> = {
+  bash: (script, ...words) =>
+    output(
+      'bash',
+      '-c',
+      `${script}\nCOMP_WORDS=("$@") COMP_CWORD=$(($# - 1)); _cloudhsm_logs; printf '%s\\n' "\${COMPREPLY[@]}"`,
+      'bash',
+      ...words,
+    ),
+  // zsh only completes in its line editor, so print the candidates instead.
+  zsh: (script, ...words) =>
+    output(
+      'zsh',
+      '-f',
+      '-c',
+      `compdef() { }; compset() { return 1 }; _files() { print -l $PREFIX*(N) }; _describe() { print -rl -- \${found%%:*} }
+${script}
+words=("$@") CURRENT=$# PREFIX=\${@[-1]}; _cloudhsm_logs`,
+      'zsh',
+      ...words,
+    ),
+  fish: async (script, ...words) =>
+    (await output('fish', '--no-config', '-c', `${script}\ncomplete -C '${words.join(' ')}'`)).map(
+      (line) => line.split('\t')[0] ?? '',
+    ),
+};
+
+describe('the completion of shells', () => {
+  for (const [shell, offers] of Object.entries(shells)) {
+    it(`offers commands, options and their values in ${shell}`, async function () {
+      skipOnWindows(this, 'shell');
+      if (spawnSync(shell, ['--version']).status !== 0) skip(this, `${shell} is not installed`);
+      const { output: script } = await runCommand(['completion', shell], {});
+      const offered = async (...words: readonly string[]) =>
+        (await offers(script, 'cloudhsm-logs', ...words))
+          .filter((word) => word.startsWith(words.at(-1) ?? ''))
+          .toSorted();
+      assert.deepEqual(await offered(''), commands.map(({ name }) => name).toSorted());
+      assert.deepEqual(await offered('decode', '--format', ''), ['csv', 'ndjson', 'table']);
+      assert.deepEqual(await offered('search', 'cluster-a', '--ex'), ['--exit-code']);
+      assert.deepEqual(await offered('query', '--query', 'key-'), ['key-exports', 'key-history']);
+      assert.deepEqual(await offered('decode', '--columns', 'se'), ['sequence', 'session']);
+      // The stand-in for zsh's `_describe` cuts a word at its escaped colon.
+      const colon = shell === 'zsh' ? '\\' : ':';
+      assert.deepEqual(await offered('decode', '--where', 'wh'), [`what${colon}`, `who${colon}`]);
+      // zsh's line editor removes the start of a list, and bash falls back to files by itself.
+      if (shell !== 'zsh')
+        assert.deepEqual(await offered('decode', '--columns', 'time,ou'), ['time,outcome']);
+      if (shell !== 'bash')
+        assert.deepEqual(
+          (await offered('audit', '--rules', __filename.slice(0, -1)))[0],
+          __filename,
+        );
+      assert.ok((await offered('completion', '')).includes('powershell'));
+    });
+  }
+
+  it('has every command, option and value for PowerShell too, in its quotes', async () => {
+    const { output: script } = await runCommand(['completion', 'powershell'], {});
+    for (const { name, options } of commands) {
+      const place = script.split('\n').find((line) => line.includes(`'${name} *'`)) ?? '';
+      for (const option of Object.keys(options)) assert.ok(place.includes(`'--${option}'`), place);
+    }
+    assert.match(script, /'decode --format' \{ found 'table' '[^']+'; found 'ndjson' /);
+    for (const line of script.split('\n')) assert.equal(line.split("'").length % 2, 1, line);
+  });
+});

@@ -1,0 +1,137 @@
+import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
+import fc from 'fast-check';
+import type { Io } from '../../../../src/cli/io';
+import { auditLogText } from '../../../bench/fixtures/auditLog';
+import { streamLogs } from '../../../fixtures/streamLogs';
+import { at, decoded, printed, sequences } from '../decodedFiles';
+import { runCommand, systemError } from '../fakeIo';
+
+const countLines = (text: string): number => text.split('\n').length - 1;
+
+describe('merging files @slow', () => {
+  const log = auditLogText(200, 5);
+
+  it('prints what can be read of a truncated file that is out of order', async () => {
+    const files = { 'a.log': log, 'b.gz': gzipSync(`${log}\n${log}`).subarray(0, -200) };
+    const decode = (...names: string[]) =>
+      runCommand(['decode', '--format=ndjson', ...names], files);
+    const alone = countLines((await decode('b.gz')).output);
+    assert.ok(alone > 200);
+    const { output, code } = await decode('a.log', 'b.gz');
+    assert.equal(countLines(output), 200 + alone);
+    assert.equal(code, 2);
+  });
+
+  it('prints the last events of a pipe whose text has moved to a temporary file', async () => {
+    // The spill starts at 16 MB. Unique opcodes have no template, so printing them rereads their text.
+    const piped = auditLogText(70_000, 6).replace(/CN_LOGIN/g, (name, at: number) =>
+      at < 17 << 20 ? name : `CN_NEW_${at}`,
+    );
+    assert.ok(piped.length > 17 << 20);
+    // Copies of the last events interleave with the pipe, so the writer still buffers some at the end.
+    const tail = piped.slice(piped.indexOf('Time:', piped.length - 200_000));
+    const { output, code } = await runCommand(
+      ['decode', '--format=csv', 'a.log', '-'],
+      {
+        'a.log': tail,
+        '-': piped,
+      },
+      { chunkBytes: 1 << 20 },
+    );
+    assert.equal(code, 0);
+    assert.ok(countLines(output) > 70_000);
+  });
+});
+
+describe('merging files on the command line', () => {
+  it('puts their events in the order of time, then of stream, then of sequence', async () => {
+    assert.deepEqual(
+      await sequences({
+        'hsm-bbbbbbbbbbb.log': at(1, 1) + at(5, 0x15) + at(9, 9),
+        'hsm-aaaaaaaaaaa.log': at(2, 2) + at(5, 5) + at(5, 6),
+        'hsm-aaaaaaaaaaa-2.log': at(5, 4) + at(7, 7),
+      }),
+      [1, 2, 4, 5, 6, 0x15, 7, 9],
+    );
+  });
+
+  it('shows the names of files that do not say their HSM', async () => {
+    const { output } = await decoded({ 'hsm-a.log': at(1, 1), 'hsm-b.log': at(2, 2) });
+    assert.match(output, / hsm-a\.log +0x1\n.* hsm-b\.log +0x2\n$/);
+  });
+
+  it('keeps an event without a time behind the one before it', async () => {
+    assert.deepEqual(
+      await sequences({
+        'a.log': at(undefined, 0x10) + at(3, 3) + at(undefined, 4) + at(undefined, 5) + at(8, 8),
+        'b.log': at(1, 1) + at(3, 0x13) + at(6, 6),
+      }),
+      [0x10, 1, 3, 4, 5, 0x13, 6, 8],
+    );
+  });
+
+  it('sorts a file that is in another order, whose newest event comes first for one', async () => {
+    const newestFirst = at(9, 9) + at(5, 5) + at(undefined, 0x15) + at(1, 1);
+    for (const name of ['a.log', '-']) {
+      const files = { [name]: newestFirst, 'b.log': at(3, 3) + at(7, 7) };
+      assert.deepEqual(await sequences(files), [1, 3, 5, 0x15, 7, 9]);
+    }
+  });
+
+  it('sorts a pipe whose events arrive in many batches', async () => {
+    const numbers = Array.from({ length: 40 }, (_, index) => index + 1);
+    // Runs of four in order, the newest run first.
+    const given = numbers.toSorted((one, other) => ((other - 1) >> 2) - ((one - 1) >> 2));
+    const files = { '-': given.map((one) => at(one, one)).join(''), 'b.log': at(41, 41) };
+    const words = ['decode', '--columns', 'sequence', '-', 'b.log'];
+    const { output } = await runCommand(words, files, { chunkBytes: 700 });
+    assert.deepEqual(output.trim().split('\n').slice(1).map(Number), [...numbers, 41]);
+  });
+
+  it('gives back what was dealt out to several files, in whatever order each has it @slow', async () => {
+    await fc.assert(
+      fc.asyncProperty(
+        streamLogs,
+        fc.array(fc.nat({ max: 4 }), { minLength: 60, maxLength: 60 }),
+        fc.array(fc.boolean(), { minLength: 5, maxLength: 5 }),
+        async ({ events, write }, deal, isReversed) => {
+          const parts: string[][] = [[], [], [], [], []];
+          events.forEach((one, index) => parts[deal[index]!]!.push(`${write(one)}\n\n`));
+          const files = Object.fromEntries(
+            parts.map((part, index) => [
+              `${index}.log`,
+              (isReversed[index] ? part.reverse() : part).join(''),
+            ]),
+          );
+          assert.deepEqual(
+            await sequences(files),
+            events.map(({ sequence }) => Number(sequence)),
+          );
+        },
+      ),
+      { numRuns: 40 },
+    );
+  });
+
+  it('prints what could be read of the files when one of them fails', async () => {
+    const { output, code, complaints } = await decoded(
+      { 'a.log': at(2, 2), 'gone.log': systemError('EACCES'), 'b.log': at(1, 1) },
+      '--format',
+      'ndjson',
+    );
+    assert.deepEqual([code, printed(output).length], [2, 2]);
+    assert.equal(complaints.split('\n').length, 2);
+  });
+
+  it('says that a log was replaced by a shorter one before it was merged', async () => {
+    const files = { 'a.log': auditLogText(3, 1), 'b.log': auditLogText(3, 1) };
+    const openRaw: Io['openRaw'] = (file) => {
+      if (file === 'a.log') files['b.log'] = auditLogText(1, 1);
+      return undefined;
+    };
+    const { complaints, code } = await runCommand(['decode', 'b.log', 'a.log'], files, { openRaw });
+    assert.match(complaints, /b\.log: the file was deleted or replaced/);
+    assert.equal(code, 2);
+  });
+});

@@ -1,0 +1,384 @@
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { AuditLog } from '../../../../src/log/table/auditLog';
+import { auditLogText } from '../../../bench/fixtures/auditLog';
+import { auditLogs } from '../../../fixtures/auditLogs';
+import { runCommand, systemError } from '../fakeIo';
+import { at, decoded, printed } from '../decodedFiles';
+
+const event =
+  'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x1d\nOpcode : CN_LOGIN (0xd)\n';
+
+function utf16(text: string, bigEndian: boolean): Uint8Array {
+  const bytes = Buffer.from(`\ufeff${text}`, 'utf16le');
+  return bigEndian ? bytes.swap16() : bytes;
+}
+
+describe('decoding files on the command line', () => {
+  for (const [form, prefix, streams] of [
+    ['an S3 export', () => '2026-03-12T03:12:07.140Z ', [undefined]],
+    [
+      'aws logs tail',
+      (stream?: string) => `2026-03-12T03:12:07.140000+00:00 ${stream} `,
+      ['hsm-a', 'hsm-b', 'hsm-c'],
+    ],
+  ] as const) {
+    it(`gives each event of ${form} its stream, and its place without the prefix @slow`, async () => {
+      const events = auditLogText(900, 3)
+        .trim()
+        .split('\n\n')
+        .map((message, index) => [streams[index % streams.length], message]);
+      const text = events.map(([stream, message]) => `${prefix(stream)}${message}\n`).join('');
+      const { output } = await decoded({ 'a.log': text }, '--format', 'ndjson');
+      const found = printed(output).map(({ stream, source: { offset = 0, length = 0 } }) => [
+        stream,
+        text.slice(offset, offset + length),
+      ]);
+      assert.deepEqual(found, events);
+    });
+  }
+
+  it('prints a line an event under a header and ends with 0', async () => {
+    const { code, output, complaints } = await decoded({ 'a.log': event });
+    assert.equal(code, 0);
+    assert.equal(output.split('\n').length, 3);
+    assert.match(output, /^Time \(UTC\) +Outcome .*\n2026-03-12T03:12:07\.140812Z .* 0x1d\n/);
+    assert.equal(complaints, '');
+  });
+
+  it('ends with 2 where an event names no command, and says where and why', async () => {
+    const time = event.split('\n')[0]!;
+    const { code, output, complaints } = await decoded({
+      'a.log': `${event}${time}\n--\n${event}`,
+    });
+    assert.equal(code, 2);
+    assert.equal(output.trimEnd().split('\n').length, 4);
+    assert.match(
+      complaints,
+      /a\.log: 1 event \(from line 4 on\) could not be understood: no command/,
+    );
+  });
+
+  it('says that a part of a log begins within an event, which is no fault of it', async () => {
+    const part = `Response : 0:HSM Return: SUCCESS\n${event}`;
+    const { code, complaints } = await decoded({ 'a.log': part });
+    assert.equal(code, 0);
+    assert.match(complaints, /a\.log: the first event has lost its beginning/);
+  });
+
+  it('shows the time that counts, and says the other one', async () => {
+    const cut = event.replace('140812\n', '\n');
+    const moved = event.replace('03:12:07', '04:12:07');
+    const { code, output, complaints } = await decoded({ 'a.log': `${cut}${moved}` });
+    assert.equal(code, 0);
+    assert.match(output, /\n2026-03-12T03:12:07\.140812Z .*; its other time: usecs:1773285127 /);
+    assert.match(
+      output,
+      /\n2026-03-12T03:12:07\.140812Z .*; its other time: 03\/12\/26 04:12:07\.140812 /,
+    );
+    assert.match(complaints, /usecs is cut off in 1 event \(from line 1 on\)/);
+    assert.match(complaints, /the two times differ in 1 event \(from line 4 on\)/);
+  });
+
+  it('reads an event once in which the same line stands twice, and says so', async () => {
+    const { code, output, complaints } = await decoded({
+      'a.log': event.replace(/^Opcode.*\n/m, '$&$&'),
+    });
+    assert.equal(code, 0);
+    assert.equal(output.trimEnd().split('\n').length, 2);
+    assert.match(complaints, /a line occurs twice in 1 event \(from line 1 on\)/);
+  });
+
+  it('ends with 2 where text was appended in another encoding, also behind a blank line', async () => {
+    const wide = Buffer.from(event, 'utf16le');
+    const narrow = Buffer.from(event);
+    for (const [first, appended] of [
+      [narrow, wide],
+      [Buffer.concat([narrow, Buffer.from('\n')]), wide],
+      [wide, Buffer.concat([narrow, narrow])],
+    ] as const) {
+      const { code, output, complaints } = await decoded({
+        'a.log': Buffer.concat([first, appended]),
+      });
+      assert.equal(code, 2);
+      assert.match(output, /CN_LOGIN/);
+      assert.match(complaints, /written in (?:UTF-16|another encoding), as PowerShell appends/);
+    }
+  });
+
+  it('says where a name has other text in the place of its number', async () => {
+    const { complaints } = await decoded({ 'a.log': `${event}User Type : CN_CRYPTO_USER (1),x\n` });
+    assert.match(complaints, /a name in 1 event \(from line 1 on\) is followed by other text/);
+  });
+
+  it('says which times a spreadsheet has spoilt', async () => {
+    const table = (time: string): string =>
+      `time,opcode,responseCode,sessionHandle\r\n${time},CN_LOGIN,0,0x7\r\n`;
+    const two = await decoded({ 'a.csv': table('12/03/2026 03:12') });
+    assert.match(two.output, /\n- +ok +CN_LOGIN/);
+    assert.match(two.complaints, /the time of 1 event \(from line 2 on\) could not be read/);
+    const short = await decoded({ 'a.csv': table('12.03.2026 03:12') });
+    assert.match(short.output, /\n2026-03-12T03:12:00\.000000Z +ok/);
+    assert.match(short.complaints, /the time of 1 event \(from line 2 on\) has no seconds/);
+  });
+
+  it('knows the form of a file behind a byte order mark', async () => {
+    const escaped = `${JSON.stringify(event).slice(1, -1)}\n`;
+    const plain = await decoded({ 'a.log': escaped });
+    assert.match(plain.output, /CN_LOGIN/);
+    assert.deepEqual(await decoded({ 'a.log': `\ufeff${escaped}` }), plain);
+  });
+
+  it('says where the letters of user names are lost, in text and in tables', async () => {
+    const named = `${event}${event}User Name : J\u00fcrgen\n`;
+    const files = {
+      'a.log': Buffer.from(named, 'latin1'),
+      'a.csv': Buffer.from(
+        `@message,n\n"${event}",1\n"${event}User Name : J\u00fcrgen",2\n`,
+        'latin1',
+      ),
+      'b.log': named,
+    };
+    const { code, complaints } = await decoded(files);
+    assert.equal(code, 0);
+    assert.match(
+      complaints,
+      /a\.log: characters in a user name are lost in 1 event \(from line 4 on\)/,
+    );
+    assert.match(
+      complaints,
+      /a\.csv: characters in a user name are lost in 1 event \(from line 6 on\)/,
+    );
+    assert.doesNotMatch(complaints, /b\.log/);
+  });
+
+  it('keeps the columns under each other', async () => {
+    const { output } = await decoded({ 'a.log': at(1, 1) + at(2, 0xabcdef012) });
+    const [header = '', ...lines] = output.trimEnd().split('\n');
+    for (const line of lines) assert.equal(line.indexOf('  0x') + 2, header.indexOf('Sequence'));
+  });
+
+  it('shows the first events of a long log before it goes on', async () => {
+    const text = Array.from({ length: 12_000 }, (_, index) => at(7, index)).join('');
+    const pieces: string[] = [];
+    const { output } = await runCommand(
+      ['decode', '--columns', 'sequence', 'a.log'],
+      { 'a.log': text },
+      { onWrite: (piece) => pieces.push(piece) },
+    );
+    assert.equal(output.split('\n').length, 12_002);
+    const lines = (pieces[0] ?? '').split('\n').length;
+    assert.ok(lines > 2 && lines < 6000, `${lines} lines came first`);
+  });
+
+  it('prints local times where they are wanted', async () => {
+    const { output } = await decoded({ 'a.log': event }, '--local');
+    const local = /^\S+/.exec(output.split('\n')[1] ?? '')?.[0] ?? '';
+    assert.equal(Date.parse(local), 1773285127140);
+    assert.match(output, /^Time \(local\)/);
+    assert.match(local, /\.140812[+-]\d\d:\d\d$/);
+  });
+
+  it('prints the local time of a certificate event, and of an event without usecs', async () => {
+    const certificate = '{"timestamp":1773285127140,"opCode":"StoreCert","response":"OK"}\n';
+    const log = `${event.replace(/, usecs:\d+/, '')}\n${certificate}`;
+    const { output } = await decoded({ 'a.log': log }, '--local', '--columns', 'time');
+    assert.deepEqual(
+      output.trim().split('\n').slice(1).map(Date.parse),
+      [1773285127140, 1773285127140],
+    );
+  });
+
+  it('keeps any stream name that CloudWatch gives', async () => {
+    const names = ['1', '2024', '[prod]hsm1', 'prod/hsm-abcdefghijk'].flatMap((name) =>
+      Array<string>(30).fill(name),
+    );
+    const events = names.map((logStreamName) => ({ logStreamName, message: event }));
+    const { output } = await decoded(
+      { 'a.json': JSON.stringify({ events }) },
+      '--format',
+      'ndjson',
+    );
+    assert.deepEqual(
+      printed(output).map(({ stream }) => stream),
+      names,
+    );
+  });
+
+  it("takes the HSM's name from the file's own name, not from a folder, and else from --stream", async () => {
+    const named = await decoded({ '/logs/hsm-aaaaaaaaaaa/x-hsm-bbbbbbbbbbb.log': event });
+    assert.match(named.output, / hsm-bbbbbbbbbbb /);
+    const unnamed = await decoded({ '/logs/hsm-aaaaaaaaaaa/audit.log': event });
+    assert.doesNotMatch(unnamed.output, /hsm-aaaaaaaaaaa/);
+    const files = { 'audit.log': event, 'hsm-bbbbbbbbbbb.log': event };
+    const { output } = await decoded(files, '--stream', 'mine', '--format', 'ndjson');
+    assert.deepEqual(
+      printed(output).map(({ stream }) => stream),
+      ['hsm-bbbbbbbbbbb', 'mine'],
+    );
+  });
+
+  it('says the HSM of each event where only some have a prefix: files may have been joined', async () => {
+    const tailed = `2026-03-12T03:12:08.000000+00:00 hsm-bbbbbbbbbbb ${event}`;
+    const { output } = await decoded({ 'a.log': event + tailed + event }, '--format', 'ndjson');
+    assert.deepEqual(
+      printed(output).map(({ stream }) => stream),
+      [undefined, 'hsm-bbbbbbbbbbb', undefined],
+    );
+  });
+
+  it('reads UTF-8 and UTF-16, with a byte order mark that is no text', async () => {
+    const { output } = await decoded({ 'a.log': event });
+    for (const bytes of [Buffer.from(`\ufeff${event}`), utf16(event, false), utf16(event, true)]) {
+      assert.deepEqual(await decoded({ 'a.log': bytes }), { code: 0, output, complaints: '' });
+    }
+  });
+
+  it('says where in the bytes of the file an event is, however the file is cut into pieces @slow', async () => {
+    await fc.assert(
+      fc.asyncProperty(auditLogs, fc.integer({ min: 1, max: 400 }), async ({ text }, chunk) => {
+        // Multi-byte characters after a byte order mark.
+        const bytes = Buffer.from(`\ufeff# \u00e9\u4e16\u{1f511}\n${text}`);
+        const log = AuditLog.of(bytes.toString().slice(1));
+        const words = ['decode', '--format', 'ndjson', '-'];
+        const { output } = await runCommand(words, { '-': bytes }, { chunkBytes: chunk });
+        assert.deepEqual(
+          printed(output).map(({ source: { offset = 0, length = 0, line } }) => [
+            bytes.subarray(offset, offset + length).toString(),
+            line,
+          ]),
+          Array.from({ length: log.length }, (_, row) => [
+            log.text.slice(log.table.start(row), log.table.end(row)),
+            log.table.line(row) + 1,
+          ]),
+        );
+      }),
+      { numRuns: 60 },
+    );
+  });
+
+  it('numbers the events where bytes would mean nothing', async () => {
+    const bytes = utf16(event + event, false);
+    const { output } = await decoded({ 'a.log': bytes }, '--format', 'ndjson');
+    assert.deepEqual(
+      printed(output).map(({ source }) => source),
+      [
+        { file: 'a.log', record: 0 },
+        { file: 'a.log', record: 1 },
+      ],
+    );
+  });
+
+  it('shows text of no event in the table, and speaks of it elsewhere', async () => {
+    const files = { 'a.log': `rubbish\u001b[2J\n${at(1, 1)}more\n\n${at(2, 2)}` };
+    const table = await decoded(files);
+    assert.match(table.output, /\n! line 1 is not an audit event: rubbish\\u001b\[2J\n2026/);
+    assert.match(table.output, /\n! line 6 is not an audit event: more\n2026/);
+    assert.equal(table.complaints, '');
+    const { output, complaints, code } = await decoded(files, '--format', 'ndjson');
+    assert.equal(printed(output).length, 2);
+    assert.match(complaints, /^cloudhsm-logs: a\.log: text in 2 places .* first on line 1/);
+    assert.equal(code, 0);
+  });
+
+  it('shows text within an event behind its meaning', async () => {
+    const { complaints, output } = await decoded({ 'a.log': `${event}hello\n\n${event}` });
+    assert.match(output, /User login; also there: hello /);
+    assert.equal(complaints, '');
+  });
+
+  it('ends with 1 when a file has no audit events, and prints nothing of it @slow', async () => {
+    for (const command of ['summary', 'check']) {
+      assert.equal((await runCommand([command, 'a'], { a: 'hello\n' })).code, 1);
+    }
+    for (const text of ['', 'GET / 200\n']) {
+      assert.deepEqual(await decoded({ 'access.log': text }), {
+        code: 1,
+        output: '',
+        complaints:
+          'cloudhsm-logs: access.log: there are no audit events in it. Check that it is a CloudHSM audit log. If it is the output of a tool, run “cloudhsm-logs explain - < FILE”.\n',
+      });
+    }
+  });
+
+  it('ends with 2 when a file cannot be read, and decodes the others', async () => {
+    const { code, output, complaints } = await decoded({
+      'gone.log': systemError('ENOENT'),
+      'empty.log': '',
+      'a.log': event,
+    });
+    assert.equal(code, 2);
+    assert.match(output, / 0x1d\n/);
+    assert.match(complaints, /gone\.log: there is no such file\./);
+    assert.match(complaints, /empty\.log: there are no audit events/);
+  });
+
+  for (const [errorCode, sentence] of [
+    ['ENOENT', 'there is no such file. Check its path.'],
+    ['EISDIR', 'this folder contains no supported files. Specify another folder or a file.'],
+    ['EACCES', 'permission denied. Grant read access, or use a readable copy.'],
+    ['ELOOP', 'this link leads back to itself. Specify the target file instead.'],
+    ['EIO', 'it could not be read (EIO). Copy it to a local disk and decode the copy.'],
+  ] as const) {
+    it(`says what to do about ${errorCode} in words of its own`, async () => {
+      const { complaints } = await decoded({ 'a.log': systemError(errorCode) });
+      assert.equal(complaints, `cloudhsm-logs: a.log: ${sentence}\n`);
+    });
+  }
+
+  it('says of what is no file what it may be', async () => {
+    for (const [name, sentence] of [
+      ['s3://bucket/a.log', 'this is a URL, not a file. Download it and use the local copy.'],
+      [
+        'cluster-abc',
+        'there is no such file. To get a cluster’s logs from CloudWatch, run “cloudhsm-logs fetch cluster-abc”.',
+      ],
+    ] as const) {
+      const { complaints } = await decoded({ [name]: systemError('ENOENT') });
+      assert.equal(complaints, `cloudhsm-logs: ${name}: ${sentence}\n`);
+    }
+  });
+
+  for (const format of ['table', 'ndjson', 'csv']) {
+    it(`lets no control character of a name or an event through as ${format}`, async () => {
+      const { output, complaints } = await decoded(
+        {
+          'a\u001b[2J\n.log': systemError('ENOENT'),
+          'b\u202e.log': `${event}Opcode : CN_\u001b[31m\u202e (0xff)\n\u009b2J\n`,
+        },
+        '--format',
+        format,
+      );
+      const shown = (output + complaints).replaceAll('\r\n', '\n');
+      // oxlint-disable-next-line no-control-regex -- they are what it looks for
+      assert.doesNotMatch(shown, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
+      assert.match(complaints, /^cloudhsm-logs: a\\u001b\[2J\\n\.log: [^\n]+\n$/);
+    });
+  }
+
+  it('skips files of a folder that hold no audit event, but not one that is named', async () => {
+    const { code, complaints } = await runCommand(['decode', 'logs', 'b.txt'], {
+      'logs/hsm-aaaaaaaaaaa.log': event,
+      'logs/notes.txt': 'hello',
+      'logs/pic\u001b.png': 'PNG',
+      'logs/z.log': '',
+      'b.txt': 'hello',
+    });
+    assert.equal(code, 1);
+    assert.deepEqual(complaints.trimEnd().split('\n'), [
+      'cloudhsm-logs: b.txt: there are no audit events in it. Check that it is a CloudHSM audit log. If it is the output of a tool, run “cloudhsm-logs explain - < FILE”.',
+      ...['notes.txt', 'pic\\u001b.png', 'z.log'].map(
+        (file) => `cloudhsm-logs: logs/${file}: skipped: there is no complete audit event in it.`,
+      ),
+    ]);
+  });
+
+  it('decodes all files of a folder', async () => {
+    const files = { 'logs/b.log': at(1, 1), 'logs/a.log': at(2, 2) };
+    const { output } = await runCommand(['decode', '--format', 'ndjson', 'logs'], files);
+    assert.deepEqual(
+      printed(output).map(({ source }) => source.file),
+      ['logs/b.log', 'logs/a.log'],
+    );
+  });
+});

@@ -1,0 +1,107 @@
+import assert from 'node:assert/strict';
+import { columnTitle, defaultColumns } from '../../../../src/log/export/decodedColumns';
+import { textWidth } from '../../../../src/log/text/textWidth';
+import type { Io } from '../../../../src/cli/io';
+import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { commands } from '../../../../src/cli/commands';
+import { runCommand } from '../fakeIo';
+
+function login(second: number, user: string, response = '0:HSM Return: SUCCESS'): string {
+  return `Time: 03/12/26 03:12:0${second}.140812, usecs:177328512${second}140812\nSequence No : 0x${second}\nReboot counter : 0x1\nCommand Type(hex) : CN_MGMT_CMD (0x0)\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : ${response}\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : ${user}\nUser Type : CN_CRYPTO_USER (1)\n\n`;
+}
+
+const failure = '163:HSM Error: RET_USER_LOGIN_FAILURE';
+const log = login(1, 'bob') + login(2, '鍵管理者', failure) + login(3, 'x'.repeat(200));
+
+async function lines(around: Partial<Io>, ...options: readonly string[]): Promise<string[]> {
+  const { output } = await runCommand(['decode', ...options, 'a'], { a: log }, around);
+  return output.trimEnd().split('\n');
+}
+
+describe('the table on a terminal', () => {
+  const titles = defaultColumns.map(columnTitle);
+
+  for (const width of [40, 80, 120, 160, 200, 300]) {
+    it(`has no line that is longer than ${width} columns, and the first of its columns`, async () => {
+      const [header = '', ...events] = await lines({ isTerminal: true, width });
+      const shown = header.split(/ {2,}/);
+      // A narrow table marks inferred names with ? and explains that in the header.
+      const plain = shown.map((title) => title.replace(' (? inferred)', ''));
+      assert.deepEqual(plain, titles.slice(0, shown.length));
+      for (const line of [header, ...events]) assert.ok(textWidth(line) <= width, line);
+      assert.match(events[1] ?? '', /^2026-03-12T03:12:02(\.140812)?Z {2}FAILED 163/);
+      if (width >= 80) assert.ok(shown.length >= 4);
+      if (width === 300) assert.equal(shown.length, titles.length);
+    });
+  }
+
+  it('fits for state and life too, which name the columns that they leave out @slow', async () => {
+    const files = { a: login(1, 'payments_app') + login(2, 'payments_app', failure) };
+    const [state = '', life = ''] = await Promise.all(
+      [['state'], ['life', '--user', 'payments_app']].map(
+        async (words) => (await runCommand([...words, 'a'], files, { width: 80 })).output,
+      ),
+    );
+    for (const line of (state + life).split('\n')) {
+      if (!line.includes('Not shown')) assert.ok(line.length <= 80, line);
+    }
+    assert.match(
+      life,
+      /03:12:02Z +CN_LOGIN +false +payments_app +recorded\n +Not shown .*Sequence\n/,
+    );
+    assert.doesNotMatch((await runCommand(['state', 'a'], files)).output, /Not shown/);
+  });
+
+  it('is whole in a pipe, and where columns are chosen', async () => {
+    const [header = '', , , long = ''] = await lines({});
+    assert.deepEqual(header.split(/ {2,}/), titles);
+    assert.ok(long.includes('x'.repeat(200)));
+    const chosen = ['--columns', 'sequence,subject,time'];
+    const [head, , , last] = await lines({ isTerminal: true, width: 40 }, ...chosen);
+    assert.match(head ?? '', /^Sequence {2}User or key +Time \(UTC\)$/);
+    assert.match(last ?? '', /^0x3 .*x{200}.* 2026-03-12T03:12:03\.140812Z$/);
+  });
+
+  it('keeps the columns under each other where characters are wide', async () => {
+    const shown = await lines({}, '--columns', 'subject,sequence');
+    const places = shown.slice(0, 3).map((line) => textWidth(line.slice(0, line.search(/\S+$/))));
+    assert.equal(new Set(places).size, 1);
+  });
+
+  it('colours failures, and nothing where colours are not wanted', async () => {
+    const terminal = { isTerminal: true, width: 120, hasColours: true };
+    const isRed = (line = ''): boolean =>
+      line.startsWith('\u001b[31m2026-') && line.endsWith('\u001b[39m');
+    const [header, good, bad] = await lines(terminal);
+    assert.ok(header?.startsWith('\u001b[1m'));
+    assert.match(good ?? '', /^2026/);
+    assert.ok(isRed(bad));
+    assert.ok(isRed((await lines({}, '--color', 'always'))[2]));
+    for (const plain of [await lines(terminal, '--color', 'never'), await lines({})]) {
+      assert.ok(!plain.join('').includes('\u001b'));
+    }
+  });
+
+  it('ends after as many events as --limit says', async () => {
+    assert.equal((await lines({}, '--limit', '2')).length, 3);
+    assert.equal((await lines({}, '--limit', '2', '--format', 'ndjson')).length, 2);
+    assert.equal((await lines({}, '--limit', '2', 'a2')).length, 3);
+  });
+
+  it('says which columns and numbers there are, and which options it cannot follow', () => {
+    for (const [words, message] of [
+      [['--columns', 'time,user'], /--columns has no column "user"\. .*: time, outcome, opcode,/],
+      [['--limit', '0'], /--limit "0" is not a number of events, such as 100$/],
+      [['--columns', 'time', '--format', 'csv'], /--columns is for the table/],
+      [
+        ['--local', '--format', 'csv'],
+        /--local is for text and tables; other formats always use UTC/,
+      ],
+      [['--color', 'yes'], /--color cannot be "yes"; it is one of: auto, always, never/],
+    ] as const) {
+      const asked = parseCommandLine(['decode', ...words, 'a'], commands);
+      assert.ok(asked.kind === 'mistake');
+      assert.match(asked.message, message);
+    }
+  });
+});

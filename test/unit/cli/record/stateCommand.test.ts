@@ -1,0 +1,361 @@
+import assert from 'node:assert/strict';
+import { auditLog, certificateText } from '../../../extension/auditTexts';
+import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { commands } from '../../../../src/cli/commands';
+import { isoMicroseconds } from '../../../../src/log/time/moments';
+import { clusterStory, hsmNames } from '../../../fixtures/cluster/clusterStory';
+import { hostileLog } from '../../../fixtures/hostileTexts';
+import { schemaFaults } from '../../../fixtures/reportSchema';
+import { runCommand, type Content } from '../fakeIo';
+import { auditLogText } from '../../../bench/fixtures/auditLog';
+import { AuditLog } from '../../../../src/log/table/auditLog';
+
+interface Row {
+  readonly name: string;
+  readonly handle: string;
+  readonly user: string;
+  readonly hsm: string;
+  readonly role: string | null;
+  readonly made: string | null;
+  readonly madeBy: string | null;
+  readonly kind: string | null;
+  readonly approvedBy: readonly string[];
+  readonly deletedBy: string | null;
+  readonly deletedApprovedBy: readonly string[];
+  readonly on: readonly string[];
+  readonly sure: string;
+  readonly change: string;
+  readonly by: string | null;
+  readonly opcode: string;
+  readonly restarts: number;
+  readonly ended: string | null;
+  readonly replaces: string | null;
+  readonly count: number;
+}
+
+type Report = Readonly<
+  Record<
+    'users' | 'keys' | 'logins' | 'hsms' | 'quorum' | 'gaps' | 'lives' | 'events',
+    readonly Row[]
+  >
+> & { readonly at: string };
+
+const story = clusterStory();
+const files: Readonly<Record<string, Content>> = Object.fromEntries(
+  story.hsms.map(({ name, events }) => [
+    `${name}.log`,
+    events.map(({ text }) => `${text}\n\n`).join(''),
+  ]),
+);
+
+async function report(command: string, ...options: readonly string[]): Promise<Report> {
+  const words = [command, '--format', 'json', ...options, ...Object.keys(files)];
+  const { code, output, complaints } = await runCommand(words, files);
+  assert.deepEqual([code, complaints], [0, '']);
+  return JSON.parse(output) as Report;
+}
+
+const iso = (usecs: number): string => isoMicroseconds(BigInt(usecs)) ?? '';
+
+describe('the state of a cluster', () => {
+  it('has what there was at any time, once for all HSMs @slow', async () => {
+    for (const { time, users, keys, logins } of story.states.filter((_, at) => at % 25 === 3)) {
+      const state = await report('state', '--at', iso(time));
+      assert.equal(state.at, iso(time));
+      const held = (on: ReadonlyMap<unknown, readonly string[]>): unknown =>
+        Object.fromEntries([...on].map(([id, hsms]) => [String(id), [...hsms].sort()]));
+      const found = (rows: readonly Row[], key: 'name' | 'handle'): unknown =>
+        Object.fromEntries(rows.map((row) => [row[key], [...row.on].sort()]));
+      assert.deepEqual(found(state.users, 'name'), held(users));
+      // A session key that nobody destroyed cannot be told from a token key, so it stays.
+      const left = state.keys.filter(
+        ({ handle, kind }) => kind !== null || keys.has(Number(handle)),
+      );
+      assert.deepEqual(found(left, 'handle'), held(keys));
+      assert.deepEqual(state.logins.map(({ user, hsm }) => `${user} ${hsm}`).sort(), logins);
+    }
+  });
+
+  it('says who created what, and how sure that is', async () => {
+    const { users, keys, quorum } = await report('state');
+    for (const { name, madeBy, approvedBy, sure } of users) {
+      const known = story.everyUser.findLast((user) => user.name === name);
+      assert.deepEqual([madeBy, approvedBy], [known?.madeBy ?? null, []], name);
+      // Newer firmware prints the sender, and any HSM may have created the random users.
+      if (!name.startsWith('user_'))
+        assert.equal(sure, name === 'app_user' ? 'recorded' : 'inferred');
+    }
+    for (const { handle, madeBy } of keys) {
+      assert.equal(madeBy, story.everyKey.find((key) => String(key.handle) === handle)?.madeBy);
+    }
+    assert.deepEqual(
+      quorum.map(({ by }) => by),
+      ['admin'],
+    );
+  });
+
+  it('tells the HSMs, with restarts and which one came for which', async () => {
+    const { hsms, gaps } = await report('state');
+    assert.deepEqual(
+      hsms.map(({ name, restarts, ended, replaces }) => [name, restarts, ended !== null, replaces]),
+      [
+        [hsmNames.first, 0, false, null],
+        [hsmNames.second, 1, true, null],
+        [hsmNames.third, 0, false, null],
+        [hsmNames.replacement, 0, false, hsmNames.second],
+      ],
+    );
+    assert.deepEqual(gaps, []);
+  });
+
+  it('includes the moment itself, also where it is typed to the second', async () => {
+    const { users } = await report('state');
+    const made = users.find(({ name }) => name === 'report_app')?.made ?? '';
+    for (const time of [made, made.replace(/\d{3}Z$/, 'Z'), made.replace(/\.\d+Z$/, 'Z')]) {
+      const { users: then } = await report('state', '--at', time);
+      assert.ok(
+        then.some(({ name }) => name === 'report_app'),
+        time,
+      );
+    }
+    const before = made.replace(
+      /\d{6}Z$/,
+      (digits) => `${String(parseInt(digits) - 1).padStart(6, '0')}Z`,
+    );
+    const { users: earlier } = await report('state', '--at', before);
+    assert.ok(!earlier.some(({ name }) => name === 'report_app'), before);
+  });
+
+  it('takes a time of day for one of the day on which the log ends', async () => {
+    const { at } = await report('state', '--at', 'end');
+    const { at: same } = await report('state', '--at', at.slice(11, 16));
+    assert.equal(same, `${at.slice(0, 16)}:00.000000Z`);
+  });
+
+  it('says what changed between two times, also what was undone again', async () => {
+    const { users, hsms } = await report('state', '--at', 'end', '--compare', 'start');
+    const changes = users.filter(({ name }) => name === 'maintenance');
+    assert.deepEqual(
+      changes.map(({ change, by, approvedBy }) => [change, by, [...approvedBy].sort()]),
+      [
+        ['made', 'admin', []],
+        ['deleted', 'security_officer', []],
+      ],
+    );
+    assert.deepEqual(
+      hsms.map(({ change }) => change),
+      ['joined', 'joined', 'joined', 'restarted', 'ended', 'joined'],
+    );
+  });
+
+  it('names a gap, and knows what other HSMs recorded meanwhile', async () => {
+    const [, second] = story.hsms;
+    const events = second?.events ?? [];
+    const from = events.findIndex(({ text }) => text.includes('report_app'));
+    const left = events.filter((_, at) => at < from || at > from + 2).map(({ text }) => text);
+    const cut = { ...files, [`${hsmNames.second}.log`]: left.join('\n\n') };
+    const words = ['state', '--format', 'json', '--at', iso(Number(events[from + 8]?.usecs))];
+    const { output } = await runCommand([...words, ...Object.keys(cut)], cut);
+    const { gaps, users } = JSON.parse(output) as Report;
+    assert.deepEqual(
+      gaps.map(({ hsm, count }) => [hsm, count]),
+      [[hsmNames.second, 3]],
+    );
+    const { on } = users.find(({ name }) => name === 'report_app') ?? {};
+    assert.deepEqual(on, [hsmNames.first, hsmNames.second, hsmNames.third]);
+  });
+
+  it('is the same for the text of a whole cluster, which does not name its HSMs', async () => {
+    const events = story.hsms
+      .flatMap((hsm) => hsm.events)
+      .sort((one, other) => Number(one.usecs - other.usecs));
+    const merged = { 'cluster.log': events.map(({ text }) => `${text}\n\n`).join('') };
+    const { output } = await runCommand(['state', '--format', 'json', 'cluster.log'], merged);
+    const names = new Map(
+      (JSON.parse(output) as Report).hsms.map(({ name }, at) => [name, story.hsms[at]?.name]),
+    );
+    const renamed = JSON.parse(output, (_, value: unknown) =>
+      typeof value === 'string' ? (names.get(value) ?? value) : value,
+    ) as Report;
+    assert.deepEqual(renamed, await report('state'));
+  });
+
+  for (const unnamed of [0, 5]) {
+    it(`keeps the names of the HSMs if record ${unnamed} of a JSON file has none`, async () => {
+      const records = story.hsms
+        .flatMap(({ name, events }) => events.map(({ usecs, text }) => ({ name, usecs, text })))
+        .sort((one, other) => Number(one.usecs - other.usecs))
+        .map(({ name, text }, at) => ({
+          message: text,
+          ...(at !== unnamed && { logStreamName: name }),
+        }));
+      const { output } = await runCommand(['state', '--format', 'json', 'all.json'], {
+        'all.json': JSON.stringify({ events: records }),
+      });
+      assert.deepEqual(
+        new Set((JSON.parse(output) as Report).hsms.map(({ name }) => name)),
+        new Set(['all.json', ...story.hsms.map(({ name }) => name)]),
+      );
+    });
+  }
+
+  it('takes a record without a name for one of the only HSM of its file @slow', async () => {
+    const { name, events } = story.hsms[0]!;
+    const stateOf = async (unnamed: number): Promise<string> => {
+      const records = events.map(({ text }, at) => ({
+        message: text,
+        ...(at !== unnamed && { logStreamName: name }),
+      }));
+      return (
+        await runCommand(['state', 'one.json'], { 'one.json': JSON.stringify({ events: records }) })
+      ).output;
+    };
+    assert.match(await stateOf(-1), /^HSMs \(1\)/m);
+    for (const unnamed of [0, 10]) assert.equal(await stateOf(unnamed), await stateOf(-1));
+  });
+
+  it('takes a log that is cut within its first event for no restart', async () => {
+    const text = auditLogText(30, 1);
+    const cut = { 'a.log': text.slice(text.indexOf('Opcode')) };
+    const { output } = await runCommand(['state', '--format', 'json', 'a.log'], cut);
+    const { hsms } = JSON.parse(output) as { hsms: { first: string; restarts: number }[] };
+    const second = isoMicroseconds(AuditLog.of(text).table.time(1));
+    assert.deepEqual(
+      hsms.map(({ first, restarts }) => [first, restarts]),
+      [[second, 0]],
+    );
+  });
+
+  it('leaves out a file without times, and names it @slow', async () => {
+    const timeless = { 'a.log': auditLogText(30, 1).replace(/^Time.*\n/gm, ''), ...files };
+    const { code, output, complaints } = await runCommand(
+      ['state', ...Object.keys(timeless)],
+      timeless,
+    );
+    assert.deepEqual(
+      [code, output],
+      [2, (await runCommand(['state', ...Object.keys(files)], files)).output],
+    );
+    assert.match(complaints, /a\.log: its events have no times/);
+  });
+
+  it('says that it knows nothing of the time before the log', async () => {
+    const words = ['state', '--format', 'json', '--at', '2020-01-01', ...Object.keys(files)];
+    const { code, output, complaints } = await runCommand(words, files);
+    assert.equal(code, 1);
+    assert.match(complaints, /the log begins at 2026-03-02T0.*nothing is known/);
+    assert.deepEqual((JSON.parse(output) as Report).users, []);
+  });
+
+  it('takes the logs of one cluster only', async () => {
+    const [text = ''] = Object.values(files);
+    const two = { 'cluster-aaaaaaaaaaa/hsm-a.log': text, 'cluster-bbbbbbbbbbb/hsm-b.log': text };
+    const { code, output, complaints } = await runCommand(['state', ...Object.keys(two)], two);
+    assert.deepEqual([code, output], [2, '']);
+    assert.match(complaints, /several clusters, cluster-aaaaaaaaaaa and cluster-bbbbbbbbbbb/);
+  });
+});
+
+describe('the life of a user or a key', () => {
+  it('has each command once, whoever recorded it, with who sent it', async () => {
+    const { lives, events } = await report('life', '--user', 'maintenance');
+    assert.deepEqual(
+      lives.map(({ madeBy, deletedBy, deletedApprovedBy }) => [
+        madeBy,
+        deletedBy,
+        deletedApprovedBy,
+      ]),
+      [['admin', 'security_officer', []]],
+    );
+    assert.deepEqual(
+      events.map(({ opcode, by, on }) => [opcode, by, on.length]),
+      [
+        ['CN_CREATE_CO', 'admin', 3],
+        ['CN_DELETE_USER', 'security_officer', 3],
+      ],
+    );
+  });
+
+  it('has what a user did, also where no event prints the name', async () => {
+    const { events } = await report('life', '--user', 'payments_app');
+    assert.ok(events.some(({ opcode, by }) => opcode === 'CN_WRAP_KEY' && by === 'payments_app'));
+  });
+
+  it('begins with the making of a key, which it takes in hexadecimal too', async () => {
+    const [{ handle } = { handle: 0 }] = story.everyKey;
+    const { events } = await report('life', '--key', `0x${handle.toString(16)}`);
+    assert.deepEqual(events, (await report('life', '--key', String(handle))).events);
+    assert.deepEqual(
+      events.slice(0, 2).map(({ opcode, on }) => [opcode, on.length]),
+      [
+        ['CN_GENERATE_KEY', 1],
+        ['CN_EXTRACT_MASKED_OBJECT_USER', 3],
+      ],
+    );
+  });
+
+  it('says where nothing is on a key, and what it needs', async () => {
+    const none = await runCommand(['life', '--key', '999', ...Object.keys(files)], files);
+    assert.equal(none.code, 1);
+    assert.match(none.complaints, /no event involves "999"/);
+    for (const options of [[], ['--key', '1', '--user', 'a']]) {
+      assert.equal(parseCommandLine(['life', ...options, 'a.log'], commands).kind, 'mistake');
+    }
+  });
+});
+
+describe('the formats of the record', () => {
+  const all = { ...files, 'hostile.log': hostileLog, 'text.log': 'hello\n' };
+  const reports: Readonly<Record<string, readonly string[]>> = {
+    state: ['state'],
+    changes: ['state', '--compare', '2026-03-02T08:20Z'],
+    life: ['life', '--user', 'admin'],
+  };
+  for (const [schema, words] of Object.entries(reports)) {
+    it(`keep to the schema of ${schema}, whatever a log holds`, async () => {
+      for (const input of [files, all, { 'text.log': 'hello\n' }]) {
+        const { output } = await runCommand(
+          [...words, '--format', 'json', ...Object.keys(input)],
+          input,
+        );
+        assert.deepEqual(schemaFaults(schema, output), []);
+      }
+    });
+
+    it(`are text without control characters for ${schema}`, async () => {
+      for (const format of ['text', 'csv']) {
+        const { output } = await runCommand(
+          [...words, '--format', format, ...Object.keys(all)],
+          all,
+        );
+        assert.doesNotMatch(output, /[^\P{C}\r\n]/u);
+        assert.ok(output.includes('admin'));
+      }
+    });
+  }
+});
+
+describe('the logs of more than 1,000 HSMs', () => {
+  it('are refused as one cluster, but decoded @slow', async () => {
+    const message =
+      'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)';
+    const events = Array.from({ length: 1001 }, (_, at) => ({ logStreamName: `h${at}`, message }));
+    const files = { all: JSON.stringify(events), fewer: JSON.stringify(events.slice(1)) };
+    const { code, complaints, output } = await runCommand(['state', 'all'], files);
+    assert.deepEqual([code, output], [2, '']);
+    assert.match(complaints, /more than 1000 HSMs.*--stream/);
+    assert.match((await runCommand(['state', 'fewer'], files)).output, /HSMs \(1000\)/);
+    assert.equal((await runCommand(['decode', 'all'], files)).code, 0);
+  });
+});
+
+describe('certificate events alone', () => {
+  for (const words of [['state'], ['life', '--user', 'admin']]) {
+    it(`make ${words[0]} ask for the logs of the HSMs`, async () => {
+      const { complaints } = await runCommand([...words, 'a.log'], {
+        'a.log': auditLog(certificateText),
+      });
+      assert.match(complaints, /only certificate storage events\. Add the logs of/);
+    });
+  }
+});

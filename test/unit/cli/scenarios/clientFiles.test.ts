@@ -1,0 +1,192 @@
+import assert from 'node:assert/strict';
+import { appendFileSync, mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { gzipSync } from 'node:zlib';
+import { ClientFailures } from '../../../../src/log/client/clientFailures';
+import type { ClientPiece } from '../../../../src/log/client/indexing/clientPiece';
+import { ClientReader } from '../../../../src/log/client/indexing/clientReader';
+import { LineMatchers } from '../../../../src/log/client/indexing/lineMatcher';
+import { readClientLog } from '../../../../src/sources/files/clientFile';
+import { openClientFile } from '../../../../src/sources/files/clientPieces';
+import { clientLogLines, clientRecord, containerLines } from '../../../fixtures/clientLines';
+import { seededRandom } from '../../../fixtures/sample/random';
+import { runCommand } from '../fakeIo';
+
+const daemon = '2026-03-12T03:12:08Z liquidSecurity ERR: check:';
+
+/** Usual lines, and some that are not one row each or are longer than a part. */
+function unevenLog(): string {
+  const random = seededRandom(3);
+  const log = containerLines(3);
+  return Array.from({ length: 3000 }, (_, at) => {
+    const line = log.next().value;
+    if (at % 500 === 499) return line + 'x'.repeat(9000);
+    return random.pick([line, line, line, '', `${daemon}\n${line}`, line + clientRecord()]);
+  }).join('\n');
+}
+
+function rowsOf(piece: ClientPiece): unknown[] {
+  const { starts, lengths, times, threads } = piece.columns;
+  return Array.from(starts, (start, row) =>
+    [
+      piece.lineNumber(row),
+      piece.bytes.offset + start,
+      lengths[row],
+      times[row],
+      threads[row],
+      piece.sample(row).module,
+      piece.text(row),
+    ].join(),
+  );
+}
+
+describe('a client log on the disk', () => {
+  const text = unevenLog();
+  let file: string;
+  before(() => (file = join(mkdtempSync(join(tmpdir(), 'client-')), 'log')));
+  after(() => rmSync(join(file, '..'), { recursive: true }));
+
+  for (const workers of [0, 1]) {
+    it(`has the same rows in parts as in one piece, with ${workers} workers @slow`, async () => {
+      writeFileSync(file, `\ufeff${text}`);
+      const source = openClientFile(file, new LineMatchers(), {
+        workers,
+        partSize: 3000,
+        ahead: 1000,
+      });
+      const pieces: unknown[][] = [];
+      for await (const piece of source!.pieces([])) {
+        // Leaves the remaining parts to the worker.
+        if (pieces.push(rowsOf(piece)) === 3) await sleep(600 * workers);
+      }
+      const reader = new ClientReader(text, 3);
+      assert.deepEqual(
+        pieces.flat(),
+        [reader.read(Buffer.from(text)), reader.end()].flatMap(rowsOf),
+      );
+    });
+  }
+
+  it('keeps the failures so far if it is truncated while it is read', async () => {
+    const later = `${clientRecord({ message: 'Key 5 is odd' })}\n`;
+    // The first line of a failure is reread only if its pattern is known.
+    const matchers = new LineMatchers();
+    new ClientReader(later, 0, matchers).read(Buffer.from(later.repeat(500)));
+    writeFileSync(file, `${clientRecord()}\n`.repeat(1000) + later);
+    const failures = new ClientFailures();
+    await assert.rejects(async () => {
+      for await (const piece of openClientFile(file, matchers)!.pieces([])) {
+        if (piece.firstLine > 1) truncateSync(file);
+        failures.addPiece(piece);
+      }
+    }, /became shorter/);
+    assert.deepEqual(
+      failures.all.map(({ count }) => count),
+      [1000],
+    );
+  });
+
+  describe('that is rewritten in place', () => {
+    const head = `${clientRecord()}\n`;
+    const usual = 'a line of the application 12345678\n';
+    const secret = 'the application has a pin=hunter22\n';
+
+    for (const [what, line] of [
+      ['lines of the same length', secret],
+      ['other line ends', 'pin=hunter22 '.repeat(3)],
+    ] as const) {
+      it(`stops decode at ${what}`, async () => {
+        writeFileSync(file, head + usual.repeat(40_000));
+        let writes = 0;
+        const { output, complaints, code } = await runCommand(
+          ['decode', '--format', 'csv', 'a'],
+          {},
+          {
+            openClient: (_, matchers) => openClientFile(file, matchers),
+            onWrite() {
+              if (++writes === 2) writeFileSync(file, head + line.repeat(40_000));
+            },
+          },
+        );
+        assert.ok(!output.includes('hunt'));
+        assert.match(complaints, /deleted or replaced/);
+        assert.equal(code, 2);
+      });
+    }
+
+    /** Each password is where a line started, so that nothing marks it as one. */
+    const shifted = `${head.slice(0, -4)}pin=${'hunter22 is not for the logs \n pin='.repeat(5000)}`;
+
+    it('gives no text of a piece that was read before', async () => {
+      writeFileSync(file, head + usual.repeat(4000));
+      for await (const piece of openClientFile(file, new LineMatchers())!.pieces([])) {
+        if (piece.firstLine === 1) continue;
+        writeFileSync(file, shifted);
+        assert.throws(() => piece.line(100), /deleted or replaced/);
+        assert.throws(() => piece.text(100), /deleted or replaced/);
+        return;
+      }
+      assert.fail('no second piece');
+    });
+
+    it('is not read on from the middle of a new line', async () => {
+      writeFileSync(file, head + usual.repeat(4000));
+      await assert.rejects(async () => {
+        for await (const piece of openClientFile(file, new LineMatchers())!.pieces([])) {
+          assert.doesNotMatch(piece.text(0), /hunt/);
+          writeFileSync(file, shifted);
+        }
+      }, /deleted or replaced/);
+    });
+
+    it('gives the explorer no text, unless lines were only appended', async () => {
+      writeFileSync(file, head + usual.repeat(4000));
+      const { log } = (await readClientLog(file, { signal: new AbortController().signal }))!;
+      appendFileSync(file, usual);
+      assert.equal(log.text(4000), usual.trim());
+      writeFileSync(file, shifted);
+      assert.throws(() => log.text(100), /deleted or replaced/);
+    });
+  });
+
+  it('says where it changes to UTF-16 @slow', async () => {
+    const a = Buffer.concat([
+      Buffer.from(`${text}\n`),
+      Buffer.from('some words that were appended\n', 'utf16le'),
+    ]);
+    const { complaints } = await runCommand(['summary', 'a'], { a });
+    assert.match(complaints, new RegExp(`from byte ${text.length + 1} on it is written in UTF-16`));
+  });
+
+  it('is read from a large gzip file up to where that is cut @slow', async () => {
+    const random = seededRandom(5);
+    const word = () => random.integer(0, 2 ** 31).toString(36);
+    const lines = Array.from({ length: 4000 }, () => Array.from({ length: 40 }, word).join(' '));
+    const whole = gzipSync([clientRecord(), ...lines].join('\n'));
+    assert.ok(whole.length > 600_000);
+    for (const [a, exit] of [
+      [whole, 0],
+      [whole.subarray(0, -20), 2],
+    ] as const) {
+      const { output, code } = await runCommand(['summary', 'a'], { a });
+      assert.match(output, /in 4,001 lines/);
+      assert.equal(code, exit);
+    }
+  });
+
+  it('keeps its own name and line numbers in a merge with logs like it @slow', async () => {
+    const log = clientLogLines(1);
+    const files = { a: '', b: '' };
+    for (let at = 0; at < 3000; at++) files[at % 2 === 0 ? 'a' : 'b'] += `${log.next().value}\n`;
+    const decoded = async (...names: string[]) =>
+      (await runCommand(['decode', '--format', 'ndjson', ...names], files)).output.split(/(?<=\n)/);
+    const merged = await decoded('a', 'b');
+    for (const name of ['a', 'b'])
+      assert.deepEqual(
+        merged.filter((line) => line.includes(`"file":"${name}"`)),
+        await decoded(name),
+      );
+  });
+});

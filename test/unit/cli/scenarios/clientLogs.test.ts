@@ -1,0 +1,367 @@
+import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
+import { parse } from 'csv-parse/sync';
+import { clientRecord, connecting } from '../../../fixtures/clientLines';
+import { schemaFaults } from '../../../fixtures/reportSchema';
+import { runCommand } from '../fakeIo';
+
+const event = `Time: 03/12/26 03:12:08.000000, usecs:1773285128000000
+Sequence No : 0x1
+Reboot counter : 0x1
+Command Type(hex) : CN_MGMT_CMD (0x0)
+Opcode : CN_LOGIN (0xd)
+Session Handle : 0x1004001
+Response : 0:HSM Return: SUCCESS
+Log type : MGMT_USER_DETAILS_LOG (2)
+User Name : payments_app
+User Type : CN_CRYPTO_USER (1)
+`;
+const lines = [
+  connecting('10.0.1.10'),
+  connecting('10.0.1.10', { time: '2026-03-12T03:12:09.000Z' }),
+  'a line of the application',
+  clientRecord({ time: '2026-03-12T03:12:10.000Z' }),
+];
+const files = { 'hsm-aaaaaaaaaaa.log': event, 'client.log': `${lines.join('\n')}\n` };
+const names = Object.keys(files);
+
+describe('logs of the client', () => {
+  it('are decoded beside audit logs, by time @slow', async () => {
+    const { output, code } = await runCommand(['decode', '--format', 'ndjson', ...names], files);
+    const printed = output.trimEnd().split('\n');
+    const kinds = printed.map((line) => (JSON.parse(line) as { kind: string }).kind);
+    assert.deepEqual([kinds, code], [['client', 'audit', 'client', 'client', 'client'], 0]);
+    const clients = printed.filter((_, at) => kinds[at] === 'client');
+    assert.deepEqual(
+      clients.flatMap((line) => schemaFaults('client', line)),
+      [],
+    );
+    const alone = await runCommand(['decode', '--format', 'ndjson', names[0] ?? ''], files);
+    assert.equal(`${printed[1]}\n`, alone.output);
+  });
+
+  it('take a remedy from the line that gives the cause, in place of a guess @slow', async () => {
+    const module = 'cloudhsm_pkcs11::key::C_GenerateKeyPair';
+    const message = 'C_GenerateKeyPair failed, returning 0x00000013';
+    const call = [
+      clientRecord({ module, thread: 2, message: 'Ed25519 key generation not available' }),
+      clientRecord({ module, thread: 3, message }),
+      clientRecord({ module, thread: 2, message }),
+    ];
+    // Enough lines for templates to be learned, and for several pieces.
+    const log = { 'client.log': `${call.join('\n')}\n`.repeat(5000) };
+    for (const format of ['ndjson', 'csv']) {
+      const { output } = await runCommand(['decode', '--format', format, 'client.log'], log);
+      const remedies = output
+        .trimEnd()
+        .split('\n')
+        .slice(-15_000)
+        .map((line) => /CKA_PRIVATE|earlier error: The cluster does not generate/.exec(line)?.[0]);
+      const expected = [undefined, 'CKA_PRIVATE', 'earlier error: The cluster does not generate'];
+      assert.deepEqual(remedies, Array.from({ length: 5000 }, () => expected).flat());
+    }
+  });
+
+  it('count a line of JSON once, however many texts it has', async () => {
+    const stack = 'Pkcs11Error: CKR_PIN_INCORRECT\n    at login (index.js:12:9)';
+    const log = JSON.stringify({ message: 'login failed', error: { stack } });
+    assert.match((await runCommand(['summary', '-'], { '-': log })).output, /in 1 line /);
+  });
+
+  it('keep their order around a burst of events and around a very long line', async () => {
+    const messages = ['first', 'second', 'third', 'long '.repeat(4000), 'last'];
+    const client = messages.map((message, at) =>
+      clientRecord({ time: `2026-03-12T03:12:0${[5, 7][at] ?? 9}.000Z`, message }),
+    );
+    // The first rows are flushed at once, so the burst comes later.
+    const early = event.replace(':08.', ':06.').replace('128000000', '126000000');
+    const { output } = await runCommand(['decode', '--format', 'ndjson', 'a.log', 'b.log'], {
+      'a.log': `${early}\n${`${event}\n`.repeat(100)}`,
+      'b.log': `${client.join('\n')}\n`,
+    });
+    const printed = output
+      .trimEnd()
+      .split('\n')
+      .map((line) => (JSON.parse(line) as { message?: string }).message ?? 'event');
+    const burst = Array<string>(100).fill('event');
+    assert.deepEqual(printed, ['first', 'event', 'second', ...burst, ...messages.slice(2)]);
+  });
+
+  it('have their failures listed by summary without an audit log', async () => {
+    const { output } = await runCommand(['summary', 'client.log'], files);
+    assert.match(output, /10\.0\.1\.10: connecting since 03:12, 2 attempts\n +client\.log:1,/);
+  });
+
+  it('have the time in a headline in the zone of the times below it', async () => {
+    const log = {
+      a: `${connecting('10.0.1.10', { time: '2026-03-12T08:35:00.000+02:00' })}\n`.repeat(2),
+    };
+    const { TZ } = process.env;
+    process.env.TZ = 'Asia/Tokyo';
+    try {
+      assert.match((await runCommand(['summary', 'a'], log)).output, /since 06:35,.*\n.*T06:35/);
+      const { output } = await runCommand(['summary', '--local', 'a'], log);
+      assert.match(output, /since 15:35,.*\n.*T15:35/);
+      const piped = { '-': log.a };
+      assert.match((await runCommand(['explain', '-'], piped)).output, /since 08:35,/);
+      assert.match((await runCommand(['explain', '--local', '-'], piped)).output, /since 15:35,/);
+    } finally {
+      if (TZ === undefined) delete process.env.TZ;
+      else process.env.TZ = TZ;
+    }
+  });
+
+  it('have their counts written alike', async () => {
+    const summary = async (a: string) => (await runCommand(['summary', 'a'], { a })).output;
+    assert.match(await summary(clientRecord()), /in 1 line /);
+    const many = await summary(`${connecting('10.0.1.10')}\n`.repeat(1000));
+    assert.match(many, /1,000 lines.*1,000 attempts.*1,000 times/s);
+  });
+
+  it('are headed by state only with a time that was asked for', async () => {
+    assert.match((await runCommand(['state', 'client.log'], files)).output, /^Failures of/);
+    const { output } = await runCommand(['state', '--at=2026-03-13', 'client.log'], files);
+    assert.match(output, /^At 2026-03-13/);
+  });
+
+  for (const [search, expected] of Object.entries({
+    'is:failed': ['client 4'],
+    'hsm:10.0.1.10,aaaa': ['client 1', 'audit 1', 'client 2'],
+    'what:client -connecting': ['client 3', 'client 4'],
+    'user:payments_app': ['audit 1'],
+    '-connecting': ['audit 1', 'client 3', 'client 4'],
+    'since:03:12:09 until:03:12:10': ['client 2', 'client 3'],
+  })) {
+    it(`are selected by --where ${search}`, async () => {
+      const { output } = await runCommand(
+        ['decode', '--format=ndjson', `--where=${search}`, ...names],
+        files,
+      );
+      const found = Array.from(
+        output.matchAll(/"kind":"(\w+)".*"line":(\d+)/g),
+        ([, kind, line]) => `${kind} ${line}`,
+      );
+      assert.deepEqual(found, expected);
+    });
+  }
+
+  it('count for --exit-code', async () => {
+    for (const command of ['summary', 'decode']) {
+      const run = (search: string) =>
+        runCommand([command, '--exit-code', '--where', search, 'client.log'], files);
+      assert.equal((await run('is:failed')).code, 0);
+      const { code, complaints } = await run('key:1');
+      assert.deepEqual(
+        [code, complaints],
+        [1, 'cloudhsm-logs: No client line matches. 4 were searched.\n'],
+      );
+    }
+  });
+
+  for (const words of [
+    'summary --where hsm:10.0.1.10 client.log',
+    'summary --where until:03:12:10 client.log',
+    'state --where hsm:10.0.1.10 client.log',
+    'state --at 03:12:09 client.log',
+    'state --at 03:12:09 -',
+    'state --at 03:12:09 client.log hsm-aaaaaaaaaaa.log',
+  ]) {
+    it(`have only some failures listed by ${words}`, async () => {
+      const { output } = await runCommand(words.split(' '), { ...files, '-': files['client.log'] });
+      assert.match(output, /2 attempts/);
+      assert.doesNotMatch(output, /C_OpenSession/);
+    });
+  }
+
+  it('say where each line stands, however it comes', async () => {
+    const text = files['client.log'];
+    for (const chunkBytes of [7, 1 << 16]) {
+      const { output } = await runCommand(
+        ['decode', '--format', 'ndjson', '-'],
+        { '-': text },
+        { chunkBytes },
+      );
+      const places = output
+        .trimEnd()
+        .split('\n')
+        .map((line) => (JSON.parse(line) as { source: { offset: number; length: number } }).source)
+        .map(({ offset, length }) => text.slice(offset, offset + length));
+      assert.deepEqual(places, lines);
+    }
+  });
+
+  it('have what no column is for in “other” of CSV', async () => {
+    const { output } = await runCommand(['decode', '--format', 'csv', 'client.log'], files);
+    assert.match(
+      output,
+      /^client,2026-03-12T03:12:10\.000000Z,.*""message"":""C_OpenSession failed/m,
+    );
+  });
+
+  it('fill the columns of CSV, also with --who', async () => {
+    const log = { 'a,b': clientRecord({ module: 'm', message: 'Key 7 is "odd"' }) };
+    for (const who of [[], ['--who']]) {
+      const { output } = await runCommand(['decode', '--format', 'csv', ...who, 'a,b'], log);
+      const [row = {}] = parse<Record<string, string>>(output, { columns: true });
+      assert.deepEqual(Object.fromEntries(Object.entries(row).filter(([, cell]) => cell !== '')), {
+        kind: 'client',
+        time: '2026-03-12T03:12:07.140000Z',
+        key: '7',
+        other: JSON.stringify({
+          level: 'ERROR',
+          process: 4711,
+          thread: 3,
+          module: 'm',
+          message: 'Key 7 is "odd"',
+        }),
+        file: 'a,b',
+        line: '1',
+        offset: '0',
+        length: String(log['a,b'].length),
+      });
+    }
+  });
+
+  it('show their messages on a narrow terminal', async () => {
+    const { output } = await runCommand(['decode', ...names], files, {
+      isTerminal: true,
+      width: 80,
+    });
+    assert.match(
+      output,
+      /client: a line of the application\n.*error +client: CKR_FUNCTION_FAILED: C_Open/,
+    );
+  });
+
+  for (const width of [80, 120, undefined]) {
+    const table = async (...words: readonly string[]) =>
+      (await runCommand(['decode', ...words], files, { ...(width && { width }) })).output.split(
+        '\n',
+      );
+
+    it(`have columns of their own at a width of ${width}`, async () => {
+      for (const words of [
+        ['client.log'],
+        ['--local', 'client.log'],
+        ['--where=what:client', ...names],
+      ]) {
+        const [head = '', ...rows] = await table(...words);
+        assert.match(head, /^Time \(\w+\) +Level +Message$/);
+        assert.equal(rows[2]?.indexOf('a line of'), head.indexOf('Message'));
+        assert.equal(rows[3]?.indexOf('error'), head.indexOf('Level'));
+        assert.equal(rows[3].indexOf('CKR_FUNCTION_FAILED'), head.indexOf('Message'));
+      }
+    });
+
+    it(`line up with audit events that follow at a width of ${width}`, async () => {
+      const [head = '', first = '', second = ''] = await table('--local', ...names);
+      assert.equal(first.indexOf('info'), head.indexOf('Outcome'));
+      assert.equal(first.indexOf('client:'), head.indexOf('Opcode'));
+      assert.equal(second.indexOf('CN_LOGIN'), head.indexOf('Opcode'));
+    });
+  }
+
+  it('show the failures of tools, which have no level, as failed and in red', async () => {
+    const { output } = await runCommand(['decode', '--color=always', 'a'], {
+      a: 'Cfm3LoginHSM returned: 0x00 : HSM Return: SUCCESS\nCfm3FindKey returned: 0xa8 : HSM Error: Invalid object handle is passed to this operation\n',
+    });
+    const [, good = '', bad = ''] = output.replaceAll('\u001b[31m', '<red>').split('\n');
+    assert.match(good, /^- +ok /);
+    assert.match(bad, /^<red>- +FAILED +Cfm3FindKey: /);
+  });
+
+  it('are counted by what failed, also when they are packed', async () => {
+    const packed = { 'client.log.gz': gzipSync(files['client.log']) };
+    const { output, code } = await runCommand(
+      ['summary', '--format', 'json', 'client.log.gz'],
+      packed,
+    );
+    assert.deepEqual([schemaFaults('summary', output), code], [[], 0]);
+    const { client } = JSON.parse(output) as { client: { what: string; count: number }[] };
+    assert.deepEqual(
+      client.map(({ what, count }) => [what, count]),
+      [
+        ['10.0.1.10: connecting since 03:12, 2 attempts', 2],
+        ['C_OpenSession failed, returning 0x00000006', 1],
+      ],
+    );
+  });
+
+  it('tell what had failed by a time', async () => {
+    const at = ['--at', '2026-03-12T03:12:09Z'];
+    const { output } = await runCommand(['state', '--format', 'json', ...at, ...names], files);
+    assert.deepEqual(schemaFaults('state', output), []);
+    const { client } = JSON.parse(output) as { client: { hsm: string }[] };
+    assert.deepEqual(
+      client.map(({ hsm }) => hsm),
+      ['10.0.1.10'],
+    );
+  });
+
+  it('hold no event that could be checked', async () => {
+    const { complaints, code } = await runCommand(['check', 'client.log'], files);
+    assert.match(complaints, /there are no audit events in it\. It is a client log: .*summary/);
+    assert.equal(code, 1);
+    const folder = await runCommand(['check', 'run'], {
+      'run/a': '',
+      'run/b': files['client.log'],
+    });
+    assert.match(folder.complaints, /run\/b: skipped: it is a client log\. .*summary/);
+    assert.equal(folder.code, 1);
+  });
+
+  it('are skipped in a folder by check, life and audit, which fail if one is named', async () => {
+    const all = {
+      'run/hsm-aaaaaaaaaaa.log': event.replace('No : 0x1', 'No : 0x0'),
+      'run/client.log': files['client.log'],
+    };
+    for (const command of [['check'], ['life', '--user', 'payments_app'], ['audit']]) {
+      const folder = await runCommand([...command, 'run'], all);
+      assert.match(folder.complaints, /skipped: it is a client log/);
+      const named = await runCommand([...command, ...Object.keys(all)], all);
+      assert.deepEqual([folder.code, named.code], [0, 1]);
+    }
+  });
+
+  it('may have an empty file beside them, unlike audit logs', async () => {
+    const all = {
+      'run/app.log': '',
+      'run/app-2026-03-11.log.gz': '',
+      'run/app.log.2026-03-12': files['client.log'],
+      'run/cloudhsm-jce.log': '',
+    };
+    const { complaints, code } = await runCommand(['summary', ...Object.keys(all)], all);
+    assert.deepEqual([complaints, code], ['', 0]);
+    const more = { ...all, 'run/app.audit.log': '' };
+    const withAudit = await runCommand(['summary', ...Object.keys(more)], more);
+    assert.match(withAudit.complaints, /app\.audit\.log: there are no audit events/);
+    assert.equal(withAudit.code, 1);
+  });
+
+  it('are to be saved to a file if they begin late in a pipe', async () => {
+    const late = 'a line of the application\n'.repeat(10_000) + files['client.log'];
+    const { complaints } = await runCommand(['summary', '-'], { '-': late });
+    assert.match(complaints, /If it is a client log, save it to a file/);
+  });
+
+  it('show no password of a transcript that was pasted above audit events', async () => {
+    for (const format of ['table', 'ndjson']) {
+      const { output, complaints } = await runCommand(['decode', '--format', format, 'a'], {
+        a: `aws-cloudhsm>loginHSM CO admin hunter2\n\n${event}`,
+      });
+      assert.match(output + complaints, /admin \*{4}/);
+    }
+  });
+
+  it('show no password in any format', async () => {
+    const secret =
+      'loginHSM CO admin hunter2\naws-cloudhsm > login --username admin --password hunter2\n';
+    for (const format of ['table', 'ndjson', 'csv']) {
+      const { output } = await runCommand(['decode', '--format', format, 'a.txt'], {
+        'a.txt': secret,
+      });
+      assert.match(output, /\*\*\*\*/);
+      assert.doesNotMatch(output, /hunter2/);
+    }
+  });
+});

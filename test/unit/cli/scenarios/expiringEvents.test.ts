@@ -1,0 +1,177 @@
+import assert from 'node:assert/strict';
+import { once } from '../../../../src/cluster/findings/series';
+import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { daily, exportKeys, play, visit } from '../../cluster/findings/scenarios/scenario';
+import { runCommand } from '../fakeIo';
+
+type Files = Record<string, string>;
+
+/** Plays 45 days, and gives the logs of the days [from, to), optionally without one of them. */
+function logsOf(work: (cluster: SimulatedCluster, day: number) => unknown) {
+  const played = once(() => {
+    const starts: number[][] = [];
+    const { hsms } = play((cluster) =>
+      daily(cluster, 45, (day) => {
+        starts.push(cluster.hsms.map(({ events }) => events.length));
+        visit(cluster, 'archive_app');
+        work(cluster, day);
+      }),
+    );
+    return { hsms, starts };
+  });
+  return (from: number, to: number, lost = to): Files => {
+    const { hsms, starts } = played();
+    return Object.fromEntries(
+      hsms.map(({ name, events }, at) => {
+        const days = (first: number, end: number) =>
+          events.slice(starts[first]![at], starts[end]![at]);
+        const kept = [...days(from, lost), ...days(lost + 1, to)];
+        return [`logs/${name}.log`, kept.map(({ text }) => `${text}\n\n`).join('')];
+      }),
+    );
+  };
+}
+
+function audit(files: Files, ...words: readonly string[]) {
+  const options = ['baseline', 'rules'].flatMap((name) =>
+    name in files ? [`--${name}`, name] : [],
+  );
+  return runCommand(['audit', 'logs', '--fail-on', 'medium', ...options, ...words], files);
+}
+
+const sarif = async (files: Files, ...words: readonly string[]) =>
+  (await audit(files, '--format', 'sarif', ...words)).output;
+
+/** A rules file with the review that `audit` proposes for its first incident. */
+const reviewed = async (files: Files) =>
+  `{"reviews":[${/\{"incident".*\}/.exec((await audit(files)).output)![0]}]}`;
+
+function temporaryAccount(cluster: SimulatedCluster, day: number, isThief = false): void {
+  visit(cluster, 'security_officer', (client) => client.createUser(`ci_${day}`));
+  visit(cluster, `ci_${day}`, (client) => isThief && client.exportKey(7, 77));
+  visit(cluster, 'security_officer', (client) => client.deleteUser(`ci_${day}`));
+}
+
+describe('a habit whose first day expires @slow', () => {
+  const habit = logsOf(temporaryAccount);
+
+  it('stays reported, even after every event of the first baseline has expired', async () => {
+    let baseline = await sarif(habit(0, 15));
+    for (const day of [1, 2, 10, 20]) {
+      const night = await audit({ ...habit(day, day + 15), baseline }, '--format', 'sarif');
+      assert.equal(night.code, 0, `day ${day}`);
+      baseline = night.output;
+    }
+    assert.equal((await audit(habit(20, 35))).code, 1);
+  });
+
+  it('stays reported by a baseline that does not say what it judged', async () => {
+    const baseline = (await sarif(habit(0, 30))).replace('"judged"', '"unknown"');
+    assert.equal((await audit({ ...habit(1, 31), baseline })).code, 0);
+  });
+
+  it('stays reviewed while the last reviewed event is in the log', async () => {
+    const rules = await reviewed(habit(0, 15));
+    const codes = [];
+    for (const day of [1, 7, 14, 15])
+      codes.push((await audit({ ...habit(day, day + 15), rules })).code);
+    assert.deepEqual(codes, [0, 0, 0, 1]);
+  });
+
+  it('does not lend its review to a theft during one of its repeats', async () => {
+    const theft = logsOf((cluster, day) => temporaryAccount(cluster, day, day === 5));
+    const { incidents } = JSON.parse((await audit(theft(0, 15), '--format', 'json')).output) as {
+      incidents: { id: string; headline: string; through: string }[];
+    };
+    const { id, through } = incidents.find(({ headline }) => headline.startsWith('ci_0'))!;
+    const rules = JSON.stringify({ reviews: [{ incident: id, through, reason: 'CI' }] });
+    assert.match(
+      (await audit({ ...theft(5, 20), rules })).output,
+      /New since review: +ci_5 exported key 7/,
+    );
+  });
+});
+
+describe('a routine that looks rare once its first day has expired @slow', () => {
+  const logs = logsOf((cluster, day) => {
+    if ([0, 7, 14].includes(day)) exportKeys(cluster, [7], 77);
+    if (day === 31) exportKeys(cluster, [8], 77);
+  });
+  const codeWith = async (baseline: string, files = logs(1, 31)) =>
+    (await audit({ ...files, baseline })).code;
+
+  it('is not new, but a further export is', async () => {
+    const baseline = await sarif(logs(0, 30));
+    assert.deepEqual(
+      [
+        (await audit(logs(1, 31))).code,
+        await codeWith(baseline),
+        await codeWith(baseline, logs(2, 32)),
+      ],
+      [1, 0, 1],
+    );
+  });
+
+  it('is new if its events arrived after the baseline', async () => {
+    assert.equal(await codeWith(await sarif(logs(0, 30, 14))), 1);
+  });
+
+  it('does not hide events that were removed after the baseline', async () => {
+    assert.equal(await codeWith(await sarif(logs(0, 30)), logs(1, 31, 20)), 1);
+  });
+
+  it('is new if the baseline had other rules or a search', async () => {
+    const rules = JSON.stringify({ levels: { 'key-exported': 'off' } });
+    assert.equal(await codeWith(await sarif({ ...logs(0, 30), rules })), 1);
+    assert.equal(await codeWith(await sarif(logs(0, 30), '--where', 'archive_app')), 1);
+  });
+
+  it('is new if a review was withdrawn, but not if one was added', async () => {
+    const rules = await reviewed(logs(1, 31));
+    assert.equal(await codeWith(await sarif({ ...logs(1, 30), rules }), logs(2, 31)), 1);
+    assert.equal(await codeWith(await sarif(logs(0, 30)), { ...logs(1, 31), rules }), 0);
+  });
+});
+
+describe('a log of 30 days @slow', () => {
+  it('does not take a login every four weeks for the return of an unused account', async () => {
+    const logs = logsOf((cluster, day) => day % 28 === 1 && visit(cluster, 'signing_app'));
+    assert.equal((await audit(logs(0, 30))).code, 0);
+  });
+});
+
+describe('events without a result @slow', () => {
+  const logs = logsOf((cluster, day) => day === 20 && exportKeys(cluster, [7], 77));
+  const stripped = (files: Files, before: Files = {}): Files =>
+    Object.fromEntries(
+      Object.entries(files).map(([name, text]) => [
+        name,
+        (before[name] ?? '') + text.replace(/^Response.*\n/gm, ''),
+      ]),
+    );
+
+  it('do not count as judged by a baseline', async () => {
+    const baseline = await sarif(stripped(logs(0, 30)));
+    assert.equal((await audit({ ...logs(1, 31), baseline })).code, 1);
+  });
+
+  it('at the end of the log are taken neither for a job that has stopped nor for health', async () => {
+    const { output } = await audit(stripped(logs(39, 43), logs(0, 39)));
+    assert.match(output, /Happening now\n {2}Unknown, because results/);
+    assert.doesNotMatch(output, /routine-stopped/);
+  });
+
+  it('fail the gate if they are a tenth of the events since the baseline', async () => {
+    const baseline = await sarif(logs(0, 41));
+    assert.equal((await audit({ ...logs(0, 43), baseline })).code, 0);
+    const { code, complaints } = await audit({ ...stripped(logs(41, 43), logs(0, 41)), baseline });
+    assert.equal(code, 2);
+    assert.match(complaints, /at least a tenth of the events since the baseline/);
+  });
+
+  it('keep the report from giving an all-clear', async () => {
+    const { output } = await audit(stripped(logs(0, 30)), '--format', 'md');
+    assert.match(output, /Incidents cannot be ruled out/);
+    assert.doesNotMatch(output, /No incident needs attention|none was created/);
+  });
+});

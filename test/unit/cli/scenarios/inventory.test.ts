@@ -1,0 +1,73 @@
+import assert from 'node:assert/strict';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
+import { hostileTexts } from '../../../fixtures/hostileTexts';
+import { keyList, verboseKey } from '../../../fixtures/listings';
+import { runCommand } from '../fakeIo';
+
+const logs = Object.fromEntries(
+  scriptedTexts([
+    '0 a 1.1 LOGIN bob',
+    '1 a 1.1 GENERATE_KEY 7',
+    '2 a 1.1 WRAP_KEY 7',
+    ...[1, 2, 3, 4, 5].map((one) => `${40 * 86_400 + one * 10} a 2.1 LOGIN bob !163`),
+  ]),
+);
+const files = Object.keys(logs);
+
+describe('what the log suggests about users and keys', () => {
+  const printed = async (...words: readonly string[]): Promise<string> =>
+    (await runCommand([...words, ...files], logs)).output;
+
+  it('is marked as inferred in the text of state', async () => {
+    const text = await printed('state');
+    assert.match(text, /Locked\n {2}bob .* yes \(inferred\)\n/);
+    assert.match(text, /Last export +Owner +Extractable\n.*:02\.0+Z +bob \(inferred\) +yes \(inf/);
+  });
+
+  it('is in neither the JSON nor the CSV of state', async () => {
+    for (const format of ['json', 'csv'])
+      assert.doesNotMatch(await printed('state', '--format', format), /lastExport|lockedOut/);
+  });
+
+  it('is in the report, and in the last columns of its CSV', async () => {
+    const text = await printed('audit', '--format', 'md');
+    assert.match(text, /\| Role \| Locked \|.*\n.*\n\| bob \| Crypto user \| \WYes\W \|/);
+    assert.match(text, /\| Last export \|.*\n.*\n\| 7 .*\Wbob\W \| \WYes\W .* 2 March \| 1 HSM \|/);
+    assert.match(
+      await printed('audit', '--format', 'csv'),
+      /^.*,lockedOut,labelInferred,neverExtractable,lastExport,inferredOwner\r\n/,
+    );
+  });
+});
+
+describe('a cryptoperiod in the rules file', () => {
+  const where = { label: 'payments-*', age: { atLeast: '30d' } };
+  const rule = { id: 'old', level: 'critical', title: 'Too old', table: 'currentKeys', where };
+  const audit = (format: string, label?: string) => {
+    const keys = [verboseKey(7, label ?? '', 'bob'), verboseKey(5, 'payments-first', 'bob')];
+    const words = ['audit', '--rules', 'rules.json', '--fail-on', 'critical', '--format', format];
+    return runCommand([...words, ...files, ...(label === undefined ? [] : ['-'])], {
+      ...logs,
+      '-': keyList(keys),
+      'rules.json': JSON.stringify({ rules: [rule] }),
+    });
+  };
+
+  for (const format of ['text', 'html', 'md', 'json', 'csv', 'sarif']) {
+    it(`names each old key in ${format}, or else the list that it needs`, async () => {
+      const listed = await audit(format, 'payments-wrap');
+      assert.equal(listed.code, 1);
+      assert.match(listed.output, /Key payments-wrap 7 is 40 days old\./);
+      assert.match(listed.output, /Key payments-first 5 is at least 40 days old\./);
+      const unlisted = await audit(format);
+      assert.equal(unlisted.code, 2);
+      assert.match(unlisted.output, /It cannot be decided for key 7\./);
+    });
+  }
+
+  it('keeps a label from driving the terminal or the page @slow', async () => {
+    const label = `payments-\u001b[2J<script>${hostileTexts.map(({ text }) => text).join('')}`;
+    assert.ok(!(await audit('text', label)).output.includes('\u001b'));
+    assert.ok(!(await audit('html', label)).output.includes('<script>'));
+  });
+});

@@ -1,0 +1,115 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { labelledCluster } from '../../../fixtures/labelledCluster';
+import { keyList, verboseKey } from '../../../fixtures/listings';
+import { schemaFaults } from '../../../fixtures/reportSchema';
+import { temporaryFolder } from '../../../host/temporaryFolder';
+import { runCommand, runOnDisk } from '../fakeIo';
+
+const files = { 'a.log': labelledCluster.events, '-': labelledCluster.keys };
+const run = (...words: readonly string[]) => runCommand([...words, 'a.log', '-'], files);
+const unlisted = (...words: readonly string[]) => runCommand([...words, 'a.log'], files);
+
+type Rows = readonly Readonly<Record<string, unknown>>[];
+const rowsIn = (output: string, list: string, ...members: readonly string[]) =>
+  (JSON.parse(output) as Record<string, Rows>)[list]?.map((row) => members.map((one) => row[one]));
+
+const compare = ['state', '--compare', '2026-01-01'];
+
+describe('labels on the command line', () => {
+  it('give the history of one life of a handle', async () => {
+    const { output, code } = await run('life', '--key', 'tls-root', '--format', 'json');
+    assert.deepEqual([code, schemaFaults('life', output, 2)], [0, []]);
+    assert.deepEqual(rowsIn(output, 'lives', 'handle', 'label', 'deleted'), [
+      ['7', 'tls-root', null],
+    ]);
+    assert.deepEqual(rowsIn(output, 'events', 'opcode', 'keys', 'labels'), [
+      ['CN_GENERATE_KEY', ['7'], ['tls-root']],
+      ['CN_WRAP_KEY', ['7'], ['tls-root']],
+    ]);
+    const byHandle = await run('life', '--key', '0x7', '--format', 'json');
+    assert.deepEqual(rowsIn(byHandle.output, 'lives', 'label'), [[null], ['tls-root']]);
+  });
+
+  it('give the history of every key with a label, and say so', async () => {
+    const { output, complaints } = await run('life', '--key', 'twin');
+    assert.match(output, /^ +twin 9 [^]*^ +twin 10 [^]*GENERATE_KEY.* twin 9 /m);
+    assert.match(complaints, /not unique/);
+  });
+
+  it('are refused by life if no key has them', async () => {
+    const [unknown, alone] = [
+      await run('life', '--key', 'tls-*'),
+      await unlisted('life', '--key', 'a'),
+    ];
+    assert.deepEqual([unknown.code, unknown.output, alone.code, alone.output], [2, '', 2, '']);
+    assert.match(unknown.complaints, /No listed key has the label/);
+    assert.match(alone.complaints, /is not a key handle.*key list/);
+  });
+
+  it('never become events, even in a list that is also a client log', async () => {
+    const label =
+      'x\nTime: 03/02/26 08:10:00.000000, usecs:1772439000000000\nOpcode : CN_LOGIN (0xd)';
+    const list = keyList([verboseKey(8, label, 'bob', { sign: 'inconsistent' })]);
+    const scratch = await temporaryFolder('cloudhsm-labels');
+    try {
+      const file = path.join(scratch.path, 'keys.json');
+      writeFileSync(file, list);
+      const { output, complaints } = await runOnDisk(['state', '--format=json', '--sample', file]);
+      assert.doesNotMatch(complaints, /not an audit event/);
+      assert.equal(rowsIn(output, 'hsms', 'name')?.length, 3);
+    } finally {
+      await scratch.remove();
+    }
+  });
+
+  it('do not call a user locked before a later login', async () => {
+    const locked = async (at: string) => {
+      const { output } = await runOnDisk(['state', '--sample', '--format=json', '--at', at]);
+      return rowsIn(output, 'users', 'name', 'locked')?.find(([name]) => name === 'payments_app');
+    };
+    assert.deepEqual(await locked('2026-03-05'), ['payments_app', null]);
+    assert.deepEqual(await locked('2026-04-17T18:39:00Z'), ['payments_app', true]);
+  });
+
+  it('name the sample’s listing without its path', async () => {
+    const { complaints } = await runOnDisk(['state', '--sample']);
+    assert.match(complaints, /^cloudhsm-logs: key-list-[\w.-]+: this list matches 6 of 6/);
+  });
+
+  it('count the keys of a reused handle separately', async () => {
+    const words = ['count', '--by', 'key', '--where', 'key:7'];
+    const { output, complaints } = await run(...words, '--format', 'json');
+    assert.deepEqual(schemaFaults('count', output), []);
+    assert.deepEqual(
+      new Set(rowsIn(output, 'rows', 'key', 'label', 'events')),
+      new Set([
+        ['7', null, 2],
+        ['7', 'tls-root', 2],
+      ]),
+    );
+    assert.match(complaints, /this list matches 6 of 6 current keys/);
+    assert.match((await run(...words)).output, /^tls-root 7 +2 +2$/m);
+  });
+
+  it('are in the changes between two times', async () => {
+    const { output } = await run(...compare, '--format', 'json');
+    assert.deepEqual(schemaFaults('changes', output, 2), []);
+    assert.deepEqual(rowsIn(output, 'keys', 'label')?.slice(0, 3), [[null], [null], ['tls-root']]);
+    assert.match((await run(...compare)).output, /ledger master 8/);
+  });
+
+  it('come last in CSV', async () => {
+    for (const [words, added] of [
+      [['life', '--key', '7'], 'handle,label,labels'],
+      [['life', '--user', 'bob'], 'labels'],
+      [['count', '--by', 'key,who'], 'label'],
+      [compare, 'label'],
+    ] as const) {
+      const [before] = (await unlisted(...words, '--format', 'csv')).output.split('\r\n');
+      const [after] = (await run(...words, '--format', 'csv')).output.split('\r\n');
+      assert.equal(after, `${before},${added}`);
+    }
+  });
+});

@@ -1,0 +1,380 @@
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { appendFileSync, mkdirSync, renameSync, truncateSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { nodeDisk } from '../../../../src/answers/input/disk';
+import { keyListFile, trailFile, userListFile } from '../../../../src/sources/sample/sampleFiles';
+import { clusterStory } from '../../../fixtures/cluster/clusterStory';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { runCommand, runOnDisk } from '../fakeIo';
+import { sampleTexts } from '../../../fixtures/sample/sampleTexts';
+import { program } from '../program';
+
+const hsms = clusterStory().hsms.map(({ name, events }) => ({
+  name,
+  events: events.map(({ text }) => text),
+}));
+const joined = (events: readonly string[]): string => `${events.join('\n\n')}\n`;
+
+const timeOf = (event: string): number => Number(/usecs:(\d+)/.exec(event)?.[1]);
+
+/** The events of each HSM of the sample, and of all by time. */
+function sampleEvents() {
+  const own = [...sampleTexts()]
+    .filter(([name]) => name.includes('hsm-'))
+    .map(([file, text]) => ({
+      name: path.basename(file, '.log.gz'),
+      events: text.trim().split(/\n+(?=Time:)/),
+    }));
+  const all = own.flatMap(({ events }) => events).sort((one, other) => timeOf(one) - timeOf(other));
+  return { own, all };
+}
+
+describe('an answer on files', () => {
+  let scratch: TemporaryFolder;
+  let logs: string;
+
+  function write(name: string, content: string | Uint8Array): string {
+    const file = path.join(scratch.path, name);
+    mkdirSync(path.dirname(file), { recursive: true });
+    writeFileSync(file, content);
+    return file;
+  }
+
+  beforeEach(async () => {
+    scratch = await temporaryFolder('cloudhsm-answers');
+    logs = path.join(scratch.path, 'logs');
+    for (const { name, events } of hsms) write(`logs/${name}.log`, joined(events));
+  });
+  afterEach(() => scratch.remove());
+
+  describe('in a folder with other things', () => {
+    for (const format of ['html', 'md', 'json', 'csv', 'sarif', 'text']) {
+      it(`is not changed by its own report as ${format} @slow`, async () => {
+        const before = await runOnDisk(['state', logs]);
+        write('logs/report', (await runOnDisk(['audit', '--format', format, logs])).output);
+        const { output, complaints, code } = await runOnDisk(['state', logs]);
+        assert.deepEqual([output, code], [before.output, 0]);
+        assert.match(complaints, /report: skipped: /);
+      });
+    }
+
+    for (const words of [
+      ['--format', 'json', '--user', 'admin'],
+      ['--format', 'csv', '--user', 'admin'],
+      ['--format', 'json', '--key', '262155'],
+      ['--format', 'csv', '--key', '262155'],
+    ]) {
+      it(`is not changed by the output of life ${words.join(' ')}`, async () => {
+        const before = await runOnDisk(['state', logs]);
+        write('logs/history', (await runOnDisk(['life', ...words, '--sample'])).output);
+        const { output, complaints } = await runOnDisk(['state', logs]);
+        assert.equal(output, before.output);
+        assert.match(complaints, /history: skipped: it is the history/);
+      });
+    }
+
+    it('skips a report in the folder of an HSM', async () => {
+      write(
+        'logs/hsm-zzzzzzzzzzz/report',
+        (await runOnDisk(['audit', '--format=md', logs])).output,
+      );
+      assert.match((await runOnDisk(['state', logs])).complaints, /report: skipped: /);
+    });
+
+    it('skips a note, a picture and an empty file, and names each', async () => {
+      const before = await runOnDisk(['audit', logs]);
+      write('logs/note.txt', 'Called at\nTime: 03:12\nOpcode : CN_LOGIN\n');
+      write('logs/chart.png', Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex'));
+      write('logs/empty', '');
+      const { output, complaints, code } = await runOnDisk(['audit', logs]);
+      assert.deepEqual([output, code], [before.output, 0]);
+      assert.deepEqual(complaints.match(/[\w.]+(?=: skipped)/g), [
+        'chart.png',
+        'empty',
+        'note.txt',
+      ]);
+    });
+
+    it('never skips a file that is given, or named after an HSM', async () => {
+      const note = write('logs/note.txt', 'Call the team.');
+      assert.equal((await runOnDisk(['audit', logs, note])).code, 1);
+      write('logs/hsm-zzzzzzzzzzz.log', 'Call the team.');
+      assert.equal((await runOnDisk(['audit', logs])).code, 1);
+    });
+
+    it('fails on a compressed file that breaks off before its first event', async () => {
+      write('logs/delivery', gzipSync(joined(hsms[0]!.events)).subarray(0, 30));
+      assert.equal((await runOnDisk(['audit', logs])).code, 2);
+    });
+
+    it('reads a log whose events come after megabytes of other text @slow', async () => {
+      const { name, events } = hsms[0]!;
+      const late = `${'a line of something else\n'.repeat(100_000)}\n${joined(events)}`;
+      write('late/export.gz', gzipSync(`${events[0]!.split('\n')[0]}\n\n${late}`));
+      const { output } = await runOnDisk([
+        'summary',
+        '--format',
+        'json',
+        path.join(scratch.path, 'late'),
+      ]);
+      assert.ok((JSON.parse(output) as { events: number }).events >= events.length, name);
+    });
+
+    it('does not pass if the folder holds no log at all', async () => {
+      const { complaints, code } = await runOnDisk([
+        'check',
+        path.dirname(write('x/a.txt', 'Hello')),
+      ]);
+      assert.match(complaints, /there are no audit events in this folder/);
+      assert.equal(code, 1);
+    });
+  });
+
+  describe('from overlapping exports', () => {
+    const same = [['audit'], ['state'], ['count', '--by', 'who,opcode']];
+
+    for (const words of same) {
+      it(`is that of ${words[0]} on one export`, async () => {
+        for (const { name, events } of hsms) {
+          write(`both/monday/${name}.log`, joined(events.slice(0, -5)));
+          write(`both/tuesday/${name}.log`, joined(events.slice(5)));
+        }
+        const { output, complaints } = await runOnDisk([...words, path.join(scratch.path, 'both')]);
+        assert.equal(output, (await runOnDisk([...words, logs])).output);
+        const twice = hsms.reduce((sum, { events }) => sum + Math.max(0, events.length - 10), 0);
+        assert.match(complaints, new RegExp(`${twice} events are duplicates`));
+      });
+    }
+
+    it('is that of life on one export if only one of them names its streams @slow', async () => {
+      const words = ['life', '--user', 'admin'];
+      for (const { name, events } of sampleEvents().own) {
+        write(`both/${name}.log`, joined(events));
+        const records = events.map((message) => ({ logStreamName: name, message }));
+        write(`both/${name}.json`, JSON.stringify({ events: records }));
+      }
+      const { output } = await runOnDisk([...words, path.join(scratch.path, 'both')]);
+      assert.equal(output, (await runOnDisk([...words, '--sample'])).output);
+    });
+
+    it('takes a file without a name for the HSM with which it shares events', async () => {
+      const before = await runOnDisk(['state', logs]);
+      write('logs/again.log', joined(hsms[0]!.events.slice(3)));
+      assert.equal((await runOnDisk(['state', logs])).output, before.output);
+    });
+
+    for (const name of ['console.txt', 'whole-cluster.txt']) {
+      it(`assigns the events of ${name}, which mixes HSMs, to the logs of these HSMs @slow`, async () => {
+        const { own, all } = sampleEvents();
+        const early = new Set(all.slice(0, 600));
+        for (const hsm of own)
+          write(`both/${hsm.name}.log`, joined(hsm.events.filter((event) => early.has(event))));
+        write(`both/${name}`, joined(all.slice(100)));
+        const both = path.join(scratch.path, 'both');
+        const { output } = await runOnDisk(['audit', both, keyListFile, userListFile, trailFile]);
+        // Only the sample's folder names its cluster, which the proposed review gives.
+        const sample = await runOnDisk(['audit', '--sample']);
+        assert.equal(output, sample.output.replace('["cluster-sampledemo2",', '['));
+      });
+    }
+  });
+
+  for (const words of [['state'], ['life', '--user', 'admin']]) {
+    it(`has no tables from ${words[0]} if nothing could be read`, async () => {
+      const { output, code } = await runOnDisk([...words, path.join(logs, 'absent.log')]);
+      assert.deepEqual([output, code], ['', 2]);
+    });
+  }
+
+  it('rests on a rules file in UTF-16, as PowerShell writes it', async () => {
+    const rules = '\ufeff{"levels":{"key-created":"critical"}}';
+    const file = write('rules.json', Buffer.from(rules, 'utf16le'));
+    const { code } = await runOnDisk(['audit', '--rules', file, '--fail-on=critical', logs]);
+    assert.equal(code, 1);
+  });
+
+  it('finds the gap that a lost file leaves among files without a name @slow', async () => {
+    const { events } = sampleEvents().own[0]!;
+    write('rotated/audit.log.2', joined(events.slice(0, 100)));
+    write('rotated/audit.log', joined(events.slice(130)));
+    const { output } = await runOnDisk([
+      'audit',
+      '--format=md',
+      path.join(scratch.path, 'rotated'),
+    ]);
+    assert.match(output, /30 sequence numbers are missing/);
+  });
+
+  it('takes rotated files without a name for one HSM', async () => {
+    const { events } = hsms[0]!;
+    write('rotated/audit.log.1', joined(events.slice(0, 12)));
+    write('rotated/audit.log', joined(events.slice(12)));
+    const { output } = await runOnDisk([
+      'state',
+      '--format',
+      'json',
+      path.join(scratch.path, 'rotated'),
+    ]);
+    assert.equal((JSON.parse(output) as { hsms: unknown[] }).hsms.length, 1);
+  });
+
+  describe('from an archive', () => {
+    const record = (
+      logGroup: string,
+      logStream: string,
+      messages: readonly string[],
+      messageType = 'DATA_MESSAGE',
+    ) =>
+      JSON.stringify({
+        messageType,
+        logGroup,
+        logStream,
+        logEvents: messages.map((message) => ({ message })),
+      });
+    const own = (group = '/aws/cloudhsm/cluster-aaaaaaaaaaa'): string =>
+      hsms.map(({ name, events }) => record(group, name, events)).join('');
+    const lambda = record('/aws/lambda/orders', 'a', ['START RequestId: 1']);
+
+    it('counts control records and other log groups, and takes them for no fault', async () => {
+      write('s3/1', gzipSync(lambda + own('/centralized/111122223333/audit') + lambda));
+      write('s3/2', gzipSync(record('', '', ['CWL CONTROL MESSAGE'], 'CONTROL_MESSAGE')));
+      write('s3/3', gzipSync(lambda));
+      const { output, complaints, code } = await runOnDisk([
+        'check',
+        path.join(scratch.path, 's3'),
+      ]);
+      const expected = await runOnDisk(['check', logs]);
+      assert.deepEqual(
+        [output.split('\n').at(-2), code],
+        [expected.output.split('\n').at(-2), expected.code],
+      );
+      assert.deepEqual(complaints.match(/Skipped \d \w+ \w+/g), [
+        'Skipped 1 control record',
+        'Skipped 3 records of',
+      ]);
+    });
+
+    it('tells HSMs apart across objects that have lost their stream names @slow', async () => {
+      const { all } = sampleEvents();
+      for (let at = 0; at < all.length; at += 25)
+        write(`s3/${1000 + at}`, joined(all.slice(at, at + 25)));
+      const archive = path.join(scratch.path, 's3');
+      const totals = async (...operands: string[]) =>
+        /^Findings: .*/m.exec((await runOnDisk(['audit', ...operands])).output)![0];
+      assert.equal(await totals(archive, userListFile, trailFile), await totals('--sample'));
+      assert.doesNotMatch((await runOnDisk(['check', archive])).output, /error:|missing/);
+    });
+
+    it('tells HSMs apart if each object has one event @slow', async () => {
+      const { all } = sampleEvents();
+      for (const [at, event] of all.slice(330, 400).entries()) write(`s3/${1000 + at}`, event);
+      const { output } = await runOnDisk(['state', '--format=json', path.join(scratch.path, 's3')]);
+      assert.equal((JSON.parse(output) as { hsms: unknown[] }).hsms.length, 3);
+    });
+
+    it('counts no missing events if the objects of two HSMs look alike @slow', async () => {
+      const { events } = sampleEvents().own[0]!;
+      for (let at = 0; at < 60; at += 10) {
+        const text = joined(events.slice(at, at + 10));
+        write(`s3/${100 + at}-a`, text);
+        write(
+          `s3/${100 + at}-b`,
+          text.replace(/usecs:(\d+)/g, (_, time) => `usecs:${Number(time) + 1}`),
+        );
+      }
+      const { output } = await runOnDisk(['audit', '--format=md', path.join(scratch.path, 's3')]);
+      assert.match(output, /missing events cannot be counted/);
+    });
+
+    it('takes more objects than a cluster can have HSMs @slow', async () => {
+      const { all } = sampleEvents();
+      for (let at = 0; at < 1001; at++) write(`s3/${1000 + at}`, all[at % all.length]!);
+      const { output } = await runOnDisk(['state', '--format=json', path.join(scratch.path, 's3')]);
+      assert.equal((JSON.parse(output) as { hsms: unknown[] }).hsms.length, 3);
+    });
+
+    it('checks objects of one event each as one log @slow', async () => {
+      for (const [at, event] of sampleEvents().own[0]!.events.slice(0, 40).entries())
+        if (at !== 35) write(`s3/${100 + at}`, event);
+      const { output } = await runOnDisk(['check', path.join(scratch.path, 's3')]);
+      assert.deepEqual(output.match(/(?<=warning: .*\[)[\w-]+/g), ['sequence-gap']);
+    });
+
+    it('is refused if one object holds two clusters', async () => {
+      const file = write('s3/1', own() + own('/aws/cloudhsm/cluster-bbbbbbbbbbb'));
+      const { complaints, code } = await runOnDisk(['audit', file]);
+      assert.match(complaints, /several clusters/);
+      assert.equal(code, 2);
+    });
+  });
+
+  describe('that change meanwhile', () => {
+    const text = joined(hsms[0]!.events);
+    const forged = text.replace(/(User Name\s*: )\w/, '$1X');
+    const changes: Readonly<Record<string, (file: string) => void>> = {
+      replaced: (file) => renameSync(write('new', text), file),
+      rewritten: (file) => writeFileSync(file, forged),
+      'rewritten and longer': (file) => writeFileSync(file, `${forged}\n${text}`),
+      cut: (file) => truncateSync(file, 500),
+    };
+
+    /** Changes the first log when the last one is opened. */
+    function runWith(change: (file: string) => void, ...words: string[]) {
+      const [first, last] = [hsms[0]!, hsms.at(-1)!].map(({ name }) =>
+        path.join(logs, `${name}.log`),
+      );
+      const disk = nodeDisk();
+      let isChanged = false;
+      const openRaw = (file: string) => {
+        if (file === last && !isChanged) change(first!);
+        isChanged ||= file === last;
+        return disk.openRaw(file);
+      };
+      return runCommand([...words, logs], {}, { ...disk, openRaw });
+    }
+
+    for (const [what, change] of Object.entries(changes)) {
+      for (const words of [['audit'], ['audit', '--format', 'html'], ['decode', '--who']]) {
+        it(`ends ${words.join(' ')} with 2 if a log is ${what}`, async () => {
+          const { output, complaints, code } = await runWith(change, ...words);
+          assert.match(complaints, /while it was read/);
+          assert.equal(code, 2);
+          if (words[0] === 'audit') assert.equal(output, '');
+        });
+      }
+    }
+
+    it('gives the checksum of what was read if a log only grows', async () => {
+      const { output, code } = await runWith(
+        (file) => appendFileSync(file, `\n${text}`),
+        'audit',
+        '--format',
+        'md',
+      );
+      assert.ok(output.includes(createHash('sha256').update(text).digest('hex')));
+      assert.equal(code, 0);
+    });
+  });
+
+  for (const format of ['text', 'html']) {
+    it(`keeps to --fail-on when nobody reads its ${format} @slow`, async () => {
+      const child = spawn(process.execPath, [
+        program,
+        'audit',
+        '--format',
+        format,
+        '--fail-on',
+        'low',
+        logs,
+      ]);
+      child.stdout.destroy();
+      child.stderr.destroy();
+      await once(child, 'close');
+      assert.equal(child.exitCode, 1);
+    });
+  }
+});

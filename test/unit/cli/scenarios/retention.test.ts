@@ -1,0 +1,227 @@
+import assert from 'node:assert/strict';
+import * as fs from 'node:fs';
+import * as path from 'node:path';
+import type { Endpoint } from '../../../endpoint/server';
+import type { SeedEvent } from '../../../endpoint/store';
+import { schemaFaults } from '../../../fixtures/reportSchema';
+import { clockText } from '../../../fixtures/sample/eventText';
+import { projectRoot } from '../../../host/projectPaths';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
+
+const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
+const hsm = 'hsm-aaaaaaaaaaa';
+const day = 86_400_000;
+const now = Date.now();
+
+function event(sequence: number, timestamp: number): SeedEvent {
+  const usecs = BigInt(timestamp) * 1000n;
+  const message = [
+    `Time: ${clockText(usecs)}, usecs:${usecs}`,
+    `Sequence No : 0x${sequence.toString(16)}`,
+    'Reboot counter : 0x1',
+    'Command Type(hex) : CN_MGMT_CMD (0x0)',
+    'Opcode : CN_APP_FINALIZE (0x2)',
+    'Session Handle : 0x1004001',
+    'Response : 0:HSM Return: SUCCESS',
+    'Log type : MINIMAL_LOG_ENTRY (0)',
+  ].join('\n');
+  return { timestamp, message };
+}
+
+/** One event a day, from some days ago until others, of a log that began 100 days ago. */
+function days(from: number, to = 0): readonly SeedEvent[] {
+  return Array.from({ length: from - to }, (_, at) =>
+    event(100 - from + at, now - (from - at) * day + day / 2),
+  );
+}
+
+describe('a log group whose events expire @slow', () => {
+  let endpoint: Endpoint;
+  let folder: TemporaryFolder;
+
+  const served = useGroupEndpoint(group, (started) => (endpoint = started), {
+    pageLimits: { events: 10 },
+  });
+  beforeEach(async () => {
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    endpoint.store.seed(group, hsm, []);
+    folder = await temporaryFolder('cloudhsm-retention');
+  });
+  afterEach(() => folder.remove());
+
+  /** From now on, the stream holds just these events, and has just received one. */
+  function holds(
+    events: readonly SeedEvent[],
+    retention?: number,
+    created = now - 100 * day,
+  ): void {
+    const { store } = endpoint;
+    store.deleteStream(group, hsm);
+    store.createStream(store.group(group), hsm, created);
+    store.seed(
+      group,
+      hsm,
+      events.map((one) => ({ ...one, ingestionTime: Date.now() + 1 })),
+    );
+    store.group(group).retentionInDays = retention;
+  }
+  const run = (words: readonly string[], saved = '') => served.run(words, { saved });
+
+  describe('with checkpoints', () => {
+    const next = (saved: string) => run(['checkpoint', '--previous', 'saved'], saved);
+    const verify = (saved: string) => run(['verify', '--against', 'saved'], saved);
+    async function first(events: readonly SeedEvent[], retention?: number): Promise<string> {
+      holds(events, retention);
+      const { output } = await run(['checkpoint']);
+      assert.deepEqual(schemaFaults('checkpoint', output), []);
+      return output;
+    }
+
+    /** As if it had been made some days ago, under a retention of 30 days. */
+    const aged = (saved: string, ago: number): string =>
+      saved.replace(
+        /"before": ".*"/,
+        `"before": "${new Date(now - (30 + ago) * day).toISOString()}"`,
+      );
+
+    for (const raised of [365, undefined]) {
+      it(`passes after the retention is raised to ${raised ?? 'no limit'}, but not if more is gone`, async () => {
+        let saved = aged(await first(days(40, 10), 30), 10);
+        holds(days(30), raised);
+        for (const _night of [1, 2]) {
+          const { code, output } = await verify(saved);
+          assert.equal(code, 0, output);
+          assert.match(output, /expired under an earlier retention period/);
+          const made = await next(saved);
+          assert.deepEqual([made.code, made.complaints], [0, '']);
+          assert.deepEqual(schemaFaults('checkpoint', made.output), []);
+          saved = made.output;
+        }
+        holds(days(25), raised);
+        assert.deepEqual([(await verify(saved)).code, (await next(saved)).code], [1, 1]);
+      });
+    }
+
+    it('does not put down to an earlier period what is gone after older events', async () => {
+      const saved = aged(await first(days(60, 40), 30), 40);
+      holds([...days(60, 50), ...days(45)], 365);
+      assert.equal((await verify(saved)).code, 1);
+    });
+
+    it('fails once when the retention is shortened, whatever CloudTrail shows', async () => {
+      const saved = await first(days(100));
+      holds(days(30), 30);
+      const shortened = /shortened from never expire to 30 days\. Events that expire early: 70\./;
+      assert.match((await verify(saved)).output, shortened);
+      const audit = await run(['audit', '--checkpoint', 'saved', '--fail-on', 'medium'], saved);
+      assert.equal(audit.code, 1);
+      assert.match(audit.output, shortened);
+      const { code, complaints, output } = await next(saved);
+      assert.equal(code, 1);
+      assert.match(complaints, shortened);
+      assert.equal((await next(output)).code, 0);
+    });
+
+    it('passes a shorter retention of a year or more that costs no event', async () => {
+      const saved = await first(days(100));
+      holds(days(100), 400);
+      assert.equal((await next(saved)).code, 0);
+    });
+
+    it('suggests expiry if a checkpoint does not have the retention, and then adds it', async () => {
+      const { retention, ...old } = JSON.parse(await first(days(40), 30)) as { retention: object };
+      holds(days(30), 365);
+      const { code, output } = await verify(JSON.stringify(old));
+      assert.equal(code, 1);
+      assert.match(output, /If the retention period used to be shorter/);
+      holds(days(30), 30);
+      const made = await next(JSON.stringify(old));
+      assert.equal(made.code, 0);
+      assert.deepEqual(
+        Object.keys((JSON.parse(made.output) as { retention: object }).retention),
+        Object.keys(retention),
+      );
+    });
+  });
+
+  describe('with --cache', () => {
+    const cached = (...words: readonly string[]) => run([...words, '--cache', folder.path]);
+    async function count(): Promise<number> {
+      const { output, complaints } = await cached('count', '--by', 'hsm', '--format', 'csv');
+      return Number(/,(\d+)/.exec(output)?.[1] ?? assert.fail(output + complaints));
+    }
+    const reads = (): number =>
+      endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents').length;
+
+    it('keeps what expires, also where the beginning had already expired', async () => {
+      for (const ago of [15, 10, 5, 0]) {
+        holds(days(30 + ago, ago), 30);
+        assert.equal(await count(), 45 - ago);
+      }
+    });
+
+    it('keeps what has expired when a whole stream is read again', async () => {
+      holds(days(100, 1));
+      await count();
+      holds([...days(30, 1), event(500, now - 25 * day)], 30);
+      assert.equal(await count(), 100);
+    });
+
+    it('finds a late event that fills no gap beside a newer one, by reading 14 days again', async () => {
+      holds(days(100, 1));
+      await count();
+      holds([...days(100), event(500, now - 13 * day)]);
+      const before = reads();
+      assert.equal(await count(), 101);
+      assert.ok(reads() - before <= 3, `${reads() - before} requests`);
+    });
+
+    it('finds late events in a stream that was empty', async () => {
+      holds([]);
+      await cached('state');
+      holds(days(5));
+      assert.equal(await count(), 5);
+    });
+
+    it('notes what expired before it was cached, which is no incident, unlike a later gap', async () => {
+      holds(days(80, 50), 30);
+      await count();
+      holds(days(30), 30);
+      for (const _night of [1, 2]) {
+        const { code, output, complaints } = await cached('audit', '--fail-on', 'medium');
+        assert.equal(code, 0, output);
+        assert.equal(complaints.match(/expired before they were cached/g)?.length, 1);
+      }
+      holds([...days(30), event(105, now)], 30);
+      assert.match((await cached('audit')).output, /^high: 5 events are missing/m);
+    });
+
+    it('says that a cached stream was deleted or created again, until its folder is gone', async () => {
+      holds(days(20));
+      await count();
+      holds(days(10), undefined, now - 10 * day);
+      const { complaints } = await cached('state');
+      const [, old = ''] =
+        /hsm-a+ was deleted after it was cached.* still in (.*): keep/.exec(complaints) ??
+        assert.fail(complaints);
+      assert.equal(await count(), 10);
+      fs.rmSync(old, { recursive: true });
+      assert.doesNotMatch((await cached('state')).complaints, /was deleted/);
+    });
+
+    it('keeps the expired events in a cache of version 0.1.0', async () => {
+      holds([]);
+      await cached('state');
+      // The name of a stream's folder depends on the port of the endpoint.
+      const root = path.join(folder.path, 'cloudhsm-logs-cache');
+      const own = path.join(root, fs.readdirSync(root)[0]!);
+      fs.rmSync(own, { recursive: true });
+      fs.cpSync(path.join(projectRoot, 'test/fixtures/released/cache'), own, { recursive: true });
+      holds([event(8, now)], 30);
+      assert.equal(await count(), 4);
+      assert.doesNotMatch((await cached('state')).complaints, /damaged|expired before/);
+      assert.ok(fs.existsSync(path.join(own, 'stream.json')));
+    });
+  });
+});

@@ -1,0 +1,81 @@
+import assert from 'node:assert/strict';
+import { aDay, exportKeys, guess, makeKeys, play } from '../../cluster/findings/scenarios/scenario';
+import { runCommand } from '../fakeIo';
+
+describe('the results of commands', () => {
+  const events = play((cluster) => {
+    const [wrapping = 0, ...keys] = makeKeys(cluster, 13);
+    cluster.pass(2 * aDay);
+    guess(cluster, 'payments_app', 6);
+    exportKeys(cluster, keys, wrapping);
+  }).events[0]!;
+  const run = (
+    words: readonly string[],
+    edit: (text: string, at: number) => string,
+    own = events,
+  ) =>
+    runCommand([...words, 'hsm.log'], {
+      'hsm.log': own.map(({ text }, at) => edit(text, at)).join('\n\n'),
+    });
+  const gate = ['audit', '--fail-on', 'critical'];
+  const leftOut = (text: string): string => text.replace(/^Response.*\n/m, '');
+  const reworded = (text: string): string => text.replace(/^Response.*/m, 'Response : done');
+
+  it('give the same audit in hexadecimal', async () => {
+    const expected = await run(gate, (text) => text);
+    assert.match(expected.output, /exported 12 keys/);
+    for (const form of [(hex: string) => `0x${hex}`, (hex: string) => `0X00${hex.toUpperCase()}`]) {
+      const inHex = (text: string): string =>
+        text.replace(/(?<=^Response\s*: )\d+/m, (code) => form(Number(code).toString(16)));
+      assert.match(inHex(events[0]!.text), /Response\s*: 0x/i);
+      assert.deepEqual(await run(gate, inHex), expected);
+    }
+  });
+
+  it('are read in hexadecimal from a table', async () => {
+    const table = 'sequence,opcode,responseCode\n0x1,CN_LOGIN,0x0\n0x2,CN_LOGIN,0xA3\n';
+    const { output } = await runCommand(['decode', '--format', 'ndjson', 'a.csv'], {
+      'a.csv': table,
+    });
+    assert.deepEqual(output.match(/(?<="response":\{"code":)\w+/g), ['0', '163']);
+  });
+
+  for (const [how, edit, cause] of [
+    ['left out', leftOut, /<no Response line: the result cannot be read>/],
+    ['in unknown words', reworded, /Response: <text: the result cannot be read>/],
+  ] as const)
+    it(`let no audit pass if they are ${how}`, async () => {
+      const { code, output, complaints } = await run(gate, edit);
+      assert.equal(code, 2);
+      assert.match(output, /^From .*\nThe result cannot be read in (\d+) of \1 events/);
+      assert.doesNotMatch(output, /No open incidents|Nothing is failing/);
+      assert.match(complaints, /The result cannot be read/);
+      assert.match((await run(['check', '--shapes'], edit)).output, cause);
+      const report = await run(['audit', '--format', 'md'], edit);
+      assert.equal(report.code, 0);
+      assert.match(report.output, /The log could not be audited/);
+      assert.doesNotMatch(report.output, /No open incidents/);
+    });
+
+  it('fail the gate from a tenth on, and are counted below that', async () => {
+    const lacking = (count: number) =>
+      run(gate, (text, at) => (at < count ? leftOut(text) : text), events.slice(-40));
+    const [few, tenth] = [await lacking(3), await lacking(4)];
+    assert.deepEqual([few.code, tenth.code], [0, 2]);
+    assert.match(few.output, /cannot be read in 3 of 40 events/);
+  });
+
+  it('are on page 1 of the report, however few they are, beside its other faults', async () => {
+    const edit = (text: string, at: number) => (at === 20 ? leftOut(text) : text);
+    const { output } = await run(['audit', '--format', 'md'], edit, events.slice(-40));
+    assert.match(output, /audited only in part:\*\* the result cannot be read in 1 event\./);
+    assert.match(output, /The log may be incomplete:\*\* it is that of one HSM/);
+  });
+
+  it('count within the audited period', async () => {
+    const since = new Date(Number(events.at(-20)!.usecs / 1000n)).toISOString();
+    const edit = (text: string, at: number) => (at >= events.length - 4 ? leftOut(text) : text);
+    assert.equal((await run(gate, edit)).code, 0);
+    assert.equal((await run([...gate, '--since', since], edit)).code, 2);
+  });
+});

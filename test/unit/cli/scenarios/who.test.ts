@@ -1,0 +1,148 @@
+import assert from 'node:assert/strict';
+import { parse } from 'csv-parse/sync';
+import { clusterStory, hsmNames } from '../../../fixtures/cluster/clusterStory';
+import { PublishedSchema } from '../../../fixtures/eventSchema';
+import { hostileLog } from '../../../fixtures/hostileTexts';
+import { runCommand, type Content } from '../fakeIo';
+
+type Files = Readonly<Record<string, Content>>;
+
+const story = clusterStory();
+const known = story.hsms.flatMap(({ events }) => events);
+const files: Files = Object.fromEntries(
+  story.hsms.map(({ name, events }) => [
+    `${name}.log`,
+    events.map(({ text }) => `${text}\n\n`).join(''),
+  ]),
+);
+
+interface Line extends Readonly<Record<'stream' | 'rebootCounter' | 'sequence', string>> {
+  readonly by: { readonly name: string | null; readonly sure: string; readonly login: Line | null };
+  readonly copyOf: Line | null;
+  readonly opcode: { readonly name: string };
+  readonly time: string;
+}
+
+const id = ({ stream, rebootCounter, sequence }: Line): string =>
+  [stream, Number(rebootCounter), Number(sequence)].join(' ');
+
+const truth = new Map(
+  known.map((event) => [[event.hsm, event.rebootCounter, event.sequence].join(' '), event]),
+);
+
+async function decoded(given: Files, ...options: readonly string[]): Promise<string> {
+  const { output, code } = await runCommand(['decode', ...options, ...Object.keys(given)], given);
+  assert.equal(code, 0);
+  return output;
+}
+
+async function lines(given: Files): Promise<readonly Line[]> {
+  const output = await decoded(given, '--who', '--format', 'ndjson');
+  return output
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line) as Line);
+}
+
+describe('who did it, on the command line', () => {
+  it('names the one who acted, and the login that it rests on', async () => {
+    const all = await lines(files);
+    const logins = new Map(all.map((line) => [id(line), line]));
+    assert.equal(all.length, known.length);
+    let inferred = 0;
+    for (const line of all) {
+      const { by } = line;
+      if (by.name === null) continue;
+      assert.equal(by.name, truth.get(id(line))?.by, id(line));
+      if (by.sure !== 'inferred') continue;
+      inferred++;
+      assert.equal(by.login && logins.get(id(by.login))?.opcode.name, 'CN_LOGIN');
+    }
+    assert.ok(inferred > known.length / 10);
+  });
+
+  it('names the event of another HSM that a copy is of', async () => {
+    const all = await lines(files);
+    const logins = all.filter(({ opcode }) => opcode.name === 'CN_LOGIN');
+    const copies = logins.filter(({ copyOf }) => copyOf !== null);
+    assert.ok(copies.length > logins.length / 2);
+    for (const { copyOf, stream, by } of copies) {
+      const original = copyOf && truth.get(id(copyOf));
+      assert.deepEqual([original?.opcode, original?.by], ['CN_LOGIN', by.name]);
+      assert.notEqual(original?.hsm, stream);
+    }
+  });
+
+  it('keeps to the schema of version 2, whatever a log holds @slow', async () => {
+    const schema = new PublishedSchema(2);
+    const given = { ...files, 'hostile.log': hostileLog };
+    const output = await decoded(given, '--who', '--format', 'ndjson');
+    for (const line of output.trimEnd().split('\n')) assert.deepEqual(schema.faults(line), []);
+  });
+
+  it('leaves the other formats as they are where nobody asks @slow', async () => {
+    for (const given of [files, Object.fromEntries(Object.entries(files).slice(0, 1))]) {
+      const plain = await decoded(given, '--format', 'ndjson');
+      const all = await decoded(given, '--format', 'ndjson', '--who');
+      assert.equal(plain, all.replaceAll('{"v":2,', '{"v":1,').replace(/,"by":\{.*$/gm, '}'));
+      const table = await decoded(given, '--format', 'csv');
+      const wide = await decoded(given, '--format', 'csv', '--who');
+      const rows = (text: string): string[][] => parse(text, { record_delimiter: '\r\n' });
+      assert.deepEqual(
+        rows(wide).map((cells) => cells.slice(0, -8)),
+        rows(table),
+      );
+    }
+  });
+
+  it('has the same in CSV, behind the other columns @slow', async () => {
+    const cells = parse<Record<string, string>>(await decoded(files, '--who', '--format', 'csv'), {
+      columns: true,
+      record_delimiter: '\r\n',
+    });
+    const name = (event: Line | null): readonly string[] =>
+      event === null ? ['', '', ''] : [event.stream, event.rebootCounter, event.sequence];
+    assert.deepEqual(
+      cells.map((row) => Object.values(row).slice(-8)),
+      (await lines(files)).map(({ by, copyOf }) => [
+        by.name ?? '',
+        by.sure,
+        ...name(by.login),
+        ...name(copyOf),
+      ]),
+    );
+  });
+
+  it('is a column of the table, in which inferred names are marked', async () => {
+    const output = await decoded(files);
+    assert.match(output, /^Time \(UTC\) +Outcome +Opcode +By /);
+    assert.match(output, / CN_DELETE_USER +security_officer \(inferred\) +user "maintenance"/);
+    assert.match(output, / CN_LOGIN +security_officer {2}/);
+    const chosen = await decoded(files, '--columns', 'opcode,by');
+    assert.match(chosen, /^Opcode +By\n/);
+    assert.match(chosen, /^CN_DELETE_USER +security_officer \(inferred\)\n/m);
+  });
+
+  it('is marked shortly where a terminal has little room @slow', async () => {
+    const { output } = await runCommand(['decode', ...Object.keys(files)], files, {
+      isTerminal: true,
+      width: 100,
+    });
+    assert.match(output, /^Time \(UTC\) +Outcome +Opcode +By \(\? inferred\)/);
+    assert.match(output, / CN_DELETE_USER +security_officer\? /);
+  });
+
+  it('is told of what comes through a pipe by what came before @slow', async () => {
+    const [text = ''] = Object.values(files);
+    const piped = await lines({ '-': text });
+    const read = await lines({ [`${hsmNames.first}.log`]: text });
+    const names = (all: readonly Line[]) => all.map(({ by }) => by.name);
+    assert.deepEqual(names(piped), names(read));
+  });
+
+  it('says nothing of a login that another log has in another cluster', async () => {
+    const [one = '', other = ''] = Object.values(files);
+    const apart = { 'cluster-aaaaaaaaaaa/hsm-a.log': one, 'cluster-bbbbbbbbbbb/hsm-b.log': other };
+    assert.ok((await lines(apart)).every(({ copyOf }) => copyOf === null));
+  });
+});

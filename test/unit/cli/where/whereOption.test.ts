@@ -1,0 +1,174 @@
+import assert from 'node:assert/strict';
+import { auditLogText } from '../../../bench/fixtures/auditLog';
+import { clusterStory } from '../../../fixtures/cluster/clusterStory';
+import { recordForms } from '../../../fixtures/containers/recordForms';
+import { sampleEvents } from '../../../fixtures/containers/storedEvents';
+import { runCommand, type Content } from '../fakeIo';
+
+type Files = Readonly<Record<string, Content>>;
+
+interface Row {
+  readonly time: string;
+  readonly stream: string;
+  readonly opcode?: { readonly name: string };
+  readonly user?: { readonly name: string };
+  readonly targetUser?: { readonly name: string };
+  readonly by?: { readonly name: string | null; readonly sure: string };
+}
+
+const story = clusterStory();
+const texts = story.hsms.map(({ events }) => events.map(({ text }) => `${text}\n\n`).join(''));
+const merged: Files = Object.fromEntries(
+  story.hsms.map(({ name }, index) => [`${name}.log`, texts[index] ?? '']),
+);
+const [first = ''] = texts;
+
+async function lines(files: Files, ...options: readonly string[]): Promise<readonly string[]> {
+  const words = ['decode', '--format', 'ndjson', ...options, ...Object.keys(files)];
+  const { output, code } = await runCommand(words, files);
+  assert.equal(code, 0);
+  return output.split('\n').filter((line) => line !== '');
+}
+
+const where = (search: string, files: Files = { 'a.log': first }, ...more: readonly string[]) =>
+  runCommand(['decode', '--where', search, ...more, ...Object.keys(files)], files);
+
+describe('--where', () => {
+  it('attributes each selected event to the same user as without it @slow', async () => {
+    for (const files of [{ 'a.log': first }, merged] satisfies readonly Files[]) {
+      const all = new Set(await lines(files, '--who'));
+      for (const search of ['opcode:CN_LOGIN', '-opcode:CN_LOGIN', '-is:failed']) {
+        const selected = await lines(files, '--who', `--where=${search}`);
+        assert.ok(selected.length > 0);
+        assert.equal(selected.filter((line) => !all.has(line)).length, 0, search);
+      }
+    }
+  });
+
+  it('finds the commands of a user who first logs in late in a long file @slow', async () => {
+    const late = first.replace(/(User Name\s*: )\S+/g, '$1latecomer');
+    const alone = await lines({ 'a.log': late }, '--where', 'by:latecomer');
+    const files = { 'a.log': `${auditLogText(4000, 5)}\n${late}` };
+    assert.ok(alone.length > 0);
+    assert.equal((await lines(files, '--where', 'by:latecomer')).length, alone.length);
+  });
+
+  it('finds the inferred commands of the users that a wildcard matches @slow', async () => {
+    const whole = await lines(merged, '--where', 'by:payments_app is:ok');
+    assert.ok(whole.some((line) => (JSON.parse(line) as Row).user === undefined));
+    assert.deepEqual(await lines(merged, '--where', 'who:PAY*s_app outcome:succeeded'), whole);
+  });
+
+  it('prints the events that match as they are printed without it, in files of any form @slow', async () => {
+    const [json] = recordForms;
+    assert.ok(json);
+    const records: Files = { 'a.json': json.write(sampleEvents(1, 40)) };
+    for (const files of [{ 'a.log': first }, merged, records] satisfies readonly Files[]) {
+      const all = await lines(files);
+      const failed = all.filter((line) => /"success":false|"response":"(?!OK)/.test(line));
+      assert.ok(failed.length > 0 && failed.length < all.length / 2);
+      assert.deepEqual(await lines(files, '--where', 'is:failed'), failed);
+      const logins = all.filter((line) => (JSON.parse(line) as Row).opcode?.name === 'CN_LOGIN');
+      assert.deepEqual(await lines(files, '--where', 'opcode:login'), logins);
+    }
+  });
+
+  it('knows who sent a command that does not print it, whatever the format @slow', async () => {
+    const parsed = (all: readonly string[]) => all.map((line) => JSON.parse(line) as Row);
+    const all = parsed(await lines(merged, '--who'));
+    const name = all.find(({ by, user }) => by?.sure === 'inferred' && user === undefined)?.by
+      ?.name;
+    assert.ok(name);
+    const found = async (search: string): Promise<number> =>
+      (await lines(merged, '--where', search)).length;
+    assert.equal(await found(`by:${name}`), all.filter(({ by }) => by?.name === name).length);
+    const named = all.filter((row) =>
+      [row.by, row.user, row.targetUser].some((one) => one?.name === name),
+    );
+    assert.equal(await found(`user:${name}`), named.length);
+    const table = ['decode', '--where', `user:${name}`, ...Object.keys(merged)];
+    const { output } = await runCommand(table, merged);
+    assert.equal(output.trimEnd().split('\n').length - 1, named.length);
+  });
+
+  it('counts only them in a summary', async () => {
+    const words = ['summary', '--format', 'json', '--where', 'failed', 'a.log'];
+    const { output } = await runCommand(words, { 'a.log': first });
+    const { events, failures } = JSON.parse(output) as { events: number; failures: number };
+    assert.equal(events, failures);
+    assert.equal(events, (await lines({ 'a.log': first }, '--where', 'failed')).length);
+  });
+
+  for (const command of ['audit', 'state', 'check']) {
+    it(`says in ${command} that nothing matches, and only then`, async () => {
+      const said = async (search: string): Promise<string> =>
+        (await runCommand([command, 'a.log', '--where', search], { 'a.log': first })).complaints;
+      assert.match(await said('user:nobody'), /No event matches/);
+      assert.doesNotMatch(await said('opcode:login'), /No event matches/);
+    });
+  }
+
+  it('says what was meant where nothing matches, and whether other times have it', async () => {
+    const { user } = JSON.parse(
+      (await lines({ 'a.log': first }, '--where', 'opcode:login'))[0] ?? '{}',
+    ) as Row;
+    const name = user?.name ?? '';
+    const { complaints, code, output } = await where(`user:${name}x`);
+    assert.deepEqual([output, code], ['', 0]);
+    assert.ok(complaints.includes(`No event matches ${name}x. Did you mean ${name} (`), complaints);
+    const late = await where('login since:2040-01-01');
+    assert.match(
+      late.complaints,
+      /No event in that time range matches\. At other times [\d,]+ do, the last/,
+    );
+  });
+
+  it('takes times from the end of the log, and says how', async () => {
+    const all = await lines({ 'a.log': first });
+    const last = Date.parse((JSON.parse(all.at(-1) ?? '{}') as Row).time);
+    const found = await lines({ 'a.log': first }, '--where', 'since:1h');
+    const recent = all.filter(
+      (line) => Date.parse((JSON.parse(line) as Row).time) >= last - 3_600_000,
+    );
+    assert.deepEqual(found, recent);
+    const { complaints } = await where('since:1h');
+    assert.match(complaints, /^cloudhsm-logs: Time: \d{4}-.* to the end\.\n$/);
+  });
+
+  it('selects what state, check and audit report, who read everything all the same @slow', async () => {
+    const run = async (command: string, search?: string): Promise<string> => {
+      const words = [command, ...(search === undefined ? [] : ['--where', search])];
+      return (await runCommand([...words, ...Object.keys(merged)], merged)).output;
+    };
+    const [user] = [
+      ...(await run('state', 'what:"key deletion"')).matchAll(/^ +(\w+) +crypto user/gm),
+    ];
+    assert.ok(user?.[1] !== undefined);
+    const state = await run('state', `user:${user[1]} what:user`);
+    assert.ok(state.includes(user[1]));
+    assert.ok(state.length < (await run('state')).length / 2);
+    const findings = (text: string): number => text.match(/^ {2,}\S/gm)?.length ?? 0;
+    const all = findings(await run('audit'));
+    const some = findings(await run('audit', 'is:failed'));
+    assert.ok(some > 0 && some < all, `${some} of ${all}`);
+    const cut = { 'a.log': first.replaceAll(/Sequence No : 0x1[0-3]\n/g, '') };
+    const checked = async (search: string): Promise<string> =>
+      (await runCommand(['check', '--where', search, 'a.log'], cut)).output;
+    assert.match(await checked('-nobody'), /\[/);
+    assert.doesNotMatch(await checked('nobody'), /\[/);
+  });
+
+  it('tells a script whether anything matched', async () => {
+    const codes = ['login', 'nobody-at-all'].map(
+      async (word) => (await where(word, undefined, '--exit-code')).code,
+    );
+    assert.deepEqual(await Promise.all(codes), [0, 1]);
+    const missing: Files = { 'a.log': first, 'b.log': new Error('gone') };
+    assert.equal((await where('nobody-at-all', missing, '--exit-code')).code, 2);
+  });
+
+  it('is refused where it is not understood, with the reason', async () => {
+    await assert.rejects(where('seq:x'), /mistake/);
+    await assert.rejects(where('incident:20260417-183124-9f2c'), /mistake/);
+  });
+});

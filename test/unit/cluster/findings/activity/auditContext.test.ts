@@ -1,0 +1,236 @@
+import assert from 'node:assert/strict';
+import { initialisation } from '../../../../../src/cluster/findings/activity/auditContext';
+import { formatUsualRate } from '../../../../../src/cluster/findings/activity/rates';
+import { routineOf } from '../../../../../src/cluster/findings/activity/routine';
+import { atOnce } from '../../../../../src/log/slices';
+import { second, secondOf } from '../detect/contexts';
+import { aDay, anHour, times } from '../scenarios/scenario';
+import { alive, lateStart, scripted, secondsOf } from '../scriptedAudit';
+
+const login = '0 a 1.1 LOGIN bob';
+
+describe('a listed routine', () => {
+  const days = times(8, (at) => at * aDay + 60);
+  const lines = [login, ...days.map((at) => `${at} a 1.1 WRAP_KEY 7`)];
+
+  it('says who does what and how often, and cites every command', () => {
+    const context = scripted(lines);
+    const listed = routineOf(context)[0]!;
+    const { events, perDay } = listed;
+    assert.deepEqual(listed, {
+      ...listed,
+      user: 'bob',
+      who: 'bob',
+      verb: 'export',
+      object: 'persistent keys',
+      what: 'exports persistent keys',
+      howOften: 'about once a day',
+      count: 8,
+      first: second(60),
+      last: second(7 * aDay + 60),
+    });
+    assert.deepEqual([secondsOf(context.facts, events), perDay.length], [days, 8]);
+    assert.deepEqual(
+      ['bob', 'ann', undefined].map((name) => listed.isOf(name)),
+      [true, false, false],
+    );
+  });
+
+  it('begins with a capital letter if its sender has no name', () => {
+    assert.equal(routineOf(scripted([lateStart, ...lines.slice(1)]))[0]?.who, 'Connection 0x2801');
+  });
+
+  it('leaves out the commands of an incident, and is not listed unless two days are left', () => {
+    const countsWithout = (count: number) => {
+      const context = scripted(lines);
+      const activity = context.routines[0]!;
+      context.setApart([{ activity, rows: activity.rows().slice(0, count) }]);
+      return routineOf(context).map((one) => one.count);
+    };
+    assert.deepEqual([3, 6, 7, 8].map(countsWithout), [[5], [2], [], []]);
+  });
+
+  it('comes in the order quorum, admins, persistent keys, users, session keys, cluster', () => {
+    const commands = [
+      'LOGIN bob',
+      'GENERATE_KEY 9',
+      'DESTROY_OBJECT 9',
+      'CREATE_USER ann',
+      'WRAP_KEY 7',
+      'CREATE_CO admin2',
+      'SET_M_VALUE',
+    ];
+    const all = days.flatMap((start, index) =>
+      commands.map((one, at) => `${start + 20 * at} a ${index + 1}.1 ${one}`),
+    );
+    assert.deepEqual(
+      [...new Set(routineOf(scripted(all)).map(({ object }) => object))],
+      ['quorum', 'admins', 'persistent keys', 'users', 'session keys', 'cluster'],
+    );
+  });
+
+  it('is never made of failures or of unclassified commands, but may be made of backups', () => {
+    const all = days.flatMap((at) => [
+      `${at} a 1.1 WRAP_KEY 7 !1`,
+      `${at + 1} a 1.1 FIND_OBJECTS`,
+      `${at + 2} a 0.1 BACKUP_END`,
+    ]);
+    assert.deepEqual(
+      routineOf(scripted([login, ...all])).map(({ who, what }) => `${who} ${what}`),
+      ['AWS backs up the cluster'],
+    );
+  });
+
+  it('counts the commands of incidents too if only one day of usual work is left', () => {
+    const context = scripted(lines);
+    const activity = context.routines[0]!;
+    context.setApart([{ activity, rows: activity.rows().slice(1) }]);
+    assert.equal(formatUsualRate(activity, context), '8 times so far');
+  });
+
+  it('has a count instead of a rate before its second day', () => {
+    const context = scripted([...lines, '70 a 1.1 WRAP_KEY 7']);
+    assert.deepEqual(
+      [aDay, 9 * aDay].map((until) =>
+        formatUsualRate(context.routines[0]!, context, second(until)),
+      ),
+      ['twice so far', 'about once a day'],
+    );
+  });
+
+  it('has a rate from its second day on', () => {
+    const context = scripted(lines);
+    assert.equal(
+      formatUsualRate(context.routines[0]!, context, second(2 * aDay)),
+      'about once a day',
+    );
+  });
+});
+
+describe('the past of a user', () => {
+  it('is the number of days of its most regular work before a given time, not counting failures', () => {
+    const context = scripted([
+      login,
+      ...times(3, (at) => `${at * aDay + 9} a 1.1 WRAP_KEY 7`),
+      ...times(5, (at) => `${at * aDay + 19} a 1.1 WRAP_KEY 7 !1`),
+    ]);
+    const end = second(9 * aDay);
+    assert.deepEqual(
+      [
+        context.pastOf('bob', end),
+        context.pastOf('bob', second(2 * aDay)),
+        context.pastOf('bob', end, 1),
+        context.pastOf('ann', end),
+      ],
+      [3, 2, 1, 0],
+    );
+  });
+
+  it('leaves out everything from the login of an incident to its last act', () => {
+    const context = scripted([
+      login,
+      '5 a 1.1 WRAP_KEY 7',
+      '100 a 2.1 LOGIN bob',
+      '110 a 2.1 WRAP_KEY 7',
+      `${100 + anHour} a 2.1 TOMBSTONE_OBJECT 8`,
+      '3800 a 2.1 WRAP_KEY 7',
+      '3900 a 2.1 TOMBSTONE_OBJECT 9',
+      '3901 a 2.1 WRAP_KEY 7',
+    ]);
+    const [exports, deletions] = context.activitiesOf('bob');
+    context.setApart([{ rows: [], evidence: deletions!.rows() }]);
+    assert.deepEqual(Array.from(context.usualTimes(exports!), secondOf), [5, 3901]);
+  });
+
+  it('keeps the work between the occasions of a finding that lasts for hours', () => {
+    const context = scripted([
+      login,
+      '5 a 1.1 WRAP_KEY 7',
+      '9 a 1.1 TOMBSTONE_OBJECT 8',
+      '5000 a 1.1 WRAP_KEY 7',
+      '9000 a 1.1 TOMBSTONE_OBJECT 9',
+      '9900 a 1.1 WRAP_KEY 7',
+    ]);
+    const [exports, deletions] = context.activitiesOf('bob');
+    context.setApart([{ activity: deletions, rows: deletions!.rows() }]);
+    assert.deepEqual(Array.from(context.usualTimes(exports!), secondOf), [5000, 9900]);
+  });
+
+  it('keeps an act that is only cited by a finding about another kind of act', () => {
+    const context = scripted([login, '5 a 1.1 WRAP_KEY 7', '9 a 1.1 TOMBSTONE_OBJECT 8']);
+    const [exports, deletions] = context.activitiesOf('bob');
+    context.setApart([{ activity: deletions, rows: exports!.rows() }]);
+    assert.equal(context.usualOf(exports!).count, 1);
+  });
+});
+
+describe('the set-up of a cluster', () => {
+  const init = '10 a 0.1 INIT_TOKEN';
+
+  it('lasts for a day from its initialisation', () => {
+    const context = scripted([init, '20 a 1.1 LOGIN admin']);
+    assert.deepEqual(
+      [9 + aDay, 10 + aDay].map((at) => context.isSetUp(second(at))),
+      [true, false],
+    );
+  });
+
+  it('is not assumed if the HSM is initialised after a login', () => {
+    assert.deepEqual(
+      [[init], [login, init]].map((lines) => initialisation(scripted(lines).facts)),
+      [second(10), -Infinity],
+    );
+  });
+
+  it('is not assumed if the HSM is restored from a backup before the first login', () => {
+    const restoredAt = (at: number) =>
+      initialisation(
+        scripted([
+          init,
+          `${at} a 0.1 RESTORE_BEGIN`,
+          `${at + 1} a 0.1 RESTORE_END`,
+          '100 a 1.1 LOGIN admin',
+        ]).facts,
+      );
+    assert.deepEqual([50, 150].map(restoredAt), [-Infinity, second(10)]);
+  });
+});
+
+describe('the context of an audit', () => {
+  it('is too short to show a routine until its log spans a week', () => {
+    assert.deepEqual(
+      [7 * aDay - 1, 7 * aDay].map((end) => scripted([login, ...alive(end)]).isTooShort),
+      [true, false],
+    );
+  });
+
+  it('knows whether the rules file sets any of the given thresholds', () => {
+    const context = scripted([login], { rules: { thresholds: { burstKeys: 10 } } });
+    assert.deepEqual(
+      [context.isSet('burstUsers', 'burstKeys'), context.isSet('burstUsers')],
+      [true, false],
+    );
+  });
+
+  it('lacks a built-in rule that is off, or that a team’s rule replaces', () => {
+    const own = { id: 'flood', level: 'low', title: 'Own', table: 'actions', where: {} };
+    const context = scripted([login], { rules: { rules: [own], levels: { spree: 'off' } } });
+    assert.deepEqual(
+      (['burst', 'spree', 'flood'] as const).map((id) => context.rule(id)?.id),
+      ['burst', undefined, undefined],
+    );
+  });
+
+  it('computes what detectors share only once', () => {
+    const context = scripted([login]);
+    let count = 0;
+    function* compute() {
+      yield;
+      return ++count;
+    }
+    assert.deepEqual(
+      times(2, () => atOnce(context.shared(compute))),
+      [1, 1],
+    );
+  });
+});

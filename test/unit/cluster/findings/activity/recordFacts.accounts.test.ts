@@ -1,0 +1,366 @@
+import assert from 'node:assert/strict';
+import type { Act } from '../../../../../src/cluster/findings/activity/activity';
+import {
+  isHarmful,
+  mergeKeyOf,
+  weightOf,
+  isOnOwnNewKeys,
+} from '../../../../../src/cluster/findings/activity/stakes';
+import { isAttempt } from '../../../../../src/cluster/findings/detect/departures/failing';
+import { hour, once } from '../../../../../src/cluster/findings/series';
+import type { Verdict } from '../../../../../src/cluster/findings/verdict';
+import { activity } from '../madeUpFindings';
+import {
+  aDay,
+  anHour,
+  exportKeys,
+  guess,
+  judge,
+  makeKeys,
+  play,
+  times,
+  verdictOn,
+  visit,
+} from '../scenarios/scenario';
+
+describe('a family of accounts', () => {
+  /** The label of each account's family, if admins create them some hours apart. */
+  const labelsOf = (
+    names: readonly string[],
+    { hours = 2, isDeleted = false, lastBy = 'security_officer' } = {},
+  ) => {
+    const { context } = judge((cluster) => {
+      for (const [index, name] of names.entries()) {
+        visit(cluster, index === names.length - 1 ? lastBy : 'security_officer', (client) => {
+          client.createUser(name);
+          if (isDeleted) client.deleteUser(name);
+        });
+        cluster.pass(hours * anHour);
+      }
+      cluster.pass(aDay);
+    });
+    const subjects = names.map((name) => context.subjectOf(name));
+    return [...new Set(subjects.map((one) => (typeof one === 'object' ? one.label : 'none')))];
+  };
+  const numbered = times(4, (index) => `ci_${index}`);
+
+  it('needs four occasions', () => {
+    assert.deepEqual(
+      [labelsOf(numbered), labelsOf(numbered.slice(1)), labelsOf(numbered, { hours: 0.5 })],
+      [['ci_*'], ['none'], ['none']],
+    );
+  });
+
+  it('has one creator', () => {
+    assert.deepEqual(labelsOf([...numbered, 'ci_9'], { lastBy: 'backup_officer' }), [
+      'ci_*',
+      'none',
+    ]);
+  });
+
+  it('may have names that end in a hexadecimal word, but not names that are only numbers', () => {
+    assert.deepEqual(labelsOf(['ci-abcd', 'ci-beef', 'ci-f00d', 'ci-cafe']), ['ci-*']);
+    assert.deepEqual(labelsOf(['11', '22', '33', '44']), ['none']);
+  });
+
+  it('may have names with a random suffix, even if some have no digit', () => {
+    for (const stem of ['ci_', 'build_job_', 'runner'])
+      assert.deepEqual(
+        labelsOf(['zxlvv', '88cd5', 'g2Zqs', 'tlhr8', 'bbqln'].map((random) => stem + random)),
+        [`${stem}*`],
+      );
+  });
+
+  it('does not mistake words of equal length for a random suffix', () => {
+    assert.deepEqual(labelsOf(['app_web1', 'app_sql1', 'app_sign', 'app_k8s1']), ['none']);
+  });
+
+  it('is not formed from unrelated names', () => {
+    assert.deepEqual(labelsOf(['ann', 'bob', 'eve', 'joe'], { isDeleted: true }), ['none']);
+  });
+
+  it('is not formed from one name that is reused', () => {
+    assert.deepEqual(
+      labelsOf(
+        times(4, () => 'ci_1'),
+        { isDeleted: true },
+      ),
+      ['none'],
+    );
+  });
+});
+
+describe('the wrong passwords before a login', () => {
+  const played = once(() => {
+    const { facts, history } = judge((cluster) => {
+      guess(cluster, 'signing_app', 2);
+      visit(cluster, 'signing_app');
+      guess(cluster, 'signing_app', 21);
+      visit(cluster, 'signing_app');
+      visit(cluster, 'signing_app');
+      guess(cluster, 'signing_app', 1);
+    });
+    const logins = history.logins.get('signing_app')!;
+    return {
+      facts,
+      logins,
+      failures: Array.from(logins.times, (time) => facts.refusedLogins.before('signing_app', time)),
+    };
+  });
+
+  it('cite no attempt from before the previous login', () => {
+    const { facts, history } = judge((cluster) => {
+      for (const count of [2, 3]) {
+        guess(cluster, 'signing_app', count);
+        visit(cluster, 'signing_app');
+      }
+    });
+    const [previous, login] = history.logins.get('signing_app')!.times;
+    const { events } = facts.refusedLogins.before('signing_app', login!);
+    assert.deepEqual(
+      events.map((event) => facts.record.timeOf(event) > previous!),
+      [true, true, true],
+    );
+  });
+
+  it('are counted back to the previous login, and the last twenty are cited', () => {
+    assert.deepEqual(
+      played().failures.map(({ count, events }) => [count(), events.length]),
+      [
+        [2, 2],
+        [21, 20],
+        [0, 0],
+      ],
+    );
+  });
+
+  it('include one at the very start of a given time window', () => {
+    const { count, first } = played().failures[0]!;
+    const within = played().logins.first - first!;
+    assert.deepEqual([count(within), count(within - 1)], [2, 1]);
+  });
+
+  it('are cleared from the moment of the login', () => {
+    const { facts, logins } = played();
+    const { first } = logins;
+    const open = (time: number) =>
+      facts.refusedLogins
+        .sinceLastLogin(time)
+        .map(({ attempts, nextLogin }) => [attempts.length, nextLogin]);
+    assert.deepEqual([first - 1, first, facts.end].flatMap(open), [
+      [2, first],
+      [0, logins.times[1]],
+      [1, Infinity],
+    ]);
+  });
+});
+
+describe('the facts about users', () => {
+  const played = once(() =>
+    judge((cluster) =>
+      visit(cluster, 'security_officer', (client) => {
+        client.changePassword('security_officer');
+        client.changePassword('backup_officer');
+        client.changePassword('signing_app');
+        client.deleteUser('backup_officer');
+        client.createUser('backup_officer');
+        client.setQuorum();
+      }),
+    ),
+  );
+
+  it('count an admin from its creation until its deletion', () => {
+    const { facts } = played();
+    const { made, ended } = facts.usersNamed('backup_officer')[0]!;
+    assert.deepEqual(
+      [made!.time - 1, made!.time, ended!.time - 1, ended!.time, facts.end].map((time) =>
+        facts.officersAt(time),
+      ),
+      [2, 3, 3, 2, 2],
+    );
+    assert.equal(facts.officersAt(facts.end, 'admin'), 1);
+  });
+
+  it('treat a name as deleted only until it is used again', () => {
+    const { facts } = played();
+    const [first, second] = facts.usersNamed('backup_officer');
+    const moments = [
+      first!.ended!.time,
+      first!.ended!.time + 1,
+      second!.made!.time - 1,
+      second!.made!.time,
+    ];
+    assert.deepEqual(
+      moments.map((time) => facts.deletionOf('backup_officer', time) !== undefined),
+      [false, true, true, false],
+    );
+  });
+
+  it('distinguish changing one’s own password from resetting an admin’s or a user’s', () => {
+    const resets = played().history.activities.filter(
+      ({ verb, user }) => verb === 'resetPassword' && user !== 'admin',
+    );
+    assert.deepEqual(
+      resets.map(({ object }) => object),
+      ['own password', 'admins', 'users'],
+    );
+  });
+
+  it('give a quorum an age from the moment that it is set', () => {
+    const { facts } = played();
+    assert.deepEqual(
+      [-1, 0, 5].map((later) => facts.quorumAge(facts.firstQuorum + later)),
+      [undefined, 0, 5],
+    );
+  });
+});
+
+describe('an act', () => {
+  it('is harmful only if it exports, shares or deletes a persistent key, or deletes or resets a user', () => {
+    const verbs = ['create', 'import', 'export', 'share', 'modify', 'delete'] as const;
+    assert.deepEqual(
+      verbs.filter((verb) => isHarmful({ verb, object: 'persistent keys' })),
+      ['export', 'share', 'delete'],
+    );
+    assert.ok(!verbs.some((verb) => isHarmful({ verb, object: 'session keys' })));
+    assert.deepEqual(
+      (['createUser', 'deleteUser', 'resetPassword'] as const).map((verb) =>
+        isHarmful({ verb, object: 'users' }),
+      ),
+      [false, true, true],
+    );
+  });
+
+  it('is described together with other users’ acts only if it is harmful to persistent keys', () => {
+    const isMerged = (verb: Act['verb'], object: Act['object']) =>
+      mergeKeyOf(activity('alice', verb, object)) === mergeKeyOf(activity('bob', verb, object));
+    assert.deepEqual(
+      [
+        isMerged('export', 'persistent keys'),
+        isMerged('import', 'persistent keys'),
+        isMerged('deleteUser', 'users'),
+      ],
+      [true, false, false],
+    );
+    assert.equal(mergeKeyOf(activity('alice', 'login', 'cluster')), undefined);
+  });
+
+  it('ranks highest if it is on persistent keys, then if it is an export, and lowest as any other command', () => {
+    const best = [
+      { verb: 'delete', object: 'persistent keys' },
+      { verb: 'export', object: 'session keys' },
+      { verb: 'import', object: 'session keys' },
+      { verb: 'create', object: 'session keys' },
+      { verb: 'copy', object: 'cluster' },
+      { verb: 'login', object: 'cluster' },
+      { verb: 'delete', object: 'session keys' },
+      { verb: 'run', object: 'cluster' },
+    ] as const;
+    assert.deepEqual(
+      best.toReversed().sort((one, other) => weightOf(one) - weightOf(other)),
+      best,
+    );
+  });
+
+  it('is an attempt if a harmful command is refused, and the HSM was not just busy', () => {
+    assert.deepEqual(
+      [1, 140, 187].map((response) => isAttempt('CN_WRAP_KEY', response)),
+      [true, false, false],
+    );
+    assert.deepEqual(
+      ['CN_GENERATE_KEY', 'CN_LOGOUT'].map((opcode) => isAttempt(opcode, 1)),
+      [false, false],
+    );
+  });
+
+  it('is low-risk only if its sender created the keys less than a day before', () => {
+    const { history, context } = judge((cluster) => {
+      const [early = 0, others = 0, late = 0] = makeKeys(cluster, 3);
+      cluster.pass(23 * anHour);
+      exportKeys(cluster, [early, 900], 77);
+      visit(cluster, 'signing_app', (client) => client.exportKey(others, 77));
+      cluster.pass(anHour);
+      exportKeys(cluster, [late], 77);
+    });
+    const acts = history.activities
+      .filter(({ verb }) => verb === 'export')
+      .flatMap((one) => one.rows());
+    assert.deepEqual(
+      acts.map((act) => isOnOwnNewKeys([act], context)),
+      [true, false, false, false],
+    );
+    assert.equal(isOnOwnNewKeys(acts, context), false);
+  });
+});
+
+describe('the facts about a period', () => {
+  it('include its first moment, but not its end', () => {
+    const { events } = play((cluster) => exportKeys(cluster, [7], 77));
+    const acts = ({ history }: Verdict) =>
+      history.activities.filter(({ verb }) => verb === 'export');
+    const whole = verdictOn(events);
+    const [time, login] = [acts(whole)[0]!.first, whole.history.logins.get('payments_app')!.first];
+    assert.deepEqual(
+      [time, time + 1].map((to) => acts(verdictOn(events, {}, { to })).length),
+      [0, 1],
+    );
+    assert.deepEqual(
+      [login, login + 1].map((to) =>
+        verdictOn(events, {}, { to }).history.logins.has('payments_app'),
+      ),
+      [false, true],
+    );
+    const { facts } = verdictOn(events, {}, { from: login, to: time });
+    assert.deepEqual(
+      [login - 1, login, facts.end, time].map((one) => facts.isInTime(one)),
+      [false, true, true, false],
+    );
+  });
+
+  it('show a gap in any range that touches it, and only on its own HSM', () => {
+    const [first = [], ...others] = play((cluster) =>
+      times(3, () => visit(cluster, 'signing_app')),
+    ).events;
+    const { facts } = verdictOn([first.toSpliced(-6, 1), ...others]);
+    const { from, to, hsm } = facts.record.gaps[0]!;
+    const ranges = [
+      [0, from - 1],
+      [0, from],
+      [to, to + hour],
+      [to + 1, to + hour],
+    ] as const;
+    assert.deepEqual(
+      ranges.map(([start, end]) => facts.gapsBetween(start, end).length),
+      [0, 1, 1, 0],
+    );
+    assert.deepEqual(
+      [hsm, 'another'].map((name) => facts.gapsBetween(from, to, name).length),
+      [1, 0],
+    );
+  });
+
+  it('count an HSM as a member from its first event, and the time just after a restart as joining', () => {
+    const { facts } = judge((cluster) => cluster.restart(cluster.hsms[1]!));
+    const { first } = facts.record.hsms.at(-1)!;
+    assert.equal(facts.membersAt(first).length, facts.membersAt(first - 1).length + 1);
+    const [restart = NaN] = facts.record.hsms.flatMap(({ restarts }) => restarts);
+    assert.deepEqual(
+      [-1, 0, hour - 1, hour].map((later) => facts.isJoinTime(restart + later, hour)),
+      [false, true, true, false],
+    );
+    assert.equal(facts.isJoinTime(first, hour), false);
+  });
+
+  it('show every user only if the log is complete from the cluster’s first day', () => {
+    const { events } = play((cluster) => visit(cluster, 'signing_app'));
+    const verdicts = [
+      verdictOn(events),
+      verdictOn(events, {}, { isPart: true }),
+      verdictOn(events.map((own) => own.slice(-4))),
+    ];
+    assert.deepEqual(
+      verdicts.map(({ facts }) => facts.isWhole),
+      [true, false, false],
+    );
+  });
+});

@@ -1,0 +1,264 @@
+import assert from 'node:assert/strict';
+import { deliveryOf } from '../../../../../src/cluster/findings/activity/delivery';
+import { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
+import { hour } from '../../../../../src/cluster/findings/series';
+import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
+import { atOnce } from '../../../../../src/log/slices';
+import { AuditLog } from '../../../../../src/log/table/auditLog';
+import { scriptedRecord, scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
+import { second, secondOf, type Scope } from '../detect/contexts';
+import { aDay, anHour, judge, times, visit } from '../scenarios/scenario';
+import { alive, gap, hsmA, hsmB, scripted } from '../scriptedAudit';
+
+function factsOf(lines: readonly string[], scope?: Scope): RecordFacts {
+  return scripted(lines, scope).facts;
+}
+
+describe('the delivery of a log group', () => {
+  /** The second up to which each HSM has delivered, if the group is read five hours in. */
+  const delivered = (...lines: string[]) =>
+    Array.from(deliveryOf(scriptedRecord(...lines), second(5 * anHour), hour), ([hsm, time]) => [
+      hsm.name,
+      secondOf(time),
+    ]);
+
+  it('is complete up to an HSM’s last event, or up to the delay before the group was read', () => {
+    assert.deepEqual(delivered(...alive(0, 'ab'), ...alive(4.5 * anHour)), [
+      [hsmA, 4.5 * anHour],
+      [hsmB, 4 * anHour],
+    ]);
+  });
+
+  it('does not wait for an HSM that has ended', () => {
+    assert.deepEqual(
+      delivered(...alive(0, 'ab'), '7 b 0.0 END_MARKER_OPCODE').map(([name]) => name),
+      [hsmA],
+    );
+  });
+
+  const waitsForB = (...logins: number[]) =>
+    delivered(...alive(0, 'ab'), ...logins.map((at, index) => `${at} a ${index + 1}.1 LOGIN bob`))
+      .length === 2;
+
+  it('does not wait for an HSM that has missed logins for longer than the delay', () => {
+    assert.deepEqual([waitsForB(100, 100 + anHour), waitsForB(100, 101 + anHour)], [true, false]);
+  });
+
+  it('does not count a login as missed within ten seconds of an HSM’s last event', () => {
+    assert.deepEqual([waitsForB(10, 9000), waitsForB(11, 9000)], [true, false]);
+  });
+
+  it('has caught up as far as its slowest HSM, which counts as silent only up to then', () => {
+    const record = scriptedRecord(...alive(0, 'ab'), ...alive(4.5 * anHour));
+    const delivery = deliveryOf(record, second(5 * anHour), hour);
+    const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, false, delivery));
+    assert.equal(facts.caughtUp, second(4 * anHour));
+    assert.deepEqual(
+      [3, 4].map((hours) => facts.wroteAfter(record.hsms[1]!, second(hours * anHour))),
+      [true, false],
+    );
+  });
+});
+
+describe('results that cannot be read', () => {
+  /** A command a second, of which the one at second 5 has no response. */
+  const unreadable = (count: number, from = -Infinity, to = Infinity) => {
+    const lines = times(count, (at) => `${at} a 1.1 WRAP_KEY 7${at === 5 ? ' !1' : ''}`);
+    const log = AuditLog.of(
+      scriptedTexts(lines)
+        .get(hsmA)!
+        .replace(/Response : 1:.*\n/, ''),
+    );
+    return atOnce(
+      RecordFacts.read(new ClusterRecord([{ name: hsmA, table: log.table }]), from, to),
+    );
+  };
+
+  it('make a log inconclusive if they affect at least a tenth of its commands', () => {
+    assert.deepEqual(
+      [10, 11].map((count) => unreadable(count).lacksResults),
+      [true, false],
+    );
+  });
+
+  it('are counted only in the period, which includes its start but not its end', () => {
+    const periods = [
+      [5, 9],
+      [6, 9],
+      [0, 5],
+      [0, 19],
+    ] as const;
+    assert.deepEqual(
+      periods.map(([from, to]) => unreadable(20, second(from), second(to)).unreadable),
+      [
+        { count: 1, all: 4, areTooMany: true },
+        undefined,
+        undefined,
+        { count: 1, all: 19, areTooMany: false },
+      ],
+    );
+  });
+
+  it('do not make a period without commands inconclusive', () => {
+    assert.equal(unreadable(10, second(99)).lacksResults, false);
+  });
+
+  it('make the end of a log inconclusive if they affect a tenth of the commands since a given time', () => {
+    const { events } = unreadable(15);
+    assert.deepEqual(
+      [4, 5, 6, 99].map((at) => atOnce(events.unreadable(second(at)))?.areTooMany === true),
+      [false, true, false, false],
+    );
+  });
+});
+
+describe('a range of time', () => {
+  const isComplete = (lines: readonly string[], scope?: Scope) =>
+    factsOf([...alive(0), ...alive(900), ...lines], scope).isComplete(second(100), second(200));
+
+  it('is complete only if every HSM wrote more than ten seconds after it', () => {
+    assert.deepEqual(
+      [210, 211].map((at) => isComplete([...alive(0, 'b'), ...alive(at, 'b')])),
+      [false, true],
+    );
+  });
+
+  it('is not complete if it has a gap', () => {
+    assert.deepEqual(
+      [gap(150, 160), gap(250, 260)].map((lines) => isComplete(lines)),
+      [false, true],
+    );
+  });
+
+  it('does not need an HSM that had ended', () => {
+    const endedAt = (at: number) => isComplete([...alive(0, 'b'), `${at} b 0.0 END_MARKER_OPCODE`]);
+    assert.deepEqual([100, 101].map(endedAt), [true, false]);
+  });
+
+  it('is not complete in a part of the logs that has only one HSM', () => {
+    const others = [[], [...alive(0, 'b'), ...alive(900, 'b')]];
+    assert.deepEqual(
+      others.map((lines) => isComplete(lines, { isPart: true })),
+      [false, true],
+    );
+  });
+
+  it('is not complete if the only HSM received a key from another', () => {
+    assert.equal(isComplete(['5 a 1.1 INSERT_MASKED_OBJECT_USER 7']), false);
+  });
+
+  it('is complete if the only HSM received a key, but the logs have an earlier HSM too', () => {
+    assert.equal(
+      isComplete(['5 a 1.1 INSERT_MASKED_OBJECT_USER 7', '7 b 0.0 END_MARKER_OPCODE']),
+      true,
+    );
+  });
+
+  it('is not complete if the only HSM copied out a key within ten seconds of its creation', () => {
+    const copiedAt = (at: number) =>
+      isComplete([
+        '5 a 1.1 GENERATE_KEY 7',
+        `${at} a 1.1 EXTRACT_MASKED_OBJECT_USER 7`,
+        '50 a 1.1 EXTRACT_MASKED_OBJECT_USER 8',
+      ]);
+    assert.deepEqual([14, 15].map(copiedAt), [false, true]);
+  });
+
+  it('includes a long gap that began in it, but not a short gap that came after it', () => {
+    const facts = factsOf([...gap(150, 900), ...gap(300, 400, 'b')]);
+    assert.deepEqual(
+      facts.gapsBetween(second(100), second(200)).map(({ hsm }) => hsm),
+      [hsmA],
+    );
+  });
+
+  it('includes a long gap that began before it, even if a short one on another HSM ended earlier', () => {
+    const facts = factsOf([...gap(10, 900, 'b'), ...gap(20, 30), ...gap(40, 50), ...gap(950, 960)]);
+    assert.deepEqual(
+      facts.gapsBetween(second(100), second(200)).map(({ hsm }) => hsm),
+      [hsmB],
+    );
+  });
+
+  it('is not complete just before a restart, where lost events leave no gap', () => {
+    const { facts } = judge((cluster) => {
+      cluster.pass(anHour);
+      cluster.restart(cluster.hsms[0]!);
+    });
+    const [restart = NaN] = facts.record.hsms.flatMap(({ restarts }) => restarts);
+    assert.deepEqual(
+      [restart - hour, restart].map((time) => facts.isComplete(time, time)),
+      [false, true],
+    );
+  });
+});
+
+describe('the time since which no login can be missing', () => {
+  const since = (lines: readonly string[], scope?: Scope) =>
+    secondOf(factsOf([...alive(0), ...gap(100, 200), ...alive(900), ...lines], scope).wholeSince);
+  const other = (first: number, last: number) => [...alive(first, 'b'), ...alive(last, 'b')];
+
+  it('is the end of the last gap', () => {
+    assert.equal(since(gap(300, 400)), 400);
+  });
+
+  it('ignores a gap that another HSM’s log covers from its start to ten seconds before its end', () => {
+    assert.deepEqual(
+      [other(100, 190), other(101, 190), other(100, 189)].map((lines) => since(lines)),
+      [-Infinity, 200, 200],
+    );
+  });
+
+  it('does not ignore a gap if the other HSM has one then too', () => {
+    assert.equal(since([...other(0, 900), ...gap(150, 160, 'b')]), 200);
+  });
+
+  it('ignores a gap after the period, and is at most the end of the period', () => {
+    assert.deepEqual(
+      [99, 150].map((to) => since([], { to: second(to) + 1 })),
+      [-Infinity, 150],
+    );
+  });
+
+  it('must be the cluster’s first day, or the log may not show every user', () => {
+    const isWhole = (lost: number) =>
+      judge((cluster) => {
+        visit(cluster, 'signing_app');
+        for (const { events } of cluster.hsms.slice(0, lost)) events.pop();
+      }).facts.isWhole;
+    assert.deepEqual([1, 3].map(isWhole), [true, false]);
+  });
+});
+
+describe('the beginning of a log', () => {
+  const lateB = (at: number) => factsOf([...alive(0), `${at - 1} b 0.1 -`, ...alive(at, 'b')]);
+
+  it('may have expired for an HSM whose first events are missing, if it appears within three days', () => {
+    assert.deepEqual(
+      [3 * aDay - 1, 3 * aDay].map((at) => secondOf(lateB(at).expiredUntil)),
+      [3 * aDay - 1, 0],
+    );
+  });
+
+  it('does not count as expired just because of a later gap', () => {
+    const facts = factsOf([...alive(0), ...gap(100, 200)]);
+    assert.deepEqual(
+      [facts.expiredUntil, facts.lacksBeginning(facts.record.hsms[0]!)],
+      [second(0), false],
+    );
+  });
+
+  it('is missing only for the HSM that lacks it', () => {
+    const facts = lateB(100);
+    assert.deepEqual(
+      facts.record.hsms.map((hsm) => facts.lacksBeginning(hsm)),
+      [false, true],
+    );
+  });
+
+  it('does not count as an HSM joining, unlike the arrival of a later HSM', () => {
+    const joins = (at: number) =>
+      factsOf([...alive(0), ...alive(at, 'b')]).isJoinTime(second(at + 5), hour);
+    assert.deepEqual([anHour, anHour + 1].map(joins), [false, true]);
+  });
+});

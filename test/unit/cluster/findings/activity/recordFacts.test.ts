@@ -1,0 +1,185 @@
+import assert from 'node:assert/strict';
+import type { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
+import { day } from '../../../../../src/cluster/findings/series';
+import { Unsuccessful } from '../../../../../src/cluster/record/tables/eventLists';
+import { atOnce } from '../../../../../src/log/slices';
+import { responses } from '../../../../fixtures/sample/codes';
+import { AuditLog } from '../../../../../src/log/table/auditLog';
+import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
+import { contextOn, second, secondOf, type Scope } from '../detect/contexts';
+import { aDay } from '../scenarios/scenario';
+import { alive, gap, hsmA, hsmB, scripted } from '../scriptedAudit';
+
+function factsOf(lines: readonly string[], scope?: Scope): RecordFacts {
+  return scripted(lines, scope).facts;
+}
+
+const login = '0 a 1.1 LOGIN bob';
+
+describe('a masked copy of a key', () => {
+  const isTakenIn = (lines: readonly string[], scope?: Scope) => {
+    const facts = factsOf(
+      [login, '100 a 1.1 EXTRACT_MASKED_OBJECT_USER 7', ...alive(900), ...lines],
+      scope,
+    );
+    return facts.isTakenIn(facts.events.withCopies('CN_EXTRACT_MASKED_OBJECT_USER')[0]!);
+  };
+  const other = [...alive(0, 'b'), ...alive(900, 'b')];
+
+  it('counts as received if another HSM inserted it, but not if that HSM kept logging without it', () => {
+    assert.deepEqual(
+      [isTakenIn([...other, '100.1 b 1.1 INSERT_MASKED_OBJECT_USER 7']), isTakenIn(other)],
+      [true, false],
+    );
+  });
+
+  it('was not received if the only HSM’s log ends with it', () => {
+    const facts = factsOf([login, '100 a 1.1 EXTRACT_MASKED_OBJECT_USER 7']);
+    assert.equal(
+      facts.isTakenIn(facts.events.withCopies('CN_EXTRACT_MASKED_OBJECT_USER')[0]!),
+      false,
+    );
+  });
+
+  it('was received if the key was new and another HSM uses it later', () => {
+    const madeAt = (at: number, hsm = 'b') =>
+      isTakenIn([...other, `${at} a 1.1 GENERATE_KEY 7`, `500 ${hsm} 1.1 WRAP_KEY 7`]);
+    assert.deepEqual([madeAt(91), madeAt(90), madeAt(91, 'a')], [true, false, false]);
+  });
+
+  it('may or may not have been received if another HSM’s log ends before it', () => {
+    assert.equal(isTakenIn([...other, ...alive(0, 'c')]), undefined);
+  });
+
+  it('may or may not have been received if a gap begins within ten seconds', () => {
+    assert.deepEqual(
+      [110, 111].map((at) => isTakenIn([...other, ...gap(at, 200, 'b')])),
+      [undefined, false],
+    );
+  });
+
+  it('may or may not have been received if another HSM’s log is evidently absent', () => {
+    assert.equal(isTakenIn(['5 a 1.1 INSERT_MASKED_OBJECT_USER 8']), undefined);
+  });
+
+  it('may or may not have been received if only a part of the logs was loaded', () => {
+    assert.equal(isTakenIn(other, { isPart: true }), undefined);
+  });
+});
+
+describe('the facts of a record', () => {
+  it('count the session keys that were created in the period, and keep the other keys', () => {
+    const keys = [10, 100, 200].flatMap((at) => [
+      `${at} a 1.1 GENERATE_KEY ${at}`,
+      `${at + 1} a 1.1 DESTROY_OBJECT ${at}`,
+    ]);
+    const facts = factsOf([login, ...keys, '150 a 1.1 TOMBSTONE_OBJECT 7'], {
+      from: second(100),
+      to: second(200),
+    });
+    assert.deepEqual(
+      [facts.sessionKeys, Array.from(facts.lastingKeys, ({ handle }) => handle)],
+      [1, [7]],
+    );
+  });
+
+  it('date the quorum from the first time that it was set', () => {
+    assert.equal(
+      factsOf([login, '100 a 1.1 SET_M_VALUE', '200 a 1.1 SET_M_VALUE']).firstQuorum,
+      second(100),
+    );
+  });
+
+  it('name every HSM that refused a login or a command, once', () => {
+    const facts = factsOf([
+      '0 a 1.1 LOGIN bob !163',
+      '0.03 b 1.1 LOGIN bob !163',
+      '50 a 2.1 LOGIN ann',
+      '50.03 b 2.1 LOGIN ann',
+      '60 a 2.1 DELETE_USER eve !1',
+      '60.03 b 2.1 DELETE_USER eve !1',
+    ]);
+    const refused = atOnce(facts.events.originals(Unsuccessful.refusedLogin)).places[0]!;
+    const failed = atOnce(facts.events.originals(Unsuccessful.failed)).places[0]!;
+    assert.deepEqual(
+      [facts.refusersOf(refused), facts.refusersOf(failed)],
+      [
+        [hsmA, hsmB],
+        [hsmA, hsmB],
+      ],
+    );
+  });
+
+  it('end a login that is still open at the end of the period', () => {
+    const lines = [login, '100 a 1.1 LOGOUT bob', ...alive(900)];
+    assert.deepEqual(
+      [50, 500].map((to) => factsOf(lines, { to: second(to) + 1 }).lastLoginOf('bob')?.until),
+      [second(50), second(100)],
+    );
+  });
+
+  it('count an admin who is older than the log from its first event', () => {
+    const facts = factsOf([login, '100 a 2.1 LOGIN admin']);
+    assert.deepEqual(
+      [99, 100].map((at) => facts.officersAt(second(at))),
+      [0, 1],
+    );
+  });
+
+  it('resolve a name that is not yet in use to its first user', () => {
+    const facts = factsOf([
+      login,
+      '100 a 1.1 CREATE_USER ann',
+      '200 a 1.1 DELETE_USER ann',
+      '300 a 1.1 CREATE_USER ann',
+    ]);
+    assert.deepEqual(
+      [50, 299, 300].map((at) => secondOf(facts.userAt('ann', second(at))!.made!.time)),
+      [100, 100, 300],
+    );
+  });
+
+  it('give a key that is older than the log the age of the log', () => {
+    const facts = factsOf([login, '100 a 1.1 WRAP_KEY 7', '200 a 1.1 GENERATE_KEY 8']);
+    assert.deepEqual(
+      Array.from(facts.record.keys, (key) => facts.ageOf(key, second(aDay))),
+      [day, day - 200e6],
+    );
+  });
+
+  it('do not compare HSMs whose events are in one file without their names', () => {
+    const texts = scriptedTexts([login, '0.03 b 1.1 LOGIN bob', ...alive(50, 'ab')]);
+    const { table } = AuditLog.of([...texts.values()].join(''));
+    assert.equal(contextOn([{ name: 'all.log', table }]).facts.canCompareHsms, false);
+  });
+});
+
+describe('the wrong passwords of a user', () => {
+  it('do not include other refusals, another user’s attempts or the copies on other HSMs', () => {
+    const facts = factsOf([
+      '1 a 1.1 LOGIN bob !163',
+      '1.03 b 1.1 LOGIN bob !163',
+      `20 a 2.1 LOGIN bob !${responses.unknownUser.code}`,
+      '40 a 3.1 LOGIN ann !163',
+      '60 a 4.1 LOGIN bob',
+    ]);
+    assert.equal(facts.refusedLogins.before('bob', second(60)).count(), 1);
+  });
+
+  it('belong to a login at the same moment, and not to the next', () => {
+    const facts = factsOf(['60 a 1.1 LOGIN bob !163', '60 a 2.1 LOGIN bob', '90 a 3.1 LOGIN bob']);
+    assert.deepEqual(
+      [60, 90].map((at) => facts.refusedLogins.before('bob', second(at)).first),
+      [second(60), undefined],
+    );
+    assert.deepEqual(facts.refusedLogins.sinceLastLogin(second(60))[0]?.attempts, []);
+  });
+
+  it('count from the moment of each attempt', () => {
+    const { refusedLogins } = factsOf(['60 a 1.1 LOGIN bob !163']);
+    assert.deepEqual(
+      [59, 60].map((at) => refusedLogins.sinceLastLogin(second(at))[0]?.attempts.length),
+      [0, 1],
+    );
+  });
+});

@@ -1,0 +1,131 @@
+import assert from 'node:assert/strict';
+import {
+  assumptionsOf,
+  formatAssumptions,
+  type Assumption,
+  type AssumptionId,
+} from '../../../../../../src/cluster/findings/detect/assumptions/assumptions';
+import { runDetectors } from '../../../../../../src/cluster/findings/detect/detection';
+import { atOnce } from '../../../../../../src/log/slices';
+import { finding, row } from '../../madeUpFindings';
+import { aDay, times } from '../../scenarios/scenario';
+import { outcomes } from '../departures/departures';
+import { contextFor, onEach, type Script, measured } from '../scripts';
+
+const login = onEach('ab', 0, '1.1 LOGIN bob');
+
+describe('a failed assumption', () => {
+  const explained = (id: AssumptionId, rule: string, script: Script): boolean => {
+    const context = contextFor(script);
+    const one =
+      atOnce(runDetectors(context)).find((found) => found.rule.id === rule) ?? assert.fail(rule);
+    return measured(id, script).explains(one, context);
+  };
+
+  outcomes(
+    'explains an unknown command only if more than three users send it',
+    (senders: number) =>
+      explained(
+        'known-opcodes',
+        'unknown-command',
+        times(senders, (at) => [
+          `${at} a ${at + 1}.1 LOGIN user${at}`,
+          `${100 + at * 10} a ${at + 1}.1 MADE_UP`,
+        ]),
+      ),
+    [
+      [3, false],
+      [4, true],
+    ],
+  );
+
+  outcomes(
+    'about unreadable handles explains work on keys only if that is routine for its sender',
+    ([opcode, days]: readonly [string, number[]]) =>
+      explained('readable-key-handles', 'key-exported', [
+        login,
+        '50 a 1.1 WRAP_KEY 7',
+        days.map((day) => `${day * aDay} a 1.1 ${opcode} 7`),
+      ]),
+    [
+      [['WRAP_KEY', [1, 4, 8]], true],
+      [['WRAP_KEY', [1]], false],
+      [['UNWRAP_KEY', [1, 4, 8]], false],
+    ],
+  );
+
+  it('about key handles explains the findings of its other rules, except HSMs that differ only in users', () => {
+    const users = ['admin', 'bob'];
+    const all = [
+      finding('key-inserted', [row(1, { users })]),
+      finding('hsms-differ', [row(1, { users, keys: ['7'] })]),
+      finding('hsms-differ', [row(1, { users }), row(2, { users: ['bob'] })]),
+    ];
+    for (const id of ['readable-key-handles', 'equal-key-handles'] as const)
+      assert.deepEqual(
+        all.map((one) => measured(id, [login]).explains(one, contextFor([login]))),
+        [true, true, false],
+      );
+  });
+
+  it('is mild only if it is about unknown commands or the first byte of a session handle', () => {
+    const all = atOnce(assumptionsOf(contextFor([login])));
+    assert.deepEqual(
+      all.flatMap(({ id, isMild }) => (isMild ? id : [])),
+      ['known-opcodes', 'one-partition'],
+    );
+  });
+
+  it('can explain only the findings of rules that depend on it', () => {
+    const [copies, lists] = [
+      'masked-copy-out key-not-copied key-inserted',
+      'key-not-logged deleted-key-listed key-gone',
+    ];
+    const all = atOnce(assumptionsOf(contextFor([login])));
+    assert.deepEqual(Object.fromEntries(all.map(({ id, rules }) => [id, rules.join(' ')])), {
+      'known-opcodes': 'unknown-command',
+      'commands-follow-logins': 'long-login user-without-quorum',
+      'logouts-match-logins': 'long-login user-without-quorum',
+      'one-partition': '',
+      'approval-tokens': 'user-without-quorum',
+      'readable-key-handles': `hsms-differ key-created key-imported key-exported key-shared key-modified key-deleted ${copies} ${lists}`,
+      'equal-key-handles': `hsms-differ key-deleted ${copies} ${lists}`,
+      'logged-copies': copies,
+      'end-markers': 'hsm-silent',
+      'rare-gaps': 'events-missing',
+    });
+  });
+});
+
+describe('the summary of the assumptions', () => {
+  outcomes(
+    'counts them by result, and names those that fail',
+    (results: readonly Assumption['result'][]) =>
+      formatAssumptions(
+        results.map((result, at) => ({
+          ...measured('rare-gaps', [login]),
+          result,
+          claim: `claim ${at} is true`,
+        })),
+      ),
+    [
+      [
+        ['not-seen', 'not-seen'],
+        'Of 2 assumptions about how HSMs log, none holds, 2 could not be seen and none fails.',
+      ],
+      [['holds', 'holds'], 'All 2 assumptions about how HSMs log hold.'],
+      [
+        ['holds', 'holds', 'not-seen'],
+        'Of 3 assumptions about how HSMs log, 2 hold, 1 could not be seen and none fails.',
+      ],
+      [
+        ['holds', 'fails'],
+        'Of 2 assumptions about how HSMs log, 1 holds and 1 fails: that claim 1 is true.',
+      ],
+      [
+        ['fails', 'holds', 'fails'],
+        'Of 3 assumptions about how HSMs log, 1 holds and 2 fail: that claim 0 is true, that claim 2 is true.',
+      ],
+    ],
+  );
+});

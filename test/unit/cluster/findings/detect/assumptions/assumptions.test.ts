@@ -1,0 +1,137 @@
+import assert from 'node:assert/strict';
+import {
+  assumptionsOf,
+  type AssumptionId,
+} from '../../../../../../src/cluster/findings/detect/assumptions/assumptions';
+import {
+  isOnKeys,
+  isSmallGap,
+} from '../../../../../../src/cluster/findings/detect/assumptions/explained';
+import { isNear } from '../../../../../../src/cluster/findings/detect/assumptions/measures';
+import { atOnce } from '../../../../../../src/log/slices';
+import { finding, quietContext, row } from '../../madeUpFindings';
+import { anHour, daily, makeKeys, times, visit, type Scenario } from '../../scenarios/scenario';
+import { contextOf, every, lose, user, type Options } from '../detected';
+
+function measured(id: AssumptionId, happens: Scenario, options?: Options) {
+  return (
+    atOnce(assumptionsOf(contextOf(happens, options))).find((one) => one.id === id) ??
+    assert.fail(id)
+  );
+}
+
+describe('the check of an assumption', () => {
+  const gaps =
+    (days: number, size: number): Scenario =>
+    (cluster) =>
+      daily(cluster, days, () => {
+        const write = (): void => cluster.backUp(cluster.hsms[0]!);
+        write();
+        lose(cluster, () => times(size, () => cluster.tryPassword(user, cluster.hsms[0]!)));
+        write();
+      });
+
+  it('treats a gap of up to five events as small', () => {
+    assert.deepEqual(
+      [5, 6].map((size) => measured('rare-gaps', gaps(1, size)).missedDays),
+      [1, 0],
+    );
+  });
+
+  it('fails once there are ten small gaps', () => {
+    assert.deepEqual(
+      [9, 10].map((days) => measured('rare-gaps', gaps(days, 1)).result === 'fails'),
+      [false, true],
+    );
+  });
+
+  it('counts no gaps in a part of the log', () => {
+    assert.equal(measured('rare-gaps', gaps(10, 1), { isPart: true }).occasions, 0);
+  });
+
+  it('counts each change to another user once, and only after a quorum was set', () => {
+    const { occasions, held } = measured('approval-tokens', (cluster) =>
+      visit(cluster, 'security_officer', (client) => {
+        client.setQuorum();
+        client.changePassword('security_officer');
+        client.createUser('first');
+        client.askApproval(['admin']);
+        client.createUser('second');
+      }),
+    );
+    assert.deepEqual({ occasions, held }, { occasions: 2, held: 1 });
+  });
+
+  it('expects a copy only of a key that was just created', () => {
+    const { occasions, held } = measured('logged-copies', (cluster) => {
+      const [key = 0] = makeKeys(cluster, 1);
+      cluster.pass(60);
+      visit(cluster, user, (client) => client.takeCopy(key));
+    });
+    assert.deepEqual({ occasions, held }, { occasions: 3, held: 3 });
+  });
+
+  it('expects the partition in a session handle to change only when the HSM restarts', () => {
+    const misses = (restarts: boolean): number => {
+      const { occasions, held } = measured('one-partition', (cluster) => {
+        const hsm = cluster.hsms[0]!;
+        if (restarts) cluster.restart(hsm);
+        Object.assign(hsm, { partition: 0x09 });
+        visit(cluster, user);
+      });
+      return occasions - held;
+    };
+    assert.deepEqual([false, true].map(misses), [1, 0]);
+  });
+
+  it('counts an HSM that ends without a marker only if the whole log is loaded', () => {
+    const happens: Scenario = (cluster) => {
+      cluster.hsms[2]!.isEnded = true;
+      every(cluster, anHour, 3, () => visit(cluster, user));
+    };
+    assert.deepEqual(
+      [false, true].map((isPart) => measured('end-markers', happens, { isPart }).occasions),
+      [1, 0],
+    );
+  });
+
+  it('pairs events that are up to ten seconds apart', () => {
+    const near = (time: number): boolean => isNear(Float64Array.of(20e6), time);
+    assert.deepEqual([10e6 - 1, 10e6, 30e6, 30e6 + 1].map(near), [false, true, true, false]);
+  });
+});
+
+describe('a failed assumption', () => {
+  it('explains gaps only if each has at most five events', () => {
+    const explains = (sizes: readonly number[]): boolean =>
+      isSmallGap(
+        finding(
+          'events-missing',
+          sizes.map((missing) => ({ ...row(1), amounts: { missing } })),
+        ),
+        quietContext(),
+      );
+    assert.deepEqual(
+      [
+        [5, 1],
+        [6, 1],
+      ].map(explains),
+      [true, false],
+    );
+  });
+
+  it('about key handles explains HSMs that differ in keys, but not in users or logins', () => {
+    const all = [
+      finding('hsms-differ', [row(1, { users: [user], keys: ['7'] })]),
+      finding('hsms-differ', [row(1, { users: [user] })]),
+      finding('hsms-differ', [row(1, { users: ['admin', user] })]),
+      finding('hsms-differ', [row(1, { users: [user] })], {
+        measure: { unit: 'logins', measured: 5 },
+      }),
+    ];
+    assert.deepEqual(
+      all.map((one) => isOnKeys(one, quietContext())),
+      [true, true, false, false],
+    );
+  });
+});

@@ -1,0 +1,439 @@
+import assert from 'node:assert/strict';
+import { observedCalls } from '../../../../../../src/cluster/findings/detect/calls/callFindings';
+import type { Finding } from '../../../../../../src/cluster/findings/detect/finding';
+import type { Verdict } from '../../../../../../src/cluster/findings/verdict';
+import { once } from '../../../../../../src/cluster/findings/series';
+import type { RecordLog } from '../../../../../../src/cluster/record/recordLog';
+import type { NamedListing } from '../../../../../../src/log/listings/listing';
+import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
+import { scriptedLogs } from '../../../../../fixtures/cluster/scriptedLog';
+import { namedListings } from '../../../../../fixtures/listings';
+import { finding, row } from '../../madeUpFindings';
+import { aDay, judgeListed, play, times } from '../../scenarios/scenario';
+import { contextOn, second, type Scope } from '../contexts';
+
+const clusterId = 'cluster-detectors22';
+const cluster = once(() => play((one) => one.pass(18 * aDay)));
+
+/** @param day counted from the first event of the log, which covers 20 days */
+function call(day: number, eventName: string, request: object = {}, more: object = {}): object {
+  const start = Number(cluster().events[0]![0]!.usecs / 1000n);
+  return {
+    eventVersion: '1.11',
+    eventSource: 'cloudhsm.amazonaws.com',
+    eventTime: new Date(start + day * aDay * 1000).toISOString(),
+    eventID: `${eventName} ${day} ${JSON.stringify(request)}`,
+    eventName,
+    userIdentity: { userName: 'operator' },
+    requestParameters: request,
+    ...more,
+  };
+}
+
+function audit(calls: readonly object[], [from, to] = [0, 21], isPart = false): Verdict {
+  const Records = [call(from, 'DescribeClusters'), ...calls, call(to, 'DescribeClusters')];
+  return judgeListed(cluster(), { 'trail.json': JSON.stringify({ Records }) }, {}, { isPart });
+}
+
+function levels(id: string, calls: readonly object[]): string {
+  return audit(calls)
+    .findings.flatMap(({ rule, level }) => (rule.id === id ? level : []))
+    .join(' ');
+}
+
+function isTested(id: string, { notTested }: Verdict): boolean {
+  return !notTested.some(({ rule }) => rule.id === id);
+}
+
+const retention = (day: number, days: number): object =>
+  call(day, 'ModifyCluster', {
+    clusterId,
+    backupRetentionPolicy: { type: 'DAYS', value: String(days) },
+  });
+const copy = (day: number, destinationRegion = 'eu-west-1'): object =>
+  call(day, 'CopyBackupToRegion', { backupId: 'backup-aaaaaaaaaaa', destinationRegion });
+
+describe('a call in CloudTrail', () => {
+  it('that sets the first known retention is low if that is at least the default of 90 days', () => {
+    assert.deepEqual(
+      [89, 90].map((days) => levels('backup-expires-sooner', [retention(5, days)])),
+      ['medium', 'low'],
+    );
+  });
+
+  it('that changes a known retention is found only if it shortens it', () => {
+    const after = (days: number): string =>
+      levels('backup-expires-sooner', [retention(5, 100), retention(9, days)]);
+    assert.deepEqual([99, 100].map(after), ['medium low', 'low']);
+  });
+
+  it('that is refused is low if it was harmless, or the service was at fault', () => {
+    const table = [
+      ['DeleteHsm', 'AccessDenied', 'medium'],
+      ['CreateHsm', 'AccessDenied', 'low'],
+      ['DeleteHsm', 'ThrottlingException', 'low'],
+      ['DeleteHsm', 'CloudHsmInternalFailureException', 'low'],
+      ['DeleteHsm', 'CloudHsmServiceException', 'low'],
+    ] as const;
+    for (const [name, errorCode, level] of table)
+      assert.equal(
+        levels('call-refused', [call(5, name, { clusterId }, { errorCode })]),
+        level,
+        `${name} ${errorCode}`,
+      );
+  });
+
+  it('that is refused is an incident if it tried to clone the cluster from a backup', () => {
+    const refused = (parameters: object): string =>
+      levels('call-refused', [call(5, 'CreateCluster', parameters, { errorCode: 'AccessDenied' })]);
+    assert.deepEqual(
+      [refused({ sourceBackupId: 'backup-aaaaaaaaaaa' }), refused({})],
+      ['medium', 'low'],
+    );
+  });
+
+  it('that copies a backup is low if an earlier copy went to the same region', () => {
+    assert.deepEqual(
+      ['eu-west-1', 'us-east-2'].map((region) =>
+        levels('backup-copied', [copy(5), copy(6, region)]),
+      ),
+      ['high low', 'high high'],
+    );
+  });
+
+  it('that begins a routine is not reported if it comes within two of its intervals of the log’s start', () => {
+    const from = (day: number): string =>
+      levels(
+        'backup-copied',
+        times(3, (index) => copy(day + 4 * index)),
+      );
+    assert.deepEqual([7.9, 8.1].map(from), ['', 'high']);
+  });
+
+  it('of a routine is reported if there are over three times as many as usual', () => {
+    const withLast = (count: number): string =>
+      levels('backup-copied', [
+        copy(1),
+        copy(5),
+        copy(9),
+        ...times(count, (index) => copy(13 + index / 1000)),
+      ]);
+    assert.deepEqual([3, 4].map(withLast), ['', 'high']);
+  });
+
+  it('that deletes an HSM leaves last-hsm-deleted untested if only a part of the log is loaded', () => {
+    const deletion = call(
+      5,
+      'DeleteHsm',
+      { clusterId },
+      { responseElements: { hsmId: hsmNames.first } },
+    );
+    const verdicts = [
+      audit([deletion]),
+      audit([deletion], undefined, true),
+      audit([], undefined, true),
+    ];
+    assert.deepEqual(
+      verdicts.map((one) => isTested('last-hsm-deleted', one)),
+      [true, false, true],
+    );
+  });
+});
+
+describe('saved CloudTrail events', () => {
+  it('may begin up to a day after the log', () => {
+    assert.deepEqual(
+      [0.9, 1.1].map((day) => isTested('backup-shared', audit([], [day, 21]))),
+      [true, false],
+    );
+  });
+
+  it('need not include a region to which a copy was refused', () => {
+    assert.deepEqual(
+      [copy(5), { ...copy(5), errorCode: 'AccessDenied' }].map((one) =>
+        isTested('backup-shared', audit([one])),
+      ),
+      [false, true],
+    );
+  });
+
+  it('may end up to a day before the log', () => {
+    assert.deepEqual(
+      [19.1, 18.9].map((day) => isTested('backup-shared', audit([], [0, day]))),
+      [true, false],
+    );
+  });
+});
+
+/** Two HSMs that log from day 0 to day 20. */
+const lines = [0, 20 * aDay].flatMap((at) => [`${at} a 1.1 LOGIN bob`, `${at} b 1.1 LOGIN bob`]);
+const onDay = (day: number): number => second(day * aDay);
+
+/** A file of calls that covers some days. */
+function saved(calls: readonly object[], [from, to] = [0, 21], awsRegion = 'us-east-1') {
+  const ends = [from, to].map((day) => call(day, 'DescribeClusters', {}, { awsRegion }));
+  return namedListings({ trail: JSON.stringify({ Records: [...ends, ...calls] }) })[0]!;
+}
+
+function observe(
+  listings: readonly NamedListing[],
+  { logs = scriptedLogs(...lines), found = [], ...scope }: Observing = {},
+) {
+  const context = contextOn(logs, { ...scope, listings });
+  const [observed = assert.fail()] = observedCalls(context.facts);
+  const groups = observed.groups?.(found, context) ?? [];
+  return {
+    groups,
+    said: groups.map((group) => group.describe(group.members)),
+    routine: observed.routine?.(context) ?? [],
+    reason: (id: string) => observed.notTested?.find(({ rule }) => rule === id)?.reason ?? '',
+  };
+}
+
+interface Observing extends Scope {
+  readonly logs?: readonly RecordLog[];
+  readonly found?: readonly Finding[];
+}
+
+const deleteHsm = (day: number, hsmId: string, request: object = { clusterId }): object =>
+  call(day, 'DeleteHsm', { ...request, hsmId });
+const deleteBackup = (day: number): object =>
+  call(day, 'DeleteBackup', { backupId: 'backup-aaaaaaaaaaa' });
+const share = (day: number, name = 'CreateResourceShare'): object =>
+  call(
+    day,
+    name,
+    {
+      resourceArns: ['arn:aws:cloudhsm:us-east-1:111122223333:backup/backup-aaaaaaaaaaa'],
+      principals: ['444455556666'],
+    },
+    { eventSource: 'ram.amazonaws.com' },
+  );
+
+describe('the time that CloudTrail covers', () => {
+  const unread = (listings: readonly NamedListing[], scope?: Scope): string =>
+    observe(listings, scope).reason('backup-deleted');
+  const files = (...spans: readonly [number, number][]) => spans.map((span) => saved([], span));
+  const lookedUp = (from: number): NamedListing => {
+    const { calls, ...rest } = saved([], [from, 21]);
+    return { ...rest, calls: { ...calls!, isLookUp: true } };
+  };
+
+  it('only needs to include the audited period', () => {
+    assert.equal(unread(files([10, 21]), { from: onDay(10) }), '');
+    assert.match(unread(files([10, 21]), { from: onDay(5) }), /from 2026-03-07 to 2026-03-12/);
+  });
+
+  it('may come from files that overlap, or that are later than the log', () => {
+    assert.equal(unread(files([0, 21], [30, 31])), '');
+    assert.equal(unread(files([0, 19.5], [2, 3])), '');
+  });
+
+  it('is reported as missing only up to the end of the log', () => {
+    assert.match(unread(files([0, 5], [30, 31])), /from 2026-03-07 to 2026-03-22,/);
+  });
+
+  it('is not extended by a file without calls, however short the log', () => {
+    const empty = namedListings({ empty: '{"Records":[]}' });
+    const scope = { to: onDay(0.5) };
+    assert.match(unread(empty, scope), /no call of CloudHSM after 2026-03-02/);
+    assert.equal(unread([...empty, ...files([0, 0.1])], scope), '');
+  });
+
+  it('gets no day of tolerance at its start if it comes from the event history', () => {
+    assert.equal(unread([lookedUp(-1)]), '');
+    assert.match(unread([lookedUp(0.5)]), /only the last 90 days/);
+  });
+
+  it('must cover the region that got a backup’s copy, from that day to the last day of the log', () => {
+    const isRead = (...spans: readonly [number, number][]): boolean =>
+      observe([saved([copy(5)]), ...spans.map((span) => saved([], span, 'eu-west-1'))]).reason(
+        'cluster-cloned',
+      ) === '';
+    assert.deepEqual(
+      [isRead([5.9, 19.1]), isRead([6.1, 21]), isRead([0, 18.9]), isRead([0, 10], [10, 21])],
+      [true, false, false, true],
+    );
+  });
+
+  it('need not include the destination of a copy made after the period, and that copy is not reported', () => {
+    const { groups, reason } = observe([saved([copy(15)])], { to: onDay(10) });
+    assert.deepEqual([groups, reason('cluster-cloned')], [[], '']);
+  });
+});
+
+describe('the deletion of an HSM in CloudTrail', () => {
+  const both = [deleteHsm(5, hsmNames.first), deleteHsm(6, hsmNames.second)];
+  const rules = (calls: readonly object[], how?: Observing): readonly string[] =>
+    observe([saved(calls)], how).groups.map(({ rule }) => rule);
+  const [changed, last] = ['hsm-changed', 'last-hsm-deleted'];
+
+  it('says which HSM was the last', () => {
+    assert.deepEqual(
+      observe([saved(both)]).said.map(({ headline }) => headline),
+      [`operator deleted ${hsmNames.first}`, `operator deleted the last HSM, ${hsmNames.second}`],
+    );
+  });
+
+  it('counts as deleting the last HSM if the other HSM’s log has already ended', () => {
+    const ending = (day: number) =>
+      rules([deleteHsm(6, hsmNames.second)], {
+        logs: scriptedLogs(...lines.toSpliced(2, 1, `${day * aDay} a 0.0 END_MARKER_OPCODE`)),
+      });
+    assert.deepEqual([5, 7].map(ending), [[last], [changed]]);
+  });
+
+  it('does not count as deleting the last HSM if another, whose first events have expired, may exist', () => {
+    const later = `${9 * aDay} c 1.1 LOGIN bob`;
+    const withThird = (...own: readonly string[]) =>
+      rules(both, { logs: scriptedLogs(...lines, ...own) }).at(-1);
+    assert.deepEqual([withThird(later), withThird('0 c 1.1 -', later)], [last, changed]);
+  });
+
+  it('does not count as deleting the last HSM if it predates the log or names no cluster', () => {
+    assert.deepEqual(rules([deleteHsm(-1, hsmNames.first)]), [changed]);
+    assert.deepEqual(rules([both[0]!, deleteHsm(6, hsmNames.second, {})]), [changed, changed]);
+  });
+
+  it('is still reported in a part of the log, but without a test for the last HSM', () => {
+    const { groups, reason } = observe([saved(both)], { isPart: true });
+    assert.deepEqual(
+      groups.map(({ rule }) => rule),
+      [changed, changed],
+    );
+    assert.match(reason(last), /only a part/);
+    assert.equal(reason(changed), '');
+  });
+
+  it('needs every log to be named after its HSM', () => {
+    const logs = scriptedLogs(...lines).map((log, at) => (at ? { ...log, name: 'b.log' } : log));
+    assert.match(observe([saved([copy(1), ...both])], { logs }).reason(last), /named after/);
+  });
+
+  it('needs the logs of the other HSMs only if keys were copied', () => {
+    const alone = (opcode: string): string =>
+      observe([saved(both)], {
+        logs: scriptedLogs(lines[0]!, `${20 * aDay} a 1.1 ${opcode} 7`),
+      }).reason(last);
+    assert.deepEqual(['GENERATE_KEY', 'INSERT_MASKED_OBJECT_USER'].map(alone), [
+      '',
+      'The logs of the other HSMs are missing.',
+    ]);
+  });
+
+  it('is low if the log itself raises an alarm about the empty cluster within the hour', () => {
+    const empty = (hours: number, more: Partial<Finding> = {}): Finding =>
+      finding('few-hsms', [{ ...row(0), time: onDay(6 + hours / 24) }], {
+        measure: { unit: 'HSMs', measured: 0 },
+        ...more,
+      });
+    const levelsWith = (...found: readonly Finding[]) =>
+      observe([saved([...both, deleteBackup(6)])], { found }).groups.map(({ level }) => level);
+    assert.deepEqual(levelsWith(empty(5), empty(0.9)), [undefined, 'low', undefined]);
+    const others = [
+      empty(1.1),
+      empty(0, { level: 'low' }),
+      empty(0, { measure: { unit: 'HSMs', measured: 1 } }),
+      empty(0, { rule: finding('hsm-silent', []).rule }),
+      empty(0, { exception: {} as Finding['exception'] }),
+    ];
+    assert.deepEqual(levelsWith(...others), [undefined, undefined, undefined]);
+  });
+});
+
+describe('regular calls in CloudTrail', () => {
+  const days = [1, 5, 9];
+
+  it('that share a backup are reported each time, and are low after the first', () => {
+    const { groups } = observe([saved([share(1), share(5, 'AssociateResourceShare'), share(9)])]);
+    assert.deepEqual(
+      groups.map(({ level, why }) => level && `${level}: ${why}`),
+      [undefined, ...times(2, () => 'low: This identity does that regularly.')],
+    );
+  });
+
+  it('are identified without a date only if the habit may be older than CloudTrail’s history', () => {
+    const isDated = (from: number, calls: readonly object[]): boolean =>
+      observe([saved(calls, [from, 21])]).groups[0]?.members[0]?.time !== undefined;
+    const shares = days.map((day) => share(day));
+    const additions = days.map((day) => call(day, 'CreateHsm', { clusterId }));
+    assert.deepEqual(
+      [isDated(1, shares), isDated(0, shares), isDated(1, [share(1)]), isDated(1, additions)],
+      [false, true, true, true],
+    );
+  });
+
+  it('are not reported if they begin soon after the log or the earliest file, whichever starts later', () => {
+    const reported = (from: number, first: number): number =>
+      observe([
+        saved(
+          days.map((day) => deleteBackup(first + day)),
+          [from, 21],
+        ),
+        saved([], [10, 21]),
+      ]).groups.length;
+    assert.deepEqual([reported(-30, 0), reported(9, 9), reported(0, 9)], [0, 0, 1]);
+  });
+
+  it('are listed as routine up to the end of the log, and only if they continue into the period', () => {
+    const calls = [...days, 25].flatMap((day) => [copy(day), deleteBackup(day)]);
+    assert.deepEqual(
+      observe([saved(calls)]).routine.map(({ what, count }) => `${what} ${count}`),
+      ['copies backups to eu-west-1 3', 'deletes backups 3'],
+    );
+    assert.deepEqual(observe([saved(calls)], { from: onDay(10) }).routine, []);
+  });
+
+  it('do not excuse a call whose time cannot be read', () => {
+    const undated = { ...deleteBackup(3), eventTime: 'unknown' };
+    const { groups, routine } = observe([saved([...days.map(deleteBackup), undated])]);
+    assert.deepEqual(
+      [groups.map(({ members }) => members.map(({ time }) => time)), routine[0]?.count],
+      [[[undefined]], 3],
+    );
+  });
+});
+
+describe('the text for a call', () => {
+  it('says what a refused call asked for', () => {
+    const tried = (name: string, request: object) =>
+      observe([saved([call(5, name, request, { errorCode: 'AccessDenied' })])]).said[0]?.headline;
+    const policy = { backupRetentionPolicy: { type: 'DAYS', value: '7' } };
+    assert.deepEqual(
+      [
+        tried('CreateCluster', { sourceBackupId: 'backup-aaaaaaaaaaa' }),
+        tried('CreateCluster', {}),
+        tried('ModifyCluster', policy),
+        tried('ModifyCluster', { clusterId }),
+        tried('DeleteCluster', {}),
+      ],
+      [
+        'operator tried to create a cluster from backup-aaaaaaaaaaa',
+        'operator tried to create a cluster',
+        'operator tried to set the retention of backups to 7 days',
+        `operator tried to modify ${clusterId}`,
+        'operator tried to delete a cluster',
+      ],
+    );
+  });
+
+  it('gives the earlier retention, if it is known', () => {
+    assert.deepEqual(
+      observe([saved([retention(5, 60), retention(9, 30)])]).groups.map(({ why }) => why),
+      [
+        'CloudTrail does not show the earlier period. The default is 90 days.',
+        'It was 60 days before.',
+      ],
+    );
+  });
+
+  it('says that the cluster is uncertain only if no call of the occasion can be tied to it', () => {
+    const loose = deleteHsm(5, hsmNames.third, {});
+    const isDoubted = (calls: readonly object[]) =>
+      observe([saved(calls)]).said.map(({ sentence }) => sentence.includes('cannot be tied'));
+    assert.deepEqual([[loose], [loose, deleteHsm(5.01, hsmNames.first)]].map(isDoubted), [
+      [true],
+      [false],
+    ]);
+  });
+});

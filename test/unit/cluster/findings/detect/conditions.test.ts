@@ -1,0 +1,198 @@
+import assert from 'node:assert/strict';
+import { applyConditions } from '../../../../../src/cluster/findings/detect/conditions';
+import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
+import { atOnce } from '../../../../../src/log/slices';
+import { aDay, times } from '../scenarios/scenario';
+import { secondOf } from './contexts';
+import { outcomes } from './departures/departures';
+import {
+  contextFor,
+  findingsOf,
+  newKey,
+  onEach,
+  teamRule,
+  verdictFor,
+  type Script,
+} from './scripts';
+
+/** What the condition of one rule finds, before any later stage. */
+function found(id: string, script: Script, rules: object = {}) {
+  const own = readRules(JSON.stringify(rules)).rules.filter((rule) => rule.id === id);
+  const { findings } = atOnce(applyConditions(own, contextFor(script, { rules })));
+  return findings.map((one) => ({ ...one, ...one.describe(one.rows), why: one.why?.(one.rows) }));
+}
+
+const logins = [onEach('ab', 0, '1.1 LOGIN bob'), onEach('ab', 1, '2.1 LOGIN carol')];
+
+describe('a team’s rule', () => {
+  it('has one finding for each row, headed by its title', () => {
+    const all = found(
+      'own',
+      [...logins, '60 a 3.1 LOGIN bob'],
+      teamRule('logins', { user: 'bob' }),
+    );
+    assert.deepEqual(
+      all.map(({ headline, sentence, isByCondition, anchor }) => [
+        headline,
+        sentence,
+        isByCondition,
+        anchor,
+      ]),
+      times(2, () => ['Seen', 'bob logged in to hsm-aaaaaaaaaaa.', true, undefined]),
+    );
+  });
+
+  it('raises the level of the rows that meet its second condition, however its values are written', () => {
+    const raise = { level: 'critical', where: { key: '0x8' } };
+    const script = [...logins, '50 a 1.1 WRAP_KEY 7', '60 a 1.1 WRAP_KEY 8'];
+    assert.deepEqual(
+      found('own', script, teamRule('actions', { opcode: 'wrap_key' }, { raise })).map(
+        ({ level }) => level,
+      ),
+      ['medium', 'critical'],
+    );
+  });
+
+  it('is not applied if its second condition has a value that cannot occur', () => {
+    const rules = teamRule(
+      'actions',
+      { by: 'bob' },
+      { raise: { level: 'high', where: { opcode: 'no_such_command' } } },
+    );
+    const verdict = verdictFor([...logins, '50 a 1.1 WRAP_KEY 7'], { rules });
+    assert.deepEqual(
+      [findingsOf('own', verdict), verdict.notTested.find(({ rule }) => rule.id === 'own')?.cause],
+      [[], 'rule'],
+    );
+  });
+});
+
+describe('the condition of a built-in rule', () => {
+  const everyExport = { levels: { 'key-exported': 'high' } };
+  const wrap = (at: number, key: number, where = 'a 1.1'): string =>
+    `${at} ${where} WRAP_KEY ${key}`;
+  const keys = [...logins, newKey(10, 7), newKey(20, 8)];
+  const adminLogins = (...seconds: readonly number[]): Script => [
+    '0 a 1.1 LOGIN admin2',
+    seconds.map((at, index) => `${at} a ${index + 2}.1 LOGIN admin`),
+  ];
+
+  it('says that the rules file asks for it only if the rule also has a detector', () => {
+    assert.deepEqual(
+      [
+        found('key-exported', [...keys, wrap(100, 7)], everyExport)[0]?.why,
+        found('shared-account', adminLogins(100)).map(({ why }) => why),
+      ],
+      ['The rules file asks for every such finding.', [undefined]],
+    );
+  });
+
+  it('counts the work of one sender on several HSMs together', () => {
+    assert.deepEqual(
+      found('key-exported', [...keys, wrap(100, 7), wrap(110, 8, 'b 1.1')], everyExport).map(
+        ({ rows }) => rows.length,
+      ),
+      [2],
+    );
+  });
+
+  it('has a finding for each sender, but describes them together', () => {
+    const [one, other] = found(
+      'key-exported',
+      [...keys, wrap(100, 7), wrap(110, 8, 'a 2.1')],
+      everyExport,
+    );
+    assert.ok(one?.mergeKey !== undefined && one.mergeKey === other?.mergeKey);
+    assert.notEqual(one.repeatKey, other.repeatKey);
+  });
+
+  it('keeps session keys apart from persistent keys', () => {
+    const script = [
+      ...keys,
+      wrap(100, 7),
+      '105 a 1.1 GENERATE_KEY 9',
+      wrap(110, 9),
+      '115 a 1.1 DESTROY_OBJECT 9',
+    ];
+    assert.equal(
+      new Set(found('key-exported', script, everyExport).map(({ mergeKey }) => mergeKey)).size,
+      2,
+    );
+  });
+
+  outcomes(
+    'separates commands by HSM and opcode unless they act on keys or users',
+    (other: string) =>
+      found('initialised-again', [
+        ...logins,
+        `${2 * aDay} a 0.0 ZEROIZE`,
+        `${2 * aDay + 60} ${other}`,
+      ]).length,
+    [
+      ['a 0.0 ZEROIZE', 1],
+      ['b 0.0 ZEROIZE', 2],
+      ['a 0.0 INIT_TOKEN', 2],
+    ],
+  );
+
+  it('has a finding for each user, and does not describe them together', () => {
+    const all = found('dormant-user', [
+      ...logins,
+      '5 a 1.1 LOGOUT bob',
+      '5 a 2.1 LOGOUT carol',
+      onEach('ab', 100 * aDay),
+    ]);
+    assert.deepEqual(
+      all.map(({ repeatKey, mergeKey, isByCondition }) => [repeatKey, mergeKey, isByCondition]),
+      [
+        ['bob', undefined, true],
+        ['carol', undefined, true],
+      ],
+    );
+  });
+
+  it('says how often something other than a command happened, and who did it', () => {
+    const said = (...seconds: readonly number[]) =>
+      found('shared-account', adminLogins(...seconds)).map(({ who, sentence }) => [who, sentence]);
+    assert.deepEqual(said(100), [['admin', 'admin logged in to hsm-aaaaaaaaaaa.']]);
+    assert.deepEqual(said(100, 400, 700), [
+      ['admin', 'admin logged in to hsm-aaaaaaaaaaa. This happened 3 times in 10 minutes.'],
+    ]);
+  });
+
+  it('does not count a match during the set-up towards a habit', () => {
+    const all = found('shared-account', ['-1 a 0.0 INIT_TOKEN', ...adminLogins(100, 2 * aDay)]);
+    assert.deepEqual(
+      all.map(({ repeatKey }) => repeatKey),
+      [undefined, 'admin'],
+    );
+  });
+
+  it('dates a user who is missing on an HSM from its creation, and names it in the headline', () => {
+    const [one] = found('user-on-some-hsms', [
+      onEach('ab', 0, '1.1 LOGIN admin'),
+      '100 a 1.1 CREATE_USER bob',
+      onEach('ab', 5000),
+    ]);
+    assert.deepEqual([secondOf(one?.began), one?.who], [100, 'bob']);
+    assert.match(one?.headline ?? '', /^bob /);
+  });
+
+  it('adds the missing approval to the headline of a change to a user', () => {
+    const script = [
+      '0 a 1.1 LOGIN admin',
+      '10 a 1.1 SET_M_VALUE',
+      '100 a 1.1 CREATE_USER bob',
+      onEach('a', 5000),
+    ];
+    const [one] = found('user-without-quorum', script);
+    assert.deepEqual(
+      [one?.headline, one?.did],
+      ['admin created bob without quorum approval', 'created bob without quorum approval'],
+    );
+    assert.doesNotMatch(
+      found('key-exported', [...keys, wrap(100, 7)], everyExport)[0]?.headline ?? 'quorum',
+      /quorum/,
+    );
+  });
+});

@@ -1,0 +1,98 @@
+/** Scenarios and hand-written work for the detectors that compare an account with its past. */
+import assert from 'node:assert/strict';
+import {
+  Activity,
+  type Act,
+  type Subject,
+} from '../../../../../../src/cluster/findings/activity/activity';
+import { AuditContext } from '../../../../../../src/cluster/findings/activity/auditContext';
+import { RecordFacts } from '../../../../../../src/cluster/findings/activity/recordFacts';
+import { readContext } from '../../../../../../src/cluster/findings/activity/subjects';
+import type { FactRow } from '../../../../../../src/cluster/findings/activity/tables/factRow';
+import type { Detector } from '../../../../../../src/cluster/findings/detect/detector';
+import { readRules } from '../../../../../../src/cluster/findings/rules/readRules';
+import { hour } from '../../../../../../src/cluster/findings/series';
+import { ClusterRecord } from '../../../../../../src/cluster/record/clusterRecord';
+import { atOnce } from '../../../../../../src/log/slices';
+import { recordLogs } from '../../../../../fixtures/cluster/clusterStory';
+import { at, quietContext } from '../../madeUpFindings';
+import { play, times, type Scenario } from '../../scenarios/scenario';
+import { contextOf } from '../detected';
+
+/** Declares a test that compares the outcome for each value of a table. */
+export function outcomes<const Value>(
+  title: string,
+  outcomeOf: (value: Value) => unknown,
+  table: readonly (readonly [value: NoInfer<Value>, expected: unknown])[],
+): void {
+  it(title, () => {
+    assert.deepEqual(
+      table.map(([value]) => [value, outcomeOf(value)]),
+      table,
+    );
+  });
+}
+
+/** What a detector finds, with all that it says about it. */
+export function worded<Row extends FactRow>(
+  detector: Detector<Row>,
+  given: Scenario | AuditContext,
+) {
+  const context = given instanceof AuditContext ? given : contextOf(given);
+  return [...detector.find(context)]
+    .filter((one) => one !== undefined)
+    .map((one) => {
+      const wording = one.describe(one.rows);
+      const why = [one.why?.(one.rows)].flat().filter(Boolean).join(' ');
+      return { ...one, ...wording, ...wording.guidance, why };
+    });
+}
+
+/** Like `worded`, for a scenario with exactly one detection. */
+export function only<Row extends FactRow>(detector: Detector<Row>, given: Scenario | AuditContext) {
+  const all = worded(detector, given);
+  assert.equal(all.length, 1, `Found ${all.length}: ${all.map((one) => one.headline).join('; ')}`);
+  return all[0]!;
+}
+
+/** Audits only the time before `happens` ends, in a log that also has what happens `later`. */
+export function contextBefore(happens: Scenario, later: Scenario): AuditContext {
+  let end = Infinity;
+  const { events } = play((cluster) => {
+    happens(cluster);
+    end = Number(cluster.now);
+    cluster.pass(60);
+    later(cluster);
+  });
+  const facts = atOnce(RecordFacts.read(new ClusterRecord(recordLogs(events)), -Infinity, end));
+  return atOnce(readContext(facts, readRules('{}')));
+}
+
+/** So many hours after the start of a Monday, long after the quiet cluster's log. Unix µs. */
+export function onHour(hours: number): number {
+  return at(6 * 24) + Math.round(hours * hour);
+}
+
+/** The hours in [from, to), so many minutes apart. */
+export function steadily(from: number, to: number, minutes = 60): number[] {
+  return times(Math.ceil(((to - from) * 60) / minutes), (index) => from + (index * minutes) / 60);
+}
+
+/** Work on session keys at some hours, counted as by `onHour`. */
+export function workAt(
+  subject: Subject,
+  hours: readonly number[],
+  verb: Act['verb'] = 'create',
+): Activity {
+  const work = new Activity(quietContext().facts, subject, { verb, object: 'session keys' });
+  for (const one of hours.toSorted((a, b) => a - b)) work.add(0, onHour(one));
+  return work;
+}
+
+/** A quiet cluster with only this work, whose log is known up to an hour. */
+export function contextWith(work: readonly Activity[], end = 0): AuditContext {
+  const { facts, history, thresholds } = contextOf(() => undefined);
+  const readAt = onHour(end) + thresholds.deliveryDelay;
+  const input = { facts, history, rules: readRules('{}'), families: new Map(), readAt };
+  return new AuditContext(input, work, work);
+}

@@ -1,0 +1,161 @@
+import assert from 'node:assert/strict';
+import {
+  surgesOf,
+  type SurgeLimits,
+} from '../../../../../../src/cluster/findings/detect/departures/surges';
+import {
+  overdueAfter,
+  usualWork,
+  type Comparison,
+} from '../../../../../../src/cluster/findings/detect/departures/usualWork';
+import { day, hour } from '../../../../../../src/cluster/findings/series';
+import { atOnce } from '../../../../../../src/log/slices';
+import { activity, at, quietContext } from '../../madeUpFindings';
+import { times } from '../../scenarios/scenario';
+
+describe('the usual work for a quiet time of day', () => {
+  /** The first three hours of day 0, compared with two acts in those hours on each of some other days. */
+  function usualOn(daysAgo: readonly number[], comparison: Partial<Comparison> = {}) {
+    const acts = daysAgo.flatMap((ago) => [1, 2, 5].map((hours) => at(hours - 24 * ago)));
+    return usualWork(
+      Float64Array.from([...acts, at(5)]).sort(),
+      { from: at(0), to: at(3) },
+      { grain: hour, least: 2, needed: 2, isEarly: false, excluded: [], ...comparison },
+      quietContext().thresholds,
+    );
+  }
+  const last = (days: number): number[] => times(days, (index) => index + 1);
+  const without = (days: number, ...quiet: number[]): number[] =>
+    last(days).filter((ago) => !quiet.includes(ago));
+
+  it('gives the number of acts on other days, and when the first was due', () => {
+    assert.deepEqual(usualOn(last(8)), { count: 2, due: at(1), days: 8 });
+  });
+
+  it('needs five other days', () => {
+    assert.deepEqual(
+      [4, 5].map((days) => usualOn(last(days))?.days),
+      [undefined, 5],
+    );
+  });
+
+  it('looks back 56 days at most', () => {
+    assert.equal(usualOn(last(70))?.days, 56);
+  });
+
+  it('includes later days only early in the log', () => {
+    const days = [1, 2, -1, -2, -3];
+    assert.deepEqual(
+      [false, true].map((isEarly) => usualOn(days, { isEarly })?.days),
+      [undefined, 5],
+    );
+  });
+
+  it('must occur on 90% of the days', () => {
+    assert.deepEqual(
+      [without(20, 2, 3), without(20, 2, 3, 4)].map((days) => usualOn(days)?.days),
+      [20, undefined],
+    );
+  });
+
+  it('must occur on the same day of the week', () => {
+    assert.deepEqual(
+      [without(20, 13), without(20, 14)].map((days) => usualOn(days)?.days),
+      [20, undefined],
+    );
+  });
+
+  it('leaves out earlier silences', () => {
+    const excluded = [{ from: at(-24 * 14), to: at(-24 * 14 + 3) }];
+    assert.equal(usualOn(without(20, 14), { excluded })?.days, 19);
+  });
+
+  it('leaves out up to three days off a week', () => {
+    const resting = (count: number) =>
+      usualOn(last(14).filter((ago) => ago % 7 === 0 || ago % 7 > count))?.days;
+    assert.deepEqual([3, 4].map(resting), [8, undefined]);
+  });
+
+  it('needs three weeks for a weekly job', () => {
+    assert.deepEqual(
+      [
+        [7, 14],
+        [7, 14, 21],
+      ].map((days) => usualOn(days)?.days),
+      [undefined, 3],
+    );
+  });
+
+  it('counts acts that are close together as one', () => {
+    assert.deepEqual(
+      [hour, hour + 1].map((grain) => usualOn(last(8), { grain, least: 1 })?.count),
+      [2, undefined],
+    );
+  });
+});
+
+describe('a schedule', () => {
+  /** After how many hours a job with these pauses is overdue. */
+  function overdue(...pauses: readonly number[]): number {
+    const job = activity('payments_app', 'login', 'cluster');
+    let hours = 0;
+    for (const [index, pause] of [0, ...pauses].entries()) job.add(index, at((hours += pause)));
+    return overdueAfter(job, quietContext().thresholds) / hour;
+  }
+  const steady = (count: number): number[] => times(count, () => 2);
+
+  it('needs eight regular intervals, and is overdue after two and a half intervals', () => {
+    assert.deepEqual([overdue(...steady(7)), overdue(...steady(8))], [Infinity, 5]);
+  });
+
+  it('allows an interval to differ by 45%', () => {
+    assert.deepEqual([overdue(...steady(7), 2.8), overdue(...steady(7), 3)], [5, Infinity]);
+  });
+
+  it('allows one irregular interval, plus one for every ten intervals', () => {
+    assert.deepEqual([overdue(...steady(8), 1, 1), overdue(...steady(8), 1, 1, 1)], [5, Infinity]);
+  });
+
+  it('allows nightly breaks of about the same length', () => {
+    assert.deepEqual(
+      [overdue(...steady(8), 12, 12, 13, 11, 12), overdue(...steady(8), 12, 9, 15, 7, 17)],
+      [5, Infinity],
+    );
+  });
+
+  it('waits twice as long to be overdue if it has missed a run twice before', () => {
+    assert.deepEqual([overdue(...steady(9), 4), overdue(...steady(9), 4, 4)], [5, 10]);
+  });
+});
+
+describe('a surge within a one-hour window', () => {
+  const batch = (hours: number, count: number): number[] =>
+    times(count, (index) => at(hours) + index * 1e6);
+  function surges(acts: readonly number[], limits: Partial<SurgeLimits> = {}) {
+    const all = { window: hour, least: 10, factor: 3, ...limits };
+    return atOnce(surgesOf(Float64Array.from(acts), undefined, all, quietContext()));
+  }
+
+  it('leaves out an act that is exactly one window earlier', () => {
+    const withLast = (time: number): number => surges([...batch(0, 9), time]).length;
+    assert.deepEqual([at(1) - 1, at(1)].map(withLast), [1, 0]);
+  });
+
+  it('is compared with later windows if there are no earlier ones', () => {
+    const before = (later: number) =>
+      surges([...batch(0, 12), ...batch(48, later)], { pastFrom: at(24) }).map(({ peak }) => peak);
+    assert.deepEqual([4, 5].map(before), [[4], []]);
+  });
+
+  it('raises the usual peak only if it becomes routine', () => {
+    const onDays = (...days: readonly number[]) =>
+      surges(days.flatMap((one) => batch(24 * one, 10))).map(({ laterDays }) => laterDays);
+    assert.deepEqual([onDays(0, 3, 6), onDays(0, 3, 7)], [[0, 0, 0], [2]]);
+  });
+
+  it('ends after a week if it never stops', () => {
+    const acts = times(24 * 20, (index) => at(index));
+    const [{ to } = assert.fail()] = surges(acts, { window: day });
+    assert.equal(to, 10 + 24 * 7);
+  });
+});

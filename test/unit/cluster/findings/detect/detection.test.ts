@@ -1,0 +1,150 @@
+import assert from 'node:assert/strict';
+import { runDetectors } from '../../../../../src/cluster/findings/detect/detection';
+import { reasonsOf, type Finding } from '../../../../../src/cluster/findings/detect/finding';
+import { guidanceOf, ruleText } from '../../../../../src/cluster/findings/rules/ruleWords';
+import { atOnce } from '../../../../../src/log/slices';
+import { keyList, verboseKey } from '../../../../fixtures/listings';
+import { aDay, anHour, times } from '../scenarios/scenario';
+import { outcomes } from './departures/departures';
+import {
+  contextFor,
+  listing,
+  newCluster,
+  newKey,
+  onEach,
+  type Script,
+  type ScriptScope,
+} from './scripts';
+
+const all = (script: Script, scope?: ScriptScope) =>
+  atOnce(runDetectors(contextFor(script, scope)));
+function first(id: string, script: Script, scope?: ScriptScope) {
+  return all(script, scope).find(({ rule }) => rule.id === id) ?? assert.fail(`No ${id}`);
+}
+
+const login = onEach('ab', 0, '1.1 LOGIN bob');
+const exportOf = (key: number): Script => [
+  newKey(10 * key, key),
+  `${9 * aDay + key} a 1.1 WRAP_KEY ${key}`,
+];
+
+describe('what a detector finds', () => {
+  it('is dropped if its rule is off, although the other rules of the detector are on', () => {
+    const script = [login, `${2 * anHour} a RESTART`, `${2 * anHour} a 0.0 RESTORE_BEGIN`];
+    const ids = (rules: object) => all(script, { rules }).map(({ rule }) => rule.id);
+    assert.deepEqual(
+      [ids({}), ids({ levels: { 'hsm-restarted': 'off' } })],
+      [['hsm-restarted', 'hsm-restored'], ['hsm-restored']],
+    );
+  });
+
+  it('is explained by the description of its rule if the detector gives no reason', () => {
+    const one = first('events-missing', [login, '10 a 0.0 -', onEach('a', 20)]);
+    assert.deepEqual(reasonsOf(one), [ruleText(one.rule.description)]);
+  });
+
+  it('is explained by the set-up only if it is work on keys or users', () => {
+    const script = [...newCluster, newKey(100, 7), '200 a 1.1 MADE_UP'];
+    assert.deepEqual(
+      ['key-created', 'unknown-command'].map((id) =>
+        reasonsOf(first(id, script)).includes('It is part of the cluster’s set-up.'),
+      ),
+      [true, false],
+    );
+  });
+
+  it('keeps its level during the set-up if it is about the log and not about work', () => {
+    assert.equal(
+      first('events-missing', [...newCluster, '20 a 0.0 -', onEach('a', 30)]).level,
+      'high',
+    );
+  });
+
+  it('is described together with the same work of other senders', () => {
+    const script = [
+      login,
+      onEach('ab', 1, '2.1 LOGIN carol'),
+      ...exportOf(7),
+      `${9 * aDay + 60} a 2.1 WRAP_KEY 7`,
+    ];
+    const keys = all(script).flatMap(({ rule, mergeKey }) =>
+      rule.id === 'key-exported' ? [mergeKey] : [],
+    );
+    assert.ok(keys[0] !== undefined);
+    assert.deepEqual(keys, [keys[0], keys[0]]);
+  });
+
+  it('is described on its own if it is about work that stopped', () => {
+    const work = times(200, (at) => [
+      `${at * anHour + 10} a 1.1 GENERATE_KEY ${at + 1}`,
+      `${at * anHour + 11} a 1.1 DESTROY_OBJECT ${at + 1}`,
+    ]);
+    const { activity, mergeKey } = first('routine-stopped', [
+      login,
+      ...work,
+      onEach('ab', 11 * aDay),
+    ]);
+    assert.deepEqual([activity?.object, mergeKey], ['session keys', undefined]);
+  });
+});
+
+describe('a burst', () => {
+  const exports = [login, ...times(10, (at) => exportOf(at + 1)).flat()];
+  const ownGuidance = (one: Finding) => one.describe(one.rows).guidance;
+  const adviceOf = (id: 'key-exported' | 'surge') => guidanceOf(contextFor([login]).rule(id)!);
+
+  it('is also excused by an exception for one of its acts, and has the same advice', () => {
+    const one = first('burst', exports);
+    assert.deepEqual(
+      [one.alsoExcusedBy, ownGuidance(one)],
+      ['key-exported', adviceOf('key-exported')],
+    );
+  });
+
+  it('of new keys has the advice for a surge', () => {
+    const script = [
+      login,
+      newKey(aDay, 500),
+      ...times(120, (at) => newKey(9 * aDay + 5 * at, at + 1)),
+    ];
+    assert.deepEqual(ownGuidance(first('burst', script)), adviceOf('surge'));
+  });
+
+  it('takes its advice from another rule, unlike a plain finding about a new key', () => {
+    assert.equal(ownGuidance(first('key-created', [login, newKey(9 * aDay, 7)])), undefined);
+  });
+});
+
+describe('an exported key that a list shows', () => {
+  const note = (id: string, attributes: object): string | undefined => {
+    const listings = [
+      listing(
+        keyList([
+          verboseKey(7, 'k7', 'bob', { ...attributes }),
+          verboseKey(8, 'k8', 'bob', { 'wrap-with-trusted': true }),
+        ]),
+      ),
+    ];
+    return reasonsOf(first(id, [login, ...exportOf(7), ...exportOf(8)], { listings })).find((one) =>
+      one.includes('key list'),
+    );
+  };
+
+  outcomes(
+    'gets a note that any key can wrap it, if it is extractable and lacks wrap-with-trusted',
+    (attributes: object) => note('key-exported', attributes),
+    [
+      [
+        {},
+        'The key list shows that any wrapping key can export key k7 7: wrap-with-trusted is not set.',
+      ],
+      [{ extractable: false }, undefined],
+      [{ 'wrap-with-trusted': true }, undefined],
+      [{ 'wrap-with-trusted': undefined }, undefined],
+    ],
+  );
+
+  it('gets no such note in the finding about its creation', () => {
+    assert.equal(note('key-created', {}), undefined);
+  });
+});

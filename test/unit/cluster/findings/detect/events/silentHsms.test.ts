@@ -1,0 +1,235 @@
+import assert from 'node:assert/strict';
+import {
+  silentHsms,
+  stillSilentHsms,
+} from '../../../../../../src/cluster/findings/detect/events/silentHsms';
+import { aDay } from '../../scenarios/scenario';
+import { second, secondOf } from '../contexts';
+import { outcomes, worded } from '../departures/departures';
+import {
+  cited,
+  contextFor,
+  contextInOrder,
+  findingsOf,
+  hsmDeletion,
+  nameOf,
+  onEach,
+  untested,
+  verdictFor,
+  type Script,
+  type ScriptScope,
+} from '../scripts';
+
+/** Logins that only HSM a records. */
+const logins = (...seconds: readonly number[]): string[] =>
+  seconds.map((at, index) => `${at} a ${index + 2}.1 LOGIN bob`);
+/** HSM b logs nothing after second 100, and misses three logins. */
+const begins: Script = [onEach('ab', 0), onEach('b', 100), logins(1000, 3000, 5000)];
+const ends: Script = [...begins, onEach('ab', 7300)];
+const past = (script: Script, scope?: ScriptScope) => worded(silentHsms, contextFor(script, scope));
+const open = (script: Script, scope?: ScriptScope) =>
+  worded(stillSilentHsms, contextFor(script, scope));
+const spans = (all: ReturnType<typeof past>) =>
+  all.map(({ rows }) => rows.map(({ time, last }) => `${secondOf(time)}-${secondOf(last)}`).join());
+
+describe('a silence that is over', () => {
+  it('says how long it lasted and how many logins the HSM missed', () => {
+    const [one] = past([...ends, logins(6000)]);
+    assert.deepEqual(
+      [one?.headline, one?.sentence, one?.why],
+      [
+        'hsm-bbbbbbbbbbb was silent for 2 hours',
+        'hsm-bbbbbbbbbbb was silent for 2 hours, while the other HSMs kept logging.',
+        'The other HSMs logged 4 logins in that time, and no end marker says that this one was deleted.',
+      ],
+    );
+    assert.deepEqual(one?.measure, { unit: 'logins', measured: 4, limit: 3 });
+  });
+
+  it('is reported as stopped work of one HSM, with its duration as its size', () => {
+    const [{ question, joins, repeatKey, size, isOngoing } = assert.fail()] = past(ends);
+    assert.deepEqual(
+      [question, joins, repeatKey, size, isOngoing],
+      ['stopped', 'hsm', nameOf('b'), 7200e6, false],
+    );
+  });
+
+  it('is inferred from the events on either side', () => {
+    const verdict = verdictFor([...ends, onEach('b', 7400)]);
+    const [one] = findingsOf('hsm-silent', verdict);
+    assert.deepEqual(
+      [cited(verdict, one?.events), one?.sure, one?.involvement.hsms],
+      [['b 100', 'b 7300'], 'inferred', [nameOf('b')]],
+    );
+  });
+
+  it('is not also reported as ongoing', () => {
+    assert.deepEqual([open(ends), past(begins)], [[], []]);
+  });
+
+  outcomes(
+    'does not count a login within ten seconds of its beginning',
+    (at: number) => past([onEach('ab', 100), logins(at, 3000, 5000), onEach('ab', 7300)]).length,
+    [
+      [109, 0],
+      [110, 1],
+    ],
+  );
+
+  outcomes(
+    'does not count a login within ten seconds of its end',
+    (at: number) => past([onEach('ab', 100), logins(1000, 3000, at), onEach('ab', 7300)]).length,
+    [
+      [7289, 1],
+      [7290, 0],
+    ],
+  );
+
+  outcomes(
+    'needs more than an hour from the first missed login to the last',
+    (at: number) => past([onEach('ab', 100), logins(1000, 3000, at), onEach('ab', 7300)]).length,
+    [
+      [4600, 0],
+      [4601, 1],
+    ],
+  );
+
+  outcomes(
+    'does not count a login in the ten minutes after another HSM joined',
+    (at: number) => past([...ends, onEach('c', at), onEach('c', 5000)]).length,
+    [
+      [2400, 1],
+      [2401, 0],
+    ],
+  );
+
+  it('is one finding with the next silence, if the HSM logged only briefly in between', () => {
+    const all = past([...ends, logins(8000, 10_000, 12_000), onEach('ab', 14_500)]);
+    assert.deepEqual([spans(all), all[0]?.measure?.measured], [['100-7300,7300-14500'], 6]);
+  });
+
+  it('is found although events are missing just before and just after it', () => {
+    assert.deepEqual(spans(past([...ends, '50 b 0.0 -', '7350 b 0.0 -', onEach('b', 7400)])), [
+      '100-7300',
+    ]);
+  });
+
+  outcomes(
+    'is found in a part of the log unless the HSM restarted during it',
+    (restarts: readonly number[]) =>
+      past([...ends, onEach('b', 7400), restarts.map((at) => `${at} b RESTART`)], { isPart: true })
+        .length,
+    [
+      [[50], 1],
+      [[7000], 0],
+      [[7350], 1],
+      [[50, 7000], 0],
+    ],
+  );
+
+  it('is found in the whole log even if the HSM restarted during it', () => {
+    assert.deepEqual(spans(past([...ends, '7000 b RESTART'])), ['100-7300']);
+  });
+
+  outcomes(
+    'is not reported if the HSM’s clock went back by most of its length within a day',
+    (order: readonly number[]) => {
+      const lines = [
+        ...onEach('a', 0),
+        ...logins(5000, 7000, 9000),
+        ...order.flatMap((at) => onEach('b', at)),
+      ];
+      return spans(worded(silentHsms, contextInOrder(lines))).join();
+    },
+    [
+      [[100, 10_100, 10_000], '100-10100'],
+      [[100, 10_100, 10_101, 5200], '100-10100'],
+      [[100, 10_100, 10_101, 5000], ''],
+      [[100, 10_100, 96_000, 90_000], ''],
+      [[100, 10_100, 97_000, 91_000], '100-10100'],
+      [[10_000, 100], ''],
+      [[9000, 100, 10_000], '100-10000'],
+    ],
+  );
+});
+
+describe('an ongoing silence', () => {
+  const lasts: Script = [...begins, onEach('a', 7300)];
+
+  it('lasts until the end of the log, and is happening now', () => {
+    const all = open(lasts);
+    assert.deepEqual(
+      [spans(all), all[0]?.headline, all[0]?.isOngoing],
+      [['100-7300'], 'hsm-bbbbbbbbbbb has been silent for 2 hours', true],
+    );
+  });
+
+  it('counts a login that is the last event of the log', () => {
+    assert.deepEqual(spans(open(begins)), ['100-5000']);
+  });
+
+  it('includes one that ends only after the audited period', () => {
+    assert.deepEqual(
+      open(ends, { to: second(7300) }).map(({ isOngoing }) => isOngoing),
+      [true],
+    );
+  });
+
+  it('includes one whose HSM is deleted only after the audited period', () => {
+    const script = [...lasts, '8000 b 0.0 END_MARKER_OPCODE'];
+    assert.deepEqual([open(script, { to: second(8000) }).length, open(script).length], [1, 0]);
+  });
+
+  it('names an HSM that may have replaced the silent one', () => {
+    assert.equal(
+      open([...lasts, onEach('c', 7290)])[0]?.sentence,
+      'hsm-bbbbbbbbbbb has been silent for 2 hours, while the other HSMs kept logging. hsm-ccccccccccc joined 2 hours after its last event, and may have replaced it.',
+    );
+  });
+
+  it('looks for a replacement from the start of the last of several silences', () => {
+    const script = [
+      ...ends,
+      logins(8000, 10_000, 12_000),
+      onEach('c', 6000),
+      onEach('c', 12_000),
+      onEach('d', 18_100),
+      onEach('ac', 18_200),
+    ];
+    assert.match(open(script)[0]?.sentence ?? '', /hsm-d+ joined 3 hours after its last event/);
+  });
+
+  it('names no HSM that joined after the audited period, or after the silence was over', () => {
+    const later = open([...lasts, onEach('c', 8000)], { to: second(7500) });
+    const over = past([...ends, onEach('c', 7200)]);
+    assert.deepEqual(
+      [...later, ...over].map(({ sentence }) => sentence.includes('joined')),
+      [false, false],
+    );
+  });
+
+  it('is not tested in the log of a single HSM', () => {
+    assert.equal(
+      untested('hsm-silent', verdictFor([logins(0, 100)])),
+      'It needs the logs of at least two HSMs.',
+    );
+  });
+});
+
+describe('a silence before an HSM was deleted', () => {
+  const script: Script = [...begins, onEach('a', aDay)];
+
+  outcomes(
+    'lasts until the deletion that CloudTrail shows, or else the end of the log',
+    (at: number) => spans(past(script, { listings: [hsmDeletion('b', at)] })).join(),
+    [
+      [200, ''],
+      [7300, '100-7300'],
+      [2 * aDay, `100-${aDay}`],
+    ],
+  );
+
+  it('is not found in a part of the log', () => {
+    assert.deepEqual(past(script, { listings: [hsmDeletion('b', 7300)], isPart: true }), []);
+  });
+});

@@ -1,0 +1,249 @@
+import assert from 'node:assert/strict';
+import { runDetectors } from '../../../../../src/cluster/findings/detect/detection';
+import {
+  actsOf,
+  evidenceOf,
+  harmOf,
+  hasActs,
+  involvedIn,
+  isNotable,
+  laterRowsOf,
+  reasonsOf,
+  timeOf,
+  withRows,
+} from '../../../../../src/cluster/findings/detect/finding';
+import {
+  groupOfOne,
+  type Observation,
+  type ObservationGroup,
+} from '../../../../../src/cluster/findings/detect/observations';
+import { atOnce } from '../../../../../src/log/slices';
+import { activity, at, finding, hoursOf, row } from '../madeUpFindings';
+import { aDay } from '../scenarios/scenario';
+import { second } from './contexts';
+import { outcomes } from './departures/departures';
+import { contextFor, findingsOf, newKey, onEach, verdictFor, type Script } from './scripts';
+
+describe('a finding that loses rows', () => {
+  const whole = finding('refused-logins', [1, 2, 3], {
+    began: at(0),
+    occasions: () => 4,
+    isOngoing: true,
+    level: 'high',
+  });
+  const left = (from: number, to: number) => {
+    const part = withRows(whole, whole.rows.slice(from, to));
+    return [timeOf(part), part.occasions?.(), part.isOngoing, part.level];
+  };
+
+  it('begins later, and no longer stands for a habit, if it loses its first row', () => {
+    assert.deepEqual(left(1, 3), [at(2), undefined, true, 'high']);
+  });
+
+  it('is no longer ongoing, and drops to its normal level, if it loses its last row', () => {
+    assert.deepEqual(left(0, 2), [at(0), 4, false, 'medium']);
+  });
+});
+
+describe('a finding', () => {
+  it('cites the events of its first and last row', () => {
+    assert.deepEqual(evidenceOf(finding('key-exported', [1, 2, 3])), [row(1).event, row(3).event]);
+  });
+
+  it('involves each user, key, HSM and login once', () => {
+    const [one, other] = [1, 2].map((event) => ({ user: 'bob', time: event, event }));
+    const rows = [
+      row(1, { users: ['bob', undefined], keys: ['7'], hsms: ['a'], login: one }),
+      row(2, { users: ['bob', 'carol'], keys: ['7', '8'], hsms: ['a', 'b'], login: { ...one! } }),
+      row(3, { login: other }),
+      row(4),
+    ];
+    assert.deepEqual(involvedIn({ rows }), {
+      users: ['bob', 'carol'],
+      keys: ['7', '8'],
+      hsms: ['a', 'b'],
+      logins: [one, other],
+    });
+  });
+
+  it('leaves out the reasons that do not apply', () => {
+    assert.deepEqual(
+      reasonsOf(
+        finding('key-exported', [1], { why: () => ['One.', '', false, undefined, 'Two.'] }),
+      ),
+      ['One.', 'Two.'],
+    );
+  });
+
+  it('is notable if it is serious, or is low only because it shares a login with another finding', () => {
+    const all = [
+      { level: 'medium' },
+      { level: 'low', lowered: ['same-login'] },
+      { level: 'low', lowered: ['repeat'] },
+    ] as const;
+    assert.deepEqual(
+      all.map((more) => isNotable(finding('key-exported', [1], more))),
+      [true, true, false],
+    );
+  });
+
+  it('stands for later occasions only if it is serious, even after it is cut to the period', () => {
+    const laterRows = () => [row(30)];
+    const [serious, low] = (['high', 'low'] as const).map((level) =>
+      finding('key-exported', [1], { level, laterRows }),
+    );
+    const all = [serious!, low!, finding('key-exported', [2], { whole: serious })];
+    assert.deepEqual(
+      all.map((one) => hoursOf(laterRowsOf(one))),
+      [[30], [], [30]],
+    );
+  });
+
+  it('has no acts if it is about logins, failures or a difference between HSMs', () => {
+    const verbs = (['export', 'login', 'fail'] as const).map((verb) => ({
+      activity: activity('bob', verb, 'cluster'),
+    }));
+    assert.deepEqual([...verbs, { question: 'differing' as const }].map(hasActs), [
+      true,
+      false,
+      false,
+      false,
+    ]);
+  });
+});
+
+describe('the harm of a finding', () => {
+  const detected = (id: string, ...script: Script) =>
+    atOnce(runDetectors(contextFor([onEach('ab', 0, '1.1 LOGIN bob'), ...script]))).find(
+      ({ rule }) => rule.id === id,
+    ) ?? assert.fail(id);
+
+  outcomes(
+    'is the weight of its rule, or 1 if a high rule has no weight',
+    (id: Parameters<typeof finding>[0]) => harmOf(finding(id, [1])),
+    [
+      ['key-exported', 2],
+      ['surge', -1],
+      ['events-missing', 1],
+      ['clock-jumped', 0],
+    ],
+  );
+
+  it('is at most 0 if it was harmless', () => {
+    assert.deepEqual(
+      (['burst', 'surge'] as const).map((id) =>
+        harmOf(finding(id, [1], { lowered: ['harmless'] })),
+      ),
+      [0, -1],
+    );
+  });
+
+  outcomes(
+    'is 0 for a deletion if each key was less than a day old',
+    (created: number) => {
+      const deletions = [7, 8].map((key) =>
+        onEach('ab', 2 * aDay + key - 8, `1.1 TOMBSTONE_OBJECT ${key}`),
+      );
+      return harmOf(
+        detected('key-deleted', newKey(1.5 * aDay, 7), newKey(created, 8), ...deletions),
+      );
+    },
+    [
+      [aDay + 1, 0],
+      [aDay, 2],
+    ],
+  );
+
+  it('is not 0 for the deletion of a key of unknown age, or the export of a new key', () => {
+    const exported = detected('key-exported', newKey(100, 7), '200 a 1.1 WRAP_KEY 7');
+    assert.deepEqual(
+      [
+        harmOf(detected('key-deleted', onEach('ab', 100, '1.1 TOMBSTONE_OBJECT 7'))),
+        harmOf(exported),
+      ],
+      [2, 2],
+    );
+    assert.deepEqual(
+      [exported, { ...exported, question: 'differing' as const }].map((one) => actsOf(one).length),
+      [1, 0],
+    );
+  });
+});
+
+describe('a finding from outside the events', () => {
+  const rule = 'log-changed';
+  const script = [onEach('a', 0), onEach('a', 100)];
+  const seen = (more: Partial<Observation>) => {
+    const observations = [
+      { rule, subject: 'a', headline: 'Changed', sentence: 'It changed.', ...more },
+    ];
+    return findingsOf(
+      more.rule ?? rule,
+      verdictFor(script, {
+        observed: [{ rules: [rule], groups: () => observations.map(groupOfOne) }],
+      }),
+    );
+  };
+  const grouped = (...subjects: readonly string[]) => {
+    const members = subjects.map((subject) => ({ subject }));
+    const group: ObservationGroup = {
+      rule,
+      members,
+      sure: 'inferred',
+      describe: () => ({ headline: '', sentence: '' }),
+    };
+    return findingsOf(
+      rule,
+      verdictFor(script, {
+        observed: [{ rules: [rule], groups: () => [group] }],
+      }),
+    )[0];
+  };
+
+  it('has the text, the level and the reason that its source gives', () => {
+    const [one] = seen({ level: 'low', why: 'Because.' });
+    assert.deepEqual(
+      [one?.headline, one?.sentence, one?.level, one?.why, one?.sure],
+      ['Changed', 'It changed.', 'low', 'Because.', 'recorded'],
+    );
+  });
+
+  it('involves its user, key and HSM, but joins no other finding through them', () => {
+    const [one] = seen({ user: 'bob', key: '7', hsm: 'hsm-a' });
+    assert.deepEqual(
+      [one?.involvement, one?.plain.joins],
+      [{ users: ['bob'], keys: ['7'], hsms: ['hsm-a'], logins: [] }, 'none'],
+    );
+  });
+
+  it('is dated only if it has a time, and is otherwise placed at the end of the log', () => {
+    assert.deepEqual(
+      [second(50), undefined]
+        .flatMap((time) => seen({ time }))
+        .map(({ time, plain }) => [time, plain.anchor]),
+      [
+        [second(50), { subject: 'a', isDated: true, isGroup: false }],
+        [second(100), { subject: 'a', isDated: false, isGroup: false }],
+      ],
+    );
+  });
+
+  it('gets its incident id from all its subjects, whatever their order', () => {
+    const [one, same, other] = [grouped('a', 'b'), grouped('b', 'a'), grouped('a', 'c')].map(
+      (found) => found?.incident,
+    );
+    assert.deepEqual([one === same, one === other], [true, false]);
+  });
+
+  it('counts as tested if its source gives an empty reason', () => {
+    const causes = ['', 'Not read.'].map((reason) => {
+      const observed = [{ rules: [rule], notTested: [{ rule, reason }] }];
+      return verdictFor(script, { observed }).notTested.find((one) => one.rule.id === rule)?.cause;
+    });
+    assert.deepEqual(causes, [undefined, 'log']);
+  });
+
+  it('cannot be reported under a rule on events', () => {
+    assert.deepEqual(seen({ rule: 'key-exported' }), []);
+  });
+});

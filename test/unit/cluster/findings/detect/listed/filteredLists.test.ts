@@ -1,0 +1,109 @@
+import { keyList, plainKey, verboseKey } from '../../../../../fixtures/listings';
+import { aDay } from '../../scenarios/scenario';
+import { outcomes } from '../departures/departures';
+import { findingsOf, listing, newCluster, newKey, onEach, untested, verdictFor } from '../scripts';
+
+/**
+ * Handles below 10 are generated secret keys, and those from 30 are imported. In between, an odd
+ * handle is a private key, and the next one is its public key.
+ */
+function creation(handle: number): readonly string[] {
+  if (handle < 10) return newKey(100 * handle, handle);
+  if (handle >= 30) return newKey(100 * handle, handle, 'UNWRAP_KEY');
+  const lines = newKey(100 * handle, handle, 'GENERATE_KEY_PAIR');
+  return handle % 2 === 1 ? lines : lines.slice(1);
+}
+
+const edit = (text: string): string =>
+  text.replace(/(?<=_PAIR\n(?:.*\n){3}.*: (\d+)\nPublic Key Handle : )0/g, (_, own) =>
+    String(Number(own) + 1),
+  );
+
+/** What becomes of the keys that a list lacks. */
+function outcome(
+  listed: readonly { 'key-reference': string }[],
+  missing: readonly number[],
+): string {
+  const handles = [...listed.map((key) => Number(key['key-reference'])), ...missing];
+  const script = [...newCluster, ...handles.map(creation), onEach('ab', aDay)];
+  const list = listing(keyList(listed), aDay);
+  const pages = list.pages.map((page) => ({ ...page, user: 'bob' }));
+  const verdict = verdictFor(script, { edit, listings: [{ ...list, pages }] });
+  if (findingsOf('key-gone', verdict).length > 0) return 'gone';
+  return untested('key-gone', verdict).includes('as after --filter')
+    ? 'filtered'
+    : untested('key-gone', verdict);
+}
+
+const plain = (...handles: readonly number[]) =>
+  handles.map((handle) => plainKey(handle, `k${handle}`));
+const half = (handle: number, type = 'ec') =>
+  verboseKey(handle, `k${handle}`, 'bob', {
+    'key-type': type,
+    class: handle % 2 === 1 ? 'private-key' : 'public-key',
+  });
+
+describe('a list that lacks keys', () => {
+  outcomes(
+    'may be filtered if all its keys have the same label',
+    (label: string) => outcome([plainKey(1, label), plainKey(2, label)], [3]),
+    [
+      ['payments', 'filtered'],
+      ['', 'gone'],
+    ],
+  );
+
+  outcomes(
+    'may be filtered if it has only secret keys, and a missing key is of another or an unknown class',
+    (missing: readonly number[]) => outcome(plain(1, 2, 3, 4), missing),
+    [
+      [[5], 'gone'],
+      [[5, 11, 12], 'filtered'],
+      [[30], 'filtered'],
+    ],
+  );
+
+  outcomes(
+    'is not filtered by class if it has keys of several classes',
+    (missing: readonly number[]) => outcome(plain(1, 11, 12), missing),
+    [
+      [[2], 'gone'],
+      [[30], 'gone'],
+    ],
+  );
+
+  outcomes(
+    'may be filtered if it is verbose and has keys of only one class',
+    (listed: readonly number[]) =>
+      outcome(
+        listed.map((handle) => half(handle)),
+        [11, 12, 13, 14].filter((one) => !listed.includes(one)),
+      ),
+    [
+      [[11, 13], 'filtered'],
+      [[12, 14], 'filtered'],
+      [[11, 14], 'gone'],
+    ],
+  );
+
+  outcomes(
+    'may be filtered by type if it lacks a whole pair, and all its pairs have one type',
+    ([type, missing]: readonly [string, number[]]) =>
+      outcome([half(11), half(12), half(13, type)], missing),
+    [
+      [['ec', [14]], 'gone'],
+      [['ec', [14, 15, 16]], 'filtered'],
+      [['rsa', [14, 15, 16]], 'gone'],
+    ],
+  );
+
+  outcomes(
+    'is not filtered by type if it has both a pair and a secret key or a key of unknown class',
+    (listed: readonly number[]) => outcome(plain(11, 12, ...listed), [13, 14]),
+    [
+      [[], 'filtered'],
+      [[1], 'gone'],
+      [[30], 'gone'],
+    ],
+  );
+});

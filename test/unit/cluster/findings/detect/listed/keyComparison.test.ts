@@ -1,0 +1,222 @@
+import assert from 'node:assert/strict';
+import type { NamedListing } from '../../../../../../src/log/listings/listing';
+import {
+  cliAnswer,
+  keyList,
+  plainKey,
+  userList,
+  verboseKey,
+} from '../../../../../fixtures/listings';
+import { aDay, times } from '../../scenarios/scenario';
+import { gap } from '../../scriptedAudit';
+import { outcomes } from '../departures/departures';
+import { cited, findingsOf, listing, newKey, onEach, untested, type Script } from '../scripts';
+import { audit, deletion, end, key, keysOf, list } from '../threeKeys';
+
+describe('a listed key that the log deleted', () => {
+  it('cites the deletion', () => {
+    const verdict = audit([list([1, 2, 3], aDay)], [deletion(500, 3)]);
+    const [one] = findingsOf('deleted-key-listed', verdict);
+    assert.deepEqual(
+      [one?.headline, cited(verdict, one?.events).join().slice(2)],
+      ['The cluster still has key k3 3, which the log deleted', '500'],
+    );
+  });
+
+  it('is not reported if it was deleted after the list was made', () => {
+    assert.equal(
+      keysOf('deleted-key-listed', audit([list([1, 2, 3], aDay)], [deletion(2 * aDay, 3)])),
+      '',
+    );
+  });
+
+  it('is not reported if the deleted key was a session key with the same handle', () => {
+    const plain = listing(
+      keyList([1, 2, 3, 7].map((handle) => plainKey(handle, `k${handle}`))),
+      aDay,
+    );
+    assert.equal(
+      keysOf(
+        'deleted-key-listed',
+        audit([plain], ['500 a 1.1 GENERATE_KEY 7', '501 a 1.1 DESTROY_OBJECT 7']),
+      ),
+      '',
+    );
+  });
+
+  outcomes(
+    'is found unless events are missing after the deletion',
+    (at: number) =>
+      keysOf('deleted-key-listed', audit([list([1, 2, 3], aDay)], [deletion(500, 3), ...gap(at)])),
+    [
+      [400, 'high 3'],
+      [600, ''],
+    ],
+  );
+
+  it('is not looked for in a log that mixes several HSMs', () => {
+    const verdict = audit([list([1, 2, 3], aDay)], [deletion(500, 3)], { isMixed: true });
+    assert.equal(
+      untested('deleted-key-listed', verdict),
+      'The logs do not say which HSM wrote each event.',
+    );
+  });
+});
+
+describe('a key that its owner’s list lacks', () => {
+  const found = (...given: Parameters<typeof audit>) => keysOf('key-gone', audit(...given));
+
+  it('cites the creation', () => {
+    const verdict = audit([list([1, 2], aDay)]);
+    assert.deepEqual(cited(verdict, findingsOf('key-gone', verdict)[0]?.events), ['a 300']);
+  });
+
+  outcomes(
+    'is not gone if the log copies, exports or deletes it afterwards',
+    (script: Script) => found([list([1, 2], aDay)], script),
+    [
+      [[], 'medium 3'],
+      [[`${2 * aDay} c 1.1 INSERT_MASKED_OBJECT_USER 3`], ''],
+      [[deletion(2 * aDay, 3)], ''],
+      [[`${2 * aDay} a 1.1 WRAP_KEY 3`], ''],
+      [[`${aDay / 2} a 1.1 WRAP_KEY 3`], 'medium 3'],
+    ],
+  );
+
+  outcomes(
+    'is not gone if a later list has it',
+    (at: number) => found([list([1, 2], 2 * aDay), list([1, 2, 3], at)]),
+    [
+      [aDay, 'medium 3'],
+      [2 * aDay, ''],
+      [3 * aDay, ''],
+    ],
+  );
+
+  it('is not gone if another list shows it to be a session key', () => {
+    const earlier = listing(keyList([key(1), key(2), key(3), key(7, { token: false })]), aDay);
+    const verdict = audit([earlier, list([1, 2, 3], 2 * aDay)], ['500 a 1.1 GENERATE_KEY 7']);
+    assert.deepEqual([keysOf('key-gone', verdict), untested('key-gone', verdict)], ['', '']);
+  });
+
+  it('is not reported because of a partial list, even if an earlier list was complete', () => {
+    const page = listing(keyList([key(1)], 3), 2 * aDay);
+    assert.equal(found([list([1, 2, 3], aDay), page]), '');
+  });
+
+  it('is found in a list that has the keys of several owners', () => {
+    const carol = [onEach('ab', 20, '2.1 LOGIN carol'), newKey(500, 7, 'GENERATE_KEY', 2)];
+    assert.equal(
+      found([listing(keyList([key(1), key(2), verboseKey(7, 'k7', 'carol')]), aDay)], carol),
+      'medium 3',
+    );
+  });
+
+  outcomes(
+    'is low if the list has only one key, or lacks more keys than it has',
+    ([listed, more]: readonly [number[], number[]]) =>
+      found(
+        [list(listed, aDay)],
+        [deletion(400, 3), ...more.map((handle) => newKey(100 * handle, handle))],
+      ),
+    [
+      [[[1], []], 'low 2'],
+      [
+        [
+          [1, 2],
+          [7, 8],
+        ],
+        'medium 7,8',
+      ],
+      [
+        [
+          [1, 2],
+          [7, 8, 9],
+        ],
+        'low 7,8,9',
+      ],
+    ],
+  );
+
+  outcomes(
+    'is low if the list has no date and no newer key',
+    ([listed, at]: readonly [number[], number | undefined]) => found([list(listed, at)]),
+    [
+      [[[1, 2], undefined], 'low 3'],
+      [[[3, 1, 9], undefined], 'medium 2'],
+      [[[1, 2], aDay], 'medium 3'],
+    ],
+  );
+});
+
+describe('a key on which the HSMs disagree', () => {
+  const odd = listing(
+    keyList([key(1), key(2, { sign: 'inconsistent' }), key(3, { wrap: 'inconsistent' })]),
+    aDay,
+  );
+
+  it('is described with its own attributes only', () => {
+    const [one] = findingsOf('key-inconsistent', audit([odd], [deletion(2 * aDay, 3)]));
+    assert.deepEqual(
+      [one?.headline, one?.sentence],
+      [
+        'The HSMs disagree about key k2 2 (sign)',
+        'The HSMs disagree about key k2 2 (sign), according to the list of 2026-03-03.',
+      ],
+    );
+  });
+
+  it('is no longer reported once a later verbose list shows that they agree', () => {
+    const plain = listing(
+      keyList([1, 2, 3].map((handle) => plainKey(handle, `k${handle}`))),
+      3 * aDay,
+    );
+    const verdict = audit([odd, list([1, 2], 2 * aDay), plain]);
+    assert.deepEqual(
+      [keysOf('key-inconsistent', verdict), untested('key-inconsistent', verdict)],
+      ['medium 3', 'It needs a list made with --verbose.'],
+    );
+  });
+});
+
+describe('the rules on key lists', () => {
+  const users = userList({ username: 'bob' }, { username: 'admin', role: 'admin' });
+  const cut = 'A list is incomplete, or was not read whole.';
+  const reason = (...listings: readonly NamedListing[]) =>
+    untested('key-inconsistent', audit(listings));
+
+  it('ask for a key list if there is only a list of users', () => {
+    assert.equal(reason(listing(users)), 'It needs the output of “key list”.');
+  });
+
+  it('are tested although a list of users is cut off', () => {
+    assert.equal(reason(list([1, 2, 3]), { ...listing(users), isCut: true }), '');
+  });
+
+  it('are not tested if a cut-off file has no entries, or has both keys and users', () => {
+    const whole = list([1, 2, 3]);
+    assert.equal(reason(whole, { ...whole, keys: [], pages: [], isCut: true }), cut);
+    assert.equal(reason({ ...whole, users: listing(users).users, isCut: true }), cut);
+  });
+
+  it('are not tested if one of several lists in a file lacks a page', () => {
+    const pages = [
+      keyList([key(1), key(2), key(3)]),
+      cliAnswer({ matched_keys: [key(1)], total_key_count: 5, returned_key_count: 1 }),
+    ];
+    assert.equal(reason(listing(pages.join('\n'))), cut);
+  });
+
+  it('give at most three reasons', () => {
+    const late = times(4, (day) => list([1, 2, 3], end + (2 + day) * aDay));
+    assert.equal(
+      untested('key-not-logged', audit(late)),
+      [14, 15, 16]
+        .map(
+          (day) =>
+            `It needs the log up to the list of 2026-03-${day}, and the log ends on 2026-03-12.`,
+        )
+        .join(' '),
+    );
+  });
+});

@@ -1,0 +1,281 @@
+import assert from 'node:assert/strict';
+import type { Verdict } from '../../../../../../src/cluster/findings/verdict';
+import type { NamedListing } from '../../../../../../src/log/listings/listing';
+import { keyList, userList, verboseKey } from '../../../../../fixtures/listings';
+import { aDay, times } from '../../scenarios/scenario';
+import { second, secondOf } from '../contexts';
+import { outcomes } from '../departures/departures';
+import {
+  cited,
+  findingsOf,
+  listing,
+  newKey,
+  onEach,
+  untested,
+  verdictFor,
+  withFirstAdmin,
+  type Script,
+  type ScriptScope,
+} from '../scripts';
+
+/** Ten days of a new cluster, whose admin creates bob and carol. */
+const cluster: Script = [
+  '0 a 0.0 INIT_TOKEN',
+  onEach('ab', 10, '9.1 LOGIN admin'),
+  onEach('ab', 20, '9.1 CREATE_USER bob'),
+  onEach('ab', 30, '9.1 CREATE_USER carol'),
+  onEach('ab', 10 * aDay),
+];
+const audit = (listings: readonly NamedListing[], more: Script = [], scope?: ScriptScope) =>
+  verdictFor([...cluster, ...more], { edit: withFirstAdmin, ...scope, listings });
+const users = (names: string, at?: number, more = {}) =>
+  listing(userList(...names.split(' ').map((username) => ({ username, ...more }))), at);
+const locked = (names: string, at?: number) => users(names, at, { locked: 'true' });
+const told = (id: string, verdict: Verdict): string =>
+  findingsOf(id, verdict)
+    .map(({ level, headline }) => `${level}: ${headline}`)
+    .join('; ');
+const deletion = (at: number): string[] => onEach('ab', at, '9.1 DELETE_USER bob');
+const login = (at: number): string[] => onEach('ab', at, '1.1 LOGIN bob');
+
+describe('a locked user', () => {
+  const refusals = (at: number, count = 6, name = 'bob'): string[] =>
+    times(count, (index) => `${at + index} a 2.1 LOGIN ${name} !163`);
+  const levelOf = (more: Script, scope?: ScriptScope) =>
+    findingsOf('user-locked', audit([locked('bob', 5 * aDay)], more, scope))[0]?.level;
+
+  it('is one recorded finding with the other locked users', () => {
+    const [one] = findingsOf('user-locked', audit([locked('bob carol')]));
+    assert.deepEqual(
+      [one?.headline, one?.sure, one?.users],
+      ['bob and carol are locked', 'recorded', ['bob', 'carol']],
+    );
+  });
+
+  outcomes(
+    'cites the last login, or else the creation',
+    (script: Script) => {
+      const verdict = audit([locked('bob')], script);
+      return cited(verdict, findingsOf('user-locked', verdict)[0]?.events).join().slice(2);
+    },
+    [
+      [[], '20'],
+      [[login(500)], '500'],
+    ],
+  );
+
+  outcomes(
+    'counts as one lockout, dated from the last login or the last password change before the list',
+    (resets: readonly number[]) => {
+      const script = [login(500), ...resets.map((at) => onEach('ab', at, '9.1 CHANGE_PSWD bob'))];
+      const [row] =
+        findingsOf('user-locked', audit([locked('bob', 5000)], script))[0]?.plain.rows ?? [];
+      return [secondOf(row?.since), row?.amounts?.lockouts];
+    },
+    [
+      [[400], [500, 1]],
+      [
+        [600, 700, 6000],
+        [700, 1],
+      ],
+    ],
+  );
+
+  it('is low if an incident reports the refused logins, and says so', () => {
+    const [one] = findingsOf(
+      'user-locked',
+      audit([locked('bob')], [refusals(2 * aDay), refusals(3 * aDay, 6, 'carol')]),
+    );
+    assert.deepEqual(
+      [one?.level, one?.why],
+      ['low', 'The refused logins that led to this are an incident of their own.'],
+    );
+  });
+
+  it('is low if an old password or a password spray led to it', () => {
+    const old = [
+      login(aDay),
+      onEach('ab', 2 * aDay, '9.1 CHANGE_PSWD bob'),
+      refusals(2 * aDay + 60),
+    ];
+    const spray = ['bob', 'carol', 'dave', 'erin', 'frank'].map((name, at) =>
+      refusals(2 * aDay + at, 1, name),
+    );
+    assert.deepEqual([levelOf(old), levelOf(spray)], ['low', 'low']);
+  });
+
+  it('keeps its level if the refusals came after the list, or before the audited period', () => {
+    assert.deepEqual(
+      [levelOf([refusals(6 * aDay)]), levelOf([refusals(2 * aDay)], { from: second(3 * aDay) })],
+      ['medium', 'medium'],
+    );
+  });
+
+  it('keeps its level if the rules file lowers or excuses the refusals', () => {
+    const exceptions = [
+      { rule: 'refused-logins', where: { user: 'bob' }, reason: 'Known', until: '2099-01-01' },
+    ];
+    assert.deepEqual(
+      [{ levels: { 'refused-logins': 'low' } }, { exceptions }].map((rules) =>
+        levelOf([refusals(2 * aDay)], { rules }),
+      ),
+      ['medium', 'medium'],
+    );
+  });
+
+  it('keeps its level if its only incident is about something else', () => {
+    const reset = onEach('ab', 2 * aDay, '9.1 CHANGE_PSWD bob');
+    assert.equal(levelOf([reset], { rules: { levels: { 'user-changed': 'high' } } }), 'medium');
+  });
+
+  outcomes(
+    'is not reported if it was deleted after the list was made',
+    (at: number) => told('user-locked', audit([locked('bob', 5000)], [deletion(at)])),
+    [
+      [4000, 'medium: bob is locked'],
+      [6000, ''],
+    ],
+  );
+
+  it('is taken from the newest lists only, in whatever order they are given', () => {
+    const lists = [locked('bob', 9000), locked('admin', 9000), locked('carol', 5000)];
+    assert.equal(told('user-locked', audit(lists)), 'medium: bob and admin are locked');
+  });
+});
+
+describe('a list of users', () => {
+  it('names a single admin without MFA', () => {
+    const [one] = findingsOf('admin-without-mfa', audit([users('admin', aDay, { role: 'admin' })]));
+    assert.deepEqual(
+      [one?.sentence, one?.sure],
+      ['admin is an admin without MFA, according to the list of 2026-03-03.', 'recorded'],
+    );
+  });
+
+  it('does not report an admin as lacking MFA if it has no MFA status', () => {
+    assert.equal(
+      told('admin-without-mfa', audit([users('admin', aDay, { role: 'admin', mfa: undefined })])),
+      '',
+    );
+  });
+
+  it('names once each attribute on which the HSMs disagree', () => {
+    const [one] = findingsOf(
+      'user-inconsistent',
+      audit([users('bob carol', aDay, { locked: 'inconsistent' })]),
+    );
+    assert.deepEqual(
+      [one?.headline, one?.sure],
+      ['The HSMs disagree about bob and carol (locked)', 'recorded'],
+    );
+  });
+
+  it('counts many users in the headline and names them in the sentence', () => {
+    const [one] = findingsOf('user-locked', audit([locked('admin bob carol dave')]));
+    assert.equal(one?.headline, '4 users are locked');
+    assert.match(one.sentence, /admin, bob, carol/);
+  });
+
+  outcomes(
+    'reports a deleted user only if the list is dated after the deletion',
+    (at: number | undefined) =>
+      told('user-not-logged', audit([users('bob carol', at)], [deletion(5000)])),
+    [
+      [5000, ''],
+      [5001, 'high: The cluster still has bob, whom the log deleted'],
+      [undefined, ''],
+    ],
+  );
+
+  it('cites the deletion of a deleted user that it still has', () => {
+    const verdict = audit([users('bob carol', aDay)], [deletion(5000)]);
+    const [one] = findingsOf('user-not-logged', verdict);
+    assert.deepEqual(
+      [cited(verdict, one?.events).join().slice(2), one?.sure],
+      ['5000', 'inferred'],
+    );
+  });
+
+  it('does not report a deleted user who was created again', () => {
+    const script = [deletion(5000), onEach('ab', 6000, '9.1 CREATE_USER bob')];
+    assert.equal(told('user-not-logged', audit([users('bob carol', aDay)], script)), '');
+  });
+
+  it('reports a user who logged in but was never created', () => {
+    assert.equal(
+      told(
+        'user-not-logged',
+        audit([users('admin app_user bob dave', aDay)], [onEach('ab', 500, '3.1 LOGIN dave')]),
+      ),
+      'high: The cluster has dave, whom the log never created',
+    );
+  });
+
+  outcomes(
+    'leaves only the comparison with the log untested if the log may lack a creation',
+    ([at, scope]: readonly [number, ScriptScope]) => {
+      const verdict = audit([users('bob dave', at)], [], scope);
+      return [
+        untested('user-not-logged', verdict),
+        told('user-not-logged', verdict),
+        untested('user-locked', verdict),
+      ].join('');
+    },
+    [
+      [[aDay, { isPart: true }], 'It needs the whole log, and only a part is loaded.'],
+      [[aDay, { isMixed: true }], 'The logs do not say which HSM wrote each event.'],
+      [
+        [12 * aDay, {}],
+        'It needs the log up to the list of 2026-03-14, and the log ends on 2026-03-12.',
+      ],
+    ],
+  );
+
+  describe('in one file with a list of keys', () => {
+    const keys = (handle: number, total = 1) =>
+      listing(keyList([verboseKey(handle, 'k', 'bob')], total));
+    const both = (handle: number, total?: number) => ({
+      ...keys(handle, total),
+      users: locked('bob').users,
+    });
+    const outcome = (...listings: readonly NamedListing[]): string => {
+      const verdict = audit(listings, [login(100), newKey(200, 1)]);
+      return untested('user-locked', verdict) || told('user-locked', verdict);
+    };
+
+    it('is used only if those keys match the log', () => {
+      assert.deepEqual(
+        [outcome(both(1)), outcome(both(7))],
+        [
+          'medium: bob is locked',
+          'A list does not match the current keys in the log, so it is not used.',
+        ],
+      );
+    });
+
+    it('is complete even if the keys lack a page, or another file of keys is cut off', () => {
+      assert.deepEqual(
+        [outcome(both(1, 5)), outcome(both(1), { ...keys(1), isCut: true })],
+        times(2, () => 'medium: bob is locked'),
+      );
+    });
+
+    it('is incomplete if that file is cut off, or another ends before its first key or user', () => {
+      const empty = { ...keys(1), keys: [], pages: [], isCut: true as const };
+      assert.deepEqual(
+        [outcome({ ...both(1), isCut: true }), outcome(both(1), empty)],
+        times(2, () => 'A list is incomplete, or was not read whole.'),
+      );
+    });
+
+    it('is asked for if the file has only keys, unless a list is of another cluster', () => {
+      assert.deepEqual(
+        [outcome(keys(1)), outcome(keys(1), { ...keys(1), otherCluster: 'cluster-other' })],
+        [
+          'It needs the output of “user list”.',
+          'A list seems to be of another cluster, so it is not used.',
+        ],
+      );
+    });
+  });
+});

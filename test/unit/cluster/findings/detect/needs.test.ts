@@ -1,0 +1,224 @@
+import assert from 'node:assert/strict';
+import { applyConditions } from '../../../../../src/cluster/findings/detect/conditions';
+import { runDetectors } from '../../../../../src/cluster/findings/detect/detection';
+import { lastingLevelOf } from '../../../../../src/cluster/findings/detect/finding';
+import { lengthReason, unmetNeed } from '../../../../../src/cluster/findings/detect/needs';
+import { notesOn } from '../../../../../src/cluster/findings/detect/notTested';
+import { bundledRules } from '../../../../../src/cluster/findings/rules/rule';
+import { day, hour } from '../../../../../src/cluster/findings/series';
+import { atOnce } from '../../../../../src/log/slices';
+import { opcodes } from '../../../../fixtures/sample/codes';
+import {
+  aDay,
+  anHour,
+  command,
+  exportKeys,
+  guess,
+  judge,
+  makeKeys,
+  times,
+  visit,
+  type Scenario,
+} from '../scenarios/scenario';
+import { contextOf, every, user, type Options } from './detected';
+
+const longSetUp = { rules: { thresholds: { setUpPeriod: '3d' } } };
+const waits =
+  (days: number): Scenario =>
+  (cluster) =>
+    cluster.pass((days - 2) * aDay);
+
+function findings(id: string, happens: Scenario, options?: Options) {
+  return atOnce(runDetectors(contextOf(happens, options))).filter(({ rule }) => rule.id === id);
+}
+
+function levels(id: string, happens: Scenario, options?: Options): readonly string[] {
+  return findings(id, happens, options).map(({ level }) => level);
+}
+
+function applied(id: string, happens: Scenario, options?: Options) {
+  const rules = bundledRules.filter((rule) => rule.id === id);
+  return atOnce(applyConditions(rules, contextOf(happens, options)));
+}
+
+function reason(id: string, happens: Scenario, options?: Options): string {
+  return applied(id, happens, options).notTested[0]?.reason ?? '';
+}
+
+describe('the level of a detection', () => {
+  it('is low during the set-up, but not for an export', () => {
+    const happens: Scenario = (cluster) =>
+      visit(cluster, user, (client) =>
+        client.exportKey(client.makeTokenKey(opcodes.unwrapKey), 77),
+      );
+    assert.deepEqual(levels('key-imported', happens), ['medium']);
+    assert.deepEqual(levels('key-imported', happens, longSetUp), ['low']);
+    assert.deepEqual(levels('key-exported', happens, longSetUp), ['high']);
+  });
+
+  it('is not lowered as a repeat during the set-up, however regular it is', () => {
+    const repeats = (setUpPeriod: string): number =>
+      judge((cluster) => every(cluster, 4 * aDay, 3, () => visit(cluster, 'admin')), {
+        thresholds: { setUpPeriod },
+      }).findings.filter(({ plain }) => plain.repeatOf !== undefined).length;
+    assert.deepEqual(['1d', '30d'].map(repeats), [2, 0]);
+  });
+
+  it('is not lowered by the set-up while the failure goes on', () => {
+    const after = (seconds: number) =>
+      findings(
+        'failed-commands',
+        (cluster) => {
+          times(10, () => command(cluster, opcodes.generateKey, 7, 168));
+          cluster.pass(seconds);
+        },
+        longSetUp,
+      ).map((one) => [one.level, lastingLevelOf(one)]);
+    assert.deepEqual(after(0), [['high', 'medium']]);
+    assert.deepEqual(after(anHour), [['low', 'low']]);
+  });
+
+  it('is not raised for an ongoing failure if the rules file sets it', () => {
+    const happens: Scenario = (cluster) => guess(cluster, user, 5);
+    const rules = { levels: { 'refused-logins': 'low' } };
+    assert.deepEqual(levels('refused-logins', happens), ['high']);
+    assert.deepEqual(levels('refused-logins', happens, { rules }), ['low']);
+  });
+});
+
+describe('the requirement of a detector', () => {
+  it('keeps it from running if only a part of the log is loaded', () => {
+    const happens: Scenario = (cluster) => exportKeys(cluster, makeKeys(cluster, 10), 77);
+    assert.deepEqual(levels('burst', happens), ['high']);
+    assert.deepEqual(levels('burst', happens, { isPart: true }), []);
+  });
+
+  it('is met by a log of exactly the required length', () => {
+    const context = contextOf(waits(2));
+    assert.equal(unmetNeed([() => context.length], context), undefined);
+    assert.notEqual(unmetNeed([() => context.length + 1], context), undefined);
+  });
+
+  it('is reported as a shortfall if the required and the actual length would print the same', () => {
+    assert.match(lengthReason(90 * day, 90 * day - hour) ?? '', /the log is 1 hour short\.$/);
+    assert.match(lengthReason(90 * day, 10 * day) ?? '', /the log has 10 days\.$/);
+  });
+});
+
+describe('the list of untested rules', () => {
+  for (const [id, days] of [
+    ['flood', 5],
+    ['unusual-command', 5],
+    ['routine-stopped', 5],
+    ['unusual-login', 14],
+    ['dormant-user', 90],
+  ] as const) {
+    it(`includes ${id} until the log covers ${days} days`, () => {
+      assert.match(reason(id, waits(days - 0.1)), /of log without a gap/);
+      assert.equal(reason(id, waits(days + 0.1)), '');
+    });
+  }
+
+  for (const id of [
+    'dormant-user',
+    'few-officers',
+    'masked-copy-out',
+    'events-missing',
+    'deleted-user-login',
+    'hsm-silent',
+    'hsms-differ',
+    'few-hsms',
+    'key-inserted',
+    'long-login',
+    'spree',
+  ]) {
+    it(`includes ${id} if only a part is loaded`, () => {
+      assert.match(reason(id, waits(91), { isPart: true }), /^It needs the whole log/);
+      assert.equal(reason(id, waits(91)), '');
+    });
+  }
+
+  it('includes user-without-quorum until a quorum is set', () => {
+    assert.match(reason('user-without-quorum', waits(2)), /not show that a quorum was set/);
+    assert.equal(
+      reason('user-without-quorum', (cluster) =>
+        visit(cluster, 'admin', (client) => client.setQuorum()),
+      ),
+      '',
+    );
+  });
+
+  it('counts the commands on persistent keys that cannot be judged from a part of the log', () => {
+    const happens: Scenario = (cluster) => {
+      exportKeys(cluster, makeKeys(cluster, 2), 77);
+      visit(cluster, user, (client) => {
+        const key = client.makeSessionKey();
+        client.exportKey(key, 77);
+        client.deleteKey(key);
+      });
+    };
+    assert.match(reason('key-exported', happens, { isPart: true }), /in the loaded part: 2\.$/);
+    assert.match(reason('key-deleted', happens, { isPart: true }), /^It needs the whole log/);
+  });
+});
+
+describe('a built-in condition', () => {
+  const adminLogins = (minutes: number, options?: Options) =>
+    applied(
+      'shared-account',
+      (cluster) => every(cluster, minutes * 60, 2, () => visit(cluster, 'admin')),
+      options,
+    ).findings.map(({ level, rows }) => [level, rows.length]);
+
+  it('has one finding for each occasion', () => {
+    assert.deepEqual(adminLogins(59), [['medium', 2]]);
+    assert.deepEqual(adminLogins(61), [
+      ['medium', 1],
+      ['medium', 1],
+    ]);
+  });
+
+  it('is low during the set-up if its rule expects it then', () => {
+    assert.deepEqual(adminLogins(5, longSetUp), [['low', 2]]);
+  });
+
+  it('keeps its level during the set-up otherwise, with one finding for each sender', () => {
+    const { findings: found } = applied(
+      'masked-copy-out',
+      (cluster) => {
+        const [key = 0] = makeKeys(cluster, 1);
+        cluster.pass(2 * anHour);
+        for (const name of [user, 'signing_app', user])
+          visit(cluster, name, (client) => client.takeCopy(key));
+      },
+      longSetUp,
+    );
+    assert.deepEqual(
+      found.map(({ level, rows }) => [level, rows.length]),
+      [
+        ['high', 2],
+        ['high', 1],
+      ],
+    );
+  });
+});
+
+describe('the notes on a verdict', () => {
+  const notes = (days: number, options?: Options, differing = 0): string =>
+    notesOn(contextOf(waits(days), options), differing).join(' ');
+
+  it('say that a log of less than a week shows no routine, unless it is only a part', () => {
+    assert.match(notes(6.9), /^Routine takes/);
+    assert.equal(notes(7.1), '');
+    assert.match(notes(6.9, { isPart: true }), /^Only a part of the logs is loaded[^.]*\.$/);
+  });
+
+  it('name only the retired thresholds that the rules file sets', () => {
+    const rules = { thresholds: { habitDays: 4, burstKeys: 12 } };
+    assert.equal(notes(8, { rules }), 'These thresholds no longer have an effect: habitDays.');
+  });
+
+  it('count even one event that occurs twice with different content', () => {
+    assert.match(notes(8, {}, 1), /^Events that occur twice with different content: 1\./);
+  });
+});

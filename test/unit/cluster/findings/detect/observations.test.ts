@@ -1,0 +1,104 @@
+import assert from 'node:assert/strict';
+import {
+  groupOfOne,
+  type Observation,
+  type Observed,
+} from '../../../../../src/cluster/findings/detect/observations';
+import { writtenReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import { gate, narrowed, type VerdictScope } from '../../../../../src/cluster/findings/verdict';
+import { aDay, alarms, judge } from '../scenarios/scenario';
+
+const rule = 'log-changed';
+
+function seen(subject: string, more: Partial<Observation> = {}): Observation {
+  return { rule, subject, headline: 'It changed', sentence: `${subject} changed.`, ...more };
+}
+
+function scopeOf(observations: Observation[], more: Partial<Observed> = {}): VerdictScope {
+  return { observed: [{ rules: [rule], groups: () => observations.map(groupOfOne), ...more }] };
+}
+
+const quiet = (): undefined => undefined;
+
+describe('findings from outside the events', () => {
+  it('leave their rule out of the verdict if their source was not read', () => {
+    const has = (scope?: VerdictScope): boolean =>
+      judge(quiet, {}, scope).rules.rules.some(({ id }) => id === rule);
+    assert.deepEqual([has(), has(scopeOf([]))], [false, true]);
+  });
+
+  it('are one incident for each subject, and fail the gate under any search', () => {
+    const verdict = judge(quiet, {}, scopeOf([seen('a'), seen('b'), seen('a')]));
+    assert.deepEqual(
+      verdict.incidents
+        .filter(({ level }) => level === 'critical')
+        .map(({ steps }) => steps.length),
+      [2, 1],
+    );
+    assert.equal(
+      gate(
+        narrowed(verdict, () => false),
+        'critical',
+      ),
+      'fail',
+    );
+  });
+
+  it('stay reviewed as the log grows, until the subject changes', () => {
+    const [incident] = judge(quiet, {}, scopeOf([seen('a')])).incidents;
+    const rules = { reviews: [writtenReview(incident!, 'Known')] };
+    const later = (subject: string): string =>
+      gate(
+        judge((cluster) => cluster.pass(aDay), rules, scopeOf([seen(subject)])),
+        'critical',
+      );
+    assert.deepEqual([later('a'), later('b')], ['pass', 'fail']);
+  });
+
+  it('follow the levels and exceptions of the rules file', () => {
+    const found = (rules: object): readonly string[] =>
+      alarms(judge(quiet, rules, scopeOf([seen('a'), seen('b')]))).filter((one) =>
+        one.endsWith(rule),
+      );
+    const exception = { rule, where: { subject: 'a' }, reason: 'Known', until: '2100-01-01' };
+    assert.deepEqual(found({ exceptions: [exception], levels: { [rule]: 'high' } }), [
+      `high ${rule}`,
+    ]);
+    assert.deepEqual(found({ levels: { [rule]: 'off' } }), []);
+  });
+
+  it('keep the identity of their group when exceptions leave only one member', () => {
+    const members = [
+      { subject: 'a', key: '7' },
+      { subject: 'b', key: '8' },
+    ];
+    const describe = () => ({ headline: 'Changed', sentence: 'Changed.' });
+    const groups = () => [{ rule: 'log-changed', sure: 'recorded', members, describe } as const];
+    const observed = [{ rules: ['log-changed'], groups }];
+    const exceptions = [
+      { rule: 'log-changed', where: { subject: 'a' }, reason: 'Known', until: '2099-01-01' },
+    ];
+    const [open] = judge(() => undefined, { exceptions }, { observed }).findings;
+    assert.equal(open?.identity, '["log-changed",null,["28e4c710",{"subject":"b","key":"8"}]]');
+  });
+
+  it('belong to the period that includes their time, or to every period if they have none', () => {
+    const to = judge(quiet).facts.end;
+    const scope = scopeOf([seen('early', { time: 0 }), seen('late', { time: to }), seen('always')]);
+    const { findings } = judge(quiet, {}, { ...scope, from: to - 1e9, to });
+    assert.deepEqual(
+      findings.filter((one) => one.rule.id === rule).map(({ sentence }) => sentence),
+      ['always changed.'],
+    );
+  });
+
+  it('keep the gate from passing only if their input was unusable', () => {
+    const results = (['log', 'input'] as const).map((cause) =>
+      gate(
+        judge(quiet, {}, scopeOf([], { notTested: [{ rule, reason: 'No.', cause }] })),
+        'critical',
+      ),
+    );
+    assert.deepEqual(results, ['pass', 'untested']);
+  });
+});

@@ -1,0 +1,76 @@
+/** Pasts that an account can have: expired, in a family, or written by hand. */
+import {
+  Activity,
+  type Act,
+  type Subject,
+} from '../../../../../src/cluster/findings/activity/activity';
+import { hour } from '../../../../../src/cluster/findings/series';
+import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
+import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
+import { opcodes } from '../../../../fixtures/sample/codes';
+import { quietContext } from '../madeUpFindings';
+import { daily, visit } from '../scenarios/scenario';
+
+/** Removes all events so far, so that the log begins now. */
+export function expire(cluster: SimulatedCluster): void {
+  for (const hsm of cluster.members) {
+    hsm.events.length = 0;
+    cluster.backUp(hsm);
+  }
+}
+
+/** Removes the events that all HSMs log during some work. */
+export function loseEverywhere<Result>(cluster: SimulatedCluster, work: () => Result): Result {
+  const lengths = cluster.hsms.map(({ events }) => events.length);
+  const result = work();
+  for (const [index, hsm] of cluster.hsms.entries()) {
+    hsm.events.length = lengths[index]!;
+    cluster.backUp(hsm);
+  }
+  return result;
+}
+
+/** Logs in on the connection that `command` uses, so that its commands have a sender. */
+export function sendAs(cluster: SimulatedCluster, name: string): void {
+  const hsm = cluster.hsms[0]!;
+  hsm.write({
+    usecs: cluster.now,
+    opcode: opcodes.login,
+    sessionHandle: hsm.handle(900, 4),
+    details: { kind: 'user', user: cluster.users.get(name)! },
+  });
+  cluster.pass(5);
+}
+
+/** Each day, a new account of the family `job_*` is created, works and is deleted. */
+export function dailyJobs(
+  cluster: SimulatedCluster,
+  days: number,
+  work: (client: SimulatedClient, day: number) => unknown,
+): void {
+  daily(cluster, days, (day) => {
+    const name = `job_${day}`;
+    visit(cluster, 'security_officer', (client) => client.createUser(name));
+    visit(cluster, name, (client) => work(client, day));
+    visit(cluster, 'security_officer', (client) => client.deleteUser(name));
+  });
+}
+
+/** Acts a second apart: for each batch, so many acts so many days after the start of the log. */
+export function batches(
+  subject: Subject,
+  act: Act,
+  ...all: readonly (readonly [days: number, count: number])[]
+): Activity {
+  const { facts } = quietContext();
+  const work = new Activity(facts, subject, act);
+  for (const [days, count] of all.toSorted(([one], [other]) => one - other))
+    for (let at = 0; at < count; at++)
+      work.add(0, facts.first + Math.round(days * 24 * hour) + at * 1e6);
+  return work;
+}
+
+/** A batch of the same size on each day in [from, to). */
+export function eachDay(from: number, to: number, count = 1): (readonly [number, number])[] {
+  return Array.from({ length: to - from }, (_, at) => [from + at, count]);
+}

@@ -1,0 +1,286 @@
+import assert from 'node:assert/strict';
+import type { Act, Subject } from '../../../../../src/cluster/findings/activity/activity';
+import type { AuditContext } from '../../../../../src/cluster/findings/activity/auditContext';
+import type {
+  FactRow,
+  Involved,
+} from '../../../../../src/cluster/findings/activity/tables/factRow';
+import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
+import {
+  eventTimesOf,
+  newsSince,
+  type Seen,
+} from '../../../../../src/cluster/findings/incidents/coverage';
+import { byTime, once } from '../../../../../src/cluster/findings/series';
+import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
+import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
+import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
+import { activity, at, finding, quietContext, row } from '../madeUpFindings';
+import { aDay, command, judge, makeKeys, visit } from '../scenarios/scenario';
+import { setRule } from '../madeUpContext';
+
+/** Plays some steps, a day apart, after the creation of ten keys. Each step has one act of the given kind. */
+function played(
+  verb: Act['verb'],
+  user: string,
+  steps: readonly ((
+    client: SimulatedClient,
+    old: readonly number[],
+    cluster: SimulatedCluster,
+  ) => unknown)[],
+) {
+  let [start, old] = [0, [] as readonly number[]];
+  const { context } = judge((cluster) => {
+    old = makeKeys(cluster, 10);
+    start = Number(cluster.now);
+    for (const step of steps) {
+      cluster.pass(aDay);
+      visit(cluster, user, (client) => step(client, old, cluster));
+    }
+  });
+  const rows = context.activities
+    .flatMap((one) => (one.verb === verb ? one.rows() : []))
+    .filter(({ time }) => time > start)
+    .sort(byTime);
+  assert.equal(rows.length, steps.length);
+  /** What the last of the given steps adds to a review of the earlier ones. */
+  const news = (indexes: readonly number[], more: Partial<Finding> = {}, own = context) => {
+    const some = indexes.map((index) => rows[index]!);
+    return newsSince({ through: some.at(-1)!.time }, [finding('burst', some, more)], own);
+  };
+  /** The same, if the first step stands for the others. */
+  const newsOfHabit = ([first, ...later]: readonly number[], seen: Partial<Seen> = {}) => {
+    const habit = finding('burst', [rows[first!]!], {
+      laterRows: () => later.map((index) => rows[index]!),
+    });
+    return newsSince({ through: rows[later.at(-1)!]!.time, ...seen }, [habit], context);
+  };
+  return { context, rows, old, news, newsOfHabit };
+}
+
+/** A context in which all accounts are one family. */
+function asFamily(context: AuditContext): AuditContext {
+  const family = { label: 'ci_*', isShortLived: true };
+  const subjectOf = (sender: Subject): Subject => sender && family;
+  return Object.assign(Object.create(context) as AuditContext, { subjectOf });
+}
+
+describe('a command after a review', () => {
+  const exporting = once(() =>
+    played('export', 'payments_app', [
+      (client, old) => client.exportKey(old[0]!, old[1]!),
+      (client, old) => client.exportKey(old[0]!, old[1]!),
+      (client, old) => client.exportKey(old[2]!, old[1]!),
+      (client, old) => client.exportKey(old[0]!, old[2]!),
+      (client, old) => client.exportKey(client.makeTokenKey(), old[1]!),
+      (client, old) => client.exportKey(client.makeTokenKey(), old[1]!),
+      (client, old) => client.exportKey(old[0]!, client.makeTokenKey()),
+      (client, old) => client.exportKey(old[0]!, client.makeTokenKey()),
+      (client, old) => client.exportKey(old[0]!, client.makeTokenKey(opcodes.unwrapKey)),
+      (client, old) => client.exportKey(old[3]!, old[1]!),
+    ]),
+  );
+
+  it('is new if it exports another key, or uses another wrapping key', () => {
+    const { news, old } = exporting();
+    assert.deepEqual(
+      [news([0, 1]), news([0, 2]), news([0, 3])],
+      [[], [`key ${old[2]}`], [`wrapping with key ${old[2]}`]],
+    );
+  });
+
+  it('is covered if it exports its sender’s own new key, but only as the repeat of such a habit', () => {
+    const { news, newsOfHabit, rows } = exporting();
+    assert.deepEqual(
+      [newsOfHabit([4, 5]), news([4, 5]), newsOfHabit([0, 5])],
+      [[], [`key ${rows[5]!.handles[0]}`], ['further keys']],
+    );
+  });
+
+  it('is covered if it uses a newly generated wrapping key, but only in a family of accounts', () => {
+    const { news, context } = exporting();
+    const family = asFamily(context);
+    assert.deepEqual(
+      [
+        news([6, 7], {}, family),
+        news([6, 7]),
+        news([6, 8], {}, family),
+        news([1, 3], {}, family),
+      ].map(({ length }) => length),
+      [0, 1, 1, 1],
+    );
+  });
+
+  it('is new if a reviewed routine exports another old key', () => {
+    const { newsOfHabit, old } = exporting();
+    assert.deepEqual(newsOfHabit([0, 1, 8, 9]), [`key ${old[3]}`]);
+  });
+
+  const deleting = once(() =>
+    played('delete', 'payments_app', [
+      ...Array.from(
+        { length: 9 },
+        (_, day) => (client: SimulatedClient, old: readonly number[]) =>
+          client.deleteKey(old[day]!),
+      ),
+      (client) => client.deleteKey(client.makeSessionKey()),
+    ]),
+  );
+
+  it('is covered if it deletes another key, but only if the review saw that this is routine', () => {
+    const { newsOfHabit, old } = deleting();
+    assert.deepEqual(
+      [
+        newsOfHabit([0, 3, 7, 8]),
+        newsOfHabit([0, 3, 8]),
+        newsOfHabit([0, 3, 8], { isStart: true }),
+      ],
+      [[], [`key ${old[8]}`], []],
+    );
+  });
+
+  it('is covered if it deletes a session key', () => assert.deepEqual(deleting().news([0, 9]), []));
+
+  it('counts as a refusal, and not by its key, if it failed', () => {
+    const failing = { activity: activity('app', 'fail', 'cluster'), question: 'failing' } as const;
+    const { rows, context } = deleting();
+    const after = (count: number) =>
+      newsSince(
+        { through: rows[2]!.time },
+        [finding('failed-commands', rows.slice(0, count), failing)],
+        context,
+      );
+    assert.deepEqual([after(3), after(4)], [[], ['2 more refusals']]);
+  });
+
+  it('is covered if it creates a key, unless the rules file asks for each', () => {
+    const create = (client: SimulatedClient) => client.makeTokenKey();
+    const { news, rows } = played('create', 'payments_app', [create, create]);
+    assert.deepEqual(
+      [news([0, 1]), news([0, 1], { rule: setRule('key-created') })],
+      [[], [`key ${rows[1]!.handles[0]}`]],
+    );
+  });
+
+  it('is new if it shares a key that its event does not name, unless that is a habit', () => {
+    const share = (...[, , cluster]: [unknown, unknown, SimulatedCluster]) =>
+      command(cluster, opcodes.shareObject, 0);
+    const { news, newsOfHabit } = played('share', 'payments_app', [share, share]);
+    assert.deepEqual([news([0, 1]), newsOfHabit([0, 1])], [['further keys'], []]);
+  });
+
+  it('is new if it creates another user, and so is the first grant of the admin role', () => {
+    const { news, context } = played('createUser', 'admin', [
+      (client) => client.createUser('alice'),
+      (client) => client.createUser('bob'),
+      (client) => client.createUser('carol', userTypes.cryptoOfficer),
+    ]);
+    assert.deepEqual(
+      [news([0, 1]), news([0, 2]), news([0, 1], {}, asFamily(context))],
+      [['user bob'], ['user carol', 'the admin role'], []],
+    );
+  });
+
+  it('is always new if it changes the quorum', () => {
+    const change = (client: SimulatedClient) => client.setQuorum();
+    assert.deepEqual(played('changeQuorum', 'admin', [change, change]).news([0, 1]), [
+      'another change of the quorum',
+    ]);
+  });
+});
+
+describe('the list of what is new since a review', () => {
+  const [alice, bob] = [{ users: ['alice'] }, { users: ['bob'] }];
+  const news = (rows: readonly FactRow[], seen: Partial<Seen> = {}, more: Partial<Finding> = {}) =>
+    newsSince({ through: at(10), ...seen }, [finding('burst', rows, more)], quietContext());
+  const counted = (hours: number, amounts: FactRow['amounts'], involved?: Involved) => ({
+    ...row(hours, involved),
+    amounts,
+  });
+  const state = (involved: Involved, since?: number): FactRow => ({
+    ...row(99, involved),
+    event: undefined,
+    since,
+  });
+
+  it('names the keys and HSMs of a state only if it began after the review, and never those of a login', () => {
+    const involved = { keys: ['7'], hsms: ['hsm-a'] };
+    assert.deepEqual(
+      [state(involved, at(10)), state(involved, at(9)), row(11, involved)].map((one) =>
+        news([one]),
+      ),
+      [['key 7', 'hsm-a'], [], []],
+    );
+  });
+
+  it('counts the keys and HSMs that a state has gained at an unknown time', () => {
+    const grown = state({ keys: ['7', '8'], hsms: ['hsm-a', 'hsm-b', 'hsm-c'] });
+    assert.deepEqual(news([grown], { covers: { keys: 1, hsms: 1 } }), [
+      'further keys (1)',
+      'further HSMs (2)',
+    ]);
+  });
+
+  it('ignores the time of a state, which moves with the end of the log', () => {
+    const lasting = { ...row(1), last: at(2) };
+    assert.deepEqual(
+      [state(alice), lasting].map((one) => eventTimesOf(finding('burst', [one]))),
+      [[], [at(2)]],
+    );
+  });
+
+  it('names several users together', () =>
+    assert.deepEqual(news([row(11, alice), row(12, bob)]), ['alice and bob']));
+
+  it('includes another lockout of the same user', () => {
+    const lockout = (hours: number) => counted(hours, { lockouts: 1 }, alice);
+    assert.deepEqual(news([lockout(1), lockout(9)]), []);
+    assert.match(news([lockout(1), lockout(11)]).join(), /^another lockout of .*alice$/);
+  });
+
+  it('names missing events instead of the HSM that lacks them', () => {
+    const gap = { ...counted(11, { missing: 1 }), value: () => 'hsm-a' };
+    assert.deepEqual(news([gap], {}, { joins: 'hsm' }), ['1 more missing event']);
+  });
+
+  it('leaves out a user who appeared in a repeat before the review', () => {
+    const after = (first: number) =>
+      news([row(1, alice)], {}, { laterRows: () => [row(first, bob), row(12, bob)] });
+    assert.deepEqual([after(9), after(11)], [[], ['user bob']]);
+  });
+
+  it('adds up the repeats of a habit, but not their refusals for a review of version 0.1.0', () => {
+    const after = (amounts: FactRow['amounts'], isStart: boolean) =>
+      news([counted(1, amounts)], { isStart }, { laterRows: () => [counted(30, amounts)] });
+    assert.deepEqual(
+      [after({ missing: 2 }, true), after({ refusals: 2 }, false), after({ refusals: 2 }, true)],
+      [['2 more missing events'], ['2 more refusals'], []],
+    );
+  });
+
+  it('does not include a gap that spans the review if only one event is missing, or the review has its count', () => {
+    const gap = (missing: number) => [{ ...counted(9, { missing }), last: at(11) }];
+    assert.deepEqual([news(gap(1)), news(gap(2), { covers: { missing: 2 } })], [[], []]);
+  });
+
+  describe('of version 0.1.0', () => {
+    /** Whether the last act counts as new. The times are minutes after the review. */
+    const isNew = (...minutes: number[]) =>
+      news(
+        minutes.map((one, index) => row(10 + one / 60, index === minutes.length - 1 ? bob : alice)),
+        { isStart: true },
+      ).length > 0;
+
+    it('begins at the first pause of ten minutes, however long the work goes on', () =>
+      assert.deepEqual([isNew(0, 3, 6, 9, 12, 21), isNew(0, 3, 6, 9, 12, 23)], [false, true]));
+
+    it('tolerates a longer pause only if the same occasion had a long one before', () =>
+      assert.deepEqual(
+        [isNew(-31, -1, -0.01, 80), isNew(-230, -200, -1, -0.01, 80)],
+        [false, true],
+      ));
+
+    it('measures the first pause from the review, not from an earlier occasion', () =>
+      assert.deepEqual([isNew(-300, 9), isNew(-300, 11)], [false, true]));
+  });
+});

@@ -1,0 +1,194 @@
+import assert from 'node:assert/strict';
+import type {
+  FactRow,
+  Involved,
+} from '../../../../../src/cluster/findings/activity/tables/factRow';
+import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
+import { possibleIdsOf } from '../../../../../src/cluster/findings/incidents/formerIds';
+import { idAt, idOf, timeOfId } from '../../../../../src/cluster/findings/incidents/incidentIds';
+import type { RuleId } from '../../../../../src/cluster/findings/rules/rule';
+import { at, finding, quietContext, row } from '../madeUpFindings';
+import { actsAt, verdictOf } from '../madeUpStages';
+
+const alice = { users: ['alice'] };
+
+function idFor(...members: Finding[]): string {
+  return idOf(members, quietContext());
+}
+
+function stateAt(hours: number, involved: Involved = alice): FactRow {
+  return { ...row(hours, involved), event: undefined, events: [] };
+}
+
+describe('the id of an incident', () => {
+  it('gives the second in which it began', () => {
+    const id = idFor(finding('burst', [1.5]));
+    assert.match(id, /^20300101-013000-[\da-f]{4}$/);
+    assert.deepEqual([timeOfId(id), timeOfId('log-changed-5d41402a')], [at(1.5), NaN]);
+  });
+
+  it('is taken from a login at most an hour earlier', () => {
+    const login = { user: 'alice', time: at(0), event: 0 };
+    assert.deepEqual(
+      [1, 1.5].map((hours) => idFor(finding('burst', [row(hours, { login })]))),
+      [idAt(at(0)), idAt(at(1.5))],
+    );
+  });
+
+  it('skips a low finding, unless that is a change to a user', () => {
+    assert.equal(idFor(finding('key-created', [1]), finding('burst', [2])), idAt(at(2)));
+    assert.equal(idFor(finding('user-changed', [1]), finding('burst', [2])), idAt(at(1)));
+  });
+
+  it('prefers an event to a state', () => {
+    assert.equal(idFor(finding('few-officers', [stateAt(1)]), finding('burst', [2])), idAt(at(2)));
+  });
+
+  it('differs for the states of two users, and stays the same as the log grows', () => {
+    const of = (hours: number, user: string) =>
+      idFor(finding('user-on-some-hsms', [stateAt(hours, { users: [user] })]));
+    assert.equal(of(1, 'alice'), of(2, 'alice'));
+    assert.notEqual(of(1, 'alice'), of(1, 'bob'));
+  });
+
+  it('names the rule and the subject of an observation, whatever its time', () => {
+    const of = (hours: number, subject: string) =>
+      idFor(finding('backup-shared', [hours], { anchor: { subject, isDated: true } }));
+    assert.match(of(1, 'a'), /^backup-shared-[\da-f]{8}$/);
+    assert.equal(of(1, 'a'), of(2, 'a'));
+    assert.notEqual(of(1, 'a'), of(1, 'b'));
+  });
+
+  it('dates a state from its last evidence', () => {
+    const { event, time } = quietContext()
+      .activities.findLast(({ verb }) => verb === 'createUser')!
+      .rowAt(0);
+    const id = idFor(finding('few-officers', [{ ...stateAt(1), events: [0, event] }]));
+    assert.equal(timeOfId(id), time - (time % 1e6));
+  });
+
+  it('dates a silence from the last act before it', () => {
+    assert.equal(
+      timeOfId(idFor(finding('routine-stopped', [1], { joins: 'start', began: at(3) }))),
+      at(1),
+    );
+  });
+
+  it('differs for an HSM, a silence and a command at the same moment', () => {
+    const ids = ([undefined, 'hsm', 'start'] as const).map((joins) =>
+      idFor(finding('burst', [1], { joins })),
+    );
+    assert.equal(new Set(ids).size, 3);
+  });
+
+  it('gets a numeric suffix if another incident has the same id', () => {
+    const { incidents } = verdictOf([finding('burst', [1]), finding('flood', [1])]);
+    assert.deepEqual(
+      incidents.map(({ id }) => id),
+      [idAt(at(1)), `${idAt(at(1))}-2`],
+    );
+  });
+
+  it('stays as it was when reviewed, unless another incident now has that id', () => {
+    const [id, login] = [idAt(at(2)), { user: 'alice', time: at(2), event: 1 }];
+    const idsOf = (...findings: Finding[]) =>
+      verdictOf(findings, [
+        { incident: id, reason: 'Drill', findings: 9 },
+        { incident: 'gone', reason: 'Drill', findings: 1 },
+      ]).incidents.map((one) => one.id);
+    assert.deepEqual(idsOf(finding('burst', [row(1, alice)]), finding('burst', [row(2, alice)])), [
+      id,
+    ]);
+    assert.deepEqual(idsOf(finding('burst', [2]), finding('burst', [row(5, { login })])), [
+      idAt(at(5)),
+      id,
+    ]);
+  });
+
+  it('may formerly have come from any act within an hour of a burst’s start, or three days of a spree’s', () => {
+    const hours = [27, 28, 98.5, 99, 100, 101, 101.5];
+    const possible = (more: Partial<Finding>) => {
+      const ids = possibleIdsOf(
+        [finding('burst', [100], { activity: actsAt(hours), ...more })],
+        quietContext(),
+      );
+      return hours.filter((one) => ids.includes(idAt(at(one))));
+    };
+    assert.deepEqual(possible({ question: 'new' }), [100]);
+    assert.deepEqual(possible({ question: 'more' }), [99, 100, 101]);
+    assert.deepEqual(
+      possible({ question: 'more', measure: { unit: 'occasions', measured: 10 } }),
+      hours.slice(1),
+    );
+  });
+});
+
+describe('the findings of one incident', () => {
+  const sizes = (...findings: Finding[]) =>
+    verdictOf(findings).incidents.map((one) => one.findings.length);
+
+  it('include at least one that is serious', () => {
+    const low = finding('key-created', [row(1, alice)]);
+    assert.deepEqual([sizes(low), sizes(low, finding('flood', [row(2, alice)]))], [[], [2]]);
+    assert.equal(verdictOf([low]).findings[0]?.incident, undefined);
+  });
+
+  it('are not linked through a known exception', () => {
+    const exception = { rule: 'flood', where: {}, reason: 'Job', until: Infinity };
+    const around = (more: Partial<Finding>) =>
+      sizes(
+        finding('burst', [row(2, alice)]),
+        finding('burst', [row(0, alice)]),
+        finding('flood', [row(1, alice)], more),
+      );
+    assert.deepEqual([around({}), around({ exception })], [[3], [1, 1]]);
+  });
+
+  it('are linked by a long finding, even after short ones in between', () => {
+    const long = finding('burst', [row(0, alice), row(9, alice)]);
+    assert.deepEqual(
+      sizes(long, ...[1, 1.5, 8].map((hours) => finding('flood', [row(hours, alice)]))),
+      [4],
+    );
+  });
+
+  it('are linked by a long finding that began after a short one', () => {
+    const long = finding('burst', [row(0.5, alice), row(9, alice)]);
+    assert.deepEqual(
+      sizes(long, ...[0, 1, 8].map((hours) => finding('flood', [row(hours, alice)]))),
+      [4],
+    );
+  });
+
+  it('include a state only if its start is known', () => {
+    const beside = (began?: number) =>
+      sizes(finding('burst', [row(1, alice)]), finding('few-officers', [stateAt(1.5)], { began }));
+    assert.deepEqual([beside(at(1.5)), beside()], [[2], [1, 1]]);
+  });
+
+  it('are linked by a lasting cause only until an hour after the cause expires', () => {
+    const silence = (start: number) =>
+      finding('routine-stopped', [{ ...row(start), last: at(99) }], {
+        joins: 'start',
+        cause: { key: 'silence', until: at(start + 12) },
+      });
+    assert.deepEqual(
+      [sizes(silence(0), silence(13)), sizes(silence(0), silence(13.01))],
+      [[2], [1, 1]],
+    );
+  });
+
+  it('include the observations of one rule about one subject, however far apart', () => {
+    const seen = (id: RuleId, hours: number, subject: string) =>
+      finding(id, [hours], { anchor: { subject, isDated: true } });
+    const first = seen('backup-shared', 0, 'a');
+    assert.deepEqual(
+      [
+        seen('backup-shared', 99, 'a'),
+        seen('backup-shared', 99, 'b'),
+        seen('backup-copied', 99, 'a'),
+      ].map((second) => sizes(first, second)),
+      [[2], [1, 1], [1, 1]],
+    );
+  });
+});

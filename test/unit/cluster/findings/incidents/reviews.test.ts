@@ -1,0 +1,366 @@
+import assert from 'node:assert/strict';
+import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
+import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
+import {
+  idsEndingIn,
+  possibleIdsOf,
+} from '../../../../../src/cluster/findings/incidents/formerIds';
+import { groupFindings } from '../../../../../src/cluster/findings/incidents/grouping';
+import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
+import {
+  expiredReportOf,
+  noveltyOf,
+  type Reported,
+} from '../../../../../src/cluster/findings/incidents/reported';
+import {
+  extentOf,
+  reviewStateOf,
+  writtenReview,
+} from '../../../../../src/cluster/findings/incidents/reviews';
+import type { Review } from '../../../../../src/cluster/findings/rules/rule';
+import { atOnce } from '../../../../../src/log/slices';
+import { at, finding, quietContext, row } from '../madeUpFindings';
+import { contextWith } from '../madeUpContext';
+
+const [alice, bob] = [{ users: ['alice'] }, { users: ['bob'] }];
+const second = 1e6;
+
+/** The review of an incident from its first to its last event, in hours. */
+function reviewOf(first: number, last: number, more: Partial<Review> = {}): Review {
+  return {
+    incident: idAt(at(first)),
+    reason: 'Drill',
+    through: at(last) + second,
+    covers: {},
+    ...more,
+  };
+}
+
+/** Events before hour 0 have expired. */
+function newsOf(members: readonly Finding[], ...reviews: Review[]): string {
+  const state = reviewStateOf(
+    members,
+    reviews.map((one) => [one]),
+    contextWith({ expiredUntil: at(0) }),
+  );
+  return state.review === undefined ? state.news.join('; ') : 'holds';
+}
+
+function refusal(hours: number): FactRow {
+  return { ...row(hours), amounts: { refusals: 1 } };
+}
+
+describe('a review', () => {
+  it('records the latest event and the latest occasion of any of its findings', () => {
+    const { through, latest } = extentOf(
+      [finding('burst', [1, 5, 5.5]), finding('flood', [2])],
+      quietContext(),
+    );
+    assert.deepEqual([through, latest], [at(5.5), at(5)]);
+  });
+
+  it('is written with at most six ids of its cluster, if there are any', () => {
+    const extent = { findings: 1, through: at(1.5), latest: at(1), covers: { keys: 2 } };
+    const written = (cluster: string[]) => writtenReview({ id: 'a', cluster, extent }, 'Drill');
+    const plain = {
+      incident: 'a',
+      findings: 1,
+      through: '2030-01-01T01:30:00Z',
+      covers: { keys: 2 },
+      reason: 'Drill',
+    };
+    assert.deepEqual(written([]), plain);
+    assert.deepEqual(written('abcdefg'.split('')), { ...plain, cluster: 'abcdef'.split('') });
+  });
+
+  it('lapses if its counts are exceeded, unless its incident has merged with another', () => {
+    const members = [finding('burst', [row(1, alice)]), finding('flood', [row(2, bob)])];
+    const one = { covers: { users: 1 } };
+    assert.equal(newsOf(members, reviewOf(1, 2, one)), 'further users (1)');
+    assert.equal(newsOf(members, reviewOf(1, 1, one), reviewOf(2, 2, one)), 'holds');
+  });
+
+  it('lapses if its counts are exceeded, unless its first event has expired and is gone from the log', () => {
+    const from = (first: number) =>
+      newsOf(
+        [finding('burst', [row(first, alice), row(0, bob)])],
+        reviewOf(-0.5, 0, { covers: { users: 1 } }),
+      );
+    assert.deepEqual([from(-0.5), from(-0.2)], ['further users (1)', 'holds']);
+  });
+
+  it('whose first event has expired holds only if the incident still has its last event', () => {
+    const [early, last] = [finding('burst', [1]), finding('flood', [2])];
+    const habit = { ...early, laterRows: () => [row(2)] };
+    assert.deepEqual(
+      [[early, last], [early], [habit]].map((members) => newsOf(members, reviewOf(-5, 2))),
+      ['holds', 'burst', 'holds'],
+    );
+  });
+
+  it('does not lapse because of a minor change or a state from before its incident', () => {
+    const beside = (other: Finding) =>
+      newsOf([other, finding('burst', [row(2, alice)])], reviewOf(2, 2, { covers: { users: 1 } }));
+    const change = (hours: number, level: Finding['level']) =>
+      finding('user-changed', [row(hours, bob)], { level });
+    assert.deepEqual([change(1, 'low'), change(2, 'low'), change(1, 'medium')].map(beside), [
+      'holds',
+      'further users (1)',
+      'further users (1)',
+    ]);
+    assert.equal(
+      beside(finding('few-officers', [{ ...row(1), event: undefined, events: [] }])),
+      'holds',
+    );
+  });
+
+  it('covers a finding that continues without a pause and adds nothing new', () =>
+    assert.equal(newsOf([finding('burst', [1, 1.5])], reviewOf(1, 1)), 'holds'));
+
+  it('of a merged incident’s earlier part covers its continuation only for refusals, or if it has no counts', () => {
+    const merged = (rows: readonly (number | FactRow)[], more: Partial<Review> = {}) =>
+      newsOf([finding('burst', rows), finding('flood', [2])], reviewOf(1, 1, more), reviewOf(2, 2));
+    assert.deepEqual(
+      [merged([1, 1.5]), merged([1, 1.5], { covers: undefined }), merged([1, 1.5].map(refusal))],
+      ['burst', 'holds', 'holds'],
+    );
+  });
+
+  it('does not cover refusals that began after it', () =>
+    assert.equal(
+      newsOf([finding('burst', [1]), finding('flood', [refusal(2)])], reviewOf(1, 1)),
+      'flood',
+    ));
+
+  it('covers an observation without a time, however the log grows', () => {
+    const observed = (isDated: boolean) =>
+      newsOf(
+        [finding('backup-shared', [9], { anchor: { subject: 'a', isDated } })],
+        reviewOf(1, 1),
+      );
+    assert.deepEqual([observed(false), observed(true)], ['holds', 'backup-shared']);
+  });
+
+  it('covers the surge that it names even if that now begins later, but no further occasion', () => {
+    const login = { user: 'alice', time: at(1), event: 1 };
+    const of = (rows: readonly (number | FactRow)[], question: Finding['question']) =>
+      newsOf([finding('flood', rows, { question })], reviewOf(1, 1));
+    const first = row(1.2, { login });
+    assert.deepEqual(
+      [of([first], 'more'), of([first], 'new'), of([1.2], 'more'), of([first, 5], 'more')],
+      ['holds', 'flood', 'flood', 'flood'],
+    );
+  });
+
+  it('without a time counts minor findings too', () => {
+    const members = [finding('burst', [1]), finding('key-created', [2])];
+    const counting = (findings: number) =>
+      newsOf(members, reviewOf(1, 1, { through: undefined, findings }));
+    assert.equal(counting(2), 'holds');
+    assert.match(counting(1), /^more findings than were reviewed/);
+  });
+
+  it('covers a circumstantial finding during continuing work, for an hour at most', () => {
+    const beside = (hours: number) =>
+      newsOf(
+        [
+          finding('burst', [1, 2, 3]),
+          finding('flood', [1]),
+          finding('long-login', [hours], { isCircumstantial: true }),
+        ],
+        reviewOf(1, 1),
+      );
+    assert.deepEqual([beside(2), beside(2.01)], ['holds', 'long-login']);
+  });
+
+  it('of a circumstantial finding covers another such finding only if that begins during it', () => {
+    const circumstance = { isCircumstantial: true };
+    const members = [
+      finding('unusual-login', [0.5], circumstance),
+      finding('long-login', [1, 2], circumstance),
+    ];
+    const beside = (hours: number) =>
+      newsOf(
+        [...members, finding('shared-account', [hours], circumstance)],
+        reviewOf(1, 1, { through: undefined, findings: 1 }),
+      );
+    assert.equal(beside(2), 'holds');
+    assert.match(beside(2.01), /^more findings than were reviewed/);
+  });
+
+  describe('without counts', () => {
+    const work = [row(1, alice), row(1.1, bob)];
+    const after = (through: number) =>
+      newsOf(
+        [finding('burst', work), finding('key-created', [0.9])],
+        reviewOf(1, 1, { covers: undefined, through }),
+      );
+
+    it('covers a whole occasion if its time is the second in which the occasion began', () => {
+      assert.deepEqual([after(at(1) + second), after(at(1) + second + 1)], ['holds', 'user bob']);
+      assert.equal(
+        newsOf([finding('burst', work)], reviewOf(1, 1, { covers: { users: 2 } })),
+        'user bob',
+      );
+    });
+
+    it('covers a later occasion that began by its time, but none that began after it', () => {
+      const through = (time: number) =>
+        newsOf(
+          [finding('burst', [row(1, alice), row(5, alice), row(5.1, bob)])],
+          reviewOf(1, 1, { covers: undefined, through: time }),
+        );
+      assert.deepEqual([through(at(5) + 1), through(at(5))], ['holds', 'user bob']);
+    });
+
+    it('covers a surge if its time is within an hour of the surge’s start', () => {
+      const ending = (hours: number) =>
+        newsOf(
+          [
+            finding('burst', [row(1, alice), row(1.5, alice), row(hours + 0.1, bob)], {
+              question: 'more',
+            }),
+          ],
+          reviewOf(1, hours, { covers: undefined }),
+        );
+      assert.deepEqual([ending(1.99), ending(2)], ['holds', 'user bob']);
+    });
+  });
+});
+
+describe('the id under which an incident was reviewed', () => {
+  const idsOf = (findings: readonly Finding[], reviews: readonly Review[]) =>
+    atOnce(groupFindings(findings, reviews, contextWith({ expiredUntil: at(0) }))).incidents.map(
+      ({ id }) => id,
+    );
+
+  it('is matched by the incident’s last event, if the first has expired', () => {
+    assert.deepEqual(
+      [-1, 0].flatMap((first) => idsOf([finding('burst', [1, 2])], [reviewOf(first, 2)])),
+      [idAt(at(-1)), idAt(at(1))],
+    );
+  });
+
+  it('is not given to an incident of another kind that has an event in the same second', () => {
+    const refusals = [1, 2].map((hours) => ({ ...row(hours, bob), amounts: { refusals: 1 } }));
+    const idFor = (covers: Review['covers']) =>
+      idsOf([finding('refused-logins', refusals)], [reviewOf(-1, 2, { covers })]);
+    assert.deepEqual([{}, { users: 1, refusals: 9 }].flatMap(idFor), [idAt(at(1)), idAt(at(-1))]);
+  });
+
+  it('is matched only by an event in the last second of the review', () => {
+    const isFound = (through: number) =>
+      idsEndingIn(
+        [finding('burst', [1, 2])],
+        [reviewOf(-1, 0, { through })],
+        contextWith({ expiredUntil: at(0) }),
+      ).length === 1;
+    assert.deepEqual(
+      [0, 1, second, second + 1].map((after) => isFound(at(2) + after)),
+      [false, true, true, false],
+    );
+  });
+
+  it('is kept while another incident has its own review', () => {
+    const findings = [
+      finding('burst', [row(1, alice)]),
+      finding('flood', [row(2, alice)]),
+      finding('burst', [9]),
+    ];
+    assert.deepEqual(idsOf(findings, [reviewOf(2, 2), reviewOf(9, 9)]), [idAt(at(2)), idAt(at(9))]);
+  });
+
+  it('goes to only one of two incidents that may have had it', () => {
+    assert.deepEqual(
+      idsOf([finding('burst', [1, 2]), finding('flood', [1.5, 2])], [reviewOf(-1, 2)]),
+      [idAt(at(-1)), idAt(at(1.5))],
+    );
+  });
+
+  it('may be that of a later occasion only for refusals', () => {
+    const mayBe = (rows: readonly (number | FactRow)[]) =>
+      possibleIdsOf([finding('burst', rows)], quietContext()).includes(idAt(at(9)));
+    assert.deepEqual([mayBe([1, 9].map(refusal)), mayBe([1, 9])], [true, false]);
+  });
+});
+
+describe('the baseline’s entry for a finding whose first event has expired', () => {
+  const before: Reported = {
+    rule: 'flood',
+    level: 'medium',
+    last: at(2),
+    through: at(1),
+    incident: idAt(at(-1)),
+    covers: { keys: 1 },
+  };
+  const [low, recent] = [
+    { ...before, level: 'low' } as const,
+    { ...before, incident: idAt(at(0)) },
+  ];
+  const reportOf = (ofRule: readonly Reported[], more: Partial<Finding> = {}, same?: Reported) =>
+    expiredReportOf(
+      finding('flood', [1, 2, 3], more),
+      same,
+      ofRule,
+      contextWith({ expiredUntil: at(0) }),
+    );
+
+  it('is the one that ended with one of the finding’s events, at the expired entry’s level and without counts', () => {
+    assert.deepEqual(
+      reportOf([
+        { ...before, last: at(0.5) },
+        { ...low, incident: undefined },
+      ]),
+      {
+        ...before,
+        incident: undefined,
+        covers: undefined,
+      },
+    );
+    assert.equal(reportOf([{ ...before, last: at(0.5) }]), undefined);
+  });
+
+  it('is found only if an expired entry has at least the finding’s level', () =>
+    assert.deepEqual(
+      [reportOf([low]), reportOf([recent]), reportOf([low, recent])],
+      [undefined, undefined, undefined],
+    ));
+
+  it('is found without an expired entry if the finding is a low repeat', () => {
+    const isFound = (more: Partial<Finding>) => reportOf([recent], more) !== undefined;
+    assert.deepEqual(
+      [
+        isFound({ repeatOf: 'habit', level: 'low' }),
+        isFound({ repeatOf: 'habit' }),
+        isFound({ level: 'low' }),
+      ],
+      [true, false, false],
+    );
+  });
+
+  it('replaces the finding’s own entry only if that is lower, and the finding is over', () => {
+    assert.deepEqual(
+      [
+        reportOf([before], {}, low),
+        reportOf([before], {}, before),
+        reportOf([before], { isOngoing: true }, low),
+      ].map((one) => one?.level),
+      ['medium', undefined, undefined],
+    );
+  });
+});
+
+describe('a reported finding that has become ongoing', () => {
+  it('counts as updated', () => {
+    const before: Reported = {
+      rule: 'flood',
+      level: 'medium',
+      last: at(1),
+      through: at(1),
+      incident: 'a',
+      covers: {},
+    };
+    const ongoing = finding('flood', [1], { level: 'high', isOngoing: true });
+    assert.equal(noveltyOf(ongoing, { ...before, level: 'high' }, before), 'updated');
+  });
+});

@@ -1,0 +1,36 @@
+import type { Activity, Act } from '../../../../src/cluster/findings/activity/activity';
+import type { Finding } from '../../../../src/cluster/findings/detect/finding';
+import { groupFindings } from '../../../../src/cluster/findings/incidents/grouping';
+import type { Review } from '../../../../src/cluster/findings/rules/rule';
+import { once } from '../../../../src/cluster/findings/series';
+import { ranked, type Verdict } from '../../../../src/cluster/findings/verdict';
+import { DescribedFinding } from '../../../../src/cluster/findings/words/describedFinding';
+import { atOnce } from '../../../../src/log/slices';
+import { activity, at, finding } from './madeUpFindings';
+import { judge } from './scenarios/scenario';
+
+export function described(...given: Parameters<typeof finding>): DescribedFinding {
+  return new DescribedFinding(finding(...given));
+}
+
+/** An activity of alice with an act at each of these hours. */
+export function actsAt(hours: readonly number[], verb: Act['verb'] = 'export'): Activity {
+  const acts = activity('alice', verb, 'persistent keys');
+  for (const one of hours) acts.add(0, at(one));
+  return acts;
+}
+
+const quietVerdict = once(() => judge(() => undefined));
+
+/** Groups and ranks findings that are written by hand. */
+export function verdictOf(findings: readonly Finding[], reviews: readonly Review[] = []): Verdict {
+  const { context } = quietVerdict();
+  const grouped = atOnce(groupFindings(findings, reviews, context));
+  const all = grouped.findings.map((one) => new DescribedFinding(one));
+  return {
+    ...quietVerdict(),
+    ...ranked(all, grouped.incidents, context),
+    notTested: [],
+    notes: [],
+  };
+}

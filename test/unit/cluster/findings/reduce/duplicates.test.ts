@@ -1,0 +1,115 @@
+import assert from 'node:assert/strict';
+import type { Act } from '../../../../../src/cluster/findings/activity/activity';
+import { reasonsOf, type Finding } from '../../../../../src/cluster/findings/detect/finding';
+import {
+  dropDuplicates,
+  dropRequested,
+} from '../../../../../src/cluster/findings/reduce/duplicates';
+import { atOnce } from '../../../../../src/log/slices';
+import { activity, at, finding, quietContext, summaries } from '../madeUpFindings';
+import { setRule } from '../madeUpContext';
+
+const run = (...findings: Finding[]) => atOnce(dropDuplicates(findings, quietContext()));
+const kept = (...findings: Finding[]) => summaries(run(...findings));
+const exporting = () => ({ activity: activity('app', 'export', 'persistent keys') });
+
+describe('an act that is in several findings', () => {
+  it('is kept in the finding for a silence that follows it', () => {
+    const silence = finding('routine-stopped', [1], { ...exporting(), question: 'stopped' });
+    assert.deepEqual(kept(finding('burst', [1], exporting()), silence), [
+      'high burst 1',
+      'medium routine-stopped 1',
+    ]);
+  });
+
+  it('is removed from the lesser finding, which keeps its other acts unless it is a surge', () => {
+    const rest = (...[id, question]: [Parameters<typeof finding>[0], Finding['question']]) =>
+      kept(
+        finding('burst', [1], exporting()),
+        finding(id, [1, 20], { ...exporting(), question }),
+      ).slice(1);
+    assert.deepEqual(
+      [rest('spree', 'more'), rest('unusual-command', 'new'), rest('surge', 'more')],
+      [['medium spree 20'], ['medium unusual-command 20'], []],
+    );
+    assert.deepEqual(kept(finding('surge', [1, 20], { ...exporting(), question: 'more' })), [
+      'medium surge 1,20',
+    ]);
+  });
+
+  it('records the dropped finding’s rule as an alias only if both findings begin with the same act', () => {
+    const aliases = (hours: number) =>
+      run(finding('burst', [1, 2], exporting()), finding('spree', [hours], exporting()))[0]!
+        .aliases;
+    assert.deepEqual([aliases(1), aliases(2)], [[{ rule: 'spree', time: at(1) }], []]);
+  });
+
+  it('goes to the same finding whether or not a failure is ongoing', () => {
+    const ongoing = { ...exporting(), level: 'high', isOngoing: true, lowered: ['few'] } as const;
+    assert.deepEqual(kept(finding('flood', [1], ongoing), finding('spree', [1], exporting())), [
+      'medium spree 1',
+    ]);
+  });
+});
+
+describe('a finding of a fallback rule', () => {
+  const of = (verb: 'import' | 'create' | 'login', more: Partial<Finding> = {}) => ({
+    activity: activity('app', verb, 'session keys'),
+    question: 'more' as const,
+    ...more,
+  });
+  const flood = (more: Partial<Finding> = {}) => finding('flood', [10, 11], of('create', more));
+  const surge = (hours: number, more: Partial<Finding> = {}) =>
+    finding('surge', [hours], of('import', more));
+
+  it('gives way to a specific finding within an hour on either side', () => {
+    assert.deepEqual(
+      [8.99, 9, 12, 12.01].map((hours) => run(surge(hours), flood()).length),
+      [2, 1, 1, 2],
+    );
+    assert.deepEqual(kept(surge(9), flood()), ['medium flood 10,11']);
+  });
+
+  it('stays beside a specific finding of a lower level', () => {
+    assert.deepEqual(kept(surge(10), flood({ level: 'low' })), [
+      'medium surge 10',
+      'low flood 10,11',
+    ]);
+  });
+
+  it('gives way only to a finding with the same question, treating “new” and “more” as the same', () => {
+    assert.deepEqual(
+      (['new', 'failing'] as const).map((question) => run(surge(10), flood({ question })).length),
+      [1, 2],
+    );
+  });
+
+  it('is kept for the keys rather than the logins, if both surge', () => {
+    assert.deepEqual(kept(finding('surge', [10], of('login')), surge(10.5)), ['medium surge 10.5']);
+  });
+
+  it('is kept for the exports, if shares or changes of persistent keys surge too', () => {
+    const on = (verb: Act['verb'], hours: number) =>
+      surge(hours, { activity: activity('app', verb, 'persistent keys') });
+    assert.deepEqual(kept(on('share', 10), on('modify', 10.2), on('export', 10.5)), [
+      'medium surge 10.5',
+    ]);
+  });
+});
+
+describe('a match that a rules file asks for', () => {
+  const pair = (rule: Finding['rule']) =>
+    dropRequested([
+      finding('key-exported', [1], { rule, isByCondition: true, why: () => 'It matches.' }),
+      finding('key-exported', [1], { rule, why: () => 'It is rare.' }),
+      finding('key-exported', [2], { rule, why: () => 'It is new.' }),
+    ]).flatMap((one) => reasonsOf(one));
+
+  it('replaces only the detector’s finding about the same event', () =>
+    assert.deepEqual(pair(setRule('key-exported')), ['It is rare.', 'It is new.']));
+
+  it('replaces nothing if the level is not set, or the rule has no detector', () => {
+    for (const rule of [finding('key-exported', []).rule, setRule('masked-copy-out')])
+      assert.deepEqual(pair(rule), ['It matches.', 'It is rare.', 'It is new.']);
+  });
+});

@@ -1,0 +1,198 @@
+import assert from 'node:assert/strict';
+import type { Act, Activity } from '../../../../../src/cluster/findings/activity/activity';
+import type { AuditContext } from '../../../../../src/cluster/findings/activity/auditContext';
+import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
+import { backgroundWork, sameLoginWork } from '../../../../../src/cluster/findings/reduce/related';
+import { day, dayOf, hour, once } from '../../../../../src/cluster/findings/series';
+import { atOnce } from '../../../../../src/log/slices';
+import { opcodes } from '../../../../fixtures/sample/codes';
+import { finding, row } from '../madeUpFindings';
+import { aDay, anHour, judge, makeKeys, visit, type Scenario } from '../scenarios/scenario';
+
+function actsOf(context: AuditContext, verb: Act['verb']): Activity {
+  return context.activities.findLast((one) => one.verb === verb)!;
+}
+
+/** A medium finding about some acts, by their indexes. */
+function about(acts: Activity, indexes: readonly number[], more: Partial<Finding> = {}): Finding {
+  return finding(
+    'spree',
+    indexes.map((at) => acts.rowAt(at)),
+    { activity: acts, ...more },
+  );
+}
+
+/** For each finding, the indexes of its acts. */
+function indexesIn(acts: Activity, findings: readonly Finding[]): readonly (readonly number[])[] {
+  return findings.map(({ rows }) => rows.map(({ time }) => acts.indexAt(time)));
+}
+
+describe('the other work in the login of a finding', () => {
+  /** One login creates two keys and deletes three, and a later login deletes a fourth. */
+  const deleting: Scenario = (cluster) => {
+    const [last, ...keys] = makeKeys(cluster, 4);
+    visit(cluster, 'payments_app', (client) => keys.forEach((key) => client.deleteKey(key)));
+    visit(cluster, 'payments_app', (client) => client.deleteKey(last!));
+    visit(cluster, 'security_officer', (client) =>
+      ['signing_app', 'archive_app'].forEach((name) => client.deleteUser(name)),
+    );
+  };
+  const context = once(() => judge(deleting).context);
+  const deletions = () => actsOf(context(), 'delete');
+  const added = (...findings: Finding[]) =>
+    indexesIn(deletions(), sameLoginWork(findings, context()));
+
+  it('includes the acts before and after it, but not those of the next login', () =>
+    assert.deepEqual(added(about(deletions(), [1])), [[0, 2]]));
+
+  it('is circumstantial, and is described together with the finding', () => {
+    const [work] = sameLoginWork([about(deletions(), [1])], context());
+    assert.deepEqual(
+      [work!.lowered, work!.isContext, work!.isCircumstantial, work!.mergeKey],
+      [['same-login'], true, true, deletions().kind],
+    );
+  });
+
+  it('includes each act once, and none that is already in a finding', () => {
+    assert.deepEqual(added(about(deletions(), [0]), about(deletions(), [1])), [[2]]);
+    assert.deepEqual(added(about(deletions(), [0]), about(deletions(), [1], { level: 'low' })), [
+      [2],
+    ]);
+  });
+
+  it('is not added for a low finding or a silence', () => {
+    for (const more of [{ level: 'low' }, { question: 'stopped' }] as const)
+      assert.deepEqual(added(about(deletions(), [1], more)), []);
+  });
+
+  it('is not added for new keys or deleted users', () => {
+    for (const verb of ['create', 'deleteUser'] as const) {
+      const acts = actsOf(context(), verb);
+      assert.ok(acts.count > 1);
+      assert.deepEqual(added(about(acts, [0])), []);
+    }
+  });
+
+  it('is not added if the rules file asks for every such act anyway', () => {
+    const asking = judge(deleting, { levels: { 'key-deleted': 'high' } }).context;
+    assert.deepEqual(sameLoginWork([about(actsOf(asking, 'delete'), [1])], asking), []);
+  });
+
+  it('is added after a serious password reset, but not after a low one or the creation of a user', () => {
+    const { context: own } = judge((cluster) => {
+      visit(cluster, 'security_officer', (client) => {
+        client.createUser('report_app');
+        client.changePassword('report_app');
+      });
+      visit(cluster, 'report_app', (client) => client.deleteKey(7));
+    });
+    const after = (verb: Act['verb'], level: Finding['level']) => {
+      const acts = own.activitiesOf('security_officer').find((one) => one.verb === verb)!;
+      return sameLoginWork([about(acts, [0], { level })], own).length;
+    };
+    assert.deepEqual(
+      [
+        after('resetPassword', 'medium'),
+        after('resetPassword', 'low'),
+        after('createUser', 'medium'),
+      ],
+      [1, 0, 0],
+    );
+  });
+
+  describe('that is hours old', () => {
+    /** Five deletions and six exports, of which only the fourth names its wrapping key. */
+    const old = once(
+      () =>
+        judge((cluster) => {
+          const [wrapping, ...keys] = makeKeys(cluster, 7);
+          visit(cluster, 'payments_app', (client) => {
+            const sessionHandle = Number(
+              /Session Handle\s*:\s*(\w+)/.exec(cluster.events[0]!.at(-1)!.text)![1],
+            );
+            cluster.pass(2 * anHour);
+            for (const [at, key] of keys.entries()) {
+              if (at === 3) client.exportKey(key, wrapping!);
+              else
+                cluster.hsms[0]!.write({
+                  usecs: cluster.now,
+                  opcode: opcodes.wrapKey,
+                  sessionHandle,
+                  details: { kind: 'keys', secret: key, public: 0 },
+                });
+              cluster.pass(60);
+              client.deleteKey(key);
+            }
+          });
+        }).context,
+    );
+    const around = (verb: Act['verb']) => {
+      const acts = actsOf(old(), verb);
+      return indexesIn(acts, sameLoginWork([about(acts, [1, 4])], old()));
+    };
+
+    it('is limited to the exports during the finding whose wrapping key is unknown', () =>
+      assert.deepEqual([around('export'), around('delete')], [[[2]], []]));
+  });
+});
+
+describe('the routine changes to users around a finding', () => {
+  /** Two password resets, ten minutes before and after a midnight, and a deletion of a key. */
+  const context = once(
+    () =>
+      judge((cluster) => {
+        cluster.now = BigInt((dayOf(Number(cluster.now)) + 9) * day - hour / 6);
+        for (const name of ['archive_app', 'signing_app']) {
+          visit(cluster, 'security_officer', (client) => client.changePassword(name));
+          cluster.pass(1200);
+        }
+        visit(cluster, 'payments_app', (client) => client.deleteKey(7));
+        cluster.pass(aDay);
+      }).context,
+  );
+  const resets = () => actsOf(context(), 'resetPassword');
+  const work = (...findings: Finding[]) => atOnce(backgroundWork(findings, context()));
+  const added = (...findings: Finding[]) => indexesIn(resets(), work(...findings));
+  /** A row so many days after that midnight. */
+  const after = (days: number) => ({ ...row(0), time: (dayOf(resets().last) + days) * day });
+  const at = (days: readonly number[], more: Partial<Finding> = {}) =>
+    finding('flood', days.map(after), more);
+
+  it('are all added if any falls on its day, the day before or the day after', () => {
+    assert.deepEqual(
+      [-2.5, -1.5, 1.5, 2.5].map((days) => added(at([days]))),
+      [[], [[0, 1]], [[0, 1]], []],
+    );
+  });
+
+  it('are only steps of an incident, described together', () => {
+    const [step, ...others] = work(at([0]));
+    assert.deepEqual(
+      [step!.rule.id, step!.level, step!.isContext, others],
+      ['user-changed', 'low', true, []],
+    );
+    assert.match(step!.mergeKey ?? '', /resetPassword.*security_officer/);
+  });
+
+  it('are not added for a low finding, or one that joins no others', () => {
+    for (const more of [{ level: 'low' }, { joins: 'none' }] as const)
+      assert.deepEqual(added(at([0], more)), []);
+  });
+
+  it('are added throughout a long finding, but only at the start of a silence or a state', () => {
+    const state = at([], { rows: [{ ...after(3), event: undefined }], began: after(-3).time });
+    assert.deepEqual(
+      [at([-3, 3]), at([-3, 3], { joins: 'start' }), state].map((one) => added(one)),
+      [[[0, 1]], [], []],
+    );
+  });
+
+  it('leave out the acts that a finding already reports, unless it is about the silence after them', () => {
+    assert.deepEqual(
+      [about(resets(), [0]), about(resets(), [0, 1]), about(resets(), [1], { joins: 'start' })].map(
+        (one) => added(one),
+      ),
+      [[[1]], [], [[0, 1]]],
+    );
+  });
+});

@@ -1,0 +1,116 @@
+import assert from 'node:assert/strict';
+import { reasonsOf, type Finding } from '../../../../../src/cluster/findings/detect/finding';
+import { cutToPeriod } from '../../../../../src/cluster/findings/reduce/period';
+import { foldRepeats } from '../../../../../src/cluster/findings/reduce/repeats';
+import { at, finding, quietContext, summaries } from '../madeUpFindings';
+import { contextWith, setRule } from '../madeUpContext';
+
+const exception = { rule: 'flood', where: {}, reason: 'Known', until: Infinity };
+
+function onDays(days: readonly number[], more: Partial<Finding> = {}): Finding[] {
+  return days.map((day) => finding('flood', [24 * day], { repeatKey: 'app', ...more }));
+}
+
+function fold(findings: readonly Finding[], context = quietContext()): readonly Finding[] {
+  return foldRepeats(findings, () => undefined, context);
+}
+
+/** The days of the findings that keep their level. */
+function unlowered(findings: readonly Finding[]): readonly number[] {
+  return findings.flatMap(({ level, rows }) =>
+    level === 'low' ? [] : (rows[0]!.time - at(0)) / (at(24) - at(0)),
+  );
+}
+
+describe('a finding that keeps coming back', () => {
+  it('is not a habit without a repeat key, or if the rules file sets its level', () => {
+    for (const more of [{ repeatKey: undefined }, { rule: setRule('flood') }]) {
+      const findings = onDays([0, 3, 7], more);
+      assert.deepEqual(fold(findings), findings);
+    }
+  });
+
+  it('is not a habit if its rule, its level or its question changes', () => {
+    const { rule } = finding('spree', []);
+    for (const more of [{ rule }, { level: 'high' }, { question: 'new' }] as const)
+      assert.deepEqual(unlowered(fold([...onDays([0, 3]), ...onDays([7], more)])), [0, 3, 7]);
+  });
+
+  it('is a habit of a family of accounts from the fourth time on, however short the time span', () => {
+    const family = { repeatKey: { label: 'ci_*', isShortLived: true } };
+    assert.deepEqual(unlowered(fold(onDays([0, 1, 2], family))), [0, 1, 2]);
+    assert.deepEqual(unlowered(fold(onDays([0, 1, 2, 3], family))), [0]);
+    assert.deepEqual(unlowered(fold(onDays([0, 1, 2, 3]))), [0, 1, 2, 3]);
+  });
+
+  it('stands for its repeats if an exception covers only some of its rows', () => {
+    const findings = [finding('flood', [0, 0.5], { repeatKey: 'app' }), ...onDays([3, 7])];
+    const folded = foldRepeats(
+      findings,
+      (_, { time }) => (time === at(0) ? exception : undefined),
+      quietContext(),
+    );
+    assert.deepEqual(unlowered(folded), [0]);
+  });
+
+  const sized = (sizes: Record<number, number>) =>
+    Object.entries(sizes).flatMap(([day, size]) => onDays([Number(day)], { size }));
+
+  it('keeps its level once when it grows, and not on every later occasion', () =>
+    assert.deepEqual(unlowered(fold(sized({ 0: 10, 3: 30, 7: 30 }))), [0, 3]));
+
+  it('stays low if it grows in the log’s first two weeks and later occasions are at least half as large', () => {
+    const after = (later: number, firstDay: number) =>
+      unlowered(
+        fold(
+          sized({ 0: 10, 1: 30, 4: later, 8: later }),
+          contextWith({ first: at(24 * firstDay) }),
+        ),
+      );
+    assert.deepEqual([after(15, -12), after(14, -12), after(15, -13)], [[0], [0, 1], [0, 1]]);
+  });
+
+  it('is counted in occurrences instead of days if it happens twice in a day', () => {
+    const folded = fold(onDays([0, 0.125, 3, 7], { why: () => 'It is odd.' }));
+    assert.deepEqual(
+      folded.slice(0, 2).map((one) => reasonsOf(one)),
+      [['It is odd. This has happened 4 times.'], ['This has happened 4 times.']],
+    );
+  });
+
+  it('gives each repeat the reasons for its level', () => {
+    const folded = fold(onDays([0, 3, 7], { lowered: ['harmless'] }));
+    assert.deepEqual(
+      folded.map(({ lowered }) => lowered.join()),
+      ['harmless', 'harmless,repeat', 'harmless,repeat'],
+    );
+  });
+
+  it('describes only the requested rows of its merged repeats', () => {
+    const merged = fold(onDays([0, 2, 4, 6, 8]))[1]!;
+    assert.deepEqual(
+      [2, 3].map((from) => merged.describe(merged.rows.slice(from)).sentence),
+      ['flood at 144. It is the first of 2 repeats.', 'flood at 192.'],
+    );
+  });
+});
+
+describe('a habit that began before the audited period', () => {
+  const cut = (findings: readonly Finding[]) => summaries(cutToPeriod(findings, at(100)));
+
+  it('is reported once, by its first repeat in the period', () =>
+    assert.deepEqual(cut(fold(onDays([0, 5, 7]))), ['medium flood 120', 'low flood 168']));
+
+  it('skips a repeat that an exception covers', () => {
+    const [first, second, third] = fold(onDays([0, 5, 7]));
+    assert.deepEqual(cut([first!, { ...second!, exception }, third!]), [
+      'medium flood 168',
+      'low flood 120',
+    ]);
+  });
+
+  it('does not pass its incident on to a repeat if it was low', () => {
+    const [first, ...repeats] = fold(onDays([0, 5, 7], { level: 'low' }));
+    assert.deepEqual(cutToPeriod([{ ...first!, incident: 'id' }, ...repeats], at(100)), repeats);
+  });
+});

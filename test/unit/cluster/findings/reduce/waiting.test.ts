@@ -1,0 +1,91 @@
+import assert from 'node:assert/strict';
+import type { Act } from '../../../../../src/cluster/findings/activity/activity';
+import type { AuditContext } from '../../../../../src/cluster/findings/activity/auditContext';
+import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
+import { dropWaiting } from '../../../../../src/cluster/findings/reduce/waiting';
+import { opcodes } from '../../../../fixtures/sample/codes';
+import { activity, at, finding, summaries } from '../madeUpFindings';
+import { command, daily, exportKeys, judge, makeKeys, visit } from '../scenarios/scenario';
+import { contextWith } from '../madeUpContext';
+
+describe('while the events of an HSM are late', () => {
+  const left = (...findings: Finding[]) =>
+    summaries(dropWaiting(findings, contextWith({ caughtUp: at(10) })));
+
+  it('a silence is held back, unless it began before that HSM’s events stopped', () => {
+    const silence = (hours: number) =>
+      finding('routine-stopped', [1], { question: 'stopped', began: at(hours) });
+    assert.deepEqual([left(silence(9.99)), left(silence(10))], [['medium routine-stopped 1'], []]);
+  });
+
+  it('an insertion or a missing approval is reported only up to that HSM’s last event', () => {
+    assert.deepEqual(
+      left(
+        finding('key-inserted', [10, 10.01]),
+        finding('user-without-quorum', [9, 11]),
+        finding('key-inserted', [11]),
+      ),
+      ['medium key-inserted 10', 'high user-without-quorum 9'],
+    );
+  });
+
+  it('a finding that needs only one HSM’s log is reported at once', () => {
+    const logins = { activity: activity('app', 'login', 'session keys') };
+    assert.deepEqual(left(finding('hsm-restarted', [11]), finding('flood', [11], logins)), [
+      'medium hsm-restarted 11',
+      'medium flood 11',
+    ]);
+  });
+
+  /** Whether the last act of a kind waits, if the events stopped so many seconds before it. */
+  const waits = (context: AuditContext, verb: Act['verb'], seconds: number) => {
+    const acts = context.activitiesOf('payments_app').find((one) => one.verb === verb)!;
+    const last = finding('surge', [acts.rowAt(acts.count - 1)], { activity: acts });
+    return (
+      dropWaiting([last], contextWith({ caughtUp: acts.last - seconds * 1e6 }, context)).length ===
+      0
+    );
+  };
+
+  /** Each day's export comes an hour after its key or its wrapping key was copied in. */
+  const exporting = (days: number, fresh: 'key' | 'wrapping key') =>
+    judge((cluster) => {
+      const [old] = makeKeys(cluster, 1);
+      daily(cluster, days, (day) => {
+        const copy = 9000 + day;
+        command(cluster, opcodes.insertMaskedObject, copy);
+        cluster.pass(3600);
+        if (fresh === 'key') exportKeys(cluster, [copy], old!);
+        else exportKeys(cluster, [old!], copy);
+      });
+    }).context;
+
+  for (const fresh of ['key', 'wrapping key'] as const)
+    it(`a routine export is held back only if its ${fresh} appeared after that HSM’s last event`, () => {
+      const context = exporting(8, fresh);
+      assert.deepEqual(
+        [waits(context, 'export', 7200), waits(context, 'export', 60)],
+        [true, false],
+      );
+    });
+
+  it('an export that is not routine is not held back, however new its key', () =>
+    assert.equal(waits(exporting(1, 'key'), 'export', 7200), false));
+
+  it('a new session key is held back unless its own connection has deleted it', () => {
+    const { context } = judge((cluster) => {
+      visit(cluster, 'payments_app', (client) => client.deleteKey(client.makeSessionKey()));
+      visit(cluster, 'signing_app', (client) => client.makeSessionKey());
+    });
+    const creationWaits = (user: string) => {
+      const acts = context.activitiesOf(user).find(({ verb }) => verb === 'create')!;
+      const created = finding('session-keys', acts.rows(), {
+        activity: activity(user, 'create', 'session keys'),
+      });
+      return (
+        dropWaiting([created], contextWith({ caughtUp: acts.first - 1 }, context)).length === 0
+      );
+    };
+    assert.deepEqual(['payments_app', 'signing_app'].map(creationWaits), [false, true]);
+  });
+});

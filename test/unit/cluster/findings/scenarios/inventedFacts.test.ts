@@ -1,0 +1,87 @@
+import assert from 'node:assert/strict';
+import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
+import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
+import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
+import { atOnce } from '../../../../../src/log/slices';
+import { AuditLog } from '../../../../../src/log/table/auditLog';
+import { recordLogs } from '../../../../fixtures/cluster/clusterStory';
+import { opcodes } from '../../../../fixtures/sample/codes';
+import { newerForm } from '../../../../fixtures/sample/eventText';
+import {
+  aDay,
+  alarms,
+  anHour,
+  command,
+  daily,
+  judge,
+  makeKeys,
+  play,
+  verdictOn,
+  visit,
+} from './scenario';
+
+describe('the audit', () => {
+  it('does not treat the user id on a new HSM’s own commands as a sender', () => {
+    const cluster = play((own) => {
+      visit(own, 'admin');
+      const hsm = own.join('hsm-ddddddddddd', newerForm, 0x09);
+      const sessionHandle = hsm.handle(0, 1);
+      hsm.write({ usecs: own.now, opcode: opcodes.generateKeyKey, sessionHandle, userId: 1 });
+    });
+    const row = cluster.hsms[3]!.events.findIndex(({ opcode }) => opcode === 'CN_GEN_KEY_ENC_KEY');
+    assert.equal(new ClusterRecord(recordLogs(cluster.events)).by(3, row).name, undefined);
+  });
+
+  it('does not treat an HSM’s clock records as commands', () => {
+    const opcode = { name: 'CN_TIME_RECORD', code: 0xeee2 };
+    const { events } = play((cluster) => command(cluster, opcode, 0));
+    const rulesWith = (logType: string): readonly string[] => {
+      const retyped = (text: string): string =>
+        text.includes(opcode.name) ? text.replace(/(Log type\s*: ).*/, `$1${logType}`) : text;
+      return alarms(
+        verdictOn(events.map((own) => own.map((one) => ({ ...one, text: retyped(one.text) })))),
+      );
+    };
+    assert.deepEqual(rulesWith('MINIMAL_LOG_ENTRY (0)'), ['medium unknown-command']);
+    assert.deepEqual(rulesWith('TIME_INFO_LOG (16)'), []);
+  });
+
+  it('counts all logins if too few remain outside incidents to give a rate', () => {
+    const { routine } = judge((cluster) => {
+      const [wrapping = 0, exported = 0, deleted = 0] = makeKeys(cluster, 3);
+      visit(cluster, 'signing_app');
+      cluster.pass(18 * aDay);
+      visit(cluster, 'signing_app', (client) => client.exportKey(exported, wrapping));
+      cluster.pass(5 * aDay);
+      visit(cluster, 'signing_app', (client) => client.deleteKey(deleted));
+    });
+    const logins = routine.find(({ user, verb }) => user === 'signing_app' && verb === 'login');
+    assert.equal(logins?.howOften, '3 times so far');
+  });
+
+  it('does not compare HSMs that it only infers from a mixed file, but reports their gaps', () => {
+    const { events, now } = play((cluster) =>
+      daily(cluster, 3, () => {
+        for (let hour = 0; hour < 4; hour++) {
+          visit(cluster, 'signing_app');
+          cluster.pass(anHour);
+        }
+      }),
+    );
+    const end = now - BigInt(2 * aDay * 1e6);
+    const left = events.map((log, at) =>
+      log.filter(({ usecs, sequence }) => at !== 1 || (usecs < end && sequence !== 4)),
+    );
+    assert.deepEqual(alarms(verdictOn(left)).toSorted(), [
+      'high events-missing',
+      'high hsm-silent',
+    ]);
+
+    const pasted = left.flat().sort((one, other) => Number(one.usecs - other.usecs));
+    const { table } = AuditLog.of(pasted.map(({ text }) => `${text}\n\n`).join(''));
+    const record = new ClusterRecord([{ table, name: 'pasted.log' }]);
+    const verdict = atOnce(verdictInSteps(record, defaultRules.rules));
+    assert.deepEqual(alarms(verdict), ['high events-missing']);
+    assert.ok(verdict.notTested.some(({ rule }) => rule.id === 'hsm-silent'));
+  });
+});

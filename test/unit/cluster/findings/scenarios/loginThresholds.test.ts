@@ -1,0 +1,294 @@
+import { returningAccounts } from '../../../../../src/cluster/findings/detect/departures/back';
+import { longLogins } from '../../../../../src/cluster/findings/detect/departures/longer';
+import { unusualHours } from '../../../../../src/cluster/findings/detect/departures/offHours';
+import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
+import { aDay, anHour, daily, onDays, times, visit } from './scenario';
+import { casesOf, every, logInDaily, lose, user } from '../detect/detected';
+
+const unusual = 'unusual-login';
+
+function logInAfter(cluster: SimulatedCluster, seconds: number, name = user): void {
+  cluster.pass(seconds);
+  visit(cluster, name);
+}
+
+describe('an account that returns', () => {
+  const cases = casesOf(returningAccounts);
+  const afterLogins =
+    (count: number, daysApart: number) => (cluster: SimulatedCluster, days: number) => {
+      every(cluster, daysApart * aDay, count, () => visit(cluster, user));
+      logInAfter(cluster, days * aDay);
+    };
+  cases('is found after 14 days if it had worked on seven days', afterLogins(7, 1), [
+    [13.9, ''],
+    [14.1, unusual],
+  ]);
+  cases('is found only after 21 days if it had worked on six days', afterLogins(6, 1), [
+    [20.9, ''],
+    [21.1, unusual],
+  ]);
+  cases(
+    'must have been away three times as long as its longest earlier pause',
+    afterLogins(7, 11),
+    [
+      [32.9, ''],
+      [33.1, unusual],
+    ],
+  );
+  cases('is not reported within 30 days if it works only now and then', afterLogins(7, 6), [
+    [29.9, ''],
+    [30.1, unusual],
+  ]);
+  cases(
+    'must have been away seven times its longest pause if it has little history',
+    afterLogins(3, 4),
+    [
+      [27.9, ''],
+      [28.1, unusual],
+    ],
+  );
+  cases(
+    'counts as silent from its last logout, not from its last login',
+    (cluster, days) => {
+      visit(cluster, user, () => cluster.pass(30 * aDay));
+      logInAfter(cluster, days * aDay);
+    },
+    [
+      [20, ''],
+      [22, unusual],
+    ],
+  );
+  cases(
+    'does not count as silent while an open connection sent commands',
+    (cluster, works) => {
+      const client = cluster.connect(cluster.hsms[0]).logIn(user);
+      visit(cluster, user);
+      cluster.pass(20 * aDay);
+      if (works) client.makeSessionKey();
+      logInAfter(cluster, 5 * aDay);
+    },
+    [
+      [true, ''],
+      [false, unusual],
+    ],
+  );
+  cases(
+    'is found at its first login if it was created 30 days before',
+    (cluster, days) => {
+      cluster.pass(10 * aDay);
+      visit(cluster, 'security_officer', (client) => client.createUser('new_app'));
+      logInAfter(cluster, days * aDay, 'new_app');
+    },
+    [
+      [29.9, ''],
+      [30.1, unusual],
+    ],
+  );
+  cases(
+    'is low if it is an admin, unless it comes at an hour at which no admin works',
+    (cluster, hours) => {
+      logInDaily(cluster, 5, 'admin');
+      logInAfter(cluster, 30 * aDay + hours * anHour, 'security_officer');
+    },
+    [
+      [0, 'unusual-login thin-past'],
+      [12, unusual],
+    ],
+  );
+  cases(
+    'is low if its later pauses are at least a third as long',
+    (cluster, days) => {
+      logInDaily(cluster, 3);
+      cluster.pass(35 * aDay);
+      every(cluster, days * aDay, 3, () => visit(cluster, user));
+    },
+    [
+      [11, unusual],
+      [12, 'unusual-login thin-past'],
+    ],
+  );
+});
+
+describe('a long login', () => {
+  const cases = casesOf(longLogins);
+  const stay = (cluster: SimulatedCluster, minutes: number): void =>
+    visit(cluster, user, () => cluster.pass(minutes * 60));
+  const past = (cluster: SimulatedCluster, minutes = 0, count = 20, days = 5): void =>
+    daily(cluster, days, (day) =>
+      times(Math.floor((count + day) / days), () => stay(cluster, minutes)),
+    );
+  cases(
+    'lasts at least an hour',
+    (cluster, minutes) => {
+      past(cluster);
+      stay(cluster, minutes);
+    },
+    [
+      [59, ''],
+      [61, 'long-login'],
+    ],
+  );
+  cases(
+    'lasts five times as long as any earlier login',
+    (cluster, minutes) => {
+      past(cluster, 20);
+      stay(cluster, minutes);
+    },
+    [
+      [99, ''],
+      [102, 'long-login'],
+    ],
+  );
+  cases(
+    'needs 20 earlier logins on five days',
+    (cluster, [count, days]: readonly [number, number]) => {
+      past(cluster, 0, count, days);
+      stay(cluster, 120);
+    },
+    [
+      [[19, 5], ''],
+      [[20, 4], ''],
+      [[20, 5], 'long-login'],
+    ],
+  );
+  cases(
+    'becomes usual after four such logins',
+    (cluster, count) => {
+      past(cluster);
+      times(count, () => stay(cluster, 120));
+    },
+    [
+      [4, times(4, () => 'long-login').join(', ')],
+      [5, times(4, () => 'long-login').join(', ')],
+    ],
+  );
+  cases(
+    'is not found if events are missing while it lasts',
+    (cluster, hasGap) => {
+      past(cluster);
+      visit(cluster, user, () => {
+        if (hasGap) lose(cluster, () => cluster.backUp(cluster.hsms[0]!));
+        cluster.pass(2 * anHour);
+      });
+    },
+    [
+      [true, ''],
+      [false, 'long-login'],
+    ],
+  );
+  cases(
+    'is found while it is still open',
+    (cluster, minutes) => {
+      past(cluster);
+      cluster.connect(cluster.hsms[0]).logIn(user);
+      cluster.pass(minutes * 60);
+    },
+    [
+      [50, ''],
+      [70, 'long-login'],
+    ],
+  );
+});
+
+describe('a login at an unusual hour', () => {
+  const cases = casesOf(unusualHours);
+  cases(
+    'needs ten earlier days',
+    (cluster, days) => {
+      logInDaily(cluster, days);
+      logInAfter(cluster, 12 * anHour);
+    },
+    [
+      [9, ''],
+      [10, unusual],
+    ],
+  );
+  cases(
+    'is more than four hours from every usual hour, even across midnight',
+    (cluster, hours) => {
+      cluster.pass(14 * anHour);
+      logInDaily(cluster, 10);
+      logInAfter(cluster, hours * anHour);
+    },
+    [
+      [4, ''],
+      [5, unusual],
+      [19, unusual],
+      [20, ''],
+    ],
+  );
+  cases(
+    'becomes usual after four occasions',
+    (cluster, count) => {
+      logInDaily(cluster, 10);
+      cluster.pass(12 * anHour);
+      logInDaily(cluster, count);
+    },
+    [
+      [4, times(4, () => unusual).join(', ')],
+      [6, times(4, () => unusual).join(', ')],
+    ],
+  );
+  const irregular = (
+    cluster: SimulatedCluster,
+    days: number,
+    hours: number,
+    rests = false,
+  ): void => {
+    onDays(
+      cluster,
+      days,
+      (day, isWeekend) => (rests && isWeekend) || logInAfter(cluster, (day % hours) * anHour),
+    );
+    logInAfter(cluster, 14 * anHour);
+  };
+  cases(
+    'needs 20 earlier days if the work is irregular',
+    (cluster, days) => irregular(cluster, days, 4),
+    [
+      [19, ''],
+      [20, unusual],
+    ],
+  );
+  cases(
+    'is found sooner if the work keeps to three hours of the day',
+    (cluster, hours) => irregular(cluster, 12, hours),
+    [
+      [3, unusual],
+      [4, ''],
+    ],
+  );
+  cases(
+    'is found sooner if the work pauses at weekends',
+    (cluster, rests) => irregular(cluster, 14, 4, rests),
+    [
+      [true, unusual],
+      [false, ''],
+    ],
+  );
+  cases(
+    'is compared with all admins for an admin, but only with its own past for an application',
+    (cluster, name) => {
+      logInDaily(cluster, 10, 'security_officer');
+      logInAfter(cluster, 12 * anHour, name);
+    },
+    [
+      ['backup_officer', unusual],
+      [user, ''],
+    ],
+  );
+  cases(
+    'is not reported for a running client that reconnects after a restart',
+    (cluster, restarts) => {
+      logInDaily(cluster, 10);
+      cluster.connect(cluster.hsms[0]).logIn(user);
+      cluster.pass(12 * anHour);
+      if (restarts) cluster.restart(cluster.hsms[1]!);
+      visit(cluster, user);
+    },
+    [
+      [true, ''],
+      [false, unusual],
+    ],
+  );
+});

@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { alertsOf, auditedOf } from '../../../../../src/cli/audit/alerts';
+import { aDay, daily, judge, visit } from './scenario';
+
+describe('a silence that a baseline has with another start', () => {
+  function noveltyAfter(laterDays: number) {
+    const verdict = judge((cluster) => {
+      daily(cluster, 21, () => visit(cluster, 'payments_app'));
+      cluster.pass(4 * aDay);
+      daily(cluster, laterDays, () => visit(cluster, 'payments_app'));
+    });
+    const { reported } = alertsOf(verdict, undefined)[0] ?? assert.fail();
+    assert.equal(reported.rule, 'routine-stopped');
+    const results = new Map([['another fingerprint', { ...reported, incident: 'another id' }]]);
+    const baseline = { ...auditedOf(verdict, []), isOfFirstVersion: false, results };
+    return alertsOf(verdict, baseline)[0]?.novelty;
+  }
+
+  it('is recognised by the event that ended it', () => {
+    assert.equal(noveltyAfter(2), 'unchanged');
+  });
+
+  it('is new if it lasts until the end of the log, as any other silence may', () => {
+    assert.equal(noveltyAfter(0), 'new');
+  });
+});

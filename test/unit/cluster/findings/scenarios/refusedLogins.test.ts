@@ -1,0 +1,207 @@
+import assert from 'node:assert/strict';
+import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
+import { responses, userTypes } from '../../../../fixtures/sample/codes';
+import { aDay, alarms, anHour, daily, guess, judge, times, visit, type Scenario } from './scenario';
+
+const user = 'signing_app';
+
+function found(happens: Scenario): readonly string[] {
+  return judge(happens)
+    .findings.filter(({ rule }) => rule.table === 'logins')
+    .map(({ level, rule, isOngoing }) => `${level} ${rule.id}${isOngoing ? ' ongoing' : ''}`);
+}
+
+function reset(cluster: SimulatedCluster): void {
+  visit(cluster, 'security_officer', (client) => client.changePassword(user));
+}
+
+describe('refused logins', () => {
+  describe('that keep coming back', () => {
+    const isOngoing = (sizes: readonly number[], pause: number, wait: number): boolean =>
+      judge((cluster) => {
+        for (const size of sizes) {
+          cluster.pass(pause * anHour);
+          guess(cluster, user, size);
+        }
+        cluster.pass(wait * anHour);
+      }).failing !== undefined;
+
+    it('are still going on for as long as their longest pause', () => {
+      assert.deepEqual(
+        [15, 17].map((wait) => isOngoing([6, 6, 6, 6], 16, wait)),
+        [true, false],
+      );
+    });
+
+    it('are still going on after one further refusal', () => {
+      assert.ok(isOngoing([6, 6, 6, 6, 1], 16, 15));
+    });
+
+    it('are over if there were fewer than four long series, or over a day between them', () => {
+      assert.deepEqual(
+        [isOngoing([1, 6, 6, 6], 16, 15), isOngoing([6, 6, 6, 6], 25, 15)],
+        [false, false],
+      );
+    });
+  });
+
+  it('that are slow say how many more a quick series between them had', () => {
+    const { findings } = judge((cluster) =>
+      times(12, (at) => {
+        cluster.pass(2 * anHour);
+        guess(cluster, user, at === 5 ? 6 : 1);
+      }),
+    );
+    assert.equal(
+      findings.find(({ count }) => count === 11)?.why,
+      'That is 11 refusals within 3 days. The user was also refused 6 times between them.',
+    );
+  });
+
+  it('that end in a login are low for three, medium for four and high for more', () => {
+    const after = (count: number): readonly string[] =>
+      found((cluster) => {
+        guess(cluster, user, count);
+        visit(cluster, user);
+      });
+    assert.deepEqual([2, 3, 4, 5].map(after), [
+      [],
+      ['low login-after-failures'],
+      ['medium login-after-failures'],
+      ['high login-after-failures'],
+    ]);
+  });
+
+  it('are one series across the logins of a busy user, whatever the letter case of the name', () => {
+    const happens: Scenario = (cluster) => {
+      times(5, (index) => {
+        visit(cluster, user);
+        cluster.pass(15);
+        guess(cluster, index % 2 === 0 ? user : user.toUpperCase(), 1);
+        cluster.pass(600);
+      });
+      cluster.pass(aDay);
+    };
+    assert.deepEqual(found(happens), ['medium refused-logins']);
+  });
+
+  it('do not include a second login on a connection that is already logged in', () => {
+    const response = {
+      code: 159,
+      verdict: 'error',
+      text: 'This type of user has already logged in',
+    } as const;
+    const happens: Scenario = (cluster) =>
+      times(12, () => cluster.refuse(user, userTypes.cryptoUser, cluster.hsms[0]!, response));
+    assert.deepEqual(found(happens), []);
+  });
+
+  it('count towards failuresBefore only if the password was wrong', () => {
+    const where = { failuresBefore: { atLeast: 3 } };
+    const rules = [{ id: 'own', level: 'critical', title: 'Ours', table: 'logins', where }];
+    const matches = [responses.wrongPassword, responses.unknownUser].map((response) => {
+      const happens: Scenario = (cluster) => {
+        times(3, () => cluster.refuse(user, userTypes.cryptoUser, cluster.hsms[0]!, response));
+        visit(cluster, user);
+      };
+      return alarms(judge(happens, { rules })).includes('critical own');
+    });
+    assert.deepEqual(matches, [true, false]);
+  });
+
+  it('are not added up across a pause of over an hour', () => {
+    const happens: Scenario = (cluster) =>
+      times(2, () => {
+        guess(cluster, user, 4);
+        cluster.pass(2 * anHour);
+      });
+    assert.deepEqual(found(happens), []);
+  });
+
+  it('after a password change are high while they last, and name who changed it', () => {
+    const { incidents } = judge((cluster) => {
+      reset(cluster);
+      guess(cluster, user, 8);
+    });
+    const [{ level, isOngoing, why, steps } = assert.fail()] = incidents;
+    assert.deepEqual([incidents.length, level, isOngoing, steps.length], [1, 'high', true, 2]);
+    assert.match(
+      why,
+      /^security_officer changed the password \d+ seconds before the first refusal\./,
+    );
+  });
+
+  it('after a password change are low once they are over', () => {
+    const happens: Scenario = (cluster) => {
+      reset(cluster);
+      guess(cluster, user, 8);
+      visit(cluster, user);
+    };
+    assert.deepEqual(found(happens), ['low old-password']);
+  });
+
+  it('after a password change stay medium if the user never logs in again', () => {
+    const happens: Scenario = (cluster) => {
+      reset(cluster);
+      guess(cluster, user, 8);
+      cluster.pass(14 * anHour);
+      visit(cluster, 'payments_app');
+    };
+    assert.deepEqual(found(happens), ['medium old-password']);
+  });
+
+  it('are found if they are spread over days, for one name or many', () => {
+    const slowly = (nameOf: (index: number) => string): readonly string[] =>
+      found((cluster) =>
+        times(10, (index) => {
+          guess(cluster, nameOf(index), 1);
+          cluster.pass(3 * anHour);
+        }),
+      );
+    assert.deepEqual(
+      slowly(() => user),
+      ['medium refused-logins'],
+    );
+    assert.deepEqual(
+      slowly((index) => `user${index}`),
+      ['medium password-spray'],
+    );
+  });
+
+  it('of a nightly job raise one alarm, which does not hide a larger attack', () => {
+    const verdict = judge((cluster) => {
+      daily(cluster, 12, () => guess(cluster, user, 5));
+      guess(cluster, user, 15);
+      cluster.pass(aDay);
+    });
+    assert.deepEqual(alarms(verdict), ['medium refused-logins', 'medium refused-logins']);
+  });
+
+  it('are not counted if one HSM merely lacks a user that the others accept', () => {
+    const happens: Scenario = (cluster) => {
+      cluster.hsms[2]!.users.delete(user);
+      times(6, () => visit(cluster, user));
+    };
+    assert.deepEqual(found(happens), []);
+  });
+});
+
+describe('the new accounts of a job', () => {
+  it('are not reported as a spray if each is refused once and then logs in', () => {
+    let serial = 100;
+    const verdict = judge((cluster) =>
+      daily(cluster, 20, (day) => {
+        const names = times(5, () => `ci_${serial++}`);
+        for (const name of names) visit(cluster, 'admin', (admin) => admin.createUser(name));
+        for (const name of names) {
+          if (day === 17) guess(cluster, name, 1);
+          visit(cluster, name);
+        }
+      }),
+    );
+    assert.deepEqual(
+      verdict.findings.filter(({ rule }) => rule.id === 'password-spray'),
+      [],
+    );
+  });
+});

@@ -1,0 +1,385 @@
+import assert from 'node:assert/strict';
+import type { NotTested } from '../../../../src/cluster/findings/detect/needs';
+import type { Observed } from '../../../../src/cluster/findings/detect/observations';
+import { verdictInSteps } from '../../../../src/cluster/findings/findings';
+import { inGroups } from '../../../../src/cluster/findings/incidentGroups';
+import { idAt } from '../../../../src/cluster/findings/incidents/incidentIds';
+import { readRules } from '../../../../src/cluster/findings/rules/readRules';
+import { hashOf } from '../../../../src/cluster/findings/series';
+import {
+  gate,
+  narrowed,
+  openIncidents,
+  withoutReported,
+  type Verdict,
+  type VerdictScope,
+} from '../../../../src/cluster/findings/verdict';
+import { formerIncidentNotes } from '../../../../src/cluster/findings/words/formerIncidents';
+import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
+import { atOnce } from '../../../../src/log/slices';
+import { AuditLog } from '../../../../src/log/table/auditLog';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
+import { second, secondOf, type Scope } from './detect/contexts';
+import { at, finding } from './madeUpFindings';
+import { aDay, times } from './scenarios/scenario';
+import { described, verdictOf } from './madeUpStages';
+import { alive, lateStart, scripted } from './scriptedAudit';
+
+/** A command that ends in `!9` has no response. */
+function audit(lines: readonly string[], scope: VerdictScope = {}, rules: object = {}): Verdict {
+  const sorted = lines.toSorted((one, other) => parseFloat(one) - parseFloat(other));
+  const logs = Array.from(scriptedTexts(sorted), ([name, text]) => ({
+    name,
+    table: AuditLog.of(text.replace(/Response : 9:.*\n/g, '')).table,
+  }));
+  return atOnce(verdictInSteps(new ClusterRecord(logs), readRules(JSON.stringify(rules)), scope));
+}
+
+const login = '0 a 1.1 LOGIN bob';
+const unreadable = (at: number) => `${at} a 1.1 WRAP_KEY 7 !9`;
+/** bob exports key 7 on each of some days. */
+const routine = (days: number, from = 0) =>
+  times(days, (day) => `${(from + day) * aDay + 60} a 1.1 WRAP_KEY 7`);
+
+describe('a verdict', () => {
+  it('says what it covers', () => {
+    const covered = ({ from, to, isPart, differingCopies }: Verdict) => ({
+      from,
+      to,
+      isPart,
+      differingCopies,
+    });
+    const scope = { from: second(0), to: second(5), isPart: true, differingCopies: 2 };
+    assert.deepEqual(
+      [covered(audit([login])), covered(audit([login], scope))],
+      [{ from: -Infinity, to: Infinity, isPart: false, differingCopies: 0 }, scope],
+    );
+  });
+
+  it('waits for late HSMs only in a whole log group', () => {
+    const readAt = second(9);
+    assert.deepEqual(
+      [{ readAt }, { readAt, isPart: true }, {}].map(
+        (scope) => audit([login], scope).facts.caughtUp,
+      ),
+      [second(0), Infinity, Infinity],
+    );
+  });
+
+  it('applies a rule on observations only if some source tests it', () => {
+    const observed = [{ rules: ['log-deleted'] }, { rules: [] }];
+    const { rules, rulesWithoutInput } = audit([login], { observed });
+    const among = (all: Verdict['rulesWithoutInput']) =>
+      ['burst', 'assumption-fails', 'log-deleted', 'log-changed'].filter((id) =>
+        all.some((rule) => rule.id === id),
+      );
+    assert.deepEqual(
+      [among(rules.rules), among(rulesWithoutInput)],
+      [['burst', 'assumption-fails', 'log-deleted'], ['log-changed']],
+    );
+  });
+
+  it('has the notes, the routines and the untested rules of its other sources', () => {
+    const [listed] = audit([login, ...routine(8)]).routine;
+    const source: Observed = {
+      rules: ['log-deleted'],
+      notes: ['A note.'],
+      routine: () => [listed!],
+      notTested: [{ rule: 'log-deleted', reason: 'No access.' }],
+    };
+    const verdict = audit([login], { observed: [source] });
+    assert.deepEqual(
+      [verdict.notes.includes('A note.'), verdict.routine, verdict.notTested.at(-1)?.reason],
+      [true, [listed], 'No access.'],
+    );
+  });
+
+  it('leaves out the reviews of other clusters', () => {
+    const reviews = ['a', 'b'].map((hsm) => ({
+      incident: hsm,
+      cluster: [`hsm-${hsm.repeat(11)}`],
+      reason: 'Drill',
+      findings: 1,
+    }));
+    assert.deepEqual(
+      audit([login], {}, { reviews }).rules.reviews?.map(({ incident }) => incident),
+      ['a'],
+    );
+  });
+
+  it('notes a reviewed incident that it no longer has', () => {
+    const incident = idAt(second(0));
+    const { notes } = audit([login], {}, { reviews: [{ incident, reason: 'Drill', findings: 1 }] });
+    assert.equal(notes.at(-1), `Reported earlier, and no longer an incident: ${incident}.`);
+  });
+
+  it('begins its notes with results that cannot be read', () => {
+    const [plain, damaged] = [[login], [login, unreadable(5)]].map((lines) => audit(lines).notes);
+    assert.equal(damaged!.length, plain!.length + 1);
+    assert.match(damaged![0]!, /result/);
+  });
+
+  const exportCount = (verdict: Verdict) =>
+    verdict.routine.find(({ verb }) => verb === 'export')?.count;
+
+  it('leaves the commands of a burst out of the routine', () => {
+    const burst = times(30, (index) => `${20 * aDay + index} a 1.1 WRAP_KEY ${100 + index}`);
+    assert.equal(exportCount(audit([login, ...routine(20), ...burst])), 20);
+  });
+
+  it('still counts commands as routine if a team’s rule matches them, or the routine’s start or end is an incident', () => {
+    const rules = [{ id: 'own', level: 'high', title: 'Own', table: 'actions', where: { key: 7 } }];
+    const verdicts = [
+      audit([login, ...routine(20)], {}, { rules }),
+      audit([login, ...routine(20, 30)]),
+      audit([
+        login,
+        ...routine(20),
+        ...times(30, (day) => `${day * aDay + 99} a ${day + 2}.1 LOGIN ann`),
+      ]),
+    ];
+    assert.deepEqual(
+      verdicts.map((one) => [one.incidents[0]?.lead?.rule.id, exportCount(one)]),
+      [
+        ['own', 20],
+        ['key-exported', 20],
+        ['routine-stopped', 20],
+      ],
+    );
+  });
+
+  it('lists the findings of all incidents by level', () => {
+    const { incidents, findings } = verdictOf([
+      finding('flood', [1], { isOngoing: true }),
+      finding('key-created', [1]),
+      finding('burst', [50]),
+    ]);
+    assert.deepEqual(
+      [incidents.length, ...findings.map(({ level }) => level)],
+      [2, 'high', 'medium', 'low'],
+    );
+  });
+
+  it('does not count a reviewed incident as open', () => {
+    const findings = [finding('burst', [1]), finding('burst', [50])];
+    const review = { incident: idAt(at(1)), reason: 'Drill', findings: 1 };
+    assert.deepEqual(
+      openIncidents(verdictOf(findings, [review])).map(({ time }) => time),
+      [at(50)],
+    );
+  });
+
+  it('keeps a finding or a routine under a search that matches any one of its events', () => {
+    const found = narrowed(verdictOf([finding('burst', [1, 2, 3])]), (event) => event === 7200);
+    assert.deepEqual([found.incidents.length, found.isNarrowed], [1, true]);
+    const verdict = audit([login, ...routine(8)]);
+    assert.deepEqual(
+      [verdict.routine[0]!.events[3], -1].map(
+        (place) => narrowed(verdict, (event) => event === place).routine.length,
+      ),
+      [1, 0],
+    );
+  });
+
+  it('says how many findings the baseline has reported', () => {
+    const verdict = verdictOf([finding('burst', [1]), finding('burst', [50])]);
+    const { isNews, notes } = withoutReported(verdict, new Set(verdict.findings));
+    assert.deepEqual(
+      [isNews, notes],
+      [true, ['Findings that the baseline has already reported, and that do not count here: 2.']],
+    );
+  });
+
+  it('makes the gate “untested” if a rule or an input is at fault, but not if the log is too short', () => {
+    const verdict = verdictOf([finding('burst', [1])]);
+    const gateWith = (...causes: NotTested['cause'][]) =>
+      gate(
+        {
+          ...verdict,
+          notTested: causes.map((cause) => ({
+            rule: finding('flood', [1]).rule,
+            cause,
+            reason: '',
+          })),
+        },
+        'high',
+      );
+    assert.deepEqual(
+      [gateWith('log'), gateWith('log', 'rule'), gateWith('input')],
+      ['fail', 'untested', 'untested'],
+    );
+  });
+
+  it('keeps exports in the routine although the rules file asks for each of them', () => {
+    const verdict = audit([login, ...routine(20)], {}, { levels: { 'key-exported': 'high' } });
+    assert.deepEqual(
+      [verdict.findings.filter(({ level }) => level === 'high').length, exportCount(verdict)],
+      [20, 20],
+    );
+  });
+
+  it('leaves an export with a new wrapping key out of the routine', () => {
+    const wrapped = [...routine(21)].flatMap((line, day) => [
+      line,
+      `${parseFloat(line) + 0.01} a 1.1 NIST_AES_WRAP ${day === 20 ? 5 : 6}`,
+    ]);
+    const verdict = audit([login, ...wrapped]);
+    assert.deepEqual([verdict.incidents.length, exportCount(verdict)], [1, 20]);
+  });
+
+  it('counts a login as usual even if a team’s rule matches its commands', () => {
+    const rules = [
+      {
+        id: 'own',
+        level: 'high',
+        title: 'Own',
+        table: 'actions',
+        where: { opcode: 'FIND_OBJECTS_USING_COUNT' },
+      },
+    ];
+    const { context, history, incidents } = audit(
+      [login, '9000 a 2.1 LOGIN bob', '9010 a 2.1 FIND_OBJECTS_USING_COUNT'],
+      {},
+      { rules },
+    );
+    assert.deepEqual(
+      [incidents[0]?.lead?.rule.id, context.usualTimes(history.logins.get('bob')!).length],
+      ['own', 2],
+    );
+  });
+});
+
+describe('the groups of incidents', () => {
+  const clock = (time: number) => `second ${Math.round(secondOf(time))}`;
+  const noteOn = (verdict: Verdict) =>
+    inGroups([], verdict, clock)
+      .map(({ title, note }) => `${title}: ${note}`)
+      .join();
+  const lines = [login, ...alive(100)];
+
+  it('come most urgent first, each with its count', () => {
+    const listed = (['confirm', 'attention', 'now', 'confirm'] as const).map((group) => ({
+      group,
+    }));
+    assert.deepEqual(
+      inGroups(listed, audit(lines), clock).map(({ title, members, note }) => [
+        title,
+        members.length,
+        note,
+      ]),
+      [
+        ['Happening now (1)', 1, undefined],
+        ['Needs attention (1)', 1, undefined],
+        ['Changes to confirm (2)', 2, undefined],
+      ],
+    );
+  });
+
+  it('are left out if they are empty and there is no verdict', () => {
+    assert.deepEqual(inGroups([], undefined, clock), []);
+  });
+
+  it('say that nothing is failing at the end of the log, the period or the loaded part', () => {
+    assert.deepEqual(
+      [{}, { to: second(50) }, { isPart: true }].map((scope) => noteOn(audit(lines, scope))),
+      ['the audit log, second 100', 'the period, second 50', 'the loaded part, second 100'].map(
+        (end) => `Happening now: Nothing is failing at the end of ${end}.`,
+      ),
+    );
+  });
+
+  it('say why something that is still failing is not listed', () => {
+    const closed = [
+      { review: { incident: 'a', reason: 'Drill' } },
+      { exception: { rule: 'flood', where: {}, reason: 'Job', until: Infinity } },
+      {},
+    ];
+    assert.deepEqual(
+      closed.map((more) => noteOn({ ...audit(lines), failing: described('flood', [1], more) })),
+      ['Reviewed', 'Excepted', 'Not listed'].map(
+        (why) =>
+          `Happening now: ${why}, but unresolved at the end of the audit log, second 100: flood.`,
+      ),
+    );
+  });
+
+  const isUnknown = (all: readonly string[], scope?: VerdictScope) =>
+    noteOn(audit([login, ...all], scope)).endsWith(
+      'Unknown, because results in the log cannot be read.',
+    );
+  const readable = (from: number) => times(20, (index) => `${from + index} a 1.1 WRAP_KEY 7`);
+
+  it('make no claim if the results of the whole log, or of its last day, cannot be read', () => {
+    assert.deepEqual(
+      [
+        isUnknown([unreadable(100), ...alive(9 * aDay)]),
+        ...[100 + aDay, 101 + aDay].map((end) =>
+          isUnknown([...readable(1), unreadable(100), ...alive(end)]),
+        ),
+      ],
+      [true, true, false],
+    );
+  });
+
+  it('ignore unreadable results from before the period', () => {
+    assert.equal(isUnknown([unreadable(100), ...alive(300)], { from: second(200) }), false);
+  });
+});
+
+describe('an incident of an earlier audit', () => {
+  const notes = (
+    id: string,
+    lines: readonly string[],
+    scope?: Scope,
+    notTested: readonly NotTested[] = [],
+  ) =>
+    formerIncidentNotes(
+      { incidents: [], context: scripted([lateStart, ...lines], scope), notTested },
+      [id],
+    ).map((note) => note.replace(id, 'ID'));
+  const gone = ['Reported earlier, and no longer an incident: ID.'];
+  const lines = [login, ...routine(8)];
+
+  it('is not mentioned if it is before the period, or if only a part was loaded', () => {
+    assert.deepEqual(
+      [{ from: second(5) }, { from: second(6) }, { isPart: true }].map((scope) =>
+        notes(idAt(second(5)), lines, scope),
+      ),
+      [gone, [], []],
+    );
+  });
+
+  it('that has no time is noted as gone only if its rule was tested', () => {
+    const untested = (id: 'key-gone' | 'flood') =>
+      ({ rule: finding(id, [0]).rule, cause: 'log', reason: '' }) as const;
+    const id = `key-gone-${hashOf('7')}`;
+    assert.deepEqual(
+      [
+        notes(id, lines, {}, [untested('flood')]),
+        notes(id, lines, {}, [untested('flood'), untested('key-gone')]),
+        notes(id, lines, { rules: { levels: { 'key-gone': 'off' } } }),
+      ],
+      [gone, [], []],
+    );
+  });
+
+  it('is not mentioned if it has no time and still exists', () => {
+    const { incidents, context } = verdictOf([
+      finding('burst', [1], { anchor: { subject: '7', isDated: false } }),
+    ]);
+    const ids = incidents.map(({ id }) => id);
+    assert.deepEqual(
+      [incidents, []].map(
+        (own) => formerIncidentNotes({ incidents: own, context, notTested: [] }, ids).length,
+      ),
+      [0, 1],
+    );
+  });
+});
+
+describe('the hash in an id', () => {
+  it('is FNV-1a in eight digits, so that reviews of earlier versions still match', () => {
+    assert.deepEqual(['', 'a', 'foobar'].map(hashOf), ['811c9dc5', 'e40c292c', 'bf9cf968']);
+    assert.ok(times(100, (index) => hashOf(String(index))).every(({ length }) => length === 8));
+  });
+});

@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict';
+import { HandleNumbers } from '../../../../../src/cluster/record/tables/handleNumbers';
+import { none, Timeline } from '../../../../../src/cluster/record/tables/columns';
+import { exactOf } from '../../../../../src/log/text/exactNumber';
+
+describe('the numbers of key handles', () => {
+  it('tell handles of up to 64 bits apart, and give them back exactly', () => {
+    const handles = [12n, 31n, 32n, 53n, 63n].flatMap((bits) =>
+      Array.from({ length: 600 }, (_, at) => exactOf((1n << bits) + BigInt(at - 300))),
+    );
+    const numbers = new HandleNumbers();
+    for (const [at, handle] of handles.entries()) {
+      assert.equal(numbers.find(handle), none);
+      assert.equal(numbers.numberOf(handle), at);
+    }
+    for (const [at, handle] of handles.entries()) {
+      assert.equal(numbers.numberOf(handle), at);
+      assert.equal(numbers.handle(at), handle);
+    }
+  });
+});
+
+describe('a timeline', () => {
+  it('finds the same value whatever was asked before', () => {
+    const beginnings = [2, 4, 4, 5, 9, 12];
+    const timeline = new Timeline<number>();
+    for (const beginning of beginnings) timeline.add(beginning, beginning);
+    for (let before = 0; before < 14; before++) {
+      for (let point = 0; point < 14; point++) {
+        timeline.indexAt(before);
+        assert.equal(
+          timeline.indexAt(point),
+          beginnings.findLastIndex((one) => one <= point),
+        );
+      }
+    }
+  });
+});

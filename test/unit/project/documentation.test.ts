@@ -1,0 +1,109 @@
+import assert from 'node:assert/strict';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { checks } from '../../../src/cluster/check/checks';
+
+interface Manifest {
+  readonly version: string;
+  readonly contributes: {
+    readonly configuration: { readonly properties: Readonly<Record<string, unknown>> };
+    readonly keybindings: readonly { readonly key: string }[];
+  };
+}
+
+const { contributes, version } = JSON.parse(readFileSync('package.json', 'utf8')) as Manifest;
+const pages = [
+  'README.md',
+  'CONTRIBUTING.md',
+  'CHANGELOG.md',
+  'SECURITY.md',
+  'ARCHITECTURE.md',
+  ...readdirSync('docs').map((page) => `docs/${page}`),
+];
+
+function read(page: string): string {
+  return readFileSync(page, 'utf8');
+}
+
+/** The part of an address behind `#` by which a heading is found. */
+function anchors(page: string): readonly string[] {
+  return [...read(page).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+}
+
+describe('the documentation', () => {
+  it('has links that lead to a file, and to a heading in it', () => {
+    for (const page of pages) {
+      for (const [, link = ''] of read(page).matchAll(/\]\(([^)\s]+)\)/g)) {
+        if (link.startsWith('https:')) continue;
+        const [file = '', anchor] = link.split('#');
+        const target = file === '' ? page : path.join(path.dirname(page), file);
+        assert.ok(existsSync(target), `${page} links to ${link}`);
+        assert.ok(anchor === undefined || anchors(target).includes(anchor), `${page}: ${link}`);
+      }
+    }
+  });
+
+  it('is reached from the README, every page of it', () => {
+    for (const page of readdirSync('docs')) {
+      assert.ok(read('README.md').includes(`(docs/${page})`), page);
+    }
+  });
+
+  it('shows a decoded stream before the first section of the README', () => {
+    const [first = ''] = read('README.md').split(/^## /m);
+    assert.match(first, /!\[The tree .*decoded stream.*hover.*\]\(media\/pictures\//);
+  });
+
+  it('has no command in the README that the workflow does not run', () => {
+    const steps = [...read('.github/workflows/readme.yml').matchAll(/- run: (.+)/g)];
+    const blocks = [...read('README.md').matchAll(/^```sh\n(.+?)\n```/gms)];
+    assert.deepEqual(
+      steps.map(([, step = '']) => step.replace(/ '--' --screenshot .*/, '')),
+      blocks.flatMap(([, block = '']) => block.split('\n')),
+    );
+  });
+
+  it('has a changelog that begins with the version of the package', () => {
+    const [, latest] = /^## (\d.*)/m.exec(read('CHANGELOG.md')) ?? [];
+    assert.equal(latest, version);
+  });
+
+  it('names every setting', () => {
+    for (const setting of Object.keys(contributes.configuration.properties)) {
+      assert.ok(read('README.md').includes(`\`${setting}\``), setting);
+    }
+  });
+
+  it('names every key', () => {
+    const text = read('docs/commands.md').toLowerCase();
+    for (const { key } of contributes.keybindings) assert.ok(text.includes(`\`${key}\``), key);
+  });
+
+  it('has a map that names every folder below the front ends, and no file that is gone', () => {
+    const map = read('ARCHITECTURE.md');
+    for (const layer of ['src/log', 'src/cluster', 'src/sources', 'src/answers']) {
+      for (const entry of readdirSync(layer, { withFileTypes: true })) {
+        if (entry.isDirectory()) assert.ok(map.includes(`\`${entry.name}/\``), entry.name);
+      }
+    }
+    const files = ['src', 'test', 'assembly', 'scripts'].flatMap((folder) =>
+      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(
+        (file) => `/${folder}/${file.replaceAll(path.sep, '/')}`,
+      ),
+    );
+    for (const [, name = ''] of map.matchAll(/([\w./]+\.(?:ts|mjs))\b/g)) {
+      assert.ok(files.some((file) => file.endsWith(`/${name}`)) || existsSync(name), name);
+    }
+  });
+
+  it('explains every finding of the checks', () => {
+    for (const { code } of checks) {
+      assert.ok(read('docs/checks.md').includes(`| \`${code}\``), code);
+    }
+  });
+});

@@ -1,0 +1,157 @@
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { temporaryFolder } from '../../host/temporaryFolder';
+
+interface LayerConfig {
+  readonly layers: Readonly<
+    Record<
+      string,
+      { readonly imports: readonly string[]; readonly vscode: boolean; readonly node: boolean }
+    >
+  >;
+  readonly stages: readonly string[];
+  readonly layerRules: readonly unknown[];
+}
+
+interface LintReport {
+  readonly diagnostics: readonly {
+    readonly filename: string;
+    readonly labels: readonly [{ readonly span: { readonly line: number } }];
+  }[];
+}
+
+/**
+ * Lints some files with the layer rules alone.
+ * @param files the modules that each file imports, by its path
+ * @returns the modules that a file is refused
+ */
+async function refusalsOf(
+  { layerRules }: LayerConfig,
+  files: Readonly<Record<string, readonly string[]>>,
+): Promise<(file: string) => (string | undefined)[]> {
+  const folder = await temporaryFolder('cloudhsm-layers');
+  try {
+    const config = {
+      plugins: ['import'],
+      categories: { correctness: 'off' },
+      overrides: layerRules,
+    };
+    writeFileSync(path.join(folder.path, '.oxlintrc.json'), JSON.stringify(config));
+    for (const [file, modules] of Object.entries(files)) {
+      const kind = file.includes('findings') ? 'import type' : 'import';
+      const imports = modules.map((name, line) => `${kind} { x as x${line} } from '${name}';\n`);
+      mkdirSync(path.join(folder.path, path.dirname(file)), { recursive: true });
+      writeFileSync(path.join(folder.path, file), `${imports.join('')}export const x = 0;\n`);
+    }
+    const oxlint = [path.resolve('node_modules/oxlint/bin/oxlint'), '--format', 'json'];
+    const { stdout } = spawnSync(process.execPath, oxlint, { cwd: folder.path, encoding: 'utf8' });
+    const { diagnostics } = JSON.parse(stdout) as LintReport;
+    return (file) =>
+      diagnostics
+        .filter(({ filename }) => filename === file)
+        .map(({ labels: [{ span }] }) => files[file]?.[span.line - 1]);
+  } finally {
+    await folder.remove();
+  }
+}
+
+/** Which of some modules each layer is refused. */
+async function refusals(
+  config: LayerConfig,
+  modules: readonly string[],
+): Promise<(layer: string) => (string | undefined)[]> {
+  const fileOf = (layer: string): string => `src/${layer}/deep/file.ts`;
+  const files = Object.keys(config.layers).map((layer) => [fileOf(layer), modules] as const);
+  const refused = await refusalsOf(config, Object.fromEntries(files));
+  return (layer) => refused(fileOf(layer));
+}
+
+describe('the layer rule', () => {
+  let config: LayerConfig;
+  before(async () => {
+    config = (await import(pathToFileURL(path.resolve('oxlint.config.mjs')).href)) as LayerConfig;
+  });
+
+  it('knows every folder of src', () => {
+    const foldersIn = (folder: string): string[] =>
+      readdirSync(folder, { withFileTypes: true })
+        .filter((entry) => entry.isDirectory())
+        .map(({ name }) => name);
+    const folders = foldersIn('src').flatMap((name) =>
+      name === 'vscode' ? foldersIn('src/vscode').map((view) => `vscode/${view}`) : name,
+    );
+    assert.deepEqual(folders.sort(), Object.keys(config.layers).sort());
+  });
+
+  it('says that a layer needs Node or VS Code if one of its imports does', () => {
+    for (const [name, layer] of Object.entries(config.layers)) {
+      // The pages import only from `answers/explorerModel/shown.ts`, and are compiled without Node.
+      for (const other of name === 'webview' ? [] : layer.imports) {
+        const { node, vscode } = config.layers[other]!;
+        assert.ok((layer.node || !node) && (layer.vscode || !vscode), `${name} → ${other}`);
+      }
+    }
+  });
+
+  it('lets a layer import what it may and refuses every other @slow', async () => {
+    const names = Object.keys(config.layers);
+    const fileOf = (layer: string): string => `../../${layer}/x`;
+    const refused = await refusals(config, names.map(fileOf));
+    for (const [layer, { imports }] of Object.entries(config.layers)) {
+      const others = names.filter((other) => other !== layer && !imports.includes(other));
+      assert.deepEqual(refused(layer), others.map(fileOf), layer);
+    }
+  });
+
+  it('lets no front end open a log, build a record or apply rules @slow', async () => {
+    const modules = [
+      '../../sources/files/openLog',
+      '../../sources/files/indexedFile',
+      '../../cluster/record/clusterRecord',
+      '../../cluster/record/clusterRecords',
+      '../../cluster/findings/findings.js',
+    ];
+    const refused = await refusals(config, modules);
+    assert.deepEqual(refused('answers'), []);
+    for (const layer of Object.keys(config.layers).filter((name) => /^(cli|vscode)/.test(name)))
+      assert.deepEqual(refused(layer), modules, layer);
+  });
+
+  it('lets a stage of the findings import only earlier stages, types included @slow', async () => {
+    const { stages } = config;
+    const folders = readdirSync('src/cluster/findings').filter((name) => !name.includes('.'));
+    assert.deepEqual(folders, stages.toSorted());
+    const fileOf = (stage: string): string => `src/cluster/findings/${stage}/file.ts`;
+    const modules = [...stages.map((stage) => `../${stage}/x`), '../verdict', '../../../cli/x'];
+    const files = stages.map((stage) => [fileOf(stage), ['../series', ...modules]] as const);
+    const refused = await refusalsOf(config, Object.fromEntries(files));
+    for (const [at, stage] of stages.entries())
+      assert.deepEqual(refused(fileOf(stage)), modules.slice(at + 1), stage);
+  });
+
+  it('refuses a circle of imports in the findings, even if it has only types @slow', async () => {
+    const [one, other] = [
+      'src/cluster/findings/detect/one.ts',
+      'src/cluster/findings/detect/other.ts',
+    ];
+    const refused = await refusalsOf(config, { [one]: ['./other'], [other]: ['./one'] });
+    assert.deepEqual([refused(one), refused(other)], [['./other'], ['./one']]);
+  });
+
+  it('keeps VS Code, Node and AWS out of the layers that run without them @slow', async () => {
+    const aws = '@aws-sdk/client-cloudwatch-logs';
+    const refused = await refusals(config, ['vscode', 'node:fs', aws, '../../extension']);
+    for (const [layer, { vscode, node }] of Object.entries(config.layers)) {
+      const expected = [
+        ...(vscode ? [] : ['vscode']),
+        ...(node ? [] : ['node:fs']),
+        ...(layer === 'sources' ? [] : [aws]),
+        '../../extension',
+      ];
+      assert.deepEqual(refused(layer), expected, layer);
+    }
+  });
+});

@@ -1,0 +1,183 @@
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
+import { generatedParts, writtenPart } from '../../fixtures/generatedFiles';
+
+interface Entry {
+  readonly command?: string;
+  readonly key?: string;
+  readonly when?: string;
+}
+
+interface Manifest {
+  readonly contributes: {
+    readonly commands: readonly {
+      readonly command: string;
+      readonly title: string;
+      readonly category?: string;
+    }[];
+    readonly configuration: {
+      readonly properties: Readonly<
+        Record<string, { readonly properties?: object; readonly additionalProperties?: unknown }>
+      >;
+    };
+    readonly keybindings: readonly Entry[];
+    readonly menus: Readonly<Record<string, readonly Entry[]>>;
+    readonly walkthroughs: readonly {
+      readonly steps: readonly {
+        readonly title: string;
+        readonly description: string;
+        readonly media: { readonly image: string; readonly altText: string };
+        readonly completionEvents: readonly string[];
+      }[];
+    }[];
+  };
+}
+
+function json(file: string): unknown {
+  return JSON.parse(readFileSync(file, 'utf8'));
+}
+
+const { commands, configuration, keybindings, menus, walkthroughs } = (
+  json('package.json') as Manifest
+).contributes;
+const words = json('package.nls.json') as Readonly<Record<string, string>>;
+const hidden = (menus.commandPalette ?? [])
+  .filter(({ when }) => when === 'false')
+  .map(({ command }) => command);
+
+/** Quick fixes, rows of the sidebar, and ids of version 0.1.0 for which the explorer has a control. */
+const controls =
+  /\.(?:openLargeLog|mergeLogs|openTimeRange|searchEvents|openTailed|fetchGap|loadMore|addException|show(?:Findings|Users|Keys|ClusterAt)|compareTwoTimes)$/;
+
+/** What a hand does again and again while it reads. */
+const reading = commands
+  .map(({ command }) => command)
+  .filter((command) => /\.goTo(?:Next|Previous)|\.goTo(?:Time|Sequence)$/.test(command));
+
+describe('the commands of the extension', () => {
+  it('have a title in words, under CloudHSM in the palette', () => {
+    for (const { command, title, category } of commands) {
+      assert.equal(category, 'CloudHSM', command);
+      const [, key = ''] = /^%(.+)%$/.exec(title) ?? [];
+      assert.match(words[key] ?? '', /^[A-Z]/, command);
+    }
+  });
+
+  it('have titles that are different in the palette', () => {
+    const shown = commands.filter(({ command }) => !hidden.includes(command));
+    const titles = shown.map(({ title }) => words[title.slice(1, -1)]);
+    assert.deepEqual([...new Set(titles)], titles);
+  });
+
+  it('that are not in the palette have a menu, a key or a control', () => {
+    const elsewhere = [...Object.values({ ...menus, commandPalette: [] }).flat(), ...keybindings];
+    for (const command of hidden) {
+      assert.ok(
+        controls.test(command ?? '') || elsewhere.some((one) => one.command === command),
+        command,
+      );
+    }
+  });
+
+  it('offer the sample, exploring, the report and the manual in the palette when nothing is open', () => {
+    for (const name of ['showSample', 'explore', 'writeAuditReport', 'openManual']) {
+      const entry = menus.commandPalette?.find(({ command }) => command === `cloudhsm.${name}`);
+      assert.match(entry?.when ?? '', /^(?:!\(editorLangId [^&]*\))?$/, name);
+    }
+  });
+
+  it('decode a stream and a raw log by that name, and no second item does the same', () => {
+    const titlesIn = (menu: string, kind: string) =>
+      (menus[menu] ?? [])
+        .filter(({ command = '' }) => /\.(?:explore|open(?:Stream)?Decoded)$/.test(command))
+        .filter(({ when = kind }) => when.includes(kind))
+        .map(({ command = '' }) => words[command.replace('cloudhsm', 'command')]);
+    assert.deepEqual(titlesIn('view/item/context', 'stream'), ['Open Stream Decoded']);
+    for (const menu of ['editor/title', 'editor/context'])
+      assert.deepEqual(titlesIn(menu, 'audit'), ['Open Log Decoded']);
+    assert.ok(!hidden.some((command) => command?.endsWith('Decoded')));
+  });
+
+  it('leave next and previous, and all but one way to copy an event, out of the palette', () => {
+    const shown = commands
+      .map(({ command }) => command)
+      .filter((command) => /goTo(?:Next|Previous)|copyEvent/.test(command))
+      .filter((command) => !hidden.includes(command));
+    assert.deepEqual(shown, ['cloudhsm.copyEventAsJson']);
+  });
+
+  it('that are no longer there are in no menu and on no key', () => {
+    const known = commands.map(({ command }) => command);
+    for (const { command } of [...Object.values(menus).flat(), ...keybindings]) {
+      assert.ok(command === undefined || known.includes(command), command);
+    }
+  });
+
+  it('that lead from event to event have keys of their own', () => {
+    assert.equal(reading.length, 10);
+    for (const command of reading) {
+      assert.ok(
+        keybindings.some((binding) => binding.command === command),
+        command,
+      );
+    }
+  });
+
+  it('are on no letter for which Windows would type a character instead', () => {
+    // With AltGr, which is Ctrl+Alt there: German, French, Polish, Spanish, Italian, Nordic, British.
+    const typed = /[qem]|[acelnosxzu]|[aeiou]/;
+    for (const { key = '', command } of keybindings) {
+      const [, letter] = /^ctrl\+alt\+(?:shift\+)?([a-z])$/.exec(key) ?? [];
+      if (letter !== undefined) assert.doesNotMatch(letter, typed, command);
+    }
+  });
+
+  it('have keys only where they do something', () => {
+    for (const { command, when } of keybindings) {
+      assert.match(
+        when ?? '',
+        /editorTextFocus && (?:editorLangId|resource|resourceScheme) |^activeCustomEditorId .* && !focusedView/,
+        command,
+      );
+    }
+  });
+});
+
+describe('the walkthrough', () => {
+  const steps = walkthroughs.flatMap((walkthrough) => walkthrough.steps);
+  const known = commands.map(({ command }) => command);
+
+  it('has at most five steps, each with words and a picture with a description', () => {
+    assert.ok(steps.length > 0 && steps.length <= 5);
+    for (const { title, description, media } of steps) {
+      for (const key of [title, description, media.altText]) {
+        assert.ok(words[key.slice(1, -1)], key);
+      }
+      assert.ok(existsSync(media.image), media.image);
+    }
+  });
+
+  it('leads to commands that are there, and is done by them', () => {
+    for (const { description, completionEvents } of steps) {
+      const links = (words[description.slice(1, -1)] ?? '').matchAll(/\]\(command:([\w.]+)[?)]/g);
+      const events = completionEvents.map((event) => event.replace('onCommand:', ''));
+      for (const command of [...[...links].map(([, link = '']) => link), ...events]) {
+        assert.ok(known.includes(command), command);
+      }
+    }
+  });
+});
+
+describe('what is generated from the rules', () => {
+  for (const part of generatedParts()) {
+    it(`is up to date in ${part.file}, at ${part.at.join('.')}`, () => {
+      assert.deepEqual(writtenPart(part), part.value, 'Run `npm run generate`.');
+    });
+  }
+
+  it('leaves the setting open to the ids of other rules', () => {
+    const { properties = {}, additionalProperties } =
+      configuration.properties['cloudhsm.check.rules'] ?? {};
+    assert.deepEqual(additionalProperties, Object.values(properties)[0]);
+  });
+});

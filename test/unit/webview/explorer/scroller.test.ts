@@ -1,0 +1,59 @@
+import assert from 'node:assert/strict';
+import * as fc from 'fast-check';
+import { Scroller } from '../../../../src/webview/explorer/scroller';
+
+const lineHeight = 22;
+
+function scrollerOf(lines: number, height = 440): Scroller {
+  const scroller = new Scroller(lineHeight);
+  scroller.resize(lines, height);
+  return scroller;
+}
+
+describe('the scrolling of a table', () => {
+  it('shows the last line at the end of the track, however many there are', () => {
+    for (const lines of [0, 1, 20, 21, 400_000, 3_200_000]) {
+      const scroller = scrollerOf(lines);
+      scroller.moveToTrack(scroller.track);
+      assert.equal(scroller.shown.end, lines);
+      assert.ok(scroller.track <= 8_000_000);
+    }
+  });
+
+  it('moves by single pixels where the track is shorter than the table', () => {
+    const scroller = scrollerOf(3_200_000);
+    scroller.moveTo(1_000_000 * lineHeight);
+    scroller.moveBy(3);
+    assert.equal(scroller.offset, 1_000_000 * lineHeight + 3);
+    assert.deepEqual(scroller.shown, { first: 1_000_000, end: 1_000_021 });
+  });
+
+  it('comes back to a place by that of the scroll bar, within a line a pixel', () => {
+    fc.assert(
+      fc.property(fc.nat({ max: 3_200_000 }), fc.nat({ max: 3_200_000 }), (lines, line) => {
+        const scroller = scrollerOf(lines);
+        scroller.moveTo(line * lineHeight);
+        const { offset, trackPlace } = scroller;
+        scroller.moveToTrack(trackPlace);
+        assert.ok(Math.abs(scroller.offset - offset) < lineHeight);
+      }),
+    );
+  });
+
+  it('brings a line on the screen as a whole, and moves no further', () => {
+    const scroller = scrollerOf(1000);
+    scroller.reveal(500);
+    assert.equal(scroller.offset, 501 * lineHeight - 440);
+    scroller.reveal(490);
+    assert.equal(scroller.offset, 501 * lineHeight - 440, 'it is there');
+    scroller.reveal(100, lineHeight);
+    assert.equal(scroller.offset, 99 * lineHeight, 'below the day on top');
+  });
+
+  it('stays at the end of a table that has become shorter', () => {
+    const scroller = scrollerOf(1000);
+    scroller.moveTo(900 * lineHeight);
+    scroller.resize(50, 440);
+    assert.deepEqual(scroller.shown, { first: 30, end: 50 });
+  });
+});
