@@ -9,6 +9,7 @@
  * @property {readonly string[]} [after] parts that must finish first, even if they fail: the
  *   compiler emits JavaScript despite type errors
  * @property {readonly string[]} [needs] parts that must succeed first
+ * @property {'quick' | 'release'} [group] the name that runs it; without one, `npm test` does
  * @property {boolean} [counts] it writes mocha's counts; without it the part is one test
  * @property {Record<string, string>} [env]
  * @property {string | false} [skipped] why it cannot run on this system
@@ -46,14 +47,29 @@ const otherLogs = [
 const noCertificates = { NODE_EXTRA_CA_CERTS: '' };
 
 /** @returns {Part} */
-const windowPart = (folder) => ({
-  name: `window-${folder}`,
-  what: `window tests of the installed .vsix in VS Code ${newest}: ${folder}`,
-  run: ['out/test/host/runWindowTests.js', newest, '--vsix', folder],
+const windowPart = (name, what, env) => ({
+  name,
+  what: `${what}, of the installed .vsix in VS Code ${newest}`,
+  run: ['out/test/host/runWindowTests.js', newest, '--vsix'],
+  env,
   after: ['types'],
   needs: ['package', 'vscode'],
   counts: true,
 });
+
+/** @returns {Part} */
+const extensionPart = (name, what, env) => ({
+  name,
+  what: `${what}, in VS Code ${newest}`,
+  run: ['out/test/host/runExtensionTests.js', newest],
+  env,
+  after: ['types'],
+  needs: ['build', 'vscode'],
+  counts: true,
+});
+
+/** @returns {Part} */
+const inRelease = (part) => ({ ...part, group: 'release' });
 
 /** @returns {Part} */
 const mochaPart = (name, what, folder) => ({
@@ -111,31 +127,31 @@ export const parts = [
   // One for each of two cores.
   ...['1', '2'].map((half) => ({
     name: `quick-${half}`,
+    group: 'quick',
     what: `unit tests that are not marked @slow: half ${half}`,
     run: [roomy, 'out/test/host/runQuickTests.js', half, '2'],
     env: noCertificates,
     after: ['types'],
     counts: true,
   })),
-  windowPart('cluster'),
-  windowPart('log'),
-  {
-    name: 'extension',
-    what: `extension tests in VS Code ${newest}`,
-    run: ['out/test/host/runExtensionTests.js', newest],
-    after: ['types'],
-    needs: ['build', 'vscode'],
-    counts: true,
-  },
+  windowPart('window-journeys', 'window tests marked @journey', {
+    CLOUDHSM_TEST_MARKED: '@journey',
+  }),
+  extensionPart('extension', 'extension tests', {}),
   mochaPart('grammar', 'grammar tests', 'grammar'),
+  inRelease(
+    windowPart('window-others', 'the other window tests', { CLOUDHSM_TEST_UNMARKED: '@journey' }),
+  ),
   {
     name: 'release-vscode',
+    group: 'release',
     what: `VS Code ${oldest} is there to test in`,
     run: ['out/test/host/prepare.js', oldest],
     after: ['types', 'vscode'],
   },
   {
     name: 'release-bench',
+    group: 'release',
     what: 'every bench runs, on little input',
     run: ['scripts/bench.mjs', '--trial'],
     skipped: process.platform === 'win32' && 'the benches need a POSIX shell. Run them in WSL',
@@ -145,6 +161,7 @@ export const parts = [
   },
   {
     name: 'release-extension',
+    group: 'release',
     what: `extension tests in VS Code ${oldest}`,
     run: ['out/test/host/runExtensionTests.js', oldest],
     env: { CLOUDHSM_TEST_WITHOUT: otherLogs.join() },
@@ -155,6 +172,7 @@ export const parts = [
   // In a clone, it also installs and builds the project from git.
   {
     name: 'release-install',
+    group: 'release',
     what: 'cloudhsm-logs runs, installed from git, a packed package and the .vsix',
     run: [mocha, '--timeout', '0', '--reporter', reporter, 'out/test/install/*.test.js'],
     after: ['types'],
@@ -163,13 +181,14 @@ export const parts = [
   },
   {
     name: 'release-window',
+    group: 'release',
     what: `the basic window tests in VS Code ${oldest}`,
     run: ['out/test/host/runWindowTests.js', oldest, ...basics],
     after: ['types'],
     needs: ['build', 'release-vscode'],
     counts: true,
   },
-  mochaPart('release-tools', 'tests of the test tools', 'tools'),
+  inRelease(mochaPart('release-tools', 'tests of the test tools', 'tools')),
 ];
 
 /** The parts that must finish before this one starts. */
@@ -178,20 +197,21 @@ export function before({ after = [], needs = [] }) {
 }
 
 /**
- * The named parts and their prerequisites. `window` selects every part with that prefix, and
- * `quick` also selects `lint`.
+ * The named parts and their prerequisites. A name also selects the parts with that prefix or in that
+ * group, and `quick` also selects `lint` and `grammar`.
  * @param {readonly string[]} names empty for all but `quick` and `release`
  */
 export function chosenParts(names) {
-  if (names.length === 0)
-    return parts.filter((part) => !/^(quick|release)-/.test(part.name)).map(withBundle);
+  if (names.length === 0) return parts.filter((part) => !part.group).map(withBundle);
   const chosen = new Set();
   const choose = (part) => {
     chosen.add(part);
     for (const need of before(part)) choose(parts.find((other) => other.name === need));
   };
-  for (const name of names.includes('quick') ? [...names, 'lint'] : names) {
-    const meant = parts.filter((part) => part.name === name || part.name.startsWith(`${name}-`));
+  for (const name of names.includes('quick') ? [...names, 'lint', 'grammar'] : names) {
+    const meant = parts.filter(
+      (part) => part.group === name || `${part.name}-`.startsWith(`${name}-`),
+    );
     if (meant.length === 0) {
       const known = parts.map((part) => part.name).join(', ');
       throw new Error(`There is no part "${name}". The parts are: ${known}.`);

@@ -28,8 +28,10 @@ async function main() {
   });
   if (values.help) {
     console.log('npm test [-- PART ... [--grep TEXT] [--watch]]\n\nParts:');
-    console.log(`  ${'quick'.padEnd(nameWidth)} lint, types, quick-1 and quick-2`);
-    console.log(`  ${'release'.padEnd(nameWidth)} the release- parts, which npm test leaves out`);
+    console.log(`  ${'quick'.padEnd(nameWidth)} lint, types, grammar, quick-1 and quick-2`);
+    console.log(
+      `  ${'release'.padEnd(nameWidth)} window-others and the release- parts, which npm test leaves out`,
+    );
     for (const part of allParts) console.log(`  ${part.name.padEnd(nameWidth)} ${part.what}`);
     return 0;
   }

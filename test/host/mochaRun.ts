@@ -2,32 +2,29 @@ import { readdirSync } from 'node:fs';
 import * as path from 'node:path';
 import Mocha from 'mocha';
 import CountingReporter from './countingReporter';
-import { testEnvironment } from './testEnvironment';
+import { chosenNames, isChosenFile } from './testChoice';
 import { testMs } from './timeouts';
 
 /**
- * Runs every *.test.js under a folder and writes the counts to the file set in the environment.
+ * Runs the chosen tests under a folder and writes the counts to the file set in the environment.
  * @param retries per failed test; each retry is logged
- * @param isWanted filters files by relative path
  * @param rootHooks run before and after all tests
  * @throws Error if a test fails or none ran
  */
 export async function mochaRun(
   folder: string,
   retries = 0,
-  isWanted: (file: string) => boolean = () => true,
   rootHooks: Mocha.RootHookObject = {},
 ): Promise<void> {
-  const grep = process.env[testEnvironment.grep];
   const mocha = new Mocha({
     ui: 'bdd',
     timeout: testMs,
     retries,
     reporter: CountingReporter,
     rootHooks,
-    ...(grep ? { fgrep: grep } : {}),
+    grep: chosenNames(process.env),
   });
-  const files = testFiles(folder).filter(isWanted);
+  const files = testFiles(folder).filter((file) => isChosenFile(file, process.env));
   if (files.length === 0) throw new Error(`There is no test under ${folder}.`);
   for (const file of files) mocha.addFile(path.join(folder, file));
   const failures = await new Promise<number>((resolve) => mocha.run(resolve));

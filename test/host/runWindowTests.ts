@@ -26,24 +26,23 @@ async function main(): Promise<void> {
   const version = vscodeVersionNamed(versionName);
   process.env[testEnvironment.vscode] = version.name;
   const tests = path.resolve(__dirname, '../window');
-  const isWanted = (file: string): boolean =>
-    names.length === 0 || names.some((name) => file.startsWith(path.normalize(name)));
+  if (names.length > 0) process.env[testEnvironment.only] = names.join();
   if (servingObstacle) {
     console.log(`Skipped: ${servingObstacle}. Run these tests in WSL.`);
-    return mochaRun(tests, 0, isWanted, {
+    return mochaRun(tests, 0, {
       beforeAll(this: Mocha.Context) {
         this.skip();
       },
     });
   }
-  if (!values.vsix) return mochaRun(tests, retries, isWanted, windowHooks);
+  if (!values.vsix) return mochaRun(tests, retries, windowHooks);
 
   const temporary = await temporaryFolder('cloudhsm-vsix');
   try {
     const extensionsDir = path.join(temporary.path, 'extensions');
     await installVsix(version, extensionsDir);
     process.env[testEnvironment.extensions] = extensionsDir;
-    await mochaRun(tests, retries, isWanted, windowHooks);
+    await mochaRun(tests, retries, windowHooks);
   } finally {
     await temporary.remove();
   }

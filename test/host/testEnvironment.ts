@@ -9,13 +9,19 @@ export const testEnvironment = {
   output: 'CLOUDHSM_TEST_OUTPUT',
   /** Run only tests whose full name contains this text. */
   grep: 'CLOUDHSM_TEST_GREP',
+  /** In VS Code, run only the tests with this mark in their full name, such as `@journey`. */
+  marked: 'CLOUDHSM_TEST_MARKED',
+  /** In VS Code, run only the tests without this mark. */
+  unmarked: 'CLOUDHSM_TEST_UNMARKED',
   /** The seed of the property tests, an integer. */
   seed: 'CLOUDHSM_TEST_SEED',
   /** How many innocent clusters the property test of the findings composes. */
   clusters: 'CLOUDHSM_TEST_CLUSTERS',
   /** If set, dist/ is up to date, and unit tests start its command line, which loads faster. */
   bundled: 'CLOUDHSM_TEST_BUNDLED',
-  /** Comma-separated path prefixes to skip in test/extension/. */
+  /** Comma-separated path prefixes to run in test/extension/ or test/window/. */
+  only: 'CLOUDHSM_TEST_ONLY',
+  /** Comma-separated path prefixes to skip there. */
   without: 'CLOUDHSM_TEST_WITHOUT',
   /** If set, a served VS Code does not compress what it sends to its page. */
   uncompressed: 'CLOUDHSM_TEST_UNCOMPRESSED',

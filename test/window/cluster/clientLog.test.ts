@@ -70,7 +70,7 @@ describe('a client log in the explorer', () => {
     );
   });
 
-  it('is shown beside its cluster, with the HSM of an address and the user of a login, and leads back to its line', async () => {
+  it('is shown beside its cluster, with the HSM of an address and the user of a login, and leads back to its line @journey', async () => {
     await exploreBesideCluster();
     await explorer.row(/is connecting.*c2pm/).waitFor();
     await explorer.row('Incorrect authentication').locator('.time').click();

@@ -66,7 +66,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     await window().editorShown(stream);
   }
 
-  it('shows its clusters and streams when it is opened, and asks for nothing before', async () => {
+  it('shows its clusters and streams when it is opened, and asks for nothing before @journey', async () => {
     await window().showSideBar('CloudHSM');
     await window().treeRow(prod);
     assert.equal(endpoint.requests.length, 0);
@@ -98,7 +98,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
   });
 
-  it('opens a stream at its newest events, and older ones by the button above it', async () => {
+  it('opens a stream at its newest events, and older ones by the button above it @journey', async () => {
     await openStream();
     const first = await firstEvent();
     await openOlderEvents();

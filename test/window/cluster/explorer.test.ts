@@ -28,7 +28,7 @@ describe('the explorer of a cluster', () => {
     await explorer.page.getByRole('heading', { name: /^Created key/ }).waitFor();
   }
 
-  it('says what is wrong, and a click shows those events with what to do', async () => {
+  it('says what is wrong, and a click shows those events with what to do @journey', async () => {
     await explore();
     await explorer.explained();
     const banners = explorer.page.locator('.banners p');
@@ -160,7 +160,7 @@ describe('the explorer of a cluster', () => {
     }
   });
 
-  it('leads by keyboard from an incident to its events and back, and keeps it expanded', async () => {
+  it('leads by keyboard from an incident to its events and back, and keeps it expanded @journey', async () => {
     await explore();
     await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     const { findings, page } = explorer;
@@ -219,7 +219,7 @@ describe('the explorer of a cluster', () => {
     await deleted.waitFor();
   });
 
-  it('answers who owns a key and whether it is on all HSMs', async () => {
+  it('answers who owns a key and whether it is on all HSMs @journey', async () => {
     await explore();
     await explorer.page.getByRole('tab', { name: /^Keys/ }).click();
     const row = explorer.entry('release-signing 262155');
@@ -236,7 +236,7 @@ describe('the explorer of a cluster', () => {
     await explorer.entry('acquirer-kek').waitFor();
   });
 
-  it('answers who exists and has no MFA with one click on Users, and as of any time', async () => {
+  it('answers who exists and has no MFA with one click on Users, and as of any time @journey', async () => {
     await explore();
     const { page } = explorer;
     await page.getByRole('tab', { name: 'Users, 6 users' }).click();

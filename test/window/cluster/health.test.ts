@@ -61,7 +61,7 @@ describe('the health of a cluster in the window', () => {
     await metric.waitFor({ state: 'detached' });
   });
 
-  it('opens as charts under a timeline', async () => {
+  it('opens as charts under a timeline @journey', async () => {
     await showHealth();
     assert.equal(await view().locator('.chart').count(), 10);
     assert.equal(await view().locator('.chart canvas').count(), 10);
@@ -240,7 +240,7 @@ describe('the health of a cluster in the window', () => {
     await picture(window(), 'health-light-high-contrast');
   });
 
-  it('shows what was done to the cluster, rejected calls marked', async () => {
+  it('shows what was done to the cluster, rejected calls marked @journey', async () => {
     await window().showSideBar('CloudHSM');
     await rowMenu(window(), cluster, 'Open CloudTrail Events');
     await window().editorShown('CloudTrail.hsmtrail');
@@ -259,7 +259,7 @@ describe('the health of a cluster in the window', () => {
     await picture(window(), 'alarms');
   });
 
-  it('reports step by step why there are no logs', async () => {
+  it('reports step by step why there are no logs @journey', async () => {
     await window().showSideBar('CloudHSM');
     await rowMenu(window(), cluster, 'Why Are There No Logs?');
     const page = view();

@@ -47,7 +47,7 @@ describe('a query with Logs Insights in the window', () => {
     await picture(window(), 'query-document');
   });
 
-  it('gives a table, after its range was changed, with what it scanned', async () => {
+  it('gives a table, after its range was changed, with what it scanned @journey', async () => {
     await openQuery();
     const { page } = window();
     await window().runCommand('CloudHSM: Change the Range of This Query…');

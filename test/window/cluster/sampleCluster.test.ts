@@ -47,7 +47,7 @@ describe('the sample cluster in the window', () => {
     assert.equal(hsms[0]?.label, hsm);
   });
 
-  it('opens a stream as text, coloured and at its newest event', async () => {
+  it('opens a stream as text, coloured and at its newest event @journey', async () => {
     await openRaw();
     await window().line('RET_USER_LOGIN_FAILURE'); // the end of the sample
     const opcode = 'CN_LOGIN';
@@ -58,7 +58,7 @@ describe('the sample cluster in the window', () => {
     await picture(window(), 'stream-raw');
   });
 
-  it('opens a stream decoded', async () => {
+  it('opens a stream decoded @journey', async () => {
     await openDecoded();
     await window().lastLine(new RegExp(`^20\\d\\d-\\S+Z .* ${hsm} +0x`));
     await window()
@@ -168,7 +168,7 @@ describe('the sample cluster in the window', () => {
     await window().treeRow('Sample cluster');
   });
 
-  it('is what the walkthrough leads to, which shows its steps with pictures', async () => {
+  it('is what the walkthrough leads to, which shows its steps with pictures @journey', async () => {
     await window().runCommand('Welcome: Open Walkthrough...');
     await window().pick('Read AWS CloudHSM logs');
     const { page } = window();

@@ -50,7 +50,7 @@ describe('an audit log in the editor', () => {
     },
   }));
 
-  it('is known by its content in a .log file', async () => {
+  it('is known by its content in a .log file @journey', async () => {
     await window().openFile('device.log');
     await window()
       .page.locator('.part.statusbar .statusbar-item', { hasText: 'CloudHSM Audit Log' })
@@ -64,7 +64,7 @@ describe('an audit log in the editor', () => {
       .waitFor();
   });
 
-  it('says what an opcode means where the mouse points', async () => {
+  it('says what an opcode means where the mouse points @journey', async () => {
     await window().openFile('device.log');
     const hover = await window().hover('CN_LOGIN');
     assert.match(hover, /Opcode CN_LOGIN \(0xd\)/);
@@ -92,7 +92,8 @@ describe('an audit log in the editor', () => {
   });
 
   for (const theme of Object.keys(themes) as Theme[]) {
-    it(`tells success, failure and opcode apart in ${theme}`, async () => {
+    const mark = theme === 'Dark Modern' ? ' @journey' : '';
+    it(`tells success, failure and opcode apart in ${theme}${mark}`, async () => {
       await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
       await window().openFile('device.log');
       await window().page.locator(`.monaco-workbench.${themes[theme]}`).waitFor();

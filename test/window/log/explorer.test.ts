@@ -41,7 +41,7 @@ describe('the explorer in the window', () => {
     await explorer.judged();
   }
 
-  it('opens from the text of a log, follows its file, and leads back by the same keys', async () => {
+  it('opens from the text of a log, follows its file, and leads back by the same keys @journey', async () => {
     const [name = ''] = Object.keys(sampleFiles());
     await window().openFile(name);
     await window().line('Time');
@@ -142,7 +142,7 @@ describe('the explorer in the window', () => {
     assert.equal(await window().page.locator('.tab', { hasText: '.json' }).count(), 0);
   });
 
-  it('marks an incident as reviewed, and says if the rules file is broken', async () => {
+  it('marks an incident as reviewed, and says if the rules file is broken @journey', async () => {
     await exploreFolder();
     const { findings, page } = explorer;
     const rules = rulesFile();

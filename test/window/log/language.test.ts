@@ -191,7 +191,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await picture(window(), 'problems');
   });
 
-  it('has an outline of the events, beside what is wrong in Problems', async () => {
+  it('has an outline of the events, beside what is wrong in Problems @journey', async () => {
     const { page } = window();
     await window().openFile('shift.hsmaudit');
     await window().goToLine(1);

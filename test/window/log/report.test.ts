@@ -15,7 +15,7 @@ const text = (hsm?.events ?? []).map((event) => `${event.text}\n\n`).join('');
 describe('the audit report in the editor', () => {
   const window = useWindow(() => ({ files: { [file]: text } }));
 
-  it('opens rendered, and leads from a step to its event', async () => {
+  it('opens rendered, and leads from a step to its event @journey', async () => {
     await window().openFile(file);
     await window().runCommand('CloudHSM: Write Report…');
     const list = window().page.locator('.quick-input-list');
