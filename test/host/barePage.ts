@@ -35,6 +35,10 @@ export async function openBarePage<To, From>(
   await page.setContent(
     `<!DOCTYPE html><html lang="en" style="${style}"><title>CloudHSM</title><body class="vscode-${kind}"></body></html>`,
   );
+  // Some browsers report a locale that `Intl` refuses, and every page must work there.
+  await page.evaluate(
+    `void Object.defineProperty(Navigator.prototype, 'language', { value: 'en-US@posix' })`,
+  );
   await page.evaluate((kept) => {
     const sent: unknown[] = [];
     const scope = globalThis as unknown as Record<string, unknown>;

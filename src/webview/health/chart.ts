@@ -1,3 +1,4 @@
+import './validLocale';
 import uPlot from 'uplot';
 import { element, fillPlaceholders, makeSlider, placeTip, setSlider } from '../rendering';
 import type { Chart, Words } from './messages';
