@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { anyOf } from '../../log/search/searchText';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { mergedName } from './files/tabName';
 import { explorerScheme } from './schemes';
@@ -29,6 +30,20 @@ export function clusterUri(connection: string, logGroup: string, search = ''): v
     path: `/${[connection, ...segments].map(encodeSegment).join('/')}`,
     query: search,
   });
+}
+
+/** Marks a cluster's address whose last segment is only the title of its tab. */
+const titledFragment = 'streams';
+
+/**
+ * The address of a cluster in a tab of its own for some of its streams:
+ * `cloudhsm:/sample/cluster-sampledemo2/hsm-a?hsm:hsm-a#streams`.
+ */
+export function streamsTabUri(cluster: vscode.Uri, streams: readonly string[]): vscode.Uri {
+  const names = streams.toSorted();
+  const title = mergedName(names.map((name) => cluster.with({ path: `/${encodeSegment(name)}` })));
+  const path = `${cluster.path}/${title}`;
+  return cluster.with({ path, query: anyOf('hsm', names), fragment: titledFragment });
 }
 
 /** The address of files, folders and documents that are shown together. */
@@ -66,8 +81,8 @@ export function explorerAddress(uri: vscode.Uri): ExplorerAddress | undefined {
       ? { kind: 'logs', sources }
       : { ...cluster, clients: sources.filter(({ scheme }) => scheme !== explorerScheme) };
   }
-  const [connection, ...rest] = decodeSegments(uri.path.slice(1)) ?? [];
-  const [first, ...others] = rest;
+  const end = uri.fragment === titledFragment ? uri.path.lastIndexOf('/') : undefined;
+  const [connection, first, ...others] = decodeSegments(uri.path.slice(1, end)) ?? [];
   if (connection === undefined || first === undefined) return undefined;
   const logGroup = first === '~' ? others.join('/') : `${defaultLogGroupPrefix}${first}`;
   return { kind: 'cluster', connection, logGroup };

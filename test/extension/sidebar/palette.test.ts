@@ -1,5 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
+import { explorerAddress } from '../../../src/vscode/documents/explorerAddress';
 import { streamAddress } from '../../../src/vscode/documents/streams/streamAddress';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { listedItems } from '../../fixtures/listedItems';
@@ -92,5 +93,39 @@ describe('the health of a cluster in a tab', () => {
     await vscode.commands.executeCommand('cloudhsm.showHealth', row);
     await until('the view is in front again', isShown);
     assert.equal(views().length, 1);
+  });
+});
+
+describe('a decoded stream in a tab', () => {
+  useSampleEndpoint();
+
+  const tabs = () => vscode.window.tabGroups.all.flatMap((group) => group.tabs);
+
+  async function decode(logGroup: string, name: string): Promise<void> {
+    const connection = { kind: 'connection', name: sampleConnection };
+    const parent = { kind: 'cluster', connection, cluster: { logGroup } };
+    const row = { kind: 'stream', parent, stream: { name } };
+    await vscode.commands.executeCommand('cloudhsm.openStreamDecoded', row);
+  }
+
+  it('leaves the tab of another stream alone, and comes to the front where it is open', async () => {
+    const [first, second] = ['hsm-a4tzqk7wnme', 'hsm-c2pmvg5lsoa'];
+    for (const name of [first, second, first])
+      await decode('/aws/cloudhsm/cluster-sampledemo2', name);
+    await until('the first is in front', () => tabs()[0]?.isActive === true);
+    assert.deepEqual(
+      tabs().map(({ label }) => label),
+      [first, second],
+    );
+  });
+
+  it('reads its own log group, whatever the names are', async () => {
+    const logGroup = '/copies/aws/cloudhsm/cluster-a';
+    for (const name of ['a/b 100%', 'a_b 100%', '..']) await decode(logGroup, name);
+    await until('each has a tab', () => tabs().length === 3);
+    for (const { input } of tabs()) {
+      const address = explorerAddress((input as vscode.TabInputCustom).uri);
+      assert.deepEqual(address, { kind: 'cluster', connection: sampleConnection, logGroup });
+    }
   });
 });

@@ -272,13 +272,13 @@ describe('the explorer of a cluster', () => {
     await explorer.page.locator('input:focus').waitFor();
   });
 
-  it('shows one HSM after a click on its stream, whichever view is open', async () => {
+  it('shows one HSM in a tab of its own after a click on its stream', async () => {
     await explore('user:payments_app');
-    await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     await (await window().treeRow('hsm-c2pmvg5lsoa')).click();
+    await window().page.locator('.tab.active', { hasText: 'hsm-c2pmvg5lsoa' }).waitFor();
     await explorer.page.locator('.facets .only', { hasText: 'c2pm' }).waitFor();
     assert.equal(await explorer.search.inputValue(), 'hsm:hsm-c2pmvg5lsoa');
-    assert.equal((await window().tabs()).length, 1);
+    assert.deepEqual(await window().tabs(), ['cluster-sampledemo2', 'hsm-c2pmvg5lsoa']);
   });
 
   it('offers a recent search', async () => {

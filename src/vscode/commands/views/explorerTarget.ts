@@ -10,6 +10,7 @@ import {
   logsUri,
   explorerAddress,
   exploredSources,
+  streamsTabUri,
 } from '../../documents/explorerAddress';
 import { explorerScheme } from '../../documents/schemes';
 import { streamUri, streamAddress } from '../../documents/streams/streamAddress';
@@ -45,19 +46,20 @@ export function rowUri(row: ClusterNode | StreamNode): vscode.Uri {
     : streamUri({ connection, logGroup: row.parent.cluster.logGroup, stream: row.stream.name });
 }
 
-/** Streams open in their cluster's explorer, so that a search covers more than one tab holds. */
+/** Streams get a tab of their own that reads their whole cluster, which the findings need. */
 export async function explorerTarget({ sources, search }: DecodedAddress): Promise<ExplorerTarget> {
   const parts = sources.map(partOfWhole);
   const [first] = parts;
   if (first === undefined || parts.some(({ uri }) => uri.toString() !== first.uri.toString())) {
     return { uri: logsUri(mergedSources(sources)), search };
   }
-  const streams = parts.flatMap(({ stream }) => stream ?? []);
+  const streams = [...new Set(parts.flatMap(({ stream }) => stream ?? []))];
+  const areStreams = parts.every(({ stream }) => stream !== undefined);
   return {
-    uri: await editorUri(first.uri),
+    uri: areStreams ? streamsTabUri(first.uri, streams) : await editorUri(first.uri),
     search: allOf(
       search,
-      streams.length === parts.length ? anyOf('hsm', [...new Set(streams)]) : '',
+      areStreams ? anyOf('hsm', streams) : '',
       parts.every((part) => part.search === first.search) ? first.search : '',
     ),
   };
