@@ -113,7 +113,7 @@ function incidentSentence(known: DocumentFacts): Text {
     : `${headline}.`;
   return [
     { kind: urgent > 0 ? 'alarm' : 'strong', text: openCount(open.length, urgent) },
-    ` ${rest}`,
+    ` ${open.length === 1 ? rest : l10n.t('The first: {0}', rest)}`,
   ];
 }
 
@@ -121,7 +121,7 @@ function openCount(open: number, urgent: number): string {
   if (open === 1)
     return urgent ? l10n.t('One urgent incident is open:') : l10n.t('One incident is open:');
   const lead = l10n.t('{0} incidents are open', formatInteger(open));
-  return urgent ? l10n.t('{0}, {1} of them urgent:', lead, formatInteger(urgent)) : `${lead}:`;
+  return urgent ? l10n.t('{0}, {1} of them urgent.', lead, formatInteger(urgent)) : `${lead}.`;
 }
 
 function inventorySentence(known: DocumentFacts): Text {

@@ -74,6 +74,13 @@ describe('the first page of a report on the sample', () => {
     kept = await checkpointOf(sample);
   });
 
+  it('says that the incident it names is the first of several', async () => {
+    assert.match(
+      await page(sample, ['--period', '2026-Q1']),
+      / are open, \d of them urgent\.\*\* The first: \w+ /,
+    );
+  });
+
   it('leaves out certificate events, so that its figures agree', async () => {
     const text = await page(sample, [], kept);
     const [, same] = /(\d+) events \(2 March – 17 April\) are unch/.exec(text) ?? [];
@@ -274,7 +281,7 @@ describe('the first page of a report on the sample', () => {
 
   it('gives a silence no day on which it happened', async () => {
     const silent = keeping((time, file) => file !== oldest || time < Date.parse('2026-04-08'));
-    assert.match(await page(silent), /:\*\* hsm-a4tzqk7wnme has been silent for/);
+    assert.match(await page(silent), /The first: hsm-a4tzqk7wnme has been silent for/);
   });
 
   it('does not count HSMs that it cannot tell apart', async () => {
