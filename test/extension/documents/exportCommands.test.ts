@@ -1,5 +1,5 @@
 import * as assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import * as vscode from 'vscode';
 import { rawSource } from '../../../src/vscode/commands/export/rawSource';
 import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
@@ -76,7 +76,7 @@ describe('exporting', () => {
     await endpoint.stop();
   });
 
-  async function evidence(): Promise<Manifest> {
+  async function evidence(): Promise<Manifest & { readonly html: string }> {
     answer('showOpenDialog', () => [folder]);
     await vscode.commands.executeCommand('cloudhsm.exportEvidence');
     const made = (await vscode.workspace.fs.readDirectory(folder)).find(([name]) =>
@@ -84,8 +84,9 @@ describe('exporting', () => {
     );
     const manifest = vscode.Uri.joinPath(folder, made?.[0] ?? '', 'manifest.json');
     const read = JSON.parse(await readFile(manifest.fsPath, 'utf8')) as Manifest;
+    const html = await readFile(vscode.Uri.joinPath(manifest, '../report.html').fsPath, 'utf8');
     await vscode.workspace.fs.delete(vscode.Uri.joinPath(manifest, '..'), { recursive: true });
-    return read;
+    return { ...read, html };
   }
 
   it('says in evidence that a stream is whole when all of it is here, and not before', async () => {
@@ -177,6 +178,60 @@ describe('exporting', () => {
     });
     const report = await readFile(target.fsPath, 'utf8');
     assert.match(report, new RegExp(`<td>bob</td>.*Crypto user.*"number">${count / 2}<`));
+  });
+
+  /** Opens a log of two days in a folder of its own, and returns that folder. */
+  async function openTwoDays(name: string): Promise<string> {
+    const text = auditLog(
+      loginOf('alice', { sequence: 0 }),
+      loginOf('bob', { sequence: 1, usecs: someTime + 86_400_000_000n }),
+    );
+    const document = await opened(`export/${name}/a.hsmaudit`, text);
+    await vscode.window.showTextDocument(document);
+    answer('showSaveDialog', ({ defaultUri }: vscode.SaveDialogOptions) => defaultUri);
+    return vscode.Uri.joinPath(document.uri, '..').fsPath;
+  }
+
+  it('writes a report if every default is accepted, and keeps it the second time', async () => {
+    const logs = await openTwoDays('defaults');
+    answer('showQuickPick', (items: readonly unknown[]) => items[0]);
+    answer('showOpenDialog', () => assert.fail('a reference was asked for'));
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    assert.deepEqual(
+      (await readdir(logs)).flatMap((name) => /(?:report|checkpoint).*/.exec(name) ?? []).sort(),
+      ['checkpoint-2.json', 'checkpoint.json', 'report-2.html', 'report.html'],
+    );
+  });
+
+  it('asks again for a cancelled or useless reference, and skips it on Escape', async () => {
+    const logs = await openTwoDays('escape');
+    const labels = ['The whole log', 'A checkpoint…', 'An evidence folder…'];
+    let hint: string | undefined;
+    answer('showQuickPick', (items: vscode.QuickPickItem[], options: vscode.QuickPickOptions) => {
+      const wanted = labels.shift();
+      hint = options.placeHolder;
+      return items.find(({ label }) => label === wanted);
+    });
+    const references = [undefined, [vscode.Uri.file(logs)]];
+    answer('showOpenDialog', () => references.shift());
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    assert.equal(hint, 'escape has no checkpoint.json. Choose again.');
+    assert.ok((await readdir(logs)).some((name) => name.endsWith('-report.html')));
+  });
+
+  it('gives evidence the period and the title of the last report, or else what is shown', async () => {
+    const logs = await openTwoDays('payments');
+    choose('Another period…', 'Do not verify', '2026-03-13', 'What is shown');
+    answer('showInputBox', () => '2026-03-13');
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    const report = await readFile(`${logs}/a-2026-03-13-report.html`, 'utf8');
+    const headOf = (html: string) => /<h1[^]*?<\/dl>/.exec(html)?.[0];
+    const { html, decoded, sources } = await evidence();
+    assert.match(headOf(report) ?? '', /payments[^]*>13 March 2026/);
+    assert.equal(headOf(html), headOf(report));
+    assert.deepEqual([decoded.events, sources[0]?.events], [1, 2]);
+    assert.equal((await evidence()).decoded.events, 2);
   });
 
   it('takes no evidence of what is not saved', async () => {

@@ -6,7 +6,8 @@ import { baseName } from '../../documents/files/tabName';
 import { writeFolderAtomically } from '../../documents/files/atomicFiles';
 import { HumanError } from '../../../sources/humanError';
 import type { CommandFactory } from '../context';
-import { contiguousEvents, exportChoice } from './chosenEvents';
+import { exportChoice } from './chosenEvents';
+import { evidenceEvents } from './evidencePeriod';
 import { folderOf, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
 import { shownSafety } from '../record/shownSafety';
@@ -15,7 +16,8 @@ import { openDocument } from '../../openTexts';
 
 /** Writes the raw logs, their decoded events, a manifest and checksums to a new folder. */
 export const exportEvidence: CommandFactory = (context) => async () => {
-  const chosen = await contiguousEvents(context);
+  const chosen = await evidenceEvents(context);
+  if (chosen === undefined) return;
   if (chosen.logs.some(({ source }) => openDocument(source)?.isDirty === true)) {
     throw new HumanError(
       vscode.l10n.t(
@@ -58,13 +60,13 @@ export const exportEvidence: CommandFactory = (context) => async () => {
   );
 };
 
-async function askForFolder(folder: vscode.Uri | undefined): Promise<vscode.Uri | undefined> {
+async function askForFolder(defaultUri: vscode.Uri): Promise<vscode.Uri | undefined> {
   const folders = await vscode.window.showOpenDialog({
     title: vscode.l10n.t('Export evidence into a new folder in'),
     openLabel: vscode.l10n.t('Export Here'),
     canSelectFiles: false,
     canSelectFolders: true,
-    ...(folder === undefined ? {} : { defaultUri: folder }),
+    defaultUri,
   });
   return folders?.[0];
 }

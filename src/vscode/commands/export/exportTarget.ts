@@ -1,36 +1,32 @@
+import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import { safeFileName } from '../../../log/text/printable';
 import { withoutLinks } from '../../../log/text/withoutLinks';
+import { isStoredFile, unusedFile } from '../../documents/files/atomicFiles';
 import { originsOf } from '../record/verifiedLogs';
 
 /**
  * The folder to propose for what is written about a tab's logs: the one that holds their file or
- * folder, or else the workspace folder. Inside a folder of logs, it would be read with them.
+ * folder, or else the workspace or home folder. Inside a folder of logs, it would be read with them.
  */
-export function folderOf(shown: vscode.Uri | undefined): vscode.Uri | undefined {
+export function folderOf(shown: vscode.Uri | undefined): vscode.Uri {
   const source = shown && originsOf(shown).find((origin) => origin instanceof vscode.Uri);
-  if (source !== undefined && vscode.workspace.fs.isWritableFileSystem(source.scheme) === true) {
-    return vscode.Uri.joinPath(source, '..');
-  }
-  return vscode.workspace.workspaceFolders?.[0]?.uri;
+  if (isStoredFile(source)) return vscode.Uri.joinPath(source, '..');
+  return vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homedir());
 }
 
 /**
- * Shows a save dialog.
- * @param folder the default folder; undefined leaves it to VS Code
+ * Shows a save dialog that proposes a new file, so that Enter neither fails nor replaces one.
  * @param name sanitised here, so it may contain log and user names
  */
 export async function askForTarget(
   title: string,
-  folder: vscode.Uri | undefined,
+  folder: vscode.Uri,
   name: string,
   filters?: Record<string, string[]>,
 ): Promise<vscode.Uri | undefined> {
-  return vscode.window.showSaveDialog({
-    title,
-    ...(filters && { filters }),
-    ...(folder && { defaultUri: vscode.Uri.joinPath(folder, safeFileName(name)) }),
-  });
+  const defaultUri = await unusedFile(vscode.Uri.joinPath(folder, safeFileName(name)));
+  return vscode.window.showSaveDialog({ title, defaultUri, ...(filters && { filters }) });
 }
 
 /** Shows a message with a button that opens `target`. */

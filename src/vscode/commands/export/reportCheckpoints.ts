@@ -4,11 +4,9 @@ import { readCheckpoint } from '../../../answers/questions/references';
 import { type Renewal, renewalOf } from '../../../answers/questions/renewal';
 import type { Checkpoint } from '../../../cluster/checkpoints/checkpoint';
 import { checkpointText } from '../../../cluster/checkpoints/checkpointFile';
-import { HumanError } from '../../../sources/humanError';
-import { exists, writeFileAtomically } from '../../documents/files/atomicFiles';
-import { baseName } from '../../documents/files/tabName';
+import { unusedFile, writeFileAtomically } from '../../documents/files/atomicFiles';
 import type { Context } from '../context';
-import { rememberReference } from '../record/references';
+import { checkpointIn, rememberReference } from '../record/references';
 import { compareStored } from '../record/storedLogs';
 import type { VerifiedLogs } from '../record/verifiedLogs';
 
@@ -21,17 +19,7 @@ export async function verifyForReport(
   logs: VerifiedLogs,
   reference: vscode.Uri,
 ): Promise<Renewal> {
-  const { type } = await vscode.workspace.fs.stat(reference);
-  const isFolder = (type & vscode.FileType.Directory) !== 0;
-  const file = isFolder ? vscode.Uri.joinPath(reference, 'checkpoint.json') : reference;
-  if (!(await exists(file))) {
-    throw new HumanError(
-      vscode.l10n.t(
-        '{0} has no checkpoint.json, which a report needs. Choose another reference, or compare with this folder by Verify Logs.',
-        baseName(reference),
-      ),
-    );
-  }
+  const file = await checkpointIn(reference);
   const [name, now] = [vscode.workspace.asRelativePath(file), context.clock()];
   const [renewal, notes] = await compareStored(context, logs, {
     open: (disk) => readCheckpoint(file.fsPath, disk),
@@ -48,11 +36,8 @@ export async function writeCheckpoint(
   checkpoint: Checkpoint,
   report: vscode.Uri,
 ): Promise<vscode.Uri> {
-  const stem = report.path.replace(/(?:-report)?\.html?$/i, '');
-  for (let number = 1; ; number++) {
-    const file = report.with({ path: `${stem}-checkpoint${number > 1 ? `-${number}` : ''}.json` });
-    if (await exists(file)) continue;
-    await writeFileAtomically(file, new TextEncoder().encode(checkpointText(checkpoint)));
-    return file;
-  }
+  const stem = report.path.replace(/(?:-report(?:-\d+)?)?\.html?$/i, '');
+  const file = await unusedFile(report.with({ path: `${stem}-checkpoint.json` }));
+  await writeFileAtomically(file, new TextEncoder().encode(checkpointText(checkpoint)));
+  return file;
 }

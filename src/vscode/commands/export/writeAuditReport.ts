@@ -3,9 +3,10 @@ import { clustersOf } from '../../../answers/namedLog';
 import { verdictOf } from '../../../answers/questions/audit';
 import { checkpointOfSet } from '../../../answers/questions/checkpoint';
 import { reportBytes, type ReportOptions } from '../../../answers/questions/report';
+import { allTimes } from '../../../log/search/searchTimes';
 import { hostSlicing, inSlices, type Run } from '../../../log/slices';
 import { clusterUri } from '../../documents/explorerAddress';
-import { writeFileAtomically } from '../../documents/files/atomicFiles';
+import { isStoredFile, writeFileAtomically } from '../../documents/files/atomicFiles';
 import type { CommandFactory, Context } from '../context';
 import { pickCluster } from '../pickers/clusterPick';
 import { withCancellableProgress } from '../progress';
@@ -16,6 +17,7 @@ import { shownUri, storedOrigin } from '../record/verifiedLogs';
 import type { Chosen } from '../views/explorerTarget';
 import { askForTarget, folderOf } from './exportTarget';
 import { verifyForReport, writeCheckpoint } from './reportCheckpoints';
+import { rememberPeriod } from './evidencePeriod';
 import { askForPeriod } from './reportPeriod';
 import { offerReport } from './reportPreview';
 
@@ -31,10 +33,8 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Cho
   const span = await askForPeriod(record, context.clock() * 1000);
   if (span === undefined) return;
   const stored = storedOrigin(subject.uri);
-  const reference = stored === undefined ? 'none' : await askForReference(context, stored, true);
-  if (reference === undefined) return;
-  const renewal =
-    stored && reference !== 'none' ? await verifyForReport(context, stored, reference) : undefined;
+  const reference = stored && (await askForReference(context, stored, true));
+  const renewal = stored && reference && (await verifyForReport(context, stored, reference));
   const ownName = stored?.files.length === 1 ? stored.name : 'cloudhsm';
   const target = await askForTarget(
     vscode.l10n.t('Save the report'),
@@ -44,12 +44,12 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Cho
   );
   if (target === undefined) return;
   const checkpoint = renewal?.test;
+  const isWhole = span.from === record.first && span.to === record.last;
+  const period = isWhole ? allTimes : { from: span.from, to: span.to + 1 };
   const [html, next, { incidents }] = await withCancellableProgress(
     vscode.l10n.t('Writing the report'),
     async (signal) => {
       const run: Run = (steps) => inSlices(steps, hostSlicing, signal);
-      const isWhole = span.from === record.first && span.to === record.last;
-      const period = isWhole ? {} : { from: span.from, to: span.to + 1 };
       const safety = await shownSafety(context, sources, set, signal);
       const options: ReportOptions = {
         verdict: await run(verdictOf(set, rules, { ...period, checkpoint, safety }), ''),
@@ -67,6 +67,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Cho
     },
   );
   if (stored && next) await rememberReference(context, stored, 'written', next);
+  if (stored) await rememberPeriod(context, stored, span.name, period);
   await offerReport(target, html, checkpoint?.result, next, incidents);
 };
 
@@ -96,7 +97,5 @@ async function subjectOf(
 
 /** Null for what was fetched or is not saved: no reader of the report could open that. */
 function fileNameOf(source: vscode.Uri | undefined): string | null {
-  const isFile =
-    source !== undefined && vscode.workspace.fs.isWritableFileSystem(source.scheme) === true;
-  return isFile ? vscode.workspace.asRelativePath(source) : null;
+  return isStoredFile(source) ? vscode.workspace.asRelativePath(source) : null;
 }

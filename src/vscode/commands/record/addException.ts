@@ -15,7 +15,7 @@ import { HumanError } from '../../../sources/humanError';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { openDocument } from '../../openTexts';
 import type { CommandFactory, Context } from '../context';
-import { askForTarget, folderOf } from '../export/exportTarget';
+import { folderOf } from '../export/exportTarget';
 import { defaultRulesFile, unusableRules, unwrittenRules, type TeamRules } from './teamRules';
 import { askText, pickItems } from '../../prompts';
 
@@ -143,12 +143,12 @@ function askForLastDay(title: string, all: readonly DescribedFinding[]) {
 
 /** For a window without a folder. */
 async function askForFile(teamRules: TeamRules): Promise<vscode.Uri | undefined> {
-  const uri = await askForTarget(
-    vscode.l10n.t('Choose the rules file'),
-    folderOf(vscode.window.activeTextEditor?.document.uri),
-    defaultRulesFile,
-    { JSON: ['json'] },
-  );
+  const folder = folderOf(vscode.window.activeTextEditor?.document.uri);
+  const uri = await vscode.window.showSaveDialog({
+    title: vscode.l10n.t('Choose the rules file'),
+    defaultUri: vscode.Uri.joinPath(folder, defaultRulesFile),
+    filters: { JSON: ['json'] },
+  });
   if (uri !== undefined) await teamRules.use(uri);
   return uri;
 }

@@ -1,12 +1,12 @@
 /** Asks what to verify logs against, and remembers the answers. */
 import * as vscode from 'vscode';
 import { withoutLinks } from '../../../log/text/withoutLinks';
-import { exists } from '../../documents/files/atomicFiles';
+import { exists, statOf } from '../../documents/files/atomicFiles';
 import { baseName } from '../../documents/files/tabName';
 import { plainLabel } from '../../editor/plainLabel';
 import type { Context } from '../context';
 import { folderOf } from '../export/exportTarget';
-import type { VerifiedLogs } from './verifiedLogs';
+import { memoryKey, type VerifiedLogs } from './verifiedLogs';
 import { pickItem } from '../../prompts';
 
 /** The last one that was `used`, and the checkpoint that was `written` with the last report. */
@@ -14,13 +14,9 @@ type Role = 'used' | 'written';
 type Memory = Pick<Context, 'memory'>;
 
 interface Choice extends vscode.QuickPickItem {
-  readonly reference?: vscode.Uri | 'none';
+  readonly reference?: vscode.Uri;
+  /** For a choice that opens a dialog. */
   readonly isFolder?: boolean;
-}
-
-function keyOf({ clusters, files }: VerifiedLogs, role: Role): string {
-  const origins = [...clusters.map(({ logGroup }) => logGroup), ...files.map(String)];
-  return `reference.${role}.${origins.sort()[0]}`;
 }
 
 export async function rememberReference(
@@ -29,41 +25,53 @@ export async function rememberReference(
   role: Role,
   reference: vscode.Uri,
 ): Promise<void> {
-  await memory.update(keyOf(logs, role), reference.toString());
+  await memory.update(memoryKey(logs, `reference.${role}`), reference.toString());
 }
 
-async function remembered({ memory }: Memory, logs: VerifiedLogs): Promise<readonly Choice[]> {
+/** Where a reference has its checkpoint, if it has one. */
+export async function checkpointIn(reference: vscode.Uri): Promise<vscode.Uri> {
+  const isFolder = (((await statOf(reference))?.type ?? 0) & vscode.FileType.Directory) !== 0;
+  return isFolder ? vscode.Uri.joinPath(reference, 'checkpoint.json') : reference;
+}
+
+async function remembered(
+  { memory }: Memory,
+  logs: VerifiedLogs,
+  isUsable: (reference: vscode.Uri) => Promise<boolean>,
+): Promise<readonly Choice[]> {
   const choices = new Map<string, Choice>();
   for (const [role, description] of [
     ['used', vscode.l10n.t('used last time')],
     ['written', vscode.l10n.t('written with the last report')],
   ] as const) {
-    const stored = memory.get(keyOf(logs, role));
+    const stored = memory.get(memoryKey(logs, `reference.${role}`));
     if (typeof stored !== 'string' || choices.has(stored)) continue;
     const reference = vscode.Uri.parse(stored);
     const label = plainLabel(baseName(reference), 200);
-    if (await exists(reference)) choices.set(stored, { label, description, reference });
+    if (await isUsable(reference)) choices.set(stored, { label, description, reference });
   }
   return [...choices.values()];
 }
 
 /**
  * One dialog cannot offer both files and folders on Windows and Linux, so a list comes first.
- * @param isForReport a report needs a checkpoint, or can do without verification
- * @returns undefined on Escape
+ * @param isForReport a report needs a checkpoint, or can do without verification: Escape skips it
+ * @returns undefined for no reference
  */
 export async function askForReference(
   context: Memory,
   logs: VerifiedLogs,
   isForReport = false,
-): Promise<vscode.Uri | 'none' | undefined> {
+): Promise<vscode.Uri | undefined> {
+  const isUsable = async (reference: vscode.Uri): Promise<boolean> =>
+    exists(isForReport ? await checkpointIn(reference) : reference);
   const none: Choice = {
     label: vscode.l10n.t('Do not verify'),
     detail: vscode.l10n.t('For the first report. It will say that the log was not verified.'),
-    reference: 'none',
   };
   const items: readonly Choice[] = [
-    ...(await remembered(context, logs)),
+    ...(await remembered(context, logs, isUsable)),
+    ...(isForReport ? [none] : []),
     {
       label: vscode.l10n.t('An evidence folder…'),
       detail: isForReport
@@ -74,20 +82,26 @@ export async function askForReference(
     {
       label: vscode.l10n.t('A checkpoint…'),
       detail: vscode.l10n.t('Shows on which HSM and day the log differs.'),
+      isFolder: false,
     },
-    ...(isForReport ? [none] : []),
   ];
   const title = vscode.l10n.t('Verify {0} against', withoutLinks(logs.name));
-  const choice = await pickItem(items, { title });
-  if (choice === undefined || choice.reference !== undefined) return choice?.reference;
-  const { isFolder = false } = choice;
-  const folder = folderOf(logs.files[0]);
-  const chosen = await vscode.window.showOpenDialog({
-    title,
-    openLabel: vscode.l10n.t('Verify'),
-    canSelectFiles: !isFolder,
-    canSelectFolders: isFolder,
-    ...(folder && { defaultUri: folder }),
-  });
-  return chosen?.[0];
+  let placeHolder = isForReport ? vscode.l10n.t('Optional. Escape skips this step.') : '';
+  for (;;) {
+    const { reference, isFolder } = (await pickItem(items, { title, placeHolder })) ?? {};
+    if (isFolder === undefined) return reference;
+    const [chosen] =
+      (await vscode.window.showOpenDialog({
+        title,
+        openLabel: vscode.l10n.t('Verify'),
+        canSelectFiles: !isFolder,
+        canSelectFolders: isFolder,
+        defaultUri: folderOf(logs.files[0]),
+      })) ?? [];
+    if (!isForReport) return chosen;
+    if (chosen === undefined) continue;
+    if (await isUsable(chosen)) return chosen;
+    const name = plainLabel(baseName(chosen), 40);
+    placeHolder = vscode.l10n.t('{0} has no checkpoint.json. Choose again.', name);
+  }
 }

@@ -45,7 +45,11 @@ export async function shownRecord(context: Context, cluster?: vscode.Uri): Promi
   });
 }
 
-function wholeCluster({ explorers }: Context, source: vscode.Uri): Promise<readonly SourceLog[]> {
+/** Reads all of a cluster, whatever part of it its tab holds. */
+export function wholeCluster(
+  { explorers }: Context,
+  source: vscode.Uri,
+): Promise<readonly SourceLog[]> {
   return withCancellableProgress(vscode.l10n.t('Reading the cluster’s logs'), async (signal) => {
     const request = { source, search: '', isTail: false, isWhole: true, changed: () => undefined };
     const held = await (await explorers()).hold(request);

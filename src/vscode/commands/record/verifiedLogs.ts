@@ -66,6 +66,12 @@ export function storedOrigin(shown: vscode.Uri): VerifiedLogs | undefined {
   };
 }
 
+/** The key under which something is remembered about these logs. */
+export function memoryKey({ clusters, files }: VerifiedLogs, name: string): string {
+  const origins = [...clusters.map(({ logGroup }) => logGroup), ...files.map(String)];
+  return `${name}.${origins.sort()[0]}`;
+}
+
 function ofCluster(cluster: ClusterAddress): VerifiedLogs {
   return { name: baseName({ path: cluster.logGroup }), files: [], clusters: [cluster] };
 }

@@ -16,7 +16,7 @@ import { verifiedLogs } from './verifiedLogs';
 export const verify: CommandFactory = (context) => async (clicked?: ClusterNode | vscode.Uri) => {
   const logs = await verifiedLogs(context, clicked instanceof vscode.Uri ? undefined : clicked);
   const reference = logs && (await askForReference(context, logs));
-  if (logs === undefined || !(reference instanceof vscode.Uri)) return;
+  if (logs === undefined || reference === undefined) return;
   const path = reference.fsPath;
   const [verification, notes] = await compareStored(context, logs, {
     open: (disk, own) =>

@@ -5,7 +5,7 @@ import { baseName } from '../files/tabName';
 import { exportSteps, type EventList, type ExportFormat } from './exportedEvents';
 import { inSlices, type Slicing } from '../../../log/slices';
 import { completeness, recordOf, reportOn } from './evidenceRecord';
-import { sha256 } from '../files/atomicFiles';
+import { isStoredFile, sha256 } from '../files/atomicFiles';
 import {
   checksumText,
   eventCounts,
@@ -17,6 +17,8 @@ import {
 import { checkpointOfSet } from '../../../answers/questions/checkpoint';
 import { checkpointText } from '../../../cluster/checkpoints/checkpointFile';
 import type { GroupSafety } from '../../../sources/clusterHealth/groupSafety';
+import { parseSearch } from '../../../log/search/parseSearch';
+import { clockOfNow } from '../../../log/search/searchTimes';
 import { LogSet } from '../../../answers/logSet';
 
 type SourceOrigin = Pick<
@@ -34,7 +36,7 @@ export interface EvidenceRequest {
   readonly list: EventList;
   /** One entry per log in the list. Logs from the same file share an object. */
   readonly raw: readonly RawSource[];
-  /** The search that selected the events; '' for none. */
+  /** The search that selected the events; '' for none. Its time range is the report's period. */
   readonly search: string;
   readonly isSelection: boolean;
   /** Unix ms. */
@@ -115,8 +117,11 @@ export async function evidenceFiles(
   const decoded = await add(names.decoded, await exported('ndjson', 0));
   const table = await add(names.table, await exported('csv', 0.5));
   const { rules = defaultRules, safety } = request;
+  const period = parseSearch(search, clockOfNow(now * 1000)).time;
+  const paths = raw.map(({ uri }) => (isStoredFile(uri) ? uri.fsPath : null));
+  const options = { ...rules, safety, period, paths, version };
   const report = Number.isFinite(record?.first)
-    ? await add(names.report, await reportOn(set, ofLogs, { ...rules, safety }, version, run))
+    ? await add(names.report, await reportOn(set, ofLogs, options, run))
     : undefined;
   const hashes = record && (await run(checkpointOfSet(set, now)));
   const checkpoint =

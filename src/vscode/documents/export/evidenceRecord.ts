@@ -6,7 +6,8 @@ import { isoMicroseconds } from '../../../log/time/moments';
 import type { EvidenceGap, EvidenceSource } from './manifest';
 import { formatHex } from '../../../log/text/exactNumber';
 import { type AuditOptions, verdictOf } from '../../../answers/questions/audit';
-import { reportBytes } from '../../../answers/questions/report';
+import { reportBytes, type ReportOptions } from '../../../answers/questions/report';
+import type { SearchedTime } from '../../../log/search/searchTimes';
 import type { Run, Steps } from '../../../log/slices';
 import { type LogSet, unreadOf } from '../../../answers/logSet';
 
@@ -56,15 +57,18 @@ function gapFacts({ hsm, rebootCounter, first, last, from, to }: Gap): EvidenceG
   };
 }
 
+type EvidenceReport = LoadedRules &
+  Pick<AuditOptions, 'safety'> &
+  Pick<ReportOptions, 'paths' | 'version'> & { readonly period: SearchedTime };
+
 /**
- * Renders the report on the full logs.
+ * Renders the report on all events of a period.
  * @param sources one per log
  */
 export async function reportOn(
   set: LogSet,
   sources: readonly EvidenceSource[],
-  { rules, rulesFile, safety }: LoadedRules & Pick<AuditOptions, 'safety'>,
-  version: string,
+  { rules, safety, period, ...options }: EvidenceReport,
   run: Run,
 ): Promise<Uint8Array> {
   const files = [...new Set(sources)].map((source) => {
@@ -73,7 +77,7 @@ export async function reportOn(
     const unread = [...new Set([log === undefined ? [] : unreadOf(log), missing ?? []].flat())];
     return { name: file, events, bytes, sha256, unread };
   });
-  const verdict = await run(verdictOf(set, rules, { safety }), '');
+  const verdict = await run(verdictOf(set, rules, { ...period, safety }), '');
   const nameOf = (log: number): string | null => sources[log]?.file ?? null;
-  return reportBytes(set, { verdict, format: 'html', nameOf, files, rulesFile, version }, run);
+  return reportBytes(set, { ...options, verdict, format: 'html', nameOf, files }, run);
 }

@@ -73,7 +73,7 @@ export interface Manifest {
   readonly tool: { readonly name: string; readonly version: string };
   readonly sources: readonly EvidenceSource[];
   readonly decoded: EvidenceFile & EventCounts;
-  /** The report on the full logs; absent for search results or several clusters. */
+  /** The report on the searched time, or else on the full logs; absent for search results or several clusters. */
   readonly report?: EvidenceFile;
   /** Absent where the report is, and for logs that have lost their original text. */
   readonly checkpoint?: EvidenceFile;

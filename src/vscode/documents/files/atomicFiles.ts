@@ -53,6 +53,19 @@ export async function exists(uri: vscode.Uri): Promise<boolean> {
   return (await statOf(uri)) !== undefined;
 }
 
+/** False for what was fetched or was never saved. */
+export function isStoredFile(uri: vscode.Uri | undefined): uri is vscode.Uri {
+  return uri !== undefined && vscode.workspace.fs.isWritableFileSystem(uri.scheme) === true;
+}
+
+/** The first of `name.ext`, `name-2.ext` and so on that does not exist. */
+export async function unusedFile(uri: vscode.Uri): Promise<vscode.Uri> {
+  let file = uri;
+  for (let number = 2; await exists(file); number++)
+    file = uri.with({ path: uri.path.replace(/(?:\.\w+)?$/, `-${number}$&`) });
+  return file;
+}
+
 /** The digest in hexadecimal. */
 export async function sha256(bytes: Uint8Array): Promise<string> {
   return Buffer.from(await crypto.subtle.digest('SHA-256', bytes)).toString('hex');
