@@ -1,5 +1,6 @@
 // npm run build: rebuilds dist/ from scratch, so that no stale file ends up in the .vsix.
-// With --development, the bundles are readable and have source maps.
+// With --development, the bundles are readable and have source maps. With --maps, the usual bundles
+// get source maps beside them, for the stack traces of tests; no package includes those.
 import { spawnSync } from 'node:child_process';
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -12,12 +13,13 @@ const needsBundles = process.env.npm_package_resolved && !process.env.CLOUDHSM_B
 if (process.env.npm_lifecycle_event === 'prepare' && !needsBundles) process.exit();
 
 const mode = process.argv.includes('--development') ? 'development' : 'production';
+const maps = process.argv.includes('--maps') ? ['--devtool', 'hidden-nosources-source-map'] : [];
 
 setup();
 rmSync(path.join(root, 'dist'), { recursive: true, force: true });
 const { status } = spawnSync(
   process.execPath,
-  ['node_modules/webpack-cli/bin/cli.js', 'build', '--mode', mode],
+  ['node_modules/webpack-cli/bin/cli.js', 'build', '--mode', mode, ...maps],
   { cwd: root, stdio: 'inherit' },
 );
 if (status === 0) writeFileSync(path.join(root, 'dist/manual.md'), manualPage());

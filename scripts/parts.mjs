@@ -18,6 +18,8 @@
 const mocha = 'node_modules/mocha/bin/mocha.js';
 /** A larger young generation cuts garbage collection time. */
 const roomy = '--max-semi-space-size=64';
+/** Stack traces point into src/. In VS Code, the reporter sees to that. */
+const mapped = '--enable-source-maps';
 const reporter = 'out/test/host/countingReporter.js';
 /** The timeout is `testMs` of test/host/timeouts.ts. */
 const unitOptions = ['--timeout', '300000', '--require', './out/test/host/propertySeed.js'];
@@ -26,8 +28,8 @@ const newest = '1.139';
 /** Window tests that also run in the oldest VS Code. Running all twice would take too long. */
 const basics = ['log/auditLog', 'cluster/sampleCluster'];
 
-/** Extension tests that only vary the data, not the API calls. The newest VS Code is enough. */
-const otherLogs = [
+/** Extension tests whose calls of the API are made by others too. The newest VS Code is enough. */
+const newestOnly = [
   'assistants',
   'hostile',
   'released',
@@ -71,11 +73,13 @@ const extensionPart = (name, what, env) => ({
 /** @returns {Part} */
 const inRelease = (part) => ({ ...part, group: 'release' });
 
+const testsIn = (folder) => [`out/test/${folder}/**/*.test.js`];
+
 /** @returns {Part} */
-const mochaPart = (name, what, folder) => ({
+export const mochaPart = (name, what, files) => ({
   name,
   what,
-  run: [roomy, mocha, ...unitOptions, '--reporter', reporter, `out/test/${folder}/**/*.test.js`],
+  run: [roomy, mapped, mocha, ...unitOptions, '--reporter', reporter, ...files],
   env: noCertificates,
   after: ['types'],
   counts: true,
@@ -108,7 +112,7 @@ export const parts = [
   {
     name: 'build',
     what: 'the bundles build (webpack)',
-    run: ['scripts/build.mjs'],
+    run: ['scripts/build.mjs', '--maps'],
     needs: ['assembly'],
   },
   {
@@ -123,13 +127,13 @@ export const parts = [
     run: ['out/test/host/prepare.js', newest],
     after: ['types'],
   },
-  mochaPart('unit', 'unit tests, including the slow ones', 'unit'),
+  mochaPart('unit', 'unit tests, including the slow ones', testsIn('unit')),
   // One for each of two cores.
   ...['1', '2'].map((half) => ({
     name: `quick-${half}`,
     group: 'quick',
     what: `unit tests that are not marked @slow: half ${half}`,
-    run: [roomy, 'out/test/host/runQuickTests.js', half, '2'],
+    run: [roomy, mapped, 'out/test/host/runQuickTests.js', half, '2'],
     env: noCertificates,
     after: ['types'],
     counts: true,
@@ -137,8 +141,10 @@ export const parts = [
   windowPart('window-journeys', 'window tests marked @journey', {
     CLOUDHSM_TEST_MARKED: '@journey',
   }),
-  extensionPart('extension', 'extension tests', {}),
-  mochaPart('grammar', 'grammar tests', 'grammar'),
+  extensionPart('extension-behaviour', 'extension tests that are not marked @data', {
+    CLOUDHSM_TEST_UNMARKED: '@data',
+  }),
+  mochaPart('grammar', 'grammar tests', testsIn('grammar')),
   inRelease(
     windowPart('window-others', 'the other window tests', { CLOUDHSM_TEST_UNMARKED: '@journey' }),
   ),
@@ -164,7 +170,7 @@ export const parts = [
     group: 'release',
     what: `extension tests in VS Code ${oldest}`,
     run: ['out/test/host/runExtensionTests.js', oldest],
-    env: { CLOUDHSM_TEST_WITHOUT: otherLogs.join() },
+    env: { CLOUDHSM_TEST_WITHOUT: newestOnly.join() },
     after: ['types'],
     needs: ['build', 'release-vscode'],
     counts: true,
@@ -188,7 +194,12 @@ export const parts = [
     needs: ['build', 'release-vscode'],
     counts: true,
   },
-  inRelease(mochaPart('release-tools', 'tests of the test tools', 'tools')),
+  inRelease(
+    extensionPart('extension-data', 'extension tests marked @data', {
+      CLOUDHSM_TEST_MARKED: '@data',
+    }),
+  ),
+  inRelease(mochaPart('release-tools', 'tests of the test tools', testsIn('tools'))),
 ];
 
 /** The parts that must finish before this one starts. */
@@ -203,22 +214,30 @@ export function before({ after = [], needs = [] }) {
  */
 export function chosenParts(names) {
   if (names.length === 0) return parts.filter((part) => !part.group).map(withBundle);
+  const meant = (names.includes('quick') ? [...names, 'lint', 'grammar'] : names).flatMap(
+    partsNamed,
+  );
+  return withPrerequisites(parts.filter((part) => meant.includes(part)));
+}
+
+function partsNamed(name) {
+  const meant = parts.filter(
+    (part) => part.group === name || `${part.name}-`.startsWith(`${name}-`),
+  );
+  if (meant.length > 0) return meant;
+  const known = parts.map((part) => part.name).join(', ');
+  throw new Error(`There is no part "${name}". The parts are: ${known}.`);
+}
+
+/** @param {readonly Part[]} wanted those that are not among `parts` come last */
+export function withPrerequisites(wanted) {
   const chosen = new Set();
   const choose = (part) => {
     chosen.add(part);
     for (const need of before(part)) choose(parts.find((other) => other.name === need));
   };
-  for (const name of names.includes('quick') ? [...names, 'lint', 'grammar'] : names) {
-    const meant = parts.filter(
-      (part) => part.group === name || `${part.name}-`.startsWith(`${name}-`),
-    );
-    if (meant.length === 0) {
-      const known = parts.map((part) => part.name).join(', ');
-      throw new Error(`There is no part "${name}". The parts are: ${known}.`);
-    }
-    meant.forEach(choose);
-  }
-  return parts.filter((part) => chosen.has(part));
+  wanted.forEach(choose);
+  return [...new Set([...parts, ...wanted])].filter((part) => chosen.has(part));
 }
 
 /** A whole run builds the bundles anyway, so its unit tests can start the faster command line. */

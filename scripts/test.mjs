@@ -1,18 +1,21 @@
-// npm test: the product's tests, or the parts that are named.
+// npm test: the product's tests, or the parts or files that are named.
 //
-//   npm test                      lint, types, and the unit, extension and window tests
-//   npm test -- release           the oldest VS Code, the installs, the benches and the test tools
-//   npm test -- quick             lint, types and the unit tests that are not slow
-//   npm test -- quick --watch     the same after every change
-//   npm test -- unit lint         these parts, and what they need
-//   npm test -- unit --grep login only the tests whose name holds the text
+//   npm test                        lint, types, the unit and extension tests, and the journeys
+//   npm test -- release             the other tests, the oldest VS Code, the installs and the benches
+//   npm test -- quick               lint, types, the grammar and the unit tests that are not slow
+//   npm test -- src/a/b.ts          the tests of a source or test file, or of a folder
+//   npm test -- src/a/b.ts --watch  the same after every change
+//   npm test -- unit lint           these parts, and what they need
+//   npm test -- unit --grep login   only the tests whose name holds the text
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { runNode, stopAll } from './command.mjs';
+import { fileParts } from './fileParts.mjs';
 import { before, chosenParts, parts as allParts } from './parts.mjs';
 import { root, setup } from './setup.mjs';
+import { testsOfFile } from './testsOfFile.mjs';
 import { watch } from './watch.mjs';
 
 /** How many lines of a failure the summary repeats. */
@@ -27,15 +30,15 @@ async function main() {
     options: { grep: { type: 'string' }, watch: { type: 'boolean' }, help: { type: 'boolean' } },
   });
   if (values.help) {
-    console.log('npm test [-- PART ... [--grep TEXT] [--watch]]\n\nParts:');
+    console.log('npm test [-- PART ... | FILE ... [--grep TEXT] [--watch]]\n\nParts:');
     console.log(`  ${'quick'.padEnd(nameWidth)} lint, types, grammar, quick-1 and quick-2`);
     console.log(
-      `  ${'release'.padEnd(nameWidth)} window-others and the release- parts, which npm test leaves out`,
+      `  ${'release'.padEnd(nameWidth)} window-others, extension-data and the release- parts, which npm test leaves out`,
     );
     for (const part of allParts) console.log(`  ${part.name.padEnd(nameWidth)} ${part.what}`);
     return 0;
   }
-  const parts = chosenParts(positionals);
+  const parts = positionals.some(isPath) ? partsOfFiles(positionals) : chosenParts(positionals);
   setup();
   const scratch = mkdtempSync(path.join(tmpdir(), 'cloudhsm-npm-test-'));
   process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
@@ -47,6 +50,21 @@ async function main() {
     return results && summary(results, Date.now() - start);
   };
   return values.watch ? watch(run) : run();
+}
+
+/** No part has a dot or a slash in its name. */
+function isPath(word) {
+  return /[./\\]/.test(word);
+}
+
+function partsOfFiles(files) {
+  if (!files.every(isPath)) throw new Error('Name either parts or files, not both.');
+  // npm starts its scripts in the project's root, wherever it was called.
+  const found = files.map((file) =>
+    testsOfFile(root, path.resolve(process.env.INIT_CWD ?? '', file)),
+  );
+  for (const { note } of found) if (note) console.log(note);
+  return fileParts([...new Set(found.flatMap(({ tests }) => tests))]);
 }
 
 /**

@@ -7,7 +7,7 @@ import { root } from './setup.mjs';
 /** Polls, because `fs.watch` loses files that an editor saves by renaming. */
 const pollMs = 500;
 /** What the runs write themselves, hidden files and editors' backups. */
-const ignored = /^(node_modules|out|dist)$|^\.|\.(vsix|tgz)$|~$/;
+const ignored = /^(node_modules|out|dist|SHA256SUMS)$|^\.|\.(vsix|tgz)$|~$/;
 
 /**
  * Runs now and after every change, until the process ends. A change stops the run in progress.

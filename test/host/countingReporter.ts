@@ -3,6 +3,7 @@ import { format } from 'node:util';
 import { reporters } from 'mocha';
 import type { MochaOptions, Runner, Test } from 'mocha';
 import { recordCounts } from './counts';
+import { sourceStack } from './sourceStack';
 import { testEnvironment } from './testEnvironment';
 
 /** Mocha's `spec` reporter, plus counts and failures as JSON in the file set in the environment. */
@@ -11,6 +12,9 @@ class CountingReporter extends reporters.Spec {
     super(runner, options);
     runner.on('retry', (test: Test, error: Error) => {
       reporters.Base.consoleLog(`    tried again: ${test.title} (${beginning(error)})`);
+    });
+    runner.on('fail', (_: Test, error: Error) => {
+      if (error.stack) error.stack = sourceStack(error.stack);
     });
     const output = process.env[testEnvironment.output];
     if (output) {

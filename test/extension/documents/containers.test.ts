@@ -5,6 +5,7 @@ import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
 import { recordForms } from '../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../fixtures/containers/storedEvents';
 import { textForms } from '../../fixtures/containers/textForms';
+import { dataMark } from '../dataMark';
 import { activeEditor, closeEditors, file, languageReady, until } from '../openDocuments';
 
 const events = sampleEvents(1, 3);
@@ -40,7 +41,7 @@ describe('a log in a container', () => {
   }
 
   for (const [index, { title, says, write }] of forms.entries()) {
-    it(`opens decoded, a line an event, as ${title}`, async () => {
+    it(`opens decoded, a line an event, as ${title}${dataMark(index)}`, async () => {
       const uri = await file(`containers/form${index}`, write(events));
       const lines = eventLines(await openDecoded(uri));
       if (!says.stream) return;

@@ -4,6 +4,7 @@ import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
 import { streamUri } from '../../../src/vscode/documents/streams/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { loginOf, someTime } from '../auditTexts';
+import { dataMark } from '../dataMark';
 import {
   activated,
   activeEditor,
@@ -91,8 +92,8 @@ describe('the cursor stays at its event, raw and decoded, while older events com
     return uris;
   }
 
-  for (const at of [1, 50]) {
-    it(`of one stream: line ${at}`, async () => {
+  for (const [index, at] of [1, 50].entries()) {
+    it(`of one stream: line ${at}${dataMark(index)}`, async () => {
       const [uri] = await newest('hsm-busy');
       await staysAtItsEvent(decodedUri(uri!), at);
     });
@@ -103,8 +104,8 @@ describe('the cursor stays at its event, raw and decoded, while older events com
     await staysAtItsEvent(decodedUri(uri!, 'opcode:CN_LOGOUT'), 20);
   });
 
-  for (const at of [60, 199]) {
-    it(`in a merged view, where they come in between as well: line ${at}`, async () => {
+  for (const [index, at] of [60, 199].entries()) {
+    it(`in a merged view, where they come in between as well: line ${at}${dataMark(index)}`, async () => {
       const sources = await newest('hsm-quiet', 'hsm-busy');
       await staysAtItsEvent(viewUri({ sources, search: '' }), at);
     });

@@ -14,6 +14,7 @@ import { searched } from '../../fixtures/filters';
 import { sampleTexts } from '../../fixtures/sample/sampleTexts';
 import { runOnDisk } from '../../unit/cli/fakeIo';
 import { answer, stopAnswering } from '../answers';
+import { dataMark } from '../dataMark';
 import {
   activeEditor,
   closeEditors,
@@ -78,8 +79,8 @@ describe('the command line and the editor', () => {
     await closeEditors();
   });
 
-  for (const [kind, files] of Object.entries(inputs)) {
-    it(`give the same answers on ${kind} logs`, async () => {
+  for (const [index, [kind, files]] of Object.entries(inputs).entries()) {
+    it(`give the same answers on ${kind} logs${dataMark(index)}`, async () => {
       for (const [name, content] of Object.entries(files()))
         await file(`one/${kind}/${name}`, content);
       const outside = await file(`one/${kind}.out`, '');

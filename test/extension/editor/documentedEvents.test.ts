@@ -13,7 +13,7 @@ import { activated, activeEditor, closeEditors, showLine, until } from '../openD
 const documented = path.join(projectRoot, '../shared/reference/samples/documented-events.log');
 const count = 29;
 
-describe('the events that AWS documents', () => {
+describe('the events that AWS documents @data', () => {
   let document: vscode.TextDocument;
 
   before(async function () {

@@ -1,0 +1,39 @@
+import assert from 'node:assert/strict';
+import { script, type Part } from './script';
+
+async function partsFor(...tests: string[]): Promise<Map<string, Part>> {
+  const { fileParts } = await script<{ fileParts: (tests: string[]) => Part[] }>('fileParts.mjs');
+  return new Map(fileParts(tests).map((part) => [part.name, part]));
+}
+
+describe('the parts for some test files', () => {
+  it('only compile before unit and grammar tests, and run just those files', async () => {
+    const parts = await partsFor('test/unit/a.test.ts', 'test/grammar/b.test.ts');
+    assert.deepEqual([...parts.keys()], ['assembly', 'compile', 'files']);
+    assert.deepEqual(
+      parts.get('files')?.run.filter((word) => word.includes('.test.')),
+      ['out/test/unit/a.test.js', 'out/test/grammar/b.test.js'],
+    );
+  });
+
+  it('run all tests of a file in VS Code, whatever their marks', async () => {
+    const parts = await partsFor('test/extension/a/b.test.ts', 'test/window/c.test.ts');
+    assert.deepEqual(parts.get('extension')?.env, { CLOUDHSM_TEST_ONLY: 'a/b.test.js' });
+    assert.deepEqual(parts.get('window')?.env, { CLOUDHSM_TEST_ONLY: 'c.test.js' });
+    assert.equal(parts.has('files'), false);
+  });
+
+  it('include everything that they wait for', async () => {
+    for (const folder of ['unit', 'extension', 'window', 'install']) {
+      const parts = await partsFor(`test/${folder}/a.test.ts`);
+      const awaited = [...parts.values()].flatMap(({ after = [], needs = [] }) => [
+        ...after,
+        ...needs,
+      ]);
+      assert.deepEqual(
+        awaited.filter((name) => !parts.has(name)),
+        [],
+      );
+    }
+  });
+});

@@ -1,0 +1,102 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
+import { script } from './script';
+
+interface Found {
+  readonly tests: readonly string[];
+  readonly note?: string;
+}
+
+const project = {
+  'scripts/pack.mjs': '',
+  'src/log/read.ts': "import {\n  cut,\n} from './cut';\nimport type { Shape } from './shape';",
+  'src/log/readAll.ts': "await import(/* webpackChunkName: 'late' */ './late.js');",
+  'src/log/cut.ts': "import { deep } from './deep';",
+  'src/log/deep.ts': "import { cut } from './cut';",
+  'src/log/late.ts': '',
+  'src/log/shape.ts': '',
+  'src/log/shared.ts': '',
+  'src/vscode/hover.ts': '',
+  'src/vscode/commands.ts': "import { save } from './save';",
+  'src/vscode/save.ts': '',
+  'syntaxes/audit.tmLanguage.json': '',
+  'test/extension/hover.test.ts':
+    "import { ids } from '../../src/vscode/commands';\nimport { a } from '../../src/log/shared';",
+  'test/fixtures/logs.ts': '',
+  'test/grammar/grammar.test.ts': '',
+  'test/grammar/events.hsmaudit': '',
+  'test/unit/log/read.test.ts': '',
+  'test/unit/log/read.damage.test.ts': '',
+  'test/unit/log/readAll.test.ts': '',
+  'test/unit/scenarios/day.test.ts':
+    "import { a } from '../../../src/log/shared';\nimport { logs } from '../../fixtures/logs';",
+  'test/unit/scripts/pack.test.ts': '',
+};
+const ofRead = ['test/unit/log/read.damage.test.ts', 'test/unit/log/read.test.ts'];
+
+describe('the tests of a file', () => {
+  let root: TemporaryFolder;
+  let testsOf: (file: string) => Found;
+
+  before(async () => {
+    root = await temporaryFolder('cloudhsm-project');
+    for (const [name, text] of Object.entries(project)) {
+      mkdirSync(path.dirname(path.join(root.path, name)), { recursive: true });
+      writeFileSync(path.join(root.path, name), text);
+    }
+    const { testsOfFile } = await script<{ testsOfFile: (root: string, file: string) => Found }>(
+      'testsOfFile.mjs',
+    );
+    testsOf = (file) => testsOfFile(root.path, path.resolve(root.path, file));
+  });
+  after(() => root.remove());
+
+  for (const [what, file, tests] of [
+    ['a source are those with its name', 'src/log/read.ts', ofRead],
+    ['a test file are that file alone', ofRead[1]!, [ofRead[1]]],
+    ['the editor include extension tests', 'src/vscode/hover.ts', ['test/extension/hover.test.ts']],
+    ['a script are those with its name', 'scripts/pack.mjs', ['test/unit/scripts/pack.test.ts']],
+    ['a grammar are its tests', 'syntaxes/audit.tmLanguage.json', ['test/grammar/grammar.test.ts']],
+    [
+      'a grammar case are the same',
+      'test/grammar/events.hsmaudit',
+      ['test/grammar/grammar.test.ts'],
+    ],
+    ['a source folder mirror it', 'src/log/', [...ofRead, 'test/unit/log/readAll.test.ts']],
+    ['a test folder are all in it', 'test/unit/scenarios', ['test/unit/scenarios/day.test.ts']],
+  ] as const) {
+    it(`for ${what}`, () => assert.deepEqual(testsOf(file), { tests }));
+  }
+
+  for (const [what, file, tests] of [
+    ['the tests of the source that imports it', 'src/log/cut.ts', ofRead],
+    ['the same through several sources and a circle', 'src/log/deep.ts', ofRead],
+    ['the same through a dynamic import', 'src/log/late.ts', ['test/unit/log/readAll.test.ts']],
+    [
+      'unit tests rather than slower ones',
+      'src/log/shared.ts',
+      ['test/unit/scenarios/day.test.ts'],
+    ],
+    ['the users of a fixture', 'test/fixtures/logs.ts', ['test/unit/scenarios/day.test.ts']],
+  ] as const) {
+    it(`without its name are ${what}, with a note`, () => {
+      const found = testsOf(file);
+      assert.deepEqual(found.tests, tests);
+      assert.ok(found.note?.startsWith(`No test has the name of ${file}.`), found.note);
+    });
+  }
+
+  it('are an error if only its types are imported', () => {
+    assert.throws(() => testsOf('src/log/shape.ts'), /No test has the name of src\/log\/shape\.ts/);
+  });
+
+  it('are an error if a test only loads the table of commands that leads to it', () => {
+    assert.throws(() => testsOf('src/vscode/save.ts'), /npm test -- extension window/);
+  });
+
+  it('are an error if the file does not exist, although a test has its name', () => {
+    assert.throws(() => testsOf('src/log/read.js'), /There is no file .*read\.js/);
+  });
+});
