@@ -4,6 +4,7 @@ import { timeTerms } from '../../log/search/searchText';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { atOnce, type Steps } from '../../log/slices';
 import { AuditLinks } from '../../cluster/clientLinks/auditLinks';
+import { errorText } from './client/clientLines';
 import { findClientRows, type ClientInput, type ShownClients } from './client/clientSelection';
 import { ClientTimeline, type ClientRow } from './client/clientTimeline';
 import { Clock, type ClockOptions } from './clock';
@@ -346,8 +347,12 @@ export class ExplorerModel {
   *text(most: number): Steps<string> {
     const table = this.tableWith(Infinity);
     const lines: string[] = [];
-    const add = (from: number, to: number): void =>
-      void lines.push(...table.lines(from, to - from).map(lineText));
+    const add = (from: number, to: number): void => {
+      for (const [at, line] of table.lines(from, to - from).entries()) {
+        const isWhole = line.kind === 'event' && line.fold !== 'open';
+        lines.push(lineText(line), ...errorText(isWhole ? table.clientRow(from + at) : undefined));
+      }
+    };
     yield* inBatches(0, Math.min(most, table.length), add, 32);
     return lines.join('\n');
   }

@@ -1,22 +1,26 @@
 import * as l10n from '@vscode/l10n';
+import { ErrorChains, type Tally } from './errorChains';
 import {
-  ErrorChain,
+  isFailure,
+  maxGap,
+  maxQuoted,
   placed,
-  type NewFailure,
+  type ErrorReport,
   type PlacedLine,
   type SeenLine,
-  type Tally,
-} from './errorChain';
+} from './errorReport';
+import { Weight } from './evidence';
 import { givesCause } from './failureCauses';
 import type { ClientPiece } from './indexing/clientPiece';
 import { addRowsOfKinds } from './indexing/pieceColumns';
-import { failureKey, isReturn, roleOf, type Role } from './lineRoles';
+import { failureKey, isBareAnswer, isReturn, roleOf, sameness, type Role } from './lineRoles';
 import { processOf, type ClientLine } from './lines/clientLine';
 import { explanationOf } from './lines/describeClientLine';
-import { isSameSource, sourceOf } from './lines/lineSource';
+import { isSameSource } from './lines/lineSource';
 
 /** All occurrences of one failure. */
 export interface ClientFailure {
+  /** The most specific line of its first occurrence. */
   readonly first: PlacedLine;
   readonly last: Pick<PlacedLine, 'at'> & Pick<ClientLine, 'time'>;
   readonly count: number;
@@ -24,7 +28,7 @@ export interface ClientFailure {
   readonly result?: PlacedLine | undefined;
   /** The error next to its first occurrence, if that says why it happened. */
   readonly cause: ClientLine | undefined;
-  /** Other lines of its first occurrence: the log message above an exception, its causes, the frame that names the HSM. */
+  /** Its other lines: what a tool prints around it, the log message above an exception, the frame that names the HSM. */
   readonly related: readonly PlacedLine[];
   /** After repeated connection attempts, the line that reports success. */
   readonly connected?: PlacedLine | undefined;
@@ -40,8 +44,10 @@ const fewThreads = 16;
  */
 const maxRetryPauseMs = 600_000;
 
-interface Counted extends NewFailure {
+interface Counted {
   first: PlacedLine;
+  readonly cause: ClientLine | undefined;
+  readonly related: (PlacedLine & { readonly key: string })[];
   readonly last: { at: number; time: number; thread: number };
   count: number;
   result?: PlacedLine | undefined;
@@ -62,6 +68,10 @@ interface FailedLine {
   readonly failure: Counted;
   /** In the current piece; -1 if it is before. */
   row: number;
+  readonly index: number;
+  readonly thread: number;
+  /** The `index` of the line that stands for it. */
+  readonly lead: number;
 }
 
 /**
@@ -79,23 +89,30 @@ export class ClientFailures {
   /** The last key into `tries`, since building one takes longer than counting an attempt. */
   private attempt = { process: NaN, hsm: undefined as string | undefined, key: '' };
 
-  /** By `sourceKey`. */
-  private readonly chains = new Map<number, ErrorChain>();
-  /** The last source that a line has named. The later lines of a message do not repeat it. */
-  private source = 0;
+  private readonly chains: ErrorChains;
+  /** The SDK's last failure. */
+  private latest: FailedLine | undefined;
+  /** For the open reports that may repeat a failure of the SDK just above them. */
+  private readonly below = new WeakMap<ErrorReport, FailedLine>();
+  /** The number of rows in earlier pieces. */
+  private rowsBefore = 0;
   private others = 0;
 
-  private readonly tally: Tally = {
-    count: (seen) => {
-      const failure = this.failure(seen, seen.role?.key ?? '', undefined);
-      return failure.first.at === seen.at && failure.count === 1 ? failure : undefined;
-    },
-    nameCall: (failure, call) => this.nameCall(failure, call),
-    countOther: () => this.others++,
-  };
-
-  /** @param isAllOurs whether every error counts, as in a text that somebody asks about */
-  constructor(private readonly isAllOurs = false) {}
+  /**
+   * @param isAllOurs whether every error counts, as in a text that somebody asks about
+   * @param join receives the rows of each error, counted through all pieces, and the one that stands for them
+   */
+  constructor(
+    isAllOurs = false,
+    private readonly join?: Tally['join'],
+  ) {
+    const tally: Tally = {
+      look: (seen, report) => this.look(seen, report),
+      count: (report) => this.countReport(report),
+      join,
+    };
+    this.chains = new ErrorChains(tally, isAllOurs);
+  }
 
   /** @param wanted by row; 0 skips the row */
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
@@ -104,7 +121,8 @@ export class ClientFailures {
     // A line that is not decoded would keep its piece in memory.
     for (const { uncounted } of this.tries.values())
       if (uncounted?.piece !== undefined) placed(uncounted);
-    for (const chain of this.chains.values()) chain.endPiece();
+    this.chains.endPiece();
+    this.rowsBefore += piece.length;
   }
 
   get isEmpty(): boolean {
@@ -113,13 +131,13 @@ export class ClientFailures {
 
   /** How many errors of the application name nothing of the HSM. */
   get otherErrors(): number {
-    for (const chain of this.chains.values()) chain.end();
+    this.chains.end();
     return this.others;
   }
 
   /** In the order of their first lines. */
   get all(): readonly ClientFailure[] {
-    for (const chain of this.chains.values()) chain.end();
+    this.chains.end();
     return Array.from(this.found.values(), ({ last: { at, time }, ...failure }) => ({
       ...failure,
       last: { at, time: Number.isNaN(time) ? undefined : time },
@@ -128,63 +146,86 @@ export class ClientFailures {
 
   private addRows(
     piece: ClientPiece,
-    roles: readonly Role[],
+    roles: readonly (Role | undefined)[],
     wanted: Uint8Array | undefined,
   ): void {
     const { kinds, threads, times } = piece.columns;
     const rows: number[] = [];
     addRowsOfKinds(rows, kinds, new Uint8Array(roles.map((role) => Number(role !== undefined))));
+    let next = 0;
     for (const row of rows) {
+      if (this.chains.isFollowing) this.follow(piece, next, row);
+      next = row + 1;
       const role = roles[kinds[row] ?? 0];
       if (role === undefined || wanted?.[row] === 0) continue;
       const thread = threads[row] ?? 0;
       const sample = piece.sample(row);
       const time = times[row] ?? NaN;
-      const seen = { line: sample, role, piece, row, at: piece.lineNumber(row) - 1, time, thread };
+      const [at, index] = [piece.lineNumber(row) - 1, this.rowsBefore + row];
+      const seen = { line: sample, role, piece, row, index, at, time, thread };
       if (role.is === 'connecting') {
         this.connecting(seen, role.key);
         setRecent(this.tried, thread, sample.hsm);
       } else if (role.is === 'connected') {
         this.connected(sample.hsm ?? this.tried.get(thread), seen);
-      } else if (role.is === 'trace') {
-        this.chainOf(thread).addTrace(seen, role.key);
       } else if (sample.thread === undefined) {
-        this.chainOf(thread).add(seen);
+        this.chains.add(seen);
       } else {
         const above = this.above.get(thread);
         const isNext = above !== undefined && nextRow(threads, thread, above.row) === row;
-        const failure = this.failure(seen, role.key, isNext ? above : undefined);
-        this.above.set(thread, { sample, time, failure, row });
+        const joined = isNext && this.addTo(above, seen) ? above : undefined;
+        const failure = joined?.failure ?? this.failure(seen, role.key);
+        this.latest = { sample, time, failure, row, index, thread, lead: joined?.lead ?? index };
+        this.above.set(thread, this.latest);
+        if (joined !== undefined) this.join?.(joined.lead, [index]);
       }
     }
+    this.follow(piece, next, piece.length);
   }
 
-  private chainOf(thread: number): ErrorChain {
-    const { chains } = this;
-    const source = (this.source = sourceOf(thread) || this.source);
-    let chain = chains.get(source);
-    if (chain === undefined) {
-      if (chains.size === most) chains.values().next().value?.end();
-      setRecent(chains, source, (chain = new ErrorChain(this.tally, this.isAllOurs)));
+  private follow(piece: ClientPiece, from: number, to: number): void {
+    for (let row = from; row < to && this.chains.isFollowing; row++) {
+      const time = piece.columns.times[row] ?? NaN;
+      const place = { index: this.rowsBefore + row, at: piece.lineNumber(row) - 1, time };
+      this.chains.follow(piece, row, place);
     }
-    return chain;
   }
 
-  private nameCall({ first, related }: NewFailure, call: string): NewFailure | undefined {
-    const key = failureKey(first.line);
-    const unnamed = this.found.get(key);
-    if (unnamed === undefined) return undefined;
-    if (--unnamed.count === 0) this.found.delete(key);
-    const line = { ...first.line, function: call };
-    const named = this.tally.count({
-      ...unnamed.last,
-      at: first.at,
-      line,
-      role: roleOf(line),
-      piece: undefined,
-      row: 0,
-    });
-    return named && Object.assign(named, { related });
+  /** Notes what is above a line, because its report is counted only when its source goes on. */
+  private look(seen: SeenLine, report: ErrorReport): void {
+    const { latest } = this;
+    if (isFailure(seen) && !this.found.has(seen.role.key)) seen.cause = this.causeOf(seen);
+    if (latest === undefined || seen.index - latest.index > maxGap) return;
+    const isNear = !(Math.abs(seen.time - latest.time) > 1000);
+    if (isNear && isSameSource(seen.thread, latest.thread)) this.below.set(report, latest);
+  }
+
+  private countReport(report: ErrorReport): void {
+    const { lead, lines, rows, call } = report;
+    const above = this.below.get(report);
+    const isEcho = report.isOurs && above !== undefined && repeats(lead, above);
+    if (isEcho || rows.length > 1) this.join?.(isEcho ? above.lead : lead.index, rows);
+    if (!report.isOurs) {
+      this.others++;
+      return;
+    }
+    if (!isEcho && lead.line.function === undefined && lead.line.codes.length > 0)
+      lead.call = call ?? lines.find(({ line }) => line.function !== undefined)?.line.function;
+    const key = lead.call
+      ? failureKey({ ...lead.line, function: lead.call, isSample: false })
+      : lead.role.key;
+    const failure = isEcho ? above.failure : this.failure(lead, key);
+    for (const seen of lines) if (isEcho || seen !== lead) this.quote(seen, failure);
+  }
+
+  /** Quotes the lines of the first occurrence, and of later ones the failures that are new. */
+  private quote(seen: SeenLine, { count, related }: Counted): void {
+    const { key } = seen.role;
+    const isNew = isFailure(seen) && !related.some((one) => one.key === key);
+    const isHeading = seen.role.weight === Weight.frame && seen.role.is !== 'trace';
+    if (isBareAnswer(seen.line) || isHeading || (count > 1 && !isNew)) return;
+    if (related.length < maxQuoted) related.push({ ...placed(seen), key });
+    else if (isNew) this.failure(seen, key);
   }
 
   /** Forgets the failures that are not the last line of their thread in a piece. */
@@ -205,24 +246,31 @@ export class ClientFailures {
     for (const failed of above.values()) failed.row = -1;
   }
 
-  /** @param above the previous line of the thread, if it was a failure */
-  private failure(seen: SeenLine, key: string, above: FailedLine | undefined): Counted {
-    const { line: sample, time: ms } = seen;
-    if (above !== undefined && isReturn(sample) && !isReturn(above.sample)) {
+  /**
+   * @param above the previous line of the thread, which was a failure
+   * @returns whether the line tells of that failure too
+   */
+  private addTo(above: FailedLine, seen: SeenLine): boolean {
+    const { line, time, role } = seen;
+    if (isReturn(line) && !isReturn(above.sample)) {
       above.failure.result ??= placed(seen);
-      return above.failure;
+      return true;
     }
-    const known = this.found.get(key);
     // An error is logged twice when it passes from one module to another.
-    const isRelogged = above?.sample.module !== sample.module && Object.is(above?.time, ms);
-    if (known !== undefined && above?.failure === known && isRelogged) return known;
+    const isRelogged = above.sample.module !== line.module && Object.is(above.time, time);
+    return isRelogged && above.failure === this.found.get(role.key);
+  }
+
+  private failure(seen: SeenLine, key: string): Counted {
+    const { line: sample } = seen;
+    const known = this.found.get(key);
     if (known !== undefined || this.found.size < most || explanationOf(sample) !== undefined) {
       return this.count(key, seen);
     }
     const { kind, level, time, printedTime } = placed(seen).line;
     const message = l10n.t('Other failures, too many to list');
     const other = { kind, level, time, printedTime, message, codes: [], lines: 1 };
-    return this.count('other', { ...seen, line: other });
+    return this.count('other', { ...seen, line: other, call: undefined });
   }
 
   private count(key: string, seen: SeenLine): Counted {
@@ -230,7 +278,7 @@ export class ClientFailures {
     if (known !== undefined) {
       known.count++;
       // An error is counted when its source goes on, which may be after a later one of another source.
-      if (seen.at < known.first.at) [known.first, known.related] = [placed(seen), []];
+      if (seen.at < known.first.at) known.first = placed(seen);
       if (seen.at < known.last.at) return known;
       known.last.at = seen.at;
       known.last.time = seen.time;
@@ -238,7 +286,8 @@ export class ClientFailures {
       return known;
     }
     const last = { at: seen.at, time: seen.time, thread: seen.thread };
-    const made = { first: placed(seen), last, cause: this.causeOf(seen), related: [], count: 1 };
+    const cause = seen.line.thread === undefined ? seen.cause : this.causeOf(seen);
+    const made = { first: placed(seen), last, cause, related: [], count: 1 };
     this.found.set(key, made);
     return made;
   }
@@ -282,6 +331,15 @@ export class ClientFailures {
     const failure = this.found.get(`connecting ${hsm}`);
     if (failure !== undefined) failure.connected ??= placed(seen);
   }
+}
+
+/** Whether an application or a tool only passes on what the SDK has just logged. */
+function repeats({ line, role }: SeenLine, { sample, failure }: FailedLine): boolean {
+  const isOtherCall = (line.function ?? sample.function) !== (sample.function ?? line.function);
+  if (isOtherCall) return false;
+  if ([sample, failure.first.line].some((one) => sameness(one) === sameness(line))) return true;
+  // A vague line is no news after a call that has failed.
+  return isReturn(sample) && role.weight >= Weight.vague && role.weight <= Weight.symptom;
 }
 
 /** The next row of a thread, or the number of rows. */

@@ -42,6 +42,8 @@ export type MixedValues = Readonly<
 export interface ClientLog extends ClientRows {
   /** Unix µs by row; NaN for a line without a time. */
   readonly times: Float64Array;
+  /** By row, how far on the line is that stands for its error; 0 for that line and for any other. */
+  readonly toLead: Int32Array;
   readonly mixedValues: MixedValues;
   readonly failures: readonly ClientFailure[];
   readonly mentions: ClientMentions;

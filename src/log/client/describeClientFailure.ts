@@ -3,7 +3,7 @@ import type { Description } from '../reference/description';
 import { printable } from '../text/printable';
 import { formatInteger } from '../text/quantities';
 import type { ClientFailure } from './clientFailures';
-import type { PlacedLine } from './errorChain';
+import type { PlacedLine } from './errorReport';
 import { isBareAnswer } from './lineRoles';
 import { answerText } from './lines/cliAnswers';
 import type { ClientLine } from './lines/clientLine';
@@ -104,12 +104,15 @@ export function failureFact(failure: ClientFailure): ClientFact | undefined {
   return explained(failure).explanation?.fact;
 }
 
-/** The other lines of a failure, each with a label. */
+/** The other lines of a failure, each with a label. One that only repeats another is left out. */
 export function relatedFacts({ first, related }: ClientFailure): Description['facts'] {
-  return related.map(({ line, at }) => [
-    at < first.at ? l10n.t('Before it') : l10n.t('After it'),
-    failureWords(line),
-  ]);
+  const quoted = [failureWords(first.line)];
+  return related.flatMap(({ line, at }) => {
+    const words = failureWords(line);
+    if (quoted.some((one) => one.includes(words.replace(/^Caused by: /, '')))) return [];
+    quoted.push(words);
+    return [[at < first.at ? l10n.t('Before it') : l10n.t('After it'), words] as const];
+  });
 }
 
 export function otherErrorsSentence(count: number): string {

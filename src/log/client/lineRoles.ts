@@ -1,4 +1,5 @@
 import type { Outcome } from '../event/outcome';
+import { Weight, weightOf } from './evidence';
 import { answerText } from './lines/cliAnswers';
 import { perSample, type ClientLine } from './lines/clientLine';
 import {
@@ -7,47 +8,79 @@ import {
   isFailedRecord,
   reportsFailure,
 } from './lines/describeClientLine';
-import { formOfLine, isError, namesHsm } from './lines/errorForms';
+import { formOfLine, isError, isToolOutput, namesHsm, ownText } from './lines/errorForms';
 import { afterTime } from './lines/lineTimes';
 
 /** What a line reports, and the key under which that is counted. */
-export type Role =
-  | {
-      /**
-       * `error`: of an application, without a word of the HSM. `trace`: a line below an error that has such a word;
-       * its key is the PKCS #11 function that it names, or empty.
-       */
-      readonly is: 'connecting' | 'connected' | 'failure' | 'error' | 'trace';
-      readonly key: string;
-      /** Whether it is a node's response or an exception's cause, which may only repeat a failure. */
-      readonly mayRepeat?: boolean;
-      /** Whether it begins a stack trace, whose log message may have told the same. */
-      readonly isException?: boolean;
-    }
-  | undefined;
+export interface Role {
+  /**
+   * `error`: of an application, without a word of the HSM. `trace`: a line below an error that has such a word;
+   * its key is the PKCS #11 function that it names, or empty. `traceback` and `caution` are headings.
+   */
+  readonly is: 'connecting' | 'connected' | 'failure' | 'error' | 'trace' | 'traceback' | 'caution';
+  readonly key: string;
+  /** See `Weight`. */
+  readonly weight: number;
+  /** Whether it begins a stack trace, whose log message may have told the same. */
+  readonly isException: boolean;
+  readonly isCause: boolean;
+  /** Whether a tool may have printed it. */
+  readonly isOutput: boolean;
+  /** Whether it is a tool's warning in unknown words. */
+  readonly isWarning: boolean;
+}
 
-export const roleOf = perSample((line): Role => {
+const noError = {
+  key: '',
+  weight: Weight.frame,
+  isException: false,
+  isCause: false,
+  isOutput: false,
+  isWarning: false,
+};
+
+export const roleOf = perSample((line): Role | undefined => {
   const explanation = explanationOf(line);
   const tells = explanation?.kind === 'message' ? explanation.fact.tells : undefined;
   if (tells === 'connecting' || tells === 'connected')
-    return { is: tells, key: `connecting ${line.hsm}` };
-  if (!isFailure(line, tells)) {
-    if (formOfLine(line) === undefined || tells === 'news') return undefined;
-    if (isError(line)) return { is: 'error', key: '' };
-    const key = /\bPKCS11\.(C_\w+)\(/.exec(line.message)?.[1] ?? '';
-    return namesHsm(line) ? { is: 'trace', key } : undefined;
-  }
-  const mayRepeat = line.kind === 'node' || isCause(line);
-  const isException = line.kind !== 'record' && exceptionStart.test(afterTime(line.message));
-  return { is: 'failure', key: failureKey(line), mayRepeat, isException };
+    return { ...noError, is: tells, key: `connecting ${line.hsm}` };
+  if (isFailure(line, tells)) return errorRole(line, 'failure');
+  const form = formOfLine(line);
+  if (form === undefined || tells === 'news') return undefined;
+  // Python's sentence between two tracebacks is no error of its own.
+  if (line.message.includes(pythonCause)) return { ...noError, is: 'error', isCause: true };
+  if (isError(line)) return errorRole(line, 'error');
+  if (form === 'traceback' || form === 'caution') return { ...noError, is: form };
+  return namesHsm(line) ? { ...noError, is: 'trace', key: callInFrame(line) ?? '' } : undefined;
 });
 
-/** How Java, Logback and .NET join one exception to another. */
-export const causeMarks = ['Caused by: ', 'Wrapped by: ', 'Suppressed: ', '---> '];
-
-export function isCause({ message }: ClientLine): boolean {
-  return causeMarks.some((mark) => message.includes(mark));
+function errorRole(line: ClientLine, is: 'failure' | 'error'): Role {
+  const isOwn = line.thread === undefined;
+  const text = isOwn ? afterTime(ownText(line)) : '';
+  const isOutput = isOwn && isToolOutput(line);
+  // Next to a failure, a tool's line may give the cause without naming the HSM.
+  const known = weightOf(line, explanationOf(isOutput && is === 'error' ? asOurs(line) : line));
+  const isWarning = isOutput && known === undefined && /^\s*warning: /i.test(text);
+  const unknown = is === 'failure' ? Weight.named : Weight.unknown;
+  return {
+    is,
+    key: is === 'failure' ? failureKey(line) : '',
+    weight: isWarning || isBareAnswer(line) ? Weight.attempt : (known ?? unknown),
+    isException: line.kind !== 'record' && exceptionStart.test(text),
+    isCause: isOwn && causeMarks.some((mark) => line.message.includes(mark)),
+    isOutput,
+    isWarning,
+  };
 }
+
+/** Java names the call that returned a code only below it, in the stack trace. */
+export function callInFrame({ message }: ClientLine): string | undefined {
+  return /\bPKCS11\.(C_\w+)\(/.exec(message)?.[1];
+}
+
+const pythonCause = 'above exception';
+/** How Java, Logback, .NET and Python join one exception to another. */
+export const causeMarks = ['Caused by: ', 'Wrapped by: ', 'Suppressed: ', '---> ', pythonCause];
 
 /** An `error` that turns out to be a failure of the client. */
 export const asOurs = perSample((line): ClientLine => ({ ...line, isOurs: true }));

@@ -128,7 +128,7 @@ describe('a client log in the explorer', () => {
 
     writeFileSync(path.join(window().folder!, 'rotated.log'), gzipSync(`${clientLog()}\ndone`));
     await explorer.covered('41 of 125 client lines');
-    await explorer.row('C_Login failed').locator('.time').click();
+    await explorer.row('Incorrect authentication').locator('.time').click();
     await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
     await window().notification('This file is compressed');
     await picture(window(), 'client-compressed');

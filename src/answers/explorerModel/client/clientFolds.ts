@@ -11,12 +11,14 @@ import type { ClientTimeline } from './clientTimeline';
 const maxPause = 300e6;
 
 /**
- * The table lines for the client rows that a search finds, oldest first. Retries alternate between several messages,
- * so a failure is folded with its repetitions even when other rows lie between them.
+ * The table lines for the client rows that a search finds, oldest first. The rows of one error, such as a stack trace,
+ * are one line. Retries alternate between several messages, so a failure is folded with its repetitions even when other
+ * rows lie between them.
  */
 export class ClientFolds {
   private constructor(
     private readonly rows: ClientTimeline,
+    /** By place: 1 for the lead of each row that the search finds. */
     private readonly found: Uint8Array,
     /** By fold, the place that it shows: its newest or its oldest, as the table is sorted. */
     private readonly faces: Uint32Array,
@@ -26,11 +28,16 @@ export class ClientFolds {
 
   static *of(
     rows: ClientTimeline,
-    found: Uint8Array,
+    foundRows: Uint8Array,
     order: Overview['order'],
     clock: Clock,
   ): Generator<undefined, ClientFolds, undefined> {
-    const { length, times, kinds, samples } = rows;
+    const { length, times, kinds, samples, leads } = rows;
+    const found = new Uint8Array(length);
+    yield* inBatches(0, length, (from, to) => {
+      for (let place = from; place < to; place++)
+        if (foundRows[place] === 1) found[leads[place] ?? 0] = 1;
+    });
     const canFold = Uint8Array.from(samples, (line, kind) =>
       Number(!rows.isMixed[kind] && isKnownTrouble(line)),
     );
@@ -93,8 +100,9 @@ export class ClientFolds {
   }
 
   /** Undefined if the search does not find the place. */
-  foldOf(place: number): number | undefined {
+  foldOf(ofRow: number): number | undefined {
     const { faces, found, repeated, rows } = this;
+    const place = rows.leads[ofRow] ?? 0;
     if (found[place] !== 1) return undefined;
     const fold = [...repeated.values()].find(
       ({ face, end }) =>

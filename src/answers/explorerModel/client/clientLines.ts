@@ -13,13 +13,17 @@ import type { Explored } from '../explored';
 import { citedWords } from '../table/sentences';
 import { searchAround } from '../surroundings';
 import { causeOf, textsAbove } from '../../../log/client/failureCauses';
-import { clientOutcome } from '../../../log/client/lineRoles';
+import { callInFrame, clientOutcome, isReturn } from '../../../log/client/lineRoles';
 import type { ExploredClients } from './clientSelection';
+import type { ClientRow } from './clientTimeline';
 
 /** How far above a failed call its cause is looked for, in rows. */
 const maxAbove = 500;
 /** A link to the events around a line covers this many µs on each side. */
 const margin = 30e6;
+
+/** In a row, these would leave no room for the reason. */
+const beforeException = /^(?:Caused by: )?(?:[a-z]\w{0,32}\.){2,9}(?=[A-Z])/;
 
 /** A client row as a line of the table. */
 export function clientLine(
@@ -33,7 +37,11 @@ export function clientLine(
   const time = log.times[row] ?? NaN;
   // The message of a tool's line lacks the call, the node and the code.
   const isTool = !['record', 'answer', 'other'].includes(line.kind);
-  const what = messageWords(line, isTool ? log.text(row) : line.message);
+  const { length } = errorRows(log, row);
+  const counted =
+    repeated ?? (length > 1 ? { times: l10n.t('{0} lines', length), words: '' } : undefined);
+  const message = length > 1 ? line.message.replace(beforeException, '') : line.message;
+  const what = messageWords(line, isTool ? log.text(row) : message);
   const who = printable(name.replace(/(?<=^|[\\/])cloudhsm[-_]/, ''), 128);
   return {
     kind: 'event',
@@ -43,7 +51,7 @@ export function clientLine(
     fullTime: clock.full(time),
     who: [{ text: who, look: 'quiet' }],
     what,
-    ...(repeated && { repeated }),
+    ...(counted && { repeated: counted }),
     hsms: [line.hsm ?? []].flat().map((address) => ({
       name: shortHsm(hsmAt(address, hsms)?.id ?? address),
       title: printable(`${hsmAt(address, hsms)?.id ?? ''} ${address}`.trim()),
@@ -51,10 +59,33 @@ export function clientLine(
     isFailed: clientOutcome(line) === 'failure',
     around: searchAround(time),
     fold,
-    label: [clock.time(time), who, textOf(what), repeated?.times, repeated?.words]
+    label: [clock.time(time), who, textOf(what), counted?.times, counted?.words]
       .filter(Boolean)
       .join(', '),
   };
+}
+
+/** The rows that a row stands for, in the order of the file. */
+function errorRows({ toLead, length }: ClientLog, lead: number): readonly number[] {
+  const rows = [lead];
+  for (const step of [-1, 1]) {
+    // The lines of other threads and containers may lie between them.
+    for (
+      let row = lead + step, last = lead;
+      row >= 0 && row < length && Math.abs(row - last) <= maxAbove;
+      row += step
+    )
+      if (row + (toLead[row] ?? 0) === lead) rows.push((last = row));
+  }
+  return rows.sort((one, other) => one - other);
+}
+
+/** The lines of an error that has several, indented, for the table as text. */
+export function errorText(shown: ClientRow | undefined): readonly string[] {
+  const rows = shown === undefined ? [] : errorRows(shown.log, shown.row);
+  return rows.length > 1
+    ? rows.map((row) => `    ${printableLines(shown?.log.text(row) ?? '')}`)
+    : [];
 }
 
 /** The message as printed, with its key as a link, and the names of codes that it only gives as numbers. */
@@ -84,8 +115,13 @@ function messageWords(line: ClientLine, message: string): Words {
 export function clientDetails({ clients, clock }: Explored, place: number): Details {
   const { log, row, name } = clients.rows.at(place);
   const line = log.line(row);
-  const cause = causeOf(line, textsAbove(log, row, maxAbove));
-  const { title, sentences = [], facts = [], citations } = describeClientLine(line, cause) ?? {};
+  const rows = errorRows(log, row);
+  const lines = rows.map((one) => log.line(one));
+  const result = lines.find((one, at) => rows[at] !== row && isReturn(one));
+  const cause = result ? line : causeOf(line, textsAbove(log, row, maxAbove));
+  const call = line.function ?? (line.codes[0] && lines.map(callInFrame).find(Boolean));
+  const description = describeClientLine(result ?? { ...line, function: call }, cause);
+  const { title, sentences = [], facts = [], citations } = description ?? {};
   const [meaning, ...notes] = sentences;
   const { level, process, thread, module } = line;
   const listed = [
@@ -108,7 +144,7 @@ export function clientDetails({ clients, clock }: Explored, place: number): Deta
       text ? { label, value: [{ text: printable(text, 1000) }] } : [],
     ),
     rawTitle: l10n.t('Raw text, passwords hidden'),
-    raw: printableLines(log.text(row))
+    raw: printableLines(rows.map((one) => log.text(one)).join('\n'))
       .split('\n')
       .map((text) => [{ text, look: 'plain' }]),
   };

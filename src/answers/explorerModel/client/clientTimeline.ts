@@ -36,6 +36,8 @@ export class ClientTimeline {
   readonly kinds: Uint32Array;
   /** By place, the row counted through all logs. */
   readonly rows: Uint32Array;
+  /** By place, that of the line that stands for its error, or else its own. */
+  readonly leads: Uint32Array;
   readonly samples: readonly ClientLine[];
   /** By kind; see `ClientLog.isMixed`. */
   readonly isMixed: readonly boolean[];
@@ -57,6 +59,7 @@ export class ClientTimeline {
     this.times = new Float64Array(length);
     this.kinds = new Uint32Array(length);
     this.rows = new Uint32Array(length);
+    this.leads = new Uint32Array(length);
     this.samples = logs.flatMap(({ log }) => log.samples);
     this.counts = new Uint32Array(this.samples.length);
     this.isMixed = logs.flatMap(({ log }) => log.samples.map((_, kind) => log.isMixed(kind)));
@@ -96,6 +99,13 @@ export class ClientTimeline {
         merged.kinds[place] = kinds[rows[place] ?? 0] ?? 0;
       }
     });
+    for (const [index, { log }] of logs.entries()) {
+      const own = places.subarray(starts[index]);
+      yield* inBatches(0, log.length, (from, to) => {
+        for (let row = from; row < to; row++)
+          merged.leads[own[row] ?? 0] = own[row + (log.toLead[row] ?? 0)] ?? 0;
+      });
+    }
     yield* inBatches(0, length, (from, to) => addUp(merged.counts, kinds, from, to));
     yield* merged.keys.fill(logs, 'key', places);
     yield* merged.addresses.fill(logs, 'hsm', places);

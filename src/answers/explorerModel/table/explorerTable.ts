@@ -171,7 +171,8 @@ export class ExplorerTable {
   /** Whether the search leaves out the event or client line with this `id`. */
   excludes(id: string): boolean {
     const clientPlace = this.explored.clients.rows.placeWith(id);
-    if (clientPlace !== undefined) return this.selection.clientRows.found[clientPlace] === 0;
+    if (clientPlace !== undefined)
+      return this.selection.clientFolds.foldOf(clientPlace) === undefined;
     const place = placeWith(id, this.explored.logs, this.explored.events);
     return place !== undefined && !this.selection.found.has(place);
   }
@@ -188,7 +189,8 @@ export class ExplorerTable {
   private lineOfClientRow(place: number): number | undefined {
     const fold = this.selection.clientFolds.foldOf(place);
     if (fold === undefined) return undefined;
-    const inner = this.openClientFolds.get(fold)?.indexOf(place) ?? 0;
+    const lead = this.explored.clients.rows.leads[place] ?? 0;
+    const inner = this.openClientFolds.get(fold)?.indexOf(lead) ?? 0;
     return this.index.lineOf(this.merged.positionOf({ side: 'client', fold }), inner);
   }
 

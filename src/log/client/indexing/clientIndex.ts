@@ -46,7 +46,10 @@ interface Part extends Pick<ClientPiece, 'kinds' | 'patterns' | 'firstLine' | 'f
 
 /** Combines the pieces of a log into a `ClientLog`. */
 export class ClientIndex {
-  private readonly failures = new ClientFailures();
+  private toLead = new Int32Array(0);
+  private readonly failures = new ClientFailures(false, (lead, rows) => {
+    for (const row of rows) this.toLead[row] = lead - row;
+  });
   private readonly mentions = new ClientMentions();
   private readonly kinds = new ClientKinds();
   private readonly parts: Part[] = [];
@@ -63,6 +66,11 @@ export class ClientIndex {
       piece.kinds.slice(),
       columns.lines.slice(),
     ];
+    if (this.toLead.length < this.length + piece.length) {
+      const longer = new Int32Array(2 * (this.length + piece.length));
+      longer.set(this.toLead);
+      this.toLead = longer;
+    }
     this.failures.addPiece(piece);
     this.mentions.addPiece(piece);
     this.columns.push({ times, kinds: this.kinds.of(piece, this.length) });
@@ -99,6 +107,7 @@ export class ClientIndex {
       samples,
       mixedValues,
       failures: this.failures.all,
+      toLead: this.toLead.slice(0, length),
       mentions: this.mentions,
       isMixed: (kind) => mixed.has(kind),
       pattern: (row) => cursor.read(row, (at, _, part) => part.patterns[part.kinds[at] ?? 0]),

@@ -1,5 +1,6 @@
 import type { ClientLine } from '../lines/clientLine';
 import { isError } from '../lines/errorForms';
+import { sourceKey, sourceName, sourceOf } from '../lines/lineSource';
 import type { ClientRows } from '../clientLog';
 import type { LinePattern } from './linePattern';
 import type { PieceBytes } from './pieceBytes';
@@ -58,11 +59,26 @@ export class ClientPiece implements ClientRows {
     return sample;
   }
 
-  /** The same, but with the row's own words if it is a plain error, whose sample has none. */
+  /** The same, but with the row's own words if it is a plain line, whose sample has none. */
+  withWords(row: number): ClientLine {
+    return this.pattern(row)?.text === undefined ? this.line(row) : this.sample(row);
+  }
+
+  /** The same, but only for an error. */
   worded(row: number): ClientLine {
     const sample = this.sample(row);
-    const isBlank = this.pattern(row)?.text === undefined && isError(sample);
-    return isBlank ? this.line(row) : sample;
+    return isError(sample) ? this.withWords(row) : sample;
+  }
+
+  /** Whether its line begins with a tab, which is quicker to tell than anything else. */
+  isIndented(row: number): boolean {
+    const start = this.columns.starts[row] ?? 0;
+    return !this.form.isExport && this.bytes.read(start, start + 1)[0] === 0x09;
+  }
+
+  /** The `sourceKey` of a row, even of a plain line. */
+  namedSource(row: number): number {
+    return sourceOf(this.source(row)) || sourceKey(sourceName(this.texts.wholeLine(row)));
   }
 
   line(row: number): ClientLine {

@@ -21,7 +21,7 @@ const clues = [
 ];
 
 const levels = ['warn', 'erro', ' err]', ' ftl]', 'fatal', 'severe', 'crit', 'emerg', 'panic'];
-const traceClues = ['at ', '.go:', ':in ', 'raise ', 'throw ', '--- End'];
+const traceClues = ['at ', '.go:', ':in ', 'traceback ', 'raise ', 'throw ', '--- End'];
 
 /**
  * It has none of `formClues` either, unless its level is INFO or lower and it has none of these:

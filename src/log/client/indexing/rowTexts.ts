@@ -115,7 +115,7 @@ export class RowTexts {
     return this.continuation(row) === '' ? text : `${text.trimEnd()} ${this.line(row).message}`;
   }
 
-  private wholeLine(row: number): string {
+  wholeLine(row: number): string {
     const start = this.places.starts[row] ?? 0;
     return textOf(this.bytes.read(start, start + (this.places.lengths[row] ?? 0)));
   }

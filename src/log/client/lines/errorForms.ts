@@ -1,11 +1,22 @@
 /** Tells an error by its form, whatever its words are, and whether it is about the HSM. */
 import { perSample, type ClientLine } from './clientLine';
+import { afterTime, hasOwnTime } from './lineTimes';
 
 /**
  * An error is `logged` with a level, begins an `exception`, or is `printed` without a level, as tools do.
- * A `frame` or another `indented` line may continue the error above it.
+ * A `frame` or another `indented` line may continue the error above it. A heading announces a `traceback` or a `caution`.
  */
-export type ErrorForm = 'logged' | 'exception' | 'printed' | 'frame' | 'indented';
+export type ErrorForm =
+  | 'logged'
+  | 'exception'
+  | 'printed'
+  | 'frame'
+  | 'indented'
+  | 'traceback'
+  | 'caution';
+
+/** What a line that is no error means for the error above it. */
+export type LineShape = 'frame' | 'indented' | 'command' | 'logged' | 'text';
 
 const errorWords = [
   ...['error', 'fatal', 'panic', 'fail', 'exception', 'unable', 'cannot', "can't", 'could not'],
@@ -17,6 +28,7 @@ const ownWords = ['cryptoki', 'cryptotoken', 'crypto11', 'libp11', 'cavium', '_m
 /** A line without any of these, in any case, has no form. */
 export const formClues = [
   ...['erro', ' err]', ' ftl]', 'severe', 'crit', 'emerg', 'kcs', 'p11', 'hsm'],
+  ...['traceback ', 'warning:', 'caution'],
   ...errorWords,
   ...ownWords,
 ];
@@ -40,7 +52,7 @@ const webWords =
 
 /** As Java, .NET, Node.js, Python, Go and Ruby print a frame, and a crashed JVM that of a library. */
 const frame =
-  /(?<!\S)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|\S\.go:\d+ \+0x|^\s+(?:raise|throw) |--- End of inner exc/;
+  /(?<!\S)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|\S\.go:\d+ \+0x|^\s+(?:raise|throw) |--- End of inner exc|\.\.\. \d+ (?:more|common frames omitted)$/;
 const exception =
   /(?:Exception|\wError)(?:: |'?\s*$)|\.(?:exceptions|errors)\.\w+(?::|\s*$)|\w\.error: |`Err` value: /;
 /** With its package, it counts at any level: servers log standard output as INFO. */
@@ -61,7 +73,16 @@ const lastError = new RegExp(String.raw`\n(?:[a-z][\w.-]{0,32}: )?${errorWord}(?
 const ownTrouble =
   /\bnot (?:supported|available|present)|\bun(?:supported|available)|\btimed out|\bErr\b|^warning:/i;
 
+/** A line that is typed at the prompt of a shell or of one of AWS's tools. */
+const command =
+  /^(?:\$|(?:\[[^\]\s]{1,64}@[^\]]{1,128}\]|[\w.-]{1,64}@[\w.-]{1,64}:\S{0,128}|(?:ba)?sh-[\d.]{1,8}) ?[$#]) |^(?:PS )?[A-Z]:\\[^>]{0,200}>|^\s*(?:aws-cloudhsm ?>|Command: )/;
+const question = /[([]y(?:es)?\/no?[)\]]/i;
+const caution = /^[\s*=#-]*(?:caution|warning)[\s*=#:!-]*$/i;
+
 function formOf(text: string, recordLevel?: string): ErrorForm | undefined {
+  if (command.test(text) || question.test(text)) return undefined;
+  if (caution.test(text)) return 'caution';
+  if (text.endsWith('Traceback (most recent call last):')) return 'traceback';
   if (frame.test(text)) return 'frame';
   if (javaException.test(text)) return 'exception';
   const printed = recordLevel ?? level.exec(text)?.slice(1).find(Boolean);
@@ -78,7 +99,7 @@ function hasTrouble(text: string): boolean {
 }
 
 /** Without the container's name, which says nothing about the line. */
-const ownText = perSample(({ message }) =>
+export const ownText = perSample(({ message }) =>
   message.replace(/^[\w.-]{1,128} +\| |^\[pod\/\S{1,256}\] /, ''),
 );
 
@@ -89,12 +110,29 @@ export const formOfLine = perSample((line) =>
     : undefined,
 );
 
-export const hasLevel = perSample(({ message }) => level.test(message));
+/** Whether a line has no header of a logger. A tool may begin with `ERROR: `. */
+export function isToolOutput(line: ClientLine): boolean {
+  if (line.kind === 'record' || line.kind === 'answer' || line.recordLevel !== undefined)
+    return false;
+  const text = ownText(line);
+  const rest = afterTime(text).replace(/^(?:\S+: )?(?:ERROR|FATAL|WARNING): /, '');
+  return !hasOwnTime(text) && !level.test(rest) && !/^\s*[{"]/.test(rest);
+}
+
+export const lineShape = perSample((line): LineShape => {
+  const text = ownText(line);
+  const rest = afterTime(text);
+  if (line.kind === 'command' || command.test(rest) || question.test(rest)) return 'command';
+  if (frame.test(text)) return 'frame';
+  if (line.kind !== 'other') return 'text';
+  if (!isToolOutput(line) && !/^\s/.test(text)) return 'logged';
+  return /^\s/.test(text) || /^\s/.test(rest) ? 'indented' : 'text';
+});
 
 /** Whether a line begins an error, instead of continuing one. */
 export function isError(line: ClientLine): boolean {
   const form = formOfLine(line);
-  return form !== undefined && form !== 'frame' && form !== 'indented';
+  return form === 'logged' || form === 'exception' || form === 'printed';
 }
 
 /** Whether a line names PKCS #11, the provider, the SDK, a token or an HSM. */

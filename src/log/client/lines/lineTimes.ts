@@ -158,6 +158,12 @@ export function afterTime(text: string): string {
   return text.slice(header.index + header[0].length).replace(headerRest, '');
 }
 
+/** Whether a line begins with a time, unless it is that of a runtime or a build server, which print nanoseconds or nearly. */
+export function hasOwnTime(text: string): boolean {
+  const header = headerTime(text);
+  return header !== undefined && (header.groups?.fraction?.length ?? 0) < 7;
+}
+
 /** By printed name. Filled on demand, because `monthOf` is slow. */
 const months = new Map<string, number>();
 

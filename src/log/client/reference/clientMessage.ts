@@ -13,6 +13,13 @@ export interface ClientFact extends Fact {
   /** The cause is only a guess, which gives way to a nearby error that `explains` such trouble. */
   readonly guessesAt?: Trouble;
   readonly explains?: Trouble;
+  /**
+   * How much it says beside the other lines of a failure, if not as much as most. An `attempt` may be harmless, a `vague`
+   * line says only that something failed, and a `symptom` has several causes. `loader`: a library did not load.
+   */
+  readonly evidence?: 'attempt' | 'vague' | 'symptom' | 'loader';
+  /** The tool prints it twice for one fault. */
+  readonly isPrintedTwice?: true;
   /** How a failure of the client says this in words of its own, which no source lists. */
   readonly words?: RegExp;
 }

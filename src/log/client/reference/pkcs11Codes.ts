@@ -8,7 +8,17 @@ export interface Pkcs11Code extends ClientFact {
 }
 
 function row(code: bigint, name: string, meaning: string): Pkcs11Code {
-  return { name: `CKR_${name}`, code, meaning, source: 'pkcs11-standard', confidence: 'standard' };
+  const evidence =
+    /^(?:GENERAL_ERROR|FUNCTION_FAILED|DEVICE_ERROR)$/.test(name) &&
+    ({ evidence: 'symptom' } as const);
+  return {
+    name: `CKR_${name}`,
+    code,
+    meaning,
+    source: 'pkcs11-standard',
+    confidence: 'standard',
+    ...evidence,
+  };
 }
 
 /** All return values of PKCS #11 3.2. HSM response codes reuse these numbers with other meanings. */

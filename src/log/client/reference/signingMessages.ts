@@ -70,6 +70,7 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Unable to enumerate private keys',
+    evidence: 'attempt',
     tells: 'failure',
     meaning: 'The PKCS #11 engine of OpenSSL (libp11) could not list the private keys.',
     usualCause:
@@ -90,6 +91,7 @@ export const signingMessages: readonly ClientMessage[] = [
   {
     name: 'PKCS11_get_private_key returned NULL',
     also: ['ENGINE_load_private_key…failed'],
+    evidence: 'vague',
     tells: 'failure',
     meaning: 'An OpenSSL engine could not load the private key; the errors before it say why.',
     whatToDo: inferred(
@@ -108,6 +110,7 @@ export const signingMessages: readonly ClientMessage[] = [
   {
     name: 'key values mismatch',
     also: ['Failed to checking the consistency of a private key'],
+    evidence: 'symptom',
     tells: 'failure',
     isShared: true,
     meaning: 'The public key in the certificate does not match the private key that was loaded.',
@@ -137,6 +140,7 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Failed to create a SunPKCS11 provider',
+    evidence: 'vague',
     tells: 'failure',
     meaning: 'Java could not start its PKCS #11 provider; the last “Caused by” line says why.',
     whatToDo: inferred(
@@ -168,6 +172,7 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'SignerSign() failed',
+    evidence: 'vague',
     tells: 'failure',
     isShared: true,
     meaning: 'SignTool chose a certificate but could not sign; the Windows error code says why.',

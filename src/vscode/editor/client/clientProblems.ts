@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { ClientFailure } from '../../../log/client/clientFailures';
-import type { PlacedLine } from '../../../log/client/errorChain';
+import type { PlacedLine } from '../../../log/client/errorReport';
 import { describeClientFailure } from '../../../log/client/describeClientFailure';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { clientLanguage } from '../languages';

@@ -231,9 +231,84 @@ describe('client lines in the explorer', () => {
     model.sort('oldest');
     assert.deepEqual(
       eventLinesOf(model).map(({ what }) => textOf(what)),
-      lines,
+      lines.filter((line) => !line.startsWith('Node')),
     );
     assert.match(textOf(model.overview.findings[0]?.words), /: 4 client lines\. /);
+  });
+
+  describe('that report one error', () => {
+    const logged = (second: number, text: string) => `2026-03-12 03:12:0${second},250 ${text}`;
+    const errors: Readonly<Record<string, readonly [lead: RegExp, ...lines: string[]]>> = {
+      'a trace of Java': [
+        /^PKCS11Exception: CKR_PIN_LOCKED/,
+        logged(2, 'ERROR [main] shop.Checkout - no receipt'),
+        'java.lang.IllegalStateException: no signature',
+        '\tat shop.Checkout.pay(Checkout.java:12)',
+        'Caused by: sun.security.pkcs11.wrapper.PKCS11Exception: CKR_PIN_LOCKED',
+        '\tat shop.Signer.needle(Signer.java:40)',
+        '\t... 12 more',
+      ],
+      'a trace that names no HSM': [
+        /^SQLException/,
+        logged(2, 'ERROR [main] shop.Orders - no order'),
+        'java.sql.SQLException: closed',
+        '\tat shop.Orders.needle(Orders.java:3)',
+      ],
+      'two tracebacks of Python': [
+        /^PyKCS11.PyKCS11Error/,
+        'Traceback (most recent call last):',
+        '  File "/srv/sign.py", line 4, in needle',
+        '    session.login(secret)',
+        'PyKCS11.PyKCS11Error: CKR_PIN_LOCKED (0x000000A4)',
+        'During handling of the above exception, another exception occurred:',
+        'Traceback (most recent call last):',
+        '  File "/srv/sign.py", line 6, in start',
+        '    stop("cannot sign")',
+        'RuntimeError: no signer',
+      ],
+      'a panic of Go': [
+        /^panic/,
+        'panic: pkcs11: 0xA4: CKR_PIN_LOCKED',
+        'goroutine 1 [running]:',
+        'main.needle()',
+        '\t/srv/main.go:31 +0x1a',
+      ],
+      'a tool’s output': [
+        /CKR_PIN_LOCKED/,
+        'Could not open the needle',
+        'C_Login failed: CKR_PIN_LOCKED',
+        'Signing failed',
+      ],
+    };
+    const wrappers = [
+      (line: string) => line,
+      (line: string) => JSON.stringify({ log: `${line}\n`, time: '2026-03-12T03:12:02.250Z' }),
+    ];
+    for (const [name, [lead, ...lines]] of Object.entries(errors)) {
+      it(`are one row that reads downwards: ${name}`, () => {
+        // So many lines are matched by patterns instead of being decoded.
+        const before = Array<string>(500).fill(logged(1, 'INFO [main] shop.Host - waiting'));
+        const after = logged(3, 'INFO [main] shop.Host - stopped');
+        for (const wrap of wrappers) {
+          const model = explored(new SimulatedCluster(1), [...before, ...lines, after].map(wrap));
+          atOnce(model.search('-waiting'));
+          assert.deepEqual(shownTexts(model), [after, lines.join('\n')]);
+          atOnce(model.search('needle'));
+          const [row, ...others] = eventLinesOf(model);
+          assert.match(textOf(row?.what), lead);
+          assert.deepEqual([row?.repeated?.times, others], [`${lines.length} lines`, []]);
+          assert.equal(model.lineOf(`client 0 ${before.length + 1} 0`), 1);
+          assert.ok(atOnce(model.text(9)).endsWith(lines.map((line) => `    ${line}`).join('\n')));
+        }
+      });
+    }
+
+    it('leave out the lines of another container', () => {
+      const [error, frame] = ['red | java.io.IOException: no HSM', 'red | \tat a.B.c(B.java:1)'];
+      const other = 'tan | \tat d.E.f(E.java:2)';
+      const model = explored(new SimulatedCluster(1), [error, other, frame]);
+      assert.deepEqual(shownTexts(model), [other, `${error}\n${frame}`]);
+    });
   });
 
   it('are read once for a word, whatever filters are added', () => {

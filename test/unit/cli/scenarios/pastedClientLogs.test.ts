@@ -226,7 +226,7 @@ describe('what people paste', () => {
         const model = explored(text);
         assert.equal(model.overview.findings.length, findings ?? failures.length);
         atOnce(model.search('is:failed'));
-        assert.equal(shownTexts(model).length, failed.length);
+        assert.equal(shownTexts(model).length, failures.length);
         assert.ok(eventLinesOf(model).every(({ isFailed }) => isFailed));
       });
     }

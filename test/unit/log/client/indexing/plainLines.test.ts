@@ -3,9 +3,8 @@ import { clientLogOf } from '../../../../../src/log/client/indexing/clientIndex'
 import { ClientReader } from '../../../../../src/log/client/indexing/clientReader';
 import { LineMatcher } from '../../../../../src/log/client/indexing/lineMatcher';
 import { formOf } from '../../../../../src/log/client/indexing/rowTexts';
-import { errorKey, isCause, roleOf } from '../../../../../src/log/client/lineRoles';
-import type { ClientLine } from '../../../../../src/log/client/lines/clientLine';
-import { formClues, formOfLine, hasLevel } from '../../../../../src/log/client/lines/errorForms';
+import { errorKey, roleOf } from '../../../../../src/log/client/lineRoles';
+import { formClues, formOfLine } from '../../../../../src/log/client/lines/errorForms';
 import { atOnce } from '../../../../../src/log/slices';
 import { piecesIn } from '../../../../fixtures/clientFailures';
 
@@ -65,8 +64,6 @@ describe('an application’s errors that name no HSM', () => {
   });
 
   it('mean the same as if they were', () => {
-    const isLoggedException = (line: ClientLine) =>
-      formOfLine(line) === 'exception' && hasLevel(line);
     const lines = [
       ...[...formClues, 'token', 'SDK', 'C_Sign', 'CKA_ID', 'a.b.IOError', 'a.b.IOError: x'],
       ...['at a.B.c(', '[a.so+0x1', 'Caused by: x', '---> x', '--- End of inner exc', 'INFO'],
@@ -84,7 +81,7 @@ describe('an application’s errors that name no HSM', () => {
     const decoded = piecesIn(lines);
     assert.ok(lines.some((_, row) => piece.pattern(row) !== undefined));
     for (const [row, line] of lines.entries()) {
-      for (const meaning of [roleOf, formOfLine, isCause, isLoggedException])
+      for (const meaning of [roleOf, formOfLine])
         assert.deepEqual(meaning(piece.sample(row)), meaning(decoded[row]!.sample(0)), line);
       assert.equal(piece.source(row), decoded[row]!.source(0), line);
     }

@@ -1,0 +1,96 @@
+/** Divides the errors of a log into reports, where no thread of the SDK does. */
+import { claim, ErrorReport, type LinePlace, type SeenLine } from './errorReport';
+import type { ClientPiece } from './indexing/clientPiece';
+import { lineShape } from './lines/errorForms';
+import { sourceOf } from './lines/lineSource';
+
+/** Where the errors of all sources are counted. */
+export interface Tally {
+  /** Is told of each error when all before it are counted. */
+  look(seen: SeenLine, report: ErrorReport): void;
+  count(report: ErrorReport): void;
+  /** Given if the rows of each error are wanted, which takes longer. */
+  readonly join: ((lead: number, rows: readonly number[]) => void) | undefined;
+}
+
+/** Bounds memory. */
+const maxSources = 900;
+
+/**
+ * Keeps the open report of each container, host or log stream. An application's error is a failure if it or its trace
+ * names the HSM, or if a tool ends with it.
+ */
+export class ErrorChains {
+  /** By `sourceKey`. */
+  private readonly reports = new Map<number, ErrorReport>();
+  /** Those of them that follow the ordinary lines below. */
+  private readonly following = new Map<number, ErrorReport>();
+  /** The last source that a line has named. The later lines of a message do not repeat it. */
+  private source = 0;
+
+  /** @param isAllOurs whether every error is a failure */
+  constructor(
+    private readonly tally: Tally,
+    private readonly isAllOurs: boolean,
+  ) {}
+
+  get isFollowing(): boolean {
+    return this.following.size > 0;
+  }
+
+  add(seen: SeenLine): void {
+    const source = (this.source = sourceOf(seen.thread) || this.source);
+    let report = this.reports.get(source);
+    if (report?.takes(seen) !== true) {
+      // Only Python prints its frames above the error.
+      if (seen.role.is === 'trace' && !seen.line.message.includes('File "')) return;
+      const [first, ...others] = [...(report?.linesBefore(seen) ?? []), seen];
+      this.close(source);
+      if (this.reports.size === maxSources) this.close(this.reports.keys().next().value ?? 0);
+      this.reports.set(source, (report = new ErrorReport(first)));
+      for (const other of others) this.add(other);
+      if (others.length > 0) return;
+    }
+    this.tally.look(seen, report);
+    if (report.isOutput || this.tally.join !== undefined) this.following.set(source, report);
+    else this.following.delete(source);
+  }
+
+  /** Adds a row that has no role. It is decoded only if a report needs that. */
+  follow(piece: ClientPiece, row: number, place: LinePlace): void {
+    for (const [source, report] of this.following)
+      if (!report.isOpenAt(place.index)) this.following.delete(source);
+    // The SDK writes among the lines of a tool.
+    if (piece.sample(row).kind === 'record') return;
+    const source = (this.source !== 0 && piece.namedSource(row)) || this.source;
+    const report = this.following.get(source);
+    if (report === undefined) return;
+    const shape =
+      !report.isOutput && piece.isIndented(row) ? 'frame' : lineShape(piece.withWords(row));
+    report.follow(place, shape);
+    if (shape === 'command' && report.isOutput) this.close(source, true);
+  }
+
+  /** A line that is not decoded would keep its piece in memory. */
+  endPiece(): void {
+    for (const report of this.reports.values()) report.releasePiece();
+  }
+
+  /** Counts the last errors. */
+  end(): void {
+    for (const source of this.reports.keys()) this.close(source, true);
+  }
+
+  /** @param isLast whether its command or its log ends here */
+  private close(source: number, isLast = false): void {
+    const report = this.reports.get(source);
+    if (report === undefined) return;
+    this.reports.delete(source);
+    this.following.delete(source);
+    if (report.isHarmless) return;
+    report.isOurs ||=
+      this.isAllOurs || (isLast && report.isOutput && Number.isNaN(report.lead.time));
+    if (report.isOurs) claim(report.lead);
+    this.tally.count(report);
+  }
+}

@@ -1,0 +1,295 @@
+import { Weight } from './evidence';
+import { givesCause } from './failureCauses';
+import type { ClientPiece } from './indexing/clientPiece';
+import { asOurs, isBareAnswer, roleOf, sameness, type Role } from './lineRoles';
+import { answerText, hasErrorCode } from './lines/cliAnswers';
+import type { ClientLine } from './lines/clientLine';
+import { explanationOf } from './lines/describeClientLine';
+import { formOfLine, lineShape, type LineShape } from './lines/errorForms';
+
+/** A line and its zero-based number. */
+export interface PlacedLine {
+  readonly line: ClientLine;
+  readonly at: number;
+}
+
+export interface LinePlace {
+  /** Its row, counted through all pieces. */
+  readonly index: number;
+  readonly at: number;
+  /** Unix ms; NaN for none. */
+  readonly time: number;
+}
+
+/** A line that is decoded only if it is kept: most are only counted. */
+export interface SeenLine extends LinePlace {
+  /** While `piece` is set, only a line with the same meaning. */
+  line: ClientLine;
+  role: Role;
+  piece: ClientPiece | undefined;
+  readonly row: number;
+  readonly thread: number;
+  /** The call that failed, if only another line names it. */
+  call?: string | undefined;
+  /** An earlier failure that says why it happened. */
+  cause?: ClientLine | undefined;
+}
+
+export function placed(seen: SeenLine): PlacedLine {
+  const line = seen.piece?.line(seen.row);
+  if (line !== undefined) seen.line = seen.line.isOurs === true ? asOurs(line) : line;
+  seen.piece = undefined;
+  return { line: seen.call ? { ...seen.line, function: seen.call } : seen.line, at: seen.at };
+}
+
+/** The lines of one answer, or of one stack trace, are at most this far apart. */
+const maxTraceLines = 200;
+/** And those of a message that goes on in indented lines. */
+const maxIndentedLines = 5;
+/** How many ordinary lines may stand between two lines of an error. */
+export const maxGap = 3;
+export const maxQuoted = 12;
+
+/**
+ * The lines in which one source reports one error: a log message with its exception, frames and causes, an `error_code`
+ * with its `data`, or all that a tool prints about one fault.
+ */
+export class ErrorReport {
+  /** The most specific line. */
+  lead: SeenLine;
+  /** The lines that are worth quoting, with the lead. */
+  lines: SeenLine[];
+  /** The `index` of each of its lines, as far as they were followed. */
+  readonly rows: number[];
+  /** Whether it is about the HSM. */
+  isOurs: boolean;
+  /** The PKCS #11 function that a frame names. */
+  call: string | undefined;
+  /** What its next line can belong to. */
+  private part: 'output' | 'message' | 'traceback' | 'exception' | 'caution';
+  private last: SeenLine;
+  /** Its last line of any kind, and the ordinary lines below that. */
+  private end: LinePlace;
+  private gap: number[] = [];
+  private isOver = false;
+  /** Its first line after the latest gap. */
+  private resumed: SeenLine | undefined;
+
+  constructor(readonly first: SeenLine) {
+    const { is, isOutput } = first.role;
+    this.lead = this.last = this.end = first;
+    this.lines = [first];
+    this.rows = [first.index];
+    this.isOurs = is === 'failure' || is === 'trace';
+    if (is === 'caution') this.part = is;
+    else if (is === 'traceback' || is === 'trace') this.part = 'traceback';
+    else this.part = isThrown(first) ? 'exception' : isOutput ? 'output' : 'message';
+  }
+
+  /** Whether it is a tool's output, whose end only the lines below it show. */
+  get isOutput(): boolean {
+    return this.part === 'output' || this.part === 'caution';
+  }
+
+  /** Whether the next line of its source may still be part of it, whatever that says. */
+  isOpenAt(index: number): boolean {
+    return !this.isOver && index - this.end.index <= maxTraceLines;
+  }
+
+  /** Whether it tells of no error: a caution, the warnings of a command that went on, or frames alone. */
+  get isHarmless(): boolean {
+    if (this.part === 'caution' || (this.lead.role.weight === Weight.frame && !this.isOurs))
+      return true;
+    return (
+      this.isOutput &&
+      (this.gap.length > 0 || this.end !== this.last) &&
+      this.lines.every(({ role }) => role.isWarning)
+    );
+  }
+
+  /** A line that is not decoded would keep its piece in memory. */
+  releasePiece(): void {
+    for (const seen of [this.first, this.last, ...this.lines]) placed(seen);
+  }
+
+  /** Takes note of a line that is no error. */
+  follow(place: LinePlace, shape: LineShape): void {
+    if (shape === 'frame' && this.part === 'output') this.part = 'exception';
+    const isTrace = shape === 'frame' || (shape === 'indented' && this.gap.length === 0);
+    if (shape === 'command' || shape === 'logged' || !isNear(this.end, place)) this.isOver = true;
+    else if (isTrace || this.isInCaution(place)) this.extend(place);
+    else this.isOver = this.gap.push(place.index) > maxGap;
+  }
+
+  /** @returns whether the line belongs to it */
+  takes(seen: SeenLine): boolean {
+    const { role } = seen;
+    if (!isNear(this.last, seen) || role.is === 'caution') return false;
+    if (this.part === 'caution') return this.takesProse(seen);
+    if (role.is === 'trace' || role.is === 'traceback') return this.takesTrace(seen);
+    if (this.part === 'traceback' && lineShape(seen.line) === 'indented' && !role.isException) {
+      // The source code below a frame may have any words.
+      this.extend(seen);
+      return true;
+    }
+    if (!this.continuesWith(seen)) return false;
+    if (this.gap.length > 0) this.resumed = seen;
+    if (isThrown(seen) || role.isCause || this.part !== 'output') this.part = 'exception';
+    this.isOurs ||= role.is === 'failure';
+    this.add(seen);
+    return true;
+  }
+
+  /** Gives up the lines since the last gap if they lead up to another fault, which a tool prints next. */
+  linesBefore(next: SeenLine): readonly SeenLine[] {
+    const { resumed, lead, lines, rows } = this;
+    const isNext = this.part === 'output' && this.gap.length === 0 && this.isInOutput(next);
+    if (!isNext || resumed === undefined || resumed.index <= lead.index) return [];
+    rows.length = rows.indexOf(resumed.index);
+    return lines.splice(lines.indexOf(resumed));
+  }
+
+  private add(seen: SeenLine): void {
+    const { lead, lines } = this;
+    if (outweighs(seen, lead)) this.lead = seen;
+    // The last cause is the root.
+    if (lines.length === maxQuoted) lines.splice(lines.at(-1) === this.lead ? -2 : -1, 1);
+    lines.push(seen);
+    this.extend((this.last = seen));
+  }
+
+  private extend(place: LinePlace): void {
+    if (this.gap.length > 0) this.rows.push(...this.gap.splice(0, maxGap + 1).slice(0, maxGap));
+    this.rows.push(place.index);
+    this.end = place;
+    this.isOver = false;
+  }
+
+  /** A caution ends with a blank line or a prompt. */
+  private isInCaution(place: LinePlace): boolean {
+    return this.part === 'caution' && !this.isOver && !this.isAfterBlank(place);
+  }
+
+  /** In an export, the lines of the file that have no row are JSON. */
+  private isAfterBlank({ at, index, time }: LinePlace): boolean {
+    return Number.isNaN(time) && at - this.end.at > index - this.end.index;
+  }
+
+  private takesProse(seen: SeenLine): boolean {
+    const isProse = seen.role.is === 'error' && !/^\S+(?: error)?: /.test(seen.line.message);
+    if (isProse && this.isInCaution(seen)) this.extend(seen);
+    return this.end === seen;
+  }
+
+  private takesTrace(seen: SeenLine): boolean {
+    const { last, lead } = this;
+    const isPython = seen.role.is === 'traceback' || seen.line.message.includes('File "');
+    if (isPython && this.part !== 'traceback') {
+      const isBelow = seen.index - last.index <= 1 || (last.role.isCause && !isFailure(last));
+      if (!isBelow || (this.part === 'exception' && !last.role.isCause)) return false;
+      this.part = 'traceback';
+    } else if (formOfLine(seen.line) === 'indented') {
+      const maxLines = Object.is(last.time, seen.time) ? maxIndentedLines : 1;
+      if (seen.index - last.index > maxLines) return false;
+    } else if (this.part === 'output') this.part = 'exception';
+    if (seen.role.key !== '') this.call ??= seen.role.key;
+    // The last frame that names the HSM stands for a traceback whose exception is not recognised.
+    const isQuoted = seen.role.is === 'trace' && (!this.isOurs || last === this.lines.at(-1));
+    if (isQuoted && isPython && last.role.weight === Weight.frame) this.lines.pop();
+    if (isQuoted && (isPython || !this.isOurs)) {
+      if (!isPython && lead.role.weight === Weight.unknown) claim(lead);
+      this.isOurs = true;
+      this.add(seen);
+    } else this.extend((this.last = seen));
+    return true;
+  }
+
+  private continuesWith(seen: SeenLine): boolean {
+    const { first, last, lead, part } = this;
+    const { line, role } = seen;
+    if (line.isEcho === true && seen.at === last.at) return true;
+    if (isBareAnswer(last.line) && last === first)
+      return line.kind === 'answer' && !hasErrorCode(line.message);
+    const isNext = seen.index - last.index <= 1;
+    // With sorted members, the text of an answer comes before its `error_code`.
+    if (isBareAnswer(line))
+      return isNext && last.line.kind === 'other' && answerText(last.line.message) !== undefined;
+    const isSame = isFailure(seen) && isFailure(lead) && sameness(line) === sameness(lead.line);
+    if (line.kind === 'node' && isSame) return true;
+    // Without its exception, as `grep` leaves it, a cause is a failure each time.
+    if (role.isCause) return !(first.role.isCause && this.has(seen));
+    if (part === 'traceback') return isFailure(seen) || formOfLine(line) === 'exception';
+    if (part === 'exception') return false;
+    const isBelowMessage = isThrown(seen) || (role.isException && part === 'message');
+    if (isBelowMessage && (isSame || (isNext && !this.differsFrom(seen)))) return true;
+    if (part === 'message' || !this.isInOutput(seen) || this.lines.length === maxQuoted)
+      return false;
+    return this.has(seen) ? isPrintedTwice(line) : !this.differsFrom(seen);
+  }
+
+  private isInOutput(seen: SeenLine): boolean {
+    return seen.role.isOutput && !this.isOver && !this.isAfterBlank(seen);
+  }
+
+  /** Whether it has this line already. Lines that differ may tell the same vague thing. */
+  private has({ line, role }: SeenLine): boolean {
+    const isExact = role.is === 'error' || (role.weight >= Weight.vague && !isSpecific(role));
+    return this.lines.some((one) =>
+      isExact ? one.line.message === line.message : one.role.key === role.key,
+    );
+  }
+
+  /** Whether a line has a cause of its own. */
+  private differsFrom({ line, role, index }: SeenLine): boolean {
+    const { lead } = this;
+    const weights = [role.weight, lead.role.weight];
+    // A symptom is taken for a consequence only among the lines of its cause.
+    const isApart = this.gap.length > 0 || (this.resumed?.index ?? 0) > lead.index;
+    if (Math.min(...weights) < (isApart ? Weight.symptom : Weight.message)) return false;
+    if (weights.every((weight) => weight === Weight.loader)) return false;
+    if (sameness(line) === sameness(lead.line))
+      return (line.function ?? lead.line.function) !== (lead.line.function ?? line.function);
+    const near = { result: undefined, lines: index - lead.index, ms: 0 };
+    return (
+      !givesCause({ ...near, cause: line }, lead.line) &&
+      !givesCause({ ...near, cause: lead.line }, line)
+    );
+  }
+}
+
+/** Of two equals the first leads, unless the second is the exception or the cause that it only announces. */
+function outweighs({ line, role }: SeenLine, lead: SeenLine): boolean {
+  if (role.weight !== lead.role.weight) return role.weight > lead.role.weight;
+  if (role.weight === Weight.frame) return true;
+  if (role.weight <= Weight.unknown) return role.isException;
+  return (role.isException || role.isCause) && sameness(line) !== sameness(lead.line);
+}
+
+/** A tool begins with a bare `Error: ` too. */
+function isThrown({ line, role }: SeenLine): boolean {
+  return role.isException && !(role.isOutput && formOfLine(line) === 'printed');
+}
+
+function isSpecific({ weight }: Role): boolean {
+  return weight >= Weight.message;
+}
+
+function isPrintedTwice(line: ClientLine): boolean {
+  return explanationOf(line)?.fact.isPrintedTwice === true;
+}
+
+/** Whether two lines may be of one answer or stack trace. A runtime stamps each line of those. */
+function isNear(above: LinePlace, below: LinePlace): boolean {
+  return !(Math.abs(above.time - below.time) > 1000 || below.index - above.index > maxTraceLines);
+}
+
+export function isFailure({ role }: SeenLine): boolean {
+  return role.is === 'failure';
+}
+
+/** Makes a line a failure of the client, although its own words do not show it. */
+export function claim(seen: SeenLine): void {
+  if (isFailure(seen)) return;
+  seen.line = asOurs(seen.piece?.worded(seen.row) ?? seen.line);
+  seen.role = roleOf(seen.line) ?? seen.role;
+}

@@ -1,0 +1,35 @@
+/** Which line of a failure tells its cause. */
+import type { ClientLine } from './lines/clientLine';
+import { isFailed, type Explanation } from './lines/describeClientLine';
+
+/** How much a line says about the cause, from least to most. See `ClientFact.evidence` for some of the names. */
+export const Weight = {
+  frame: 0,
+  attempt: 1,
+  unknown: 2,
+  /** Unknown, but about the HSM. */
+  named: 3,
+  vague: 4,
+  symptom: 5,
+  message: 6,
+  loader: 7,
+  code: 8,
+  /** A message of the SDK about a call, which says more than the code that the call returns. */
+  reason: 9,
+  response: 10,
+} as const;
+
+/** @returns undefined if nothing is known about the line */
+export function weightOf(
+  { codes }: ClientLine,
+  explanation: Explanation | undefined,
+): number | undefined {
+  const { evidence, explains, name = '' } = explanation?.fact ?? {};
+  if (evidence !== undefined) return Weight[evidence];
+  const failed = codes.filter(isFailed);
+  if (failed.some(({ set }) => set === 'hsm')) return Weight.response;
+  if (explains === 'call') return Weight.reason;
+  if (failed.length > 0 || name.startsWith('CKR_')) return Weight.code;
+  if (explanation?.kind !== 'message') return undefined;
+  return explanation.fact.tells === 'common' ? Weight.symptom : Weight.message;
+}
