@@ -98,10 +98,12 @@ export const parts = [
     what: 'the files are formatted (oxfmt)',
     run: ['node_modules/oxfmt/bin/oxfmt', '--check'],
   },
+  // Before the linter, since the unit tests, which take longest, wait for these two.
   {
-    name: 'lint',
-    what: 'the linter and the layer rule (oxlint)',
-    run: ['node_modules/oxlint/bin/oxlint', '--config', 'oxlint.config.mjs'],
+    name: 'build',
+    what: 'the bundles build (webpack)',
+    run: ['scripts/build.mjs', '--maps'],
+    needs: ['assembly'],
   },
   {
     name: 'types',
@@ -110,10 +112,9 @@ export const parts = [
     needs: ['assembly'],
   },
   {
-    name: 'build',
-    what: 'the bundles build (webpack)',
-    run: ['scripts/build.mjs', '--maps'],
-    needs: ['assembly'],
+    name: 'lint',
+    what: 'the linter and the layer rule (oxlint)',
+    run: ['node_modules/oxlint/bin/oxlint', '--config', 'oxlint.config.mjs'],
   },
   {
     name: 'package',
