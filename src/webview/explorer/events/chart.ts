@@ -1,12 +1,12 @@
 import type { Chart } from '../../../answers/explorerModel/shown';
 import { element, countText, makeSlider, placeTip, setSlider } from '../../rendering';
-import { hatching, laneParts, lanesHeight, textsInRow } from './chartLanes';
+import { hatching, laneParts, lanesHeight, namesWidth, textsInRow } from './chartLanes';
 import { svgElement } from '../icon';
 import type { PageWords } from '../messages';
 
 /** In CSS pixels. */
 const barsHeight = 26;
-const left = 40;
+const minLeft = 40;
 
 export interface ChartHost {
   readonly words: PageWords;
@@ -31,7 +31,9 @@ export class ChartView {
   private begin: number | undefined;
   private isDragged = false;
   /** Measured only on resize, because measuring lays out the page. */
-  private width = left + 1;
+  private width = 0;
+  /** Where the bars and lanes begin. */
+  private left = minLeft;
 
   constructor(private readonly host: ChartHost) {
     const { slider } = this;
@@ -48,7 +50,7 @@ export class ChartView {
       event.stopPropagation();
     });
     new ResizeObserver(() => {
-      const width = Math.max(left + 1, slider.clientWidth);
+      const width = slider.clientWidth;
       if (width === this.width) return;
       this.width = width;
       this.draw();
@@ -59,6 +61,7 @@ export class ChartView {
     this.chart = chart;
     this.root.hidden = chart === undefined;
     if (chart === undefined) return;
+    this.left = Math.max(minLeft, namesWidth(chart.lanes));
     const last = chart.events.length - 1;
     if (this.at !== undefined && this.at > last) this.at = undefined;
     this.setAriaValue();
@@ -66,7 +69,7 @@ export class ChartView {
   }
 
   private get barWidth(): number {
-    return (this.width - left) / Math.max(1, this.chart?.events.length ?? 1);
+    return Math.max(1, this.width - this.left) / Math.max(1, this.chart?.events.length ?? 1);
   }
 
   private get chosen(): Bars | undefined {
@@ -77,8 +80,9 @@ export class ChartView {
   }
 
   private draw(): void {
-    const { chart, width } = this;
+    const { chart, left } = this;
     if (chart === undefined) return;
+    const width = Math.max(left + 1, this.width);
     const { from, to, lanes, ticks, chosen, unread = [], hidesBars = false } = chart;
     const x = (time: number): number =>
       left + Math.min(1, Math.max(0, (time - from) / (to - from || 1))) * (width - left);
@@ -121,7 +125,7 @@ export class ChartView {
   }
 
   private barParts({ from, to, events, failed, chosen }: Chart): readonly SVGElement[] {
-    const { width, barWidth } = this;
+    const { width, left, barWidth } = this;
     const most = Math.max(1, ...events);
     const parts: SVGElement[] = [svgElement('text', { x: 0, y: 9 }, countText(most))];
     events.forEach((count, bar) => {
@@ -157,7 +161,7 @@ export class ChartView {
   private barAt(event: PointerEvent): number {
     const x = event.clientX - this.slider.getBoundingClientRect().left;
     const last = (this.chart?.events.length ?? 1) - 1;
-    return Math.min(last, Math.max(0, Math.floor((x - left) / this.barWidth)));
+    return Math.min(last, Math.max(0, Math.floor((x - this.left) / this.barWidth)));
   }
 
   private press(event: PointerEvent): void {
@@ -205,7 +209,7 @@ export class ChartView {
     const labels = [chart.labels[chosen.from], chart.labels[chosen.to]];
     this.tip.textContent = [...new Set(labels)].filter((label) => label !== undefined).join(' – ');
     this.tip.hidden = this.tip.textContent === '';
-    placeTip(this.tip, left + (bar + 0.5) * this.barWidth, this.width, 20);
+    placeTip(this.tip, this.left + (bar + 0.5) * this.barWidth, this.width, 20);
   }
 
   private setAriaValue(): void {

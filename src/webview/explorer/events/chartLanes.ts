@@ -9,6 +9,19 @@ type Scale = (time: number) => number;
 const letterWidth = 6;
 const labelHeight = 13;
 
+const maxNameLength = 20;
+
+/** A long name is cut in the middle, because the names of files often differ at either end. */
+function nameOf({ name }: Lane): string {
+  const half = maxNameLength / 2;
+  return name.length > maxNameLength ? `${name.slice(0, half - 1)}…${name.slice(-half)}` : name;
+}
+
+/** The room that the names need to the left of the lanes. */
+export function namesWidth(lanes: readonly Lane[]): number {
+  return (Math.max(0, ...lanes.map((lane) => nameOf(lane).length)) + 2) * letterWidth;
+}
+
 function laneHeight(lanes: readonly Lane[]): number {
   return lanes.some(({ isLife }) => isLife) ? 16 : 12;
 }
@@ -55,13 +68,10 @@ export function laneParts(lanes: readonly Lane[], x: Scale, top: number): readon
   ];
 }
 
-function laneLabels(
-  { name, spans, before, after }: Lane,
-  x: Scale,
-  y: number,
-): readonly SVGElement[] {
+function laneLabels(lane: Lane, x: Scale, y: number): readonly SVGElement[] {
+  const { spans, before, after } = lane;
   const [start, end] = [x(spans[0]?.[0] ?? -Infinity) - 6, x(spans.at(-1)?.[1] ?? Infinity) + 8];
-  const words = [svgElement('text', { x: 0, y }, name)];
+  const words = [svgElement('text', { x: 0, y }, nameOf(lane))];
   if (before !== undefined && start - before.length * letterWidth > x(-Infinity)) {
     words.push(svgElement('text', { x: start, y, 'text-anchor': 'end' }, before));
   }
