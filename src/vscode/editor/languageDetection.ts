@@ -20,8 +20,9 @@ const clientClue =
   /[Cc]loud[Hh][Ss][Mm]|HSM|Hsm|\] ThreadId\(|liquidSecurity|LIQUIDSECURITY|Cfm[23]|CKR_|[Cc]avium|pkcs11|PKCS ?#?11|kmsuser|CustomKeyStore|-coverage"|_mgmt_util|Node id \d/;
 
 /**
- * Detects audit logs and client logs in `.log` and `.txt` files by content. Respects a language
- * chosen by the user, directly or in `files.associations`.
+ * Detects audit logs and client logs in `.log` and `.txt` files and untitled tabs by content, when
+ * they open and when a log is pasted. Respects a language chosen by the user, directly or in
+ * `files.associations`.
  */
 export class LanguageDetection implements vscode.Disposable {
   /** The language assigned to each open document. Any later change is the user's choice. */
@@ -42,10 +43,21 @@ export class LanguageDetection implements vscode.Disposable {
       void this.detect(document).catch(report);
     };
     this.subscription = vscode.Disposable.from(
-      onEachDocument(look),
-      vscode.workspace.onDidCloseTextDocument((document) => {
+      onEachDocument((document) => {
+        const key = document.uri.toString();
+        const given = this.detected.get(key);
+        if (given !== undefined && document.languageId !== given) this.chosen.add(key);
+        look(document);
+      }),
+      vscode.workspace.onDidChangeTextDocument((change) => {
+        if (mayAddLog(change)) look(change.document);
+      }),
+      vscode.workspace.onDidCloseTextDocument(({ uri, isClosed, isUntitled }) => {
         // A language change also fires close and open, although the document stays open.
-        if (document.isClosed) this.detected.delete(document.uri.toString());
+        if (!isClosed) return;
+        this.detected.delete(uri.toString());
+        // The next new tab gets the same name.
+        if (isUntitled) this.chosen.delete(uri.toString());
       }),
     );
   }
@@ -56,8 +68,6 @@ export class LanguageDetection implements vscode.Disposable {
 
   private async detect(document: vscode.TextDocument): Promise<void> {
     const key = document.uri.toString();
-    const given = this.detected.get(key);
-    if (given !== undefined && document.languageId !== given) this.chosen.add(key);
     if (!openLanguages.includes(document.languageId) || this.chosen.has(key)) return;
     // Keep the rest out of activation: the first read of the settings takes milliseconds.
     await nextTurn();
@@ -74,6 +84,16 @@ export class LanguageDetection implements vscode.Disposable {
     this.detected.set(key, language);
     await vscode.languages.setTextDocumentLanguage(document, language);
   }
+}
+
+/** Looks only at the inserted text, so typing costs nothing. Output channels and input boxes are documents too. */
+function mayAddLog({ document, contentChanges }: vscode.TextDocumentChangeEvent): boolean {
+  if (!document.isUntitled && document.uri.scheme !== 'file') return false;
+  if (!openLanguages.includes(document.languageId)) return false;
+  return contentChanges.some(({ text, rangeOffset }) => {
+    const head = text.slice(0, Math.max(0, clientHeadLength - rangeOffset));
+    return clue.test(head) || clientClue.test(head);
+  });
 }
 
 async function isAuditLog(head: string): Promise<boolean> {

@@ -21,6 +21,24 @@ async function stays(document: vscode.TextDocument, language: string): Promise<v
   assert.equal(document.languageId, language);
 }
 
+async function untitled(): Promise<vscode.TextDocument> {
+  const document = await vscode.workspace.openTextDocument();
+  await vscode.window.showTextDocument(document);
+  return document;
+}
+
+async function paste({ uri }: vscode.TextDocument, text: string): Promise<void> {
+  // Only the change may cause the detection, not the opening.
+  await sleep(settleMs);
+  const edit = new vscode.WorkspaceEdit();
+  edit.insert(uri, new vscode.Position(0, 0), text);
+  assert.ok(await vscode.workspace.applyEdit(edit));
+}
+
+function discard(): Thenable<unknown> {
+  return vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+}
+
 describe('the language of a file', () => {
   before(activated);
   afterEach(async () => {
@@ -61,6 +79,33 @@ describe('the language of a file', () => {
     const json =
       '{"object_handle":72339069014639683,"op_code":"CreateObject","response":"OK","attributes":null,"timestamp":1727301010325}\n';
     await becomesAudit(await opened('detect/certificates.log', json));
+  });
+
+  const application = [
+    '2026-03-12 03:12:07.101 ERROR 1 --- [main] c.example.Signer : Cannot sign',
+    'com.amazonaws.cloudhsm.jce.jni.exception.AuthenticationException: The login failed',
+    '\tat com.example.Signer.sign(Signer.java:31)\n',
+  ].join('\n');
+
+  for (const [what, text, language] of [
+    ['an application’s log', application, 'cloudhsm-client'],
+    ['audit events below a remark', `See these events:\n${audit}`, auditLanguage],
+  ] as const) {
+    it(`is found after pasting ${what} into an untitled tab or an empty file`, async () => {
+      for (const open of [untitled, () => opened(`detect/pasted-${language}.log`, '')]) {
+        const document = await open();
+        await paste(document, text);
+        await until(`the language is ${language}`, () => document.languageId === language);
+        await discard();
+      }
+    });
+  }
+
+  it('stays plain text after pasting a sentence about CloudHSM', async () => {
+    const document = await untitled();
+    await paste(document, 'Ask Ops about CloudHSM');
+    await stays(document, 'plaintext');
+    await discard();
   });
 
   it('stays that of the file when the content is something else', async () => {
