@@ -27,7 +27,8 @@ export function startProcess(
   // Avoid an unhandled rejection if nobody awaits `ended`.
   ended.catch(() => undefined);
   const killNow = (): void => killGroup(child, 'SIGKILL');
-  process.once('exit', killNow);
+  // First, so that it writes no more to a folder that another handler deletes.
+  process.prependOnceListener('exit', killNow);
   child.once('exit', () => process.off('exit', killNow));
   return {
     child,
@@ -65,13 +66,16 @@ function killGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   }
 }
 
-/** Runs the `exit` handlers on Ctrl-C or a termination signal, to stop child processes. */
+/**
+ * Runs the `exit` handlers on Ctrl-C or a termination signal, to stop child processes. The listeners
+ * stay, because the terminal and npm both send the signal, and the second would end those handlers.
+ */
 export function exitOnSignals(): void {
   for (const [signal, code] of [
     ['SIGINT', 130],
     ['SIGTERM', 143],
     ['SIGHUP', 129],
   ] as const) {
-    process.once(signal, () => process.exit(code));
+    process.on(signal, () => process.exit(code));
   }
 }
