@@ -1,15 +1,17 @@
 // npm start: opens VS Code with the extension, the sample and a local CloudWatch Logs endpoint.
 import { spawn, spawnSync } from 'node:child_process';
+import { statSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { root, setup } from './setup.mjs';
 
-const help = `npm start [-- OPTIONS]
+const help = `npm start [-- [FOLDER] [OPTIONS]]
 
 Opens VS Code with the extension, the bundled sample cluster and a local CloudWatch Logs endpoint: a
 desktop VS Code where one is found, else one that is served to a browser. On Windows, it downloads a
 desktop one instead.
 
+  FOLDER                the folder to open (default: one with a raw log of the sample)
   --browser             serve it to a browser even where a desktop VS Code is found
   --port N              the port of the served one (default: a free one)
   --screenshot FILE.png open everything without a window, save a picture and end
@@ -22,7 +24,8 @@ const themes = ['Dark Modern', 'Light Modern', 'Dark High Contrast', 'Light High
 
 /** The options as test/host/start.ts takes them. */
 function readOptions() {
-  const { values } = parseArgs({
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
     options: {
       browser: { type: 'boolean', default: false },
       port: { type: 'string' },
@@ -46,14 +49,30 @@ function readOptions() {
   }
   return {
     help: values.help,
+    folder: folderOf(positionals),
     browser: values.browser,
     decoded: values.decoded,
     theme: values.theme,
     vscode: values.vscode,
     port,
-    screenshot: values.screenshot && path.resolve(values.screenshot),
+    screenshot: values.screenshot && typedPath(values.screenshot),
     size: { width: Number(size[1]), height: Number(size[2]) },
   };
+}
+
+/** npm runs a script in the project's root, but a path is relative to where the user typed it. */
+function typedPath(text) {
+  return path.resolve(process.env.INIT_CWD ?? '', text);
+}
+
+function folderOf([name, ...others]) {
+  if (name === undefined) return undefined;
+  if (others.length > 0) throw new Error(`Name one folder, not ${others.length + 1}.`);
+  const folder = typedPath(name);
+  const found = statSync(folder, { throwIfNoEntry: false });
+  if (found === undefined) throw new Error(`The folder ${folder} does not exist.`);
+  if (!found.isDirectory()) throw new Error(`${folder} is a file. Name the folder that holds it.`);
+  return folder;
 }
 
 function run(args) {

@@ -3,6 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { pageAddress } from './pageAddress';
 
 /** A VS Code server that requires a token. */
 interface Guarded {
@@ -20,16 +21,25 @@ interface FrontDoor {
  * Proxies a plain URL to a VS Code server, and supplies the token to requests for that host.
  * Without a token, any web page could reach VS Code and its terminal by DNS rebinding. Such
  * requests have another host name and are refused.
+ *
+ * The folder goes into the URL, as in code-server's own front end. The server's `--default-folder`
+ * would give its files another authority than the page has, and VS Code would apply every
+ * extension's languages and problems to second, hidden copies of them.
  * @param port 0 picks a free port
+ * @param folder absolute path of the workspace
  * @throws Error if the port is taken
  */
-export async function openFrontDoor(port: number, behind: Guarded): Promise<FrontDoor> {
+export async function openFrontDoor(
+  port: number,
+  behind: Guarded,
+  folder: string,
+): Promise<FrontDoor> {
   const names = new Set<string | undefined>();
   const server = createServer((request, response) => {
     if (!names.has(request.headers.host)) {
       response.writeHead(403).end('Open the address that npm start printed.');
-    } else if (request.url === '/' && !request.headers.cookie?.includes(behind.token)) {
-      response.writeHead(302, { location: `/?tkn=${behind.token}` }).end();
+    } else if (isArriving(request, behind.token)) {
+      response.writeHead(302, { location: `${pageAddress(folder)}&tkn=${behind.token}` }).end();
     } else {
       passOn(request, response, behind.port);
     }
@@ -56,6 +66,12 @@ export async function openFrontDoor(port: number, behind: Guarded): Promise<Fron
         server.closeAllConnections();
       }),
   };
+}
+
+/** Whether a request is for the printed URL, or reloads the page of an earlier run. */
+function isArriving({ url = '', headers }: IncomingMessage, token: string): boolean {
+  const hasToken = url.includes(token) || headers.cookie?.includes(token) === true;
+  return url === '/' || (url.startsWith('/?') && !hasToken);
 }
 
 function passOn(request: IncomingMessage, response: ServerResponse, port: number): void {

@@ -34,6 +34,6 @@ export function automationAddress(host: string, content: AutomationContent): str
 
 function folderQuery(folder: string | undefined): URLSearchParams {
   return new URLSearchParams(
-    folder ? { folder: decodeURI(pathToFileURL(folder).pathname) } : { ew: 'true' },
+    folder ? { folder: decodeURIComponent(pathToFileURL(folder).pathname) } : { ew: 'true' },
   );
 }

@@ -23,8 +23,6 @@ interface ServeOptions {
    * dialogs and hides notifications, so do not use it for UI tests or interactive windows.
    */
   readonly automation?: boolean;
-  /** Absolute path of the folder that the root URL opens. */
-  readonly defaultFolder?: string;
   /** The connection token. Without one, anyone on this machine can connect. */
   readonly token?: string;
   /** Environment overrides for the server and its extension host. */
@@ -69,7 +67,6 @@ export async function serveVSCode(
       ...['--host', '127.0.0.1', '--port', String(port)],
       ...(options.token ? ['--connection-token', options.token] : ['--without-connection-token']),
       ...['--accept-server-license-terms', '--telemetry-level', 'off'],
-      ...(options.defaultFolder ? ['--default-folder', options.defaultFolder] : []),
       ...(options.automation ? ['--enable-smoke-test-driver'] : []),
       ...(process.env[testEnvironment.uncompressed] ? ['--disable-websocket-compression'] : []),
       // Otherwise the extension host runs a login shell to read its environment.

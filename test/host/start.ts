@@ -2,8 +2,10 @@
  * Opens VS Code with the extension, the sample and a local endpoint. scripts/start.mjs parses the
  * arguments and passes them as JSON.
  */
-import { mkdir, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { SampleSource } from '../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../endpoint/sampleData';
 import { startEndpoint } from '../endpoint/server';
@@ -18,7 +20,9 @@ import { startServed } from './startServed';
 import { themeSetting, type Theme } from './themeSetting';
 import { vscodeVersionNamed } from './vscodeVersions';
 
-interface StartOptions {
+export interface StartOptions {
+  /** Absolute path. Default: a folder with a raw log of the sample. */
+  readonly folder?: string;
   readonly browser: boolean;
   readonly port?: number;
   /** Absolute path. */
@@ -30,13 +34,19 @@ interface StartOptions {
   readonly vscode: string;
 }
 
+/** An extension that shows the sample as the window starts. */
+const opener = path.join(projectRoot, 'test', 'host', 'opener');
+const sampleLog = path.join(projectRoot, 'sample/cluster-sampledemo2/hsm-a4tzqk7wnme.log.gz');
+
 async function main(): Promise<void> {
   const options = JSON.parse(process.argv[2] ?? '{}') as StartOptions;
   const endpoint = await startEndpoint();
   await fillWithSample(endpoint, new SampleSource());
+  // Someone who names a folder wants to see its files. A screenshot is always of the sample.
+  const showsSample = options.folder === undefined || options.screenshot !== undefined;
   const scene = {
-    folder: await workspaceFolder(),
-    extensions: [projectRoot, path.join(projectRoot, 'test', 'host', 'opener')],
+    folder: options.folder ?? (await workspaceFolder()),
+    extensions: [projectRoot, ...(showsSample ? [opener] : [])],
     settings: {
       ...quietSettings,
       'workbench.colorTheme': themeSetting(options.theme),
@@ -62,14 +72,12 @@ async function desktopOf({ vscode }: StartOptions): Promise<string | undefined> 
   return downloadedDesktop(vscodeVersionNamed(vscode));
 }
 
-/** Creates a placeholder workspace folder. */
+/** Creates a folder with a raw log of the sample. What the user puts there stays. */
 async function workspaceFolder(): Promise<string> {
   const folder = path.join(vscodeTestRoot, 'workspace');
+  const log = path.join(folder, path.basename(sampleLog, '.gz'));
   await mkdir(folder, { recursive: true });
-  await writeFile(
-    path.join(folder, 'README.md'),
-    'A folder to try CloudHSM Log Explorer in. `npm start` makes it; what you put here stays.\n',
-  );
+  if (!existsSync(log)) await writeFile(log, gunzipSync(await readFile(sampleLog)));
   return folder;
 }
 

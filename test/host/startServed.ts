@@ -15,13 +15,13 @@ export async function startServed(
   const server = await serveVSCode(await servedInstall(vscodeVersionNamed(options.vscode)), {
     settings: scene.settings,
     sourceExtensions: scene.extensions,
-    defaultFolder: scene.folder,
     env: hermeticAws,
     token,
   });
   try {
-    const door = await openFrontDoor(options.port ?? 0, { port: server.port, token });
+    const door = await openFrontDoor(options.port ?? 0, { port: server.port, token }, scene.folder);
     console.log(`\nVS Code with CloudHSM Log Explorer: http://127.0.0.1:${door.port}/`);
+    console.log(`Its workspace is ${scene.folder}`);
     console.log('Press Ctrl-C to stop it.');
     const end = await server.ended;
     await door.stop();

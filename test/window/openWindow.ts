@@ -49,6 +49,17 @@ export async function openWindow(options: WindowOptions): Promise<VSCodeWindow> 
     ),
     ...(under.extensionsDir ? { extensionsDir: under.extensionsDir } : {}),
   });
+  return showServed({ ...server, address: server.origin + pageAddress(options.folder) }, options);
+}
+
+interface Served {
+  readonly address: string;
+  readonly settingsFile: string;
+  stop(): Promise<void>;
+}
+
+/** Opens a served VS Code in a new browser. Closing the window stops the server. */
+export async function showServed(server: Served, options: WindowOptions): Promise<VSCodeWindow> {
   const browser = await launchBrowser().catch(async (error: unknown) => {
     await server.stop();
     throw error;
@@ -67,7 +78,7 @@ export async function openWindow(options: WindowOptions): Promise<VSCodeWindow> 
     });
     const page = await context.newPage();
     page.setDefaultTimeout(waitMs);
-    await loadWorkbench(page, server.origin + pageAddress(options.folder));
+    await loadWorkbench(page, server.address);
     await page.locator('.monaco-workbench .part.statusbar').waitFor({ timeout: waitMs });
     const window = new VSCodeWindow(
       page,

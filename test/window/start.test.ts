@@ -1,0 +1,107 @@
+import * as assert from 'node:assert/strict';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { auditLog, auditText } from '../extension/auditTexts';
+import { startProcess } from '../host/childProcess';
+import { projectRoot } from '../host/projectPaths';
+import type { StartOptions } from '../host/start';
+import { temporaryFolder, temporaryVariable } from '../host/temporaryFolder';
+import { testEnvironment } from '../host/testEnvironment';
+import { until } from '../host/until';
+import { ExplorerPage } from './explorerPage';
+import { showServed } from './openWindow';
+import { rowMenu } from './treeActions';
+import type { VSCodeWindow } from './vscodeWindow';
+
+/** Runs what `npm start` runs once it has built the extension, and opens the URL that it prints. */
+async function started(scratch: string, folder?: string) {
+  const options: StartOptions = {
+    ...(folder !== undefined && { folder }),
+    browser: true,
+    decoded: false,
+    theme: 'Dark Modern',
+    size: { width: 1400, height: 900 },
+    vscode: process.env[testEnvironment.vscode] ?? '1.139',
+  };
+  const program = startProcess(
+    process.execPath,
+    [path.join(projectRoot, 'out/test/host/start.js'), JSON.stringify(options)],
+    { env: { ...process.env, [temporaryVariable]: scratch }, stdio: ['ignore', 'pipe', 'inherit'] },
+  );
+  let output = '';
+  program.child.stdout?.on('data', (chunk) => (output += String(chunk)));
+  await until('npm start prints a URL', () => output.includes('Ctrl-C'));
+  const [address = ''] = /http:\S+/.exec(output) ?? [];
+  const window = await showServed({ address, settingsFile: '', stop: () => program.stop() }, {});
+  return { window, program };
+}
+
+async function hoversInClickedLog(
+  window: VSCodeWindow,
+  name: string,
+  opcode: string,
+): Promise<void> {
+  await window.showSideBar('Explorer');
+  await (await window.treeRow(name)).click();
+  await window.page.locator('.statusbar-item', { hasText: 'CloudHSM Audit Log' }).waitFor();
+  assert.match(await window.hover(opcode), new RegExp(`Opcode ${opcode} `));
+  assert.match(await window.hover('CN_MGMT_CMD'), /Command type CN_MGMT_CMD \(0x0\)/);
+}
+
+async function dataFolders(scratch: string): Promise<readonly string[]> {
+  return (await readdir(scratch)).filter((name) => name.startsWith('vscode-served'));
+}
+
+/** The address of the server behind the printed one. */
+async function innerAddress(scratch: string): Promise<string> {
+  const [folder = ''] = await dataFolders(scratch);
+  const log = await readFile(path.join(scratch, folder, 'server.log'), 'utf8');
+  return `http://${/127\.0\.0\.1:\d+/.exec(log)?.[0]}/version`;
+}
+
+function answers(address: string): Promise<boolean> {
+  return fetch(address).then(
+    () => true,
+    () => false,
+  );
+}
+
+describe('npm start', () => {
+  it('leads from its URL to hovers in a raw log, and to a decoded stream @journey', async () => {
+    const scratch = await temporaryFolder('start');
+    const { window } = await started(scratch.path);
+    try {
+      const explorer = new ExplorerPage(() => window);
+      await explorer.explained();
+      await hoversInClickedLog(window, 'hsm-a4tzqk7wnme.log', 'CN_INIT_TOKEN');
+      await window.showSideBar('CloudHSM');
+      await rowMenu(window, 'hsm-a4tzqk7wnme', 'Open Stream Decoded');
+      await window.page
+        .locator('.tab.active', { hasText: /^\s*hsm-a4tzqk7wnme(?!\.log)/ })
+        .waitFor();
+      await explorer.row('Login failed').waitFor();
+    } finally {
+      await window.close();
+      await scratch.remove();
+    }
+  });
+
+  it('opens the folder that it is given, and leaves nothing behind after Ctrl-C', async () => {
+    const [scratch, folder] = [await temporaryFolder('start'), await temporaryFolder('my logs #1')];
+    await writeFile(path.join(folder.path, 'events.log'), auditLog(auditText()));
+    const { window, program } = await started(scratch.path, folder.path);
+    try {
+      await hoversInClickedLog(window, 'events.log', 'CN_LOGIN');
+      const server = await innerAddress(scratch.path);
+      assert.ok(await answers(server));
+      // The terminal, npm and the script each send the signal.
+      while (program.child.kill('SIGINT')) await sleep(1);
+      await until('the server has ended', async () => !(await answers(server)));
+      assert.deepEqual(await dataFolders(scratch.path), []);
+    } finally {
+      await window.close();
+      await Promise.all([scratch.remove(), folder.remove()]);
+    }
+  });
+});
