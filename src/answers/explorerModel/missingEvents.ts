@@ -20,13 +20,14 @@ export interface MissingEvents extends Pick<Gap, 'hsm' | 'first' | 'last'> {
 
 /**
  * The gaps of all HSMs, sorted by time. Events before an HSM's first one, or in an unread range, do
- * not count as missing.
+ * not count as missing. Nor do those of a guessed HSM, whose log may be an excerpt.
  */
 export function missingIn(
-  { gaps, hsms }: ClusterRecord,
+  record: ClusterRecord,
   unread: readonly SearchedTime[] = [],
 ): readonly MissingEvents[] {
-  const began = new Map(hsms.map(({ name, first }) => [name, first]));
+  const began = new Map(record.hsms.map(({ name, first }) => [name, first]));
+  const gaps = record.gaps.filter(({ hsm }) => !record.isGuessed(hsm));
   const missing = gaps.flatMap(({ hsm, first, last, from, to }): MissingEvents[] => {
     // If the first events after a reboot are missing, the gap may start at any earlier event.
     const since = Number.isFinite(from) ? from : (began.get(hsm) ?? to);

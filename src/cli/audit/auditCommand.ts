@@ -3,7 +3,7 @@ import { clustersOf } from '../../answers/namedLog';
 import { noteText } from '../../answers/note';
 import { unreadableResults } from '../../cluster/findings/detect/notTested';
 import type { Level } from '../../cluster/findings/rules/rule';
-import { gate, type Verdict } from '../../cluster/findings/verdict';
+import { failsAsExcerpt, gate, type Verdict } from '../../cluster/findings/verdict';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
 import { atOnce } from '../../log/slices';
 import { sinceOption, validateTimeRange, untilOption } from '../cloudwatch/timeOption';
@@ -133,6 +133,7 @@ export const audit: Command = {
       const result = least === undefined ? 'pass' : gate(news, least);
       if (result !== 'pass')
         complaints.raise(result === 'fail' ? exitCodes.found : exitCodes.failed);
+      if (least !== undefined && failsAsExcerpt(news, least)) tell(io, excerptMessage());
       for (const reason of least === undefined ? [] : blindSpots(verdict, baseline, safety)) {
         tell(io, reason);
         if (result === 'pass') complaints.raise(exitCodes.failed);
@@ -182,6 +183,12 @@ function blindSpots(
       ),
     outage !== undefined && l10n.t('the rules that need CloudTrail were not tested. {0}', outage),
   ].filter((reason) => reason !== false);
+}
+
+function excerptMessage(): string {
+  return l10n.t(
+    'the log skips sequence numbers, which --fail-on counts as missing events. Pass the log of each HSM as a separate file.',
+  );
 }
 
 function isReport(format: string): format is ReportFormat {

@@ -118,7 +118,15 @@ export function gate(verdict: Verdict, level: Level): 'pass' | 'fail' | 'unteste
   if (verdict.notTested.some(({ cause }) => cause !== 'log')) return 'untested';
   const fails = (finding: DescribedFinding): boolean =>
     isOpen(finding) && rankOf(finding.level) >= rankOf(level);
-  return verdict.findings.some(fails) ? 'fail' : 'pass';
+  return verdict.findings.some(fails) || failsAsExcerpt(verdict, level) ? 'fail' : 'pass';
+}
+
+/** An excerpt is shown quietly, but does not pass: a log from which events were removed looks the same. */
+export function failsAsExcerpt({ findings }: Verdict, level: Level): boolean {
+  return findings.some(
+    ({ plain, rule }) =>
+      isOpen(plain) && plain.lowered.includes('excerpt') && rankOf(rule.level) >= rankOf(level),
+  );
 }
 
 /** Leaves out findings that were reported before. An incident with any other finding stays whole. */

@@ -106,9 +106,13 @@ export class ClusterRecord {
     return this.replay.isMixed;
   }
 
-  /** Whether some HSMs are only guessed from the events of one file. They may be of other clusters. */
+  /** Whether an HSM is only guessed from the events of one file. It may be of another cluster. */
+  isGuessed(hsm: string): boolean {
+    return this.replay.isGuessed(hsm);
+  }
+
   get hasGuessedHsms(): boolean {
-    return this.replay.hasGuessedHsms;
+    return this.hsms.some(({ name }) => this.isGuessed(name));
   }
 
   /** Whether the log starts at the cluster's initialisation, so that no key or user predates it. */

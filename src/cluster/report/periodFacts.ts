@@ -22,14 +22,14 @@ export function hsmsOf({ record, from, end }: RecordFacts): readonly Hsm[] {
 
 /** How many events of the audited period are missing, as a sentence. */
 export function missingTotal(facts: RecordFacts): string {
-  return facts.record.isMixed
-    ? l10n.t(
-        'Missing events: unknown. They cannot be counted, because the HSMs cannot be told apart.',
-      )
-    : l10n.t(
-        'Missing events: {0}.',
-        String(missingEvents(facts.gapsBetween(facts.from, facts.end))),
-      );
+  if (facts.record.isMixed)
+    return l10n.t(
+      'Missing events: unknown. They cannot be counted, because the HSMs cannot be told apart.',
+    );
+  const count = String(missingEvents(facts.gapsBetween(facts.from, facts.end)));
+  return facts.record.hasGuessedHsms
+    ? l10n.t('Skipped sequence numbers: {0}.', count)
+    : l10n.t('Missing events: {0}.', count);
 }
 
 /**

@@ -12,7 +12,8 @@ export function hsmIdIn(name: string): string | undefined {
   return others.length === 0 ? id : undefined;
 }
 
-/** Abbreviates an HSM id: `a4tz`. */
+/** Abbreviates an HSM id to `a4tz`, and the name of a guessed HSM to `0x7`. */
 export function shortHsm(name: string): string {
-  return printable(/^hsm-(\w{4})\w+$/.exec(name)?.[1] ?? name, 32);
+  const [, short = name] = /^hsm-(\w{4})\w+$/.exec(name) ?? /^hsm-(0x.+)$/.exec(name) ?? [];
+  return printable(short, 32);
 }

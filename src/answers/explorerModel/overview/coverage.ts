@@ -127,7 +127,10 @@ function formatSpan({ events, record, clock }: Explored, { from, to }: SearchedT
   const hsms = [...new Set(streams)];
   const deleted = record?.hsms.filter(({ ended }) => ended !== undefined).length ?? 0;
   const few = [l10n.t('Certificate storage'), printable(hsms[0] ?? '', 64), l10n.t('Both HSMs')];
-  const all = few[hsms.length] ?? l10n.t('All {0} HSMs', clock.count(hsms.length));
+  const all =
+    record?.hasGuessedHsms === true
+      ? l10n.t('Probably {0} HSMs', clock.count(record.hsms.length))
+      : (few[hsms.length] ?? l10n.t('All {0} HSMs', clock.count(hsms.length)));
   // The sidebar counts only the HSMs that the cluster has now.
   const which =
     deleted === 0 || hsms.length === 1
@@ -142,12 +145,14 @@ const maxFetched = 200;
 
 function missingNote(
   missing: readonly MissingEvents[],
-  { events, logs, state: { canFetch, unread = [] }, clock }: Explored,
+  { events, logs, record, state: { canFetch, unread = [] }, clock }: Explored,
 ): Note {
   const count = missing.reduce((sum, one) => sum + one.count, 0);
   if (count === 0) {
     if (logs.some(({ input }) => input !== undefined && input.unread.length > 0))
       return warning(l10n.t('Not everything could be read'));
+    if (record?.gaps.some(({ hsm, isBeginning }) => !isBeginning && record.isGuessed(hsm)) === true)
+      return excerptNote();
     // Certificate storage events have no sequence numbers.
     if (events.kinds.all.every(({ facts }) => facts.isCertificate))
       return remark(l10n.t('Missing events cannot be counted'));
@@ -158,4 +163,11 @@ function missingNote(
   const words = [{ text: l10n.t('{0} missing', clock.count(count)), action: showGap }];
   const note = { words, isWarning: true, title: l10n.t('Go to the gap') };
   return canFetch ? { ...note, action: fetchAgain(...missing.slice(-maxFetched)) } : note;
+}
+
+function excerptNote(): Note {
+  const title = l10n.t(
+    'The log skips sequence numbers, and its HSMs are guessed from session handles. To find missing events, open the log stream of each HSM.',
+  );
+  return { ...remark(l10n.t('May be an excerpt')), title };
 }

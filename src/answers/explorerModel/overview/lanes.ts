@@ -27,7 +27,7 @@ type Lane = Chart['lanes'][number];
 
 /** A chart lane per HSM, with its restarts, its end, and breaks for missing or unread events. */
 export function hsmLanes(
-  { hsms }: ClusterRecord,
+  record: ClusterRecord,
   missing: readonly MissingEvents[],
   unread: readonly SearchedTime[],
   span: { readonly from: number; readonly to: number },
@@ -35,7 +35,7 @@ export function hsmLanes(
 ): readonly Lane[] {
   const inSpan = (usecs: number): number => Math.min(Math.max(usecs / 1000, span.from), span.to);
   const isIn = (usecs: number): boolean => usecs / 1000 >= span.from && usecs / 1000 < span.to;
-  return hsms
+  return record.hsms
     .filter(({ first, ended = Infinity }) => ended / 1000 >= span.from && first / 1000 <= span.to)
     .map((hsm) => {
       const spans: [number, number][] = [];
@@ -46,8 +46,9 @@ export function hsmLanes(
         if (gap.from >= from) spans.push([inSpan(from), inSpan(gap.from)]);
         from = Math.max(from, gap.to);
       }
-      // A silent HSM has no gap, so the lane continues until the HSM ends.
-      spans.push([inSpan(from), hsm.ended === undefined ? span.to : inSpan(hsm.ended)]);
+      // A silent HSM has no gap, so the lane continues until the HSM ends, unless it is only guessed.
+      const last = hsm.ended ?? (record.isGuessed(hsm.name) ? hsm.last : Infinity);
+      spans.push([inSpan(from), inSpan(last)]);
       const restarts = hsm.restarts.filter(isIn).map((time) => ({
         time: time / 1000,
         title: l10n.t('Restarted at {0}', clock.moment(time)),

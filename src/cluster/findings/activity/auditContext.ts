@@ -1,6 +1,13 @@
 import { addTo, getOrAdd, groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
-import { thresholdsOf, type Rule, type RuleId, type RuleSet, type Thresholds } from '../rules/rule';
+import {
+  thresholdsOf,
+  type Review,
+  type Rule,
+  type RuleId,
+  type RuleSet,
+  type Thresholds,
+} from '../rules/rule';
 import { day, dayOf, daysOf, endOf, runsOf, startOf, type Timed } from '../series';
 import type { Activity, Family, Subject } from './activity';
 import type { History } from './history';
@@ -64,6 +71,11 @@ export class AuditContext {
   /** A built-in rule; undefined if it is off, or if a team's rule has replaced it. */
   rule(id: RuleId | undefined): Rule | undefined {
     return id && this.rules.get(id);
+  }
+
+  /** The reviews of this cluster's incidents. */
+  get reviews(): readonly Review[] {
+    return this.input.rules.reviews ?? [];
   }
 
   /** Whether the rules file sets any of these thresholds. */

@@ -90,7 +90,9 @@ export function unreadableResults({ unreadable }: RecordFacts): string {
 /** What limits the verdict as a whole. */
 export function notesOn(context: AuditContext, differingCopies: number): readonly string[] {
   const { facts, thresholds } = context;
-  const expired = facts.record.hsms.flatMap((hsm) => (facts.lacksBeginning(hsm) ? hsm.name : []));
+  const expired = facts.record.hsms
+    .filter((hsm) => facts.lacksBeginning(hsm) && !facts.record.isGuessed(hsm.name))
+    .map(({ name }) => name);
   const notes = [...unseenHsmNotes(context.history.unseenCopies)];
   const note = (sentence: string, ...values: string[]) => notes.push(l10n.t(sentence, ...values));
   const retired = Object.entries(bundledThresholds).flatMap(([name, { status }]) =>

@@ -24,6 +24,8 @@ const lowerings = {
   'new-hsm': 'low',
   /** The key may be a copy from an HSM whose log is absent. */
   'unseen-hsm': 'low',
+  /** The HSMs are only guessed, so the log may be an excerpt. `--fail-on` ignores this reason. */
+  excerpt: 'low',
   /** No key left or was destroyed, and no one lost control. */
   harmless: 'medium',
   /** The refusals were spread out, or there was one too few for the highest level. */

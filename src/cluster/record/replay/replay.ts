@@ -76,11 +76,12 @@ export class Replay implements EventVisitor {
     this.isReading = true; // stays set if the generator is abandoned halfway
     const logs: RecordLog[] = [];
     for (const [number, log] of given.entries()) {
-      logs.push(yield* (this.unnamed[number] ??= new UnnamedHsms()).named(log));
+      const unnamed = (this.unnamed[number] ??= new UnnamedHsms());
+      logs.push(yield* unnamed.named(log, given.length === 1));
     }
-    // A log may turn out to have several HSMs only after it has grown.
-    const areNamed = (one: RecordLog | undefined): boolean => one?.streamOf !== undefined;
-    if (this.logs.some((log, index) => areNamed(log) !== areNamed(logs[index]))) return false;
+    // The HSMs of a log may get other names once it has grown, or once another log has been added.
+    const firstHsm = (one: RecordLog | undefined): string | undefined => one?.streamOf?.(0);
+    if (this.logs.some((log, index) => firstHsm(log) !== firstHsm(logs[index]))) return false;
     this.logs = logs;
     const from = logs.map((_, log) => this.read[log]?.rows ?? 0);
     const events = yield* startEvents(logs, from);
@@ -176,14 +177,13 @@ export class Replay implements EventVisitor {
       const life = getOrAdd(this.lives, hsm, () => new HsmLife(hsm));
       const start = new ReplayStart(life, rebootCounter, isOneHsm, this.tables.logins.hsmLogins);
       start.ahead = this.clocks.aheadOf(id);
-      if (hsmIdIn(hsm) === hsm || (isNamed && !this.unnamed.some((log) => log.hasNamed(hsm))))
-        this.identified.add(hsm);
+      if (hsmIdIn(hsm) === hsm || (isNamed && !this.isGuessed(hsm))) this.identified.add(hsm);
       return start;
     });
   }
 
-  get hasGuessedHsms(): boolean {
-    return [...this.lives.keys()].some((hsm) => this.unnamed.some((log) => log.hasNamed(hsm)));
+  isGuessed(hsm: string): boolean {
+    return this.unnamed.some((log) => log.hasNamed(hsm));
   }
 
   get isMixed(): boolean {

@@ -23,7 +23,8 @@ interface Part {
  *
  * A log without any names may mix HSMs, as does text fetched from a whole cluster. In the known
  * samples, all session handles of an HSM share their first byte (the partition). Partitions count
- * as HSMs if each one's sequence numbers fit a single HSM and their union does not.
+ * as HSMs if each one's sequence numbers fit a single HSM and their union does not. Such a guessed
+ * HSM is named after its partition: `hsm-0x7`.
  */
 export class UnnamedHsms {
   /** By row. */
@@ -40,9 +41,10 @@ export class UnnamedHsms {
 
   /**
    * Scans the new rows, in steps.
+   * @param isAlone false if another log may have the same partitions; the names then include the log's
    * @returns the log with these HSM names, or unchanged if it needs none or cannot be separated
    */
-  *named(log: RecordLog): Generator<undefined, RecordLog, undefined> {
+  *named(log: RecordLog, isAlone = true): Generator<undefined, RecordLog, undefined> {
     const { table, name, streamOf } = log;
     if (streamOf !== undefined) return log;
     let hasUnknown = false;
@@ -63,7 +65,8 @@ export class UnnamedHsms {
       this.looked = { rows: this.rows, bytes: this.seen.size, areHsms: areAll };
     }
     if (!this.looked.areHsms) return log;
-    const names = Array.from({ length: 256 }, (_, byte) => `${name} ${formatHex(byte)}`);
+    const suffix = isAlone ? '' : ` (${name})`;
+    const names = Array.from({ length: 256 }, (_, byte) => `hsm-${formatHex(byte)}${suffix}`);
     this.names = new Set(Array.from(this.seen, (byte) => names[byte]));
     return { table, name, streamOf: (row) => names[this.partitions[row] ?? 0] };
   }

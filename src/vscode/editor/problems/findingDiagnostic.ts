@@ -91,7 +91,8 @@ export function* verdictProblems(
     ...openIncidents({ incidents }).map(
       (incident, index) => [incident.findings, { incident, rank: index + 1 }] as const,
     ),
-    [changes, undefined] as const,
+    // The checks already say that the log mixes HSMs, or where it skips numbers.
+    [changes.filter(({ plain }) => !plain.lowered.includes('excerpt')), undefined] as const,
   ];
   const listed: (readonly [DescribedFinding, number, RankedIncident | undefined])[] = [];
   for (const [own, ranked] of groups) {

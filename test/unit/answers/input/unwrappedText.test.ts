@@ -62,7 +62,7 @@ describe('a log taken out of its container', () => {
 
     it('has them told apart by their session handles if it names none', () => {
       const hsms = hsmsWith(() => false);
-      assert.equal(hsms.filter((name) => name.startsWith('file 0x')).length, streams.length);
+      assert.equal(hsms.filter((name) => name.startsWith('hsm-0x')).length, streams.length);
     });
 
     it('keeps their names if only its first record has none @slow', () => {

@@ -151,7 +151,7 @@ export function* rareGaps({ facts, thresholds }: AuditContext): Steps<Occasions>
     (gap) => !gap.isBeginning && gap.to < to && gap.last - gap.first < thresholds.smallGap,
   );
   const occasions = new Occasions(gaps.length < thresholds.frequentGaps ? 0 : 1);
-  if (isPart || record.isMixed) return occasions;
+  if (isPart || !facts.canCompareHsms) return occasions;
   const byHsm = groupedBy(gaps, ({ hsm }) => hsm);
   for (const { name, first, last } of record.hsms) {
     const missed = new Set(byHsm.get(name)?.map((gap) => dayOf(gap.to)));

@@ -7,6 +7,7 @@ import { missingEvents, type Gap } from '../../../record/tables/hsms';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
 import { formatLength, formatNames } from '../../phrases';
+import type { Review } from '../../rules/rule';
 import { byTime, distinct, endOf, lengthOf, type Timed } from '../../series';
 import type { Detector } from '../detector';
 
@@ -40,18 +41,24 @@ export const gapsInLogs: Detector<GapRow> = {
       gap.isBeginning ||
       expired.some(({ hsm, time }) => hsm === gap.hsm && gap.from <= time && time <= gap.to);
     const gaps = record.gaps.filter((gap) => !hasExpired(gap) && Math.min(gap.from, gap.to) < end);
-    for (const [hsm, own] of groupedBy(gaps, (gap) => gap.hsm)) {
-      const all = own.map((gap): GapRow => {
-        const time = Math.min(gap.from, gap.to);
-        return {
-          ...absence({ time, last: gap.to, hsm }, [gap.after, gap.before]),
-          sure: 'recorded',
-          amounts: { missing: Number(missingEvents([gap])) },
-          gap,
-        };
-      });
-      for (const rows of context.occasionsOf(all.sort(byTime))) {
-        const size = Number(missingEvents(rows.map(({ gap }) => gap)));
+    const isOfExcerpt = (gap: Gap): boolean =>
+      record.isGuessed(gap.hsm) && !context.reviews.some((review) => mayCover(review, gap));
+    const skipped = rowsOf(gaps.filter(isOfExcerpt));
+    if (skipped.length > 0) {
+      yield {
+        rule: 'events-missing',
+        rows: skipped,
+        measure: { unit: 'commands', measured: countOf(skipped) },
+        lowered: ['excerpt'],
+        joins: 'none',
+        describe: describeSkipped,
+        why: () => l10n.t('The log names no HSM. They are told apart by their session handles.'),
+      };
+    }
+    const others = gaps.filter((gap) => !isOfExcerpt(gap));
+    for (const [hsm, own] of groupedBy(others, (gap) => gap.hsm)) {
+      for (const rows of context.occasionsOf(rowsOf(own))) {
+        const size = countOf(rows);
         const measure = { unit: 'commands', measured: size } as const;
         yield {
           rule: 'events-missing',
@@ -68,6 +75,44 @@ export const gapsInLogs: Detector<GapRow> = {
     }
   },
 };
+
+function rowsOf(gaps: readonly Gap[]): readonly GapRow[] {
+  const rows = gaps.map((gap): GapRow => {
+    const time = Math.min(gap.from, gap.to);
+    return {
+      ...absence({ time, last: gap.to, hsm: gap.hsm }, [gap.after, gap.before]),
+      sure: 'recorded',
+      amounts: { missing: Number(missingEvents([gap])) },
+      gap,
+    };
+  });
+  return rows.sort(byTime);
+}
+
+function countOf(rows: readonly GapRow[]): number {
+  return Number(missingEvents(rows.map(({ gap }) => gap)));
+}
+
+/** Up to version 0.3.0, a gap of a guessed HSM was an incident. It stays one if it has a review, which closes it. */
+function mayCover({ through = Infinity, covers }: Review, { from, to }: Gap): boolean {
+  return (covers === undefined || covers.missing !== undefined) && Math.min(from, to) < through;
+}
+
+function describeSkipped(rows: readonly GapRow[]): Wording {
+  const count = countOf(rows);
+  const headline =
+    count === 1
+      ? l10n.t('The log skips 1 sequence number, and may be an excerpt')
+      : l10n.t('The log skips {0} sequence numbers, and may be an excerpt', formatInteger(count));
+  return {
+    headline,
+    sentence: l10n.t(
+      '{0}. Its HSMs are guessed, so it cannot show whether events were lost.',
+      headline,
+    ),
+    guidance: { advice: l10n.t('To find missing events, audit the log stream of each HSM.') },
+  };
+}
 
 function describeGaps(rows: readonly GapRow[]): Wording {
   const gaps = rows.map(({ gap }) => gap);

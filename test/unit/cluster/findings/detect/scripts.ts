@@ -29,7 +29,7 @@ export interface ScriptScope extends Scope, Pick<VerdictScope, 'observed'> {
   readonly edit?: (text: string) => string;
 }
 
-export function logsOf(script: Script, scope: ScriptScope = {}): RecordLog[] {
+export function logsOf(script: Script, scope: ScriptScope = {}): (RecordLog & { log: AuditLog })[] {
   const {
     isGuessed = false,
     isMixed = isGuessed,
@@ -53,11 +53,10 @@ export function logsOf(script: Script, scope: ScriptScope = {}): RecordLog[] {
       texts.set(name, (texts.get(name) ?? '') + own);
     }
   });
-  return Array.from(texts, ([name, text]) => ({
-    name,
-    streamOf: isMixed ? undefined : () => name,
-    table: AuditLog.of(edit?.(text) ?? text).table,
-  }));
+  return Array.from(texts, ([name, text]) => {
+    const log = AuditLog.of(edit?.(text) ?? text);
+    return { name, streamOf: isMixed ? undefined : () => name, log, table: log.table };
+  });
 }
 
 function inTimeOrder(text: string): string {

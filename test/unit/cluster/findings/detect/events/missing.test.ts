@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { absence, gapsInLogs } from '../../../../../../src/cluster/findings/detect/events/missing';
+import { gate } from '../../../../../../src/cluster/findings/verdict';
 import { times } from '../../scenarios/scenario';
 import { contextOn, second, secondOf } from '../contexts';
 import { outcomes, worded } from '../departures/departures';
@@ -133,6 +134,53 @@ describe('missing events', () => {
       untested('events-missing', verdict),
       'The logs do not say which HSM wrote each event.',
     );
+  });
+});
+
+describe('the gaps of guessed HSMs', () => {
+  const script = [missing('a', 100, 2), missing('b', 100), onEach('ab', 200), missing('a', 90_000)];
+  const guessed = (rules = {}) => verdictFor(script, { isGuessed: true, rules });
+
+  it('are one minor change that blames nobody', () => {
+    const { incidents, changes } = guessed();
+    assert.deepEqual(incidents, []);
+    assert.deepEqual(
+      changes.map(({ level, sentence, why }) => [level, sentence, why]),
+      [
+        [
+          'low',
+          'The log skips 4 sequence numbers, and may be an excerpt. Its HSMs are guessed, so it cannot show whether events were lost.',
+          'The log names no HSM. They are told apart by their session handles.',
+        ],
+      ],
+    );
+  });
+
+  it('fail a gate at the level of their rule, unless an exception covers them', () => {
+    assert.deepEqual([gate(guessed(), 'high'), gate(guessed(), 'critical')], ['fail', 'pass']);
+    const exceptions = [{ rule: 'events-missing', reason: 'An excerpt', until: '2026-12-31' }];
+    assert.equal(gate(guessed({ exceptions }), 'low'), 'pass');
+  });
+
+  it('stay closed by the reviews that version 0.3.0 wrote, and later gaps do not', () => {
+    const reviews = [
+      {
+        incident: '20260302-080140-17e0',
+        findings: 2,
+        through: '2026-03-02T08:02:40Z',
+        covers: { hsms: 2, missing: 3 },
+        reason: 'Known',
+      },
+      {
+        incident: '20260303-090000-23e3',
+        findings: 1,
+        through: '2026-03-03T09:01:00Z',
+        covers: { hsms: 1, missing: 1 },
+        reason: 'Known',
+      },
+    ];
+    assert.equal(gate(guessed({ reviews }), 'high'), 'pass');
+    assert.equal(gate(guessed({ reviews: reviews.slice(0, 1) }), 'high'), 'fail');
   });
 });
 
