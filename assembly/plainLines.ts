@@ -186,6 +186,8 @@ function isOneRecord(line: usize, end: usize): bool {
  * spaces between them; 0 for another plain line; either plus `errorIds` for an error, or `exceptionIds`; -1 if it is not plain
  */
 export function plainId(line: usize, length: usize, isExport: bool): i32 {
+  // Docker's pieces of a long line are joined.
+  if (length > 1 << 14) return -1;
   const end = line + length;
   let first = line;
   while (load<u8>(first) == 0x20) first++;

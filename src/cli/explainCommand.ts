@@ -66,7 +66,7 @@ function complaints(
   return [
     file === undefined
       ? l10n.t(
-          'this text has no error, code or known message. The SDK’s own log may have one: see /opt/cloudhsm/run.',
+          'this text has no error, code or known message. If the client SDK ran, its log may have one: see /opt/cloudhsm/run.',
         )
       : l10n.t(
           '{0} is a file. To explain its lines, run: cloudhsm-logs explain - < FILE',

@@ -2,7 +2,6 @@ import * as l10n from '@vscode/l10n';
 import { ErrorChains, type Tally } from './errorChains';
 import {
   isFailure,
-  maxGap,
   maxQuoted,
   placed,
   type ErrorReport,
@@ -10,7 +9,7 @@ import {
   type SeenLine,
 } from './errorReport';
 import { Weight } from './evidence';
-import { givesCause } from './failureCauses';
+import { givesCause, reach } from './failureCauses';
 import type { ClientPiece } from './indexing/clientPiece';
 import { addRowsOfKinds } from './indexing/pieceColumns';
 import { failureKey, isBareAnswer, isReturn, roleOf, sameness, type Role } from './lineRoles';
@@ -26,8 +25,6 @@ export interface ClientFailure {
   readonly count: number;
   /** The call that failed as a result, if a later line reports it. */
   readonly result?: PlacedLine | undefined;
-  /** The error next to its first occurrence, if that says why it happened. */
-  readonly cause: ClientLine | undefined;
   /** Its other lines: what a tool prints around it, the log message above an exception, the frame that names the HSM. */
   readonly related: readonly PlacedLine[];
   /** After repeated connection attempts, the line that reports success. */
@@ -46,9 +43,8 @@ const maxRetryPauseMs = 600_000;
 
 interface Counted {
   first: PlacedLine;
-  readonly cause: ClientLine | undefined;
   readonly related: (PlacedLine & { readonly key: string })[];
-  readonly last: { at: number; time: number; thread: number };
+  readonly last: { at: number; time: number };
   count: number;
   result?: PlacedLine | undefined;
   connected?: PlacedLine | undefined;
@@ -90,10 +86,9 @@ export class ClientFailures {
   private attempt = { process: NaN, hsm: undefined as string | undefined, key: '' };
 
   private readonly chains: ErrorChains;
-  /** The SDK's last failure. */
   private latest: FailedLine | undefined;
-  /** For the open reports that may repeat a failure of the SDK just above them. */
-  private readonly below = new WeakMap<ErrorReport, FailedLine>();
+  /** What `latest` was at a line of an open report, which is counted only when its source goes on. */
+  private readonly before = new WeakMap<SeenLine, FailedLine>();
   /** The number of rows in earlier pieces. */
   private rowsBefore = 0;
   private others = 0;
@@ -106,12 +101,7 @@ export class ClientFailures {
     isAllOurs = false,
     private readonly join?: Tally['join'],
   ) {
-    const tally: Tally = {
-      look: (seen, report) => this.look(seen, report),
-      count: (report) => this.countReport(report),
-      join,
-    };
-    this.chains = new ErrorChains(tally, isAllOurs);
+    this.chains = new ErrorChains({ count: (report) => this.countReport(report), join }, isAllOurs);
   }
 
   /** @param wanted by row; 0 skips the row */
@@ -170,14 +160,12 @@ export class ClientFailures {
         this.connected(sample.hsm ?? this.tried.get(thread), seen);
       } else if (sample.thread === undefined) {
         this.chains.add(seen);
+        if (this.latest && index - this.latest.lead <= reach.connection)
+          this.before.set(seen, this.latest);
       } else {
         const above = this.above.get(thread);
         const isNext = above !== undefined && nextRow(threads, thread, above.row) === row;
-        const joined = isNext && this.addTo(above, seen) ? above : undefined;
-        const failure = joined?.failure ?? this.failure(seen, role.key);
-        this.latest = { sample, time, failure, row, index, thread, lead: joined?.lead ?? index };
-        this.above.set(thread, this.latest);
-        if (joined !== undefined) this.join?.(joined.lead, [index]);
+        this.addRecord(seen, isNext ? above : undefined, piece.form.isNewestFirst);
       }
     }
     this.follow(piece, next, piece.length);
@@ -191,31 +179,26 @@ export class ClientFailures {
     }
   }
 
-  /** Notes what is above a line, because its report is counted only when its source goes on. */
-  private look(seen: SeenLine, report: ErrorReport): void {
-    const { latest } = this;
-    if (isFailure(seen) && !this.found.has(seen.role.key)) seen.cause = this.causeOf(seen);
-    if (latest === undefined || seen.index - latest.index > maxGap) return;
-    const isNear = !(Math.abs(seen.time - latest.time) > 1000);
-    if (isNear && isSameSource(seen.thread, latest.thread)) this.below.set(report, latest);
-  }
-
-  private countReport(report: ErrorReport): void {
-    const { lead, lines, rows, call } = report;
-    const above = this.below.get(report);
-    const isEcho = report.isOurs && above !== undefined && repeats(lead, above);
-    if (isEcho || rows.length > 1) this.join?.(isEcho ? above.lead : lead.index, rows);
-    if (!report.isOurs) {
+  private countReport({ first, lead, lines, rows, call, isOurs }: ErrorReport): void {
+    const start = [lead, first].find(
+      (seen) => isOurs && followsFrom(this.before.get(seen), lead, seen),
+    );
+    const above = start && this.before.get(start);
+    if (above !== undefined || rows.length > 1) this.join?.(above?.lead ?? lead.index, rows);
+    if (!isOurs) {
       this.others++;
       return;
     }
-    if (!isEcho && lead.line.function === undefined && lead.line.codes.length > 0)
+    const { line: sample, index, time, thread } = lead;
+    if (above === undefined && sample.function === undefined && sample.codes.length > 0)
       lead.call = call ?? lines.find(({ line }) => line.function !== undefined)?.line.function;
     const key = lead.call
-      ? failureKey({ ...lead.line, function: lead.call, isSample: false })
+      ? failureKey({ ...sample, function: lead.call, isSample: false })
       : lead.role.key;
-    const failure = isEcho ? above.failure : this.failure(lead, key);
-    for (const seen of lines) if (isEcho || seen !== lead) this.quote(seen, failure);
+    const failure = above?.failure ?? this.failure(lead, key);
+    for (const seen of lines) if (above !== undefined || seen !== lead) this.quote(seen, failure);
+    if (above === undefined && index > (this.latest?.index ?? -1))
+      this.latest = { sample, time, failure, row: -1, index, thread, lead: index };
   }
 
   /** Quotes the lines of the first occurrence, and of later ones the failures that are new. */
@@ -246,10 +229,32 @@ export class ClientFailures {
     for (const failed of above.values()) failed.row = -1;
   }
 
-  /**
-   * @param above the previous line of the thread, which was a failure
-   * @returns whether the line tells of that failure too
-   */
+  /** @param above the previous line of the thread, if it was a failure */
+  private addRecord(seen: SeenLine, above: FailedLine | undefined, isNewestFirst: boolean): void {
+    const { line: sample, role, time, row, index, thread } = seen;
+    const isJoined = above !== undefined && this.addTo(above, seen);
+    const joined = isJoined ? above : followsFrom(this.latest, seen) ? this.latest : undefined;
+    const failure = joined?.failure ?? this.failure(seen, role.key);
+    this.latest = { sample, time, failure, row, index, thread, lead: joined?.lead ?? index };
+    this.above.set(thread, this.latest);
+    if (joined !== undefined) {
+      if (!isJoined) this.quote(seen, failure);
+      this.join?.(joined.lead, [index]);
+    } else if (
+      isNewestFirst &&
+      above &&
+      above.lead === above.index &&
+      isReturn(above.sample) &&
+      !isReturn(sample)
+    ) {
+      failure.result ??= above.failure.first;
+      if (--above.failure.count === 0) this.found.delete(failureKey(above.sample));
+      this.join?.(index, [above.index]);
+      this.above.delete(thread);
+    }
+  }
+
+  /** @returns whether the line tells of that failure too */
   private addTo(above: FailedLine, seen: SeenLine): boolean {
     const { line, time, role } = seen;
     if (isReturn(line) && !isReturn(above.sample)) {
@@ -282,26 +287,12 @@ export class ClientFailures {
       if (seen.at < known.last.at) return known;
       known.last.at = seen.at;
       known.last.time = seen.time;
-      known.last.thread = seen.thread;
       return known;
     }
-    const last = { at: seen.at, time: seen.time, thread: seen.thread };
-    const cause = seen.line.thread === undefined ? seen.cause : this.causeOf(seen);
-    const made = { first: placed(seen), last, cause, related: [], count: 1 };
+    const last = { at: seen.at, time: seen.time };
+    const made = { first: placed(seen), last, related: [], count: 1 };
     this.found.set(key, made);
     return made;
-  }
-
-  private causeOf({ line, at, time, thread }: SeenLine): ClientLine | undefined {
-    if (explanationOf(line)?.fact.guessesAt === undefined) return undefined;
-    return [...this.found.values()].findLast(
-      ({ first, result, last }) =>
-        isSameSource(thread, last.thread) &&
-        givesCause(
-          { cause: first.line, result: result?.line, lines: at - last.at, ms: time - last.time },
-          line,
-        ),
-    )?.first.line;
   }
 
   /** One attempt is normal at startup, so it counts only once a retry follows. */
@@ -333,13 +324,24 @@ export class ClientFailures {
   }
 }
 
-/** Whether an application or a tool only passes on what the SDK has just logged. */
-function repeats({ line, role }: SeenLine, { sample, failure }: FailedLine): boolean {
-  const isOtherCall = (line.function ?? sample.function) !== (sample.function ?? line.function);
-  if (isOtherCall) return false;
-  if ([sample, failure.first.line].some((one) => sameness(one) === sameness(line))) return true;
+/**
+ * Whether a line is a consequence of the failure above it, or only passes on what the SDK has just logged.
+ * @param start the first line of its report
+ */
+function followsFrom(above: FailedLine | undefined, seen: SeenLine, start = seen): boolean {
+  if (above === undefined || !isSameSource(above.thread, seen.thread)) return false;
+  const [{ line, role }, { sample, failure }] = [seen, above];
+  const [cause, ms] = [failure.first.line, start.time - above.time];
+  if (
+    givesCause({ cause, result: failure.result?.line, lines: start.index - above.lead, ms }, line)
+  )
+    return true;
+  const isNext = start.index - above.index <= reach.call && !(Math.abs(ms) > 1000);
+  if (!isNext || line.thread !== undefined || sample.thread === undefined) return false;
+  if ((line.function ?? sample.function) !== (sample.function ?? line.function)) return false;
   // A vague line is no news after a call that has failed.
-  return isReturn(sample) && role.weight >= Weight.vague && role.weight <= Weight.symptom;
+  if (isReturn(sample) && role.weight === Weight.vague) return true;
+  return [sample, cause].some((one) => sameness(one) === sameness(line));
 }
 
 /** The next row of a thread, or the number of rows. */

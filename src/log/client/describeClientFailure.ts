@@ -7,6 +7,7 @@ import type { PlacedLine } from './errorReport';
 import { isBareAnswer } from './lineRoles';
 import { answerText } from './lines/cliAnswers';
 import type { ClientLine } from './lines/clientLine';
+import { ownText } from './lines/errorForms';
 import { afterTime } from './lines/lineTimes';
 import type { ClientFact } from './reference/clientMessage';
 import { messageStart } from './reference/messages';
@@ -50,7 +51,10 @@ export function failureTitle(failure: ClientFailure, iso?: IsoTime): string {
   return isNamed ? `${printable(call.function)}: ${message}` : message;
 }
 
-const maxTitleLength = 160;
+/** A message may end with its own remedy, so only a very long one is cut. */
+const maxTitleLength = 900;
+/** A longer line loses its packages, and one of twice this length what it has long before its known message. */
+const usualLength = 160;
 /** How much of a long line to keep before its known message or code. */
 const leadLength = 60;
 /** Structured loggers put the reason after their other fields. */
@@ -60,20 +64,20 @@ const reasonField = /(?<=\b(?:err|error|reason|cause)(?:": ?|=))"/;
 function failureWords(line: ClientLine): string {
   const { kind, message, codes } = line;
   if (isBareAnswer(line)) return l10n.t('The CloudHSM CLI answered with an error');
-  if (kind === 'record') return wholeWords(message.trim(), 0);
+  if (kind === 'record' && message.length <= maxTitleLength) return wholeWords(message.trim(), 0);
   const text = (answerText(message) ?? afterTime(message)).trim();
   // A tool may print a result as a number alone.
   if (text === '' && codes[0] !== undefined) return codeName(codes[0]);
   const short =
-    text.length > maxTitleLength ? text.replace(/\b(?:[a-z]\w{0,32}\.){2,9}(?=[A-Z])/g, '') : text;
+    text.length > usualLength ? text.replace(/\b(?:[a-z]\w{0,32}\.){2,9}(?=[A-Z])/g, '') : text;
   const known = Math.max(
     messageStart(short),
     short.search(/\bCKR_/),
     short.search(/\w+Exception: /) + leadLength,
     short.search(reasonField),
   );
-  const excess = short.length - maxTitleLength;
-  const from = excess > 0 ? Math.min(known - leadLength, excess + 1) : 0;
+  const excess = short.length - usualLength;
+  const from = excess > usualLength ? Math.min(known - leadLength, excess + 1) : 0;
   const words = wholeWords(short, from);
   // OpenSSL and Python print a code without its name.
   const name = codes.find(({ set }) => set === 'pkcs11')?.name;
@@ -89,14 +93,14 @@ function wholeWords(text: string, from: number): string {
 }
 
 /** What explains a failure: its first line, or else the call's return code if that says more. */
-function explained({ first, result, cause }: ClientFailure): {
+function explained({ first, result }: ClientFailure): {
   readonly line: ClientLine;
   readonly explanation: Explanation | undefined;
 } {
   if (result !== undefined && saysMore(result.line, first.line))
     return { line: result.line, explanation: explanationBelow(result.line, first.line) };
   const { line } = first;
-  return { line, explanation: cause ? explanationBelow(line, cause) : explanationOf(line) };
+  return { line, explanation: explanationOf(line) };
 }
 
 /** The reference entry that explains a failure, if any. */
@@ -106,12 +110,16 @@ export function failureFact(failure: ClientFailure): ClientFact | undefined {
 
 /** The other lines of a failure, each with a label. One that only repeats another is left out. */
 export function relatedFacts({ first, related }: ClientFailure): Description['facts'] {
-  const quoted = [failureWords(first.line)];
+  const quoted = [first.line.message];
   return related.flatMap(({ line, at }) => {
-    const words = failureWords(line);
-    if (quoted.some((one) => one.includes(words.replace(/^Caused by: /, '')))) return [];
+    const words = afterTime(ownText(line))
+      .trim()
+      .replace(/^Caused by: /, '');
+    if (quoted.some((one) => one.includes(words))) return [];
     quoted.push(words);
-    return [[at < first.at ? l10n.t('Before it') : l10n.t('After it'), words] as const];
+    return [
+      [at < first.at ? l10n.t('Before it') : l10n.t('After it'), failureWords(line)] as const,
+    ];
   });
 }
 

@@ -6,8 +6,6 @@ import { sourceOf } from './lines/lineSource';
 
 /** Where the errors of all sources are counted. */
 export interface Tally {
-  /** Is told of each error when all before it are counted. */
-  look(seen: SeenLine, report: ErrorReport): void;
   count(report: ErrorReport): void;
   /** Given if the rows of each error are wanted, which takes longer. */
   readonly join: ((lead: number, rows: readonly number[]) => void) | undefined;
@@ -44,14 +42,10 @@ export class ErrorChains {
     if (report?.takes(seen) !== true) {
       // Only Python prints its frames above the error.
       if (seen.role.is === 'trace' && !seen.line.message.includes('File "')) return;
-      const [first, ...others] = [...(report?.linesBefore(seen) ?? []), seen];
       this.close(source);
       if (this.reports.size === maxSources) this.close(this.reports.keys().next().value ?? 0);
-      this.reports.set(source, (report = new ErrorReport(first)));
-      for (const other of others) this.add(other);
-      if (others.length > 0) return;
+      this.reports.set(source, (report = new ErrorReport(seen)));
     }
-    this.tally.look(seen, report);
     if (report.isOutput || this.tally.join !== undefined) this.following.set(source, report);
     else this.following.delete(source);
   }

@@ -31,8 +31,6 @@ export interface SeenLine extends LinePlace {
   readonly thread: number;
   /** The call that failed, if only another line names it. */
   call?: string | undefined;
-  /** An earlier failure that says why it happened. */
-  cause?: ClientLine | undefined;
 }
 
 export function placed(seen: SeenLine): PlacedLine {
@@ -47,7 +45,7 @@ const maxTraceLines = 200;
 /** And those of a message that goes on in indented lines. */
 const maxIndentedLines = 5;
 /** How many ordinary lines may stand between two lines of an error. */
-export const maxGap = 3;
+const maxGap = 3;
 export const maxQuoted = 12;
 
 /**
@@ -72,8 +70,8 @@ export class ErrorReport {
   private end: LinePlace;
   private gap: number[] = [];
   private isOver = false;
-  /** Its first line after the latest gap. */
-  private resumed: SeenLine | undefined;
+  /** The `index` of its first line after the latest gap. */
+  private resumed = 0;
 
   constructor(readonly first: SeenLine) {
     const { is, isOutput } = first.role;
@@ -133,20 +131,11 @@ export class ErrorReport {
       return true;
     }
     if (!this.continuesWith(seen)) return false;
-    if (this.gap.length > 0) this.resumed = seen;
+    if (this.gap.length > 0) this.resumed = seen.index;
     if (isThrown(seen) || role.isCause || this.part !== 'output') this.part = 'exception';
     this.isOurs ||= role.is === 'failure';
     this.add(seen);
     return true;
-  }
-
-  /** Gives up the lines since the last gap if they lead up to another fault, which a tool prints next. */
-  linesBefore(next: SeenLine): readonly SeenLine[] {
-    const { resumed, lead, lines, rows } = this;
-    const isNext = this.part === 'output' && this.gap.length === 0 && this.isInOutput(next);
-    if (!isNext || resumed === undefined || resumed.index <= lead.index) return [];
-    rows.length = rows.indexOf(resumed.index);
-    return lines.splice(lines.indexOf(resumed));
   }
 
   private add(seen: SeenLine): void {
@@ -185,7 +174,9 @@ export class ErrorReport {
     const { last, lead } = this;
     const isPython = seen.role.is === 'traceback' || seen.line.message.includes('File "');
     if (isPython && this.part !== 'traceback') {
-      const isBelow = seen.index - last.index <= 1 || (last.role.isCause && !isFailure(last));
+      const isBelow =
+        (seen.index - last.index <= 1 && !this.isAfterBlank(seen)) ||
+        (last.role.isCause && !isFailure(last));
       if (!isBelow || (this.part === 'exception' && !last.role.isCause)) return false;
       this.part = 'traceback';
     } else if (formOfLine(seen.line) === 'indented') {
@@ -224,7 +215,8 @@ export class ErrorReport {
     if (isBelowMessage && (isSame || (isNext && !this.differsFrom(seen)))) return true;
     if (part === 'message' || !this.isInOutput(seen) || this.lines.length === maxQuoted)
       return false;
-    return this.has(seen) ? isPrintedTwice(line) : !this.differsFrom(seen);
+    if (!this.has(seen)) return !this.differsFrom(seen);
+    return explanationOf(line)?.fact.printedTwice?.test(line.message) === true;
   }
 
   private isInOutput(seen: SeenLine): boolean {
@@ -233,7 +225,8 @@ export class ErrorReport {
 
   /** Whether it has this line already. Lines that differ may tell the same vague thing. */
   private has({ line, role }: SeenLine): boolean {
-    const isExact = role.is === 'error' || (role.weight >= Weight.vague && !isSpecific(role));
+    const isExact =
+      role.is === 'error' || (role.weight >= Weight.vague && role.weight < Weight.message);
     return this.lines.some((one) =>
       isExact ? one.line.message === line.message : one.role.key === role.key,
     );
@@ -244,7 +237,7 @@ export class ErrorReport {
     const { lead } = this;
     const weights = [role.weight, lead.role.weight];
     // A symptom is taken for a consequence only among the lines of its cause.
-    const isApart = this.gap.length > 0 || (this.resumed?.index ?? 0) > lead.index;
+    const isApart = this.gap.length > 0 || this.resumed > lead.index;
     if (Math.min(...weights) < (isApart ? Weight.symptom : Weight.message)) return false;
     if (weights.every((weight) => weight === Weight.loader)) return false;
     if (sameness(line) === sameness(lead.line))
@@ -268,14 +261,6 @@ function outweighs({ line, role }: SeenLine, lead: SeenLine): boolean {
 /** A tool begins with a bare `Error: ` too. */
 function isThrown({ line, role }: SeenLine): boolean {
   return role.isException && !(role.isOutput && formOfLine(line) === 'printed');
-}
-
-function isSpecific({ weight }: Role): boolean {
-  return weight >= Weight.message;
-}
-
-function isPrintedTwice(line: ClientLine): boolean {
-  return explanationOf(line)?.fact.isPrintedTwice === true;
 }
 
 /** Whether two lines may be of one answer or stack trace. A runtime stamps each line of those. */

@@ -17,6 +17,8 @@ const commands: readonly (readonly [string, RegExp])[] = [
   ['findKey', /Total number of keys present/],
   ['findAllKeys', /Keys on server \d/],
   ['pkcs11-tool --list-objects', /^(?:Private|Public|Secret) Key Object;/m],
+  ['aws cloudhsmv2 describe-clusters', /"Clusters":\s*\[\s*\{[^]{0,4096}?"Hsm(?:s|Type)"/],
+  ['aws cloudhsmv2 describe-backups', /"Backups":\s*\[\s*\{[^]{0,1024}?"BackupState"/],
   ['keytool -list', /^Your keystore contains \d/m],
 ];
 const successfulAnswer =
@@ -36,13 +38,19 @@ export function otherOutput(text: string): Listing | undefined {
   return problem ? { ...noListing, problems: [problem], isOtherOutput: true } : undefined;
 }
 
+/** Names the commands whose output a text has, but that nothing reads. */
+export function unusedOutput(text: string): string | undefined {
+  const names = commands.flatMap(([name, mark]) => (mark.test(text) ? `“${name}”` : []));
+  if (names.length === 0) return undefined;
+  return l10n.t(
+    'the output of {0} in it is not used, because it lists neither users nor key handles with labels. Save the output of “key list --verbose” or “user list” of the CloudHSM CLI.',
+    names.join(', '),
+  );
+}
+
 function problemOf(text: string): string | undefined {
-  const [command] = commands.find(([, mark]) => mark.test(text)) ?? [];
-  if (command !== undefined)
-    return l10n.t(
-      'the output of “{0}” in it is not used, because it lists neither users nor key handles with labels. Save the output of “key list --verbose” or “user list” of the CloudHSM CLI.',
-      command,
-    );
+  const unused = unusedOutput(text);
+  if (unused !== undefined) return unused;
   if (successfulAnswer.test(text))
     return l10n.t(
       'this answer of the CloudHSM CLI is not used, because it lists no keys or users. Save the output of “key list --verbose” or “user list”.',

@@ -1,6 +1,7 @@
 import { listingMarks, readCliOutput } from './cliOutput';
 import { labelHeader, readLabelTable } from './labelTable';
 import { isTrailListing, type Listing } from './listing';
+import { unusedOutput } from './otherOutput';
 import { mayBeTrail, readTrailListing } from './trailListing';
 import { userTableMark } from './userTables';
 
@@ -27,7 +28,10 @@ export function readListing(text: string, isCut = false): Listing | undefined {
   const listing =
     readTrailListing(text, isCut) ??
     (mayBeCliOutput(text) ? readCliOutput(text, isCut) : undefined);
-  return listing && isEmptyListing(listing) && listing.problems.length === 0 ? undefined : listing;
+  if (listing === undefined || (isEmptyListing(listing) && listing.problems.length === 0))
+    return undefined;
+  const unused = isTrailListing(listing) ? undefined : unusedOutput(text);
+  return unused === undefined ? listing : { ...listing, problems: [...listing.problems, unused] };
 }
 
 export function isEmptyListing(listing: Listing): boolean {

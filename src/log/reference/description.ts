@@ -90,7 +90,7 @@ export function allCitations(
   return [...byUrl.values()];
 }
 
-/** The usual cause and remedy, if the reference row has them. A guess is not called the usual cause. */
+/** The usual cause and remedy, if the reference row has them. A guess or a list is not called the usual cause. */
 export function adviceFacts({
   usualCause,
   whatToDo,
@@ -100,7 +100,8 @@ export function adviceFacts({
   readonly whatToDo?: string;
   readonly guessesAt?: string;
 }): Description['facts'] {
-  const label = guessesAt === undefined ? l10n.t('Usual cause') : l10n.t('Possible causes');
+  const isSure = guessesAt === undefined && usualCause?.startsWith('(1) ') !== true;
+  const label = isSure ? l10n.t('Usual cause') : l10n.t('Possible causes');
   return [
     ...(usualCause === undefined ? [] : [[label, l10n.t(usualCause)] as const]),
     ...(whatToDo === undefined ? [] : [[l10n.t('What to do'), l10n.t(whatToDo)] as const]),

@@ -243,9 +243,9 @@ function maskedLines(text: string, first: string): string {
 /** A PKCS #11 library, or the label of CloudHSM's token. */
 const library =
   /(?:pkcs11|hsm)[\w-]{0,32}\.(?:so|dll|dylib)\b|pkcs ?#?11 (?:lib|module|token)|(?<![\w/.-]|::)(?:hsm1|cavium)(?![\w/.:-])/i;
-/** `user:password`, with seven characters or more. Not a named field, an address, a path, a version or an ARN. */
+/** `user:password`, with seven characters or more. Not a named field, an address, a path, a version, an ARN, a PKCS #11 URI or a function in OpenSSL's error. */
 const pinShape =
-  /((?:(?<![^\s"'=(,[{])(?!(?=\w{1,32}:[a-z][\w.-]{0,63}:[^\s"',\]}]{7})(?<=\{\w{1,32}:[^{}]{0,256}))|(?<=[\s{](?!arn:)\w{1,32}:))[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:true|false)\b)(?:[^\s"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
+  /((?:(?<![^\s"'=(,[{])(?!(?=\w{1,32}:[a-z][\w.-]{0,63}:[^\s"',\]}]{7})(?<=\{\w{1,32}:[^{}]{0,256}))|(?<=[\s{](?!arn:)\w{1,32}:)(?<!error:[\dA-F]{8}:[^:]{1,40}:))[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:pkcs11:){1,2}(?:token|object|id|slot-id|model|serial)=|(?:true|false)\b)(?:[^\s"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
 /** With more colons: an ARN, a module, a URL, a position, an address, a version, a time, or OpenSSL's error. */
 const colonName =
   /^[au]rn:|^jdbc:|::|:\/|\.[a-z]\w*:\d|^[\w-]+:[\da-f]{1,4}:[\da-f:]+$|:\d+\.\d+\.|\d:\d\d:\d\d|:$|^(?:routines|module|library):/i;

@@ -96,6 +96,8 @@ export async function* gunzipped(
 }
 
 const lineEnd = Uint8Array.of(0x0a);
+/** No damage: zeros from a tape or disk, and the line end that a shipper puts after each record. */
+const padding = [0, 0x0a, 0x0d];
 
 /**
  * Skips to the next member.
@@ -112,9 +114,8 @@ async function findMember(
     if (head.length === 0) return false;
     const more = await input.some(inputBytes);
     let next: number;
-    if (head[0] === 0) {
-      // Zero padding from a tape or disk is not damage.
-      next = more.findIndex((byte) => byte !== 0);
+    if (padding.includes(head[0] ?? 0)) {
+      next = more.findIndex((byte) => !padding.includes(byte));
     } else {
       if (!reported) onDamage('gzip', input.offset);
       reported = true;

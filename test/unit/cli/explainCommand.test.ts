@@ -215,7 +215,7 @@ describe('the explain command', () => {
     assert.deepEqual([unknown.code, unknown.output], [1, '']);
     assert.match(
       unknown.complaints,
-      /this text has no error, code or known message\. The SDK’s own log/,
+      /this text has no error, code or known message\. If the client SDK ran/,
     );
     const broken = await explain(['-'], systemError('EIO'));
     assert.equal(broken.code, 2);

@@ -163,6 +163,7 @@ describe('a list among the inputs', () => {
   it('is told from other output, which is named', async () => {
     const hsms = cliAnswer({ hsms: [{ 'serial-number': '1' }] });
     for (const [text, code, words] of [
+      ['{"Clusters": [{"Hsms": []}]}', 1, /describe-clusters”/],
       [hsms, 1, /“cluster hsm-info”.*“user list”/],
       [`aws-cloudhsm > cluster hsm-info\n${hsms}`, 0, /“cluster hsm-info”/],
       [cliAnswer('Logout successful'), 1, /answer of the CloudHSM CLI/],

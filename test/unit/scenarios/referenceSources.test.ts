@@ -56,7 +56,7 @@ const researchNotes =
 function sentencesOf(row: Fact): string[] {
   return Object.entries(row)
     .filter(([key, value]) => prose.includes(key) && value !== undefined)
-    .flatMap(([, value]) => String(value).split(/(?<=\.)\s+(?=[A-Z])/));
+    .flatMap(([, value]) => String(value).split(/(?<=\.)\s+(?=[A-Z]|\(\d\) )/));
 }
 
 for (const [name, rows] of Object.entries(tables)) {
@@ -89,7 +89,7 @@ for (const [name, rows] of Object.entries(tables)) {
 
     it('should be written in whole sentences that are short enough to read at a glance', () => {
       for (const sentence of rows.flatMap(sentencesOf)) {
-        assert.match(sentence, /^[A-Z].*\.$/);
+        assert.match(sentence, /^(?:\(\d\) )?[A-Z].*\.$/);
         assert.ok(sentence.length <= maxSentenceLength, `${sentence.length}: ${sentence}`);
       }
     });

@@ -3,11 +3,14 @@ import { decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { LineContexts } from '../lines/lineContext';
 import { sourceKey, sourceName } from '../lines/lineSource';
 import { stampsIn } from '../lines/lineTimes';
-import { recordsIn } from '../lines/wrappedRecords';
+import { isPiece, joinedPieces, recordsIn } from '../lines/wrappedRecords';
 import type { MatchedLines } from './lineMatcher';
 import type { PieceBytes } from './pieceBytes';
 import type { Decoded, DecodedRecord } from './recordRows';
 import { lineContent, stampOf, textOf, type FileForm } from './rowTexts';
+
+/** A megabyte. */
+const maxPieces = 64;
 
 /** Decodes the lines that match no pattern, and those whose meaning the line above changes. */
 export class LineDecoder {
@@ -39,21 +42,38 @@ export class LineDecoder {
       if (row >= count) return { decoded, count };
       const isUnmatched = unmatched[at] === row;
       if (!isUnmatched && patterns[kinds[row] ?? 0]?.sample === undefined) continue;
-      const text = isUnmatched ? (texts[at++] ?? '') : textAt(row);
+      const own = isUnmatched ? (texts[at++] ?? '') : textAt(row);
+      const pieces = [own];
+      while (
+        isPiece(pieces.at(-1) ?? '') &&
+        pieces.length < maxPieces &&
+        row + pieces.length < count
+      ) {
+        const next = textAt(row + pieces.length);
+        if (joinedPieces([own, next]) === undefined) break;
+        pieces.push(next);
+      }
+      const text = pieces.length > 1 ? (joinedPieces(pieces) ?? own) : own;
       const lineNumber = firstLine + row;
       const previous = this.previous.lineNumber === lineNumber - 1 ? this.previous.text : '';
       const content = lineContent(form, text, previous);
       const isOpen = content.includes('liquidSecurity') && mayContinue(content);
-      if (isOpen && mayWait && row + 1 === count)
-        return { decoded: [...decoded, { row, records: [] }], count: row };
+      if (mayWait && row + pieces.length === count && (isOpen || isPiece(pieces.at(-1) ?? ''))) {
+        const waiting = pieces.map((_, piece) => ({ row: row + piece, records: [] }));
+        return { decoded: [...decoded, ...waiting], count: row };
+      }
       if (isUnmatched && form.timeLine !== undefined)
         times[row] = stampOf(form, text, previous)?.time ?? NaN;
       threads[row] = sourceKey(sourceName(text));
-      const records = this.records(content, isOpen && row + 1 < count ? textAt(row + 1) : '');
+      const records = this.records(
+        content,
+        isOpen && text === own && row + 1 < count ? textAt(row + 1) : '',
+      );
       decoded.push({ row, records });
       this.previous = { lineNumber, text };
-      if (records.at(-1)?.line.lines === 2) {
-        lengths[row] = (lengths[row] ?? 0) + 1 + (lengths[row + 1] ?? 0);
+      const first = row;
+      while (row < first + Math.max(pieces.length, records.at(-1)?.line.lines ?? 1) - 1) {
+        lengths[first] = (lengths[first] ?? 0) + 1 + (lengths[row + 1] ?? 0);
         decoded.push({ row: ++row, records: [] });
         if (unmatched[at] === row) at++;
       }

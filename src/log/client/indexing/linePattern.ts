@@ -7,7 +7,7 @@ import { isContextual } from '../lines/lineContext';
 import { sourceName } from '../lines/lineSource';
 import type { Stamp } from '../lines/lineTimes';
 import { stampOf, textOf, type FileForm } from './rowTexts';
-import { recordsIn } from '../lines/wrappedRecords';
+import { isPiece, recordsIn } from '../lines/wrappedRecords';
 
 /** A byte range in a line. */
 export interface Span {
@@ -75,7 +75,7 @@ export function linePattern(
   const [record, other] = recordsIn(whole);
   if (record === undefined || other !== undefined) return undefined;
   if (withoutSecrets(record.text) !== record.text || mayContinue(whole)) return undefined;
-  if (isContextual(record.text)) return undefined;
+  if (isContextual(record.text) || isPiece(whole)) return undefined;
   const sample = decodeRecord(record, '');
   // Codes are deduplicated, so a trial that turns one into another of the line would go unnoticed.
   if (new Set(sample.codes.map(({ set }) => set)).size < sample.codes.length) return undefined;

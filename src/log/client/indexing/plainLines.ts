@@ -16,8 +16,8 @@ const clues = [
   ...messageClues,
   ...secretClues,
   ...contextClues,
-  // What `looksLikeClientLog` and `recordsIn` also look for, a CSV header and an audit event.
-  ...['-coverage', 'EVENTS\t', 'timestamp,', 'Opcode', 'CN_'],
+  // What `looksLikeClientLog` and `recordsIn` also look for, a CSV header, an audit event and a piece of a line.
+  ...['-coverage', 'EVENTS\t', 'timestamp,', 'Opcode', 'CN_', 'stdout P ', 'stderr P '],
 ];
 
 const levels = ['warn', 'erro', ' err]', ' ftl]', 'fatal', 'severe', 'crit', 'emerg', 'panic'];

@@ -4,6 +4,7 @@ import { decodeRecord } from '../lines/decodeClientLine';
 import type { LineContext } from '../lines/lineContext';
 import {
   clockOf,
+  isNewestFirst,
   jsonStamp,
   lineStamp,
   printedOn,
@@ -18,6 +19,8 @@ import {
   isCsvExport,
   isCsvStructure,
   isIndentedExport,
+  isPiece,
+  joinedPieces,
   recordsIn,
   type PrintedRecord,
 } from '../lines/wrappedRecords';
@@ -32,6 +35,8 @@ export interface FileForm {
   readonly timeLine: 'before' | 'after' | undefined;
   readonly isCsv: boolean;
   readonly clock: LogClock;
+  /** As the consoles and Logs Insights list a log. */
+  readonly isNewestFirst: boolean;
 }
 
 /**
@@ -47,6 +52,7 @@ export function formOf(head: string, now = Date.now()): FileForm {
     isExport,
     timeLine: isExport ? exportOrder(head) : undefined,
     isCsv,
+    isNewestFirst: isNewestFirst(head),
     // CloudWatch's CSV is in UTC.
     clock: isCsv ? { ...clock, zoneMs: 0 } : clock,
   };
@@ -128,7 +134,10 @@ export class RowTexts {
     if (row < this.first || row >= this.first + this.records.length) {
       const { starts } = this.places;
       const start = starts[row] ?? 0;
-      const [line = '', next = ''] = this.wholeLine(row).split(this.form.lineEnd);
+      const lines = this.wholeLine(row).split(this.form.lineEnd);
+      const [line = '', next = ''] = isPiece(lines[0] ?? '')
+        ? [joinedPieces(lines) ?? lines[0]]
+        : lines;
       this.first = row;
       while (this.first > 0 && starts[this.first - 1] === start) this.first--;
       this.records = recordsIn(this.form.isExport ? exportedMessage(line) : line);

@@ -12,12 +12,16 @@ import { spellingsOf } from '../reference/spellings';
 export const codeClues = [
   ...['CKR_', 'returning 0x', 'pkcs11: 0x', 'PKCS11Exception', 'pkcs11.exceptions.'],
   ...[':PKCS#11 module:', ':pkcs11:p11prov', 'Code: ', 'code: ', ':HSM ', 'HSM Error: '],
-  ...['HSM CLUSTER ERROR: ', 'Cfm', 'CFM2', 'Node id', 'RET_', 'ERR_'],
+  ...['HSM CLUSTER ERROR: ', 'Cfm', 'CFM2', 'Node id', 'RET_', 'ERR_', 'rv=0x', 'rv = 0x'],
+  ...Array.from('0123456789', (digit) => `failed: ${digit}`),
 ];
 const clue = new RegExp(codeClues.join('|'));
 
 /** As Client SDK 5, Go and Java print a number. */
 const pkcs11Number = /\b(?:returning|pkcs11:|PKCS11Exception:) (0x[\da-f]{1,16})\b/gi;
+/** As C programs print a code, and OpenSSH in decimal. Other software has an `rv` too, with larger numbers. */
+const bareNumber =
+  /\brv ?= ?(0x0*[\da-fA-F]{1,3})\b|\bC_[A-Z]\w{1,32}(?:\(\)| for provider .{1,200}?)? failed: (0x[\da-fA-F]{1,8}|\d{1,10})\s*$/g;
 /** OpenSSL's engine and provider for PKCS #11 put it in the last digits of their error. */
 const opensslNumber = /\berror:[\dA-F]{5}([\dA-F]{3}):(?:PKCS#11 module:|pkcs11:p11prov)/g;
 /** The package python-pkcs11 has an exception for each code. */
@@ -42,6 +46,7 @@ export function codesIn(line: string): readonly ClientCode[] {
     if (!codes.has(key)) codes.set(key, code);
   };
   for (const [, code = ''] of line.matchAll(pkcs11Number)) add(pkcs11Code(Number(code)));
+  for (const [, rv, code = rv] of line.matchAll(bareNumber)) add(pkcs11Code(Number(code)));
   for (const [, code = ''] of line.matchAll(opensslNumber)) add(pkcs11Code(parseInt(code, 16)));
   for (const [, words = ''] of line.matchAll(pythonName)) {
     const known = pkcs11ByName(`CKR${words.replace(/[A-Z]+/g, '_$&').toUpperCase()}`);
@@ -78,7 +83,7 @@ function responseNamed(words: string | undefined): HsmResponse | undefined {
 
 /** An application may be “returning 0x10” bytes, and HTTP has a “Response Code” too. */
 const failureWords =
-  /\bCKR_(?!OK\b)[A-Z]|\bC_\w+ failed, returning 0x|(?:pkcs11|PKCS11Exception): 0x(?!0+\b)|\bpkcs11\.exceptions\.[A-Z]\w+(?::|\s*$)|:PKCS#11 module:|:pkcs11:p11prov|from Server\. Response Code: [1-9]|Internal error code: 0x0*[1-9A-F]|(?<!\d:)HSM (?:Error|CLUSTER ERROR): |(?<!\d:HSM Error: )\bRET_(?!OK\b)[A-Z]+_[A-Z_]*(?:FAIL|INVALID)|\bfailed: RET_/;
+  /\bCKR_(?!OK\b)[A-Z]|\bC_\w+ failed, returning 0x|(?:pkcs11|PKCS11Exception): 0x(?!0+\b)|\bpkcs11\.exceptions\.[A-Z]\w+(?::|\s*$)|:PKCS#11 module:|:pkcs11:p11prov|from Server\. Response Code: [1-9]|Internal error code: 0x0*[1-9A-F]|(?<!\d:)HSM (?:Error|CLUSTER ERROR): |(?<!\d:HSM Error: )\bRET_(?!OK\b)[A-Z]+_[A-Z_]*(?:FAIL|INVALID)|\bfailed: RET_|\brv ?= ?0x0*[1-9a-fA-F][\da-fA-F]{0,2}\b/;
 
 /** Whether a line without a level reports an error of PKCS #11 or the HSM. */
 export function reportsError(line: string): boolean {

@@ -22,7 +22,7 @@ export const explanationOf = perSample((line): Explanation | undefined => {
   const own = name === undefined ? text : `${name}: ${text}`;
   const message = messageIn(hint === undefined ? own : `${hint} ${own}`);
   const found = message && ({ kind: 'message', fact: message } as const);
-  if (message !== undefined && message.tells !== 'common') return found;
+  if (message !== undefined && (message.tells !== 'common' || message.evidence)) return found;
   for (const code of line.codes.filter(isFailed).concat(line.codes)) {
     const fact = factOf(code, callOf(line));
     if (fact !== undefined) return { kind: 'code', fact, code };
@@ -49,7 +49,9 @@ function callOf({ function: name, module, message }: ClientLine): string | undef
 /** What explains a line once the error that caused it is known: advice that only guesses gives way. */
 export function explanationBelow(line: ClientLine, cause: ClientLine): Explanation | undefined {
   const own = explanationOf(line);
-  const isKnown = explanationOf(cause) !== undefined;
+  const above = explanationOf(cause)?.fact.name;
+  if (above === own?.fact.name) return own;
+  const isKnown = above !== undefined;
   // An unknown message may not say why there is no connection.
   if (own?.fact.guessesAt === undefined || (own.fact.guessesAt === 'connection' && !isKnown))
     return own;
@@ -250,6 +252,27 @@ const components = [
   [/^answer |cloudhsm[-_]cli/, 'the CloudHSM CLI', 'cloudhsm-cli.log'],
 ] as const;
 
+/** What to do about an unknown failure, by what shows how far it came. The first that matches applies. */
+const nextSteps = [
+  [/^record /, 'Read the lines before it. For more, configure the SDK with --log-level debug.'],
+  [
+    /\busage:|(?:unrecogni[sz]ed|unknown|unexpected|invalid|illegal|missing|required) (?:option|argument|flag|(?:sub)?command)s?\b(?! (?:to|for|in) C_)|invalid value .{1,80} for '-|command not found/i,
+    'The command line seems to be wrong. Compare it with the tool’s --help.',
+  ],
+  [
+    /An error occurred \(|\b(?:Create|Delete|Describe|Initialize|Modify|Restore)(?:Hsm|Cluster|Backup)|cloudhsm_?v2|CloudHSM ?[vV]2|AWS::|\bStatus ?Code: \d|\bRequest ?ID: /,
+    'This is a request to AWS, in which the client SDK takes no part. Look it up in CloudTrail, whose errorMessage may say more.',
+  ],
+  [
+    /^(?!other )|cloudhsm\.jce\.jni\.|\bCFM2|\bC_[A-Z][a-z]/,
+    'Read the SDK’s own log at that time. {0}',
+  ],
+  [
+    /^/,
+    'This error does not show whether the client SDK ran. If it did, its log may say more. {0}',
+  ],
+] as const;
+
 /**
  * What can be said of a failure that no source explains.
  * @param related other lines of the error, which may name the component
@@ -265,13 +288,12 @@ export function unexplained(
     kind === 'other'
       ? l10n.t('The application or a tool printed it.')
       : l10n.t('It comes from {0}.', l10n.t(name ?? 'the client SDK'));
-  const whatToDo =
-    kind === 'record'
-      ? l10n.t('Read the lines before it. For more, configure the SDK with --log-level debug.')
-      : l10n.t(
-          'Read the SDK’s own log at that time. On Linux, see /opt/cloudhsm/run/{0}, or “journalctl -u cloudhsm-client” with Client SDK 3; on Windows, C:\\Program Files\\Amazon\\CloudHSM.',
-          log,
-        );
+  const where = l10n.t(
+    'On Linux, see /opt/cloudhsm/run/{0}, or “journalctl -u cloudhsm-client” with Client SDK 3; on Windows, C:\\Program Files\\Amazon\\CloudHSM.',
+    log,
+  );
+  const [, advice = ''] = nextSteps.find(([words]) => words.test(text)) ?? [];
+  const whatToDo = l10n.t(advice, where);
   return {
     title: l10n.t('Unknown message'),
     sentences: [`${l10n.t('The meaning of this message is not known.')} ${printer}`],

@@ -21,7 +21,7 @@ export type LineShape = 'frame' | 'indented' | 'command' | 'logged' | 'text';
 const errorWords = [
   ...['error', 'fatal', 'panic', 'fail', 'exception', 'unable', 'cannot', "can't", 'could not'],
   ...["couldn't", 'invalid', 'corrupt', 'denied', 'refused', 'no such', 'not found'],
-  ...['segfault', 'segmentation fault'],
+  ...['segfault', 'segmentation fault', 'unrecognized'],
 ];
 const ownWords = ['cryptoki', 'cryptotoken', 'crypto11', 'libp11', 'cavium', '_mgmt_util'];
 
@@ -61,7 +61,10 @@ const level =
   /\b(TRACE|DEBUG?|INFO|NOTICE|WARN(?:ING)?|ERROR?|FATAL|SEVERE|CRIT(?:ICAL)?|PANIC)\b|(?:\[(?:\w+:)?|\b(?:level|severity)"?[=:] ?"?|\t|^(?=crit: ))(trace|debug|info|notice|warn|error|fatal|crit|emerg|panic)| (INF|ERR|FTL)\]|^([IWEF])\d{4} |"level": ?([1-6]0)\b/;
 /** Also the numbers of pino and Bunyan. */
 const errorLevel = /^(?:E|F|SEV|CRI|PAN|[56]0$)/i;
-const errorWord = String.raw`(?:${errorWords.join('|')})(?:k?ed|s|ure|ion)?(?![\w/-]|\.\w|"?[=:] ?(?:0|null|nil|false|"")\b)`;
+/** What makes an error word a heading or the name of a field, and the values that mean none. */
+const counter = String.raw`(?: (?:status|state|codes?|counts?|counter|attempts|logins))`;
+const nothing = String.raw`"?\s*[=:] *(?:0(?![.:]\d)|0x0+|null|nil|none|false|"")\b`;
+const errorWord = String.raw`(?:${errorWords.join('|')})(?:k?ed|s|ure|ion)?(?![\w/-]|\.\w|${counter}?${nothing}|(?<!invalid)${counter}:?\s*$)`;
 const anyWord = new RegExp(String.raw`(?<![\w./-]|\b(?:no|0|without) )${errorWord}`, 'i');
 /** Prose has such words anywhere. A tool begins with one, puts a colon next to it, or joins its reasons with colons. */
 const toolWord = new RegExp(
@@ -79,8 +82,12 @@ const command =
 const question = /[([]y(?:es)?\/no?[)\]]/i;
 const caution = /^[\s*=#-]*(?:caution|warning)[\s*=#:!-]*$/i;
 
+export function isCommand(text: string): boolean {
+  return command.test(afterTime(text));
+}
+
 function formOf(text: string, recordLevel?: string): ErrorForm | undefined {
-  if (command.test(text) || question.test(text)) return undefined;
+  if (isCommand(text) || question.test(text)) return undefined;
   if (caution.test(text)) return 'caution';
   if (text.endsWith('Traceback (most recent call last):')) return 'traceback';
   if (frame.test(text)) return 'frame';
@@ -98,9 +105,12 @@ function hasTrouble(text: string): boolean {
   return anyWord.test(text) || (ownTrouble.test(text) && text.search(ownName) >= 0);
 }
 
-/** Without the container's name, which says nothing about the line. */
+/** Without the name of the container or the log stream, which says nothing about the line. */
 export const ownText = perSample(({ message }) =>
-  message.replace(/^[\w.-]{1,128} +\| |^\[pod\/\S{1,256}\] /, ''),
+  message.replace(
+    /^[\w.-]{1,128} +\| |^\[pod\/\S{1,256}\] |^\S{26}\+00:00 \S{0,128}\/\S{1,256} /,
+    '',
+  ),
 );
 
 /** The form of an application's or a tool's line, if it is part of an error. */

@@ -1,6 +1,7 @@
 import { announcer, announcesSecret } from '../../text/secrets';
 import { callOfMethod } from '../reference/pkcs11Advice';
 import { hasErrorCode, isFailedAnswer } from './cliAnswers';
+import { isCommand } from './errorForms';
 import { recordsIn } from './wrappedRecords';
 
 /** What the lines above a record add to its meaning. */
@@ -9,7 +10,7 @@ export interface LineContext {
   readonly above?: string | undefined;
   /** Whether the line above has the `error_code` of a failed answer. */
   readonly isFailed?: boolean;
-  /** The member that tells whether the listed object is a user, a key or a trust anchor. */
+  /** The member that tells whether the listed object is a user, a key or a trust anchor; or `kmsuser` below its login. */
   readonly listed?: string | undefined;
   /** For an error of PyKCS11: the function that its traceback ends in. */
   readonly call?: string | undefined;
@@ -18,10 +19,13 @@ export interface LineContext {
 const listedMembers = ['"mfa"', '"key-reference"', '"certificate-reference"'];
 const listedMember = new RegExp(listedMembers.join('|'), 'g');
 const inconsistent = 'inconsistent';
+const kmsLogin = /(?:--username|-s|\bCU|--pin|PIN)[ =]["']?kmsuser\b/;
+/** The answer follows a prompt for the password and a blank line or two. */
+const maxAnswerLines = 5;
 const pythonFrame = /PyKCS11[\\/]__init__\.py", line \d+, in (\w+)/;
 
 /** A record that sets or needs a context has one of these, or a clue to a secret. */
-export const contextClues = ['error_code', 'PyKCS11', inconsistent, ...listedMembers];
+export const contextClues = ['error_code', 'PyKCS11', 'kmsuser', inconsistent, ...listedMembers];
 const clue = new RegExp(contextClues.join('|'));
 
 /** Whether a record's meaning depends on other lines, or theirs on it. */
@@ -35,10 +39,12 @@ export class LineContexts {
   private isFailed = false;
   private listed: string | undefined;
   private call: string | undefined;
+  /** How many more lines may answer a login of kmsuser. */
+  private kmsLines = 0;
 
   /** Whether the next record has a context, whatever it says. */
   get isAwaiting(): boolean {
-    return this.above !== undefined || this.isFailed;
+    return this.above !== undefined || this.isFailed || this.kmsLines > 0;
   }
 
   /** The context of the next record; undefined for most. */
@@ -47,8 +53,10 @@ export class LineContexts {
     const hasClue = clue.test(text);
     if (hasClue && hasErrorCode(text)) this.listed = undefined;
     const own = hasClue ? text.match(listedMember)?.at(-1) : undefined;
-    const listed =
-      hasClue && own === undefined && text.includes(inconsistent) ? this.listed : undefined;
+    const isKms = this.kmsLines > 0 && !isCommand(text);
+    this.kmsLines = hasClue && kmsLogin.test(text) ? maxAnswerLines : isKms ? this.kmsLines - 1 : 0;
+    const isListed = hasClue && own === undefined && text.includes(inconsistent);
+    const listed = isKms ? 'kmsuser' : isListed ? this.listed : undefined;
     this.listed = own ?? this.listed;
     this.isFailed = hasClue && isFailedAnswer(text) && !text.includes('"data"');
     this.above = announcer(text, above);

@@ -13,8 +13,8 @@ const inText = new RegExp(
     // docker compose, kubectl --prefix
     String.raw`([\w.-]{1,128}) +\| `,
     String.raw`\[([a-z]\w{0,64}[/-][\w./-]{1,256})\] `,
-    // The journal, aws logs tail
-    String.raw`${time}(?!ERROR )([\w.-]{1,128}) [\w./-]{1,64}(?:\[\d+\])?: `,
+    // The journal, whose time has fewer digits than a runtime's, and aws logs tail
+    String.raw`(?!\S*\.\d{7})${time}(?!ERROR |Caused )([\w.-]{1,128}) [\w./-]{1,64}(?:\[\d+\])?: `,
     String.raw`${time}${stream} `,
     // Any other names before a record of the SDK
     String.raw`(?:${time})?([a-z/][\w./-]{0,128}(?: [\w./-]{1,128})?)[ :]+\d{4}-\S+ [A-Z]+ +\[\d+\] Thr`,

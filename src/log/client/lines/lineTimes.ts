@@ -32,7 +32,7 @@ const zoneName = ['UTC', 'GMT', ...Object.keys(zoneHours)].join('|');
 /** A name may be in brackets of its own. */
 const zone = String.raw`(?: ?(?:(?:UTC|GMT)(?=[+-])|[[(](?=(?:${zoneName})[\])]))?(?<zone>(?<! )Z|Z\b|${offsets}|(?:${zoneName})\b)(?:(?<=[[(]\w{3,4})[\])])?)?`;
 const iso = String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)[T ]${clock}${zone}`;
-const monthName = String.raw`(?<month>\p{L}{3,4})\.?`;
+const monthName = String.raw`(?<month>\p{L}{3,5})\.?`;
 
 /** What may precede the time: a level, a bracket, a weekday, a table's border, or the container's or log stream's name. */
 const prefix =
@@ -219,6 +219,13 @@ export function clockOf(head: string, now: number): LogClock {
     ? lastBefore(now + dayMs, (one) => (one % 4 === 0 ? Date.UTC(one, 1, 29) : NaN))
     : now;
   return { zoneMs, first, latest: Math.min(now + dayMs, leap + 183 * dayMs) };
+}
+
+/** Whether the first records of the SDK go back in time, and never forward. */
+export function isNewestFirst(head: string): boolean {
+  const records = head.slice(0, 4096).match(new RegExp(recordTime, 'g')) ?? [];
+  const times = records.map((record) => record.slice(0, 23));
+  return times[0] !== times.at(-1) && times.every((time, at) => time <= (times[at - 1] ?? time));
 }
 
 /** ISO 8601 on the clock of a log. */

@@ -53,9 +53,8 @@ export const gcmIv: ClientMessage = {
 /** Calls that a library or tool rejects. */
 export const callMessages: readonly ClientMessage[] = [
   {
-    name: 'warning: PKCS11 function C_GetAttributeValue…CKR_ATTRIBUTE_TYPE_INVALID',
-    also: ['warning: PKCS11 function C_GetAttributeValue…CKR_ATTRIBUTE_SENSITIVE'],
-    tells: 'failure',
+    name: 'warning: PKCS11 function C_GetAttributeValue…CKR_ATTRIBUTE_',
+    tells: 'news',
     meaning:
       'This warning is harmless: pkcs11-tool asked for an attribute that CloudHSM does not give.',
     whatToDo: 'Ignore it. The tool prints it even when the command succeeds.',
@@ -77,7 +76,12 @@ export const callMessages: readonly ClientMessage[] = [
   },
   {
     name: 'could not find PKCS#11 token',
-    also: ['could not find token with label'],
+    also: [
+      'could not find token with label',
+      'No slot with token named',
+      'No matching initialized token was found',
+    ],
+    printedTwice: /No matching initialized/,
     tells: 'failure',
     meaning: 'No slot has a token with the label or serial number that the application looks for.',
     usualCause: 'The token is called hsm1 with Client SDK 5, and cavium with Client SDK 3.',
@@ -104,6 +108,7 @@ export const callMessages: readonly ClientMessage[] = [
   },
   {
     name: 'libncurses.so.5: cannot open shared object file',
+    evidence: 'loader',
     tells: 'failure',
     isShared: true,
     meaning: 'The tools of Client SDK 3 need version 5 of ncurses, which is not installed.',

@@ -18,8 +18,8 @@ export interface ClientFact extends Fact {
    * line says only that something failed, and a `symptom` has several causes. `loader`: a library did not load.
    */
   readonly evidence?: 'attempt' | 'vague' | 'symptom' | 'loader';
-  /** The tool prints it twice for one fault. */
-  readonly isPrintedTwice?: true;
+  /** The wording that a tool prints twice for one fault. */
+  readonly printedTwice?: RegExp;
   /** How a failure of the client says this in words of its own, which no source lists. */
   readonly words?: RegExp;
 }
@@ -31,6 +31,8 @@ export interface ClientFact extends Fact {
 export interface ClientMessage extends ClientFact {
   /** The same message in the words of other tools or versions. */
   readonly also?: readonly string[];
+  /** What the line must match too. */
+  readonly only?: RegExp;
   /**
    * `common`: a wording so common that it does not flag application lines. `connecting`: a failure
    * only if repeated before `connected`. `news`: informational.

@@ -14,6 +14,7 @@ const missingAlgorithm = {
 export const javaMessages: readonly ClientMessage[] = [
   {
     name: 'libcloudhsm_jce.so: failed to map segment from shared object',
+    evidence: 'loader',
     tells: 'failure',
     meaning: 'The JCE provider unpacked its native library, but may not run it from that folder.',
     usualCause: 'The temporary folder is mounted with noexec.',
@@ -21,12 +22,9 @@ export const javaMessages: readonly ClientMessage[] = [
     ...example(63),
   },
   {
-    name: 'libcaviumjca.so: …cannot open shared object file',
-    also: [
-      'no caviumjca in java.library.path',
-      'Failed to load cloudhsm_jce native library',
-      'libcloudhsm_pkcs11.so: …cannot open shared object file',
-    ],
+    name: 'Failed to load cloudhsm_jce native library',
+    also: ['no caviumjca in java.library.path', 'libcaviumjca.so: cannot open shared object file'],
+    evidence: 'symptom',
     tells: 'failure',
     meaning: 'A library of the client SDK, or one that it needs, could not be loaded.',
     whatToDo: inferred(
@@ -101,20 +99,16 @@ export const javaMessages: readonly ClientMessage[] = [
     ...missingAlgorithm,
   },
   {
-    name: 'NoClassDefFoundError…com.cavium.',
-    also: [
-      'NoClassDefFoundError…com/amazonaws/cloudhsm/jce',
-      'NoClassDefFoundError…com/cavium/',
-      'ClassNotFoundException: com.amazonaws.cloudhsm.jce',
-      'ClassNotFoundException: com.cavium.',
-      'Could not initialize class com.amazonaws.cloudhsm.',
-    ],
+    name: 'keytool error: java.io.IOException: load failed',
+    also: ['keystore load: load failed', 'unable to sign jar: java.security.ProviderException'],
     tells: 'failure',
-    meaning: 'A class of the JCE provider is missing, or it failed when it was first loaded.',
-    whatToDo: inferred(
-      'Read the first exception of the process, and check that the JAR files in /opt/cloudhsm/java are on the class path.',
-    ),
-    ...example(23),
+    evidence: 'vague',
+    meaning: 'A call of PKCS #11 failed, and Java’s tool hides its code.',
+    usualCause:
+      '(1) If the load failed: the PIN is wrong or is not user:password, or the keys could not be listed. (2) If signing failed: the key has CKA_SIGN set to false, or the cluster does not allow the algorithm.',
+    whatToDo:
+      'Repeat the command once, keytool with -v or jarsigner with -debug: the last “Caused by” line has the code. Five wrong passwords lock the user.',
+    ...reported('https://github.com/openjdk/jdk'),
   },
   {
     name: 'An illegal reflective access operation has occurred',

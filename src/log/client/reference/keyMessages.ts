@@ -78,6 +78,37 @@ export const keyMessages: readonly ClientMessage[] = [
     ...reported('aws-samples/aws-cloudhsm-jce-examples#75'),
   },
   {
+    name: 'The private key was not found',
+    also: [
+      'error: Private key not found',
+      'error: Secret key not found',
+      'No PKCS#11 key matching',
+      'No matching objects found',
+      'The requested PKCS #11 object is not available',
+      'No key with alias',
+    ],
+    tells: 'failure',
+    isShared: true,
+    evidence: 'symptom',
+    meaning: 'The search for a key found nothing.',
+    usualCause:
+      '(1) The key’s label or ID is wrong. (2) The key belongs to another user, and is not shared. (3) The tool has not logged in, so it sees no keys. (4) The token’s label is wrong: it is hsm1 with Client SDK 5, and cavium with Client SDK 3.',
+    whatToDo:
+      'Run “key list” as the same crypto user. If the key is there, check the token with “pkcs11-tool --list-slots”, and make the tool log in (--login, or FORCE_LOGIN for OpenSSL).',
+    ...reported('https://github.com/OpenSC/libp11'),
+  },
+  {
+    name: 'PKCS #11 error in key',
+    tells: 'failure',
+    evidence: 'symptom',
+    meaning: 'GnuTLS prints this for ten PKCS #11 codes about a key.',
+    usualCause:
+      '(1) The key’s attribute for this use is false, such as CKA_SIGN or CKA_EXTRACTABLE. (2) Its type or size does not fit the mechanism. (3) Its handle is no longer valid.',
+    whatToDo:
+      'Look at the key with “key list --verbose”, or repeat the operation with pkcs11-tool, which prints the code.',
+    ...reported('https://github.com/gnutls/gnutls'),
+  },
+  {
     name: 'KeyStore should return only one key',
     tells: 'failure',
     meaning: 'Several keys have the label that was asked for, which CloudHSM allows.',

@@ -33,6 +33,19 @@ function clusterError(name: string, meaning: string, whatToDo: string): ClientMe
   return { name, tells: 'failure', meaning, whatToDo, ...keyStorePage, link };
 }
 
+/** A refused login of this user. `LineContexts` supplies the name from the command above. */
+export const kmsUser: ClientMessage = {
+  name: 'kmsuser…Incorrect authentication credentials',
+  also: ['kmsuser…CKR_PIN_INCORRECT', 'kmsuser…RET_USER_LOGIN_FAILURE'],
+  tells: 'failure',
+  meaning: 'The login of kmsuser was refused.',
+  usualCause:
+    '(1) The key store is connected, so KMS has changed the password to one that only it knows. (2) The password is wrong.',
+  whatToDo:
+    'Do not retry: five wrong passwords lock KMS out too. Check “aws kms describe-custom-key-stores”. To log in, disconnect the key store first, which makes its keys unusable until you connect it again.',
+  ...keyStorePage,
+};
+
 /** Errors of AWS KMS about a key store in CloudHSM. */
 export const keyStoreMessages: readonly ClientMessage[] = [
   connectionError(
@@ -100,6 +113,11 @@ export const keyStoreMessages: readonly ClientMessage[] = [
     'KMS cannot use the cluster, because it is not active.',
     'Initialize and activate the cluster, then try again.',
   ),
+  clusterError(
+    'CloudHSM cluster that does not contain any HSMs',
+    'KMS cannot use its keys, because the cluster has no HSM.',
+    'Add an HSM with “aws cloudhsmv2 create-hsm”, and try again.',
+  ),
   {
     name: 'because the kmsuser is locked out',
     tells: 'failure',
@@ -146,7 +164,7 @@ export const keyStoreMessages: readonly ClientMessage[] = [
     usualCause:
       'For a key in CloudHSM: the key store is disconnected, the cluster has no HSM, or the key material was deleted.',
     whatToDo:
-      'Check the key store with “aws kms describe-custom-key-stores”. Deleted key material can be recovered only from a backup of the cluster.',
+      'If the message names the cause, follow it. Otherwise check the key store with “aws kms describe-custom-key-stores”. Deleted key material can be recovered only from a backup of the cluster.',
     ...keyStorePage,
   },
   {

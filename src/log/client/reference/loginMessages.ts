@@ -17,14 +17,14 @@ const loginSample: Origin = {
 export const loginMessages: readonly ClientMessage[] = [
   {
     name: 'Incorrect authentication credentials',
-    also: ['Incorrect credentials are passed for this operation'],
+    also: ['Incorrect credentials are passed for this operation', 'Wrong PIN has been provided'],
     tells: 'failure',
     isShared: true,
     meaning: 'The login failed because the user name or the password is wrong.',
     usualCause:
       'The password is wrong or out of date, or the user name is wrong or has another role.',
     whatToDo:
-      'Check the name and role with “user list” before you retry, because five wrong passwords lock the user. Applications need a crypto user.',
+      'Check the name and role with “user list” before you retry, because five wrong passwords lock the user. Applications need a crypto user, and PKCS #11 takes the PIN as user:password.',
     ...reported('aws-samples/aws-cloudhsm-jce-examples#81'),
   },
   {

@@ -7,7 +7,8 @@ import { connectionMessages } from './connectionMessages';
 import { infoMessages } from './infoMessages';
 import { javaMessages } from './javaMessages';
 import { keyMessages } from './keyMessages';
-import { keyStoreMessages } from './keyStoreMessages';
+import { keyStoreMessages, kmsUser } from './keyStoreMessages';
+import { loadMessages } from './loadMessages';
 import { loginMessages, refusalMessages } from './loginMessages';
 import { pkcs11Advice } from './pkcs11Advice';
 import { serviceMessages } from './serviceMessages';
@@ -18,9 +19,11 @@ import { synchronisationMessages } from './synchronisationMessages';
 export const clientMessages: readonly ClientMessage[] = table([
   ...connectionMessages,
   ...keyMessages,
+  kmsUser,
   ...loginMessages,
   ...synchronisationMessages,
   ...callMessages,
+  ...loadMessages,
   ...javaMessages,
   ...signingMessages,
   ...keyStoreMessages,
@@ -40,8 +43,8 @@ const wordings = clientMessages
   .map((wording) => ({ ...wording, clue: longest(wording.parts) }))
   .sort((one, other) => Number(isCommon(one.message)) - Number(isCommon(other.message)));
 
-function isCommon({ tells }: ClientMessage): boolean {
-  return tells === 'common';
+function isCommon({ tells, only }: ClientMessage): boolean {
+  return tells === 'common' && only === undefined;
 }
 
 function longest(parts: readonly string[]): string {
@@ -94,7 +97,9 @@ function findMessage(line: string): (typeof wordings)[number] | undefined {
     anyClue.lastIndex = found.index + 1;
     if (tried.has(found[0])) continue;
     tried.add(found[0]);
-    const holds = (index: number): boolean => holdsInOrder(text, wordings[index]?.parts ?? []);
+    const holds = (index: number): boolean =>
+      holdsInOrder(text, wordings[index]?.parts ?? []) &&
+      wordings[index]?.message.only?.test(text) !== false;
     first = Math.min(first, candidatesFor(found[0]).find(holds) ?? first);
   }
   return wordings[first];

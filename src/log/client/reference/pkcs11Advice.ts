@@ -58,6 +58,15 @@ const fullCertificateStorage = {
   usualCause: '60 certificates are stored already, or more than one was written in a second.',
   whatToDo: 'Delete unused certificates, or write them more slowly.',
 };
+const unsupportedAttribute = {
+  usualCause:
+    'The template has an attribute that CloudHSM does not support for this call and type of key.',
+  whatToDo: 'Compare the template with AWS’s attribute tables, and remove that attribute.',
+};
+const longGcm = {
+  usualCause: 'AES-GCM works neither in several parts nor on more than 16 KB.',
+  whatToDo: 'Encrypt smaller pieces one by one, or use AES-CBC.',
+};
 const unsupportedMechanism = {
   usualCause:
     'CloudHSM does not support the mechanism for this call, or not in FIPS mode, which forbids Triple DES encryption and RSA encryption with PKCS #1 v1.5.',
@@ -80,15 +89,15 @@ const rows = [
   }),
   advice('SLOT_ID_INVALID', '', {
     usualCause:
-      'The application has a fixed slot ID, such as 0 or 1. Client SDK 5 uses other IDs than Client SDK 3.',
+      '(1) The application has a fixed slot ID, such as 0 or 1, or gives a slot’s position as its ID. (2) It cuts the ID to 32 bits: that of Client SDK 5, such as 0x2000000000000001, has 64.',
     whatToDo: inferred(
-      'Look the ID up with “pkcs11-tool --list-slots”, or select the token named hsm1.',
+      'Look the ID up with “pkcs11-tool --list-slots”, or select the token named hsm1. If the application cuts the ID, update it.',
     ),
     ...reported('OpenSC/libp11#412'),
   }),
   advice('GENERAL_ERROR TOKEN_NOT_PRESENT', 'Initialize GetSlotList GetTokenInfo OpenSession', {
     usualCause:
-      'At startup, the library has reached no HSM: it is not configured, port 2223 is blocked, or customerCA.crt is missing or wrong. With Client SDK 3, the daemon may be stopped.',
+      'At startup, the library has reached no HSM: it is not configured, port 2223 is blocked, or customerCA.crt is missing or wrong. With Client SDK 3, the daemon may be stopped. Later on, the code can have any cause.',
     whatToDo: inferred(
       'Read the SDK’s log (/opt/cloudhsm/run/cloudhsm-pkcs11.log) to tell which. Repeated “is connecting” points to the route or the security group. Otherwise run “configure-pkcs11 -a ADDRESS” and check /opt/cloudhsm/etc/customerCA.crt.',
     ),
@@ -139,9 +148,9 @@ const rows = [
   }),
   advice('ATTRIBUTE_TYPE_INVALID', 'GetAttributeValue', {
     usualCause:
-      'The application reads an attribute that CloudHSM does not support, such as CKA_ALWAYS_AUTHENTICATE.',
+      'The application uses an attribute that CloudHSM does not support, such as CKA_ALWAYS_AUTHENTICATE.',
     whatToDo:
-      'This is harmless if the application carries on. If it stops, change it to treat the attribute as missing.',
+      'This is harmless if it only reads the attribute and carries on. If it stops, change it to treat the attribute as missing, and to leave it out of templates.',
     ...attributeErrors,
   }),
   advice('ATTRIBUTE_VALUE_INVALID', creating, {
@@ -149,8 +158,8 @@ const rows = [
     provenance:
       'The attribute tables allow only the default for these attributes, and the key attribute reference allows repeated labels. A repeated ID is from a public report.',
     usualCause:
-      'The template has a value that CloudHSM refuses. Most often CKA_PRIVATE is false, even if only for the public key. Next, CKA_SENSITIVE is false, another key has the same CKA_ID, or the cluster does not allow the curve or size.',
-    whatToDo: `${readLog} Without that log, leave these attributes out of the template one at a time.`,
+      'The template has a value that CloudHSM refuses. Most often CKA_PRIVATE is false, even if only for the public key. Next, CKA_SENSITIVE is false, another key has the same CKA_ID, or the cluster does not allow the type of key (such as DSA), the curve or the size.',
+    whatToDo: `${readLog} Without that log, check that AWS lists the key type, then leave these attributes out of the template one at a time.`,
     isUsual: true,
     guessesAt: 'call',
     ...attributes,
@@ -168,7 +177,7 @@ const rows = [
   }),
   advice('DATA_LEN_RANGE DATA_INVALID', 'Sign Verify', {
     usualCause:
-      'A mechanism that does not hash, such as CKM_RSA_PKCS or CKM_RSA_PKCS_PSS, was given the message instead of its hash.',
+      'A mechanism that does not hash, such as CKM_RSA_PKCS or CKM_RSA_PKCS_PSS, was given the message instead of its hash, or a hash of another length than its parameters say.',
     whatToDo: 'Hash the message first, or use a mechanism that does, such as CKM_SHA256_RSA_PKCS.',
     guessesAt: 'call',
   }),
@@ -196,7 +205,6 @@ const rows = [
   advice('ACTION_PROHIBITED', 'DestroyObject', {
     usualCause: 'The key has CKA_DESTROYABLE set to false.',
     whatToDo: 'Check “destroyable” in “key list --verbose”.',
-    isUsual: true,
   }),
   advice('BUFFER_TOO_SMALL', '', {
     whatToDo:
@@ -216,7 +224,7 @@ const rows = [
   advice('DEVICE_ERROR', 'GetAttributeValue', {
     note: 'Client SDK 5.18.0 and later return CKR_FUNCTION_FAILED instead.',
     usualCause:
-      'The HSM throttled the call, for example after more than ten certificates a second were read.',
+      'The HSM throttled the call, for example after more than ten certificates a second were read. Otherwise the connection to it was lost.',
     whatToDo: 'Retry with exponential backoff; if it persists, add HSMs.',
     guessesAt: 'connection',
     ...knownIssues,
@@ -247,7 +255,11 @@ const rows = [
     whatToDo:
       'Compare the key’s type and class in “key list --verbose” with the mechanism. Labels need not be unique, so a search may have found another key.',
   }),
-  advice('KEY_FUNCTION_NOT_PERMITTED', '', { ...keyUsage, ...attributes }),
+  advice('KEY_FUNCTION_NOT_PERMITTED', '', {
+    ...keyUsage,
+    ...attributes,
+    note: 'A search by label may also have found another key, such as the public one.',
+  }),
   advice('KEY_NOT_WRAPPABLE KEY_UNEXTRACTABLE', '', {
     usualCause:
       'The key is not extractable, or it has CKA_WRAP_WITH_TRUSTED and the wrapping key is not trusted.',
@@ -263,9 +275,7 @@ const rows = [
     ...migration,
   }),
   advice('MECHANISM_INVALID', 'EncryptUpdate DecryptUpdate', {
-    usualCause: 'AES-GCM works neither in several parts nor on more than 16 KB.',
-    whatToDo: 'Encrypt smaller pieces one by one, or use AES-CBC.',
-    guessesAt: 'call',
+    ...candidates('The mechanism of the call tells which.', longGcm, unsupportedMechanism),
     ...knownIssues,
   }),
   advice('MECHANISM_INVALID MECHANISM_PARAM_INVALID', 'DeriveKey', {
@@ -287,7 +297,7 @@ const rows = [
   advice('MECHANISM_INVALID', '', { ...unsupportedMechanism, ...mechanisms }),
   advice('MECHANISM_PARAM_INVALID', '', {
     ...candidates('The mechanism of the call tells which.', gcmIv, {
-      usualCause: 'With RSA-OAEP, the hash and that of MGF1 differ.',
+      usualCause: 'With RSA-OAEP or RSA-PSS, the hash and that of MGF1 differ.',
       whatToDo: 'Use the same hash for both.',
     }),
     provenance: rulesOnly,
@@ -345,10 +355,13 @@ const rows = [
       'Add the mandatory attributes: CKA_VALUE_LEN for a new AES key, CKA_MODULUS_BITS and CKA_PUBLIC_EXPONENT for RSA, CKA_EC_PARAMS for EC. An import needs CKA_CLASS and CKA_KEY_TYPE.',
     ...attributeErrors,
   }),
-  advice('TEMPLATE_INCONSISTENT ATTRIBUTE_TYPE_INVALID', creating, {
-    usualCause:
-      'The template has an attribute that CloudHSM does not support for this call and type of key.',
-    whatToDo: 'Compare the template with AWS’s attribute tables, and remove that attribute.',
+  advice('ATTRIBUTE_TYPE_INVALID', creating, { ...unsupportedAttribute, ...attributeErrors }),
+  advice('TEMPLATE_INCONSISTENT', creating, {
+    ...candidates(readLog, unsupportedAttribute, {
+      usualCause:
+        'A value is not allowed, such as CKA_PRIVATE false for the public key, or contradicts the mechanism.',
+      whatToDo: 'Set CKA_PRIVATE to true for both keys, and check CKA_CLASS and CKA_KEY_TYPE.',
+    }),
     ...attributeErrors,
   }),
   advice('USER_ALREADY_LOGGED_IN CRYPTOKI_ALREADY_INITIALIZED', '', {

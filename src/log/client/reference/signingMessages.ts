@@ -7,6 +7,7 @@ const keyStorage = documented('ki-ksp-sdk');
 export const signingMessages: readonly ClientMessage[] = [
   {
     name: 'cloudhsm.so: cannot open shared object file',
+    evidence: 'loader',
     tells: 'failure',
     meaning: 'OpenSSL did not find the CloudHSM engine in its folder of engines.',
     whatToDo: inferred(
@@ -16,6 +17,7 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'ENGINE_by_id("cloudhsm") failed',
+    evidence: 'symptom',
     also: [
       'no such engine…id=cloudhsm',
       'invalid engine "cloudhsm"',
@@ -38,7 +40,8 @@ export const signingMessages: readonly ClientMessage[] = [
     meaning: 'A forked worker lost its objects in the OpenSSL provider, and fails every handshake.',
     usualCause:
       'A known issue of the OpenSSL provider 5.17.0 to 5.18.0, most often after the connection to an HSM was restored.',
-    whatToDo: 'Reload NGINX or HAProxy to replace the worker, or restart it. The error can return.',
+    whatToDo:
+      'Update to 5.18.1 or later. Until then, reload NGINX or HAProxy to replace the worker; the error can return.',
     ...provider,
   },
   {
@@ -130,6 +133,7 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'jarsigner: Certificate chain not found for',
+    evidence: 'symptom',
     tells: 'failure',
     isShared: true,
     meaning: 'The key store has no private key with a certificate under this alias.',

@@ -86,7 +86,7 @@ describe('the failures of a client log', () => {
     const titleOf = (line: string) => describeClientFailure(failuresIn([line])[0]!).title;
     assert.match(titleOf('Cfm2LoginHSM returned 206'), /^Cfm2LoginHSM: .*206.*user doesn't exist$/);
     for (let length = 1; length < 10; length++) {
-      const words = `${'x'.repeat(length)} ${'certificate '.repeat(20)}`;
+      const words = `${'x'.repeat(length)} ${'certificate '.repeat(90)}`;
       assert.match(titleOf(`CloudHsmServiceException: ${words}`), / certificate…$/);
     }
   });

@@ -69,12 +69,12 @@ describe('an error that no table has', () => {
     'an indented message': ['fail: Shop.Worker[0]', '      The HSM went quiet'],
     'a critical indented message': ['crit: Shop.Host[0]', '      The HSM went quiet'],
     'a crash of a tool': ['Loading the PKCS#11 engine', 'Segmentation fault: it went quiet'],
-    'the words of a tool': ['signer: cannot load libcloudhsm_pkcs11.so, it went quiet'],
+    'the words of a tool': ['signer: cannot use libcloudhsm_pkcs11.so, it went quiet'],
   };
   for (const [name, lines] of Object.entries(ours)) {
     it(`is quoted if it has ${name}`, () => {
       assert.match(only(healthy, ...lines), /went quiet/);
-      assert.match(only(healthy, ...lines), /not known[^]*SDK’s own log/);
+      assert.match(only(healthy, ...lines), /not known[^]*What to do/);
       if (!name.endsWith('indented message')) assert.ok(looksLikeClientLog(lines.join('\n')));
     });
   }
@@ -161,6 +161,191 @@ describe('an error that no table has', () => {
   it('is quoted by explain even if it names nothing, and is no explanation', async () => {
     const { descriptions, isExplained } = await explainWords(['Cannot stamp the invoice']);
     assert.deepEqual([descriptions[0]?.title, isExplained], ['Cannot stamp the invoice', false]);
+  });
+});
+
+describe('the output of a tool', () => {
+  const noKey = [
+    'The private key was not found at: pkcs11:object=web',
+    'PKCS11_get_private_key returned NULL',
+    'Could not read the key',
+  ];
+  const refused = [
+    'Login failed',
+    ...noKey,
+    '00AB:error:418000A0:PKCS#11 module:ERR_CKR_error:PIN incorrect:p11_slot.c:1:',
+  ];
+  const wrappers: Readonly<Record<string, (line: string) => string>> = {
+    'as printed': (line) => line,
+    'from a build server': (line) => `2026-03-12T03:12:07.1401234Z ${line}`,
+    'from the journal': (line) => `Mar 12 03:12:07 web sign[1]: ${line}`,
+    'from aws logs tail': (line) => `2026-03-12T03:12:07.140000+00:00 ecs/web/7 ${line}`,
+  };
+
+  for (const [form, wrap] of Object.entries(wrappers)) {
+    it(`is one failure that leads with its cause and quotes the rest once, ${form}`, () => {
+      const text = only(...refused.map(wrap));
+      assert.match(text, /^.*PIN incorrect[^]*Before it: .*Login failed[^]*user:password/);
+      assert.equal(text.match(/Before it/g)?.length, 4);
+      assert.doesNotMatch(text, /not known|key list/);
+    });
+
+    it(`has the cause of Java’s last exception, ${form}`, () => {
+      const failed = 'java.security.ProviderException: Initialization failed';
+      const cause = 'Caused by: sun.security.pkcs11.wrapper.PKCS11Exception: CKR_SLOT_ID_INVALID';
+      const text = only(...[`keytool error: ${failed}`, failed, ownFrame, cause].map(wrap));
+      assert.match(text, /^.*CKR_SLOT_ID_INVALID/);
+      assert.equal(text.match(/Initialization failed/g)?.length, 1);
+    });
+  }
+
+  it('counts a missing token once, although libp11 says it twice', () => {
+    const line = 'No matching initialized token was found for private key';
+    assert.match(only(line, line, ...noKey), /^No matching.*key\n[^]*hsm1/);
+  });
+
+  it('keeps two faults apart, after a prompt, after a blank line, or by their codes', () => {
+    for (const between of ['$ openssl req -new', '[web@host ~]$ ./sign', '', 'Engine set.'])
+      assert.equal(failures(...refused, between, ...noKey.slice(0, 2)).length, 2, between);
+    assert.equal(failures('login: CKR_PIN_LOCKED', 'open: CKR_SLOT_ID_INVALID').length, 2);
+    assert.equal(failures('$ sign', 'Cannot stamp it', '$ sign', ...refused).length, 2);
+  });
+
+  it('keeps a failure that only a later occurrence has beside it', () => {
+    const line = 'login: CKR_PIN_LOCKED';
+    assert.match(only(line, line, 'The HSM cannot hum'), /2 times[^]*cannot hum/);
+  });
+
+  it('does not lead with an attempt that may be harmless', () => {
+    assert.match(only('Unable to enumerate private keys', 'Corrupt file'), /^Corrupt file/);
+  });
+
+  it('is one failure with what the SDK logs among its lines', () => {
+    const own = ['Incorrect authentication credentials', 'C_Login failed, returning 0x000000a0'];
+    const records = own.map((message) => clientRecord({ message }));
+    assert.match(
+      only(...records, ...refused),
+      /^C_Login: Incorrect auth[^]*After it: Login failed/,
+    );
+    assert.equal(failures(...records, 'C_Sign failed: CKR_DATA_INVALID').length, 2);
+  });
+
+  it('is explained by the login of kmsuser above it, but not by an earlier one', () => {
+    const login = (user: string) => [
+      `aws-cloudhsm > login --username ${user} --role crypto-user`,
+      'Enter password:',
+    ];
+    const answer = ['{', '  "error_code": 1,', '  "data": "Incorrect authentication credentials."'];
+    assert.match(only(...login('kmsuser'), ...answer), /key store is connected/);
+    assert.doesNotMatch(only(...login('kmsuser'), ...login('bob'), ...answer), /key store/);
+  });
+});
+
+describe('a command that succeeds', () => {
+  const transcripts: Readonly<Record<string, readonly string[]>> = {
+    key_mgmt_util: [
+      'Command: genSymKey -t 31 -s 32 -l ledger',
+      '\tCfm3GenerateSymmetricKey returned: 0x00 : HSM Return: SUCCESS',
+      '\tCluster Error Status',
+      '\tNode id 4 and err state 0x00000000 : HSM Return: SUCCESS',
+    ],
+    cloudhsm_mgmt_util: [
+      'aws-cloudhsm>shareKey 9 4 1',
+      '*********CAUTION*********',
+      'Run this on every node. Nothing copies it to a node where it',
+      'has failed, so check each of them.',
+      '*************************',
+      'Go on (y/n)?Invalid answer, type y or n',
+      'shareKey success on server 0(10.0.7.7)',
+    ],
+    'the CloudHSM CLI': [
+      'aws-cloudhsm > key list',
+      '{',
+      '  "error_code": 0,',
+      '  "data": "Done"',
+      '}',
+    ],
+    configure: ['$ sudo /opt/cloudhsm/bin/configure-pkcs11 -a 10.0.7.7 --log-level error'],
+    pkpspeed: ['SDK Version: 2.03', 'HSM failures : 0', 'Error count: 0', 'HSM error code = 0x00'],
+    'the key storage provider': [
+      'C:\\> certutil -csp "CloudHSM Key Storage Provider" -key 2>error',
+      'CertUtil: -key command completed successfully.',
+    ],
+    'pkcs11-tool': [
+      'warning: PKCS11 function C_GetAttributeValue(VALUE) failed: rv = CKR_ATTRIBUTE_SENSITIVE (0x11)',
+    ],
+    'a tool that warns': ['warning: the HSM cannot name its vendor', 'Signed 3 files'],
+    jarsigner: ['jar verified.', 'Warning:', 'A chain is invalid. Reason: a.b.PathException: no'],
+  };
+  for (const [tool, lines] of Object.entries(transcripts)) {
+    it(`has no failure in ${tool}`, async () => {
+      assert.deepEqual(failures(...lines), []);
+      const { descriptions, note } = await explainWords([lines.join('\n')]);
+      assert.doesNotMatch(JSON.stringify([descriptions, note]), /not known|Other errors/);
+    });
+  }
+
+  it('does not hide a failure that looks alike', () => {
+    assert.match(only('Warning:', 'Cannot reach the HSM'), /Cannot reach/);
+    assert.match(only('HSM error code: 5'), /code: 5/);
+    assert.match(only('Invalid HSM slot: 0'), /slot: 0/);
+    assert.match(only('warning: the HSM cannot sign'), /cannot sign/);
+  });
+});
+
+describe('the advice on an unknown failure', () => {
+  const cases = [
+    ['C_Sign failed in a new way', /Read the SDK’s own log/],
+    ["cloudhsm-cli: error: unexpected argument '--usr' found", /--help/],
+    ['DeleteHsm request failed', /CloudTrail/],
+    ['Could not load the PKCS#11 module of the signer', /ls -l[^]*“file”[^]*ldd/],
+    ['The HSM cannot hum', /does not show whether the client SDK ran/],
+  ] as const;
+  for (const [at, [line, advice]] of cases.entries()) {
+    it(`can be followed for “${line}”`, () => {
+      assert.match(only(line), advice);
+      assert.equal(only(line).includes('Read the SDK’s own log'), at === 0);
+    });
+  }
+});
+
+describe('a message', () => {
+  it('is quoted up to its own remedy', () => {
+    const reason = 'The HSM has refused this request for a reason of some length. '.repeat(4);
+    assert.match(only(`Error: ${reason}Add a widget.`), /^Error: The HSM.*Add a widget\.\n/);
+  });
+
+  const record = clientRecord({ message: 'Key 7 does not meet the availability requirements' });
+  const result = clientRecord({ message: 'C_Sign failed, returning 0x00000006' });
+
+  it('is joined from the pieces of a container’s long line', () => {
+    const time = '2026-03-12T03:12:07.140123456Z';
+    const cut = record.indexOf('availa') + 3;
+    const [start, end] = [record.slice(0, cut), record.slice(cut)];
+    const cri = [`P ${start}`, `P ${end[0]}`, `F ${end.slice(1)}`, `F ${result}`].map(
+      (line) => `${time} stdout ${line}`,
+    );
+    const docker = [start.replace('Key', `${'x '.repeat(8200)}Key`), `${end}\n`, `${result}\n`].map(
+      (log) => JSON.stringify({ log, stream: 'stdout', time }),
+    );
+    for (const lines of [cri, docker]) {
+      assert.match(only(...lines), /^C_Sign: .*the availability requirements\n/);
+      const log = atOnce(clientLogOf(`${lines.join('\n')}\n`.repeat(300)));
+      assert.deepEqual([log.length, log.failures.map(({ count }) => count)], [600, [300]]);
+    }
+  });
+
+  it('is read from the table of the ECS console, which has the newest first', () => {
+    const earlier = connected('10.0.7.7', { time: '2026-03-12T03:12:01.000Z' });
+    const rows = [result, record, result, record, earlier].map(
+      (line) => `3/12/2026, 3:12:07 AM GMT+1 | ${line} | signer`,
+    );
+    assert.match(only(...rows), /^C_Sign: Key 7 .*requirements \(2 times/);
+  });
+
+  it('has the time of a journal in French', () => {
+    const line = 'avril 01 15:21:59 web sign[1]: login: CKR_PIN_LOCKED';
+    assert.match(failuresIn([line])[0]?.first.line.printedTime ?? '', /-04-01T15:21:59/);
   });
 });
 

@@ -47,6 +47,36 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['jarsigner: Certificate chain not found for: signer.', /-certchain/],
     ['Error information: "Error: SignerSign() failed." (-1/0x80090016)', /Windows error code/],
   ],
+  'a library that does not load': [
+    [
+      'sc_dlopen failed: libssl.so.1.1: cannot open shared object file',
+      /dependency is missing.*ldd/,
+    ],
+    [
+      '/opt/libcloudhsm_pkcs11.so: cannot open shared object file',
+      /another processor.*ls -l.*“file”/,
+    ],
+    ['/opt/libtypo.so: cannot open shared object file', /path is wrong/],
+    ['Error relocating /opt/libcloudhsm_pkcs11.so: getcontext: symbol not found', /musl/],
+    ['pkcs11_add_provider: PKCS #11 initialization error.', /path is wrong.*reaches no HSM/],
+    ['java.lang.NoClassDefFoundError: org/apache/logging/log4j/Logger', /class path/],
+  ],
+  'tools that use PKCS #11': [
+    ['No slot with token named "cavium" found', /hsm1/],
+    ['No matching objects found', /Possible causes .*label.*not logged in.*token/],
+    ['Cannot sign data: PKCS #11 error in key', /Possible causes .*CKA_SIGN/],
+    ['*** Wrong PIN has been provided!', /user:password/],
+    ['keytool error: java.io.IOException: load failed', /with -v/],
+    ['C_SignInit failed: 104', /CKR_KEY_FUNCTION_NOT_PERMITTED/],
+    ['C_GetTokenInfo for provider /a.so slot 0 failed: 48', /CKR_DEVICE_ERROR/],
+    ['ERROR: rv=0x7: C_Login', /CKR_ARGUMENTS_BAD.*a colon/],
+  ],
+  'codes with several causes': [
+    [returning('C_OpenSession', '03'), /Possible causes .*fixed slot ID.*32 bits/],
+    [returning('C_GenerateKeyPair', 'd1'), /Possible causes .*does not support.*CKA_PRIVATE/],
+    [returning('C_GenerateKeyPair', '13'), /type of key/],
+    [returning('C_EncryptUpdate', '70'), /\(1\) AES-GCM.*\(2\) .*FIPS/],
+  ],
   'connections that went stale': [
     [inRecord('Keep-alive failed for 10.0.9.9. Error: HSM is disconnected'), /^(?!.*mTLS).*Lambda/],
     [inRecord('Disconnected with server. Message: Tls disconnected.'), /harmless if the client/],
@@ -240,7 +270,10 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
   'OpenSSL and signing tools': [
     ['ENGINE_by_id("cloudhsm") failed (SSL: init failed)', /CLOUDHSM_PIN.*remedy is inferred/],
     ['/usr/lib/engines/cloudhsm.so: cannot open shared object file', /Install the OpenSSL/],
-    ['Object manager operation failed: Object handle 12 not found', /forked worker/],
+    [
+      'Object manager operation failed: Object handle 12 not found',
+      /forked worker.*Update to 5\.18\.1/,
+    ],
     ['failed: WrongObjectType(12, "CloudHsmProviderContext", "x")', /forked worker/],
     ['tls1_set_server_sigalgs:no shared signature algorithms', /DEFAULT:PQ/],
     ['decode: unsupported algorithm', /OpenSSL 3\.5/],
@@ -272,6 +305,8 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
       'KMS cannot communicate with your AWS CloudHSM cluster because the kmsuser is locked out.',
       /locked kmsuser/,
     ],
+    ['kmsuser: Incorrect authentication credentials', /KMS has changed the password/],
+    ['KMSInvalidStateException: a CloudHSM cluster that does not contain any HSMs', /create-hsm/],
     ['"ConnectionState": "FAILED"', /ConnectionErrorCode says why/],
     ['KMSInternalException: no PKCS #11 sessions', /burst/],
     ['An error occurred (CustomKeyStoreInvalidStateException)', /Connect the key store/],

@@ -119,6 +119,14 @@ describe('a password or PIN', () => {
       assert.equal(withoutSecrets(line), line);
   });
 
+  it('is not a function in OpenSSL’s error, or a URI without one', () => {
+    const uri = 'No key in hsm1 from org.openssl.engine:pkcs11:pkcs11:token=hsm1;object=a';
+    const error = 'error:8207B0B3:PKCS#11 module:pkcs11_reload_key:Session handle invalid';
+    for (const line of [uri, error]) assert.equal(withoutSecrets(line), line);
+    for (const line of [`${uri};pin-value=bob:Tulip9stone`, `${error} module:bob:Tulip9stone`])
+      assert.doesNotMatch(withoutSecrets(line), /Tulip/);
+  });
+
   it('is hidden if it only begins like such a word, or belongs to another name', () => {
     for (const line of [
       ...['login with PIN: locked:Tulip9', 'login with PIN: locked9', 'PIN: locked out Tulip9'],

@@ -203,3 +203,13 @@ describe('a list', () => {
       assert.equal(dayInName(file), undefined);
   });
 });
+
+describe('a session with a list and other output', () => {
+  it('has its list read, and the other output named', () => {
+    const users = { users: [{ username: 'bob', role: 'crypto-user', locked: 'false' }] };
+    const list = JSON.stringify({ error_code: 0, data: users }, undefined, 2);
+    const listing = readListing(`${list}\nKeys on server 0(10.0.7.7):\n6,7\n`);
+    assert.equal(listing?.users.length, 1);
+    assert.match(listing.problems.join(), /“findAllKeys” in it is not used/);
+  });
+});

@@ -52,6 +52,16 @@ describe('opening a compressed log', () => {
     );
   });
 
+  it('passes over a line end between members', async () => {
+    const { log } = await piped([
+      gzipSync(raw),
+      Buffer.from('\r\n'),
+      gzipSync(raw),
+      Buffer.from('\n'),
+    ]);
+    assert.deepEqual(log.reading.damaged, []);
+  });
+
   it('reads gzip in gzip, and a header with a name', async () => {
     const named = gzipSync(raw);
     named[3] = 8;
