@@ -1,6 +1,5 @@
 import type {
   ShownFindings,
-  ShownIncident,
   ShownVerdict,
 } from '../../../answers/explorerModel/findings/shownFindings';
 import { type Note, type Overview, textOf } from '../../../answers/explorerModel/shown';
@@ -14,6 +13,7 @@ import type { FindingsState, FromFindings, ToFindings } from './findingsMessages
 import { incidentCard } from './incidentCard';
 import { quietSections } from './sections';
 import sectionsStyle from './sections.css';
+import { Ticks } from './ticks';
 
 /** From this width on, all but the changes to confirm are expanded. Must match the style sheets. */
 const wideQuery = '(width >= 1400px)';
@@ -27,8 +27,7 @@ class FindingsView implements PageView<ToFindings> {
   private readonly wide = matchMedia(wideQuery);
   private state: FindingsState;
   private shown: ToFindings | undefined;
-  /** The ids of the changes that are to be reviewed together. */
-  private ticked: readonly string[] = [];
+  private readonly ticks = new Ticks();
   private announced = '';
   private revealed: string | undefined;
   /** The part that last had the focus, which a return from its events gives back. */
@@ -141,20 +140,27 @@ class FindingsView implements PageView<ToFindings> {
   private open(drawing: Drawing, findings: ShownFindings): readonly HTMLElement[] {
     const { verdict, failures, groups, chosen } = findings;
     const all = [...(verdict?.incidents.items ?? []), ...failures.items];
-    this.ticked = this.ticked.filter((id) =>
-      all.some((one) => one.id === id && one.group === 'confirm'),
+    const idsOf = (group: string): readonly string[] =>
+      all.filter((one) => one.group === group && one.isOfVerdict).map(({ id }) => id);
+    this.ticks.list(
+      drawing,
+      groups.flatMap(({ group }) => idsOf(group)),
     );
     const sections = groups.map(({ group, title, note }) => {
+      const header = element('header', { 'data-key': group }, element('h2', {}, title));
+      if (idsOf(group).length > 0)
+        header.prepend(
+          this.ticks.box(fillPlaceholders(drawing.words.tickAll, title), idsOf(group)),
+        );
+      if (group === 'confirm') header.append(drawing.words.confirmHelp);
       const own = all.filter((one) => one.group === group);
       const cards = own.map((one, rank) => {
         const isExpanded = group !== 'confirm' && (rank === 0 || this.wide.matches);
         const card = incidentCard(drawing, one, isExpanded);
         card.classList.toggle('isChosen', one.id === chosen);
-        if (group === 'confirm') card.prepend(this.checkbox(one));
+        if (one.isOfVerdict) card.prepend(this.ticks.box(one.headline, [one.id]));
         return card;
       });
-      const header = element('header', { 'data-key': group }, element('h2', {}, title));
-      if (group === 'confirm') header.append(drawing.words.confirmHelp, this.reviewButton(drawing));
       const list = cards.length > 0 ? element('div', { class: 'cards' }, ...cards) : (note ?? '');
       return element('section', { class: group, 'aria-label': title }, header, list);
     });
@@ -162,23 +168,8 @@ class FindingsView implements PageView<ToFindings> {
       ...sections,
       ...(verdict === undefined ? [] : lengthLinks(drawing, 'incidents', verdict.incidents)),
       ...lengthLinks(drawing, 'failures', failures),
+      this.ticks.bar,
     ];
-  }
-
-  private checkbox({ id, headline }: ShownIncident): HTMLElement {
-    const box = element('input', { type: 'checkbox', 'aria-label': headline });
-    box.checked = this.ticked.includes(id);
-    box.addEventListener('change', () => {
-      this.ticked = box.checked ? [...this.ticked, id] : this.ticked.filter((one) => one !== id);
-      this.draw();
-    });
-    return box;
-  }
-
-  private reviewButton({ words }: Drawing): HTMLElement | '' {
-    const label = fillPlaceholders(words.reviewTicked, this.ticked.length);
-    const review = (): void => this.host.send({ type: 'review', incidents: this.ticked });
-    return this.ticked.length === 0 ? '' : button(label, review, { class: 'action primary' });
   }
 
   /** That no incident is open, if so, and those that are reviewed. */

@@ -8,6 +8,7 @@ export function findingsWords() {
     showEvents: l10n.t('Show events'),
     review: l10n.t('Mark as reviewed…'),
     reviewTicked: l10n.t('Mark {0} as reviewed…', '{0}'),
+    tickAll: l10n.t('Tick all that are listed under {0}', '{0}'),
     confirmHelp: l10n.t('Tick those that were planned.'),
     normal: l10n.t('This is normal here…'),
     reopen: l10n.t('Reopen…'),
