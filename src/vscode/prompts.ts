@@ -30,6 +30,20 @@ export function askText(
   return vscode.window.showInputBox({ ...options, ignoreFocusOut: true });
 }
 
+/** Like `askText`, for a text that must not be blank. */
+export function askForAnswer(
+  title: string,
+  prompt: string,
+  value = '',
+): Thenable<string | undefined> {
+  return askText({
+    title,
+    prompt,
+    value,
+    validateInput: (text) => (text.trim() === '' ? vscode.l10n.t('Type an answer.') : undefined),
+  });
+}
+
 /** For a list that changes while it is open. The caller shows and disposes it. */
 export function createPick<Item extends vscode.QuickPickItem>(
   title: string,

@@ -1,4 +1,4 @@
-import { defaultRules } from '../../cluster/findings/rules/rule';
+import { defaultRules, type RuleSet } from '../../cluster/findings/rules/rule';
 import { inBatches } from '../../log/batches';
 import { timeTerms } from '../../log/search/searchText';
 import type { Verdict } from '../../cluster/findings/verdict';
@@ -73,6 +73,8 @@ export class ExplorerModel {
   private table: ExplorerTable;
   /** The logs as of the last `explain`. */
   private set: LogSet | undefined;
+  /** As of the last `checkRules`. */
+  private safety: GroupSafety | undefined;
   private current: Overview;
   private known: readonly KnownValue[] | undefined;
   /**
@@ -226,19 +228,23 @@ export class ExplorerModel {
 
   /** Call after `explain`. On a large log this is the slowest step. */
   *checkRules(rules = defaultRules.rules, safety?: GroupSafety): Steps<Overview> {
-    const { set } = this;
-    const { record, state } = this.explored;
-    if (set === undefined || record === undefined || set.refusal !== undefined) return this.current;
-    const verdict = yield* verdictOf(set, rules, {
-      isPart: (state.unread ?? []).length > 0,
-      safety,
-    });
+    this.safety = safety;
+    const verdict = yield* this.verdictUnder(rules);
+    if (verdict === undefined) return this.current;
     const located = yield* this.locate(verdict);
     this.explored = { ...this.explored, verdict, ...located };
     this.cachedSelections = this.cachedSelections.filter(
       ({ search }) => !search.terms.some(({ wanted }) => wanted.kind === 'incident'),
     );
     return yield* this.search(this.current.search);
+  }
+
+  /** Applies rules without showing the result. Undefined while the logs cannot be judged. */
+  *verdictUnder(rules: RuleSet): Steps<Verdict | undefined> {
+    const { logSet: set, safety } = this;
+    if (set === undefined || set.refusal !== undefined) return undefined;
+    const isPart = (this.explored.state.unread ?? []).length > 0;
+    return yield* verdictOf(set, rules, { isPart, safety });
   }
 
   /** Applies new facts, clears the caches and repeats the search. */

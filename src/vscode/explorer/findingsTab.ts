@@ -5,6 +5,14 @@ import type {
   ShownFindings,
 } from '../../answers/explorerModel/findings/shownFindings';
 import { incidentTerm } from '../../answers/explorerModel/incidentSearch';
+import type { Verdict } from '../../cluster/findings/verdict';
+import {
+  type ExceptionOffer,
+  familyProposalFor,
+  formatEffect,
+} from '../../cluster/findings/widerExceptions';
+import type { Incident } from '../../cluster/findings/words/incident';
+import { exceptableFindings, proposalFor } from '../../cluster/findings/words/proposedExceptions';
 import { atOnce } from '../../log/slices';
 import type {
   FindingsState,
@@ -65,8 +73,30 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
     }
     const ids = message.type === 'review' ? message.incidents : [message.incident];
     const incidents = model.facts.verdict?.incidents.filter(({ id }) => ids.includes(id)) ?? [];
-    const subject = message.type === 'review' ? incidents : { normal: incidents[0] };
-    if (incidents.length > 0)
-      vscode.commands.executeCommand('cloudhsm.addException', subject).then(undefined, report);
+    const [{ verdict }, [first]] = [model.facts, incidents];
+    if (verdict === undefined || first === undefined) return;
+    const subject = message.type === 'review' ? incidents : this.offer(first, verdict);
+    vscode.commands.executeCommand('cloudhsm.addException', subject).then(undefined, report);
+  }
+
+  /** Reads the findings at once, because a live tab's next replay consumes their record. */
+  private offer(incident: Incident, verdict: Verdict): ExceptionOffer {
+    const { model, ask } = this.context;
+    return {
+      findings: exceptableFindings(incident).map((finding) => ({
+        headline: finding.headline,
+        narrow: proposalFor(finding),
+        wide: familyProposalFor(finding, verdict),
+      })),
+      effectsOf: (rules, changed) =>
+        ask(function* () {
+          const [before, effects] = [yield* model.verdictUnder(rules), [] as string[]];
+          for (const one of changed) {
+            const after = yield* model.verdictUnder(one);
+            if (before && after) effects.push(formatEffect(before, after));
+          }
+          return effects;
+        }),
+    };
   }
 }

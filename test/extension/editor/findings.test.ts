@@ -92,7 +92,7 @@ describe('the audit of open logs', () => {
       findingOf(first, attack)?.range,
     );
     const fix = fixes.find(({ title }) => title.includes(`exception to “${attack}”`))?.command;
-    const typed = ['A planned drill', '2026-03-31'];
+    const typed = ['2026-03-31', 'A planned drill'];
     answer('showInputBox', () => typed.shift());
     await executeCommand(fix?.command ?? '', fix?.arguments?.[0]);
     assert.deepEqual(JSON.parse(await readFile(rules.fsPath, 'utf8')), {
@@ -100,7 +100,7 @@ describe('the audit of open logs', () => {
       exceptions: [
         {
           rule: attack,
-          where: { user: 'admin' },
+          where: { user: 'admin', role: 'crypto officer' },
           reason: 'A planned drill',
           since: '2026-03-02',
           until: '2026-03-31',

@@ -5,6 +5,7 @@ import { readRules } from '../../../src/cluster/findings/rules/readRules';
 import { loginOf } from '../../extension/auditTexts';
 import { keyList, plainKey } from '../../fixtures/listings';
 import { tellStory } from '../../fixtures/sample/story';
+import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
 import { rowMenu } from '../treeActions';
@@ -82,19 +83,26 @@ describe('the explorer in the window', () => {
     );
   });
 
-  it('reviews the ticked changes with one reason, and marks one that has reopened', async () => {
+  it('reviews incidents ticked in any group with one reason, and marks one that has reopened', async () => {
     await exploreFolder();
     const { findings, page } = explorer;
     await page.getByRole('tab', { name: /^Findings/ }).click();
-    const boxes = findings
-      .getByRole('region', { name: 'Changes to confirm' })
-      .getByRole('checkbox');
+    const boxes = findings.locator('.incident').getByRole('checkbox');
+    const review = (count: number) =>
+      findings.getByRole('button', { name: `Mark ${count} as reviewed…` });
     await boxes.first().click();
     const count = await boxes.count();
-    await boxes.nth(1).press('Space');
-    await boxes.nth(1).and(page.locator(':focus:checked')).waitFor();
-    await findings.getByRole('button', { name: 'Mark 2 as reviewed…' }).click();
-    await answer('2 changes. What did the review find?', 'Change 12');
+    await boxes.last().click({ modifiers: ['Shift'] });
+    await review(count).waitFor();
+    for (const all of await findings.getByRole('checkbox', { name: /^Tick all/ }).all())
+      await all.uncheck();
+    await review(0).or(findings.locator(':checked')).waitFor({ state: 'detached' });
+    await boxes.nth(count - 2).press('Space');
+    await findings.locator(':indeterminate').waitFor();
+    await assertAccessible(page);
+    for (const key of ['ArrowDown', 'Shift+Space', 'Enter'])
+      await window().page.keyboard.press(key);
+    await answer('2 incidents. What did the review find?', 'Change 12');
     await answer('Who reviewed it?', 'Security');
     await findings.getByRole('button', { name: /^Reviewed\s*2 incidents/ }).waitFor();
     assert.equal(await boxes.count(), count - 2);
@@ -116,14 +124,18 @@ describe('the explorer in the window', () => {
     await stolen.getByRole('button', { name: 'This is normal here…' }).click();
     const silenced = '“A key was exported” for commands by signing_app on key 262155';
     const picker = window().page.locator('.quick-input-widget');
-    await picker.locator('.monaco-list-row', { hasText: silenced }).click();
+    await picker.getByText('4 Selected').waitFor();
+    for (const other of ['first time', 'reset the password', 'unusual hour'])
+      await picker.locator('.monaco-list-row .label-name', { hasText: other }).click();
     await picture(window(), 'findings-normal');
     await picker.getByRole('button', { name: 'OK' }).click();
-    await answer('Why is this expected?', 'Escrow');
-    await answer(
-      `From 2026-04-16 through this day (UTC), this silences ${silenced}.`,
-      '2026-06-30',
-    );
+    await picker
+      .getByText(`From 2026-04-16 through this day (UTC), this silences ${silenced}`)
+      .waitFor();
+    const proposed = await picker.locator('input[type=text]').inputValue();
+    assert.ok(Date.parse(proposed) > Date.now() - 2 * 86_400_000, proposed);
+    await window().enter('2026-06-30');
+    await answer('Closes 0 incidents, silences part of 1 more, and leaves', 'Escrow');
     await findings
       .getByRole('region', { name: 'Exceptions' })
       .getByText('Reason: Escrow')
@@ -132,7 +144,13 @@ describe('the explorer in the window', () => {
       exceptions: [
         {
           rule: 'key-exported',
-          where: { by: 'signing_app', key: '262155' },
+          where: {
+            by: 'signing_app',
+            key: '262155',
+            opcode: 'CN_WRAP_KEY',
+            keyKind: 'token',
+            wrappingKey: '524400',
+          },
           reason: 'Escrow',
           since: '2026-04-16',
           until: '2026-06-30',

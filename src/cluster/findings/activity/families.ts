@@ -5,8 +5,17 @@ import { formatName } from '../phrases';
 import type { Thresholds } from '../rules/rule';
 import { byTime, runsOf, visitInSteps } from '../series';
 import type { Family } from './activity';
+import type { AuditContext } from './auditContext';
 import type { History } from './history';
 import type { RecordFacts } from './recordFacts';
+
+/** Whether an account is a member, or is named like one and is no admin, as one that is older than the log. */
+export function isOfFamily(family: Family, name: unknown, context: AuditContext): boolean {
+  if (typeof name !== 'string' || !name.startsWith(family.label.slice(0, -1))) return false;
+  const isAdmin = context.facts.usersNamed(name).some(({ type }) => type === 'CN_CRYPTO_OFFICER');
+  const isAlike = `${name.replace(serial, '')}*` === family.label;
+  return context.subjectOf(name) === family || (isAlike && !isAdmin);
+}
 
 /** A crypto user whose creation is in the log. */
 interface Made {

@@ -180,6 +180,11 @@ export function laterRowsOf(finding: Finding): readonly FactRow[] {
   return (isSerious(level) ? laterRows?.() : undefined) ?? [];
 }
 
+/** Its own rows, and those of the later occasions. */
+export function allRowsOf(finding: Finding): readonly FactRow[] {
+  return [...finding.rows, ...laterRowsOf(finding)];
+}
+
 /** The first and the last row of a finding. */
 export function endsOf({ rows }: Finding): readonly FactRow[] {
   return distinct([rows[0], rows.at(-1)]);

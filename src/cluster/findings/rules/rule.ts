@@ -30,6 +30,10 @@ export function isSerious(level: Level): boolean {
   return rankOf(level) >= rankOf('medium');
 }
 
+export function isUrgent(level: Level): boolean {
+  return rankOf(level) >= rankOf('high');
+}
+
 /** Highest first. */
 export function byLevel(one: { readonly level: Level }, other: { readonly level: Level }): number {
   return rankOf(other.level) - rankOf(one.level);

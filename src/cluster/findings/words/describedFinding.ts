@@ -21,7 +21,7 @@ import { tableSchemas } from '../rules/tableSchemas';
 import { literal, type Where } from '../rules/values';
 import { distinct, endOf } from '../series';
 
-/** The most values that a proposed exception lists for one column. */
+/** The most values that a subject lists for one column. */
 const maxSubjects = 20;
 
 /**
@@ -176,11 +176,21 @@ export class DescribedFinding implements IncidentStep {
   }
 }
 
-function subjectOf({ joins, rule, rows }: Finding): Where {
+export function subjectOf({ joins, rule, rows }: Finding, most = maxSubjects): Where {
+  const columns = joins === 'hsm' ? ['hsm'] : (tableSchemas[rule.table]?.subject ?? []);
+  return conditionsOn(rows, columns, most);
+}
+
+/** Lists the values of each column that all rows have, unless there are more than `most`. */
+export function conditionsOn(
+  rows: Finding['rows'],
+  columns: readonly string[],
+  most: number,
+): Where {
   const where: Record<string, string | readonly string[]> = {};
-  for (const column of joins === 'hsm' ? ['hsm'] : (tableSchemas[rule.table]?.subject ?? [])) {
+  for (const column of columns) {
     const values = [...new Set(rows.map((row) => row.value(column)))];
-    if (values.length > maxSubjects || !values.every((one) => typeof one === 'string')) continue;
+    if (values.length > most || !values.every((one) => typeof one === 'string')) continue;
     where[column] = values.length === 1 ? literal(values.join()) : values.map(literal);
   }
   return where;

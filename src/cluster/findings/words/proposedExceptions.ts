@@ -1,10 +1,27 @@
 /** What "This is normal here" offers for an incident. */
 import * as l10n from '@vscode/l10n';
-import { formatName } from '../phrases';
-import { isRule, isSerious } from '../rules/rule';
+import { allRowsOf } from '../detect/finding';
+import { formatName, formatSome } from '../phrases';
+import { isRule, isSerious, type Rule } from '../rules/rule';
 import { ruleText } from '../rules/ruleWords';
-import type { DescribedFinding } from './describedFinding';
+import { tableSchemas } from '../rules/tableSchemas';
+import type { Where } from '../rules/values';
+import { startOf } from '../series';
+import { conditionsOn, subjectOf, type DescribedFinding } from './describedFinding';
 import type { Incident } from './incident';
+
+/** An exception without its reason and its end. */
+export interface Proposal {
+  readonly rule: Rule;
+  readonly where: Where;
+  /** Unix µs. */
+  readonly since: number;
+  /** If it is for a family: `tenant_*`, and the other accounts that match that. */
+  readonly family?: { readonly label: string; readonly strangers: readonly string[] };
+}
+
+/** An exception for a deletion must not excuse a new password, nor one for an export another wrapping key. */
+const circumstances = ['opcode', 'keyKind', 'role', 'wrappingKey'];
 
 /** Without a subject, an exception would silence its rule for everyone. A damaged log is never normal. */
 export function exceptableFindings({ findings }: Incident): readonly DescribedFinding[] {
@@ -14,16 +31,39 @@ export function exceptableFindings({ findings }: Incident): readonly DescribedFi
   return some.some(({ level }) => isSerious(level)) ? some : [];
 }
 
-/** `“A key was exported” for commands by escrow on key 7 or 8` */
-export function formatSilenced({ rule, subject }: DescribedFinding): string {
-  const parts = Object.entries(subject).map(([column, values]) => {
-    const names = ([values].flat() as string[]).map(formatName).join(l10n.t(' or '));
-    if (column === 'by') return l10n.t('commands by {0}', names);
-    return { user: l10n.t('user {0}', names), key: l10n.t('key {0}', names) }[column] ?? names;
-  });
-  return l10n.t(
-    '“{0}” for {1}',
-    ruleText(rule.title),
-    parts.join(l10n.t(' on ')) || l10n.t('everyone'),
-  );
+/**
+ * The narrowest exception that covers a finding, with the later occasions of its habit. Many session
+ * keys are not listed, because their handles do not last.
+ */
+export function proposalFor({ plain: first, rule, subject: own }: DescribedFinding): Proposal {
+  const all = { ...first, rows: allRowsOf(first) };
+  // One later command by an unknown sender would make it an exception for everyone.
+  const isNamed = Object.keys(own).every((column) => column in subjectOf(all, Infinity));
+  const plain = isNamed ? all : first;
+  const columns = circumstances.filter((one) => one in (tableSchemas[rule.table]?.columns ?? {}));
+  const how = conditionsOn(plain.rows, columns, Infinity);
+  const subject = subjectOf(plain, how.keyKind === 'session' ? undefined : Infinity);
+  return { rule, where: { ...subject, ...how }, since: startOf(plain.rows) };
+}
+
+/** `“A key was exported” for commands by escrow on key 7, 8 (CN_WRAP_KEY, wrapping key 9)` */
+export function formatSilenced({ rule, where, family }: Proposal): string {
+  const phrases = (isHow: boolean): readonly string[] =>
+    Object.entries(where)
+      .filter(([column]) => circumstances.includes(column) === isHow)
+      .map(([column, values]) => {
+        const isPlain = column === 'role' || values === family?.label;
+        const names = formatSome([values].flat() as string[], isPlain ? String : formatName);
+        const labelled: Record<string, string> = {
+          by: l10n.t('commands by {0}', names),
+          user: l10n.t('user {0}', names),
+          key: l10n.t('key {0}', names),
+          keyKind: l10n.t('{0} keys', names.replace('token', 'persistent')),
+          wrappingKey: l10n.t('wrapping key {0}', names),
+        };
+        return labelled[column] ?? names;
+      });
+  const [whom, how] = [phrases(false).join(l10n.t(' on ')), phrases(true).join(', ')];
+  const what = l10n.t('“{0}” for {1}', ruleText(rule.title), whom || l10n.t('everyone'));
+  return how === '' ? what : `${what} (${how})`;
 }

@@ -4,7 +4,7 @@ import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
 import { formatLength, formatNames } from '../../findings/phrases';
-import { isSerious, rankOf } from '../../findings/rules/rule';
+import { isSerious, isUrgent } from '../../findings/rules/rule';
 import { day, distinct } from '../../findings/series';
 import { openIncidents } from '../../findings/verdict';
 import type { Life } from '../../record/tables/presence';
@@ -103,7 +103,7 @@ function incidentSentence(known: DocumentFacts): Text {
   const open = openIncidents(verdict);
   const [first] = open;
   if (first === undefined) return quietSentence(known);
-  const urgent = open.filter(({ level }) => rankOf(level) >= rankOf('high')).length;
+  const urgent = open.filter(({ level }) => isUrgent(level)).length;
   const headline = printable(first.headline, maxHeadline);
   // A silence, a gap or a shortage lasts, so it has no day on which it happened.
   const { last = 0, time = 0 } = first.lead?.plain.rows[0] ?? {};

@@ -1,26 +1,23 @@
 import * as vscode from 'vscode';
 import { withReview } from '../../../cluster/findings/incidents/reviews';
-import { withException, withoutReviews } from '../../../cluster/findings/rules/editRules';
+import { withoutReviews } from '../../../cluster/findings/rules/editRules';
 import { RulesError } from '../../../cluster/findings/rules/ruleReader';
-import { distinct } from '../../../cluster/findings/series';
+import { isUrgent } from '../../../cluster/findings/rules/rule';
+import type { ExceptionOffer } from '../../../cluster/findings/widerExceptions';
 import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import type { Incident } from '../../../cluster/findings/words/incident';
-import {
-  exceptableFindings,
-  formatSilenced,
-} from '../../../cluster/findings/words/proposedExceptions';
+import { proposalFor } from '../../../cluster/findings/words/proposedExceptions';
 import { formatUtcDay } from '../../../log/time/moments';
-import { plainLabel } from '../../editor/plainLabel';
 import { HumanError } from '../../../sources/humanError';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { openDocument } from '../../openTexts';
 import type { CommandFactory, Context } from '../context';
 import { folderOf } from '../export/exportTarget';
 import { defaultRulesFile, unusableRules, unwrittenRules, type TeamRules } from './teamRules';
-import { askText, pickItems } from '../../prompts';
+import { askForAnswer } from '../../prompts';
+import { askForExceptions, type RulesEdit } from './exceptionQuestions';
 
-type RulesEdit = (text: string) => string;
-type Subject = Incident[] | { readonly normal: Incident } | { readonly finding: DescribedFinding };
+type Subject = Incident[] | ExceptionOffer | { readonly finding: DescribedFinding };
 
 const reviewerKey = 'reviewer';
 
@@ -43,7 +40,7 @@ export const addException: CommandFactory = (context) => async (subject?: Subjec
   await teamRules.read(); // a broken file is reported before anything is typed
   const edit = await (Array.isArray(subject)
     ? askForReviews(context, subject)
-    : askForExceptions('finding' in subject ? [subject.finding] : await pick(subject.normal)));
+    : askForExceptions(context, 'finding' in subject ? offerOf(subject.finding) : subject));
   if (edit === undefined) return false;
   const uri = teamRules.uri ?? (await askForFile(teamRules));
   if (uri === undefined) return false;
@@ -58,27 +55,8 @@ export const addException: CommandFactory = (context) => async (subject?: Subjec
   }
 };
 
-async function pick(incident: Incident): Promise<readonly DescribedFinding[]> {
-  const items = exceptableFindings(incident).map((finding) => ({
-    label: plainLabel(finding.headline, 200),
-    detail: plainLabel(vscode.l10n.t('Silences {0}', formatSilenced(finding)), 500),
-    finding,
-  }));
-  const title = vscode.l10n.t('Tick What Is Normal Here');
-  const ticked = await pickItems(items, title);
-  return ticked?.map(({ finding }) => finding) ?? [];
-}
-
-async function askForExceptions(all: readonly DescribedFinding[]): Promise<RulesEdit | undefined> {
-  if (all.length === 0) return undefined;
-  const title = vscode.l10n.t('Add an Exception');
-  const prompt = vscode.l10n.t('Why is this expected? The reason appears in the audit report.');
-  const reason = await askForText(title, prompt);
-  const until = reason === undefined ? undefined : await askForLastDay(title, all);
-  if (reason === undefined || until === undefined) return undefined;
-  const add = (text: string, { rule, subject: where, time }: DescribedFinding): string =>
-    withException(text, { rule: rule.id, where, reason, since: formatUtcDay(time), until });
-  return (text) => all.reduce(add, text);
+function offerOf(finding: DescribedFinding): ExceptionOffer {
+  return { findings: [{ headline: finding.headline, narrow: proposalFor(finding) }] };
 }
 
 async function askForReviews(
@@ -89,12 +67,17 @@ async function askForReviews(
   if (first === undefined) return undefined;
   if (first.review !== undefined) return askToReopen(first);
   const title = vscode.l10n.t('Mark as Reviewed');
-  const what = second ? vscode.l10n.t('{0} changes', incidents.length) : first.headline;
+  const urgent = incidents.filter(({ level }) => isUrgent(level)).length;
+  const several =
+    urgent > 0
+      ? vscode.l10n.t('{0} incidents, {1} of them urgent', incidents.length, urgent)
+      : vscode.l10n.t('{0} incidents', incidents.length);
+  const what = second ? several : first.headline;
   const question = vscode.l10n.t('What did the review find? The answer appears in the report.');
-  const reason = await askForText(title, withoutLinks(`${what}. ${question}`));
+  const reason = await askForAnswer(title, withoutLinks(`${what}. ${question}`));
   if (reason === undefined) return undefined;
   const who = vscode.l10n.t('Who reviewed it? The report prints the name with today’s date.');
-  const name = await askForText(title, who, memory.get<string>(reviewerKey));
+  const name = await askForAnswer(title, who, memory.get<string>(reviewerKey));
   if (name === undefined) return undefined;
   const signed = { by: name.trim(), date: formatUtcDay(clock() * 1000) };
   await memory.update(reviewerKey, signed.by);
@@ -110,35 +93,6 @@ async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
   );
   const ids = [incident.id, ...incident.formerIds];
   return chosen === reopen ? (text) => withoutReviews(text, ids, incident.cluster) : undefined;
-}
-
-function askForText(title: string, prompt: string, value = ''): Thenable<string | undefined> {
-  return askText({
-    title,
-    prompt,
-    value,
-    validateInput: (text) => (text.trim() === '' ? vscode.l10n.t('Type an answer.') : undefined),
-  });
-}
-
-function askForLastDay(title: string, all: readonly DescribedFinding[]) {
-  const times = all.map(({ time }) => time);
-  const [since, first] = [formatUtcDay(Math.min(...times)), formatUtcDay(Math.max(...times))];
-  const what = withoutLinks(distinct(all.map(formatSilenced)).join('; '));
-  const effect = vscode.l10n.t('From {0} through this day (UTC), this silences {1}.', since, what);
-  const also = vscode.l10n.t('That includes related findings, such as a burst or refused logins.');
-  return askText({
-    title,
-    prompt: `${effect} ${also}`,
-    value: formatUtcDay(Math.max(...all.map(({ last }) => last))),
-    validateInput: (text) => {
-      const ms = Date.parse(text);
-      const isValid = ms >= Date.parse(first) && formatUtcDay(ms * 1000) === text;
-      return isValid
-        ? undefined
-        : vscode.l10n.t('Type {0} or a later day in the same form.', first);
-    },
-  });
 }
 
 /** For a window without a folder. */

@@ -72,10 +72,9 @@ export class TeamRules implements vscode.Disposable {
    * @throws RulesError, or HumanError if the file cannot be written
    */
   async edit(uri: vscode.Uri, change: (text: string) => string): Promise<void> {
-    const { fs } = vscode.workspace;
-    const text = change((await exists(uri)) ? textOf(await fs.readFile(uri)) : '');
+    const text = change(await rulesText(uri));
     try {
-      await fs.writeFile(uri, new TextEncoder().encode(text));
+      await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(text));
     } catch (cause) {
       throw unwrittenRules(uri, cause);
     }
@@ -133,6 +132,11 @@ export class TeamRules implements vscode.Disposable {
       workspace.onDidSaveTextDocument((document) => sameUri(document.uri, uri) && changed()),
     );
   }
+}
+
+/** Empty for a missing file. */
+export async function rulesText(uri: vscode.Uri | undefined): Promise<string> {
+  return uri && (await exists(uri)) ? textOf(await vscode.workspace.fs.readFile(uri)) : '';
 }
 
 export function unwrittenRules(uri: vscode.Uri, cause?: unknown): HumanError {

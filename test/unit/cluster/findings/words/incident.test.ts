@@ -10,6 +10,7 @@ import {
 import {
   exceptableFindings,
   formatSilenced,
+  proposalFor,
 } from '../../../../../src/cluster/findings/words/proposedExceptions';
 import { activity, at, finding, quietContext, row } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
@@ -150,8 +151,8 @@ describe('the exceptions that an incident offers', () => {
         ),
         described('burst', [about({ user: 'a b' })]),
         described('burst', [about({ by: 'ann', hsm: 'hsm-a' })], { joins: 'hsm' }),
-      ].map(formatSilenced),
-      ['commands by ann on key 7 or 8', 'user "a b"', 'hsm-a'].map(
+      ].map((one) => formatSilenced(proposalFor(one))),
+      ['commands by ann on key 7, 8', 'user "a b"', 'hsm-a'].map(
         (whom) => `“${title}” for ${whom}`,
       ),
     );
