@@ -112,7 +112,7 @@ function checkpointName({ made }: CheckpointTest): string {
 }
 
 /** A checkpoint that was made for this very audit only compares the log with itself. */
-export function isTooNew({ age }: CheckpointTest): boolean {
+export function isTooNew({ age }: Pick<CheckpointTest, 'age'>): boolean {
   return age < 3_600_000;
 }
 

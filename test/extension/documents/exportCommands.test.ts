@@ -1,5 +1,5 @@
 import * as assert from 'node:assert/strict';
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile, utimes } from 'node:fs/promises';
 import * as vscode from 'vscode';
 import { rawSource } from '../../../src/vscode/commands/export/rawSource';
 import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
@@ -192,7 +192,7 @@ describe('exporting', () => {
     return vscode.Uri.joinPath(document.uri, '..').fsPath;
   }
 
-  it('writes a report if every default is accepted, and keeps it the second time', async () => {
+  it('writes a report if every default is accepted, keeps it, and verifies a later one', async () => {
     const logs = await openTwoDays('defaults');
     answer('showQuickPick', (items: readonly unknown[]) => items[0]);
     answer('showOpenDialog', () => assert.fail('a reference was asked for'));
@@ -202,6 +202,15 @@ describe('exporting', () => {
       (await readdir(logs)).flatMap((name) => /(?:report|checkpoint).*/.exec(name) ?? []).sort(),
       ['checkpoint-2.json', 'checkpoint.json', 'report-2.html', 'report.html'],
     );
+    const stem =
+      `${logs}/${(await readdir(logs)).find((name) => name.endsWith('-report.html'))}`.replace(
+        /-report.html$/,
+        '',
+      );
+    assert.match(await readFile(`${stem}-report-2.html`, 'utf8'), /This period was not verified/);
+    await utimes(`${stem}-checkpoint-2.json`, 0, 0);
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    assert.match(await readFile(`${stem}-report-3.html`, 'utf8'), /unchanged since the checkpoint/);
   });
 
   it('asks again for a cancelled or useless reference, and skips it on Escape', async () => {

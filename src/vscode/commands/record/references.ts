@@ -1,5 +1,6 @@
 /** Asks what to verify logs against, and remembers the answers. */
 import * as vscode from 'vscode';
+import { isTooNew } from '../../../cluster/checkpoints/checkpointTest';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { exists, statOf } from '../../documents/files/atomicFiles';
 import { baseName } from '../../documents/files/tabName';
@@ -59,7 +60,7 @@ async function remembered(
  * @returns undefined for no reference
  */
 export async function askForReference(
-  context: Memory,
+  context: Pick<Context, 'memory' | 'clock'>,
   logs: VerifiedLogs,
   isForReport = false,
 ): Promise<vscode.Uri | undefined> {
@@ -69,9 +70,12 @@ export async function askForReference(
     label: vscode.l10n.t('Do not verify'),
     detail: vscode.l10n.t('For the first report. It will say that the log was not verified.'),
   };
+  const known = await remembered(context, logs, isUsable);
+  // A report that is written again at once would warn of its own checkpoint.
+  const file = known[0]?.reference && (await statOf(known[0].reference));
+  const isFresh = file !== undefined && isTooNew({ age: context.clock() - file.mtime });
   const items: readonly Choice[] = [
-    ...(await remembered(context, logs, isUsable)),
-    ...(isForReport ? [none] : []),
+    ...(isForReport ? known.toSpliced(isFresh ? 0 : known.length, 0, none) : known),
     {
       label: vscode.l10n.t('An evidence folder…'),
       detail: isForReport
