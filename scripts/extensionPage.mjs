@@ -4,14 +4,17 @@ import path from 'node:path';
 import { root } from './setup.mjs';
 
 /** README sections that users of the installed extension do not need. */
-const leftOut = ['Get started', 'Install', 'Develop'];
+const leftOut = ['Install', 'Develop'];
 const localLink = /(!?)\[([^\]]*)\]\((?!https:|#)([^)\s]+)\)/g;
 /** What the package has under the same name as the repository. */
 const packaged = /^(?:docs\/|media\/|SECURITY\.md)/;
 
 function readme() {
-  const sections = readFileSync(path.join(root, 'README.md'), 'utf8').split(/^(?=## )/m);
-  return sections.filter((text) => !leftOut.includes(/^## (.+)/.exec(text)?.[1])).join('');
+  const [top, ...sections] = readFileSync(path.join(root, 'README.md'), 'utf8').split(/^(?=## )/m);
+  // The rest of the top says how to start from a clone.
+  const [title, summary] = top.split('\n\n');
+  const kept = sections.filter((text) => !leftOut.includes(/^## (.+)/.exec(text)?.[1]));
+  return `${title}\n\n${summary}\n\n${kept.join('')}`;
 }
 
 /** The details page, from which VS Code opens no local link or picture. */

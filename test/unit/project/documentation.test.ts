@@ -54,9 +54,16 @@ describe('the documentation', () => {
     }
   });
 
-  it('shows a decoded stream before the first section of the README', () => {
-    const [first = ''] = read('README.md').split(/^## /m);
-    assert.match(first, /!\[The tree .*decoded stream.*hover.*\]\(media\/pictures\//);
+  it('begins the README with hovers, the tree and decoding, and one picture of each', () => {
+    const sections = read('README.md').split(/^## /m).slice(1, 4);
+    assert.deepEqual(
+      sections.map((text) => text.match(/[\w-]+(?=\.png)/g)),
+      [['hover-dark'], ['tree-dark'], ['stream-dark']],
+    );
+  });
+
+  it('keeps the README within 1,100 words', () => {
+    assert.ok(read('README.md').split(/\s+/).length <= 1100);
   });
 
   it('has no command in the README that the workflow does not run', () => {

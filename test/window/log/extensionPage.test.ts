@@ -37,7 +37,7 @@ describe('the manual and the page of the installed extension', () => {
       .page.locator('.extension-list-item', { hasText: 'CloudHSM Log Explorer' })
       .first()
       .click();
-    assert.equal(await page().locator('h2').first().textContent(), 'First steps');
+    assert.equal(await page().locator('h2').first().textContent(), 'Highlighting and hovers');
     await picture(window(), 'extension-page');
 
     assert.equal(await page().locator('img').count(), 0);
