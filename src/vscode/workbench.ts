@@ -93,7 +93,9 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const knownListings = new KnownListings(listings);
   const clock = (): number => Date.now();
   const sample = new ConfigValue('showSample', true);
+  let renewals = 0;
   const clientOptions = {
+    renewals: () => renewals,
     mfa: new MfaSessions(askForMfaCode),
     proxy: editorProxy,
     rates: new RequestRates(systemClock),
@@ -295,6 +297,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     largeLogs,
     log,
     profiles,
+    renewCredentials: () => renewals++,
     locale: new Locale(clock, vscode.env.language),
     report,
     run: async (name, args) => {

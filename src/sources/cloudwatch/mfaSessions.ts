@@ -4,7 +4,7 @@ import { getOrAdd } from '../../log/maps';
 import { printable } from '../../log/text/printable';
 import type { AwsConnection } from '../connections/connection';
 import { HumanError } from '../humanError';
-import { profileInUse } from './profiles';
+import { profileDigest, profileInUse } from './profiles';
 
 /**
  * Prompts for an MFA code.
@@ -21,9 +21,10 @@ export function mfaCode(typed: string): string | undefined {
 /**
  * Sessions of profiles that assume a role with MFA. A code works only once, so all clients of a
  * profile share one session across regions. The SDK caches it in memory until shortly before it
- * expires.
+ * expires. An edited profile gets a new session.
  */
 export class MfaSessions {
+  /** By the digest of the profile. */
   private readonly sessions = new Map<string, AwsCredentialIdentityProvider>();
   /** Number of ended sessions, by profile. */
   private readonly ended = new Map<string | undefined, number>();
@@ -44,7 +45,7 @@ export class MfaSessions {
     const { defaultProvider } = await import(
       /* webpackChunkName: "aws-logs" */ '@aws-sdk/credential-provider-node'
     );
-    return getOrAdd(this.sessions, name, () =>
+    return getOrAdd(this.sessions, await profileDigest(name), () =>
       defaultProvider({
         ...(profile !== undefined && { profile }),
         ...(requestHandler !== undefined && { clientConfig: { requestHandler } }),
@@ -64,10 +65,10 @@ export class MfaSessions {
    */
   async forget(connection: AwsConnection, generation: number): Promise<void> {
     const { profile } = connection;
-    const { name } = await profileInUse(profile);
+    const digest = await profileDigest((await profileInUse(profile)).name);
     if (generation !== this.generation(connection)) return;
     this.ended.set(profile, generation + 1);
-    this.sessions.delete(name);
+    this.sessions.delete(digest);
   }
 
   private async code(profile: string, device: string): Promise<string> {

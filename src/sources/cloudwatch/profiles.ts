@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+
 /** Where the SDK gets credentials. Determines the advice when they are missing. */
 export type SignIn =
   | 'keys'
@@ -29,17 +31,13 @@ export type Environment = Readonly<Record<string, string | undefined>>;
  * editor runs. This also refreshes the SDK's cache.
  */
 export async function profiles(): Promise<readonly AwsProfile[]> {
-  const { configFile, credentialsFile } = await configurationFiles();
+  const { configFile, credentialsFile, settingsOf } = await configurationFiles();
   // The loader also returns other sections, with their prefix (`sso-session.x`, `services.x`).
   const inConfig = Object.keys(configFile).filter(
     (name) => !/^(sso-session|services)\./.test(name),
   );
   const names = new Set([...inConfig, ...Object.keys(credentialsFile)]);
   return [...names].sort().map((name) => {
-    const settingsOf = (one: string): Environment => ({
-      ...configFile[one],
-      ...credentialsFile[one],
-    });
     const chain = sourceProfiles(name, settingsOf);
     const asksForMfa = chain.some((one) => {
       const { role_arn, mfa_serial } = settingsOf(one);
@@ -116,15 +114,26 @@ export async function profileSettings(
   profileName?: string,
   environment: Environment = process.env,
 ): Promise<ProfileSettings> {
-  const { configFile, credentialsFile } = await configurationFiles();
+  const { configFile, settingsOf } = await configurationFiles();
   const name = profileName ?? nonEmpty(environment.AWS_PROFILE) ?? 'default';
-  const own = { ...configFile[name], ...credentialsFile[name] };
-  return { name, own, section: (one) => configFile[one] };
+  return { name, own: settingsOf(name), section: (one) => configFile[one] };
+}
+
+/** Changes whenever a profile or one of its source profiles does. */
+export async function profileDigest(name: string): Promise<string> {
+  const { settingsOf } = await configurationFiles();
+  const chain = sourceProfiles(name, settingsOf).map((one) => [one, settingsOf(one)]);
+  return createHash('sha256').update(JSON.stringify(chain)).digest('hex');
 }
 
 async function configurationFiles() {
   const loader = await import(/* webpackChunkName: "aws-logs" */ '@smithy/shared-ini-file-loader');
-  return loader.loadSharedConfigFiles({ ignoreCache: true });
+  const { configFile, credentialsFile } = await loader.loadSharedConfigFiles({ ignoreCache: true });
+  const settingsOf = (one: string): Environment => ({
+    ...configFile[one],
+    ...credentialsFile[one],
+  });
+  return { configFile, credentialsFile, settingsOf };
 }
 
 /** Treats an empty variable as unset, as the SDK does. */

@@ -97,7 +97,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   openStreamDecoded,
   openTimeRange,
   reloadStream: orInExplorer(ReadAction.reload, reloadStream),
-  retry: tree.refresh,
+  retry: tree.refreshRow,
   searchAgain,
   searchEvents,
   showFindings: showView('findings'),

@@ -67,6 +67,8 @@ export interface Context {
   readonly log: vscode.LogOutputChannel;
   /** The profiles of the AWS configuration files. */
   readonly profiles: () => Promise<readonly AwsProfile[]>;
+  /** Makes every connection read its credentials again before its next request. */
+  readonly renewCredentials: () => void;
 }
 
 /** Called by VS Code with the arguments of a menu, tree node or key binding. */

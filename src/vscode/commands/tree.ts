@@ -30,13 +30,18 @@ function onLog(
   };
 }
 
-/** Reloads a node's list, or the whole tree. */
-export const refresh: CommandFactory =
-  ({ tree }) =>
-  (node?: Node) =>
-    vscode.window.withProgress({ location: { viewId: 'cloudhsm.clusters' } }, () =>
+/** Reloads a node's list, or the whole tree, with the credentials as they are now. */
+export const refreshRow: CommandFactory =
+  ({ tree, renewCredentials }) =>
+  (node?: Node) => {
+    renewCredentials();
+    return vscode.window.withProgress({ location: { viewId: 'cloudhsm.clusters' } }, () =>
       tree.refresh(node),
     );
+  };
+
+/** Reloads the whole tree. Ignores the focused row, which a button above the tree passes. */
+export const refresh: CommandFactory = (context) => () => refreshRow(context)();
 
 /** Fetches the next page of a list. */
 export const loadMore: CommandFactory =

@@ -1,5 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
+import type { Context } from '../../../src/vscode/commands/context';
+import { refresh } from '../../../src/vscode/commands/tree';
 import type { ConnectionNode, MoreNode } from '../../../src/vscode/sidebar/nodes';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { HumanError } from '../../../src/sources/humanError';
@@ -189,6 +191,15 @@ describe('the tree of clusters', () => {
     await tree.refresh(stream!.node);
     await rows(cluster);
     assert.deepEqual(source.asked, ['clusters 0', 'streams cluster-a 0', 'streams cluster-a 0']);
+  });
+
+  it('refreshes every connection from the button above it, whichever row has the focus', async () => {
+    const sources = { prod: new FakeSource([['a']]), test: new FakeSource([['b']]) };
+    const { tree, row, rows } = treeOf(sources);
+    const [prod, test] = [await row('prod'), await row('test')];
+    for (const connection of [prod, test]) await rows(connection);
+    await refresh({ tree, renewCredentials: () => undefined } as Context)(prod.node as never);
+    assert.deepEqual(sources.test.asked, ['clusters 0', 'clusters 0']);
   });
 
   it('has a whole list after a refresh in the middle of a fetch', async () => {

@@ -53,6 +53,23 @@ describe('a command of the sidebar in the command palette', () => {
     assert.deepEqual(said, []);
   });
 
+  it('reads the credentials again after Refresh', async () => {
+    const { requests } = served().endpoint;
+    const listings = () => requests.filter(({ operation }) => operation === 'DescribeLogGroups');
+    await vscode.env.clipboard.writeText('');
+    await runFromPalette('copyName', async () => (await vscode.env.clipboard.readText()) !== '');
+    const { AWS_ACCESS_KEY_ID } = process.env;
+    process.env.AWS_ACCESS_KEY_ID = 'renewed';
+    try {
+      await vscode.commands.executeCommand('cloudhsm.refresh');
+      await vscode.env.clipboard.writeText('');
+      await runFromPalette('copyName', async () => (await vscode.env.clipboard.readText()) !== '');
+    } finally {
+      Object.assign(process.env, { AWS_ACCESS_KEY_ID });
+    }
+    assert.equal(listings().at(-1)?.accessKeyId, 'renewed');
+  });
+
   it('neither asks nor guesses when the menu of a row passes no row', async () => {
     const said: string[] = [];
     answer('showWarningMessage', (message: string) => void said.push(message));

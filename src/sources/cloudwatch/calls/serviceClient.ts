@@ -21,6 +21,8 @@ export interface CallTarget<Name = AwsOperation> extends Pick<AwsCall, 'logGroup
 export interface ServiceClientOptions extends ClientOptions {
   /** Looks up the active profile, to explain credential errors. */
   readonly findProfile?: (name?: string) => Promise<ProfileInUse>;
+  /** How often the user has asked for the credentials to be read again. A client caches them. */
+  readonly renewals?: () => number;
 }
 
 interface RateLimiter {
@@ -33,6 +35,7 @@ interface Opened<Api> {
   readonly api: Promise<Api>;
   /** Generation of the MFA session that `api` uses. */
   readonly session: number;
+  readonly renewals: number | undefined;
 }
 
 /**
@@ -126,12 +129,14 @@ export class ServiceClient<Api> {
   }
 
   private opened(): Opened<Api> {
-    if (this.current !== undefined) return this.current;
-    const { given, options } = this;
+    const { current, given, options } = this;
+    const renewals = options.renewals?.();
+    if (current !== undefined && current.renewals === renewals) return current;
     const connection = serviceConnection(given, this.service);
     const api = connection.then((resolved) => this.open(resolved, options));
     api.catch(() => undefined); // `call` reports it
-    return (this.current = { connection, api, session: options.mfa?.generation(given) ?? 0 });
+    const session = options.mfa?.generation(given) ?? 0;
+    return (this.current = { connection, api, session, renewals });
   }
 }
 

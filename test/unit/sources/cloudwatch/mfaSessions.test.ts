@@ -88,6 +88,27 @@ describe('a profile that asks for MFA', () => {
     );
   });
 
+  it('keeps its session when credentials are read again, unless the profile was edited', async () => {
+    let renewals = 0;
+    const connection = {
+      name: 'a',
+      region: 'us-east-1',
+      profile: 'auditor',
+      endpoint: endpoint.url,
+    };
+    const options = { mfa: sessions('123456'), renewals: () => renewals };
+    const renewed = new CloudWatchSource(connection, options);
+    for (const role of ['Auditor', 'Auditor', 'Reader']) {
+      await aws.writeCredentials(mfaProfile.replace('Auditor', role));
+      renewals++;
+      await listedItems(renewed.clusters());
+    }
+    assert.deepEqual(
+      asked.map((request) => request.get('RoleArn')?.split('/')[1]),
+      ['Auditor', 'Reader'],
+    );
+  });
+
   it('is told when no code was entered, and is asked again on the next try', async () => {
     const clusters = source('us-east-1', sessions(undefined));
     for (const count of [1, 2]) {
