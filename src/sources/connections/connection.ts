@@ -47,6 +47,24 @@ export function storageKey(
   return JSON.stringify({ version: storageFormat, ...connection, name: undefined });
 }
 
+/**
+ * The name to show. Releases up to 0.3.0 proposed `profile@region`, which another region outdates.
+ * The name itself must stay, because favourites, tabs and links refer to it.
+ */
+export function connectionLabel({ name, profile, region }: AwsConnection): string {
+  const start = `${profileAsName(profile)}@`;
+  const isProposed = name.startsWith(start) && regionName.test(name.slice(start.length));
+  return isProposed ? `${start}${region}` : name;
+}
+
+/** The form of the names that AWS gives its regions. */
+export const regionName = /^[a-z]{2,5}(-[a-z]+)+-\d+$/;
+
+/** Profile names may contain slashes; connection names may not. */
+export function profileAsName(profile = 'default'): string {
+  return profile.replace(/[\p{Cc}/\\]/gu, '-');
+}
+
 /** Names a setting for an error message: `the region of connection "prod"`, `--region`. */
 export function formatSetting(
   { byOptions, name }: Pick<AwsConnection, 'byOptions' | 'name'>,

@@ -5,7 +5,11 @@ import { plainLabel } from '../editor/plainLabel';
 import { connectionOf, type ConnectionNode, type MessageNode } from '../sidebar/nodes';
 import { type AwsProfile, defaultRegion } from '../../sources/cloudwatch/profiles';
 import { regions } from '../../sources/cloudwatch/regions';
-import type { AwsConnection } from '../../sources/connections/connection';
+import {
+  type AwsConnection,
+  profileAsName,
+  regionName,
+} from '../../sources/connections/connection';
 import { checkConnections } from '../../sources/connections/connectionCheck';
 import { HumanError } from '../../sources/humanError';
 import { typeInTerminal } from '../remedies';
@@ -34,13 +38,18 @@ export const addConnection: CommandFactory = (context) => async () => {
   if (profile === undefined) return;
   const region = await askForRegion(stepTitle(2), await defaultRegion(profile.name));
   if (region === undefined) return;
+  const problemOf = (name: string): string | undefined =>
+    checkConnections([...connections.all(), { name, region }]).problems[0];
+  // Without the region, which can be changed, and which the row shows anyway.
+  let value = profileAsName(profile.name);
+  for (let count = 2; problemOf(value) !== undefined; count++)
+    value = `${profileAsName(profile.name)} ${count}`;
   const name = await askText({
     title: stepTitle(3),
     prompt: vscode.l10n.t('The name to show in the sidebar.'),
-    value: defaultName(profile.name, region),
+    value,
     validateInput: (text) => {
-      const others = connections.all();
-      const [problem] = checkConnections([...others, { name: text, region }]).problems;
+      const problem = problemOf(text);
       return problem === undefined ? undefined : withoutLinks(problem);
     },
   });
@@ -50,9 +59,8 @@ export const addConnection: CommandFactory = (context) => async () => {
     region,
     ...(profile.name === undefined ? {} : { profile: profile.name }),
   };
-  context.tree.added = name;
+  context.tree.startExpanded(name);
   await connections.add(connection);
-  await vscode.commands.executeCommand('cloudhsm.clusters.focus');
   await tryConnection(context, name);
 };
 
@@ -77,11 +85,6 @@ export const changeRegion: CommandFactory =
     await context.connections.setRegion(name, region);
     await tryConnection(context, name);
   };
-
-/** Profile names may contain slashes; connection names may not. */
-function defaultName(profile: string | undefined, region: string): string {
-  return `${profile ?? 'default'}@${region}`.replace(/[\p{Cc}/\\]/gu, '-');
-}
 
 /** @returns undefined on Escape; no `name` for the SDK's default credentials chain */
 async function askForProfile(
@@ -118,7 +121,7 @@ function askForRegion(title: string, preferred: string | undefined): Promise<str
     title,
     placeholder: vscode.l10n.t('Which region? Choose one or type its name.'),
     items: [...first, ...items.filter(({ label }) => label !== preferred)],
-    typed: (text) => (/^[a-z]{2,5}(-[a-z]+)+-\d+$/.test(text) ? text : undefined),
+    typed: (text) => (regionName.test(text) ? text : undefined),
     refusal: (text) =>
       vscode.l10n.t('“{0}” is not a region. Use a name such as eu-central-1.', text),
   });
@@ -131,7 +134,9 @@ export const editConnections: CommandFactory = () => () =>
 export const removeConnection: CommandFactory =
   ({ connections }) =>
   async (node?: ConnectionNode) => {
-    const name = node?.name ?? (await chooseConnection(connections.all().map((one) => one.name)));
+    // The menu above the tree passes whichever row has the focus, even the sample.
+    const name =
+      node?.aws?.name ?? (await chooseConnection(connections.all().map((one) => one.name)));
     if (name === undefined) return;
     const remove = vscode.l10n.t('Remove');
     const answer = await vscode.window.showWarningMessage(

@@ -1,48 +1,71 @@
 import * as vscode from 'vscode';
+import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
-import { defaultLogGroupPrefix } from '../../sources/connections/connection';
+import { connectionLabel, defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { HumanError } from '../../sources/humanError';
 import type { Context } from './context';
 import { withErrorReporting } from './errorReporting';
 import { withCancellableProgress } from './progress';
 import { firstItem } from '../../sources/logSource';
 
-type TryContext = Pick<Context, 'connections' | 'log' | 'sourceOf'>;
+type TryContext = Pick<Context, 'connections' | 'log' | 'sourceOf' | 'tree'>;
 
 /**
- * Lists a connection's clusters and says how that went. A failure has a button for its remedy, and
- * Try Again repeats only the listing.
+ * Lists a connection's clusters and streams, reads an event and says how that went. A failure that
+ * the sidebar does not show has a button for its remedy, and Try Again repeats only the test.
  */
-export function tryConnection(context: TryContext, name: string): Promise<unknown> {
+export async function tryConnection(context: TryContext, name: string): Promise<void> {
+  await vscode.commands.executeCommand('cloudhsm.clusters.focus');
   const attempt = withErrorReporting(
-    () => announceClusters(context, name),
+    () => announce(context, name),
     (error) => context.log.warn(error instanceof Error ? error.message : String(error)),
   );
-  return attempt();
+  await attempt();
 }
 
-async function announceClusters(
+async function announce(context: TryContext, name: string): Promise<void> {
+  try {
+    const outcome = await withCancellableProgress(
+      vscode.l10n.t('Trying the connection {0}', name),
+      (signal) => readOneEvent(context, name, signal),
+    );
+    void vscode.window.showInformationMessage(withoutLinks(outcome));
+  } catch (error) {
+    if (!(error instanceof HumanError && (await context.tree.shows(name, error)))) throw error;
+  }
+}
+
+/** @returns a sentence that says what was tested */
+async function readOneEvent(
   { connections, sourceOf }: TryContext,
   name: string,
-): Promise<void> {
-  const cluster = await withCancellableProgress(
-    vscode.l10n.t('Trying the connection {0}', name),
-    (signal) => firstItem(sourceOf(name).clusters(signal)),
-  );
-  const { region = '', logGroupPrefix = defaultLogGroupPrefix } = connections.byName(name) ?? {};
+  signal: AbortSignal,
+): Promise<string> {
+  const source = sourceOf(name);
+  const connection = connections.byName(name) ?? { name, region: '' };
+  const label = connectionLabel(connection);
+  const cluster = await firstItem(source.clusters(signal));
   if (cluster === undefined) {
     throw new HumanError(
       vscode.l10n.t(
-        'The connection "{0}" works, but no log group in {1} begins with {2}. Your clusters may be in another region.',
-        name,
-        region,
-        logGroupPrefix,
+        'The connection "{0}" reaches AWS, but no log group in {1} begins with {2}. Your clusters may be in another region.',
+        label,
+        connection.region,
+        connection.logGroupPrefix ?? defaultLogGroupPrefix,
       ),
       'changeRegion',
       { connection: name },
     );
   }
-  void vscode.window.showInformationMessage(
-    withoutLinks(vscode.l10n.t('The connection "{0}" works.', name)),
-  );
+  const stream = await firstItem(source.streams(cluster, signal));
+  if (stream === undefined) {
+    return vscode.l10n.t(
+      'The connection "{0}" lists clusters. Reading was not tested: {1} has no log stream yet.',
+      label,
+      printable(cluster.name),
+    );
+  }
+  const pages = source.read(stream, { direction: 'older', pageEvents: 1, signal });
+  await pages[Symbol.asyncIterator]().next();
+  return vscode.l10n.t('The connection "{0}" works.', label);
 }

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { nextTurn } from '../lazy';
 import { groupedBy } from '../../log/maps';
+import { connectionLabel } from '../../sources/connections/connection';
 import { asHumanError } from '../../sources/humanError';
 import { clusterState, unloggedClusters, noLogsReasons, hsmsWithoutStreams } from './resourceState';
 import type { Favourites } from './favourites';
@@ -136,7 +137,8 @@ export class BranchRows {
     const { items, hasMore, error: cause } = await list.shown();
     if (list.isStopped) return [];
     const error = cause === undefined ? undefined : asHumanError(cause);
-    const connection = printable(connectionOf(parent).name);
+    const { name, aws } = connectionOf(parent);
+    const connection = printable(aws === undefined ? name : connectionLabel(aws));
     const failure = error && vscode.l10n.t('{0}: {1}', connection, printable(error.message, 2048));
     this.options.message.set(nodeId(parent), failure);
     const { filter: text } = list;

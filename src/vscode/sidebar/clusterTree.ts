@@ -38,7 +38,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   /** The row on which commands from the Command Palette act. */
   selected: Node | undefined;
   /** The name of the connection that was just added. It starts expanded. */
-  added: string | undefined;
+  private added: string | undefined;
   private readonly nodes: TreeNodes;
   private readonly rows: BranchRows;
   private roots: readonly ConnectionNode[] | undefined;
@@ -140,6 +140,20 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   async setFavourite(node: ClusterNode | StreamNode, isFavourite: boolean): Promise<void> {
     await this.favourites.set(node, isFavourite);
     await this.redraw(node.kind === 'cluster' ? node.connection : node.parent);
+  }
+
+  /** Call it before the connection is added. */
+  startExpanded(connection: string): void {
+    this.added = connection;
+    this.opened.add(JSON.stringify([connection]));
+  }
+
+  /** Whether a connection's rows already report this error. */
+  async shows(connection: string, { message }: HumanError): Promise<boolean> {
+    const root = this.connectionNodes().find(({ name }) => name === connection);
+    if (root === undefined || !this.opened.has(nodeId(root))) return false;
+    const { error } = await root.clusters.shown();
+    return error instanceof HumanError && error.message === message;
   }
 
   /** Follows which nodes are expanded, and reloads stale health when it is shown again. */

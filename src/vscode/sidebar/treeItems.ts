@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
-import { defaultLogGroupPrefix } from '../../sources/connections/connection';
+import { connectionLabel, defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { alarmItem, healthItem, metricItem, readingItem } from './healthItems';
 import { clusterItem, hsmItem, hsmTooltipLines, noLogsItem } from './clusterItem';
 import { streamState } from './resourceState';
@@ -98,7 +98,7 @@ export function nodeId(node: Node): string {
 function connectionItem(node: ConnectionNode): vscode.TreeItem {
   const { name, aws } = node;
   const item = new vscode.TreeItem(
-    aws === undefined ? vscode.l10n.t('Sample cluster') : printable(name),
+    aws === undefined ? vscode.l10n.t('Sample cluster') : printable(connectionLabel(aws)),
     aws === undefined
       ? vscode.TreeItemCollapsibleState.Expanded
       : vscode.TreeItemCollapsibleState.Collapsed,
@@ -110,7 +110,7 @@ function connectionItem(node: ConnectionNode): vscode.TreeItem {
   item.description =
     aws === undefined
       ? vscode.l10n.t('bundled, no network')
-      : [aws.profile, aws.region, aws.endpoint]
+      : [aws.profile === name ? undefined : aws.profile, aws.region, aws.endpoint]
           .flatMap((part) => (part === undefined ? [] : printable(part)))
           .join(' · ');
   item.tooltip =
@@ -222,12 +222,19 @@ function moreItem(node: MoreNode): vscode.TreeItem {
 function messageItem(node: MessageNode): vscode.TreeItem {
   const { error, parent } = node;
   const sentence = printable(error?.message ?? emptySentence(parent), 2048);
-  const item = new vscode.TreeItem(sentence);
+  const item = new vscode.TreeItem((error && failureLabel(parent)) ?? sentence);
+  item.accessibilityInformation = { label: sentence };
   item.contextValue = error === undefined ? 'message' : `error.${error.remedy ?? 'none'}`;
   item.iconPath =
     error === undefined ? icon('info') : icon('error', 'problemsErrorIcon.foreground');
   item.tooltip = sentence;
   return item;
+}
+
+/** The error of a list is shown in full above the tree, so its row does not repeat it. */
+function failureLabel(parent: MessageNode['parent']): string | undefined {
+  if (parent?.kind === 'connection') return vscode.l10n.t('Cannot list clusters');
+  return parent?.kind === 'cluster' ? vscode.l10n.t('Cannot list streams') : undefined;
 }
 
 function offerItem(node: MessageNode): vscode.TreeItem {

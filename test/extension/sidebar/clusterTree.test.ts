@@ -64,7 +64,7 @@ describe('the tree of clusters', () => {
       },
     });
     const { row, rows } = treeOf({ prod: source });
-    assert.deepEqual(labels(await rows(await row('prod'))), [set.url, 'Nothing answers.']);
+    assert.deepEqual(labels(await rows(await row('prod'))), [set.url, 'Cannot list clusters']);
   });
 
   it('tells the stream of certificates and others apart from those of HSMs', async () => {
@@ -171,7 +171,7 @@ describe('the tree of clusters', () => {
     const settings = [{ name: 'prod', region: 'us-east-1' }];
     const { tree, row, rows } = treeOf(sources, { settings });
     await rows(await row('prod'));
-    tree.added = 'test';
+    tree.startExpanded('test');
     settings.push({ name: 'test', region: 'us-east-1' });
     tree.connectionsChanged();
     const { Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
@@ -181,6 +181,23 @@ describe('the tree of clusters', () => {
     );
     await rows(await row('prod'));
     assert.deepEqual(sources.prod.asked, ['clusters 0']);
+  });
+
+  it('shows the present region in a name that an earlier release proposed, and keeps its id', async () => {
+    const settings = [
+      { name: 'default@us-east-1' },
+      { name: 'team-audit@us-gov-west-1', profile: 'team/audit' },
+      { name: 'prod@us-east-1', profile: 'audit' },
+      { name: 'audit@home', profile: 'audit' },
+    ].map((connection) => ({ ...connection, region: 'eu-west-1' }));
+    const shown = await treeOf({}, { settings }).rows();
+    assert.deepEqual(labels(shown), [
+      'default@eu-west-1',
+      'team-audit@eu-west-1',
+      'prod@us-east-1',
+      'audit@home',
+    ]);
+    assert.equal(shown[0]?.item.id, '["default@us-east-1"]');
   });
 
   it('asks again only for the list that is refreshed', async () => {
@@ -297,7 +314,7 @@ describe('the tree of clusters', () => {
     source.failure = new HumanError('The network is gone.', 'retry');
     await tree.loadMore((more.node as MoreNode).parent);
     const [, message] = await rows(prod);
-    assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'The network is gone.']);
+    assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'Cannot list clusters']);
     await tree.refresh(message!.node);
     await rows(prod);
     await tree.loadMore((more.node as MoreNode).parent);
@@ -324,7 +341,10 @@ describe('the tree of clusters', () => {
     const error = new TypeError("Cannot read properties of undefined (reading 'x')");
     source.failure = error;
     const [message] = await rows(await row('prod'));
-    assert.match(message!.label, /^Something went wrong unexpectedly\. The log has the details\.$/);
+    assert.equal(
+      message!.item.tooltip,
+      'Something went wrong unexpectedly. The log has the details.',
+    );
     assert.equal(message!.item.contextValue, 'error.showLog');
     assert.deepEqual(reported, [error]);
   });
@@ -342,17 +362,20 @@ describe('the tree of clusters', () => {
     const at = (url: string): LogSource =>
       new CloudWatchSource({ name: 'prod', region: 'us-east-1', endpoint: url });
     const failureOf = async (source: LogSource) => {
-      const { row, rows, reported } = treeOf({ prod: source });
+      const { tree, row, rows, reported } = treeOf({ prod: source });
+      let above: string | undefined;
+      tree.message.onDidChange((message) => (above = message));
       const children = await rows(await row('prod'));
       assert.equal(children.filter(({ item }) => item.contextValue !== 'offer').length, 1);
-      const [{ item, label }] = children as [Row];
+      const [{ item }] = children as [Row];
+      const label = item.tooltip as string;
       assert.doesNotMatch(label, /\n|\bat .*:\d+:\d+|Exception|arn:aws|Error:/);
       assert.match(
         label,
         /^[A-Z\d].*(\.|: aws [\w -]+)$/,
         'a sentence, or one that ends in a command',
       );
-      assert.equal(item.tooltip, label, 'it can be read whole');
+      assert.deepEqual([above, item.label], [`prod: ${label}`, 'Cannot list clusters']);
       assert.equal(reported.length, 1, 'the log has it');
       return { label, contextValue: item.contextValue };
     };
@@ -386,7 +409,11 @@ describe('the tree of clusters', () => {
       endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogStreams' });
       const { row, rows } = treeOf({ prod: at(endpoint.url) });
       const [, message] = await rows(await row('cluster-a', await row('prod')));
-      assert.match(message!.label, /allow logs:DescribeLogStreams on \/aws\/cloudhsm\/cluster-a\./);
+      assert.equal(message!.label, 'Cannot list streams');
+      assert.match(
+        message!.item.tooltip as string,
+        /allow logs:DescribeLogStreams on \/aws\/cloudhsm\/cluster-a\./,
+      );
     });
 
     it('says where nothing answers', async () => {

@@ -1,55 +1,70 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
+import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { Connections } from '../../../src/sources/connections/connections';
 import { HumanError } from '../../../src/sources/humanError';
 import { addConnection, changeRegion } from '../../../src/vscode/commands/connections';
 import type { Context } from '../../../src/vscode/commands/context';
+import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { answer, stopAnswering } from '../answers';
 import { FakePick } from '../fakePick';
 import { FakeSource } from '../fakeSource';
 import { activated } from '../openDocuments';
+import { treeOf } from './treeRows';
 
 describe('a connection that is added or moved to another region', () => {
   const { createQuickPick } = vscode.window;
-  let stored: readonly unknown[];
+  let stored: unknown[];
   let said: string[][];
-  let signedOut: HumanError | undefined;
+  let endpoint: Endpoint;
+  let context: Context;
+  let sidebar: ReturnType<typeof treeOf>;
   before(activated);
-  beforeEach(() => {
-    [stored, said, signedOut] = [[], [], undefined];
-    answer('showInputBox', () => 'prod');
+  beforeEach(async () => {
+    [stored, said] = [[], []];
+    endpoint = await startEndpoint();
+    endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', [{ timestamp: 1, message: 'Time: ' }]);
+    answer('showInputBox', ({ value }: vscode.InputBoxOptions) => value);
     for (const kind of ['showInformationMessage', 'showErrorMessage'] as const) {
       answer(kind, (...words: string[]) => void said.push(words));
     }
+    const write = (list: readonly unknown[]): Promise<void> => {
+      stored.splice(0, Infinity, ...list);
+      sidebar.tree.connectionsChanged();
+      return Promise.resolve();
+    };
+    const connections = new Connections(
+      { value: stored, write, onDidChange: () => ({ dispose: () => undefined }) },
+      { sample: () => assert.fail(), aws: ({ name, region }) => sourceIn(name, region) },
+    );
+    const sourceOf = (name: string) => connections.source(name);
+    const sources = {
+      get default() {
+        return sourceOf('default');
+      },
+    };
+    sidebar = treeOf(sources, { settings: stored });
+    context = {
+      connections,
+      sourceOf,
+      profiles: () => Promise.resolve([]),
+      tree: sidebar.tree,
+      log: { warn: () => undefined },
+    } as unknown as Context;
   });
-  afterEach(() => {
+  afterEach(async () => {
     stopAnswering();
     Object.assign(vscode.window, { createQuickPick });
+    await endpoint.stop();
   });
 
-  const connections = new Connections(
-    {
-      get value() {
-        return stored;
-      },
-      write: (list) => Promise.resolve(void (stored = list)),
-      onDidChange: () => ({ dispose: () => undefined }),
-    },
-    {
-      sample: () => assert.fail(),
-      aws: ({ region }) =>
-        Object.assign(new FakeSource(region === 'eu-west-1' ? [[], ['cluster-a']] : [[]]), {
-          failure: signedOut,
-        }),
-    },
-  );
-  const context = {
-    connections,
-    sourceOf: (name: string) => connections.source(name),
-    profiles: () => Promise.resolve([]),
-    tree: {},
-    log: { warn: () => undefined },
-  } as unknown as Context;
+  function sourceIn(name: string, region: string) {
+    if (region === 'eu-west-1')
+      return new CloudWatchSource({ name, region, endpoint: endpoint.url });
+    const source = new FakeSource(region === 'eu-west-2' ? [[], ['cluster-new']] : [[]]);
+    const failure = new HumanError('Signed out.', 'signIn', { terminal: 'aws login' });
+    return region === 'eu-north-1' ? Object.assign(source, { failure }) : source;
+  }
 
   /** Chooses these rows in the next quick picks. */
   function choose(...labels: string[]): void {
@@ -62,22 +77,52 @@ describe('a connection that is added or moved to another region', () => {
     Object.assign(vscode.window, { createQuickPick: create });
   }
 
-  it('is tried, and offers another region if it has no clusters', async () => {
-    choose('Default credentials', 'us-west-2', 'eu-west-1');
+  async function add(region: string): Promise<void> {
+    choose('Default credentials', region);
     await addConnection(context)();
-    assert.equal(context.tree.added, 'prod');
-    assert.match(said[0]?.[0] ?? '', /"prod" works, but no log group in us-west-2 begins with/);
+  }
+
+  async function moveTo(region: string): Promise<void> {
+    choose(region);
+    await changeRegion(context)('default' as never);
+  }
+
+  it('is tried, and offers another region if it has no clusters', async () => {
+    await add('us-west-2');
+    assert.match(said[0]?.[0] ?? '', /reaches AWS, but no log group in us-west-2 begins with/);
     assert.equal(said[0]?.[1], 'Change Region…');
-    await changeRegion(context)('prod' as never);
-    assert.deepEqual(stored, [{ name: 'prod', region: 'eu-west-1' }]);
-    assert.match(said[1]?.[0] ?? '', /"prod" works\.$/);
+    await moveTo('eu-west-1');
+    assert.deepEqual(stored, [{ name: 'default', region: 'eu-west-1' }]);
+    assert.match(said[1]?.[0] ?? '', /"default" works\.$/);
   });
 
-  it('is kept if the user is not signed in, and offers to sign in', async () => {
-    signedOut = new HumanError('Signed out.', 'signIn', { terminal: 'aws login' });
-    choose('Default credentials', 'eu-north-1');
-    await addConnection(context)();
+  it('is proposed a name that is free', async () => {
+    await add('us-west-2');
+    await add('eu-west-1');
+    assert.deepEqual(stored.at(-1), { name: 'default 2', region: 'eu-west-1' });
+  });
+
+  for (const operation of ['DescribeLogStreams', 'GetLogEvents']) {
+    it(`is not announced as working if it may not call ${operation}`, async () => {
+      endpoint.faults.add({ kind: 'accessDenied' }, { operation });
+      await add('eu-west-1');
+      assert.equal(said.length, 1);
+      assert.match(said[0]?.[0] ?? '', new RegExp(`do not allow logs:${operation} on `));
+    });
+  }
+
+  it('says that reading was not tested where there is no stream', async () => {
+    await add('eu-west-2');
+    assert.match(said[0]?.[0] ?? '', /Reading was not tested: cluster-new has no log stream yet/);
+  });
+
+  it('has no notification of an error that its rows show, and one while they are hidden', async () => {
+    endpoint.faults.add({ kind: 'accessDenied' });
+    await add('eu-west-1');
+    assert.equal(said.length, 0);
+    await sidebar.tree.expanded((await sidebar.row('default')).node, false);
+    await moveTo('eu-north-1');
     assert.deepEqual(said, [['Signed out.', 'Sign In']]);
-    assert.deepEqual(stored, [{ name: 'prod', region: 'eu-north-1' }]);
+    assert.deepEqual(stored, [{ name: 'default', region: 'eu-north-1' }]);
   });
 });

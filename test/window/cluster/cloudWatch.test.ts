@@ -180,15 +180,12 @@ describe('a connection to CloudWatch Logs in the window', () => {
     ],
     ['throttled', /too many in region us-east-1\. Wait a minute, then try again\.$/],
   ] as const) {
-    it(`that fails (${name}) says so in a sentence in the tree, and how to go on`, async () => {
+    it(`that fails (${name}) says so in a sentence above the tree, and how to go on`, async () => {
       const { page } = window();
       await expand(name);
-      const row = page.locator('.part.sidebar .monaco-list-row', { hasText: sentence });
-      await row.waitFor();
-      const rows = await window().treeRows();
-      const at = rows.findIndex(({ label }) => label === name);
-      const { label = '', level } = rows[at + 1] ?? {};
-      assert.equal(level, 2);
+      const row = await window().treeRow('Cannot list clusters');
+      const above = await page.locator('.part.sidebar .message', { hasText: name }).innerText();
+      const label = above.replace(`${name}: `, '').trim();
       assert.match(label, sentence);
       assert.doesNotMatch(label, /Exception|\bat .*:\d+:\d+|arn:aws/);
       await row.hover();
@@ -202,16 +199,13 @@ describe('a connection to CloudWatch Logs in the window', () => {
     const denied = endpoints[1];
     assert.ok(denied);
     await expand('denied');
-    await window()
-      .page.locator('.part.sidebar .monaco-list-row', { hasText: 'do not allow' })
-      .waitFor();
+    await window().treeRow('Cannot list clusters');
     denied.faults.clear();
     denied.store.seed('/aws/cloudhsm/cluster-granted', 'hsm-a', []);
-    const message = (await window().treeRows()).find(({ label }) => label.includes('do not allow'));
-    await rowAction(window(), message?.label ?? '', 'Try Again');
+    await rowAction(window(), 'Cannot list clusters', 'Try Again');
     await window().treeRow('cluster-granted');
     assert.deepEqual(
-      (await window().treeRows()).filter(({ label }) => label.includes('do not allow')),
+      (await window().treeRows()).filter(({ label }) => label.startsWith('Cannot list')),
       [],
     );
   });
