@@ -19,7 +19,6 @@ import { withCancellableProgress } from './progress';
 import { pickConnectionRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
 import { sampleUri } from './views/explore';
-import { pickName } from './pickers/namePick';
 import { askText } from '../prompts';
 
 const steps = 3;
@@ -131,34 +130,19 @@ export const editConnections: CommandFactory = () => () =>
   vscode.commands.executeCommand('workbench.action.openSettings', 'cloudhsm.connections');
 
 /** Removes a connection from the sidebar, after asking. Nothing changes in AWS. */
-export const removeConnection: CommandFactory =
-  ({ connections }) =>
-  async (node?: ConnectionNode) => {
-    // The menu above the tree passes whichever row has the focus, even the sample.
-    const name =
-      node?.aws?.name ?? (await chooseConnection(connections.all().map((one) => one.name)));
-    if (name === undefined) return;
-    const remove = vscode.l10n.t('Remove');
-    const answer = await vscode.window.showWarningMessage(
-      withoutLinks(vscode.l10n.t('Remove the connection “{0}” from the sidebar?', name)),
-      { modal: true, detail: vscode.l10n.t('Nothing changes in AWS.') },
-      remove,
-    );
-    if (answer === remove) await connections.remove(name);
-  };
-
-async function chooseConnection(names: readonly string[]): Promise<string | undefined> {
-  if (names.length === 0) {
-    await vscode.window.showInformationMessage(
-      vscode.l10n.t('There is no AWS connection to remove.'),
-    );
-    return undefined;
-  }
-  return pickName(names, {
-    title: vscode.l10n.t('Remove a connection'),
-    placeHolder: vscode.l10n.t('Which connection?'),
-  });
-}
+export const removeConnection: CommandFactory = (context) => async (node?: ConnectionNode) => {
+  const title = vscode.l10n.t('Remove which connection?');
+  // The menu above the tree passes whichever row has the focus, even the sample.
+  const { name } = node?.aws ?? (await pickConnectionRow(context, title, false)) ?? {};
+  if (name === undefined) return;
+  const remove = vscode.l10n.t('Remove');
+  const answer = await vscode.window.showWarningMessage(
+    withoutLinks(vscode.l10n.t('Remove the connection “{0}” from the sidebar?', name)),
+    { modal: true, detail: vscode.l10n.t('Nothing changes in AWS.') },
+    remove,
+  );
+  if (answer === remove) await context.connections.remove(name);
+};
 
 /** Shows the bundled sample in the sidebar and the explorer, turning its setting on if needed. */
 export const showSample: CommandFactory = (context) => async () => {
