@@ -1,4 +1,5 @@
-// The README as the installed extension shows it: on its details page, and as the manual's first page.
+// The README and the changelog as the installed extension shows them: on its details page, and as the
+// manual's first page.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './setup.mjs';
@@ -17,9 +18,9 @@ function readme() {
   return `${title}\n\n${summary}\n\n${kept.join('')}`;
 }
 
-/** The details page, from which VS Code opens no local link or picture. */
-export function extensionPage() {
-  return readme().replace(localLink, (_, isPicture, words) => (isPicture ? '' : words));
+/** A tab of the details page, from which VS Code opens no local link or picture. */
+export function extensionPage(text = readme()) {
+  return text.replace(localLink, (_, isPicture, words) => (isPicture ? '' : words));
 }
 
 /** dist/manual.md. The package cannot have the README itself: the details page takes its name. */

@@ -11,6 +11,7 @@ import { npmCommand, root, setup } from './setup.mjs';
 const maxBytes = 2_500_000;
 const stage = 'out/vsix';
 const page = 'extensionPage.md';
+const changelog = 'CHANGELOG.md';
 const checksums = 'SHA256SUMS';
 
 function run({ command = process.execPath, args, shell = false, cwd }) {
@@ -39,6 +40,7 @@ for (const pattern of ['package.json', ...shipped]) {
   cpSync(beforeWildcard, path.join(stage, beforeWildcard), { recursive: true });
 }
 writeFileSync(path.join(stage, page), extensionPage());
+writeFileSync(path.join(stage, changelog), extensionPage(readFileSync(changelog, 'utf8')));
 // Dependencies are bundled, and the page's links need no repository.
 run({
   cwd: stage,

@@ -12,6 +12,7 @@ import { auditLogText } from '../bench/fixtures/auditLog';
 import { fillWithSample } from '../endpoint/sampleData';
 import { startEndpoint } from '../endpoint/server';
 import { assertAnswersAsCommandLine, Assistant, revisions } from '../fixtures/assistant';
+import { deadLinks, localLinks } from '../fixtures/markdownLinks';
 import { hermeticAws } from '../host/hermeticAws';
 import { installVsix, vsix } from '../host/installVsix';
 import { runNpm } from '../host/npmInstall';
@@ -92,6 +93,9 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     assert.deepEqual(await readdir(job), ['nightly.sh']);
   });
 
+  it('has no dead link or anchor in any page of that package', () =>
+    assertLinksLead(path.join(scratch.path, 'packed/node_modules/cloudhsm-log-explorer')));
+
   it('gives an assistant the answers of the command line, from that package', async () => {
     const endpoint = await startEndpoint();
     await fillWithSample(endpoint, new SampleSource());
@@ -159,14 +163,20 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     await assertWorks(process.execPath, path.join(extension, 'dist/cli.js'));
   });
 
-  it('has every page, picture and file there that the manual links to', async function () {
+  it('has no dead link or anchor in any page of the installed extension', async function () {
     if (extension === '') this.skip();
-    const docs = (await readdir(path.join(extension, 'docs'))).map((page) => `docs/${page}`);
-    const missing = ['dist/manual.md', 'SECURITY.md', ...docs].flatMap((page) =>
-      [...readFileSync(path.join(extension, page), 'utf8').matchAll(/\]\((?!https:)([^)#\s]+)/g)]
-        .filter(([, link = '']) => !existsSync(path.join(extension, path.dirname(page), link)))
-        .map(([, link]) => `${page}: ${link}`),
-    );
-    assert.deepEqual(missing, [], 'Add them to "files" in package.json.');
+    await assertLinksLead(extension);
+    // VS Code shows these two on the details page, from which it opens no file.
+    for (const page of ['readme.md', 'changelog.md']) {
+      const files = localLinks(path.join(extension, page)).filter((link) => !link.startsWith('#'));
+      assert.deepEqual(files, [], page);
+    }
   });
 });
+
+async function assertLinksLead(folder: string): Promise<void> {
+  const pages = (await readdir(folder, { recursive: true })).filter((file) => file.endsWith('.md'));
+  assert.notEqual(pages.length, 0);
+  const dead = pages.flatMap((page) => deadLinks(path.join(folder, page)));
+  assert.deepEqual(dead, [], 'Correct them, or add their files to "files" in package.json.');
+}

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { checks } from '../../../src/cluster/check/checks';
+import { deadLinks } from '../../fixtures/markdownLinks';
 
 interface Manifest {
   readonly version: string;
@@ -25,27 +26,9 @@ function read(page: string): string {
   return readFileSync(page, 'utf8');
 }
 
-/** The part of an address behind `#` by which a heading is found. */
-function anchors(page: string): readonly string[] {
-  return [...read(page).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
-}
-
 describe('the documentation', () => {
   it('has links that lead to a file, and to a heading in it', () => {
-    for (const page of pages) {
-      for (const [, link = ''] of read(page).matchAll(/\]\(([^)\s]+)\)/g)) {
-        if (link.startsWith('https:')) continue;
-        const [file = '', anchor] = link.split('#');
-        const target = file === '' ? page : path.join(path.dirname(page), file);
-        assert.ok(existsSync(target), `${page} links to ${link}`);
-        assert.ok(anchor === undefined || anchors(target).includes(anchor), `${page}: ${link}`);
-      }
-    }
+    assert.deepEqual(pages.flatMap(deadLinks), []);
   });
 
   it('is reached from the README, every page of it', () => {
