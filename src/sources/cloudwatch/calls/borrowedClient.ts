@@ -25,7 +25,7 @@ export interface BorrowedService {
    * Returns the default endpoint.
    * @param trail CloudTrail's endpoint in the region
    */
-  readonly address: (trail: URL, region: string) => URL;
+  readonly address: (trail: URL, isFips: boolean, region: string) => URL;
   readonly protocol: (protocols: typeof Protocols) => $ClientProtocol<HttpRequest, HttpResponse>;
 }
 
@@ -70,7 +70,8 @@ export async function borrowedOperation<Request extends object, Answer extends o
   client.config.endpointProvider = (parameters, context) => {
     const resolved = endpointProvider(parameters, context);
     if (parameters.Endpoint !== undefined) return resolved;
-    return { ...resolved, url: address(new URL(resolved.url), region) };
+    const isFips = parameters.UseFIPS === true;
+    return { ...resolved, url: address(new URL(resolved.url), isFips, region) };
   };
   const [, , name] = operation;
   const Made = Command.classBuilder<Request, Answer, typeof client.config>()

@@ -76,6 +76,16 @@ const describeClusters = operation(
   structure(namespace, 'DescribeClustersResponse', { Clusters: () => clusters, NextToken: text }),
 );
 
+/**
+ * The host differs from CloudTrail's in its first label, except with FIPS: in AWS's commercial and
+ * GovCloud regions, that has only a dual-stack host. Source: AWS General Reference, "AWS CloudHSM
+ * endpoints and quotas".
+ */
+export function cloudHsmAddress({ hostname }: URL, isFips: boolean): URL {
+  const host = hostname.replace(/^[^.]+/, isFips ? 'cloudhsmv2-fips' : 'cloudhsmv2');
+  return new URL(`https://${isFips ? host.replace(/amazonaws\.com$/, 'api.aws') : host}`);
+}
+
 /** Loads the AWS SDK on first use. */
 export async function openClustersApi(
   connection: ServiceConnection,
@@ -87,12 +97,7 @@ export async function openClustersApi(
   const cloudHsm: BorrowedService = {
     prefix: 'cloudhsm',
     signingRegion: (region) => region,
-    // The host differs in its first label only, in every partition.
-    address: (trail) => {
-      const url = new URL(trail);
-      url.hostname = url.hostname.replace(/^cloudtrail(?=[.-])/, 'cloudhsmv2');
-      return url;
-    },
+    address: cloudHsmAddress,
     protocol: () =>
       new TolerantJson1_1({
         defaultNamespace: namespace,

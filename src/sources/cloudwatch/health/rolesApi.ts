@@ -58,12 +58,12 @@ function homeOf(region: string) {
 const iam: BorrowedService = {
   prefix: 'iam',
   signingRegion: (region) => homeOf(region).region,
-  address: (trail, region) => {
+  address: (trail, isFips, region) => {
     const { region: home, host, dualStack } = homeOf(region);
     const chosen = trail.host.includes('.api.') ? dualStack : host;
     // Only the commercial partition has separate FIPS hosts.
-    const isFips = home === 'us-east-1' && trail.host.includes('-fips');
-    return new URL(`https://${isFips ? chosen.replace('iam', 'iam-fips') : chosen}`);
+    const isSeparate = isFips && home === 'us-east-1';
+    return new URL(`https://${isSeparate ? chosen.replace('iam', 'iam-fips') : chosen}`);
   },
   protocol: ({ AwsQueryProtocol }) =>
     new AwsQueryProtocol({
