@@ -2,9 +2,12 @@ import * as assert from 'node:assert/strict';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import * as vscode from 'vscode';
 import { Assistants, type ServerLaunch } from '../../src/vscode/assistants';
+import type { Context } from '../../src/vscode/commands/context';
+import { shareWithAssistants } from '../../src/vscode/commands/shareWithAssistants';
 import { canRegisterServers, registerServers } from '../../src/vscode/serverProvider';
 import { Assistant } from '../fixtures/assistant';
 import { hermeticAws } from '../host/hermeticAws';
+import { answer, stopAnswering } from './answers';
 import { auditText } from './auditTexts';
 import { activated, file } from './openDocuments';
 import { sampleConnection, useSampleEndpoint } from './sampleEndpoint';
@@ -75,6 +78,30 @@ describe('logs that are shared with assistants', () => {
       assert.equal(canRegisterServers(), false);
       registerServers(state, changes.event, () => assistants.launches()).dispose();
     } finally {
+      Reflect.set(vscode.lm, name, own);
+    }
+  });
+
+  it('are copied under the key that the chosen editor reads', async () => {
+    const name = 'registerMcpServerDefinitionProvider';
+    const own: unknown = Reflect.get(vscode.lm, name);
+    Reflect.set(vscode.lm, name, undefined);
+    await assistants.agree();
+    const log = await file('copied.log', auditText());
+    try {
+      for (const [editor, key] of [
+        ['VS Code', 'servers'],
+        ['Cursor', 'mcpServers'],
+      ] as const) {
+        answer('showInformationMessage', (_: string, ...buttons: vscode.MessageItem[]) =>
+          buttons.find(({ title }) => title.includes(editor)),
+        );
+        await shareWithAssistants({ assistants } as Context)(log as never);
+        const copied = JSON.parse(await vscode.env.clipboard.readText()) as object;
+        assert.deepEqual(Object.keys(copied), [key]);
+      }
+    } finally {
+      stopAnswering();
       Reflect.set(vscode.lm, name, own);
     }
   });

@@ -94,9 +94,10 @@ async function offerConfiguration({ assistants }: Context, logs: SharedLogs): Pr
   );
   const answer = await vscode.window.showInformationMessage(
     vscode.l10n.t('In this editor, add the server to mcp.json yourself.'),
-    vscode.l10n.t('Copy Configuration'),
+    { title: vscode.l10n.t('Copy for VS Code'), key: 'servers' },
+    { title: vscode.l10n.t('Copy for Cursor and Others'), key: 'mcpServers' },
   );
   if (answer === undefined) return;
-  const configuration = { servers: Object.fromEntries(servers) };
+  const configuration = { [answer.key]: Object.fromEntries(servers) };
   await vscode.env.clipboard.writeText(JSON.stringify(configuration, undefined, 2));
 }

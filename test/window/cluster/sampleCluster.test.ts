@@ -131,7 +131,7 @@ describe('the sample cluster in the window', () => {
     await dialog.getByRole('button', { name: 'Share' }).click();
     const message = await window().notification(/can now ask|mcp\.json/);
     if (message.includes('mcp.json')) {
-      await page.getByRole('button', { name: 'Copy Configuration' }).click();
+      await page.getByRole('button', { name: 'Copy for VS Code' }).click();
       await window().runCommand('File: New Untitled Text File');
       await window().editorShown('Untitled');
       await page.keyboard.press('Control+V');
