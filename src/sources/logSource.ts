@@ -247,3 +247,10 @@ export async function healthOf(source: LogSource): Promise<HealthSource> {
   if (source.health !== undefined) return source.health();
   throw new HumanError(l10n.t('This connection provides only logs. Choose another one.'));
 }
+
+/** Reads a stream's newest page, which proves the permission. */
+export async function firstPage(source: LogSource, stream: StreamName, signal?: AbortSignal) {
+  for await (const page of source.read(stream, { direction: 'older', signal })) {
+    if (page.events.length > 0) return;
+  }
+}

@@ -9,8 +9,8 @@ import {
   type Cluster,
   type LogSource,
   type LogStream,
-  type StreamName,
   firstItem,
+  firstPage,
   healthOf,
 } from '../logSource';
 
@@ -117,14 +117,4 @@ async function firstFound(
   const pages = source.search?.(cluster, options)[Symbol.asyncIterator]();
   await pages?.next(); // any response proves the permission
   await pages?.return?.();
-}
-
-async function firstPage(
-  source: LogSource,
-  stream: StreamName,
-  signal: AbortSignal | undefined,
-): Promise<void> {
-  for await (const page of source.read(stream, { direction: 'older', signal })) {
-    if (page.events.length > 0) return;
-  }
 }

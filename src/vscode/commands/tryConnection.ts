@@ -2,47 +2,39 @@ import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { connectionLabel, defaultLogGroupPrefix } from '../../sources/connections/connection';
+import { errorText } from '../../sources/errorText';
 import { HumanError } from '../../sources/humanError';
 import type { Context } from './context';
 import { withErrorReporting } from './errorReporting';
 import { withCancellableProgress } from './progress';
-import { firstItem } from '../../sources/logSource';
+import { firstItem, firstPage } from '../../sources/logSource';
 
 type TryContext = Pick<Context, 'connections' | 'log' | 'sourceOf' | 'tree'>;
 
 /**
- * Lists a connection's clusters and streams, reads an event and says how that went. A failure that
+ * Lists a connection's clusters and streams, reads a page and says how that went. A failure that
  * the sidebar does not show has a button for its remedy, and Try Again repeats only the test.
  */
 export async function tryConnection(context: TryContext, name: string): Promise<void> {
   await vscode.commands.executeCommand('cloudhsm.clusters.focus');
-  const attempt = withErrorReporting(
-    () => announce(context, name),
-    (error) => context.log.warn(error instanceof Error ? error.message : String(error)),
-  );
-  await attempt();
-}
-
-async function announce(context: TryContext, name: string): Promise<void> {
-  try {
-    const outcome = await withCancellableProgress(
-      vscode.l10n.t('Trying the connection {0}', name),
-      (signal) => readOneEvent(context, name, signal),
-    );
-    void vscode.window.showInformationMessage(withoutLinks(outcome));
-  } catch (error) {
-    if (!(error instanceof HumanError && (await context.tree.shows(name, error)))) throw error;
-  }
+  const announce = async (): Promise<void> => {
+    try {
+      const outcome = await withCancellableProgress(
+        vscode.l10n.t('Trying the connection {0}', name),
+        (signal) => tryReading(context, name, signal),
+      );
+      void vscode.window.showInformationMessage(withoutLinks(outcome));
+    } catch (error) {
+      if (!(error instanceof HumanError && (await context.tree.shows(name, error)))) throw error;
+    }
+  };
+  await withErrorReporting(announce, (error) => context.log.warn(errorText(error)))();
 }
 
 /** @returns a sentence that says what was tested */
-async function readOneEvent(
-  { connections, sourceOf }: TryContext,
-  name: string,
-  signal: AbortSignal,
-): Promise<string> {
-  const source = sourceOf(name);
-  const connection = connections.byName(name) ?? { name, region: '' };
+async function tryReading(context: TryContext, name: string, signal: AbortSignal): Promise<string> {
+  const source = context.sourceOf(name);
+  const connection = context.connections.byName(name) ?? { name, region: '' };
   const label = connectionLabel(connection);
   const cluster = await firstItem(source.clusters(signal));
   if (cluster === undefined) {
@@ -65,7 +57,6 @@ async function readOneEvent(
       printable(cluster.name),
     );
   }
-  const pages = source.read(stream, { direction: 'older', pageEvents: 1, signal });
-  await pages[Symbol.asyncIterator]().next();
+  await firstPage(source, stream, signal);
   return vscode.l10n.t('The connection "{0}" works.', label);
 }

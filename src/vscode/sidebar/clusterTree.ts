@@ -37,8 +37,6 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   readonly message = new TreeMessage();
   /** The row on which commands from the Command Palette act. */
   selected: Node | undefined;
-  /** The name of the connection that was just added. It starts expanded. */
-  private added: string | undefined;
   private readonly nodes: TreeNodes;
   private readonly rows: BranchRows;
   private roots: readonly ConnectionNode[] | undefined;
@@ -71,7 +69,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   getTreeItem(node: Node): vscode.TreeItem {
     const item = treeItem(node, this.openLog, this.time);
-    if (node.kind === 'connection' && node.name === this.added)
+    if (node.kind === 'connection' && this.opened.has(nodeId(node)))
       item.collapsibleState = vscode.TreeItemCollapsibleState.Expanded;
     return node.kind === 'cluster' || node.kind === 'stream'
       ? this.favourites.mark(node, item)
@@ -144,7 +142,6 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   /** Call it before the connection is added. */
   startExpanded(connection: string): void {
-    this.added = connection;
     this.opened.add(JSON.stringify([connection]));
   }
 

@@ -172,12 +172,12 @@ describe('the tree of clusters', () => {
     const { tree, row, rows } = treeOf(sources, { settings });
     await rows(await row('prod'));
     tree.startExpanded('test');
-    settings.push({ name: 'test', region: 'us-east-1' });
+    settings.push({ name: 'test', region: 'us-east-1' }, { name: 'other', region: 'us-east-1' });
     tree.connectionsChanged();
     const { Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
     assert.deepEqual(
       (await rows()).map(({ item }) => item.collapsibleState),
-      [Collapsed, Expanded],
+      [Expanded, Expanded, Collapsed],
     );
     await rows(await row('prod'));
     assert.deepEqual(sources.prod.asked, ['clusters 0']);

@@ -3,7 +3,11 @@ import * as vscode from 'vscode';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { Connections } from '../../../src/sources/connections/connections';
 import { HumanError } from '../../../src/sources/humanError';
-import { addConnection, changeRegion } from '../../../src/vscode/commands/connections';
+import {
+  addConnection,
+  changeRegion,
+  removeConnection,
+} from '../../../src/vscode/commands/connections';
 import type { Context } from '../../../src/vscode/commands/context';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { answer, stopAnswering } from '../answers';
@@ -100,6 +104,13 @@ describe('a connection that is added or moved to another region', () => {
     await add('us-west-2');
     await add('eu-west-1');
     assert.deepEqual(stored.at(-1), { name: 'default 2', region: 'eu-west-1' });
+  });
+
+  it('is the one to remove when the sample has the focus', async () => {
+    await add('us-west-2');
+    answer('showWarningMessage', () => 'Remove');
+    await removeConnection(context)({ kind: 'connection', name: 'sample' } as never);
+    assert.deepEqual(stored, []);
   });
 
   for (const operation of ['DescribeLogStreams', 'GetLogEvents']) {
