@@ -22,17 +22,23 @@ import {
 import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
 import { tell, type Io } from '../io';
 import { explainMissingChunk } from '../missingChunk';
+import { awsCliChoice } from './awsCliOrder';
 import { arnsAmong } from './groupOperands';
 
 export const connectionOptions: Readonly<Record<string, Option>> = {
   profile: {
     value: 'NAME',
-    about: () => l10n.t('the AWS profile (default: the same as the AWS CLI)'),
+    about: () =>
+      l10n.t(
+        'the AWS profile (default: AWS_PROFILE, else keys in the environment, else “default”)',
+      ),
   },
   region: {
     value: 'REGION',
     about: () =>
-      l10n.t('the region (default: that of an ARN, AWS_REGION, AWS_DEFAULT_REGION or the profile)'),
+      l10n.t(
+        'the region (default: that of an ARN, --profile, AWS_REGION, AWS_DEFAULT_REGION or the profile in use)',
+      ),
     validate: (region) =>
       isRegion(region)
         ? undefined
@@ -120,6 +126,9 @@ async function impliedRegion(
   );
 }
 
+/** The runs that have said how they differ from the AWS CLI. A run connects once for each group. */
+const warned = new WeakSet<object>();
+
 /**
  * Connects to CloudWatch. Prompts on the terminal if the profile needs an MFA code.
  * @param signal cancels the prompt
@@ -131,10 +140,17 @@ export async function sourceOf(
   signal?: AbortSignal,
 ): Promise<LogSource> {
   const connection = await connectionOf(words);
+  const arns = arnsAmong(words.words);
+  const theirs = awsCliChoice(connection, arns.length > 0 || words.values.region !== undefined);
+  if (theirs !== undefined && !warned.has(io)) {
+    warned.add(io);
+    const used = [(await profileInUse(connection.profile)).name, connection.region];
+    tell(io, l10n.t('Using profile "{0}" in {1}. The AWS CLI would use {2}.', ...used, theirs));
+  }
   // Silences the SDK's warning about future Node.js support.
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = 'true';
   return new CloudWatchSource(connection, {
-    arns: arnsAmong(words.words),
+    arns,
     ...(io.rates && { rates: io.rates }),
     mfa: new MfaSessions((name, device) => askForMfaCode(io, name, device, signal)),
     proxy: () => {
@@ -157,7 +173,7 @@ async function askForMfaCode(
   if (ask === undefined) {
     throw new HumanError(
       l10n.t(
-        'Profile "{0}" asks for an MFA code, and there is no terminal to ask for it. Run this in a terminal, or put a session into the environment first, as “aws configure export-credentials” does, and leave --profile out.',
+        'Profile "{0}" asks for an MFA code, and there is no terminal to ask for it. Run this in a terminal, or put a session into the environment first, as “aws configure export-credentials” does, and use neither --profile nor AWS_PROFILE.',
         printable(profile),
       ),
     );

@@ -4,7 +4,8 @@ import { getOrAdd } from '../../log/maps';
 import { printable } from '../../log/text/printable';
 import type { AwsConnection } from '../connections/connection';
 import { HumanError } from '../humanError';
-import { profileDigest, profileInUse } from './profiles';
+import { credentialChain } from './calls/clientSettings';
+import { profileInUse, profileKey } from './profiles';
 
 /**
  * Prompts for an MFA code.
@@ -24,8 +25,7 @@ export function mfaCode(typed: string): string | undefined {
  * expires. An edited profile gets a new session.
  */
 export class MfaSessions {
-  /** By the digest of the profile. */
-  private readonly sessions = new Map<string, AwsCredentialIdentityProvider>();
+  private readonly sessions = new Map<string, Promise<AwsCredentialIdentityProvider>>();
   /** Number of ended sessions, by profile. */
   private readonly ended = new Map<string | undefined, number>();
 
@@ -38,19 +38,12 @@ export class MfaSessions {
    */
   async credentials(
     { profile }: AwsConnection,
-    requestHandler?: object,
+    requestHandler: object,
   ): Promise<AwsCredentialIdentityProvider | undefined> {
     const { name, found } = await profileInUse(profile);
     if (found?.asksForMfa !== true) return undefined;
-    const { defaultProvider } = await import(
-      /* webpackChunkName: "aws-logs" */ '@aws-sdk/credential-provider-node'
-    );
-    return getOrAdd(this.sessions, await profileDigest(name), () =>
-      defaultProvider({
-        ...(profile !== undefined && { profile }),
-        ...(requestHandler !== undefined && { clientConfig: { requestHandler } }),
-        mfaCodeProvider: (device) => this.code(name, device),
-      }),
+    return getOrAdd(this.sessions, await profileKey(name), () =>
+      credentialChain(profile, requestHandler, (device) => this.code(name, device)),
     );
   }
 
@@ -65,10 +58,10 @@ export class MfaSessions {
    */
   async forget(connection: AwsConnection, generation: number): Promise<void> {
     const { profile } = connection;
-    const digest = await profileDigest((await profileInUse(profile)).name);
+    const key = await profileKey((await profileInUse(profile)).name);
     if (generation !== this.generation(connection)) return;
     this.ended.set(profile, generation + 1);
-    this.sessions.delete(digest);
+    this.sessions.delete(key);
   }
 
   private async code(profile: string, device: string): Promise<string> {

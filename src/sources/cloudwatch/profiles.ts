@@ -1,5 +1,3 @@
-import { createHash } from 'node:crypto';
-
 /** Where the SDK gets credentials. Determines the advice when they are missing. */
 export type SignIn =
   | 'keys'
@@ -59,10 +57,17 @@ export async function defaultRegion(
   profileName?: string,
   environment: Environment = process.env,
 ): Promise<string | undefined> {
-  const fromEnvironment =
-    nonEmpty(environment.AWS_REGION) ?? nonEmpty(environment.AWS_DEFAULT_REGION);
+  const fromEnvironment = environmentRegion(environment);
   if (profileName === undefined && fromEnvironment !== undefined) return fromEnvironment;
   return (await profileInUse(profileName, environment)).found?.region ?? fromEnvironment;
+}
+
+export function environmentRegion(environment: Environment = process.env): string | undefined {
+  return nonEmpty(environment.AWS_REGION) ?? nonEmpty(environment.AWS_DEFAULT_REGION);
+}
+
+export function hasKeys(environment: Environment = process.env): boolean {
+  return Boolean(environment.AWS_ACCESS_KEY_ID && environment.AWS_SECRET_ACCESS_KEY);
 }
 
 /** The profile that the SDK uses for a connection. */
@@ -85,10 +90,10 @@ export async function profileInUse(
   const name = given ?? 'default';
   const found = (await profiles()).find((profile) => profile.name === name);
   const named = given !== undefined;
-  const hasKeys =
-    nonEmpty(environment.AWS_ACCESS_KEY_ID) && nonEmpty(environment.AWS_SECRET_ACCESS_KEY);
   const signIn =
-    !named && hasKeys ? 'environment' : (found?.signIn ?? environmentSignIn(environment));
+    !named && hasKeys(environment)
+      ? 'environment'
+      : (found?.signIn ?? environmentSignIn(environment));
   return { name, named, found, signIn };
 }
 
@@ -119,11 +124,10 @@ export async function profileSettings(
   return { name, own: settingsOf(name), section: (one) => configFile[one] };
 }
 
-/** Changes whenever a profile or one of its source profiles does. */
-export async function profileDigest(name: string): Promise<string> {
+/** Changes whenever a profile or one of its source profiles does. Contains secrets. */
+export async function profileKey(name: string): Promise<string> {
   const { settingsOf } = await configurationFiles();
-  const chain = sourceProfiles(name, settingsOf).map((one) => [one, settingsOf(one)]);
-  return createHash('sha256').update(JSON.stringify(chain)).digest('hex');
+  return JSON.stringify([name, ...sourceProfiles(name, settingsOf).map(settingsOf)]);
 }
 
 async function configurationFiles() {

@@ -42,7 +42,7 @@ export async function clientSettings(
   const requestHandler = { ...timeouts, ...(await proxyAgents(proxy?.())) };
   const credentials =
     (await mfa?.credentials(connection, requestHandler)) ??
-    (requestHandler.httpsAgent && (await proxiedCredentials(requestHandler, profile)));
+    (requestHandler.httpsAgent && (await credentialChain(profile, requestHandler)));
   return {
     region,
     maxAttempts: 4,
@@ -95,13 +95,19 @@ async function proxyAgents(choice: ProxyChoice | undefined) {
 }
 
 /** The SDK's default credential chain, which would otherwise bypass the proxy for SSO. */
-async function proxiedCredentials(requestHandler: object, profile: string | undefined) {
+export async function credentialChain(
+  profile: string | undefined,
+  requestHandler: object,
+  mfaCodeProvider?: (device: string) => Promise<string>,
+) {
   const { defaultProvider } = await import(
     /* webpackChunkName: "aws-logs" */ '@aws-sdk/credential-provider-node'
   );
   return defaultProvider({
     ...(profile !== undefined && { profile }),
+    ...(mfaCodeProvider && { mfaCodeProvider }),
     clientConfig: { requestHandler },
+    logger: quietLogger,
   });
 }
 

@@ -23,6 +23,7 @@ export async function makeAwsFiles(): Promise<AwsFiles> {
       AWS_SHARED_CREDENTIALS_FILE: credentials,
       AWS_EC2_METADATA_DISABLED: 'true',
       AWS_PROFILE: undefined,
+      AWS_DEFAULT_PROFILE: undefined,
       AWS_REGION: undefined,
       AWS_DEFAULT_REGION: undefined,
       AWS_ACCESS_KEY_ID: undefined,

@@ -150,7 +150,10 @@ describe('a profile that asks for MFA', () => {
 
   it('asks nothing where there is no MFA', async () => {
     assert.equal(
-      await sessions('123456').credentials({ name: 'x', region: 'us-east-1', profile: 'default' }),
+      await sessions('123456').credentials(
+        { name: 'x', region: 'us-east-1', profile: 'default' },
+        {},
+      ),
       undefined,
     );
   });
