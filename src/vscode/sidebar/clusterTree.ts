@@ -167,6 +167,8 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
       (fresh) => before.find(({ aws }) => isDeepStrictEqual(aws, fresh.aws)) ?? fresh,
     );
     for (const root of before) if (!this.roots.includes(root)) this.stop(root);
+    const kept = new Set(this.roots.map(nodeId));
+    for (const id of before.map(nodeId)) if (!kept.has(id)) this.opened.delete(id);
     this.changes.fire(undefined);
   }
 

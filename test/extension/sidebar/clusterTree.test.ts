@@ -183,6 +183,18 @@ describe('the tree of clusters', () => {
     assert.deepEqual(sources.prod.asked, ['clusters 0']);
   });
 
+  it('starts a connection collapsed that was removed and comes back', async () => {
+    const settings = [{ name: 'prod', region: 'us-east-1' }];
+    const { tree, row, rows } = treeOf({ prod: new FakeSource([]) }, { settings });
+    await rows(await row('prod'));
+    const removed = settings.splice(0);
+    tree.connectionsChanged();
+    settings.push(...removed);
+    tree.connectionsChanged();
+    const { item } = await row('prod');
+    assert.equal(item.collapsibleState, vscode.TreeItemCollapsibleState.Collapsed);
+  });
+
   it('shows the present region in a name that an earlier release proposed, and keeps its id', async () => {
     const settings = [
       { name: 'default@us-east-1' },
