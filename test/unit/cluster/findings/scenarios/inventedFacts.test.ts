@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
+import { gate } from '../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
@@ -59,7 +60,7 @@ describe('the audit', () => {
     assert.equal(logins?.howOften, '3 times so far');
   });
 
-  it('does not compare HSMs that it only infers from a mixed file, but reports their gaps', () => {
+  it('does not compare HSMs that it only infers from a mixed file, but does not pass their gaps', () => {
     const { events, now } = play((cluster) =>
       daily(cluster, 3, () => {
         for (let hour = 0; hour < 4; hour++) {
@@ -81,7 +82,7 @@ describe('the audit', () => {
     const { table } = AuditLog.of(pasted.map(({ text }) => `${text}\n\n`).join(''));
     const record = new ClusterRecord([{ table, name: 'pasted.log' }]);
     const verdict = atOnce(verdictInSteps(record, defaultRules.rules));
-    assert.deepEqual(alarms(verdict), ['high events-missing']);
+    assert.deepEqual([alarms(verdict), gate(verdict, 'high')], [[], 'fail']);
     assert.ok(verdict.notTested.some(({ rule }) => rule.id === 'hsm-silent'));
   });
 });
