@@ -210,7 +210,8 @@ for (const [signal, code] of [
   ['SIGINT', 130],
   ['SIGTERM', 143],
 ]) {
-  process.once(signal, () => void stopAll().then(() => process.exit(code)));
+  // Not `once`: the terminal and npm both send the signal.
+  process.on(signal, () => void stopAll().then(() => process.exit(code)));
 }
 
 main().then(
