@@ -3,6 +3,9 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
+import { readRules } from '../../../src/cluster/findings/rules/readRules';
+import { bundledRules } from '../../../src/cluster/findings/rules/rule';
+import type { ExceptionOffer } from '../../../src/cluster/findings/widerExceptions';
 import { problemCode } from '../../../src/vscode/editor/problems/problemSource';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { userList } from '../../fixtures/listings';
@@ -130,6 +133,38 @@ describe('the audit of open logs', () => {
         /A planned drill[^]*team\.json \(SHA-256 /,
       );
     }
+  });
+
+  it('offers a family after the accounts alone, each with its own effect', async () => {
+    const rules = await file('findings/family.json', '{}');
+    await set('cloudhsm.rulesFile', rules.fsPath);
+    const rule = bundledRules.find(({ id }) => id === 'key-deleted')!;
+    const narrow = { rule, where: { by: 'tenant_1' }, since: 0 };
+    const family = { label: 'tenant_*', strangers: ['tenant_admin'] };
+    const offer: ExceptionOffer = {
+      findings: [{ headline: '', narrow, wide: { ...narrow, where: { by: 'tenant_*' }, family } }],
+      effectsOf: (_, changed) =>
+        Promise.resolve(changed.map(({ exceptions }) => JSON.stringify(exceptions[0]?.where.by))),
+    };
+    const shown: string[] = [];
+    answer('showQuickPick', async (offered: Promise<readonly vscode.QuickPickItem[]>) => {
+      const items = await offered;
+      shown.push(
+        ...items.map(({ label, description, detail }) => [label, description, detail].join('|')),
+      );
+      return items[1];
+    });
+    answer('showInputBox', ({ value, prompt }: vscode.InputBoxOptions) =>
+      value === '' ? prompt : value,
+    );
+    await executeCommand('cloudhsm.addException', offer);
+    assert.deepEqual(shown, [
+      'Only these accounts||"tenant_1"',
+      'All of tenant_*|including tenant_admin, and any that gets such a name later|"tenant_*"',
+    ]);
+    const [written] = readRules(await readFile(rules.fsPath, 'utf8')).exceptions;
+    assert.deepEqual(written?.where, { by: 'tenant_*' });
+    assert.match(written.reason, /^"tenant_\*" Why is this expected/);
   });
 
   it('offers the open incidents of a report for review', async () => {
