@@ -151,7 +151,8 @@ export class ClientFailures {
       const thread = threads[row] ?? 0;
       const sample = piece.sample(row);
       const time = times[row] ?? NaN;
-      const [at, index] = [piece.lineNumber(row) - 1, this.rowsBefore + row];
+      const at = piece.lineNumber(row) - 1;
+      const index = this.rowsBefore + row;
       const seen = { line: sample, role, piece, row, index, at, time, thread };
       if (role.is === 'connecting') {
         this.connecting(seen, role.key);
@@ -329,7 +330,8 @@ export class ClientFailures {
  * @param start the first line of its report
  */
 function followsFrom(above: FailedLine | undefined, seen: SeenLine, start = seen): boolean {
-  if (above === undefined || !isSameSource(above.thread, seen.thread)) return false;
+  if (above === undefined || (seen.line.thread !== undefined && !seen.role.isGuess)) return false;
+  if (!isSameSource(above.thread, seen.thread)) return false;
   const [{ line, role }, { sample, failure }] = [seen, above];
   const [cause, ms] = [failure.first.line, start.time - above.time];
   if (

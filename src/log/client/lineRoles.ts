@@ -28,15 +28,19 @@ export interface Role {
   readonly isOutput: boolean;
   /** Whether it is a tool's warning in unknown words. */
   readonly isWarning: boolean;
+  /** Whether its advice only guesses at the cause. */
+  readonly isGuess: boolean;
 }
 
-const noError = {
+const noError: Role = {
+  is: 'error',
   key: '',
   weight: Weight.frame,
   isException: false,
   isCause: false,
   isOutput: false,
   isWarning: false,
+  isGuess: false,
 };
 
 export const roleOf = perSample((line): Role | undefined => {
@@ -48,7 +52,7 @@ export const roleOf = perSample((line): Role | undefined => {
   const form = formOfLine(line);
   if (form === undefined || tells === 'news') return undefined;
   // Python's sentence between two tracebacks is no error of its own.
-  if (line.message.includes(pythonCause)) return { ...noError, is: 'error', isCause: true };
+  if (line.message.includes(pythonCause)) return { ...noError, isCause: true };
   if (isError(line)) return errorRole(line, 'error');
   if (form === 'traceback' || form === 'caution') return { ...noError, is: form };
   return namesHsm(line) ? { ...noError, is: 'trace', key: callInFrame(line) ?? '' } : undefined;
@@ -70,6 +74,7 @@ function errorRole(line: ClientLine, is: 'failure' | 'error'): Role {
     isCause: isOwn && causeMarks.some((mark) => line.message.includes(mark)),
     isOutput,
     isWarning,
+    isGuess: explanationOf(line)?.fact.guessesAt !== undefined,
   };
 }
 

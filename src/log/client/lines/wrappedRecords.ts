@@ -34,9 +34,9 @@ const nextElement = /[}\]]\s*,?\s*[{[]/;
 const csvStart = /^(?:\d{13}|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}),/;
 /** The rest of a row whose message ends with a newline. */
 const csvRowEnd = /^"(?:,|\r?$)/;
-/** A row that is copied from a table of the ECS console: a local time, the message and the container. */
+/** A row that is copied from a table of the ECS console: a local time, a record of the SDK and the container. */
 const tableRow =
-  /^\d{1,2}\/\d{1,2}\/\d{4}, [^|\t]{7,32}(?: \| |\t)(.*?)(?:(?: \| |\t)[\w.-]{1,128}){0,2}$/;
+  /^\d{1,2}\/\d{1,2}\/\d{4}, [^|\t]{7,32}(?: \| |\t)(.{0,80} ThreadId\(.*?)(?:(?: \| |\t)[\w.-]{1,128}){0,2}$/;
 const header =
   /\d{4}-\d\d-\d\dT[\d:.+Z-]{9,24} +(?:[A-Z]{4,5} +\[\d{1,10}\] ThreadId\(|liquidSecurity [A-Z]{3}: )/g;
 
@@ -74,19 +74,19 @@ export function recordsIn(line: string): readonly WrappedRecord[] {
 /** Whether a container's line goes on in the next. */
 export function isPiece(line: string): boolean {
   if (line.length > 1 << 14 && line.startsWith('{"log":"')) return !line.includes('\\n","stream":');
-  return /^\S+ std\w{3} P /.test(line);
+  return /^\S+\sstd\w{3}\sP\s/.test(line);
 }
 
 /** Joins such lines, if they are of one stream. */
 export function joinedPieces(lines: readonly string[]): string | undefined {
   const streams = new Set(
-    lines.map((line) => /^\S+ (std\w{3}) [PF] |"stream":"(\w+)"/.exec(line)?.slice(1).join()),
+    lines.map((line) => /^\S+\s(std\w{3})\s[PF]\s|"stream":"(\w+)"/.exec(line)?.slice(1).join()),
   );
   if (streams.size > 1 || streams.has(undefined)) return undefined;
   return lines.reduce(
     (all, line) =>
-      all.replace(/","stream":"\w+".*\r?$|\r$/, '').replace(/(?<=^\S+ \w+ )P/, 'F') +
-      line.replace(/^\S+ std\w{3} [PF] |^\{"log":"/, ''),
+      all.replace(/","stream":"\w+".*\r?$|\r$/, '').replace(/(?<=^\S+\s\w+\s)P/, 'F') +
+      line.replace(/^\S+\sstd\w{3}\s[PF]\s|^\{"log":"/, ''),
   );
 }
 
