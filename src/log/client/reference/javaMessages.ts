@@ -99,8 +99,12 @@ export const javaMessages: readonly ClientMessage[] = [
     ...missingAlgorithm,
   },
   {
-    name: 'keytool error: java.io.IOException: load failed',
-    also: ['keystore load: load failed', 'unable to sign jar: java.security.ProviderException'],
+    name: 'Failure of keytool or jarsigner',
+    also: [
+      'keytool error: java.io.IOException: load failed',
+      'keystore load: load failed',
+      'unable to sign jar: java.security.ProviderException',
+    ],
     tells: 'failure',
     evidence: 'vague',
     meaning: 'A call of PKCS #11 failed, and Java’s tool hides its code.',

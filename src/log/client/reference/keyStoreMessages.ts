@@ -35,8 +35,12 @@ function clusterError(name: string, meaning: string, whatToDo: string): ClientMe
 
 /** A refused login of this user. `LineContexts` supplies the name from the command above. */
 export const kmsUser: ClientMessage = {
-  name: 'kmsuser…Incorrect authentication credentials',
-  also: ['kmsuser…CKR_PIN_INCORRECT', 'kmsuser…RET_USER_LOGIN_FAILURE'],
+  name: 'Refused login of kmsuser',
+  also: [
+    'kmsuser…Incorrect authentication credentials',
+    'kmsuser…CKR_PIN_INCORRECT',
+    'kmsuser…RET_USER_LOGIN_FAILURE',
+  ],
   tells: 'failure',
   meaning: 'The login of kmsuser was refused.',
   usualCause:

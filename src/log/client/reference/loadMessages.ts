@@ -21,7 +21,8 @@ export const loadMessages: readonly ClientMessage[] = [
     ...reported('GoogleCloudPlatform/kms-integrations#11'),
   },
   {
-    name: 'lib….so…: cannot open shared object file',
+    name: 'Missing dependency of a library',
+    also: ['cannot open shared object file'],
     // The loader names a dependency without its folder.
     only: /(?<![^\s:"'(])lib(?!\S*(?:hsm|cavium|kcs))[\w+.-]{1,64}\.so[.\d]{0,12}: cannot open/,
     tells: 'common',
