@@ -90,7 +90,7 @@ export async function connectionOf(words: CommandArgs): Promise<AwsConnection> {
   if (region === undefined) {
     // A misspelt profile has no region either, so report the real cause.
     if (inUse.named && inUse.found === undefined) {
-      throw new HumanError(noSuchProfile(given, inUse.name).message);
+      throw new HumanError(noSuchProfile({ ...given, region: '' }, inUse.name).message);
     }
     throw new HumanError(
       l10n.t('No region is named. Add --region, such as --region eu-central-1, or set AWS_REGION.'),

@@ -67,10 +67,11 @@ export function profileAsName(profile = 'default'): string {
 
 /** Names a setting for an error message: `the region of connection "prod"`, `--region`. */
 export function formatSetting(
-  { byOptions, name }: Pick<AwsConnection, 'byOptions' | 'name'>,
+  connection: AwsConnection,
   setting: 'profile' | 'region' | 'endpoint',
 ): string {
-  if (byOptions === true) return `--${setting}`;
+  if (connection.byOptions === true) return `--${setting}`;
+  const name = connectionLabel(connection);
   switch (setting) {
     case 'profile':
       return l10n.t('the profile of connection "{0}"', name);

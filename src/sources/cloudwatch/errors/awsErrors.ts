@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
-import { formatSetting } from '../../connections/connection';
+import { connectionLabel, formatSetting } from '../../connections/connection';
 import { type ErrorNature, HumanError } from '../../humanError';
 import {
   type AwsError,
@@ -107,7 +107,7 @@ function advice(
           'AWS does not accept the access key {0}: the key was deleted or replaced, or region {1} is not enabled for its account. Renew the credentials or correct the region.',
           connection.byOptions === true
             ? l10n.t('in use')
-            : l10n.t('of connection "{0}"', connection.name),
+            : l10n.t('of connection "{0}"', connectionLabel(connection)),
           connection.region,
         ),
         remedy: 'changeRegion',

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { unprintable } from '../../../log/text/printable';
-import { type AwsConnection, formatSetting } from '../../connections/connection';
+import { type AwsConnection, connectionLabel, formatSetting } from '../../connections/connection';
 import type { Remedy } from '../../humanError';
 import type { AwsError } from './awsErrorKind';
 import type { ProfileInUse } from '../profiles';
@@ -16,10 +16,7 @@ interface AdviceWithRemedy {
   readonly terminal?: string;
 }
 
-export function noSuchProfile(
-  connection: Pick<AwsConnection, 'byOptions' | 'name'>,
-  name: string,
-): AdviceWithRemedy {
+export function noSuchProfile(connection: AwsConnection, name: string): AdviceWithRemedy {
   return {
     message: l10n.t(
       'The AWS configuration files have no profile "{0}". Correct {1}, or add it with: aws configure --profile {2}',
@@ -89,7 +86,7 @@ export function missingCredentials(
           )
         : l10n.t(
             'There are no AWS credentials for connection "{0}". Name a profile in the connection, or sign in with the AWS CLI.',
-            connection.name,
+            connectionLabel(connection),
           ),
     remedy: 'signIn',
     terminal: 'aws login',

@@ -31,6 +31,15 @@ const cases: readonly Case[] = [
     remedy: 'editConnection',
   },
   {
+    when: 'the name of the connection has a region that was changed since',
+    thrown: noProviders,
+    connection: { name: 'auditor@us-east-1', profile: 'auditor', region: 'eu-central-1' },
+    profile: { name: 'auditor', named: true, found: undefined, signIn: undefined },
+    kind: 'noCredentials',
+    says: /of connection "auditor@eu-central-1"/,
+    remedy: 'editConnection',
+  },
+  {
     when: 'the profile has a region and nothing else',
     thrown: noProviders,
     connection: withProfile,
