@@ -298,9 +298,12 @@ export class VSCodeWindow {
   /** Shows a container of the activity bar by its title. */
   async showSideBar(title: string): Promise<void> {
     const shown = this.page.locator('.part.sidebar .composite.title', { hasText: title });
-    if (await shown.isVisible()) return;
-    await this.page.locator(`.activitybar .action-label[aria-label^="${title}"]`).first().click();
-    await shown.waitFor();
+    const icon = this.page.locator(`.activitybar .action-label[aria-label^="${title}"]`).first();
+    // A busy window can lose the click.
+    await until(`the side bar shows ${title}`, async () => {
+      if (!(await shown.isVisible())) await icon.click();
+      return shown.waitFor({ timeout: retryMs }).then(() => true, ignoreTimeout);
+    });
   }
 
   /** The visible tree rows in the side bar, top to bottom. */
