@@ -75,7 +75,7 @@ export const audit: Command = {
   exits: () => [
     l10n.t('all files were read, and no finding reaches the level of --fail-on'),
     l10n.t(
-      'a finding reaches that level, the log differs from --checkpoint, the period has no events, or a file has no audit events',
+      'a finding reaches that level (the gaps of an excerpt count as high), the log differs from --checkpoint, the period has no events, or a file has no audit events',
     ),
     l10n.t(
       'a file could not be read completely or compared with --checkpoint, the arguments are invalid, or, with --fail-on, CloudTrail did not answer or at least a tenth of the results are unreadable',
@@ -187,7 +187,7 @@ function blindSpots(
 
 function excerptMessage(): string {
   return l10n.t(
-    'the log skips sequence numbers, which --fail-on counts as missing events. Pass the log of each HSM as a separate file.',
+    'the log skips sequence numbers, which --fail-on counts as missing events. Pass the log of each HSM as a separate file, or add an exception for events-missing to the rules file.',
   );
 }
 

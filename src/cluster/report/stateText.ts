@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { isGuessedName } from '../../log/event/hsmId';
 import { formatNames } from '../findings/phrases';
 import type { Inventory } from '../names/inventory';
 import { inventoryTables, withInferences } from '../names/namedTables';
@@ -25,8 +26,16 @@ export function stateHead(
       l10n.t('Earlier events are not in this log, so older users and keys may not be listed.'),
     );
   }
-  if (gaps.some(({ after }) => after !== null)) {
-    lines.push(l10n.t('Events are missing from the log, so this state may be incomplete.'));
+  if (hsms.some(({ name }) => isGuessedName(name))) {
+    lines.push(l10n.t('The log names no HSM, so they are guessed from session handles.'));
+  }
+  const holes = gaps.filter(({ after }) => after !== null);
+  if (holes.length > 0) {
+    lines.push(
+      holes.every(({ hsm }) => isGuessedName(hsm))
+        ? l10n.t('It may be an excerpt, so this state may be incomplete.')
+        : l10n.t('Events are missing from the log, so this state may be incomplete.'),
+    );
   }
   // Only the executing HSM records a logout, and a gap at the time of the login hides which one that is.
   const doubtful = logins.filter(

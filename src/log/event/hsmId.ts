@@ -12,8 +12,19 @@ export function hsmIdIn(name: string): string | undefined {
   return others.length === 0 ? id : undefined;
 }
 
+/** The name of an HSM that is only guessed from the first byte of its session handles. */
+export function guessedHsm(partition: string, log?: string): string {
+  return log === undefined ? `hsm-${partition}` : `hsm-${partition} (${log})`;
+}
+
+export function isGuessedName(name: string): boolean {
+  return /^hsm-0x[\da-f]{1,2}(?:$| \()/.test(name);
+}
+
 /** Abbreviates an HSM id to `a4tz`, and the name of a guessed HSM to `0x7`. */
 export function shortHsm(name: string): string {
-  const [, short = name] = /^hsm-(\w{4})\w+$/.exec(name) ?? /^hsm-(0x.+)$/.exec(name) ?? [];
-  return printable(short, 32);
+  const short = isGuessedName(name)
+    ? name.slice('hsm-'.length)
+    : /^hsm-(\w{4})\w+$/.exec(name)?.[1];
+  return printable(short ?? name, 32);
 }

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { opcodeName, opcodeNames } from '../../../log/cloudwatchSearch/opcodeInput';
+import { guessedHsm } from '../../../log/event/hsmId';
 import { userTypes } from '../../../log/reference/userTypes';
 import { exactNumberOf, hsmTest } from '../../../log/search/valueMatching';
 import { editDistance } from '../../../log/text/editDistance';
@@ -85,11 +86,19 @@ function spellings(
     case 'hsm': {
       const names = facts.record.hsms.map(({ name }) => name);
       if (text.includes('*') || text === '' || names.includes(text)) return undefined;
-      return [text, ...names.filter(hsmTest([{ text, isQuoted: false }])).map(literal)];
+      const meant = names.filter(hsmTest([{ text, isQuoted: false }]));
+      return [text, ...[...meant, ...renamedHsm(text, facts)].map(literal)];
     }
     default:
       return undefined;
   }
+}
+
+/** Up to version 0.3.0, a guessed HSM was named after its log: `all.log 0x7`. */
+function renamedHsm(text: string, { record }: RecordFacts): readonly string[] {
+  const [, log, partition = ''] = /^(.+) (0x[\da-f]{1,2})$/.exec(text) ?? [];
+  const isGiven = record.logs.some(({ name }) => name === log);
+  return isGiven ? [guessedHsm(partition), guessedHsm(partition, log)] : [];
 }
 
 /** Every value that a column can have; undefined if there is no such list. */

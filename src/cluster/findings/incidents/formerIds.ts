@@ -4,10 +4,10 @@
  */
 import type { AuditContext } from '../activity/auditContext';
 import { involvedIn, timeOf, type Finding } from '../detect/finding';
-import type { Review } from '../rules/rule';
+import { timeOfId, type Review } from '../rules/rule';
 import { distinct, endOf, startOf, timesOf } from '../series';
 import { coversOf, eventTimesOf, isOfRefusals } from './coverage';
-import { idAfter, idAt, timeOfId } from './incidentIds';
+import { idAfter, idAt } from './incidentIds';
 
 /** Limits the logins, and the acts on either side of the start of a surge, that are tried. */
 const maxNeighbours = 256;

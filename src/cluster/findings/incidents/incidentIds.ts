@@ -39,12 +39,6 @@ export function idAt(time: number, kind: string | boolean = false): string {
   return `${stamp}-${hashOf(`${time} ${kind}`).slice(0, 4)}`;
 }
 
-/** The second that an id names, Unix µs; NaN if it is named after a subject. */
-export function timeOfId(id: string): number {
-  const stamp = /^(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-.*$/;
-  return stamp.test(id) ? Date.parse(id.replace(stamp, '$1-$2-$3T$4:$5:$6Z')) * 1000 : NaN;
-}
-
 /** When the latest occasion of a finding began. A finding about state dates from its evidence. */
 export function latestOf(finding: Finding, context: AuditContext): number {
   if (finding.anchor !== undefined) return timeOf(finding);

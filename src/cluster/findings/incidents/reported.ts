@@ -1,9 +1,8 @@
 import type { AuditContext } from '../activity/auditContext';
 import { lastingLevelOf, timeOf, type Finding } from '../detect/finding';
-import { isSerious, rankOf, type Covers, type Level } from '../rules/rule';
+import { isSerious, rankOf, timeOfId, type Covers, type Level } from '../rules/rule';
 import { endOf } from '../series';
 import { eventTimesOf, isOfRefusals } from './coverage';
-import { timeOfId } from './incidentIds';
 
 /** The state of a finding when a baseline reported it. */
 export interface Reported {

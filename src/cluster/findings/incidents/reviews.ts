@@ -4,11 +4,11 @@ import { formatUtc } from '../../../log/time/moments';
 import type { AuditContext } from '../activity/auditContext';
 import { isState, laterRowsOf, timeOf, type Finding } from '../detect/finding';
 import { withItem } from '../rules/editRules';
-import { byLevel, isSerious, type Covers, type Review } from '../rules/rule';
+import { byLevel, isSerious, timeOfId, type Covers, type Review } from '../rules/rule';
 import { distinct, endOf, startOf } from '../series';
 import { coversOf, eventTimesOf, isOfRefusals, newsSince } from './coverage';
 import { possibleIdsOf } from './formerIds';
-import { latestOf, timeOfId } from './incidentIds';
+import { latestOf } from './incidentIds';
 
 export interface ReviewState {
   /** The review that closes the incident, if any. */

@@ -136,6 +136,12 @@ export interface Review {
   readonly covers?: Covers | undefined;
 }
 
+/** The second that an incident's id names, Unix µs; NaN if it is named after a subject. */
+export function timeOfId(id: string): number {
+  const stamp = /^(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-.*$/;
+  return stamp.test(id) ? Date.parse(id.replace(stamp, '$1-$2-$3T$4:$5:$6Z')) * 1000 : NaN;
+}
+
 /** A review is another cluster's only if both name a cluster, or both name HSMs, and no id is shared. */
 export function isOfCluster({ cluster = [] }: Review, ids: readonly string[]): boolean {
   const kinds = new Set(ids.map((id) => id.startsWith('hsm-')));

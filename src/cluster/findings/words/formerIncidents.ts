@@ -2,9 +2,8 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditContext } from '../activity/auditContext';
 import type { NotTested } from '../detect/needs';
-import { timeOfId } from '../incidents/incidentIds';
 import { formatSome } from '../phrases';
-import type { RuleId } from '../rules/rule';
+import { timeOfId, type RuleId } from '../rules/rule';
 import { distinct } from '../series';
 import type { Incident } from './incident';
 

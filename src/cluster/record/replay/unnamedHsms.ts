@@ -1,4 +1,4 @@
-import { hsmIdIn } from '../../../log/event/hsmId';
+import { guessedHsm, hsmIdIn } from '../../../log/event/hsmId';
 import { partitionOf } from '../../../log/event/sessionHandle';
 import { areOfOneHsm } from '../../subjects/hsmStarts';
 import { Kind, type EventTable } from '../../../log/table/eventTable';
@@ -65,8 +65,9 @@ export class UnnamedHsms {
       this.looked = { rows: this.rows, bytes: this.seen.size, areHsms: areAll };
     }
     if (!this.looked.areHsms) return log;
-    const suffix = isAlone ? '' : ` (${name})`;
-    const names = Array.from({ length: 256 }, (_, byte) => `hsm-${formatHex(byte)}${suffix}`);
+    const names = Array.from({ length: 256 }, (_, byte) =>
+      guessedHsm(formatHex(byte), isAlone ? undefined : name),
+    );
     this.names = new Set(Array.from(this.seen, (byte) => names[byte]));
     return { table, name, streamOf: (row) => names[this.partitions[row] ?? 0] };
   }

@@ -78,7 +78,18 @@ function editedCopies({ verdict: { differingCopies } }: DocumentFacts): Claim | 
 }
 
 function missingNumbers({ facts }: DocumentFacts): Claim | undefined {
-  const missing = Number(missingEvents(facts.gapsBetween(facts.from, facts.end)));
+  const gaps = facts.gapsBetween(facts.from, facts.end);
+  const missing = Number(missingEvents(gaps));
+  if (missing > 0 && gaps.every(({ hsm }) => facts.record.isGuessed(hsm))) {
+    return [
+      l10n.t('The log may be an excerpt:'),
+      counted(
+        missing,
+        'its HSMs are only guessed, and skip 1 sequence number',
+        'its HSMs are only guessed, and skip {0} sequence numbers',
+      ),
+    ];
+  }
   if (missing > 0) {
     return [
       l10n.t('The log is incomplete:'),

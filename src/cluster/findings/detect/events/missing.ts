@@ -7,7 +7,7 @@ import { missingEvents, type Gap } from '../../../record/tables/hsms';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
 import { formatLength, formatNames } from '../../phrases';
-import type { Review } from '../../rules/rule';
+import { timeOfId, type Review } from '../../rules/rule';
 import { byTime, distinct, endOf, lengthOf, type Timed } from '../../series';
 import type { Detector } from '../detector';
 
@@ -94,8 +94,10 @@ function countOf(rows: readonly GapRow[]): number {
 }
 
 /** Up to version 0.3.0, a gap of a guessed HSM was an incident. It stays one if it has a review, which closes it. */
-function mayCover({ through = Infinity, covers }: Review, { from, to }: Gap): boolean {
-  return (covers === undefined || covers.missing !== undefined) && Math.min(from, to) < through;
+function mayCover({ incident, through = Infinity, covers }: Review, { from, to }: Gap): boolean {
+  const [began, time] = [timeOfId(incident), Math.min(from, to)];
+  const isNamedAfterGap = began <= time && time < began + 1e6;
+  return isNamedAfterGap || (covers?.missing !== undefined && began <= time && time < through);
 }
 
 function describeSkipped(rows: readonly GapRow[]): Wording {

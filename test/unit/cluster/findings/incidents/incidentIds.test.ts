@@ -5,8 +5,8 @@ import type {
 } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import { possibleIdsOf } from '../../../../../src/cluster/findings/incidents/formerIds';
-import { idAt, idOf, timeOfId } from '../../../../../src/cluster/findings/incidents/incidentIds';
-import type { RuleId } from '../../../../../src/cluster/findings/rules/rule';
+import { idAt, idOf } from '../../../../../src/cluster/findings/incidents/incidentIds';
+import { timeOfId, type RuleId } from '../../../../../src/cluster/findings/rules/rule';
 import { at, finding, quietContext, row } from '../madeUpFindings';
 import { actsAt, verdictOf } from '../madeUpStages';
 

@@ -162,6 +162,31 @@ describe('the gaps of guessed HSMs', () => {
     assert.equal(gate(guessed({ exceptions }), 'low'), 'pass');
   });
 
+  it('stay one minor change whatever else was reviewed', () => {
+    const reviews = [
+      { incident: '20260302-080000-0000', findings: 2, reason: 'Planned' },
+      {
+        incident: '20260304-080000-0000',
+        findings: 1,
+        covers: { missing: 1 },
+        reason: 'In another log',
+      },
+    ];
+    const { incidents, changes } = guessed({ reviews });
+    assert.deepEqual([incidents.length, changes.length], [0, 1]);
+  });
+
+  it('are excused by an exception that names their HSMs as version 0.3.0 did', () => {
+    const excepted = (...hsm: string[]) =>
+      guessed({
+        exceptions: [
+          { rule: 'events-missing', where: { hsm }, reason: 'Known', until: '2026-12-31' },
+        ],
+      });
+    assert.equal(gate(excepted('all 0xa', 'all 0xb'), 'high'), 'pass');
+    assert.equal(gate(excepted('all 0xa', 'other 0xb'), 'high'), 'fail');
+  });
+
   it('stay closed by the reviews that version 0.3.0 wrote, and later gaps do not', () => {
     const reviews = [
       {

@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict';
+import { logsOf, onEach } from '../../cluster/findings/detect/scripts';
+import { runCommand } from '../fakeIo';
+
+describe('a log that skips events of HSMs which it does not name', () => {
+  const script = [
+    '50 a 1.1 CREATE_USER bob',
+    onEach('ab', 100),
+    '150 a 0.0 -',
+    onEach('ab', 200),
+    onEach('ab', 300),
+  ];
+  const { content } = logsOf(script, { isGuessed: true })[0]!.log;
+  const run = (...words: readonly string[]) =>
+    runCommand([...words, 'pasted.log'], { 'pasted.log': content.slice(0, content.length) });
+
+  for (const [words, said] of [
+    [['audit'], /The log skips 1 sequence number, and may be an excerpt/],
+    [['audit', '--format', 'md'], /The log may be an excerpt:\W+ its HSMs are only guessed/],
+    [['state'], /guessed from session handles\.\nIt may be an excerpt/],
+    [['life', '--user', 'bob'], /Sequence numbers that the guessed HSMs skip/],
+  ] as const) {
+    it(`is not called incomplete by ${words.join(' ')}`, async () => {
+      const { code, output } = await run(...words);
+      assert.equal(code, 0);
+      assert.match(output, said);
+      assert.doesNotMatch(output, /is incomplete|are missing from the log|pasted\.log 0x/);
+    });
+  }
+
+  it('does not pass --fail-on high, which says why and what to do', async () => {
+    const { code, complaints } = await run('audit', '--fail-on', 'high');
+    assert.equal(code, 1);
+    assert.match(complaints, /skips sequence numbers.*separate file, or add an exception/);
+  });
+});
