@@ -3,16 +3,6 @@ import { existsSync, readdirSync } from 'node:fs';
 import * as path from 'node:path';
 import { projectRoot } from '../../host/projectPaths';
 
-/** Tests of client logs that are not yet named after a source. */
-const exceptions = [
-  'answers/explorerModel/clientLines.test.ts',
-  'log/client/clientMentions.test.ts',
-  'log/client/configurationChecks.test.ts',
-  'log/client/linePatterns.test.ts',
-  'log/client/messages.test.ts',
-  'log/client/secrets.test.ts',
-];
-
 function hasSource(test: string): boolean {
   const name = test.replace(/(\.\w+)?\.test\.ts$/, '');
   const sources = name.startsWith('scripts/')
@@ -29,7 +19,7 @@ describe('a file of unit tests', () => {
     })
       .map((file) => file.replaceAll(path.sep, '/'))
       .filter((file) => file.endsWith('.test.ts') && !/^project\/|(^|\/)scenarios\//.test(file))
-      .filter((file) => !hasSource(file) && !exceptions.includes(file));
+      .filter((file) => !hasSource(file));
     assert.deepEqual(
       misplaced,
       [],

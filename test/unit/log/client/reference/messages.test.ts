@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { decodeClientLine } from '../../../../src/log/client/lines/decodeClientLine';
-import { describeClientLine } from '../../../../src/log/client/lines/describeClientLine';
-import { clientMessages } from '../../../../src/log/client/reference/messages';
-import { clientRecord, connected } from '../../../fixtures/clientLines';
+import { decodeClientLine } from '../../../../../src/log/client/lines/decodeClientLine';
+import { describeClientLine } from '../../../../../src/log/client/lines/describeClientLine';
+import { clientMessages } from '../../../../../src/log/client/reference/messages';
+import { clientRecord, connected } from '../../../../fixtures/clientLines';
 
 const inRecord = (message: string, level: 'ERROR' | 'INFO' = 'ERROR') =>
   clientRecord({ message, level });

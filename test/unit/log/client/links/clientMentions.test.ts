@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { atOnce } from '../../../../src/log/slices';
-import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
-import { clientRecord } from '../../../fixtures/clientLines';
+import { atOnce } from '../../../../../src/log/slices';
+import { clientLogOf } from '../../../../../src/log/client/indexing/clientIndex';
+import { clientRecord } from '../../../../fixtures/clientLines';
 
 const loginLines = (...lines: string[]) =>
   atOnce(clientLogOf(lines.join('\n'))).mentions.failedLogins.map(({ line }) => line);

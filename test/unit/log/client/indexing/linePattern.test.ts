@@ -1,31 +1,31 @@
 import assert from 'node:assert/strict';
-import { parseSearch } from '../../../../src/log/search/parseSearch';
-import { clockOfNow } from '../../../../src/log/search/searchTimes';
-import { atOnce } from '../../../../src/log/slices';
-import { ClientBatch } from '../../../../src/answers/input/clientBatch';
-import { FormattedOutput } from '../../../../src/cli/decode/formattedOutput';
-import { csvFormat, ndjsonFormat } from '../../../../src/cli/decode/format';
-import { TableFormat } from '../../../../src/cli/decode/tableFormat';
-import type { ClientLog } from '../../../../src/log/client/clientLog';
-import { clientOutcome } from '../../../../src/log/client/lineRoles';
-import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
-import type { ClientLine } from '../../../../src/log/client/lines/clientLine';
-import { remedyFromAbove } from '../../../../src/log/client/failureCauses';
-import { withRemedy } from '../../../../src/log/client/lines/clientLine';
-import { ClientReader } from '../../../../src/log/client/indexing/clientReader';
-import { matchingClientRows } from '../../../../src/log/client/clientSearch';
-import { decodeClientLines } from '../../../../src/log/client/lines/decodeClientLine';
-import { explanationOf } from '../../../../src/log/client/lines/describeClientLine';
-import { clientMessages } from '../../../../src/log/client/reference/messages';
+import { parseSearch } from '../../../../../src/log/search/parseSearch';
+import { clockOfNow } from '../../../../../src/log/search/searchTimes';
+import { atOnce } from '../../../../../src/log/slices';
+import { ClientBatch } from '../../../../../src/answers/input/clientBatch';
+import { FormattedOutput } from '../../../../../src/cli/decode/formattedOutput';
+import { csvFormat, ndjsonFormat } from '../../../../../src/cli/decode/format';
+import { TableFormat } from '../../../../../src/cli/decode/tableFormat';
+import type { ClientLog } from '../../../../../src/log/client/clientLog';
+import { clientOutcome } from '../../../../../src/log/client/lineRoles';
+import { clientLogOf } from '../../../../../src/log/client/indexing/clientIndex';
+import type { ClientLine } from '../../../../../src/log/client/lines/clientLine';
+import { remedyFromAbove } from '../../../../../src/log/client/failureCauses';
+import { withRemedy } from '../../../../../src/log/client/lines/clientLine';
+import { ClientReader } from '../../../../../src/log/client/indexing/clientReader';
+import { matchingClientRows } from '../../../../../src/log/client/clientSearch';
+import { decodeClientLines } from '../../../../../src/log/client/lines/decodeClientLine';
+import { explanationOf } from '../../../../../src/log/client/lines/describeClientLine';
+import { clientMessages } from '../../../../../src/log/client/reference/messages';
 import {
   clientLogLines,
   clientRecord,
   connected,
   connecting,
   containerLines,
-} from '../../../fixtures/clientLines';
-import { failuresIn, piecesIn } from '../../../fixtures/clientFailures';
-import { seededRandom } from '../../../fixtures/sample/random';
+} from '../../../../fixtures/clientLines';
+import { failuresIn, piecesIn } from '../../../../fixtures/clientFailures';
+import { seededRandom } from '../../../../fixtures/sample/random';
 
 /** Lines in which one digit can change the meaning, in several wrappers. */
 const delicate = [

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { findingsBadge } from '../../../../src/answers/explorerModel/findings/findingsModel';
-import { shownFindings } from '../../../fixtures/shownFindings';
-import { atOnce } from '../../../../src/log/slices';
-import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
-import type { ExplorerModel } from '../../../../src/answers/explorerModel/explorerModel';
-import { seededRandom } from '../../../fixtures/sample/random';
-import { connected, connecting, clientRecord } from '../../../fixtures/clientLines';
-import { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { findingsBadge } from '../../../../../src/answers/explorerModel/findings/findingsModel';
+import { shownFindings } from '../../../../fixtures/shownFindings';
+import { atOnce } from '../../../../../src/log/slices';
+import { clientLogOf } from '../../../../../src/log/client/indexing/clientIndex';
+import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
+import { seededRandom } from '../../../../fixtures/sample/random';
+import { connected, connecting, clientRecord } from '../../../../fixtures/clientLines';
+import { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import {
   textOf,
   linesOf,
@@ -15,8 +15,8 @@ import {
   shownTexts,
   exploredCluster,
   eventLinesOf,
-} from '../../../fixtures/exploredCluster';
-import { hsmNames, recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';
+} from '../../../../fixtures/exploredCluster';
+import { hsmNames, recordLogs, smallCluster } from '../../../../fixtures/cluster/clusterStory';
 
 const hsms = [{ id: hsmNames.first, address: '10.0.1.10' }];
 const refusal = 'Incorrect authentication credentials';
