@@ -56,7 +56,7 @@ const next = String.raw`\\?["'],\s*\\?["']`;
  * The end of a name that says password, from that word on: `keystorePass`, `HSM_PWD`, `so-pin`,
  * `AWS_SECRET_ACCESS_KEY`. Codes, opcodes, exceptions and source files are no such names.
  */
-const name = String.raw`(?:(?:passw(?:or)?d|pass[_-]?phrase|pswd|pwd|secret|credential|creds)[\w.-]{0,40}|(?:pass|pin|[_-]pw|_cred)(?:in|out|code|value|number|\d{1,3})?(?:[_.-][\w.-]{1,40})?)(?![\w-])(?<!\b(?:CKR|CN|RET)_\w{1,60}|Exception|Error|\.(?:java|go|py|rs|c|js))`;
+const name = String.raw`(?:(?:passw(?:or)?d|pass[_-]?phrase|pswd|pwd|secret|credential|creds)[\w.-]{0,40}|(?:pass|pin|[_-]pw|_cred)(?:in|out|code|value|number|\d{1,3})?(?:[_.-][\w.-]{1,40})?)(?![\w-])(?<!\b(?:CKR|CN|RET)_\w{1,60}|\bSEC_ERROR_BAD_PASSWORD(?=: The )|Exception|Error|\.(?:java|go|py|rs|c|js))`;
 const wholeName = String.raw`[\w.-]{0,64}?${name}`;
 /** The `_` rules out prose. */
 const variable = String.raw`\w{0,64}_(?:pass(?:w(?:or)?d|phrase)?|pwd?|pin|secret|credentials)\\?["']?`;
@@ -245,7 +245,7 @@ const library =
   /(?:pkcs11|hsm)[\w-]{0,32}\.(?:so|dll|dylib)\b|pkcs ?#?11 (?:lib|module|token)|(?<![\w/.-]|::)(?:hsm1|cavium)(?![\w/.:-])/i;
 /** `user:password`, with seven characters or more. Not a named field, an address, a path, a version, an ARN, a PKCS #11 URI or a function in OpenSSL's error. */
 const pinShape =
-  /((?:(?<![^\s"'=(,[{])(?!(?=\w{1,32}:[a-z][\w.-]{0,63}:[^\s"',\]}]{7})(?<=\{\w{1,32}:[^{}]{0,256}))|(?<=[\s{](?!arn:)\w{1,32}:)(?<!error:[\dA-F]{8}:[^:]{1,40}:))[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:pkcs11:){1,2}(?:token|object|id|slot-id|model|serial)=|(?:true|false)\b)(?:[^\s"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
+  /((?:(?<![^\s"'=(,[{])(?!(?=\w{1,32}:[a-z][\w.-]{0,63}:[^\s"',\]}]{7})(?<=\{\w{1,32}:[^{}]{0,256}))|(?<=[\s{](?!arn:)\w{1,32}:))(?!(?=(?:\w{1,64}:){1,2}[a-z]{1,32}(?: |:\S{1,256}\.c:))(?<=error:[\dA-F]{8}:[^:]{1,40}:?))[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:pkcs11:){1,2}(?:token|object|id|slot-id|model|serial)=(?!(?:(?!pin-value=)\S){0,200}?(?::\w|value%3D))|(?:true|false)\b)(?:[^\s"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
 /** With more colons: an ARN, a module, a URL, a position, an address, a version, a time, or OpenSSL's error. */
 const colonName =
   /^[au]rn:|^jdbc:|::|:\/|\.[a-z]\w*:\d|^[\w-]+:[\da-f]{1,4}:[\da-f:]+$|:\d+\.\d+\.|\d:\d\d:\d\d|:$|^(?:routines|module|library):/i;

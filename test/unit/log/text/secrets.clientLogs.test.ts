@@ -194,3 +194,23 @@ describe('text with several colons beside a PKCS #11 library', () => {
       assert.equal(withoutSecrets(beside(text)), beside(text));
   });
 });
+
+describe('text that looks like a URI or an error code', () => {
+  it('stays if it is a function and a reason in OpenSSL’s error, whatever its library', () => {
+    for (const library of ['Vendor defined', 'pkcs11 engine', 'PKCS#11 module']) {
+      const line = `00AB:error:80009005:${library}:pkcs11_reload_key:Session handle invalid:a.c:1: hsm1`;
+      assert.equal(withoutSecrets(line), line);
+    }
+  });
+
+  it('is masked if it holds a password after all', () => {
+    for (const line of [
+      'libcloudhsm_pkcs11.so engine:pkcs11:token=hsm1;object=web;app:Maple7Quartz',
+      'libcloudhsm_pkcs11.so engine:pkcs11:token=hsm1%3Bpin-value%3Dapp%3AMaple7Quartz',
+      '00AB:error:418000A0:PKCS#11 module:app:Maple7Quartz',
+      '00AB:error:418000A0:PKCS#11 module:login:app:Maple7Quartz',
+      'SEC_ERROR_BAD_PASSWORD: Maple7Quartz',
+    ])
+      assert.doesNotMatch(withoutSecrets(line), /Maple7Quartz/);
+  });
+});
