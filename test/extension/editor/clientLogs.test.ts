@@ -69,6 +69,17 @@ describe('a log of the client', () => {
     assert.equal(await hoverAt(document, new vscode.Position(0, 3)), undefined);
   });
 
+  it('has the answer of the whole error in the hover of a consequence', async () => {
+    const lines = [
+      'The private key was not found at: pkcs11:object=web',
+      '00AB:error:418000A0:PKCS#11 module:ERR_CKR_error:PIN incorrect:p11_slot.c:1:',
+    ];
+    const document = await openedLog('consequence.log', [log, ...lines].join('\n'));
+    const { words } = await hoverOn(document, 'was not found');
+    assert.match(words, /Cause: .*PIN incorrect.*user:password/s);
+    assert.doesNotMatch(words, /key list/);
+  });
+
   it('has the same hover in CloudWatch JSON on one line', async () => {
     const events = log.split('\n').map((message) => ({ timestamp: 1, message }));
     const document = await openedLog('lambda.log', JSON.stringify({ events }));

@@ -49,10 +49,8 @@ export function clientFindings(
     .flatMap((group) => {
       const { count, since } = countRows(group, clients.rows, found);
       if (count === 0) return [];
-      // One failure may take several lines.
-      const failures = group.failures.reduce((sum, one) => sum + one.count, 0);
       const isOver = group.failures.every(({ connected }) => connected !== undefined);
-      const weight = isOver ? 0 : Math.min(count, failures);
+      const weight = isOver ? 0 : count;
       const isOngoing = end - (group.repeatedUntil ?? NaN) <= maxAge;
       return { group, count, since, weight, isOngoing };
     })
@@ -67,17 +65,17 @@ export function clientFindings(
       sentence: countMessage(group, count, since, clock),
       ...explained(group, clock),
       search: withTerm(search, incidentTerm(group.id), 'only'),
-      link: clock.counted(count, 'Show 1 line', 'Show {0} lines'),
+      link: clock.counted(count, 'Show 1 entry', 'Show {0} entries'),
     }));
 }
 
 function countRows(
   group: FailureGroup,
   rows: ClientTimeline,
-  { found, counts, firsts }: FoundClientRows,
+  { found, leads, firsts }: FoundClientRows,
 ): { readonly count: number; readonly since: number } {
-  const kinds = group.kinds.filter((kind) => counts[kind] !== 0);
-  let count = kinds.reduce((sum, kind) => sum + (counts[kind] ?? 0), 0);
+  const kinds = group.kinds.filter((kind) => leads[kind] !== 0);
+  let count = kinds.reduce((sum, kind) => sum + (leads[kind] ?? 0), 0);
   let first = Math.min(...kinds.map((kind) => firsts[kind] ?? 0));
   if (count > 0 && isConnecting(group.line)) {
     count = 0;
@@ -99,7 +97,7 @@ function headlineOf({ title, line }: FailureGroup, isOngoing: boolean): string {
 function countMessage({ line }: FailureGroup, count: number, since: number, clock: Clock): string {
   const rows = isConnecting(line)
     ? clock.counted(count, '1 attempt to connect', '{0} attempts to connect')
-    : clock.counted(count, '1 client line', '{0} client lines');
+    : clock.counted(count, '1 failure', '{0} failures');
   if (!Number.isFinite(since)) return `${rows}.`;
   return count === 1
     ? l10n.t('{0} {1}.', rows, clock.at(since))

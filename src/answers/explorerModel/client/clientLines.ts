@@ -6,19 +6,16 @@ import { printable, printableLines } from '../../../log/text/printable';
 import { contextPrefix, type ClientLine } from '../../../log/client/lines/clientLine';
 import type { ClientLog } from '../../../log/client/clientLog';
 import { ClientMentions } from '../../../log/client/links/clientMentions';
-import { describeClientLine } from '../../../log/client/lines/describeClientLine';
 import { hsmAt } from '../../../log/client/links/hsmAddress';
 import { type Details, type EventLine, type Part, type Words, textOf } from '../shown';
 import type { Explored } from '../explored';
 import { citedWords } from '../table/sentences';
 import { searchAround } from '../surroundings';
-import { causeOf, textsAbove } from '../../../log/client/failureCauses';
-import { callInFrame, clientOutcome, isReturn } from '../../../log/client/lineRoles';
+import { errorRows, explainRow } from '../../../log/client/errorRows';
+import { clientOutcome } from '../../../log/client/lineRoles';
 import type { ExploredClients } from './clientSelection';
 import type { ClientRow } from './clientTimeline';
 
-/** How far above a failed call its cause is looked for, in rows. */
-const maxAbove = 500;
 /** A link to the events around a line covers this many µs on each side. */
 const margin = 30e6;
 
@@ -37,7 +34,8 @@ export function clientLine(
   const time = log.times[row] ?? NaN;
   // The message of a tool's line lacks the call, the node and the code.
   const isTool = !['record', 'answer', 'other'].includes(line.kind);
-  const { length } = errorRows(log, row);
+  const samples = errorRows(log, row).flatMap((one) => log.samples[log.kinds[one] ?? 0] ?? []);
+  const { length } = samples;
   const counted =
     repeated ?? (length > 1 ? { times: l10n.t('{0} lines', length), words: '' } : undefined);
   const message = length > 1 ? line.message.replace(beforeException, '') : line.message;
@@ -56,28 +54,13 @@ export function clientLine(
       name: shortHsm(hsmAt(address, hsms)?.id ?? address),
       title: printable(`${hsmAt(address, hsms)?.id ?? ''} ${address}`.trim()),
     })),
-    isFailed: clientOutcome(line) === 'failure',
+    isFailed: samples.some((one) => clientOutcome(one) === 'failure'),
     around: searchAround(time),
     fold,
     label: [clock.time(time), who, textOf(what), counted?.times, counted?.words]
       .filter(Boolean)
       .join(', '),
   };
-}
-
-/** The rows that a row stands for, in the order of the file. */
-function errorRows({ toLead, length }: ClientLog, lead: number): readonly number[] {
-  const rows = [lead];
-  for (const step of [-1, 1]) {
-    // The lines of other threads and containers may lie between them.
-    for (
-      let row = lead + step, last = lead;
-      row >= 0 && row < length && Math.abs(row - last) <= maxAbove;
-      row += step
-    )
-      if (row + (toLead[row] ?? 0) === lead) rows.push((last = row));
-  }
-  return rows.sort((one, other) => one - other);
 }
 
 /** The lines of an error that has several, indented, for the table as text. */
@@ -116,11 +99,7 @@ export function clientDetails({ clients, clock }: Explored, place: number): Deta
   const { log, row, name } = clients.rows.at(place);
   const line = log.line(row);
   const rows = errorRows(log, row);
-  const lines = rows.map((one) => log.line(one));
-  const result = lines.find((one, at) => rows[at] !== row && isReturn(one));
-  const cause = result ? line : causeOf(line, textsAbove(log, row, maxAbove));
-  const call = line.function ?? (line.codes[0] && lines.map(callInFrame).find(Boolean));
-  const description = describeClientLine(result ?? { ...line, function: call }, cause);
+  const { description, cause } = explainRow(log, row);
   const { title, sentences = [], facts = [], citations } = description ?? {};
   const [meaning, ...notes] = sentences;
   const { level, process, thread, module } = line;

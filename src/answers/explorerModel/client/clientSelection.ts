@@ -28,8 +28,12 @@ export interface FoundClientRows {
   readonly found: Uint8Array;
   /** The same, ignoring the search's time. */
   readonly foundEver: Uint8Array;
-  /** By kind: how many rows are found, and the place of the first. */
+  /** By kind: how many rows are found. */
   readonly counts: Uint32Array;
+  /** The same, but an error of several rows counts once for each outcome among them. */
+  readonly entries: Uint32Array;
+  /** By kind: how many of the rows lead their entry, and the place of the first. */
+  readonly leads: Uint32Array;
   readonly firsts: Uint32Array;
 }
 
@@ -48,8 +52,10 @@ export function* findClientRows(
   const byText =
     texts.length > 0 && byField.includes(1) ? yield* rows.matchingText(texts) : byField;
   const foundEver = new Uint8Array(rows.length);
-  const counts = new Uint32Array(rows.samples.length);
-  const firsts = new Uint32Array(rows.samples.length);
+  const byKind = (): Uint32Array => new Uint32Array(rows.samples.length);
+  const [counts, entries, leads, firsts] = [byKind(), byKind(), byKind(), byKind()];
+  // By lead: one bit once a failed row of it is counted, and one for any other.
+  const counted = new Uint8Array(rows.length);
   const [start, end] = [rows.placeAt(time.from), rows.placeAt(time.to)];
   yield* inBatches(0, rows.length, (from, to) => {
     for (let place = from; place < to; place++) {
@@ -58,17 +64,23 @@ export function* findClientRows(
       foundEver[place] = 1;
       if (place < start || place >= end) continue;
       const kind = rows.kinds[place] ?? 0;
-      if (counts[kind] === 0) firsts[kind] = place;
+      const [lead, bit] = [rows.leads[place] ?? 0, 1 << (rows.isFailed[kind] ?? 0)];
       counts[kind] = (counts[kind] ?? 0) + 1;
+      if (((counted[lead] ?? 0) & bit) === 0) entries[kind] = (entries[kind] ?? 0) + 1;
+      counted[lead] = (counted[lead] ?? 0) | bit;
+      if (lead !== place) continue;
+      if (leads[kind] === 0) firsts[kind] = place;
+      leads[kind] = (leads[kind] ?? 0) + 1;
     }
   });
-  return { found: foundEver.slice().fill(0, 0, start).fill(0, end), foundEver, counts, firsts };
+  const found = foundEver.slice().fill(0, 0, start).fill(0, end);
+  return { found, foundEver, counts, entries, leads, firsts };
 }
 
 /** How many of the rows have each value of a facet. */
 export function clientValues(
   { rows, hsms = [] }: ExploredClients,
-  { counts, found }: { readonly counts: Uint32Array; readonly found?: Uint8Array },
+  { counts, entries = counts, found }: Pick<FoundClientRows, 'counts'> & Partial<FoundClientRows>,
   field: FacetField,
   isWanted?: (key: string) => boolean,
 ): CountedValues {
@@ -80,7 +92,7 @@ export function clientValues(
   }
   const values = new Map<string, number>();
   for (const [kind, line] of rows.samples.entries()) {
-    const count = counts[kind] ?? 0;
+    const count = (field === 'is' ? entries : counts)[kind] ?? 0;
     const value = field === 'is' ? outcomeWords[clientOutcome(line)] : 'client';
     if (count > 0) values.set(value, (values.get(value) ?? 0) + count);
   }

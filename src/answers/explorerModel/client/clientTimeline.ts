@@ -143,12 +143,12 @@ export class ClientTimeline {
     return this.failures.find((group) => group.id === id);
   }
 
-  /** Passes the places of a group's rows, ascending. */
+  /** Passes the places of a group's rows, ascending. A row that is part of another entry is none of them. */
   visit({ kinds, from, to }: FailureGroup, visitor: (place: number) => void): void {
     const isOwn = new Uint8Array(this.samples.length);
     for (const kind of kinds) isOwn[kind] = 1;
     for (let place = this.placeAt(from), end = this.placeAt(to); place < end; place++)
-      if (isOwn[this.kinds[place] ?? 0] === 1) visitor(place);
+      if (isOwn[this.kinds[place] ?? 0] === 1 && this.leads[place] === place) visitor(place);
   }
 
   /** Matches words and quoted text. That reads the files and each facet repeats it, so the last result is cached. */

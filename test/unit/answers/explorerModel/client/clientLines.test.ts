@@ -189,7 +189,7 @@ describe('client lines in the explorer', () => {
       ['now', 'attention', 'attention'],
     );
     for (const { events } of items) {
-      assert.equal(events?.label, 'Show 12 lines');
+      assert.equal(events?.label, 'Show 12 entries');
       assert.equal(atOnce(model.search(events.search)).coverage.shown, 12);
       assert.deepEqual(shownFindings(model).failures.items, items);
       assert.equal(findingsBadge(model.facts, model.selection)?.count, String(length + 3));
@@ -233,7 +233,33 @@ describe('client lines in the explorer', () => {
       eventLinesOf(model).map(({ what }) => textOf(what)),
       lines.filter((line) => !line.startsWith('Node')),
     );
-    assert.match(textOf(model.overview.findings[0]?.words), /: 4 client lines\. /);
+    assert.match(textOf(model.overview.findings[0]?.words), /: 2 failures\. /);
+  });
+
+  it('count a fault once, and its consequence not as the same words elsewhere', () => {
+    const noKey = 'The private key was not found at: pkcs11:object=web';
+    const refused = '00AB:error:418000A0:PKCS#11 module:ERR_CKR_error:PIN incorrect:p11_slot.c:1:';
+    const model = explored(new SimulatedCluster(1), [noKey, refused, '$ openssl req', noKey]);
+    const values = model.overview.facets.flatMap((facet) => facet.values);
+    assert.equal(values.find(({ term }) => term === 'is:failed')?.count, '2');
+    const { items } = shownFindings(model).failures;
+    assert.equal(items.length, 2);
+    for (const { events } of items) {
+      assert.equal(events?.label, 'Show 1 entry');
+      atOnce(model.search(events.search));
+      assert.equal(eventLinesOf(model).length, 1);
+    }
+  });
+
+  it('mark an entry as failed although its cause names no HSM', () => {
+    const model = explored(new SimulatedCluster(1), [
+      'sc_dlopen failed: libssl.so.1: cannot open shared object file',
+      'error: Failed to load pkcs11 module',
+    ]);
+    assert.deepEqual(
+      eventLinesOf(model).map(({ isFailed }) => isFailed),
+      [true],
+    );
   });
 
   describe('that report one error', () => {

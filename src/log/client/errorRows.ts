@@ -1,0 +1,38 @@
+/** The rows of an indexed log that are one error, and their one explanation. */
+import type { Description } from '../reference/description';
+import type { ClientLog } from './clientLog';
+import { causeOf, textsAbove } from './failureCauses';
+import { callInFrame, isReturn } from './lineRoles';
+import type { ClientLine } from './lines/clientLine';
+import { describeClientLine } from './lines/describeClientLine';
+
+/** How far from a row its cause and its other lines are looked for, in rows. */
+export const maxDistance = 500;
+
+/** The rows that a row stands for, in the order of the file. */
+export function errorRows({ toLead, length }: ClientLog, lead: number): readonly number[] {
+  const rows = [lead];
+  for (const step of [-1, 1]) {
+    // The lines of other threads and containers may lie between them.
+    for (
+      let row = lead + step, last = lead;
+      row >= 0 && row < length && Math.abs(row - last) <= maxDistance;
+      row += step
+    )
+      if (row + (toLead[row] ?? 0) === lead) rows.push((last = row));
+  }
+  return rows.sort((one, other) => one - other);
+}
+
+/** What a row means together with the rows that it stands for, and the line that tells its cause. */
+export function explainRow(
+  log: ClientLog,
+  row: number,
+): { readonly description: Description | undefined; readonly cause: ClientLine | undefined } {
+  const line = log.line(row);
+  const others = errorRows(log, row).flatMap((one) => (one === row ? [] : log.line(one)));
+  const result = others.find(isReturn);
+  const cause = result ? line : causeOf(line, textsAbove(log, row, maxDistance));
+  const call = line.function ?? (line.codes[0] && others.map(callInFrame).find(Boolean));
+  return { description: describeClientLine(result ?? { ...line, function: call }, cause), cause };
+}
