@@ -70,8 +70,10 @@ export class ErrorReport {
   private end: LinePlace;
   private gap: number[] = [];
   private isOver = false;
-  /** The `index` of its first line after the latest gap. */
+  /** The `index` of its first line after the latest pause. */
   private resumed = 0;
+  /** Its lead as long as it was a tool's output. */
+  private printed: SeenLine | undefined;
 
   constructor(readonly first: SeenLine) {
     const { is, isOutput } = first.role;
@@ -122,6 +124,7 @@ export class ErrorReport {
   /** @returns whether the line belongs to it */
   takes(seen: SeenLine): boolean {
     const { role } = seen;
+    if (this.part === 'output') this.printed = this.lead;
     if (!isNear(this.last, seen) || role.is === 'caution') return false;
     if (this.part === 'caution') return this.takesProse(seen);
     if (role.is === 'trace' || role.is === 'traceback') return this.takesTrace(seen);
@@ -131,7 +134,7 @@ export class ErrorReport {
       return true;
     }
     if (!this.continuesWith(seen)) return false;
-    if (this.gap.length > 0) this.resumed = seen.index;
+    if (this.pausesBefore(seen)) this.resumed = seen.index;
     if (isThrown(seen) || role.isCause || this.part !== 'output') this.part = 'exception';
     this.isOurs ||= role.is === 'failure';
     this.add(seen);
@@ -178,6 +181,7 @@ export class ErrorReport {
         (seen.index - last.index <= 1 && !this.isAfterBlank(seen)) ||
         (last.role.isCause && !isFailure(last));
       if (!isBelow || (this.part === 'exception' && !last.role.isCause)) return false;
+      if (this.pausesBefore(seen)) this.resumed = seen.index;
       this.part = 'traceback';
     } else if (formOfLine(seen.line) === 'indented') {
       const maxLines = Object.is(last.time, seen.time) ? maxIndentedLines : 1;
@@ -207,6 +211,8 @@ export class ErrorReport {
       return isNext && last.line.kind === 'other' && answerText(last.line.message) !== undefined;
     const isSame = isFailure(seen) && isFailure(lead) && sameness(line) === sameness(lead.line);
     if (line.kind === 'node' && isSame) return true;
+    // The trace below a tool's known failure may turn out to be another tool's.
+    if (part !== 'output' && lead === this.printed && this.differsFrom(seen)) return false;
     // Without its exception, as `grep` leaves it, a cause is a failure each time.
     if (role.isCause) return !(first.role.isCause && this.has(seen));
     if (part === 'traceback') return isFailure(seen) || formOfLine(line) === 'exception';
@@ -232,22 +238,38 @@ export class ErrorReport {
     );
   }
 
+  /** Whether a tool may have ended above a line: at an ordinary line, or with OpenSSL's errors. */
+  private pausesBefore(seen: SeenLine): boolean {
+    return this.gap.length > 0 || (isQueued(this.last) && !isQueued(seen));
+  }
+
   /** Whether a line has a cause of its own. */
-  private differsFrom({ line, role, index }: SeenLine): boolean {
+  private differsFrom(seen: SeenLine): boolean {
     const { lead } = this;
-    const weights = [role.weight, lead.role.weight];
-    // A symptom is taken for a consequence only among the lines of its cause.
-    const isApart = this.gap.length > 0 || this.resumed > lead.index;
-    if (Math.min(...weights) < (isApart ? Weight.symptom : Weight.message)) return false;
-    if (weights.every((weight) => weight === Weight.loader)) return false;
+    const { line, role, index } = seen;
+    const least = Math.min(role.weight, lead.role.weight);
+    if (least < Weight.symptom) return false;
     if (sameness(line) === sameness(lead.line))
       return (line.function ?? lead.line.function) !== (lead.line.function ?? line.function);
     const near = { result: undefined, lines: index - lead.index, ms: 0 };
-    return (
-      !givesCause({ ...near, cause: line }, lead.line) &&
-      !givesCause({ ...near, cause: lead.line }, line)
-    );
+    if (givesCause({ ...near, cause: line }, lead.line)) return false;
+    if (givesCause({ ...near, cause: lead.line }, line)) return false;
+    if (this.pausesBefore(seen) || this.resumed > lead.index) return true;
+    if (explanationOf(lead.line)?.fact.evidence === 'verdict') return !isQueued(seen);
+    if (least === Weight.symptom) return role.weight > least && !mayBeLateCause(seen);
+    return role.weight !== Weight.loader || lead.role.weight !== Weight.loader;
   }
+}
+
+/** OpenSSL collects its errors, and a tool prints them when it gives up. */
+function isQueued({ line }: SeenLine): boolean {
+  return /\berror:[\dA-F]{8}:/.test(line.message);
+}
+
+/** Tools print a cause above its symptom, except for the text of an error that they pass on. */
+function mayBeLateCause(seen: SeenLine): boolean {
+  const { isException, isCause, isGuess, weight } = seen.role;
+  return isException || isCause || isGuess || weight === Weight.loader || isQueued(seen);
 }
 
 /** Of two equals the first leads, unless the second is the exception or the cause that it only announces. */

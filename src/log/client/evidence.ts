@@ -11,6 +11,7 @@ export const Weight = {
   named: 3,
   vague: 4,
   symptom: 5,
+  verdict: 5,
   message: 6,
   loader: 7,
   code: 8,

@@ -1,6 +1,6 @@
 /** Finds the line that says why another one failed. */
 import type { ClientRows } from './clientLog';
-import { isReturn, roleOf } from './lineRoles';
+import { isGuess, isReturn, roleOf } from './lineRoles';
 import type { ClientLine } from './lines/clientLine';
 import { decodeClientLines } from './lines/decodeClientLine';
 import { explanationOf, isFailed, isFailedRecord, remedyBelow } from './lines/describeClientLine';
@@ -74,10 +74,6 @@ export function* textsAbove(log: ClientRows, row: number, count: number): Genera
   const source = log.source(row);
   for (let at = row - 1; at >= Math.max(0, row - count); at--)
     yield isSameSource(source, log.source(at)) ? log.text(at) : '';
-}
-
-export function isGuess(line: ClientLine): boolean {
-  return explanationOf(line)?.fact.guessesAt !== undefined;
 }
 
 function causeInThread(line: ClientLine, above: Iterable<string>): ClientLine | undefined {

@@ -74,8 +74,12 @@ function errorRole(line: ClientLine, is: 'failure' | 'error'): Role {
     isCause: isOwn && causeMarks.some((mark) => line.message.includes(mark)),
     isOutput,
     isWarning,
-    isGuess: explanationOf(line)?.fact.guessesAt !== undefined,
+    isGuess: isGuess(line),
   };
+}
+
+export function isGuess(line: ClientLine): boolean {
+  return explanationOf(line)?.fact.guessesAt !== undefined;
 }
 
 /** Java names the call that returned a code only below it, in the stack trace. */

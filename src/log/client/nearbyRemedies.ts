@@ -1,7 +1,7 @@
-import { givesCause, isGuess, reach } from './failureCauses';
+import { givesCause, reach } from './failureCauses';
 import type { ClientPiece } from './indexing/clientPiece';
 import { addRowsOfKinds } from './indexing/pieceColumns';
-import { isReturn, roleOf } from './lineRoles';
+import { isGuess, isReturn, roleOf } from './lineRoles';
 import { perSample, type ClientLine } from './lines/clientLine';
 import { remedyBelow } from './lines/describeClientLine';
 import { isSameSource } from './lines/lineSource';

@@ -2,7 +2,7 @@ import { withoutSecrets } from '../../text/secrets';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeClientLine, decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { explanationOf, reportsFailure } from '../lines/describeClientLine';
-import { formOfLine, namesHsm } from '../lines/errorForms';
+import { formOfLine, isError, namesHsm } from '../lines/errorForms';
 import { isContextual } from '../lines/lineContext';
 import { sourceName } from '../lines/lineSource';
 import type { Stamp } from '../lines/lineTimes';
@@ -165,6 +165,10 @@ function varyingNumbers(
     } else {
       const trial = decodeClientLine(textOf(withOtherDigits(bytes, digits)));
       if (!meansTheSame(trial)) continue;
+      // A count of errors is no error once it is 0.
+      const zero = (): ClientLine =>
+        decodeClientLine(textOf(bytes.slice().fill(0x30, index, index + digits.length)));
+      if (isError(sample) && !isError(zero())) continue;
       for (const member of members.filter((name) => trial[name] !== sample[name])) {
         if (String(sample[member]) !== decimal) return undefined;
         spans[member] = { at: index, length: digits.length };

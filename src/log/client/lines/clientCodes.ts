@@ -83,7 +83,7 @@ function responseNamed(words: string | undefined): HsmResponse | undefined {
 
 /** An application may be “returning 0x10” bytes, and HTTP has a “Response Code” too. */
 const failureWords =
-  /\bCKR_(?!OK\b)[A-Z]|\bC_\w+ failed, returning 0x|(?:pkcs11|PKCS11Exception): 0x(?!0+\b)|\bpkcs11\.exceptions\.[A-Z]\w+(?::|\s*$)|:PKCS#11 module:|:pkcs11:p11prov|from Server\. Response Code: [1-9]|Internal error code: 0x0*[1-9A-F]|(?<!\d:)HSM (?:Error|CLUSTER ERROR): |(?<!\d:HSM Error: )\bRET_(?!OK\b)[A-Z]+_[A-Z_]*(?:FAIL|INVALID)|\bfailed: RET_|\brv ?= ?0x0*[1-9a-fA-F][\da-fA-F]{0,2}\b/;
+  /\bCKR_(?!OK\b)[A-Z]|\bC_\w+ failed, returning 0x|(?:pkcs11|PKCS11Exception): 0x(?!0+\b)|\bpkcs11\.exceptions\.[A-Z]\w+(?::|\s*$)|:PKCS#11 module:|:pkcs11:p11prov|from Server\. Response Code: [1-9]|Internal error code: 0x0*[1-9A-F]|(?<!\d:|maps to )HSM (?:Error|CLUSTER ERROR): |(?<!\d:HSM Error: )\bRET_(?!OK\b)[A-Z]+_[A-Z_]*(?:FAIL|INVALID)|\bfailed: RET_|\brv ?= ?0x0*[1-9a-fA-F][\da-fA-F]{0,2}\b/;
 
 /** Whether a line without a level reports an error of PKCS #11 or the HSM. */
 export function reportsError(line: string): boolean {

@@ -256,7 +256,7 @@ const components = [
 const nextSteps = [
   [/^record /, 'Read the lines before it. For more, configure the SDK with --log-level debug.'],
   [
-    /\busage:|(?:unrecogni[sz]ed|unknown|unexpected|invalid|illegal|missing|required) (?:option|argument|flag|(?:sub)?command)s?\b(?! (?:to|for|in) C_)|invalid value .{1,80} for '-|command not found/i,
+    /\busage:|(?:unrecogni[sz]ed|unknown|unexpected|invalid(?! arguments?\b(?!:? ['"‘-]))|illegal(?! argument)|missing|required) (?:option|argument|flag|(?:sub)?command)s?\b(?! (?:to|for|in) C_)|invalid value .{1,80} for '-|command not found/i,
     'The command line seems to be wrong. Compare it with the tool’s --help.',
   ],
   [

@@ -54,7 +54,7 @@ const webWords =
 const frame =
   /(?<!\S)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|\S\.go:\d+ \+0x|^\s+(?:raise|throw) |--- End of inner exc|\.\.\. \d+ (?:more|common frames omitted)$/;
 const exception =
-  /(?:Exception|\wError)(?:: |'?\s*$)|\.(?:exceptions|errors)\.\w+(?::|\s*$)|\w\.error: |`Err` value: /;
+  /(?:Exception|\wError)(?:: (?!(?:0x)?0+\s*$)|'?\s*$)|\.(?:exceptions|errors)\.\w+(?::|\s*$)|\w\.error: |`Err` value: /;
 /** With its package, it counts at any level: servers log standard output as INFO. */
 const javaException = /[a-z]\.[A-Z]\w{0,128}(?:Exception|Error)(?::|\s*$)/;
 const level =
@@ -80,6 +80,9 @@ const ownTrouble =
 const command =
   /^(?:\$|(?:\[[^\]\s]{1,64}@[^\]]{1,128}\]|[\w.-]{1,64}@[\w.-]{1,64}:\S{0,128}|(?:ba)?sh-[\d.]{1,8}) ?[$#]) |^(?:PS )?[A-Z]:\\[^>]{0,200}>|^\s*(?:aws-cloudhsm ?>|Command: )/;
 const question = /[([]y(?:es)?\/no?[)\]]/i;
+/** What may have any words: a name that somebody chose, an option in a tool's help, the answer of `Error2String`. */
+const freeText =
+  /^\s+(?:"?(?:label|username|subject)"?: |(?:-\w, )?--[a-z][\w-]*(?: <\S+>)? {2})|\bCode \w+ maps to /i;
 const caution = /^[\s*=#-]*(?:caution|warning)[\s*=#:!-]*$/i;
 
 export function isCommand(text: string): boolean {
@@ -88,6 +91,7 @@ export function isCommand(text: string): boolean {
 
 function formOf(text: string, recordLevel?: string): ErrorForm | undefined {
   if (isCommand(text) || question.test(text)) return undefined;
+  if (freeText.test(text)) return 'indented';
   if (caution.test(text)) return 'caution';
   if (text.endsWith('Traceback (most recent call last):')) return 'traceback';
   if (frame.test(text)) return 'frame';

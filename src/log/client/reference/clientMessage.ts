@@ -15,9 +15,10 @@ export interface ClientFact extends Fact {
   readonly explains?: Trouble;
   /**
    * How much it says beside the other lines of a failure, if not as much as most. An `attempt` may be harmless, a `vague`
-   * line says only that something failed, and a `symptom` has several causes. `loader`: a library did not load.
+   * line says only that something failed, and a `symptom` has several causes. So has a `verdict`, with which a tool
+   * ends. `loader`: a library did not load.
    */
-  readonly evidence?: 'attempt' | 'vague' | 'symptom' | 'loader';
+  readonly evidence?: 'attempt' | 'vague' | 'symptom' | 'verdict' | 'loader';
   /** The wording that a tool prints twice for one fault. */
   readonly printedTwice?: RegExp;
   /** How a failure of the client says this in words of its own, which no source lists. */

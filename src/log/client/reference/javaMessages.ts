@@ -106,7 +106,7 @@ export const javaMessages: readonly ClientMessage[] = [
       'unable to sign jar: java.security.ProviderException',
     ],
     tells: 'failure',
-    evidence: 'vague',
+    evidence: 'symptom',
     meaning: 'A call of PKCS #11 failed, and Java’s tool hides its code.',
     usualCause:
       '(1) If the load failed: the PIN is wrong or is not user:password, or the keys could not be listed. (2) If signing failed: the key has CKA_SIGN set to false, or the cluster does not allow the algorithm.',

@@ -89,7 +89,7 @@ export const keyMessages: readonly ClientMessage[] = [
     ],
     tells: 'failure',
     isShared: true,
-    evidence: 'symptom',
+    evidence: 'verdict',
     meaning: 'The search for a key found nothing.',
     usualCause:
       '(1) The key’s label or ID is wrong. (2) The key belongs to another user, and is not shared. (3) The tool has not logged in, so it sees no keys. (4) The token’s label is wrong: it is hsm1 with Client SDK 5, and cavium with Client SDK 3.',
@@ -100,7 +100,7 @@ export const keyMessages: readonly ClientMessage[] = [
   {
     name: 'PKCS #11 error in key',
     tells: 'failure',
-    evidence: 'symptom',
+    evidence: 'verdict',
     meaning: 'GnuTLS prints this for ten PKCS #11 codes about a key.',
     usualCause:
       '(1) The key’s attribute for this use is false, such as CKA_SIGN or CKA_EXTRACTABLE. (2) Its type or size does not fit the mechanism. (3) Its handle is no longer valid.',

@@ -1,7 +1,7 @@
 import { inferred, reported, type ClientMessage } from './clientMessage';
 
 const wrongFile =
-  '(1) The path is wrong, or the client SDK is not installed. (2) The file was built for another processor, which Linux may also report as “No such file”.';
+  '(1) The path is wrong, this user may not read it, or the client SDK is not installed. (2) The file was built for another processor, which Linux may also report as “No such file”.';
 const checkFile =
   'Run “ls -l” on the path: the PKCS #11 library is /opt/cloudhsm/lib/libcloudhsm_pkcs11.so. If the file is there, compare “file” on it with “uname -m”, and install the package for this processor.';
 

@@ -17,7 +17,13 @@ const loginSample: Origin = {
 export const loginMessages: readonly ClientMessage[] = [
   {
     name: 'Incorrect authentication credentials',
-    also: ['Incorrect credentials are passed for this operation', 'Wrong PIN has been provided'],
+    also: [
+      'Incorrect credentials are passed for this operation',
+      'Wrong PIN has been provided',
+      'authenticate to token …SEC_ERROR_BAD_PASSWORD',
+    ],
+    // NSS calls its own database a token too.
+    only: /^(?!.*token NSS )/,
     tells: 'failure',
     isShared: true,
     meaning: 'The login failed because the user name or the password is wrong.',

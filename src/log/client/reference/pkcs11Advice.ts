@@ -82,7 +82,8 @@ const pin = {
 /** Of the rows for a code, the first that holds for the call applies. */
 const rows = [
   advice('HOST_MEMORY', 'VerifyInit Verify', {
-    usualCause: 'On EL6, the key is on the curve secp256k1, which its OpenSSL does not know.',
+    usualCause:
+      'On EL6, the key is on the curve secp256k1, which its OpenSSL does not know. Otherwise the host is out of memory.',
     whatToDo: 'For secp256k1, use a newer system or OpenSSL.',
     guessesAt: 'call',
     ...knownIssues,
@@ -129,8 +130,8 @@ const rows = [
     ...reported('openssl-projects/pkcs11-provider#342'),
   }),
   advice('ARGUMENTS_BAD', 'SignFinal', {
-    usualCause: 'Early clients cannot sign in several parts; Client SDK 5 can.',
-    whatToDo: 'Update to Client SDK 5, or hash the data yourself and sign in one part.',
+    usualCause: 'Early clients cannot sign in several parts. Otherwise an argument is wrong.',
+    whatToDo: 'Update to Client SDK 5, or sign in one part. With SDK 5, check the arguments.',
     guessesAt: 'call',
     ...knownIssues,
   }),

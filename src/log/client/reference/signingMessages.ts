@@ -9,9 +9,9 @@ export const signingMessages: readonly ClientMessage[] = [
     name: 'cloudhsm.so: cannot open shared object file',
     evidence: 'loader',
     tells: 'failure',
-    meaning: 'OpenSSL did not find the CloudHSM engine in its folder of engines.',
+    meaning: 'OpenSSL did not find the CloudHSM engine or provider.',
     whatToDo: inferred(
-      'Install the OpenSSL Dynamic Engine, and link its library into the folder that the message names, as cloudhsm.so.',
+      'Install the OpenSSL Provider if the message names the folder ossl-modules, and else the OpenSSL Dynamic Engine. Link its library into that folder as cloudhsm.so.',
     ),
     ...reported('awsdocs/aws-cloudhsm-user-guide#8'),
   },
@@ -133,7 +133,8 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'jarsigner: Certificate chain not found for',
-    evidence: 'symptom',
+    also: ['Alias <…> does not exist'],
+    evidence: 'verdict',
     tells: 'failure',
     isShared: true,
     meaning: 'The key store has no private key with a certificate under this alias.',

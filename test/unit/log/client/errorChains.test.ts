@@ -211,6 +211,58 @@ describe('the output of a tool', () => {
     assert.equal(failures('$ sign', 'Cannot stamp it', '$ sign', ...refused).length, 2);
   });
 
+  const noObject = 'No matching objects found';
+  const wrongSlot = 'PyKCS11.PyKCS11Error: CKR_SLOT_ID_INVALID (0x00000003)';
+  const traceback = [
+    'Traceback (most recent call last):',
+    '  File "/srv/PyKCS11/a.py", line 8, in open',
+  ];
+  const keytool = 'keytool error: java.io.IOException: load failed';
+  const javaTrace = [
+    'java.io.IOException: load failed',
+    ownFrame,
+    'Caused by: a.PKCS11Exception: CKR_PIN_LOCKED',
+  ];
+  const pairs: Readonly<Record<string, readonly [readonly string[], readonly string[]]>> = {
+    'a symptom below the errors of OpenSSL': [refused, [noObject]],
+    'a traceback below another cause': [refused, [...traceback, wrongSlot]],
+    'a stack trace below another cause': [['open: CKR_SLOT_ID_INVALID'], [keytool, ...javaTrace]],
+    'a cause below the last word of a tool': [
+      [noObject],
+      ['libssl.so.1: cannot open shared object file of the HSM'],
+    ],
+    'a code below a symptom': [['error: Failed to load pkcs11 module'], ['login: CKR_PIN_LOCKED']],
+    'Java’s tool below one that has ended': [['open: CKR_SLOT_ID_INVALID', 'Aborting.'], [keytool]],
+  };
+  for (const [name, [first, second]] of Object.entries(pairs)) {
+    it(`answers both of two tools without a prompt between them: ${name}`, () => {
+      const remedy = (text: string) => /What to do.*/.exec(text)?.[0];
+      const alone = [only(...first), only(...second)];
+      assert.deepEqual(failures(...first, ...second).map(remedy), alone.map(remedy));
+    });
+  }
+
+  it('is one failure with a trace that passes its cause on', () => {
+    assert.match(only(keytool, ...javaTrace), /^.*CKR_PIN_LOCKED/);
+    only('C_OpenSession failed with error CKR_SLOT_ID_INVALID', ...traceback, wrongSlot);
+    const missing = 'libcloudhsm_pkcs11.so: cannot open shared object file';
+    assert.match(only(missing, ...traceback, 'PyKCS11.PyKCS11Error: Load (a.so)'), /^libcloudhsm/);
+  });
+
+  it('takes a wrong password of NSS for a login only if the token is not its database', () => {
+    const line = (token: string) =>
+      `certutil: could not authenticate to token ${token}.: SEC_ERROR_BAD_PASSWORD: The password is incorrect.`;
+    assert.match(only(line('hsm1')), /PASSWORD: The password[^]*user:password/);
+    assert.match(only(line('NSS Certificate DB')), /not known/);
+  });
+
+  it('explains an alias that keytool does not find', () => {
+    assert.match(
+      only('keytool error: java.lang.Exception: Alias <web> does not exist'),
+      /keytool -list/,
+    );
+  });
+
   it('keeps a failure that only a later occurrence has beside it', () => {
     const line = 'login: CKR_PIN_LOCKED';
     assert.match(only(line, line, 'The HSM cannot hum'), /2 times[^]*cannot hum/);
@@ -275,6 +327,13 @@ describe('a command that succeeds', () => {
       'warning: PKCS11 function C_GetAttributeValue(VALUE) failed: rv = CKR_ATTRIBUTE_SENSITIVE (0x11)',
     ],
     'a tool that warns': ['warning: the HSM cannot name its vendor', 'Signed 3 files'],
+    PyKCS11: ['flags: CKF_RW_SESSION', 'ulDeviceError: 0'],
+    'a list of keys': ['Private Key Object; RSA', '  label:      invalid token test'],
+    'the help of a tool': ['  -s, --strict  Fail if the HSM cannot be reached'],
+    Error2String: [
+      'Command: Error2String -r 0xdb',
+      '\tError Code db maps to HSM Error: Invalid User Type.',
+    ],
     jarsigner: ['jar verified.', 'Warning:', 'A chain is invalid. Reason: a.b.PathException: no'],
   };
   for (const [tool, lines] of Object.entries(transcripts)) {
@@ -284,6 +343,14 @@ describe('a command that succeeds', () => {
       assert.doesNotMatch(JSON.stringify([descriptions, note]), /not known|Other errors/);
     });
   }
+
+  it('does not count a field that is 0 with the same field that was not', () => {
+    const log = ['5', '0'].map((count) => `HSM errors: ${count}\nSigned\n`.repeat(3000)).join('');
+    assert.deepEqual(
+      atOnce(clientLogOf(log)).failures.map(({ count }) => count),
+      [3000],
+    );
+  });
 
   it('does not hide a failure that looks alike', () => {
     assert.match(only('Warning:', 'Cannot reach the HSM'), /Cannot reach/);
@@ -299,6 +366,8 @@ describe('the advice on an unknown failure', () => {
     ["cloudhsm-cli: error: unexpected argument '--usr' found", /--help/],
     ['DeleteHsm request failed', /CloudTrail/],
     ['Could not load the PKCS#11 module of the signer', /ls -l[^]*“file”[^]*ldd/],
+    ['HSM: cannot list the keys: Invalid argument', /does not show whether/],
+    ['ossl-modules/cloudhsm.so: cannot open shared object file', /OpenSSL Provider/],
     ['The HSM cannot hum', /does not show whether the client SDK ran/],
   ] as const;
   for (const [at, [line, advice]] of cases.entries()) {
