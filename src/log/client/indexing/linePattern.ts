@@ -166,9 +166,8 @@ function varyingNumbers(
       const trial = decodeClientLine(textOf(withOtherDigits(bytes, digits)));
       if (!meansTheSame(trial)) continue;
       // A count of errors is no error once it is 0.
-      const zero = (): ClientLine =>
-        decodeClientLine(textOf(bytes.slice().fill(0x30, index, index + digits.length)));
-      if (isError(sample) && !isError(zero())) continue;
+      const zeroed = bytes.slice().fill(0x30, index, index + digits.length);
+      if (isError(sample) && !isError(decodeClientLine(textOf(zeroed)))) continue;
       for (const member of members.filter((name) => trial[name] !== sample[name])) {
         if (String(sample[member]) !== decimal) return undefined;
         spans[member] = { at: index, length: digits.length };

@@ -2,7 +2,6 @@ import { announcer, announcesSecret } from '../../text/secrets';
 import { callOfMethod } from '../reference/pkcs11Advice';
 import { hasErrorCode, isFailedAnswer } from './cliAnswers';
 import { isCommand } from './errorForms';
-import { recordsIn } from './wrappedRecords';
 
 /** What the lines above a record add to its meaning. */
 export interface LineContext {
@@ -73,19 +72,4 @@ export class LineContexts {
     if (isError || method !== undefined) this.call = callOfMethod(method);
     return isError ? call : undefined;
   }
-}
-
-/** How many lines above a record can matter: a key in `key list --verbose` has about 60. */
-const maxAbove = 100;
-
-/**
- * The context of one record, for a caller that has not read the log.
- * @param above the preceding lines, nearest first
- */
-export function contextBelow(above: Iterable<string>, text: string): LineContext | undefined {
-  const lines: string[] = [];
-  for (const line of above) if (lines.push(line) === maxAbove) break;
-  const contexts = new LineContexts();
-  for (const record of lines.reverse().flatMap(recordsIn)) contexts.next(record.text);
-  return contexts.next(text);
 }
