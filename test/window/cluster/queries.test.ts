@@ -74,6 +74,8 @@ describe('a query with Logs Insights in the window', () => {
     await window().page.keyboard.press('Control+Enter');
     await isLookedAt;
     const isStopped = once(asked, 'StopQuery');
+    // VS Code backs up an untitled tab a second or two after a change, and gives no sign of it.
+    await window().page.waitForTimeout(3000);
     await window().reload();
     await isStopped;
     await window().line('# connection: prod');
