@@ -19,6 +19,11 @@ export function setup() {
   process.env[doneVariable] = root;
 }
 
+/** npm runs a script in the project's root, but a path is relative to where the user typed it. */
+export function typedPath(text) {
+  return path.resolve(process.env.INIT_CWD ?? '', text);
+}
+
 function checkNode() {
   const [major, minor] = process.versions.node.split('.').map(Number);
   if (major < oldestNode[0] || (major === oldestNode[0] && minor < oldestNode[1])) {

@@ -3,7 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { root, setup } from './setup.mjs';
+import { root, setup, typedPath } from './setup.mjs';
 
 const help = `npm start [-- [FOLDER] [OPTIONS]]
 
@@ -58,11 +58,6 @@ function readOptions() {
     screenshot: values.screenshot && typedPath(values.screenshot),
     size: { width: Number(size[1]), height: Number(size[2]) },
   };
-}
-
-/** npm runs a script in the project's root, but a path is relative to where the user typed it. */
-function typedPath(text) {
-  return path.resolve(process.env.INIT_CWD ?? '', text);
 }
 
 function folderOf([name, ...others]) {

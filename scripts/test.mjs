@@ -14,7 +14,7 @@ import { parseArgs } from 'node:util';
 import { runNode, stopAll } from './command.mjs';
 import { fileParts } from './fileParts.mjs';
 import { before, chosenParts, parts as allParts } from './parts.mjs';
-import { root, setup } from './setup.mjs';
+import { root, setup, typedPath } from './setup.mjs';
 import { testsOfFile } from './testsOfFile.mjs';
 import { watch } from './watch.mjs';
 
@@ -59,10 +59,7 @@ function isPath(word) {
 
 function partsOfFiles(files) {
   if (!files.every(isPath)) throw new Error('Name either parts or files, not both.');
-  // npm starts its scripts in the project's root, wherever it was called.
-  const found = files.map((file) =>
-    testsOfFile(root, path.resolve(process.env.INIT_CWD ?? '', file)),
-  );
+  const found = files.map((file) => testsOfFile(root, typedPath(file)));
   for (const { note } of found) if (note) console.log(note);
   return fileParts([...new Set(found.flatMap(({ tests }) => tests))]);
 }
