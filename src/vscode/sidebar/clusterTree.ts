@@ -16,7 +16,7 @@ import {
   listOwner,
 } from './nodes';
 import type { TreeTimeFormat } from './itemText';
-import { nodeId, treeItem } from './treeItems';
+import { connectionId, nodeId, treeItem } from './treeItems';
 import { TreeMessage } from './treeMessage';
 import { TreeNodes } from './treeNodes';
 
@@ -142,7 +142,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   /** Call it before the connection is added. */
   startExpanded(connection: string): void {
-    this.opened.add(JSON.stringify([connection]));
+    this.opened.add(connectionId(connection));
   }
 
   /** Whether a connection's rows already report this error. */

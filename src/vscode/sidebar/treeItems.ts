@@ -62,7 +62,7 @@ function itemOf(node: Node, openLog: vscode.Command, time: TreeTimeFormat): vsco
 export function nodeId(node: Node): string {
   switch (node.kind) {
     case 'connection':
-      return JSON.stringify([node.name]);
+      return connectionId(node.name);
     case 'cluster':
       return JSON.stringify([node.connection.name, node.cluster.logGroup]);
     case 'stream':
@@ -93,6 +93,10 @@ export function nodeId(node: Node): string {
       return `${node.offers ?? 'message'}${count} ${nodeId(node.parent)}`;
     }
   }
+}
+
+export function connectionId(name: string): string {
+  return JSON.stringify([name]);
 }
 
 function connectionItem(node: ConnectionNode): vscode.TreeItem {
