@@ -23,12 +23,12 @@ export interface MissingEvents extends Pick<Gap, 'hsm' | 'first' | 'last'> {
  * not count as missing. Nor do those of a guessed HSM, whose log may be an excerpt.
  */
 export function missingIn(
-  record: ClusterRecord,
+  { gaps, hsms }: ClusterRecord,
   unread: readonly SearchedTime[] = [],
 ): readonly MissingEvents[] {
-  const began = new Map(record.hsms.map(({ name, first }) => [name, first]));
-  const gaps = record.gaps.filter(({ hsm }) => !record.isGuessed(hsm));
-  const missing = gaps.flatMap(({ hsm, first, last, from, to }): MissingEvents[] => {
+  const began = new Map(hsms.map(({ name, first }) => [name, first]));
+  const certain = gaps.filter(({ isGuessed }) => isGuessed !== true);
+  const missing = certain.flatMap(({ hsm, first, last, from, to }): MissingEvents[] => {
     // If the first events after a reboot are missing, the gap may start at any earlier event.
     const since = Number.isFinite(from) ? from : (began.get(hsm) ?? to);
     return since < to && !unread.some((time) => time.from <= to && time.to > since)

@@ -64,7 +64,7 @@ export interface QuorumState {
   readonly approvedBy: readonly string[];
 }
 
-export interface GapState {
+export interface GapState extends Pick<Gap, 'isGuessed'> {
   readonly hsm: string;
   readonly rebootCounter: bigint | null;
   readonly first: bigint;
@@ -183,8 +183,17 @@ function hsmState(record: ClusterRecord, hsm: Hsm, at: number): HsmState {
   };
 }
 
-export function gapState({ hsm, rebootCounter, first, last, from, to }: Gap): GapState {
+export function gapState({ hsm, rebootCounter, first, last, from, to, isGuessed }: Gap): GapState {
   const count = last - first + 1n;
   const after = Number.isFinite(from) ? from : null;
-  return { hsm, rebootCounter: rebootCounter ?? null, first, last, count, after, before: to };
+  return {
+    hsm,
+    rebootCounter: rebootCounter ?? null,
+    first,
+    last,
+    count,
+    after,
+    before: to,
+    ...(isGuessed && { isGuessed }),
+  };
 }

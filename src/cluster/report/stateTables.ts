@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { isGuessedName } from '../../log/event/hsmId';
 import { type InventoryColumn, keyColumns, userColumns } from '../names/inventoryColumns';
 import type { ClusterState, GapState } from '../record/clusterState';
 import type { StateChanges } from '../record/stateChanges';
@@ -35,7 +34,7 @@ export function changeTables(changes: StateChanges): readonly RecordTable[] {
 /** Events before the beginning of a log have usually expired, so they are not called missing. */
 export function gapsTitle(gaps: readonly GapState[]): string {
   const early = gaps.filter(({ after }) => after === null).length;
-  if (gaps.length > 0 && gaps.every(({ hsm }) => isGuessedName(hsm)))
+  if (gaps.length > 0 && gaps.every(({ isGuessed }) => isGuessed))
     return l10n.t('Sequence numbers that the guessed HSMs skip');
   if (early === 0) return l10n.t('Missing events');
   return early === gaps.length

@@ -32,7 +32,7 @@ export function stateHead(
   const holes = gaps.filter(({ after }) => after !== null);
   if (holes.length > 0) {
     lines.push(
-      holes.every(({ hsm }) => isGuessedName(hsm))
+      holes.every(({ isGuessed }) => isGuessed)
         ? l10n.t('It may be an excerpt, so this state may be incomplete.')
         : l10n.t('Events are missing from the log, so this state may be incomplete.'),
     );

@@ -151,7 +151,7 @@ function missingNote(
   if (count === 0) {
     if (logs.some(({ input }) => input !== undefined && input.unread.length > 0))
       return warning(l10n.t('Not everything could be read'));
-    if (record?.gaps.some(({ hsm, isBeginning }) => !isBeginning && record.isGuessed(hsm)) === true)
+    if (record?.gaps.some(({ isBeginning, isGuessed }) => !isBeginning && isGuessed) === true)
       return excerptNote();
     // Certificate storage events have no sequence numbers.
     if (events.kinds.all.every(({ facts }) => facts.isCertificate))

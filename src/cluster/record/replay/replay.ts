@@ -112,7 +112,9 @@ export class Replay implements EventVisitor {
   /** Where HSMs cannot be told apart, only those that are identified have gaps. */
   private certainGaps(): readonly Gap[] {
     const { isMixed, identified } = this;
-    return this.tables.gaps.filter((gap) => !isMixed || identified.has(gap.hsm));
+    return this.tables.gaps
+      .filter((gap) => !isMixed || identified.has(gap.hsm))
+      .map((gap) => (this.isGuessed(gap.hsm) ? { ...gap, isGuessed: true } : gap));
   }
 
   /** Counts the facts that also change the sender of earlier commands. */

@@ -109,6 +109,8 @@ export interface Gap {
   /** The times of those events, Unix µs. */
   readonly from: number;
   readonly to: number;
+  /** Set if its HSM is only guessed, so that the log may be an excerpt. */
+  readonly isGuessed?: true;
 }
 
 /** Counts the events that are missing in the middle of a log, not those before its beginning. */

@@ -80,7 +80,7 @@ function editedCopies({ verdict: { differingCopies } }: DocumentFacts): Claim | 
 function missingNumbers({ facts }: DocumentFacts): Claim | undefined {
   const gaps = facts.gapsBetween(facts.from, facts.end);
   const missing = Number(missingEvents(gaps));
-  if (missing > 0 && gaps.every(({ hsm }) => facts.record.isGuessed(hsm))) {
+  if (missing > 0 && gaps.every(({ isGuessed }) => isGuessed)) {
     return [
       l10n.t('The log may be an excerpt:'),
       counted(

@@ -28,6 +28,19 @@ describe('a log that skips events of HSMs which it does not name', () => {
     });
   }
 
+  it('lacks events for audit and state alike if it is an archive of several files', async () => {
+    const events = content.slice(0, content.length).split(/(?=^Time:)/m);
+    const files = { 'a.log': events.slice(0, 3).join(''), 'b.log': events.slice(3).join('') };
+    for (const [command, said] of [
+      ['audit', /high: 1 event is missing from the log of hsm-0xa/],
+      ['state', /Events are missing from the log/],
+    ] as const) {
+      const { output } = await runCommand([command, 'a.log', 'b.log'], files);
+      assert.match(output, said);
+      assert.doesNotMatch(output, /excerpt/);
+    }
+  });
+
   it('does not pass --fail-on high, which says why and what to do', async () => {
     const { code, complaints } = await run('audit', '--fail-on', 'high');
     assert.equal(code, 1);

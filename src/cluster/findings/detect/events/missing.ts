@@ -42,7 +42,7 @@ export const gapsInLogs: Detector<GapRow> = {
       expired.some(({ hsm, time }) => hsm === gap.hsm && gap.from <= time && time <= gap.to);
     const gaps = record.gaps.filter((gap) => !hasExpired(gap) && Math.min(gap.from, gap.to) < end);
     const isOfExcerpt = (gap: Gap): boolean =>
-      record.isGuessed(gap.hsm) && !context.reviews.some((review) => mayCover(review, gap));
+      gap.isGuessed === true && !context.reviews.some((review) => mayCover(review, gap));
     const skipped = rowsOf(gaps.filter(isOfExcerpt));
     if (skipped.length > 0) {
       yield {
