@@ -507,7 +507,7 @@ describe("the explorer's page in a browser of its own", () => {
         who,
         what: '',
         howOften: '',
-        since: '',
+        when: '',
         perDay: [1],
         perDayText: what,
       })),

@@ -57,7 +57,7 @@ export function routineRow(
     who: [{ text: who, ...(user !== undefined && { term: termOf('user', user) }) }],
     what: capitalised(what),
     howOften: capitalised(howOften),
-    since: clock.date(first),
+    when: clock.span(first, last),
     perDay: bars,
     perDayText: l10n.t(
       '{0} times on {1} days, at most {2} a day, last on {3}',

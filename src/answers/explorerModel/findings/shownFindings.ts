@@ -79,7 +79,7 @@ export interface ShownRoutine {
   readonly who: Words;
   readonly what: string;
   readonly howOften: string;
-  readonly since: string;
+  readonly when: string;
   /** Commands by day, from the first day of the log to its last. A long log has several days in a bar. */
   readonly perDay: readonly number[];
   /** The chart in words. */

@@ -153,16 +153,13 @@ export class AuditContext {
     });
   }
 
-  /** The times of an activity's acts before a time, without incidents and set-up if any are left. */
-  usualTimes(activity: Activity, until = Infinity): Float64Array {
+  /** The usual work without whatever else was done in the logins of incidents. Rates and routines show this. */
+  shownOf(activity: Activity): Activity {
     const own = this.usualOf(activity);
-    const end = own.indexAt(until);
-    const isApart = new Uint8Array(end).fill(1, 0, own.indexAt(this.setUpEnd));
+    const isApart = new Uint8Array(own.count);
     for (const { time, last = time } of this.visits.get(activity.subject) ?? [])
       isApart.fill(1, own.indexAt(time), own.indexAt(last + 1));
-    const all = own.times.subarray(0, end);
-    const usual = isApart.includes(1) ? all.filter((_, at) => isApart[at] === 0) : all;
-    return usual.length > 0 ? usual : all;
+    return isApart.includes(1) ? own.filtered((at) => isApart[at] === 0) : own;
   }
 
   /** On how many days a subject had been at work before a time, going by its most regular activity. */

@@ -10,10 +10,12 @@ import type { AuditContext } from './auditContext';
 const tolerance = 0.18;
 /** Work counts as daily, weekly and so on if its interval is at most this many times that period. */
 const slack = 1.2;
+/** Occasional work needs this many days for a rate. Three monthly runs span only two months. */
+const leastDays = 5;
 
 /**
  * Says how often something happens, per the shortest period in which it usually does: `about 195 a day`,
- * `about 9 each working day`, `about 6 a month`.
+ * `about 9 each working day`, `about 6 a month`. It is the count over the days from the first time to the last.
  * @param times ascending, Unix µs
  */
 export function formatRate(times: Float64Array): string {
@@ -21,7 +23,10 @@ export function formatRate(times: Float64Array): string {
   const days = daysOf(times);
   if (days < 2) return l10n.t('{0} so far', formatTimes(times.length));
   const interval = (last - first) / (days - 1);
-  const perDay = times.length / days / interval;
+  const span = last - first + 1;
+  if (days < leastDays && interval > slack)
+    return l10n.t('{0} in {1} days', formatTimes(times.length), formatInteger(span));
+  const perDay = times.length / span;
   const onWorkingDays = workingDayRate(times, first, last, days);
   if (onWorkingDays !== undefined)
     return onWorkingDays === 1
@@ -50,7 +55,8 @@ export function formatUsualRate(
   context: AuditContext,
   until = Infinity,
 ): string {
-  const usual = context.usualTimes(activity, until);
+  const own = context.shownOf(activity);
+  const usual = own.times.subarray(0, own.indexAt(until));
   if (daysOf(usual, 2) > 1) return formatRate(usual);
   return l10n.t('{0} so far', formatTimes(activity.indexAt(until)));
 }

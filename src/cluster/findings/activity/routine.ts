@@ -46,7 +46,7 @@ export function routineOf(context: AuditContext): readonly Routine[] {
   return context.routines
     .toSorted((one, other) => objectOrder.indexOf(one.object) - objectOrder.indexOf(other.object))
     .flatMap((activity) => {
-      const { user, verb, object, count, first, last, perDay, places } = context.usualOf(activity);
+      const { user, verb, object, count, first, last, perDay, places } = context.shownOf(activity);
       // Incidents may leave too little of it to be a routine.
       if (count < activity.count && perDay.length < 2) return [];
       const words = {

@@ -25,7 +25,7 @@ export function findingsWords() {
     who: l10n.t('Who'),
     what: l10n.t('Does what'),
     howOften: l10n.t('How often'),
-    since: l10n.t('Since'),
+    when: l10n.t('When'),
     perDay: l10n.t('Per day'),
     notTested: l10n.t('Not tested'),
     lookedFor: l10n.t('Looked for'),

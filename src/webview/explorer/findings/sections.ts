@@ -51,7 +51,7 @@ function changeList(drawing: Drawing, { items }: Listed<ShownChange>): HTMLEleme
 }
 
 function routineTable({ words, links }: Drawing, { items }: Listed<ShownRoutine>): HTMLElement {
-  const titles = [words.who, words.what, words.howOften, words.since, words.perDay];
+  const titles = [words.who, words.what, words.howOften, words.when, words.perDay];
   const row = (one: ShownRoutine): HTMLElement =>
     element(
       'tr',
@@ -59,7 +59,7 @@ function routineTable({ words, links }: Drawing, { items }: Listed<ShownRoutine>
       element('th', { scope: 'row' }, ...renderWords(one.who, links)),
       element('td', {}, one.what),
       element('td', {}, one.howOften),
-      element('td', { class: 'quiet' }, one.since),
+      element('td', { class: 'quiet' }, one.when),
       element('td', { title: one.perDayText }, barChart(one.perDay, one.perDayText, 12)),
     );
   const head = titles.map((title) => element('th', { scope: 'col' }, title));

@@ -184,9 +184,16 @@ describe('a rate', () => {
     );
   });
 
+  it('is a count and a time until occasional work has happened on five days', () => {
+    assert.deepEqual(
+      [4, 5].map((runs) => rateOf((index) => (index % 6 === 0 && index < 6 * runs ? 5 : 0))),
+      ['20 times in 19 days', 'about 7 a week'],
+    );
+  });
+
   it('is less than once a year if the work is much rarer than that', () => {
     const every = (days: number): string =>
-      formatRate(Float64Array.from(times(3, (index) => at(24 * days * index))));
+      formatRate(Float64Array.from(times(30, (index) => at(24 * days * index))));
     assert.deepEqual([400, 450, 900].map(every), [
       'about once a year',
       'less than once a year',

@@ -243,7 +243,7 @@ describe('a verdict', () => {
       { rules },
     );
     assert.deepEqual(
-      [incidents[0]?.lead?.rule.id, context.usualTimes(history.logins.get('bob')!).length],
+      [incidents[0]?.lead?.rule.id, context.shownOf(history.logins.get('bob')!).count],
       ['own', 2],
     );
   });

@@ -31,9 +31,7 @@ export function formatRarity(activity: Activity, count: number, context: AuditCo
   const own = context
     .activitiesOf(activity.subject)
     .filter((one) => one.subject !== undefined && one.object.endsWith('keys'))
-    .filter(
-      (one) => context.isRoutine(context.usualOf(one)) && daysOf(context.usualTimes(one), 2) > 1,
-    )
+    .filter((one) => context.isRoutine(context.shownOf(one)))
     .sort((one, other) => weightOf(one) - weightOf(other));
   const usual = own.find(({ verb }) => verb === activity.verb) ?? own[0];
   if (usual === undefined || activity.object !== 'persistent keys') return rarity;

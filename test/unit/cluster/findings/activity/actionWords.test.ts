@@ -317,7 +317,7 @@ describe('the rate of regular work', () => {
   it('moves to a longer period once the interval is over a fifth longer than the period', () => {
     const fiveEvery = (days: number) =>
       rateOn(times(11, (index) => times(5, () => Math.round(index * days))).flat());
-    assert.deepEqual([8.3, 8.5].map(fiveEvery), ['about 4 a week', 'about 18 a month']);
+    assert.deepEqual([8.3, 8.5].map(fiveEvery), ['about 5 a week', 'about 19 a month']);
   });
 
   it('is rounded only if that changes it by at most 18%', () => {

@@ -98,6 +98,14 @@ describe('a listed routine', () => {
     );
   });
 
+  it('has the rate of its own count and dates, the set-up included', () => {
+    const later = [200, 201, 202, 203, 215].map((at) => `${at * aDay} a 1.1 WRAP_KEY 7`);
+    const first = times(9, (at) => `${at + 9} a 1.1 WRAP_KEY 7`);
+    const context = scripted(['0 a 0.1 INIT_TOKEN', '1 a 1.1 LOGIN bob', ...first, ...later]);
+    const { count, howOften } = routineOf(context)[0]!;
+    assert.deepEqual([count, howOften], [14, 'about 6 a quarter']);
+  });
+
   it('has a rate from its second day on', () => {
     const context = scripted(lines);
     assert.equal(
@@ -139,7 +147,7 @@ describe('the past of a user', () => {
     ]);
     const [exports, deletions] = context.activitiesOf('bob');
     context.setApart([{ rows: [], evidence: deletions!.rows() }]);
-    assert.deepEqual(Array.from(context.usualTimes(exports!), secondOf), [5, 3901]);
+    assert.deepEqual(Array.from(context.shownOf(exports!).times, secondOf), [5, 3901]);
   });
 
   it('keeps the work between the occasions of a finding that lasts for hours', () => {
@@ -153,7 +161,7 @@ describe('the past of a user', () => {
     ]);
     const [exports, deletions] = context.activitiesOf('bob');
     context.setApart([{ activity: deletions, rows: deletions!.rows() }]);
-    assert.deepEqual(Array.from(context.usualTimes(exports!), secondOf), [5000, 9900]);
+    assert.deepEqual(Array.from(context.shownOf(exports!).times, secondOf), [5000, 9900]);
   });
 
   it('keeps an act that is only cited by a finding about another kind of act', () => {

@@ -326,8 +326,8 @@ describe('the routine of a verdict', () => {
     ['about 9 each working day', (at) => (at % 7 < 5 ? 9 : 0)],
     ['about 7 a week', (at) => (at % 2 === 0 ? 2 : 0)],
     ['about 6 a month', (at) => Number(at % 5 === 0)],
-    ['about 20 a month', (at) => (at % 30 === 0 ? 20 : 0)],
-    ['about once a quarter', (at) => Number(at % 90 === 0)],
+    ['about 24 a month', (at) => (at % 30 === 0 ? 20 : 0)],
+    ['3 times in 181 days', (at) => Number(at % 90 === 0)],
   ] as const satisfies readonly (readonly [string, (day: number) => number])[])
     it(`describes a rate as “${expected}”`, () => {
       const all = times(181, (at) => times(countOn(at), (act) => monday + at * day + act)).flat();

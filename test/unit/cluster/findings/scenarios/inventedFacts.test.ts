@@ -47,7 +47,7 @@ describe('the audit', () => {
     assert.deepEqual(rulesWith('TIME_INFO_LOG (16)'), []);
   });
 
-  it('counts all logins if too few remain outside incidents to give a rate', () => {
+  it('lists no routine of logins if nearly all of them belong to incidents', () => {
     const { routine } = judge((cluster) => {
       const [wrapping = 0, exported = 0, deleted = 0] = makeKeys(cluster, 3);
       visit(cluster, 'signing_app');
@@ -57,7 +57,7 @@ describe('the audit', () => {
       visit(cluster, 'signing_app', (client) => client.deleteKey(deleted));
     });
     const logins = routine.find(({ user, verb }) => user === 'signing_app' && verb === 'login');
-    assert.equal(logins?.howOften, '3 times so far');
+    assert.equal(logins, undefined);
   });
 
   it('does not compare HSMs that it only infers from a mixed file, but does not pass their gaps', () => {

@@ -7,7 +7,6 @@ import {
   guess,
   judge,
   makeKeys,
-  times,
   play,
   verdictOn,
   visit,
@@ -171,16 +170,8 @@ describe('the usual work of a user', () => {
           client.exportKey(7, 77);
         });
       });
-      return context.usualTimes(history.logins.get('payments_app')!).length;
+      return context.shownOf(history.logins.get('payments_app')!).count;
     };
     assert.deepEqual([usualLogins(3500), usualLogins(3601)], [1, 2]);
-  });
-
-  it('leaves out the set-up, unless there is nothing else', () => {
-    const usualLogins = (later: number): number => {
-      const { context, history } = judge((cluster) => times(later, () => visit(cluster, 'admin')));
-      return context.usualTimes(history.logins.get('admin')!).length;
-    };
-    assert.deepEqual([usualLogins(1), usualLogins(0)], [1, 2]);
   });
 });

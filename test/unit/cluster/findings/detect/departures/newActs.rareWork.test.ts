@@ -135,7 +135,7 @@ describe('the description of a routine that begins', () => {
     );
     assert.equal(
       why,
-      'A routine began on 2026-03-04: payments_app exports persistent keys, about 2 a week.',
+      'A routine began on 2026-03-04: payments_app exports persistent keys, 3 times in 9 days.',
     );
   });
 
@@ -266,18 +266,6 @@ describe('the reason why work is rare', () => {
       undefined,
     );
   });
-
-  outcomes(
-    'mentions a routine only if it ran on two days after the set-up',
-    (setUpPeriod: string) =>
-      usualWorkIn((client) => client.deleteKey(createKey(client)), undefined, {
-        rules: { thresholds: { setUpPeriod } },
-      }),
-    [
-      ['8d', 'deletes session keys, about once a day'],
-      ['9d', undefined],
-    ],
-  );
 
   it('mentions no work on keys if the finding is about a change to a user', () => {
     assert.equal(
