@@ -15,6 +15,8 @@ export interface HsmResponse extends Fact {
   readonly usualCause?: string;
   /** Undefined for success. */
   readonly whatToDo?: string;
+  /** For a failed login that is no guess of a password: what the HSM objected to. */
+  readonly login?: 'no such user' | 'already logged in';
   readonly seenIn: readonly SeenIn[];
 }
 
@@ -101,6 +103,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     name: "user isn't initialized or user with this name doesn't exist",
     short: 'no such user',
     code: 157n,
+    login: 'no such user',
     meaning: 'The login failed because the HSM has no such user.',
     provenance: 'AWS documents 157 for an unknown user name; captured logs show 206.',
     usualCause: 'The user name is wrong, or the user does not exist on this HSM.',
@@ -170,6 +173,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     name: "This user doesn't exist",
     short: 'no such user',
     code: 206n,
+    login: 'no such user',
     meaning: 'The HSM has no user of this name and type.',
     provenance: 'Captured logs show it where AWS documents 157.',
     usualCause:
@@ -280,6 +284,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
   {
     name: 'This type of user has already logged in',
     short: 'already logged in',
+    login: 'already logged in',
     meaning: 'The login failed, probably as a user of this type is already logged in.',
     provenance: "AWS's SIEM sample filters it out as noise.",
     usualCause: 'A client logged in again without logging out.',
@@ -291,6 +296,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
   {
     name: 'Other type of user has already logged in',
     short: 'another user logged in',
+    login: 'already logged in',
     meaning: 'The login failed, probably as another type of user is already logged in.',
     provenance: "AWS's SIEM sample filters it out as noise.",
     usualCause: 'A client switched users without logging out.',

@@ -57,7 +57,7 @@ export function responseWords(facts: ShapeFacts): readonly string[] {
 export function knownResponse({
   responseCode,
   responseText = '',
-}: ShapeFacts): HsmResponse | undefined {
+}: Partial<Pick<ShapeFacts, 'responseCode' | 'responseText'>>): HsmResponse | undefined {
   return (
     (responseCode === undefined ? undefined : responseByCode(BigInt(responseCode))) ??
     responseByText(responseText)

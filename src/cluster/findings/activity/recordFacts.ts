@@ -19,7 +19,7 @@ import { AuditedEvents, type UnreadableResults } from './auditedEvents';
 import type { Delivery } from './delivery';
 import type { MentionedKey } from './keyWords';
 import { Senders } from './senders';
-import { RefusedLogins } from './refusedLogins';
+import { RefusedLogins, type Failures } from './refusedLogins';
 
 const officerType = 'CN_CRYPTO_OFFICER';
 
@@ -286,6 +286,23 @@ export class RecordFacts {
     const begin = (at: number): number =>
       (users[at]?.made ?? users[at]?.appeared)?.time ?? -Infinity;
     return users[Math.max(0, lastNotAbove(users.length, begin, time))];
+  }
+
+  /** The users that have a name at a time: at most one for each role, unless a deletion is missing. */
+  usersAt(name: string, time: number): readonly UserLife[] {
+    return this.usersNamed(name).filter(
+      ({ made, ended }) => (made?.time ?? -Infinity) <= time && time <= (ended?.time ?? Infinity),
+    );
+  }
+
+  /** When the account of a login was created; -Infinity if the log does not show it. */
+  creationOf({ user, time }: { readonly user: string; readonly time: number }): number {
+    const [oldest] = this.usersAt(user, time);
+    return oldest?.made?.time ?? -Infinity;
+  }
+
+  failuresBefore(login: { readonly user: string; readonly time: number }): Failures {
+    return this.refusedLogins.before(login.user, login.time, () => this.creationOf(login));
   }
 
   /** The deletion of the user that last had a name, if no user has that name at the given time. */

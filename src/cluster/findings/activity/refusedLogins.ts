@@ -32,14 +32,10 @@ interface Run {
 
 export const noFailures: Failures = { count: () => 0, first: undefined, events: [] };
 
-export interface RefusedLogin extends TimedEvent {
-  readonly isWrongPassword: boolean;
-}
-
 /** The refused logins of each user name, in time order. Each is counted once across all HSMs. */
 export class RefusedLogins {
   private constructor(
-    readonly byUser: ReadonlyMap<string, readonly RefusedLogin[]>,
+    readonly byUser: ReadonlyMap<string, readonly TimedEvent[]>,
     /** Only the wrong passwords. */
     private readonly attempts: ReadonlyMap<string, readonly TimedEvent[]>,
     private readonly logins: ReadonlyMap<string, NumberList>,
@@ -48,14 +44,14 @@ export class RefusedLogins {
 
   static *read(record: ClusterRecord, events: AuditedEvents): Steps<RefusedLogins> {
     const { places, times } = yield* events.originals(Unsuccessful.refusedLogin);
-    const [byUser, attempts] = [new Map<string, RefusedLogin[]>(), new Map<string, TimedEvent[]>()];
+    const [byUser, attempts] = [new Map<string, TimedEvent[]>(), new Map<string, TimedEvent[]>()];
     yield* eachInSteps(places.length, (at) => {
       const [place = 0, time = 0] = [places[at], times[at]];
       const table = record.tableOf(place);
       const user = table.user(rowOf(place));
       if (user === undefined) return;
       const isWrongPassword = table.responseCode(rowOf(place)) === wrongPassword;
-      const refusal = { place, time, isWrongPassword };
+      const refusal = { place, time };
       addTo(byUser, record.userName(user), refusal);
       if (isWrongPassword) addTo(attempts, record.userName(user), refusal);
     });
@@ -75,14 +71,15 @@ export class RefusedLogins {
     return { all, from: indexAt(start), to: indexAt(end + 1) };
   }
 
-  /** A user's wrong passwords between the previous login and the one at `login`, Unix µs. */
-  before(user: string, login: number): Failures {
+  /** A user's wrong passwords before a login, since the previous one or the account's creation. Unix µs. */
+  before(user: string, login: number, created: () => number): Failures {
     const attempts = this.attempts.get(user);
     if (attempts === undefined) return noFailures;
     const timeAt = (index: number): number => attempts[index]?.time ?? 0;
     const firstFrom = (time: number): number =>
       partitionPoint(attempts.length, (index) => timeAt(index) < time);
-    const [from, to] = [firstFrom(this.loginBefore(user, login) + 1), firstFrom(login + 1)];
+    const since = Math.max(this.loginBefore(user, login), created());
+    const [from, to] = [firstFrom(since + 1), firstFrom(login + 1)];
     if (from >= to) return noFailures;
     return {
       count: (within = Infinity) => to - Math.max(from, firstFrom(login - within)),

@@ -1,4 +1,5 @@
 import { OutcomeCode } from '../../../log/event/outcome';
+import { knownResponse } from '../../../log/search/shapeWords';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { hsmLoginOf, printedId } from '../actors';
 import { wrongPassword } from '../lockouts';
@@ -10,7 +11,6 @@ import { KeyIs } from '../tables/keyColumns';
 import type { Change } from '../tables/presence';
 import type { ReplayEvent, RecordTables } from '../tables/recordTables';
 
-const unknownUser: ReadonlySet<number | undefined> = new Set([157, 206]);
 /** Only the text of this response is public, not its number. */
 const userExists = /already (?:created|exists)/i;
 
@@ -83,7 +83,8 @@ export class CommandEvents {
     const type = user === fields.user ? fields.facts.userType : undefined;
     if (code === wrongPassword || userExists.test(fields.facts.shape.facts.responseText ?? ''))
       this.tables.users.seen(user, type, start.life, { time, event: place });
-    else if (unknownUser.has(code)) this.tables.users.missing(user, type, start.life, time);
+    else if (knownResponse(fields.facts.shape.facts)?.login === 'no such user')
+      this.tables.users.missing(user, type, start.life, time);
   }
 
   private onConnection(event: ReplayEvent): void {

@@ -1,6 +1,7 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import { getOrAdd } from '../../../log/maps';
 import type { ShapeFacts } from '../../../log/scan/shape';
+import { knownResponse } from '../../../log/search/shapeWords';
 import { documentedName, type CommandFacts } from '../commands';
 import type { Place } from '../recordLog';
 import { NumberList } from './columns';
@@ -46,7 +47,9 @@ function listNameOf(opcode: string, facts: ShapeFacts): ListName | undefined {
   const { ended, responseCode, logType } = facts;
   if (ended === OutcomeCode.failure) {
     if (opcode !== 'CN_LOGIN' || busyResponses.has(responseCode)) return Unsuccessful.failed;
-    return responseCode === alreadyLoggedIn ? undefined : Unsuccessful.refusedLogin;
+    const isHarmless =
+      responseCode === alreadyLoggedIn || knownResponse(facts)?.login === 'already logged in';
+    return isHarmless ? undefined : Unsuccessful.refusedLogin;
   }
   // An HSM records its clock by itself.
   if (logType === 'TIME_INFO_LOG') return undefined;

@@ -171,9 +171,7 @@ export class ActionRow implements FactRow<Columns> {
   /** The wrong passwords before the command's login. */
   get failures(): Failures {
     const { login } = this;
-    return login === undefined
-      ? noFailures
-      : this.facts.refusedLogins.before(login.user, login.time);
+    return login === undefined ? noFailures : this.facts.failuresBefore(login);
   }
 
   get involved(): Involved {

@@ -54,7 +54,7 @@ export class LoginRow implements FactRow<Columns> {
   }
 
   get failures(): Failures {
-    return this.facts.refusedLogins.before(this.user, this.time);
+    return this.facts.failuresBefore(this);
   }
 
   value(column: Columns): Value {

@@ -1,11 +1,7 @@
 /** Finds commands that keep failing. Refused logins have their own detectors in `refusedLogins.ts`. */
 import * as l10n from '@vscode/l10n';
 import type { Command, Verb } from '../../../../log/reference/opcode';
-import {
-  responseByCode,
-  responseByText,
-  type HsmResponse,
-} from '../../../../log/reference/responses';
+import { knownResponse } from '../../../../log/search/shapeWords';
 import { printable } from '../../../../log/text/printable';
 import { formatInteger } from '../../../../log/text/quantities';
 import { commandOf, verbOf } from '../../../record/commands';
@@ -121,16 +117,9 @@ const nouns: Partial<Record<Verb | Command, string>> = {
   login: 'logins',
 };
 
-function knownResponse(rows: readonly ActionRow[], facts: RecordFacts): HsmResponse | undefined {
-  const { responseCode: code, responseText = '' } = responseOf(rows[0], facts);
-  return (
-    (code === undefined ? undefined : responseByCode(BigInt(code))) ?? responseByText(responseText)
-  );
-}
-
 function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wording {
   const { responseText = '' } = responseOf(rows[0], facts);
-  const response = knownResponse(rows, facts);
+  const response = knownResponse(responseOf(rows[0], facts));
   const printed = printable(responseText, 100);
   const unknown = printed
     ? l10n.t('The response was {0}.', printed)
@@ -168,7 +157,7 @@ function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wordi
 
 /** The advice comes from the response. For a refused attempt, what matters is who sent it. */
 function failureGuidance(rows: readonly ActionRow[], facts: RecordFacts): Guidance {
-  const { usualCause, whatToDo } = knownResponse(rows, facts) ?? {};
+  const { usualCause, whatToDo } = knownResponse(responseOf(rows[0], facts)) ?? {};
   const [cause, remedy] = [usualCause, whatToDo].map((text) => text && l10n.t(text));
   if (!areAttempts(rows, facts))
     return { advice: remedy && distinct([cause, remedy]).join(' '), isOutage: true };

@@ -7,12 +7,12 @@ import { day, endOf, week } from '../../series';
 import type { Finding } from '../finding';
 import type { Refusal, Series } from './refusals';
 
-/** The last change of a user's password before a time. */
+/** The last change of a user's password before a series, unless its responses show another cause. */
 export function changeBefore(
-  user: string,
-  time: number,
+  { user, time, rows }: Series,
   { facts }: AuditContext,
 ): Change | undefined {
+  if (!rows.some((one) => one.mayBeGuess)) return undefined;
   const { passwords = [], activated } = facts.userAt(user, time) ?? {};
   const change = passwords[lastNotAbove(passwords.length, (at) => passwords[at]?.time ?? 0, time)];
   // No client has a password from before the cluster's activation.

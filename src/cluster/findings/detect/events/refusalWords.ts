@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../../log/maps';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
 import { formatUsers } from '../../activity/actionWords';
@@ -9,7 +10,7 @@ import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName, formatNames, formatSender, formatTimes } from '../../phrases';
 import type { Guidance } from '../../rules/ruleWords';
 import { distinct, endOf, lengthOf, startOf } from '../../series';
-import type { Refusal } from './refusals';
+import type { Refusal, RefusalCause } from './refusals';
 
 /** Limits the evidence for a login to the first refusal and the most recent ones. */
 const maxEvents = 20;
@@ -23,6 +24,22 @@ export function formatRefusers(rows: readonly FactRow[], facts: RecordFacts): st
   return all.length === 2 ? l10n.t('on both HSMs') : l10n.t('on all {0} HSMs', all.length);
 }
 
+const causeWords: Record<RefusalCause, string> = {
+  'wrong password': '{0} for a wrong password',
+  'wrong role': '{0} for a wrong role',
+  'no such user': '{0} as an unknown user',
+  other: '{0} for another reason',
+};
+
+/** Ends a clause with the cause of its refusals, or with the number for each cause. */
+function withCauses(clause: string, rows: readonly Refusal[]): string {
+  const causes = [...groupedBy(rows, ({ cause }) => cause)];
+  const [only = 'other'] = causes[0] ?? [];
+  if (causes.length === 1) return only === 'other' ? clause : l10n.t(causeWords[only], clause);
+  const counts = causes.map(([cause, own]) => l10n.t(causeWords[cause], formatTimes(own.length)));
+  return `${clause} (${counts.join(', ')})`;
+}
+
 export function describeRefusals(rows: readonly Refusal[], facts: RecordFacts): Wording {
   const users = distinct(rows.map(({ user }) => user));
   const times = formatTimes(rows.length);
@@ -32,9 +49,7 @@ export function describeRefusals(rows: readonly Refusal[], facts: RecordFacts): 
     formatUsers(users, false),
     users.length === 1 ? l10n.t('was refused {0}', amount) : l10n.t('were refused {0}', amount),
   );
-  const { headline } = wording;
-  const isPassword = rows.every(({ isWrongPassword }) => isWrongPassword);
-  const clause = isPassword ? l10n.t('{0} for a wrong password', headline) : headline;
+  const clause = withCauses(wording.headline, rows);
   return { ...wording, sentence: `${distinct([clause, formatRefusers(rows, facts)]).join(', ')}.` };
 }
 
@@ -122,10 +137,27 @@ export function formatChange(
 }
 
 /** @param login the first after the refusals */
-export function formatOutcome(refusals: readonly Refusal[], login: LoginRow | undefined): string {
-  return login === undefined
-    ? l10n.t('It has not logged in since.')
-    : l10n.t('A login succeeded {0} after the last.', formatLength(login.time - endOf(refusals)));
+export function formatOutcome(
+  refusals: readonly Refusal[],
+  login: LoginRow | undefined,
+  facts: RecordFacts,
+): string {
+  if (login === undefined) return l10n.t('It has not logged in since.');
+  const pause = formatLength(login.time - endOf(refusals));
+  return facts.creationOf(login) > startOf(refusals)
+    ? l10n.t(
+        'A login succeeded {0} after the last, to an account that was created in the meantime.',
+        pause,
+      )
+    : l10n.t('A login succeeded {0} after the last.', pause);
+}
+
+/** Counts the refusals that a finding leaves out. */
+export function formatOthers(rows: readonly Refusal[], all: readonly Refusal[]): string | false {
+  const own = new Set(rows);
+  const others = all.filter((one) => !own.has(one));
+  const clause = l10n.t('It was also refused {0}', formatTimes(others.length));
+  return others.length > 0 && `${withCauses(clause, others)}.`;
 }
 
 /** @param isOver whether the refusals were an outage that has ended */
@@ -135,6 +167,13 @@ export function refusalGuidance(
   isOver = false,
 ): Guidance | undefined {
   const [{ user } = { user: '' }] = rows;
+  if (rows.every(({ cause }) => cause === 'wrong role'))
+    return {
+      advice: l10n.t(
+        'Find the client, and correct the role that it sends. “user list” shows each user’s role.',
+      ),
+      innocent: l10n.t('A user who chose the wrong role.'),
+    };
   const isAbsent = formatAbsence(rows, facts) !== undefined;
   const isCreated = facts.usersNamed(user).some(({ made }) => (made?.time ?? 0) > endOf(rows));
   if (isAbsent ? isCreated : isOver) {
@@ -144,6 +183,13 @@ export function refusalGuidance(
     const advice = l10n.t('{0} Find out what caused the outage, and what work was lost.', repair);
     return { advice, isOutage: true };
   }
+  if (isCreated)
+    return {
+      advice: l10n.t(
+        'Ask the owner about these attempts, and check that the new account was planned.',
+      ),
+      innocent: l10n.t('An owner who could not log in, and was given a new account.'),
+    };
   if (!isAbsent) return undefined;
   return {
     advice: l10n.t(

@@ -1,5 +1,7 @@
+import { knownResponse } from '../../../../log/search/shapeWords';
 import type { Steps } from '../../../../log/slices';
 import { roleOf } from '../../../record/clusterState';
+import { wrongPassword } from '../../../record/lockouts';
 import { rowOf, type Place } from '../../../record/recordLog';
 import { copyDelay } from '../../../record/tables/copies';
 import type { AuditContext } from '../../activity/auditContext';
@@ -19,6 +21,9 @@ import {
   type Timed,
 } from '../../series';
 
+/** Why a login was refused. `other` is any response that is not known to spare the password. */
+export type RefusalCause = 'wrong password' | 'wrong role' | 'no such user' | 'other';
+
 /** A refused login, with the columns of the `logins` table that exceptions can test. */
 export class Refusal implements FactRow {
   readonly sure = 'recorded';
@@ -28,8 +33,26 @@ export class Refusal implements FactRow {
     readonly event: Place,
     readonly time: number,
     readonly user: string,
-    readonly isWrongPassword: boolean,
   ) {}
+
+  get cause(): RefusalCause {
+    const response = this.facts.record.tableOf(this.event).facts(rowOf(this.event));
+    if (response?.responseCode === wrongPassword) return 'wrong password';
+    if (response === undefined || knownResponse(response)?.login !== 'no such user') return 'other';
+    // An HSM gives one response for an unknown name and for a known name under another role.
+    const roles = this.facts.usersAt(this.user, this.time).map(({ type }) => roleOf(type));
+    const claimed = roleOf(response.userType);
+    const isOther = (role: string | null): boolean => role !== null && role !== claimed;
+    return claimed !== null && roles.length > 0 && roles.every(isOther)
+      ? 'wrong role'
+      : 'no such user';
+  }
+
+  /** Whether the HSM may have tested a password. */
+  get mayBeGuess(): boolean {
+    const { cause } = this;
+    return cause === 'wrong password' || cause === 'other';
+  }
 
   get amounts(): FactRow['amounts'] {
     return { refusals: 1 };
@@ -73,11 +96,11 @@ export function* refusalSeries(
   const { logins } = context.history;
   const all = new Map<string, readonly Series[]>();
   for (const [user, own] of facts.refusedLogins.byUser) {
-    const refusals = yield* flatMapInSteps(own, ({ place, time, isWrongPassword }) => {
+    const refusals = yield* flatMapInSteps(own, ({ place, time }) => {
+      const refusal = new Refusal(facts, place, time, user);
       // An HSM that lacks a user refuses a login that the others accept.
       const next = logins.get(user)?.loginAfter(time - copyDelay)?.time ?? Infinity;
-      const isRefused = isWrongPassword || next >= time + copyDelay;
-      return isRefused ? [new Refusal(facts, place, time, user, isWrongPassword)] : [];
+      return next >= time + copyDelay || refusal.cause !== 'no such user' ? [refusal] : [];
     });
     const resting = restingSince(refusals, logins.get(user)?.last, context);
     const seriesOf = (rows: readonly Refusal[]): Series => {

@@ -18,6 +18,7 @@ import {
   describeSpray,
   formatAbsence,
   formatChange,
+  formatOthers,
   formatOutcome,
   refusalGuidance,
 } from './refusalWords';
@@ -112,7 +113,7 @@ function oldPasswords(
   for (const [at, one] of all.entries()) {
     const outage = outages.at(-1);
     const before = all[at - 1];
-    const change = changeBefore(one.user, one.time, context);
+    const change = changeBefore(one, context);
     // A job that runs every few hours is still down if it has not logged in since.
     const goesOn =
       outage?.series.at(-1) === before && (before?.nextLogin?.time ?? Infinity) > one.time;
@@ -145,7 +146,7 @@ function oldPasswords(
           l10n.t('was refused {0} after a password change', formatTimes(own.length)),
         ),
         didAfterChange: l10n.t('was refused {0}', formatTimes(own.length)),
-        sentence: `${describeRefusals(own, facts).sentence} ${formatOutcome(rows, login)}`,
+        sentence: `${describeRefusals(own, facts).sentence} ${formatOutcome(rows, login, facts)}`,
         guidance: refusalGuidance(rows, facts, login !== undefined && !isOngoing),
       }),
     };
@@ -200,16 +201,23 @@ function guesses(
   const { rows, isOngoing, user, time } = series;
   if (rows.length < Math.min(least, refusalsWithoutLogin)) return [];
   const isSprayed = reported.has(series);
-  const latest = changeBefore(user, time, context);
+  const latest = changeBefore(series, context);
   const logins = history.logins.get(user);
   const isUnused = latest && (logins?.loginAfter(latest.time)?.time ?? Infinity) > time;
   const change = isUnused === true ? latest : undefined;
   const found: Refusals[] = [];
   const isDown = isOutage(series, context) && context.rule('refused-logins') !== undefined;
-  const { login, refusals = [] } = loginAfter(series, context) ?? {};
-  if (login !== undefined && !isDown && context.rule('login-after-failures') !== undefined) {
+  const isBack = endsInLogin(series, context);
+  const { login, refusals = [], among = [] } = loginAfter(series, context) ?? {};
+  const isLong = rows.length >= refusalsWithoutLogin;
+  // Few of the refusals were guesses: the others had another cause, or were for an earlier account.
+  const isOther =
+    isBack && !isDown && refusals.length < rows.length && refusals.length < least + Number(isLong);
+  const isGuess = login !== undefined && refusals.length >= least && !isDown && !isOther;
+  if (isGuess && context.rule('login-after-failures') !== undefined) {
     const between = logins?.between(startOf(refusals), endOf(refusals)) ?? 0;
-    const wasReset = (changeBefore(user, login.time, context)?.time ?? -Infinity) > time;
+    const wasReset =
+      (changeBefore({ ...series, time: login.time }, context)?.time ?? -Infinity) > time;
     found.push({
       ...failingOf('login-after-failures', refusals, least, context, change),
       rows: [login],
@@ -223,6 +231,7 @@ function guesses(
         joinSentences(
           formatAbsence(refusals, facts),
           formatShare(refusals, context),
+          formatOthers(refusals, among),
           between > 0 && l10n.t('It also logged in {0} between them.', formatTimes(between)),
           formatChange(change, refusals, facts),
           wasReset && l10n.t('The password was changed before that login.'),
@@ -230,13 +239,14 @@ function guesses(
     });
     if (refusals.length > least) reported.add(series);
   }
-  const isBack = endsInLogin(series, context);
-  if (!isSprayed && (isDown || !isBack) && rows.length >= refusalsWithoutLogin) {
-    reported.add(series);
+  if (!isSprayed && (isOther || ((isDown || !isBack) && isLong))) {
+    const isFew = !isLong && rows.filter((one) => one.mayBeGuess).length <= least;
+    if (!isFew) reported.add(series);
     found.push({
       ...failingOf('refused-logins', rows, refusalsWithoutLogin, context, change),
-      aliases: isDown && login ? [{ rule: 'login-after-failures', time: login.time }] : undefined,
-      isOngoing,
+      aliases: login && !isGuess ? [{ rule: 'login-after-failures', time: login.time }] : undefined,
+      isOngoing: isOngoing && !isOther,
+      lowered: [isFew && 'few'],
       repeatKey: user,
       alsoExcusedBy: 'login-after-failures',
       describe(own: readonly Refusal[]) {
@@ -245,9 +255,9 @@ function guesses(
           ...wording,
           sentence: joinSentences(
             wording.sentence,
-            isBack && formatOutcome(rows, series.nextLogin),
+            isBack && formatOutcome(rows, series.nextLogin, facts),
           ),
-          guidance: refusalGuidance(rows, facts, isBack && !isOngoing),
+          guidance: refusalGuidance(rows, facts, isBack && isDown && !isOngoing),
         };
       },
     });
@@ -255,20 +265,22 @@ function guesses(
   return found;
 }
 
-/** The login that ends a series, or else the one within it that follows the most refusals in a row. */
-function loginAfter(
-  series: Series,
-  context: AuditContext,
-): { readonly login: LoginRow; readonly refusals: readonly Refusal[] } | undefined {
+/**
+ * The login that ends a series, or else the one within it that follows the most guesses in a row.
+ * @returns with it `among`, all refusals in that row, and `refusals`, the ones that may be guesses of its password
+ */
+function loginAfter(series: Series, context: AuditContext) {
   const { rows, nextLogin, user } = series;
-  const least = context.thresholds.refusalsBeforeLogin;
-  if (rows.length < least) return undefined;
-  if (nextLogin !== undefined && endsInLogin(series, context))
-    return { login: nextLogin, refusals: rows };
   const logins = context.history.logins.get(user);
-  const runs = groupedBy(rows, ({ time }) => logins?.loginAfter(time)?.time);
-  runs.delete(nextLogin?.time);
-  const [refusals = []] = [...runs.values()].sort((one, other) => other.length - one.length);
-  const login = logins?.loginAfter(startOf(refusals));
-  return login !== undefined && refusals.length >= least ? { login, refusals } : undefined;
+  const isBack = endsInLogin(series, context);
+  const runs = isBack
+    ? [rows]
+    : groupedBy(rows, ({ time }) => logins?.loginAfter(time)?.time).values();
+  const all = [...runs].flatMap((among) => {
+    const login = logins?.loginAfter(endOf(among));
+    if (login === undefined || (!isBack && login.time === nextLogin?.time)) return [];
+    const created = context.facts.creationOf(login);
+    return { login, among, refusals: among.filter((one) => one.time > created && one.mayBeGuess) };
+  });
+  return all.sort((one, other) => other.refusals.length - one.refusals.length)[0];
 }

@@ -104,7 +104,9 @@ describe('the wrong passwords before a login', () => {
     return {
       facts,
       logins,
-      failures: Array.from(logins.times, (time) => facts.refusedLogins.before('signing_app', time)),
+      failures: Array.from(logins.times, (time) =>
+        facts.failuresBefore({ user: 'signing_app', time }),
+      ),
     };
   });
 
@@ -116,7 +118,7 @@ describe('the wrong passwords before a login', () => {
       }
     });
     const [previous, login] = history.logins.get('signing_app')!.times;
-    const { events } = facts.refusedLogins.before('signing_app', login!);
+    const { events } = facts.failuresBefore({ user: 'signing_app', time: login! });
     assert.deepEqual(
       events.map((event) => facts.record.timeOf(event) > previous!),
       [true, true, true],

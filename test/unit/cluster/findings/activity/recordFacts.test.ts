@@ -163,13 +163,13 @@ describe('the wrong passwords of a user', () => {
       '40 a 3.1 LOGIN ann !163',
       '60 a 4.1 LOGIN bob',
     ]);
-    assert.equal(facts.refusedLogins.before('bob', second(60)).count(), 1);
+    assert.equal(facts.failuresBefore({ user: 'bob', time: second(60) }).count(), 1);
   });
 
   it('belong to a login at the same moment, and not to the next', () => {
     const facts = factsOf(['60 a 1.1 LOGIN bob !163', '60 a 2.1 LOGIN bob', '90 a 3.1 LOGIN bob']);
     assert.deepEqual(
-      [60, 90].map((at) => facts.refusedLogins.before('bob', second(at)).first),
+      [60, 90].map((at) => facts.failuresBefore({ user: 'bob', time: second(at) }).first),
       [second(60), undefined],
     );
     assert.deepEqual(facts.refusedLogins.sinceLastLogin(second(60))[0]?.attempts, []);

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { responses, userTypes } from '../../../../fixtures/sample/codes';
+import type { Coded, EventResponse } from '../../../../fixtures/sample/eventText';
 import { aDay, alarms, anHour, daily, guess, judge, times, visit, type Scenario } from './scenario';
 
 const user = 'signing_app';
@@ -183,6 +184,136 @@ describe('refused logins', () => {
       times(6, () => visit(cluster, user));
     };
     assert.deepEqual(found(happens), []);
+  });
+});
+
+describe('the cause of a refusal', () => {
+  const { cryptoUser, cryptoOfficer } = userTypes;
+  const error = (code: number, text: string) => ({ code, verdict: 'error', text }) as const;
+  const refuse = (
+    cluster: SimulatedCluster,
+    count: number,
+    response: EventResponse,
+    role: Coded = cryptoUser,
+    name = user,
+  ) => times(count, () => cluster.refuse(name, role, cluster.hsms[0]!, response));
+  const wrongRole = (cluster: SimulatedCluster, count: number) =>
+    refuse(cluster, count, responses.unknownUser, cryptoOfficer);
+  const makeAgain = (cluster: SimulatedCluster): void =>
+    visit(cluster, 'security_officer', (admin) => {
+      admin.deleteUser(user);
+      admin.createUser(user);
+    });
+  /** The findings about logins, if these refusals are followed by a login. */
+  const beforeLogin = (refusals: Scenario, name = user) =>
+    judge((cluster) => {
+      refusals(cluster);
+      visit(cluster, name);
+    }).findings.filter(({ rule }) => rule.table === 'logins');
+  const gradesOf = (refusals: Scenario, name = user) =>
+    beforeLogin(refusals, name).map(({ level, rule }) => `${level} ${rule.id}`);
+
+  it('is harmless if someone is already logged in, whatever the number of the response', () => {
+    for (const type of ['This', 'Other']) {
+      const response = error(9001, `${type} type of user has already logged in`);
+      const { findings, facts } = judge((cluster) => refuse(cluster, 8, response));
+      assert.deepEqual(
+        [findings.filter(({ isOngoing }) => isOngoing), facts.refusedLogins.total],
+        [[], 0],
+      );
+    }
+  });
+
+  it('may be a guess if the response is unknown, or has the number of a wrong password', () => {
+    for (const response of [
+      error(9001, 'No'),
+      error(163, 'This type of user has already logged in'),
+    ])
+      assert.deepEqual(
+        gradesOf((cluster) => refuse(cluster, 5, response)),
+        ['high login-after-failures'],
+      );
+  });
+
+  it('is no guess if it is a wrong role', () => {
+    const [finding, ...more] = beforeLogin((cluster) => wrongRole(cluster, 6));
+    assert.deepEqual([finding?.level, finding?.rule.id, more], ['medium', 'refused-logins', []]);
+    assert.match(
+      finding?.sentence ?? '',
+      /refused 6 times in .* for a wrong role, .* A login succeeded/,
+    );
+    assert.match(finding?.advice ?? '', /correct the role/);
+    assert.deepEqual(
+      gradesOf((cluster) => wrongRole(cluster, 4)),
+      ['low refused-logins'],
+    );
+  });
+
+  it('is no old password if a wrong role follows a change of password', () => {
+    const happens: Scenario = (cluster) => {
+      reset(cluster);
+      wrongRole(cluster, 6);
+    };
+    assert.deepEqual(found(happens), ['high refused-logins ongoing']);
+  });
+
+  it('is no guess if the account was created afterwards', () => {
+    const [finding, ...more] = beforeLogin((cluster) => {
+      refuse(cluster, 6, responses.unknownUser, cryptoUser, 'ana');
+      visit(cluster, 'security_officer', (admin) => admin.createUser('ana'));
+    }, 'ana');
+    assert.deepEqual([finding?.level, finding?.rule.id, more], ['medium', 'refused-logins', []]);
+    assert.match(finding?.sentence ?? '', /as an unknown user, .* created in the meantime\.$/);
+  });
+
+  it('stays a wrong password if the account is made again, but does not explain the login', () => {
+    const grades = [3, 4, 8].map((count) =>
+      gradesOf((cluster) => {
+        guess(cluster, user, count);
+        makeAgain(cluster);
+      }),
+    );
+    assert.deepEqual(grades, [
+      ['low refused-logins'],
+      ['medium refused-logins'],
+      ['medium refused-logins'],
+    ]);
+  });
+
+  it('counts towards failuresBefore only for the account that logs in', () => {
+    const where = { failuresBefore: { atLeast: 3 } };
+    const rules = [{ id: 'own', level: 'critical', title: 'Ours', table: 'logins', where }];
+    const happens: Scenario = (cluster) => {
+      guess(cluster, user, 4);
+      makeAgain(cluster);
+      visit(cluster, user);
+    };
+    assert.ok(!alarms(judge(happens, { rules })).includes('critical own'));
+  });
+
+  it('cannot hide guesses among wrong roles, or behind a new account', () => {
+    for (const disguise of [makeAgain, (cluster: SimulatedCluster) => wrongRole(cluster, 1)]) {
+      const [finding, ...more] = beforeLogin((cluster) => {
+        wrongRole(cluster, 9);
+        disguise(cluster);
+        guess(cluster, user, 5);
+        wrongRole(cluster, 1);
+      });
+      assert.deepEqual(
+        [finding?.level, finding?.headline, more],
+        ['high', `${user} logged in after 5 refusals`, []],
+      );
+      assert.match(finding?.why ?? '', /It was also refused 1[01] times for a wrong role\./);
+    }
+  });
+
+  it('does not keep unknown names or wrong roles out of a spray', () => {
+    const happens: Scenario = (cluster) => {
+      wrongRole(cluster, 1);
+      times(4, (at) => guess(cluster, `name${at}`, 1));
+      cluster.pass(aDay);
+    };
+    assert.deepEqual(found(happens), ['high password-spray']);
   });
 });
 

@@ -42,7 +42,7 @@ describe('a refusal', () => {
   it('of an unknown user does not count within ten seconds of a login that was accepted', () => {
     const counted = (offset: number) =>
       found(
-        '500 a 2.1 LOGIN bob !200',
+        '500 a 2.1 LOGIN bob !206',
         `${500 + offset} b 3.1 LOGIN bob`,
         refused('bob', 600, 5),
       )[0]?.size;
@@ -72,7 +72,7 @@ describe('the text for refused logins', () => {
       ),
       [
         'bob was refused 5 times in 40 seconds for a wrong password.',
-        'bob was refused 5 times in 40 seconds.',
+        'bob was refused 5 times in 40 seconds (4 times for a wrong password, once for another reason).',
       ],
     );
   });
