@@ -143,7 +143,9 @@ export function withoutReported(
   return {
     ...verdict,
     isNews: true,
-    incidents: verdict.incidents.filter(({ findings }) => findings.some(isNews)),
+    incidents: verdict.incidents.filter(({ findings, review }) =>
+      findings.some((one) => isNews(one) && (review !== undefined || isOpen(one))),
+    ),
     changes: verdict.changes.filter(isNews),
     findings: verdict.findings.filter(isNews),
     notes: [...verdict.notes, note],

@@ -38,6 +38,7 @@ export class AuditContext {
   readonly facts: RecordFacts;
   readonly history: History;
   readonly thresholds: Thresholds;
+  readonly families: readonly Family[];
   private readonly bySubject: ReadonlyMap<Subject, readonly Activity[]>;
   private readonly byKind: ReadonlyMap<string, readonly Activity[]>;
   private readonly rules: ReadonlyMap<string, Rule>;
@@ -63,6 +64,7 @@ export class AuditContext {
     const { facts, history, rules } = input;
     [this.facts, this.history, this.thresholds] = [facts, history, thresholdsOf(rules)];
     this.rules = new Map(rules.rules.filter(({ method }) => method).map((rule) => [rule.id, rule]));
+    this.families = [...new Set(input.families.values())];
     this.setUpEnd = initialisation(facts) + this.thresholds.setUpPeriod;
     this.bySubject = groupedBy(activities, ({ subject }) => subject);
     this.byKind = groupedBy(activities, ({ kind }) => kind);

@@ -105,6 +105,8 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   /** The id of its incident, and the review that has closed that incident. */
   readonly incident?: string | undefined;
   readonly review?: Review | undefined;
+  /** In an incident, which may have happened several times: when its own occasion began, Unix µs. */
+  readonly occasion?: number | undefined;
   /** If it began before the audited period: the finding with the earlier rows. */
   readonly whole?: Finding | undefined;
 

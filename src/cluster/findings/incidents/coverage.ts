@@ -103,12 +103,18 @@ export function isOfRefusals(finding: Finding): boolean {
   return first !== undefined && amountsOf(finding, first).refusals !== undefined;
 }
 
+/** The keys, users and so on that some findings involve. */
+export function marksOf(findings: readonly Finding[], context: AuditContext): Marks {
+  const marks = noMarks();
+  for (const finding of findings)
+    for (const row of allRowsOf(finding)) mark(marks, finding, row, false, context);
+  return marks;
+}
+
 /** The counts that a review records for some findings, including the repeats of their habits. */
 export function coversOf(findings: readonly Finding[], context: AuditContext): Covers {
-  const marks = noMarks();
   const covers = { refusals: 0, missing: 0, retentionDays: 0 };
   for (const finding of findings) {
-    for (const row of allRowsOf(finding)) mark(marks, finding, row, false, context);
     for (const row of [...allRowsOf(finding), ...laterRowsOf(finding)]) {
       const { refusals = 0, missing = 0, retentionDays } = amountsOf(finding, row);
       covers.refusals += refusals;
@@ -116,7 +122,7 @@ export function coversOf(findings: readonly Finding[], context: AuditContext): C
       covers.retentionDays = retentionDays ?? covers.retentionDays;
     }
   }
-  const { keys, users, hsms } = marks;
+  const { keys, users, hsms } = marksOf(findings, context);
   const all = { keys: keys.size, users: users.size, hsms: hsms.size, ...covers };
   return Object.fromEntries(Object.entries(all).filter(([, count]) => count > 0));
 }

@@ -1,12 +1,15 @@
+import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
+import { formatUtc } from '../../../log/time/moments';
 import type { AuditContext } from '../activity/auditContext';
 import { isOpen, timeOf, type Finding } from '../detect/finding';
 import { isSerious, type Review } from '../rules/rule';
 import { distinct, flatMapInSteps, once } from '../series';
 import { idsEndingIn, possibleIdsOf } from './formerIds';
 import { idOf } from './incidentIds';
-import { linkFindings } from './links';
+import { byStart, linkFindings } from './links';
+import { recurrencesOf, type Part } from './recurrences';
 import { extentOf, reviewStateOf, type Extent, type ReviewState } from './reviews';
 
 /** What is known about an incident apart from its findings. It stays the same if only some of those are shown. */
@@ -29,48 +32,102 @@ export function* groupFindings(
   reviews: readonly Review[],
   context: AuditContext,
 ): Steps<{ readonly findings: readonly Finding[]; readonly incidents: readonly IncidentRecord[] }> {
-  const open = findings.filter(isOpen).sort((one, other) => timeOf(one) - timeOf(other));
-  const groups = (yield* linkFindings(open, context.thresholds)).filter((members) =>
-    members.some(({ level }) => isSerious(level)),
-  );
+  const open = findings.filter(isOpen).sort(byStart);
+  const nearby: Part[][] = [];
+  for (const near of (yield* linkFindings(open, context.thresholds, 'near')).filter(hasSerious))
+    nearby.push(yield* linkFindings(near, context.thresholds));
+  const parts = nearby.flat().filter(hasSerious);
+  parts.sort(([one], [other]) => byStart(one, other));
+  const recurring = yield* recurrencesOf(parts, context);
+
+  const singly = parts.map((part) => [part]);
+  const own = yield* recordsOf(singly, reviews, context);
+  // Only a review that saw more than the part that it names can be about its repeats or its neighbours.
+  const named = new Map([...own.values()].flatMap((one) => one.formerIds.map((id) => [id, one])));
+  const wide = reviews.filter(({ incident, findings: count = 0, through = 0 }) => {
+    const extent = named.get(incident)?.extent();
+    return extent === undefined || count > extent.findings || through > extent.through + 1e6;
+  });
+  // A time or a number alone could close repeats that nobody has seen.
+  const exact = wide.filter((one) => one.findings !== undefined && one.through !== undefined);
+  const layers = [own, yield* recordsOf(nearby, wide, context)];
+  layers.push(yield* recordsOf(recurring, exact, context));
+  const recordsOn = (part: Part): IncidentRecord[] => layers.flatMap((one) => one.get(part) ?? []);
+  const reviewOf = (part: Part): Review | undefined =>
+    recordsOn(part).find(({ review }) => review)?.review;
+
+  const marks = new Map<Finding, Partial<Finding>>();
+  const mark = (part: Part, more?: Partial<Finding>): void =>
+    part.forEach((one) => marks.set(one, { review: reviewOf(part), ...more }));
+  if (wide.length > 0) for (const part of nearby.flat()) mark(part);
+  const incidents = yield* flatMapInSteps(recurring, (all): IncidentRecord[] => {
+    const [id = ''] = all.flatMap((part) => own.get(part)?.id ?? []).sort();
+    for (const part of all) mark(part, { incident: id, occasion: timeOf(part[0]) });
+    const records = distinct(all.flatMap(recordsOn));
+    const left = all.filter((part) => reviewOf(part) === undefined);
+    const last = distinct(all.map(reviewOf)).at(-1);
+    const lapsed = left.flatMap(recordsOn).find(({ lapsedReview }) => lapsedReview);
+    const incident = {
+      id,
+      review: left.length === 0 ? last : undefined,
+      lapsedReview: left.length === 0 ? undefined : (lapsed?.lapsedReview ?? last),
+      news: lapsed?.news ?? (last && left[0] ? [formatRepeats(left[0], left, all)] : []),
+      possibleIds: () => distinct(records.flatMap((one) => one.possibleIds())),
+      formerIds: distinct(records.flatMap((one) => one.formerIds)).filter((one) => one !== id),
+      extent: once(() => extentOf(all.flat().sort(byStart), context)),
+    };
+    return [incident];
+  });
+  const marked = yield* flatMapInSteps(findings, (one) => [
+    marks.has(one) ? { ...one, ...marks.get(one) } : one,
+  ]);
+  return { findings: marked, incidents };
+}
+
+/**
+ * Names each group of parts and applies its reviews, whose ids are all in `formerIds`. A part that began
+ * after them gets no record.
+ */
+function* recordsOf(
+  groups: readonly (readonly Part[])[],
+  reviews: readonly Review[],
+  context: AuditContext,
+): Steps<ReadonlyMap<Part, IncidentRecord>> {
   const uses = new Map<string, number>();
-  const named = yield* flatMapInSteps(groups, (members) => {
+  const named = yield* flatMapInSteps(groups, (parts) => {
+    const members = parts.flat().sort(byStart);
     const id = idOf(members, context);
     const count = (uses.get(id) ?? 0) + 1;
     uses.set(id, count);
-    return [{ members, own: count === 1 ? id : `${id}-${count}` }];
+    return [{ parts, members, own: count === 1 ? id : `${id}-${count}` }];
   });
   const reviewsOf = groupedBy(reviews, ({ incident }) => incident);
   const taken = new Set(named.map(({ own }) => own));
   const unmatched = reviews.filter(({ incident }) => !taken.has(incident));
-  const incidentOf = new Map<Finding, IncidentRecord>();
-  const incidents = yield* flatMapInSteps(named, ({ members, own }) => {
-    const possibleIds = (): readonly string[] => possibleIdsOf(members, context);
+  const records = yield* flatMapInSteps(named, ({ parts, members, own }) => {
+    const possibleIds = once(() => possibleIdsOf(members, context));
     // An incident keeps the id under which it was reviewed, whatever has been found around it since.
     const candidates =
       unmatched.length > 0 ? [...possibleIds(), ...idsEndingIn(members, unmatched, context)] : [];
     const former = distinct(candidates).filter((id) => reviewsOf.has(id) && !taken.has(id));
     for (const id of former) taken.add(id);
-    const reviewed = [own, ...former].filter((id) => reviewsOf.has(id));
-    const [id = own, ...formerIds] = reviewed;
-    const state = reviewStateOf(
-      members,
-      reviewed.map((one) => reviewsOf.get(one) ?? []),
-      context,
-    );
-    const incident = {
-      id,
-      possibleIds,
-      formerIds,
-      ...state,
-      extent: once(() => extentOf(members, context)),
-    };
-    for (const member of members) incidentOf.set(member, incident);
-    return [incident];
+    const formerIds = [own, ...former].filter((id) => reviewsOf.has(id));
+    const given = formerIds.map((one) => reviewsOf.get(one) ?? []);
+    const end = Math.max(...given.flat().map(({ through = Infinity }) => through));
+    const seen = parts.filter(([one], at) => at === 0 || given.length === 0 || timeOf(one) < end);
+    const state = reviewStateOf(seen.flat().sort(byStart), given, context);
+    const extent = once(() => extentOf(members, context));
+    const record = { id: formerIds[0] ?? own, possibleIds, formerIds, extent, ...state };
+    return seen.map((part) => [part, record] as const);
   });
-  const marked = yield* flatMapInSteps(findings, (finding) => {
-    const incident = incidentOf.get(finding);
-    return [incident ? { ...finding, incident: incident.id, review: incident.review } : finding];
-  });
-  return { findings: marked, incidents };
+  return new Map(records);
+}
+
+function hasSerious(members: Part): boolean {
+  return members.some(({ level }) => isSerious(level));
+}
+
+function formatRepeats([first]: Part, left: readonly Part[], all: readonly Part[]): string {
+  const time = formatUtc(timeOf(first));
+  return l10n.t('{0} of its {1} occasions, from {2} UTC', left.length, all.length, time);
 }

@@ -1,18 +1,27 @@
 import { addTo } from '../../../log/maps';
-import type { Steps } from '../../../log/slices';
+import { atOnce, type Steps } from '../../../log/slices';
+import { actionsIn } from '../activity/tables/actionTable';
 import { actsOf, involvedIn, isState, timeOf, type Finding } from '../detect/finding';
-import type { Thresholds } from '../rules/rule';
+import { isSerious, type Thresholds } from '../rules/rule';
 import { distinct, endOf, visitInSteps } from '../series';
 
 /**
- * Links findings that share a login or a cause, or a user or key within `pause`. Every finding happens on some
- * HSM, so an HSM links two only if one of them is about that HSM.
+ * How close a link must be. Each kind includes those before it.
+ * - `named`, for a headline: a login or a cause in common, or a change to the account or key that the other uses.
+ * - `related`, for an incident: a user or key of a serious finding, or an HSM and what went wrong on it.
+ * - `near`, which reviews up to version 0.3.0 went by: any user or key, or an HSM and anything on it.
+ */
+type Closeness = 'named' | 'related' | 'near';
+
+/**
+ * Groups the findings that are linked. Only a login and a command that is a cause link over more than `pause`.
  * @param findings in time order
  */
 export function* linkFindings(
   findings: readonly Finding[],
   { occasionPause: pause }: Thresholds,
-): Steps<Finding[][]> {
+  closeness: Closeness = 'related',
+): Steps<[Finding, ...Finding[]][]> {
   const parents = findings.map((_, index) => index);
   const rootOf = (index: number): number => {
     let at = index;
@@ -24,7 +33,7 @@ export function* linkFindings(
   const firstObserved = new Map<string, number>();
   const causes = new Set(distinct(findings.map(({ causedBy }) => causedBy)));
   const link = (finding: Finding, index: number): void => {
-    const { anchor, joins, cause, causedBy, began, rows } = finding;
+    const { anchor, joins, cause, causedBy, began, rows, activity, question } = finding;
     const time = timeOf(finding);
     if (anchor !== undefined) {
       const subject = `${finding.rule.id} ${anchor.subject}`;
@@ -43,31 +52,56 @@ export function* linkFindings(
         ]);
       else waiting.delete(subject);
     };
-    const share = (subject: string, until = last + pause): void => {
-      join(subject);
+    const share = (subject: string, until = last + pause, partner = subject): void => {
+      join(partner);
       addTo(waiting, subject, { index, until });
+    };
+    /** Two findings meet on a subject only if it is the main one of either. */
+    const meet = (subject: string, isMain: boolean): void => {
+      if (isMain) join(`on ${subject}`);
+      share(`${isMain ? 'about' : 'on'} ${subject}`, last + pause, `about ${subject}`);
     };
     const { logins, users, keys, hsms } = involvedIn(finding);
     for (const { event } of logins) share(`login ${event}`, Infinity);
-    for (const user of users) share(`user ${user.toLowerCase()}`);
-    const sender = finding.activity?.subject;
-    if (typeof sender === 'symbol') share(sender.toString());
-    for (const key of keys) share(`key ${key}`);
-    for (const hsm of hsms) {
-      if (joins === 'hsm') {
-        join(`on ${hsm}`);
-        share(`hsm ${hsm}`);
-      } else {
-        join(`hsm ${hsm}`);
-        addTo(waiting, `on ${hsm}`, { index, until: last + pause });
-      }
-    }
+    const [isNear, hasFailed] = [closeness === 'near', activity?.verb === 'fail'];
+    const changes = isNear || hasFailed ? [] : actionsIn(rows).filter(({ verb }) => verb);
     if (cause !== undefined) share(`cause ${cause.key}`, cause.until + pause);
-    for (const event of distinct([causedBy, ...actsOf(finding).map((act) => act.event)]))
-      if (causes.has(event)) share(`command ${event}`, Infinity);
+    for (const event of [causedBy, ...[...actsOf(finding), ...changes].map((act) => act.event)])
+      if (event !== undefined && causes.has(event)) share(`command ${event}`, Infinity);
+    const accounts = distinct(changes.map(({ user }) => user));
+    const changed = changes.flatMap(({ verb, handles }) => (verb === 'export' ? [] : handles));
+    const senders = accounts.length > 0 ? changes.map(({ by }) => by) : users;
+    for (const one of subjectsOf(accounts, changed))
+      share(`changed ${one}`, last + pause, `used ${one}`);
+    for (const one of isNear ? [] : subjectsOf(senders, keys))
+      share(`used ${one}`, last, `changed ${one}`);
+
+    // What lasts for hours would collect whatever else its sender happens to do meanwhile.
+    const [isMain, isLong] = [isNear || isSerious(finding.level), last - time > pause];
+    if (closeness === 'named' || (isLong && !isMain)) return;
+    const own = isLong && accounts.length > 0 ? accounts : users;
+    for (const one of subjectsOf(own, keys)) meet(one, isMain);
+    if (typeof activity?.subject === 'symbol') meet(activity.subject.toString(), isMain);
+    const isTrouble = hasFailed || question === 'differing' || question === 'stopped';
+    if (isNear || isTrouble || joins === 'hsm')
+      for (const hsm of hsms) meet(`hsm ${hsm}`, joins === 'hsm');
   };
   yield* visitInSteps(findings, link, 64);
-  const groups = new Map<number, Finding[]>();
+  const groups = new Map<number, [Finding, ...Finding[]]>();
   yield* visitInSteps(findings, (finding, index) => addTo(groups, rootOf(index), finding));
   return [...groups.values()];
+}
+
+/** Whether two findings have a link that a headline may claim. */
+export function areLinked(pair: readonly Finding[], thresholds: Thresholds): boolean {
+  return atOnce(linkFindings(pair.toSorted(byStart), thresholds, 'named')).length === 1;
+}
+
+export function byStart(one: Finding, other: Finding): number {
+  return timeOf(one) - timeOf(other);
+}
+
+function subjectsOf(users: readonly (string | undefined)[], keys: readonly string[]): string[] {
+  const names = distinct(users).map((user) => `user ${user.toLowerCase()}`);
+  return [...names, ...distinct(keys).map((key) => `key ${key}`)];
 }

@@ -18,7 +18,7 @@ export function groupOf(findings: readonly Finding[]): Group {
 /**
  * What ranks an incident, the most important first; a larger number ranks higher. Open incidents come
  * before reviewed ones, then the group counts, and then the level. Among equals: harm before a mere
- * oddity, more rules that agree, and then the newest.
+ * oddity, more rules that agree, and then the newest occasion.
  * @param findings highest level first
  */
 export function rankKeysOf(
@@ -26,13 +26,14 @@ export function rankKeysOf(
   review: Review | undefined,
 ): readonly number[] {
   const serious = findings.filter(({ level }) => isSerious(level));
+  const start = findings.reduce((least, one) => Math.min(least, timeOf(one)), Infinity);
   return [
     Number(review === undefined),
     -groups.indexOf(groupOf(findings)),
     rankOf(findings[0]?.level ?? 'informational'),
     serious.reduce((most, one) => Math.max(most, Math.sign(harmOf(one))), -1),
     distinct(serious.map(({ rule }) => rule.id)).length,
-    findings.reduce((least, one) => Math.min(least, timeOf(one)), Infinity),
+    findings.reduce((most, { occasion = most }) => Math.max(most, occasion), start),
   ];
 }
 

@@ -1,24 +1,40 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
-import { actionsIn } from '../activity/tables/actionTable';
-import { actsOf, harmOf, isNotable } from '../detect/finding';
+import { formatUsers } from '../activity/actionWords';
+import { ActionRow, actionsIn } from '../activity/tables/actionTable';
+import { actsOf, harmOf, involvedIn, isNotable, type Finding } from '../detect/finding';
+import { isOfRefusals } from '../incidents/coverage';
 import { formatName, formatTimes } from '../phrases';
 import { isSerious } from '../rules/rule';
 import { ruleText } from '../rules/ruleWords';
-import { byTime, isMost } from '../series';
+import { byTime, distinct, isMost, startOf } from '../series';
 import { DescribedFinding } from './describedFinding';
+
+/** The most topics that are tested for a link. Each test reads all rows of the main topic. */
+const maxTried = 50;
 
 /**
  * The main topic of an incident, and then what it led to or what led up to it. Without a full stop.
  * @param topics the most important first
+ * @param areLinked whether a headline may join two findings
+ * @param repeats how often the incident has happened
  */
-export function headlineOf(topics: readonly DescribedFinding[]): string {
+export function headlineOf(
+  topics: readonly DescribedFinding[],
+  areLinked: (one: Finding, other: Finding) => boolean,
+  repeats = 1,
+): string {
   const [lead] = topics;
   if (lead === undefined) return '';
-  const alike = topics.filter((one) => isAlike(one, lead) && one.level === lead.level);
+  const lockout = repeats === 1 && lockoutOf(lead, topics);
+  if (typeof lockout === 'string') return lockout;
+  const isPeer = ({ level }: DescribedFinding): boolean =>
+    repeats > 1 ? isSerious(level) : level === lead.level;
+  const alike = topics.filter((one) => isAlike(one, lead) && isPeer(one));
   const main = alike.find(({ wording }) => wording.isOfAll) ?? lead;
-  const other = companionOf(main, topics);
-  if (alike.length > 1 && main.wording.isOfAll !== true)
+  // What went with one of several occasions need not have gone with the others.
+  const other = repeats > 1 ? undefined : companionOf(main, topics, areLinked);
+  if (alike.length > 1 && (repeats > 1 || main.wording.isOfAll !== true))
     return alike.every((one) => one.headline === main.headline)
       ? `${main.headline}, ${formatTimes(alike.length)}`
       : l10n.t(
@@ -26,11 +42,31 @@ export function headlineOf(topics: readonly DescribedFinding[]): string {
           joinHeadlines(main, other),
           formatInteger(alike.length - 1),
         );
+  if (repeats > 1) return l10n.t('{0}, on {1} occasions', main.headline, formatInteger(repeats));
   const occasions = main.plain.occasions?.() ?? 1;
   return occasions > 1 &&
     (other === undefined || (!isSerious(other.level) && other.time > main.time))
     ? l10n.t('{0}, the first of {1} such occasions', main.headline, formatInteger(occasions))
     : joinHeadlines(main, other);
+}
+
+/** If a change to several accounts locked most of them out, or ended that: the refusals, and their cause. */
+function lockoutOf(lead: DescribedFinding, topics: readonly DescribedFinding[]): string | false {
+  const accounts = new Set(actsOf(lead.plain).map(({ user }) => user));
+  const rows = topics
+    .flatMap(({ plain }) => (isNotable(plain) && isOfRefusals(plain) ? plain.rows : []))
+    .filter((row) => !(row instanceof ActionRow) && accounts.has(row.involved.users?.[0] ?? ''));
+  const { users } = involvedIn({ rows });
+  if (users.length < 2 || !isMost(users.length, accounts.size)) return false;
+  const refused = l10n.t(
+    '{0} were refused {1}',
+    formatUsers(users, true),
+    formatTimes(rows.length),
+  );
+  const isCause = ({ plain }: DescribedFinding): boolean =>
+    actsOf(plain).some(({ user, time }) => user === users[0] && time <= startOf(rows));
+  const { laterWho, did } = topics.filter(isCause).sort(byTime).at(-1)?.wording ?? {};
+  return did !== undefined && l10n.t('{0}, after {1}', refused, `${laterWho ?? ''} ${did}`);
 }
 
 /** One built-in rule may cover several things, such as creating an admin and resetting its password. */
@@ -46,15 +82,20 @@ function isAlike(one: DescribedFinding, other: DescribedFinding): boolean {
 function companionOf(
   main: DescribedFinding,
   topics: readonly DescribedFinding[],
+  areLinked: (one: Finding, other: Finding) => boolean,
 ): DescribedFinding | undefined {
+  // The creation of a temporary account is part of the main topic.
+  const cited = main.plain.evidence?.[0]?.time;
   const candidates = topics.filter((one) => {
     const { event, time, rule, users, plain } = one;
     if (isAlike(one, main)) return false;
+    // That an account was created does not explain why its work stopped.
+    if (main.plain.joins === 'start' && plain.activity?.verb === 'createUser') return false;
     // Mention an oddity, such as an unusual login, only if it has a short phrase (`asCause`).
     if (
       harmOf(plain) < 0
         ? one.wording.asCause === undefined
-        : event === main.event || time === main.time
+        : event === main.event || time === main.time || plain.rows.some((row) => row.time === cited)
     )
       return false;
     // Of the minor findings, only what an admin did to another user is worth a mention.
@@ -62,12 +103,10 @@ function companionOf(
   });
   const before = candidates.filter(({ time }) => time <= main.time).sort(byTime);
   const users = new Set(main.users);
-  return (
-    candidates.find(({ time, plain }) => time > main.time && harmOf(plain) > 0) ??
-    before.find((one) => one.users.some((user) => users.has(user))) ??
-    before[0] ??
-    candidates[0]
-  );
+  const harm = candidates.filter(({ time, plain }) => time > main.time && harmOf(plain) > 0);
+  const own = before.filter((one) => one.users.some((user) => users.has(user)));
+  const tried = distinct([...harm, ...own, ...before, ...candidates]).slice(0, maxTried);
+  return tried.find(({ plain }) => areLinked(main.plain, plain));
 }
 
 /** Joins two headlines, without repeating who acted or that a password was changed. */
@@ -90,15 +129,15 @@ function joinHeadlines(main: DescribedFinding, companion: DescribedFinding | und
     : l10n.t('{0}, then {1}', first, clause);
 }
 
-/** The commands that led up to a finding, such as a reset without its later repair. Undefined if most came later. */
+/** The commands that led up to a finding, such as its own user's reset. Undefined if most came later. */
 function partBefore(
   main: DescribedFinding,
   { plain, count }: DescribedFinding,
 ): DescribedFinding | undefined {
   const rows = actsOf(plain).filter(({ time }) => time <= main.time);
-  return plain.isCircumstantial === true || isMost(count - rows.length, count)
-    ? undefined
-    : new DescribedFinding({ ...plain, rows });
+  if (plain.isCircumstantial === true || isMost(count - rows.length, count)) return undefined;
+  const own = rows.filter(({ user }) => user !== undefined && main.users.includes(user));
+  return new DescribedFinding({ ...plain, rows: own.length > 0 ? own : rows });
 }
 
 function didBeside({ wording }: DescribedFinding, { plain }: DescribedFinding): string | undefined {

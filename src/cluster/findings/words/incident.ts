@@ -2,8 +2,9 @@ import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import { ActionRow } from '../activity/tables/actionTable';
 import type { IncidentStep } from '../activity/wording';
-import { hasActs, isNotable } from '../detect/finding';
+import { hasActs, isNotable, isOpen } from '../detect/finding';
 import type { IncidentRecord } from '../incidents/grouping';
+import { areLinked } from '../incidents/links';
 import { groupOf } from '../incidents/rank';
 import type { Extent, ReviewState } from '../incidents/reviews';
 import { byLevel, type Group, type Level, type Review } from '../rules/rule';
@@ -40,7 +41,11 @@ export class Incident implements ReviewState {
     private readonly context: AuditContext,
   ) {
     [this.id, this.formerIds] = [record.id, record.formerIds];
-    [this.review, this.lapsedReview, this.news] = [record.review, record.lapsedReview, record.news];
+    // The occasions that are still open may all lie outside the period.
+    this.review = record.review ?? (findings.some(isOpen) ? undefined : findings[0]?.review);
+    [this.lapsedReview, this.news] = this.review
+      ? [undefined, []]
+      : [record.lapsedReview, record.news];
     this.findings = findings.toSorted((one, other) => byLevel(one, other) || byTime(one, other));
     this.level = this.findings[0]?.level ?? 'informational';
     this.group = groupOf(findings.map(({ plain }) => plain));
@@ -64,7 +69,9 @@ export class Incident implements ReviewState {
 
   /** Without a full stop. */
   get headline(): string {
-    return headlineOf(this.topics().map(({ merged }) => merged));
+    const { length } = distinct(this.findings.map(({ plain }) => plain.occasion));
+    const topics = this.topics().map(({ merged }) => merged);
+    return headlineOf(topics, (...pair) => areLinked(pair, this.context.thresholds), length);
   }
 
   /** In time order. If there are very many findings, only the most serious have a step. */

@@ -1,3 +1,4 @@
+import * as headlines from '../../../../src/cluster/findings/words/headlines';
 import type { Activity, Act } from '../../../../src/cluster/findings/activity/activity';
 import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { groupFindings } from '../../../../src/cluster/findings/incidents/grouping';
@@ -33,4 +34,9 @@ export function verdictOf(findings: readonly Finding[], reviews: readonly Review
     notTested: [],
     notes: [],
   };
+}
+
+/** The headline of topics that are all linked. */
+export function headlineOf(topics: readonly DescribedFinding[]): string {
+  return headlines.headlineOf(topics, () => true);
 }

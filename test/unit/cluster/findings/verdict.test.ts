@@ -161,7 +161,7 @@ describe('a verdict', () => {
   });
 
   it('does not count a reviewed incident as open', () => {
-    const findings = [finding('burst', [1]), finding('burst', [50])];
+    const findings = [finding('burst', [1]), finding('spree', [50])];
     const review = { incident: idAt(at(1)), reason: 'Drill', findings: 1 };
     assert.deepEqual(
       openIncidents(verdictOf(findings, [review])).map(({ time }) => time),

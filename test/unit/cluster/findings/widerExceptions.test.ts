@@ -66,8 +66,8 @@ describe('an exception for a family', () => {
     assert.deepEqual(
       [proposalFor(last!), wide].map((one) => formatEffect(verdict, under(one))),
       [
+        `Closes 0 incidents, silences part of 1 more, and leaves ${open} open.`,
         `Closes 1 incident and leaves ${open - 1} open.`,
-        `Closes 2 incidents and leaves ${open - 2} open.`,
       ],
     );
   });

@@ -2,15 +2,7 @@ import assert from 'node:assert/strict';
 import { formatKeys } from '../../../../../src/cluster/findings/activity/keyWords';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import { keyList, plainKey, verboseKey } from '../../../../fixtures/listings';
-import {
-  aDay,
-  alarms,
-  exportKeys,
-  judgeListed,
-  makeKeys,
-  play,
-  visit,
-} from '../scenarios/scenario';
+import { aDay, alarms, judgeListed, makeKeys, play, visit } from '../scenarios/scenario';
 
 const arn = 'arn:aws:kms:eu-central-1:111122223333:key/7d1f0c52-0000-4000-8000-00000000000a';
 
@@ -40,8 +32,10 @@ describe('findings with a list', () => {
     play((cluster) => {
       [key = 0, wrapping = 0] = makeKeys(cluster, 2);
       cluster.pass(2 * aDay);
-      exportKeys(cluster, [key], wrapping);
-      visit(cluster, 'payments_app', (client) => client.deleteKey(key));
+      visit(cluster, 'payments_app', (client) => {
+        client.exportKey(key, wrapping);
+        client.deleteKey(key);
+      });
     });
 
   it('name keys by their labels, and keep their ids, subjects and reviews', () => {

@@ -99,10 +99,10 @@ describe('the id of an incident', () => {
     assert.deepEqual(idsOf(finding('burst', [row(1, alice)]), finding('burst', [row(2, alice)])), [
       id,
     ]);
-    assert.deepEqual(idsOf(finding('burst', [2]), finding('burst', [row(5, { login })])), [
-      idAt(at(5)),
-      id,
-    ]);
+    assert.deepEqual(
+      idsOf(finding('burst', [2]), finding('burst', [row(5, { ...alice, login })])),
+      [idAt(at(5)), id],
+    );
   });
 
   it('may formerly have come from any act within an hour of a burst’s start, or three days of a spree’s', () => {
@@ -138,7 +138,7 @@ describe('the findings of one incident', () => {
     const around = (more: Partial<Finding>) =>
       sizes(
         finding('burst', [row(2, alice)]),
-        finding('burst', [row(0, alice)]),
+        finding('spree', [row(0, alice)]),
         finding('flood', [row(1, alice)], more),
       );
     assert.deepEqual([around({}), around({ exception })], [[3], [1, 1]]);
@@ -168,7 +168,7 @@ describe('the findings of one incident', () => {
 
   it('are linked by a lasting cause only until an hour after the cause expires', () => {
     const silence = (start: number) =>
-      finding('routine-stopped', [{ ...row(start), last: at(99) }], {
+      finding('routine-stopped', [{ ...row(start, { users: [`app${start}`] }), last: at(99) }], {
         joins: 'start',
         cause: { key: 'silence', until: at(start + 12) },
       });

@@ -39,11 +39,26 @@ describe('two findings', () => {
     assert.ok(areLinked(500, [{ login: { user: 'alice', time: at(0), event: 1 } }]));
   });
 
-  it('are linked by an HSM only if one of them is about that HSM', () => {
+  it('are linked by an HSM only if one is about that HSM, and the other went wrong on it', () => {
     const [onHsm, about] = [[{ hsms: ['hsm-a'] }], { joins: 'hsm' } as const];
+    const differing = { question: 'differing' } as const;
     assert.deepEqual(
-      [areLinked(1, onHsm), areLinked(1, onHsm, about), areLinked(1, onHsm, {}, about)],
-      [false, true, true],
+      [
+        areLinked(1, onHsm, differing, differing),
+        areLinked(1, onHsm, about, differing),
+        areLinked(1, onHsm, differing, about),
+        areLinked(1, onHsm, {}, about),
+      ],
+      [false, true, true, false],
+    );
+  });
+
+  it('are not linked by a user if both are minor, or if the minor one lasts for hours', () => {
+    const [alice, low] = [{ users: ['alice'] }, { level: 'low' } as const];
+    const long = { ...low, rows: [row(0, alice), row(2, alice)] };
+    assert.deepEqual(
+      [areLinked(1, [alice], low), areLinked(1, [alice], low, low), areLinked(2, [alice], long)],
+      [true, false, false],
     );
   });
 

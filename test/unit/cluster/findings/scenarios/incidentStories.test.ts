@@ -99,17 +99,17 @@ describe('the steps of an incident', () => {
     );
   });
 
-  it('include both a gap and the command just before it', () => {
+  it('leave a gap to an incident of its own, even just after a command', () => {
     const { events } = play((cluster) => {
       exportKeys(cluster, [7], 77);
       visit(cluster, 'payments_app', (client) => client.makeSessionKey());
     });
     const [own = [], ...others] = events;
     const at = own.findIndex(({ text }) => text.includes('CN_WRAP_KEY'));
-    const [incident] = verdictOn([own.toSpliced(at + 1, 2), ...others]).incidents;
-    const sentences = incident!.steps.map(({ sentence }) => sentence).join('\n');
-    assert.match(sentences, /^payments_app exported key 7\b/m);
-    assert.match(sentences, /^2 events are missing/m);
+    const { incidents } = verdictOn([own.toSpliced(at + 1, 2), ...others]);
+    const [theft, gap] = incidents.map(({ steps }) => steps.map(({ sentence }) => sentence).join());
+    assert.match(theft ?? '', /^payments_app exported key 7\b/);
+    assert.match(gap ?? '', /^2 events are missing/);
   });
 
   it('say which HSMs refused a login', () => {

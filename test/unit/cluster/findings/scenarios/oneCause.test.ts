@@ -36,7 +36,7 @@ describe('findings with one cause', () => {
     );
   });
 
-  it('are one incident for restarts in one evening, but not on different days', () => {
+  it('are one incident for restarts in one evening, and count those on different days as repeats', () => {
     const restarts = (count: number, hours: number) =>
       headlines((cluster) =>
         times(count, () => {
@@ -47,7 +47,9 @@ describe('findings with one cause', () => {
       );
     assert.deepEqual(restarts(3, 2), ['hsm-aaaaaaaaaaa restarted 3 times in 4 hours']);
     assert.deepEqual(restarts(4, 2), ['hsm-aaaaaaaaaaa restarted 4 times in 6 hours']);
-    assert.equal(restarts(2, 14).length, 2);
+    assert.deepEqual(restarts(2, 14), [
+      'hsm-aaaaaaaaaaa restarted twice in 14 hours, on 2 occasions',
+    ]);
   });
 
   it('are one incident for admins who are refused in a row, but not for applications', () => {

@@ -3,13 +3,12 @@ import { describeClause } from '../../../../../src/cluster/findings/activity/wor
 import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
-import { headlineOf } from '../../../../../src/cluster/findings/words/headlines';
 import { storyOf } from '../../../../../src/cluster/findings/words/story';
 import { topicsOf } from '../../../../../src/cluster/findings/words/topics';
 import { activity, at, finding, quietContext, row } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
 import { acts, saying } from '../madeUpActs';
-import { described } from '../madeUpStages';
+import { described, headlineOf } from '../madeUpStages';
 
 describe('the headline of several findings', () => {
   it('is taken from a finding that already covers the others of its rule', () => {

@@ -3,9 +3,8 @@ import { describeClause } from '../../../../../src/cluster/findings/activity/wor
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import type { RuleId, Level } from '../../../../../src/cluster/findings/rules/rule';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
-import { headlineOf } from '../../../../../src/cluster/findings/words/headlines';
 import { at, finding, row } from '../madeUpFindings';
-import { described } from '../madeUpStages';
+import { described, headlineOf } from '../madeUpStages';
 
 /** A finding in which a user did something at some hours. */
 function did(

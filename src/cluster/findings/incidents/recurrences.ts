@@ -1,0 +1,68 @@
+/** Finds the incidents that are the same thing again. Whatever could be someone else's doing stays apart. */
+import { getOrAdd } from '../../../log/maps';
+import type { Steps } from '../../../log/slices';
+import type { AuditContext } from '../activity/auditContext';
+import type { Family } from '../activity/activity';
+import { isOfFamily } from '../activity/families';
+import { involvedIn, isNotable, isState, lastingLevelOf, type Finding } from '../detect/finding';
+import { isRule } from '../rules/rule';
+import { distinct, visitInSteps } from '../series';
+import { marksOf } from './coverage';
+
+/** Linked findings, in time order. An incident has one such part for each time that it happened. */
+export type Part = readonly [Finding, ...Finding[]];
+
+/** @param parts in time order */
+export function* recurrencesOf(parts: readonly Part[], context: AuditContext): Steps<Part[][]> {
+  const { burstFactor, burstKeys } = context.thresholds;
+  const all: Part[][] = [];
+  const known = new Map<string, { readonly parts: Part[]; peak: number }>();
+  const add = (part: Part): unknown => {
+    const told = part.filter((one) => isNotable(one) || one.rule.isBackground === true);
+    if (told.some(isUnique)) return all.push([part]);
+    // A job that fails at each run has only one silence.
+    const deeds = told.filter(({ joins }) => joins !== 'start');
+    const core = deeds.some(isNotable) ? deeds : told;
+    const size = core.reduce((sum, one) => sum + (one.size ?? one.rows.length), 0);
+    const kinds = distinct(core.map((one) => kindOf(one, context)));
+    const same = getOrAdd(known, kinds.sort().join(), () => ({ parts: [], peak: size }));
+    if (size >= Math.max(burstKeys, burstFactor * same.peak)) return all.push([part]);
+    same.peak = Math.max(same.peak, size);
+    return same.parts.push(part) === 1 && all.push(same.parts);
+  };
+  yield* visitInSteps(parts, add, 64);
+  return all;
+}
+
+/** Whether a team asks for each such finding, it counts its own repeats, or each may be another intruder. */
+function isUnique(finding: Finding): boolean {
+  const { rule, anchor, joins, rows, level, occasions } = finding;
+  const isHabit = isNotable(finding) && (occasions?.() ?? 1) > 1;
+  if (rule.method === undefined || rule.isLevelSet === true || isHabit) return true;
+  const isGuess = isRule(rule, 'login-after-failures') && level === 'high';
+  const isGap = rows[0]?.amounts?.missing !== undefined;
+  return isGuess || isGap || isState(finding) || anchor !== undefined || joins === 'none';
+}
+
+/** Equal for two findings in which the same user, or family, did the same to the same things. */
+function kindOf(finding: Finding, context: AuditContext): string {
+  const { rule, activity, question, repeatKey } = finding;
+  const { users } = involvedIn(finding);
+  const who = distinct(users.map((name) => familyOf(name, context)?.label ?? name));
+  const { keys, wrappingKeys, hsms, quorum } = marksOf([finding], context);
+  // Each member of a family has keys of its own, but each key that leaves is another loss.
+  const isExport = (rule.amountsTo ?? activity?.verb) === 'export' && keys.size > 0;
+  const isOwn = !isExport && users.some((name) => !who.includes(name));
+  const sets = [who, quorum, repeatKey === '' ? [] : hsms, ...(isOwn ? [] : [keys, wrappingKeys])];
+  const sender = typeof activity?.subject === 'symbol' && activity.subject.toString();
+  const how = isNotable(finding) && [lastingLevelOf(finding), question];
+  return JSON.stringify([rule.id, how, activity?.kind, sender, sets.map((set) => [...set].sort())]);
+}
+
+/** Whoever creates an account can choose its name, so the name alone counts only if it is older than the log. */
+function familyOf(name: string, context: AuditContext): Family | undefined {
+  const subject = context.subjectOf(name);
+  if (typeof subject === 'object') return subject;
+  if (context.facts.usersNamed(name)[0]?.made !== undefined) return undefined;
+  return context.families.find((family) => isOfFamily(family, name, context));
+}

@@ -1,0 +1,153 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { newsOf } from '../../../../../src/cli/audit/alerts';
+import { baselineOf, type Baseline } from '../../../../../src/cli/audit/sarifBaseline';
+import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import { gate, openIncidents, type Verdict } from '../../../../../src/cluster/findings/verdict';
+import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
+import { projectRoot } from '../../../../host/projectPaths';
+import { coincidence, failingJob } from '../scenarios/repeatedWork';
+import { aDay, anHour, guess, judge, times, visit } from '../scenarios/scenario';
+
+const headlines = (verdict: Verdict): readonly string[] =>
+  openIncidents(verdict).map(({ headline }) => headline);
+
+function released(file: string): Buffer {
+  return readFileSync(path.join(projectRoot, 'test/fixtures/released/verdicts-0.3.0', file));
+}
+
+/** In time order. */
+function reviewsOf(name: string): readonly object[] {
+  return (JSON.parse(released(`${name}.json`).toString()) as { reviews: object[] }).reviews;
+}
+
+function baseline(name: string): Baseline {
+  return baselineOf(gunzipSync(released(`${name}.sarif.gz`)).toString());
+}
+
+describe('things that happen in the same hour', () => {
+  it('are separate incidents if they share only an HSM', () => {
+    const verdict = judge(coincidence);
+    assert.deepEqual(headlines(verdict), [
+      'hsm-aaaaaaaaaaa restarted',
+      'payments_app deleted key 262145',
+    ]);
+    assert.equal(verdict.changes[0]?.headline, 'security_officer created ana');
+  });
+
+  it('are not closed by the review of one of them', () => {
+    const { incidents } = judge(coincidence);
+    for (const incident of incidents)
+      assert.equal(headlines(judge(coincidence, withReview('', incident, 'Planned'))).length, 1);
+  });
+
+  it('are one incident if they share a user, but one headline only if they share a login', () => {
+    const { incidents } = judge((cluster) => {
+      visit(cluster, 'payments_app', (client) => client.exportKey(7, 77));
+      visit(cluster, 'payments_app', (client) => client.deleteKey(8));
+    });
+    assert.deepEqual(
+      incidents.map(({ headline, steps }) => [headline, steps.length]),
+      [['payments_app exported key 7', 2]],
+    );
+  });
+
+  it('are one headline if the first changed the key that the second used', () => {
+    const verdict = judge((cluster) => {
+      visit(cluster, 'signing_app', (client) => client.deleteKey(77));
+      visit(cluster, 'payments_app', (client) => client.exportKey(7, 77));
+    });
+    assert.deepEqual(headlines(verdict), [
+      'payments_app exported key 7, after signing_app deleted key 77',
+    ]);
+  });
+
+  it('do not join a temporary account just because its admin did them', () => {
+    const { incidents } = judge((cluster) => {
+      visit(cluster, 'security_officer', (client) => client.createUser('temp'));
+      cluster.pass(5 * anHour);
+      visit(cluster, 'security_officer', (client) => client.changePassword('admin'));
+      cluster.pass(5 * anHour);
+      visit(cluster, 'security_officer', (client) => client.deleteUser('temp'));
+    });
+    assert.equal(incidents.length, 2);
+  });
+});
+
+describe('users who are locked out by new passwords', () => {
+  const users = ['payments_app', 'signing_app', 'archive_app'];
+  const reset = (cluster: SimulatedCluster, admin: string): void =>
+    visit(cluster, admin, (client) => users.forEach((user) => client.changePassword(user)));
+
+  it('lead the headline, with the reset that did it and not the one that repaired it', () => {
+    const verdict = judge((cluster) => {
+      reset(cluster, 'security_officer');
+      times(4, () => {
+        for (const user of users) guess(cluster, user, 3);
+        cluster.pass(anHour / 2);
+      });
+      reset(cluster, 'backup_officer');
+      for (const user of users) visit(cluster, user);
+      cluster.pass(aDay);
+    });
+    assert.deepEqual(headlines(verdict), [
+      '3 users were refused 36 times, after security_officer reset the passwords of 3 users',
+    ]);
+  });
+});
+
+describe('what version 0.3.0 wrote about three incidents that are now one', () => {
+  const reviews = reviewsOf('failing-job');
+
+  it('closes it only if each was reviewed', () => {
+    const without = (at: number) => judge(failingJob, { reviews: reviews.toSpliced(at, 1) });
+    assert.deepEqual(
+      [0, 1, 2, 3].map((at) => [headlines(without(at)).length, gate(without(at), 'medium')]),
+      [
+        [1, 'fail'],
+        [1, 'fail'],
+        [1, 'fail'],
+        [0, 'pass'],
+      ],
+    );
+    assert.doesNotMatch(without(3).notes.join(), /no longer an incident/);
+  });
+
+  it('covers no further repeat, as a review or as a baseline', () => {
+    const again = (rules?: object) => judge((cluster) => failingJob(cluster, 4), rules);
+    assert.equal(gate(again({ reviews }), 'medium'), 'fail');
+    assert.equal(gate(newsOf(again(), baseline('failing-job'), []), 'medium'), 'fail');
+  });
+
+  it('leaves nothing new against its baseline, even if that lacks a reviewed part', () => {
+    for (const [name, rules] of [
+      ['failing-job', {}],
+      ['failing-job-reviewed-once', { reviews: reviews.slice(0, 1) }],
+    ] as const) {
+      const news = newsOf(judge(failingJob, rules), baseline(name), []);
+      assert.deepEqual([headlines(news), gate(news, 'low')], [[], 'pass']);
+    }
+  });
+
+  it('closes it in a period that has only reviewed parts', () => {
+    const from = judge(failingJob).incidents[0]!.findings.at(-1)!.time;
+    assert.deepEqual(headlines(judge(failingJob, { reviews: reviews.slice(2) }, { from })), []);
+  });
+});
+
+describe('what version 0.3.0 wrote about an incident that is now two and a minor change', () => {
+  it('closes all three', () => {
+    const verdict = judge(coincidence, { reviews: reviewsOf('coincidence') });
+    assert.deepEqual([verdict.incidents.length, headlines(verdict)], [2, []]);
+    assert.ok(!verdict.changes.some(({ users }) => users.includes('ana')));
+    assert.doesNotMatch(verdict.notes.join(), /no longer an incident/);
+  });
+
+  it('leaves nothing new against its baseline', () => {
+    const news = newsOf(judge(coincidence), baseline('coincidence'), []);
+    assert.deepEqual([headlines(news), gate(news, 'low')], [[], 'pass']);
+    assert.doesNotMatch(news.notes.join(), /no longer an incident/);
+  });
+});

@@ -1,0 +1,164 @@
+import assert from 'node:assert/strict';
+import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import { gate, type Verdict } from '../../../../../src/cluster/findings/verdict';
+import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
+import { failingJob } from '../scenarios/repeatedWork';
+import {
+  aDay,
+  anHour,
+  daily,
+  exportKeys,
+  guess,
+  judge,
+  times,
+  visit,
+  type Scenario,
+} from '../scenarios/scenario';
+
+const headlines = ({ incidents }: Verdict): readonly string[] =>
+  incidents.map(({ headline }) => headline);
+
+/** The number of incidents when these happen, half a day apart. */
+function countOf(...steps: readonly Scenario[]): number {
+  return judge((cluster) => {
+    for (const step of steps) {
+      step(cluster);
+      cluster.pass(12 * anHour);
+    }
+  }).incidents.length;
+}
+
+describe('the same thing again', () => {
+  it('is one incident with a count, and has a step for each time', () => {
+    const [incident, ...others] = judge(failingJob).incidents;
+    assert.deepEqual(
+      [incident?.headline, incident?.steps.length, others],
+      ['archive_app was refused 18 times in 24 hours, on 3 occasions', 3, []],
+    );
+  });
+
+  it('keeps the id of the first time, and ranks by the last', () => {
+    const [first] = judge((cluster) => failingJob(cluster, 1)).incidents;
+    const { incidents } = judge((cluster) => {
+      failingJob(cluster, 1);
+      guess(cluster, 'signing_app', 6);
+      cluster.pass(2 * anHour);
+      visit(cluster, 'signing_app');
+      failingJob(cluster, 1);
+    });
+    assert.deepEqual([incidents.length, incidents[0]?.id], [2, first?.id]);
+  });
+
+  it('counts the earlier times beside one that still goes on', () => {
+    const { incidents } = judge((cluster) => {
+      failingJob(cluster, 2);
+      guess(cluster, 'archive_app', 6);
+    });
+    assert.deepEqual(
+      incidents.map(({ level, group, findings }) => [level, group, findings.length]),
+      [['high', 'now', 3]],
+    );
+  });
+
+  it('does not take in an occasion that is three times as large', () => {
+    const tries = (count: number) => (cluster: SimulatedCluster) => guess(cluster, 'nobody', count);
+    assert.deepEqual(
+      [17, 18].map((count) => countOf(tries(6), tries(count))),
+      [1, 2],
+    );
+  });
+
+  it('does not take in the export of another key, or one under another wrapping key', () => {
+    const wrap = (key: number, wrapping: number) => (cluster: SimulatedCluster) =>
+      exportKeys(cluster, [key], wrapping);
+    assert.deepEqual(
+      [wrap(7, 77), wrap(8, 77), wrap(7, 78)].map((next) => countOf(wrap(7, 77), next)),
+      [1, 2, 2],
+    );
+  });
+
+  it('does not take in a second login after many wrong passwords', () => {
+    const guessed = (cluster: SimulatedCluster): void => {
+      guess(cluster, 'signing_app', 6);
+      visit(cluster, 'signing_app');
+    };
+    assert.equal(countOf(guessed, guessed), 2);
+  });
+
+  it('stays apart if the rules file asks for each', () => {
+    assert.equal(judge(failingJob, { levels: { 'refused-logins': 'high' } }).incidents.length, 3);
+  });
+});
+
+describe('the same change by members of a family', () => {
+  /** Six tenants get a key each. Then three of them, or two and `other`, each do something with it. */
+  const tenants = (verb: 'deleteKey' | 'exportKey', other?: (cluster: SimulatedCluster) => void) =>
+    headlines(
+      judge((cluster) => {
+        const keys: number[] = [];
+        daily(cluster, 6, (day) => {
+          visit(cluster, 'security_officer', (client) => client.createUser(`tenant_${day}`));
+          keys.push(visit(cluster, `tenant_${day}`, (client) => client.makeTokenKey()));
+        });
+        cluster.pass(3 * aDay);
+        times(other ? 2 : 3, (at) => {
+          visit(cluster, `tenant_${at}`, (client) => client[verb](keys[at]!, 77));
+          cluster.pass(5 * anHour);
+        });
+        other?.(cluster);
+      }),
+    );
+
+  it('is one incident', () => {
+    assert.deepEqual(tenants('deleteKey'), ['3 users deleted 3 keys, on 3 occasions']);
+  });
+
+  it('is an incident for each key that leaves', () => {
+    assert.equal(tenants('exportKey').length, 3);
+  });
+
+  it('leaves out a member whose password someone has just set', () => {
+    const found = tenants('deleteKey', (cluster) => {
+      visit(cluster, 'security_officer', (client) => client.changePassword('tenant_5'));
+      visit(cluster, 'tenant_5', (client) => client.deleteKey(9));
+    });
+    assert.equal(
+      found[0],
+      'tenant_5 deleted key 9, after security_officer reset the password of tenant_5',
+    );
+  });
+
+  it('leaves out an account that another admin has named like a member', () => {
+    const found = tenants('deleteKey', (cluster) => {
+      visit(cluster, 'backup_officer', (client) => client.createUser('tenant_9'));
+      cluster.pass(aDay);
+      visit(cluster, 'tenant_9', (client) => client.deleteKey(9));
+    });
+    assert.ok(found.includes('tenant_9 deleted key 9'), found.join());
+  });
+});
+
+describe('the review of an incident that has happened several times', () => {
+  const after = (runs: number, rules: object | string = {}, from?: number): Verdict =>
+    judge((cluster) => failingJob(cluster, runs), rules, { from });
+  const reviewAfter = (runs: number): string => withReview('', after(runs).incidents[0]!, 'Known');
+
+  it('closes it, until it happens again', () => {
+    for (const runs of [1, 3]) {
+      const [same, again] = [runs, runs + 1].map((count) => after(count, reviewAfter(runs)));
+      const [{ id, lapsedReview, news, findings } = assert.fail()] = again!.incidents;
+      assert.deepEqual([gate(same!, 'medium'), gate(again!, 'medium')], ['pass', 'fail']);
+      assert.deepEqual([id, lapsedReview?.reason], [same!.incidents[0]?.id, 'Known']);
+      assert.match(news.join(), new RegExp(`^1 of its ${runs + 1} occasions, from 2026-`));
+      assert.equal(findings.filter(({ review }) => review === undefined).length, 1);
+    }
+  });
+
+  it('covers no repeat if it gives only a time or only a number', () => {
+    const incident = after(1).incidents[0]?.id;
+    for (const limit of [{ findings: 9 }, { through: '2099-01-01T00:00:00Z' }]) {
+      const verdict = after(3, { reviews: [{ incident, reason: 'Known', ...limit }] });
+      assert.match(verdict.incidents[0]?.news.join() ?? '', /^2 of its 3 occasions/);
+    }
+  });
+});
