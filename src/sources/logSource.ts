@@ -31,8 +31,6 @@ export interface GroupSettings extends Pick<Cluster, 'retentionPolicy'> {
   /** Undefined if events never expire. */
   readonly retentionDays: number | undefined;
   readonly hasDeletionProtection: boolean;
-  /** Whether it may belong to another account than the caller's. */
-  readonly mayBeLinked: boolean;
 }
 
 /** A log stream of a cluster: an HSM's audit log, or the cluster's certificate-storage log. */
@@ -201,6 +199,8 @@ export interface LogSource {
    * Service clock minus local clock at the last response, in ms. Omitted or 0 if unknown or small.
    */
   readonly clockAhead?: number;
+  /** Whether a log group may belong to another account than the caller's. */
+  readonly hasLinkedAccounts?: boolean;
   /** Resolves to undefined if the log group does not exist. Omitted if the source does not call AWS. */
   settings?(cluster: Cluster, signal?: AbortSignal): Promise<GroupSettings | undefined>;
   /** The current rate limit of `read`, if any. */

@@ -1,3 +1,4 @@
+import * as l10n from '@vscode/l10n';
 import { callRules } from '../../cluster/findings/detect/calls/callRules';
 import type { Verdict } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
@@ -34,12 +35,14 @@ const trailRules = new Set<string>([
   'kms-material-left',
 ]);
 
-/** Why CloudTrail did not answer, if an active rule needs it. */
+/** Why CloudTrail did not answer for this cluster, if an active rule needs it. */
 export function trailOutage(
   { rules }: Verdict,
   safety: GroupSafety | undefined,
 ): string | undefined {
   // These calls are asked for last, and a failure ends all look-ups.
   const { isOutage, unread } = safety?.clusterCalls ?? {};
-  return isOutage && rules.rules.some(({ id }) => trailRules.has(id)) ? unread : undefined;
+  return isOutage && rules.rules.some(({ id }) => trailRules.has(id))
+    ? l10n.t('{0} To audit without these rules, add --no-cloudtrail.', unread ?? '')
+    : undefined;
 }

@@ -7,6 +7,7 @@ import {
 } from '../../cluster/checkpoints/checkpoint';
 import { compare } from '../../cluster/checkpoints/comparison';
 import type { Range, Verdict } from '../../cluster/checkpoints/ranges';
+import { hsmIdIn } from '../../log/event/hsmId';
 import { atOnce, type Run } from '../../log/slices';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
@@ -130,8 +131,9 @@ export async function verificationOfFiled(
 function coveredUntil(checkpoint: Checkpoint): (boot: BootName) => number {
   const delivered = (checkpoint.made - settleMs) * 1000;
   const { to } = timesOf(checkpoint);
-  const hsms = new Set(checkpoint.boots.map(({ hsm }) => hsm));
-  return ({ hsm }) => (hsms.has(hsm) ? Math.min(to, delivered) : delivered);
+  const idOf = ({ hsm }: BootName): string | undefined => hsmIdIn(hsm ?? '') ?? hsm;
+  const hsms = new Set(checkpoint.boots.map(idOf));
+  return (boot) => (hsms.has(idOf(boot)) ? Math.min(to, delivered) : delivered);
 }
 
 export function eventsByVerdict(ranges: readonly Range[]): Verification['events'] {

@@ -25,11 +25,13 @@ import { fetchedBatch } from '../../answers/input/fetchedBatch';
 import { FetchedClients } from './fetchedClients';
 import { FetchedRange } from '../../sources/fetch/fetchedRange';
 
-const groupName = /^(?:cluster-[\w-]+|\/(?:aws|ecs)\/.+|arn:.+)$/;
+const groupName =
+  /^(?:cluster-[\w-]+|\/(?:aws|ecs)\/.+|arn:.+|[\w/][\w/-]*\/aws\/cloudhsm\/cluster-\w+)$/;
 
 /**
- * Whether an operand names a log group: a cluster id, an ARN, `/aws/…` or `/ecs/…`, unless a file
- * of that name exists. Any other path is more likely a mistyped file.
+ * Whether an operand names a log group: a cluster id, an ARN, `/aws/…`, `/ecs/…` or a centralised
+ * `…/aws/cloudhsm/cluster-…`, unless a file of that name exists.
+ * Any other path is more likely a mistyped file.
  */
 export function isGroup(word: string, { identify }: Pick<Io, 'identify'>): boolean {
   return groupName.test(word) && identify !== undefined && identify(word) === undefined;
@@ -51,10 +53,13 @@ export function groupLog(
   let source: LogSource | undefined;
   let lapses: readonly Lapse[] = [];
   const asksTrail = words.values['no-cloudtrail'] !== true;
+  const begun = io.now?.() ?? systemClock.now();
   return {
     name,
     isOnce: true,
-    readAt: io.now?.() ?? systemClock.now(),
+    get readAt() {
+      return begun + (source?.clockAhead ?? 0);
+    },
     lapses: () => lapses,
     async hsms() {
       const health = await source?.health?.();

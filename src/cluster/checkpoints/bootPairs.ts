@@ -1,3 +1,4 @@
+import { hsmIdIn } from '../../log/event/hsmId';
 import { getOrAdd } from '../../log/maps';
 import { type Boot, bootKey, type BootName, byBoot, usecsPerDay } from './checkpoint';
 import type { FiledBoot } from './filedEvents';
@@ -35,6 +36,14 @@ export function bootPairs(
     paired.add(boot);
   };
   for (const boot of found) if (pairs.has(bootKey(boot))) join(boot, boot);
+  // In a centralised copy of a log group, the name of a stream has a suffix.
+  const idKey = (boot: BootName): string =>
+    bootKey({ ...boot, hsm: hsmIdIn(boot.hsm ?? '') ?? boot.hsm });
+  const byId = new Map(references.map((reference) => [idKey(reference), reference]));
+  for (const boot of found) {
+    const reference = byId.get(idKey(boot));
+    if (reference !== undefined && !paired.has(boot)) join(reference, boot);
+  }
 
   for (const reference of references.filter(({ hsm }) => hsm === undefined)) {
     if (pair(reference).found.length > 0) continue;

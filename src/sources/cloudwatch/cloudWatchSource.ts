@@ -62,6 +62,7 @@ export class CloudWatchSource implements LogSource {
   private ahead = 0;
   private healthSource: Promise<HealthSource> | undefined;
   readonly insights: InsightsSource;
+  readonly hasLinkedAccounts: boolean;
 
   constructor(
     private readonly connection: AwsConnection,
@@ -69,6 +70,7 @@ export class CloudWatchSource implements LogSource {
   ) {
     const { open = openLogsApi, rates = new RequestRates(systemClock) } = options;
     this.rates = rates.for(connection);
+    this.hasLinkedAccounts = connection.linkedAccounts === true;
     const listener: LogsApiListener = {
       onThrottled: (operation, at) => this.rates.of(operation).throttled(at),
       onClock: (ahead) => (this.ahead = ahead),
@@ -115,7 +117,6 @@ export class CloudWatchSource implements LogSource {
       retentionDays: group.retentionInDays,
       ...(group.retentionPolicyName && { retentionPolicy: group.retentionPolicyName }),
       hasDeletionProtection: group.deletionProtectionEnabled === true,
-      mayBeLinked: this.connection.linkedAccounts === true,
     };
   }
 
@@ -283,6 +284,7 @@ export class CloudWatchSource implements LogSource {
     );
     return new CloudWatchHealth(this.connection, {
       ...this.options,
+      clock: () => Date.now() + this.clockAhead,
       rates: this.rates,
       hsms: (cluster, since, signal) => this.hsms(cluster, since, signal),
     });

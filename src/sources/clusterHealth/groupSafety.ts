@@ -21,7 +21,7 @@ interface Asked<Value> {
   readonly value: Value;
   /** Why it is incomplete, in printable sentences. */
   readonly unread?: string;
-  /** Whether AWS failed to answer, so that asking later may help. A denial is an answer. */
+  /** Whether AWS failed to answer, or answered for another account or region. A denial is an answer. */
   readonly isOutage?: boolean;
 }
 
@@ -59,33 +59,30 @@ export async function readGroupSafety(
   const health = await source.health?.();
   if (source.settings === undefined || health === undefined) return undefined;
   const { logGroup } = cluster;
-  const [settings, streams, { deletions, retentionChanges, keyStore, clusterCalls }] =
-    await Promise.all([
-      asked(source.settings(cluster, signal), undefined),
-      asked(streamsSince(source, cluster, 0, signal), []),
-      callsOn(logGroup, hasKeyStore, health, signal, asksTrail),
-    ]);
+  const linked =
+    source.hasLinkedAccounts === true
+      ? l10n.t(
+          'CloudTrail does not show calls in linked accounts. Use a connection to the cluster’s own account.',
+        )
+      : undefined;
+  const whyNot = asksTrail ? linked : l10n.t('CloudTrail was not asked.');
+  const [settings, streams, calls] = await Promise.all([
+    asked(source.settings(cluster, signal), undefined),
+    asked(streamsSince(source, cluster, 0, signal), []),
+    callsOn(cluster, hasKeyStore, health, signal, whyNot),
+  ]);
   signal?.throwIfAborted();
-  const linked = settings.value?.mayBeLinked === true && {
-    unread: l10n.t(
-      'CloudTrail does not show calls in linked accounts. Use a connection to the cluster’s own account.',
-    ),
-  };
+  const { retentionChanges } = calls;
   return {
     logGroup,
     settings,
     streams,
-    historyFrom: Date.now() + (source.clockAhead ?? 0) - trailDays * 86_400_000,
-    // The caller's own account may have a log group of the same name.
-    deletions: linked ? { value: [], ...linked } : deletions,
-    retentionChanges: linked
-      ? { value: [], ...linked }
-      : {
-          ...retentionChanges,
-          value: affecting(retentionChanges.value, logGroup, settings.value?.retentionPolicy),
-        },
-    keyStore: keyStore && linked ? { value: [], ...linked } : keyStore,
-    clusterCalls: linked ? { value: [], ...linked } : clusterCalls,
+    historyFrom: health.now() - trailDays * 86_400_000,
+    ...calls,
+    retentionChanges: {
+      ...retentionChanges,
+      value: affecting(retentionChanges.value, logGroup, settings.value?.retentionPolicy),
+    },
   };
 }
 
@@ -101,14 +98,16 @@ async function asked<Value>(answer: Promise<Value>, otherwise: Value): Promise<A
 
 /**
  * Source of the names: https://docs.aws.amazon.com/AmazonCloudWatch/latest/logs/logging_cw_api_calls_cwl.html
+ * @param whyNot why CloudTrail is not to be asked
  */
 async function callsOn(
-  logGroup: string,
+  cluster: Cluster,
   hasKeyStore: boolean,
-  health: Pick<HealthSource, 'trail'>,
+  health: Pick<HealthSource, 'trail' | 'facts'>,
   signal: AbortSignal | undefined,
-  isAsked: boolean,
+  whyNot: string | undefined,
 ): Promise<Pick<GroupSafety, 'deletions' | 'retentionChanges' | 'keyStore' | 'clusterCalls'>> {
+  const { logGroup } = cluster;
   const isOwn = (call: TrailEvent): boolean =>
     call.keyStore?.cluster === clusterId({ logGroup }) ||
     logOf(call)?.group === logGroup ||
@@ -138,7 +137,7 @@ async function callsOn(
   };
   /** After a refusal, further lookups would only be refused too. */
   let failure: Asked<unknown> | undefined;
-  if (!isAsked) failure = { value: [], unread: l10n.t('CloudTrail was not asked.') };
+  if (whyNot !== undefined) failure = { value: [], unread: whyNot };
   const lookUp = async (
     ...names: readonly (string | undefined)[]
   ): Promise<Asked<readonly TrailEvent[]>> => {
@@ -158,11 +157,43 @@ async function callsOn(
     const rest = await lookUp(...(unread === undefined ? [] : clusterCallNames), ...shareCallNames);
     return { ...rest, value: [...value, ...rest.value] };
   };
+  const deletions = await lookUp('DeleteLogStream', 'DeleteLogGroup');
+  const retentionChanges = await lookUp(...retentionCallNames);
+  // By their source, the cryptographic calls would fill every page.
+  const keyStore = hasKeyStore ? await lookUp(...keyStoreCallNames) : undefined;
+  const clusterCalls = await onClusters();
+  const calls = [...clusterCalls.value, ...(keyStore?.value ?? [])];
+  const doubt = failure ? undefined : await whyNotOwn(cluster, calls, health, signal);
   return {
-    deletions: await lookUp('DeleteLogStream', 'DeleteLogGroup'),
-    retentionChanges: await lookUp(...retentionCallNames),
-    // By their source, the cryptographic calls would fill every page.
-    keyStore: hasKeyStore ? await lookUp(...keyStoreCallNames) : undefined,
-    clusterCalls: await onClusters(),
+    deletions: { ...deletions, ...doubt },
+    retentionChanges: { ...retentionChanges, ...doubt },
+    keyStore: keyStore && { ...keyStore, ...doubt },
+    clusterCalls: { ...clusterCalls, ...doubt },
   };
+}
+
+/**
+ * CloudTrail's history holds one account and region, and a log group may be a copy from another, even
+ * under the same name. Source: CloudWatch Logs User Guide, CloudWatchLogs_Centralization.
+ * @returns undefined if the cluster is known to be in the caller's account and region
+ */
+async function whyNotOwn(
+  cluster: Cluster,
+  calls: readonly TrailEvent[],
+  health: Pick<HealthSource, 'facts'>,
+  signal: AbortSignal | undefined,
+): Promise<Omit<Asked<unknown>, 'value'> | undefined> {
+  // The copy of a backup names its cluster in another region too.
+  const namesIt = ({ name, change, keyStore, rejection }: TrailEvent): boolean =>
+    (change ?? keyStore)?.cluster === clusterId(cluster) &&
+    rejection === undefined &&
+    !/^(?:Delete|Modify)Backup/.test(name);
+  if (calls.some(namesIt)) return undefined;
+  const listed = await asked(health.facts(cluster, signal), undefined);
+  if (listed.value !== undefined) return undefined;
+  const unread = l10n.t(
+    'Nothing shows that the cluster is in this account and region, so the log group may be a copy. {0}',
+    listed.unread ?? l10n.t('Use a connection to the cluster’s own account and region.'),
+  );
+  return { unread, isOutage: true };
 }

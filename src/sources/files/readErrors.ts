@@ -83,5 +83,8 @@ function missing(file: string, platform: NodeJS.Platform): string {
   if (lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink() === true) {
     return l10n.t('this link leads to a file that is not there. Specify the target file instead.');
   }
+  // A centralised copy of a log group can have any name.
+  if (/^\/[\w/-]+$/.test(file))
+    return l10n.t('there is no such file. Check its path. If it is a log group, use its ARN.');
   return l10n.t('there is no such file. Check its path.');
 }

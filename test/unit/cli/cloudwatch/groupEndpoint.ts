@@ -14,7 +14,8 @@ export interface GroupEndpoint {
 }
 
 /**
- * Gives each test of the enclosing suite made-up credentials and an endpoint of its own.
+ * Gives each test of the enclosing suite made-up credentials and an endpoint of its own, whose account
+ * has the cluster.
  * @param onStarted called before each test
  */
 export function useGroupEndpoint(
@@ -32,6 +33,10 @@ export function useGroupEndpoint(
   after(() => awsFiles.remove());
   beforeEach(async () => {
     endpoint = await startEndpoint(options);
+    endpoint.surroundings.clusters.push({
+      ClusterId: logGroup.slice(logGroup.lastIndexOf('/') + 1),
+      ...{ State: 'ACTIVE', HsmType: 'hsm2m.medium', CreateTimestamp: new Date(0), Hsms: [] },
+    });
     onStarted(endpoint);
   });
   afterEach(() => endpoint.stop());

@@ -1,0 +1,97 @@
+import assert from 'node:assert/strict';
+import type { Endpoint } from '../../../endpoint/server';
+import { aDay } from '../../cluster/findings/scenarios/scenario';
+import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
+import { runCommand } from '../fakeIo';
+import { call, deletedBackup, own, start, steady } from '../trailCalls';
+
+const suffixed = steady.hsms.map(({ name, events }) => ({
+  name: `${name}_111122223333_eu-west-3`,
+  events,
+}));
+
+describe('a copy of a log group in another account @slow', () => {
+  let endpoint: Endpoint;
+  const today = (Date.now() - start) / (aDay * 1000);
+  const group = useGroupEndpoint(`/aws/cloudhsm/${own}`, (started) => (endpoint = started));
+  const doubt = /log-deleted.*: Nothing shows that the cluster is in this account and region/;
+  const audit = (...words: string[]) => group.run(['audit', '--fail-on', 'critical', ...words]);
+  beforeEach(() => group.seed(...suffixed));
+
+  it('has the rules on CloudTrail tested if the cluster is listed', async () => {
+    const { code, output } = await audit();
+    assert.equal(code, 0);
+    assert.doesNotMatch(output, doubt);
+  });
+
+  it('does not pass them if the cluster is not listed, unless they are not asked for', async () => {
+    endpoint.surroundings.clusters.length = 0;
+    const { code, output, complaints } = await audit();
+    assert.equal(code, 2);
+    assert.match(output, doubt);
+    assert.match(output, /backup-shared.*: Nothing shows/);
+    assert.match(complaints, /may be a copy.*--no-cloudtrail/);
+    assert.equal((await audit('--no-cloudtrail')).code, 0);
+  });
+
+  it('is told from the original by a call on the cluster, but not by a refused one or a backup', async () => {
+    const { trail } = endpoint.surroundings;
+    const added = (day: number, more = {}) =>
+      call(today - day, 'CreateHsm', { clusterId: own }, {}, more);
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
+    trail.push(
+      added(3, { errorCode: 'CloudHsmResourceNotFoundException' }),
+      deletedBackup(today - 2, 'backup-x'),
+    );
+    assert.match((await audit()).complaints, /may be a copy.*cloudhsm:DescribeClusters/);
+    trail.push(added(1));
+    assert.doesNotMatch((await audit()).output, doubt);
+  });
+
+  it('is known to be linked although its settings may not be read', async () => {
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
+    const arn = `arn:aws:logs:us-east-1:123456789012:log-group:/aws/cloudhsm/${own}`;
+    const words = ['audit', arn, '--linked-accounts', '--endpoint', endpoint.url];
+    const { output, complaints } = await runCommand(words, {}, { identify: () => undefined });
+    assert.match(
+      output,
+      /log-deleted.*: CloudTrail does not show calls in linked accounts/,
+      complaints,
+    );
+  });
+
+  it('verifies against a checkpoint of the original, and the other way round', async () => {
+    const files = Object.fromEntries(
+      steady.hsms.map(({ name, events }) => [
+        `${name}.log`,
+        events.map(({ text }) => text).join('\n\n'),
+      ]),
+    );
+    const names = Object.keys(files);
+    const ofOriginal = (await runCommand(['checkpoint', ...names], files)).output;
+    const ofCopy = (await group.run(['checkpoint'])).output;
+    assert.ok(ofCopy.includes(suffixed[0]!.name));
+    for (const saved of [ofOriginal, ofCopy]) {
+      const copy = await group.run(['verify', '--against', 'saved'], { saved });
+      const original = await runCommand(['verify', ...names, '--against', 'saved'], {
+        ...files,
+        saved,
+      });
+      assert.deepEqual([copy.code, original.code], [0, 0], copy.output + copy.complaints);
+    }
+  });
+});
+
+describe('a copy of a log group under another name @slow', () => {
+  const group = useGroupEndpoint(`/centralized/111122223333/aws/cloudhsm/${own}`, () => undefined);
+
+  it('is read as a log group', async () => {
+    group.seed(...suffixed);
+    assert.match((await group.run(['audit'])).output, /^From /);
+  });
+
+  it('needs its ARN if nothing is left of the original name', async () => {
+    const { complaints } = await runCommand(['audit', '/centralized/111122223333/eu-west-3'], {});
+    assert.match(complaints, /If it is a log group, use its ARN/);
+  });
+});
