@@ -99,6 +99,7 @@ export function clusterLog(log: NamedLog, number: number): RecordLog {
     table: log.log.table,
     name: logName(log) ?? `#${number}`,
     cluster,
+    now: (Math.max(Date.now(), log.readAt ?? 0) + 86_400_000) * 1000,
     ...(log.expired && { expired: log.expired }),
   };
 }

@@ -31,6 +31,8 @@ export function judgedBy(
     for (const { piece, rows } of table.parts())
       for (const time of piece.times.subarray(0, rows))
         if (time >= from && time <= end) events[dayOf(time)] = (events[dayOf(time)] ?? 0) + 1;
+  for (const time of record.redated.values())
+    if (time >= from && time <= end) events[dayOf(time)] = (events[dayOf(time)] ?? 0) + 1;
   const reviewed = verdict.rules.reviews?.slice(0, reviews).map(({ incident }) => incident) ?? [];
   const rules = hashOf([rulesHashOf(verdict), ...reviewed].join());
   return { firstUsecs: first, expiredUsecs: expiredUntil, events, reviews, rules };

@@ -1,4 +1,4 @@
-import { isMasked } from './canonicalForm';
+import { isMasked } from '../../log/text/masking';
 import type { Block, Run } from './checkpoint';
 import type { DayEvents, Rows } from './dayEvents';
 import { type ComparedDay, type DayContext, type DayRange, rangeOf } from './ranges';

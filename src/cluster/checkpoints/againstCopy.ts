@@ -1,5 +1,5 @@
 import { eventWithoutSecrets } from '../../log/event/decodeEvent';
-import { isMasked } from './canonicalForm';
+import { isMasked } from '../../log/text/masking';
 import type { DayEvents, Rows } from './dayEvents';
 import {
   type ComparedDay,

@@ -50,11 +50,6 @@ export function isRebuilt(eventText: string): boolean {
   );
 }
 
-/** Whether a value is replaced by asterisks, as a data protection policy does. */
-export function isMasked(text: string): boolean {
-  return text.includes('***');
-}
-
 const encoder = new TextEncoder();
 
 /** Orders texts by their UTF-8 bytes. */

@@ -55,9 +55,11 @@ export interface Checkpoint {
   readonly boots: readonly Boot[];
 }
 
-/** The times of its earliest and its latest event, in Unix µs. */
-export function timesOf({ boots }: Checkpoint): Pick<Extent, 'from' | 'to'> {
-  const blocks = boots.flatMap((boot) => boot.blocks);
+/** The times of its earliest and its latest event, in Unix µs. One that is dated ahead is not the latest. */
+export function timesOf({ boots, made }: Checkpoint): Pick<Extent, 'from' | 'to'> {
+  const all = boots.flatMap((boot) => boot.blocks);
+  const past = all.filter(({ from }) => from < made * 1000 + usecsPerDay);
+  const blocks = past.length > 0 ? past : all;
   return {
     from: blocks.reduce((least, { from }) => Math.min(least, from), Infinity),
     to: blocks.reduce((most, { to }) => Math.max(most, to), -Infinity),

@@ -116,6 +116,11 @@ function* comparedDays(
   const copies = reference !== undefined && 'days' in reference ? [reference] : [];
   const blocks = groupedBy(blocksOf(reference), ({ day }) => day);
   const days = new Set([...blocks.keys(), ...[...copies, ...found].flatMap(daysOf)]);
+  // An event that is dated ahead expires with those that are numbered after it.
+  const lastOf = ({ runs }: Block): number => runs.at(-1)?.[1] ?? NaN;
+  const old = blocksOf(reference).filter(({ from }) => from < expiry && name.rebootCounter);
+  const isAhead = (block: Block): boolean =>
+    old.some((one) => one.day < block.day - 1 && lastOf(one) > lastOf(block));
   let numbers: readonly Run[] | undefined;
   for (const day of [...days].sort((one, other) => one - other)) {
     const known = blocks.get(day) ?? [];
@@ -130,7 +135,11 @@ function* comparedDays(
     const compared =
       copy.rows.length > 0
         ? againstCopy(copy, events, name.kind === 'numbered', context)
-        : againstBlocks(known, events, context);
+        : againstBlocks(
+            known,
+            events,
+            known.every(isAhead) ? { ...context, expiry: Infinity } : context,
+          );
     // Without a reboot counter, sequence numbers repeat after every restart.
     if (compared.rest.length > 0 && name.kind === 'numbered' && name.rebootCounter !== undefined)
       numbers ??= numbersOf(reference);

@@ -224,7 +224,9 @@ export class ClusterRecord {
 
   /** Valid until the next call. */
   private eventAt(log: number, row: number): LogReader {
-    return (this.readers[log] ??= this.readerOf(this.logAt(log))).moveTo(row);
+    const reader = (this.readers[log] ??= this.readerOf(this.logAt(log))).moveTo(row);
+    if (this.redated.size > 0) reader.fields.redated = this.redated.get(placeOf(log, row));
+    return reader;
   }
 
   private readerOf(log: RecordLog): LogReader {
@@ -244,9 +246,15 @@ export class ClusterRecord {
     return this.eventAt(logOf(event), rowOf(event)).fields;
   }
 
-  /** The printed time of an event, Unix µs; NaN if it has none. */
+  /** The printed time of an event unless it is `redated`, Unix µs; NaN if it has none. */
   timeOf(event: Place): number {
-    return this.tableOf(event).time(rowOf(event));
+    const time = this.redated.size > 0 ? this.redated.get(event) : undefined;
+    return time ?? this.tableOf(event).time(rowOf(event));
+  }
+
+  /** The events that are dated far ahead, each with the time of the event before it. */
+  get redated(): ReadonlyMap<Place, number> {
+    return this.tables.redated;
   }
 
   private logAt(number: number): RecordLog {

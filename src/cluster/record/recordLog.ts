@@ -8,6 +8,8 @@ export interface RecordLog {
   readonly cluster?: string | undefined;
   /** An event's HSM, if the table lacks it. The replay sets it where it can tell: see `UnnamedHsms`. */
   readonly streamOf?: ((row: number) => string | undefined) | undefined;
+  /** The present, with a day to spare for clocks that differ. Unix µs. */
+  readonly now?: number;
   /** A time (Unix µs) within each gap whose events are known to have expired. */
   readonly expired?: readonly { readonly hsm: string; readonly time: number }[] | undefined;
 }

@@ -1,6 +1,7 @@
 import { addTo } from '../../../log/maps';
 import { firstAtLeast, partitionPoint } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
+import { isMasked } from '../../../log/text/masking';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { wrongPassword } from '../../record/lockouts';
 import { rowOf, type Place, type TimedEvent } from '../../record/recordLog';
@@ -49,7 +50,7 @@ export class RefusedLogins {
       const [place = 0, time = 0] = [places[at], times[at]];
       const table = record.tableOf(place);
       const user = table.user(rowOf(place));
-      if (user === undefined) return;
+      if (user === undefined || isMasked(user)) return;
       const isWrongPassword = table.responseCode(rowOf(place)) === wrongPassword;
       const refusal = { place, time };
       addTo(byUser, record.userName(user), refusal);

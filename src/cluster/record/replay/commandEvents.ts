@@ -29,6 +29,9 @@ export class CommandEvents {
     const { facts, time } = event.fields;
     const { command, ended, opcode } = facts;
     if (!Number.isNaN(time)) this.tables.events.add(event.place, facts);
+    const needsName = ended === OutcomeCode.success || facts.shape.user >= 0;
+    if (command === 'login' && needsName && event.fields.user === undefined)
+      this.tables.events.unnamedLogins.add(event.place);
     if (ended !== OutcomeCode.success) {
       if (command === 'login' || command === 'create-user' || command === 'delete-user')
         this.refused(event);
@@ -112,10 +115,10 @@ export class CommandEvents {
     const { users } = this.tables;
     const target = fields.targetUser;
     const name = target ?? fields.user;
-    if (name === undefined) return;
     const change: Change = { time, event: place };
     // Changing one's own password needs no quorum.
     if (command !== 'change-password' || name !== this.userOf(event)) this.useToken(event);
+    if (name === undefined) return;
     // If a target is printed, the user type is the sender's.
     const isOwn = target === undefined || target === fields.user;
     const printed = isOwn ? event.fields.facts.userType : undefined;

@@ -8,12 +8,17 @@ import type { UserNames } from '../tables/userNames';
 
 /** About a millisecond of work. */
 const eventsPerStep = 2048;
+/** A shorter jump ahead may be a pause, read on a host whose own clock is behind. In µs. */
+const maxAhead = 30 * 86_400e6;
 
 /** Points at the next event of one start. */
 class Cursor implements ReplayEvent {
   place = NaN;
   time = NaN;
   sequence = -1;
+  /** Its printed time, and the present. Unix µs. */
+  printed = NaN;
+  readonly now: number;
   /** The time by which the merge orders the event. */
   private due = -Infinity;
   isDone = false;
@@ -27,6 +32,8 @@ class Cursor implements ReplayEvent {
     private readonly logs: readonly RecordLog[],
     readonly fields: EventReader,
   ) {
+    this.now = logs[rows.logs.at(0)]?.now ?? Infinity;
+    this.time = start.time;
     this.next();
     // A log may be cut within its first event, and then there is no earlier time to use instead.
     const { table, row } = this.fields;
@@ -49,8 +56,21 @@ class Cursor implements ReplayEvent {
       this.nextRun();
     }
     this.sequence = sequenceAfter(this.sequence, fields.sequence);
-    this.time = fields.time;
+    const { time: before, printed } = this;
+    this.time = this.printed = fields.time;
+    if (this.time > before + maxAhead && before <= this.now)
+      this.redate(before, this.time - printed);
     if (!Number.isNaN(this.time)) this.due = this.time - this.start.ahead;
+  }
+
+  /**
+   * A jump into the future, or one that the next event takes back, would become the end of
+   * the log. It follows the event before it instead. A run of them keeps its pace.
+   */
+  private redate(before: number, step: number): void {
+    const { following, time } = this;
+    const isAlone = this.start.isOneHsm && following >= before && following < time - maxAhead;
+    if (isAlone || time > this.now) this.time = before + (step > 0 && step < maxAhead ? step : 1);
   }
 
   private nextRun(): void {
@@ -64,13 +84,17 @@ class Cursor implements ReplayEvent {
     this.end = ends.at(run);
   }
 
+  /** The printed time of the next event. */
+  private get following(): number {
+    const { fields, rows, run } = this;
+    return fields.row + 1 < this.end
+      ? fields.table.time(fields.row + 1)
+      : (this.logs[rows.logs.at(run + 1)]?.table.time(rows.firsts.at(run + 1)) ?? NaN);
+  }
+
   /** Keeps one timestamp that is too late from delaying all following events. */
   lookAhead(): void {
-    const { fields, rows, run } = this;
-    const following =
-      fields.row + 1 < this.end
-        ? fields.table.time(fields.row + 1)
-        : (this.logs[rows.logs.at(run + 1)]?.table.time(rows.firsts.at(run + 1)) ?? NaN);
+    const { following } = this;
     if (following < this.time) this.due = following - this.start.ahead;
   }
 }
@@ -120,7 +144,10 @@ function lendFirstTimes(cursors: readonly Cursor[]): void {
 function visitSome(heap: MergeHeap<Cursor>, last: { usecs: number }, visitor: EventVisitor): void {
   let { least: cursor, second } = heap;
   for (let visited = 0; visited < eventsPerStep && cursor !== undefined; visited++) {
-    if (Number.isNaN(cursor.time)) cursor.time = last.usecs;
+    // The first event of a start has none before it.
+    const isAhead =
+      cursor.time > cursor.now && last.usecs > 0 && cursor.time > last.usecs + maxAhead;
+    if (Number.isNaN(cursor.time) || isAhead) cursor.time = last.usecs;
     last.usecs = cursor.time;
     visitor.visit(cursor);
     cursor.next();

@@ -26,6 +26,8 @@ export class EventReader {
   table = noTable;
   row = 0;
   facts = noFacts;
+  /** Replaces the printed time until the next move. */
+  redated: number | undefined;
   private piece = noPiece;
   /** The piece's row range in the table, and the current row's index in the piece. */
   private first = 0;
@@ -35,13 +37,14 @@ export class EventReader {
 
   private spellings: (Spelling | undefined)[] = [];
 
-  /** @param names gives each user one spelling; without it, names are as printed */
+  /** @param names gives each user one spelling, and drops masked names; without it, names are as printed */
   constructor(private readonly names?: UserNames) {}
 
   /** A row outside the table reads as an event without fields. */
   moveTo(table: EventTable, row: number): void {
     if (row >= this.end || row < this.first || table !== this.table) this.seek(table, row);
     this.row = row;
+    this.redated = undefined;
     this.at = row - this.first;
     const shape = this.piece.shapes[this.at];
     this.facts = shape === undefined ? noFacts : (this.known[shape] ?? this.learn(shape));
@@ -63,7 +66,7 @@ export class EventReader {
 
   /** Unix µs; NaN if missing. */
   get time(): number {
-    return this.piece.times[this.at] ?? NaN;
+    return this.redated ?? this.piece.times[this.at] ?? NaN;
   }
 
   /** Rounded above 2^53; NaN if missing. */
@@ -84,7 +87,9 @@ export class EventReader {
   }
 
   get user(): string | undefined {
-    return this.userName(this.facts.shape.user);
+    const { user, target } = this.facts.shape;
+    // Beside a masked target, the sender would be taken for the target.
+    return target >= 0 && this.userName(target) === undefined ? undefined : this.userName(user);
   }
 
   get targetUser(): string | undefined {
@@ -120,7 +125,7 @@ export class EventReader {
     const spelling = this.spelling(place);
     if (spelling?.isAccepted === false && this.facts.ended === OutcomeCode.success)
       this.names.accept(spelling, this.name(place) ?? '');
-    return spelling?.name;
+    return spelling?.isMasked === false ? spelling.name : undefined;
   }
 
   private spelling(place: number): Spelling | undefined {

@@ -26,6 +26,11 @@ export class HsmEvents {
     const { life } = start;
     if (!start.isCurrent) this.begin(event, sequence);
     if (life.ended !== undefined && event.fields.facts.command !== 'end') life.ended = undefined;
+    if (event.printed > time) {
+      const { place, printed } = event;
+      this.tables.redated.set(place, time);
+      life.turns.push({ what: 'setback', place, time, before: { place, time: printed } });
+    }
     if (start.isOneHsm) {
       if (sequence !== start.sequence + 1) this.number(event, sequence);
       if (time < start.time - maxDisorder && sequence > start.sequence)

@@ -83,7 +83,9 @@ export class SenderEvents {
     const type = event.fields.facts.userType;
     connection.closeSessions();
     connection.user = command === 'login' ? user : undefined;
-    if (command === 'connect') logins.connect(connection, event);
+    // A login without a name still ends the previous one.
+    if (command === 'connect' || (command === 'login' && user === undefined))
+      logins.connect(connection, event);
     else if (command !== 'login') logins.end(connection, user, type, event, command === 'logout');
     else if (user !== undefined) {
       const original = logins.login(connection, user, type, event);
@@ -107,7 +109,8 @@ export class SenderEvents {
       case 'delete-user':
       case 'change-password': {
         const name = fields.targetUser ?? fields.user;
-        return name !== undefined && this.isCopy(event, name);
+        // The copies of a command on a masked name are paired by their time alone.
+        return (name !== undefined || fields.facts.shape.user >= 0) && this.isCopy(event, name);
       }
       case 'set-quorum':
       case 'get-token':

@@ -28,7 +28,7 @@ export interface Hsm {
 /** An event at which an HSM restarted, set its clock back, began a restore or ended. */
 export interface Turn extends TimedEvent {
   readonly what: 'restart' | 'setback' | 'restore' | 'end';
-  /** For a restart or a setback, the event before it. */
+  /** For a restart or a setback, the event before it. An event that is dated far ahead is its own. */
   readonly before?: TimedEvent | undefined;
 }
 

@@ -33,6 +33,8 @@ export class RecordTables {
   readonly userIds = new UserIds();
   readonly layout = new SessionLayout();
   readonly gaps: Gap[] = [];
+  /** The times at which the events that are dated far ahead were replayed, Unix µs. */
+  readonly redated = new Map<Place, number>();
   /** The commands that set how many approvals are needed. */
   readonly quorums: Change[] = [];
 
@@ -77,8 +79,9 @@ export class ReplayStart extends LoginStart {
 /** The event that is being replayed. The object is reused for the next one. */
 export interface ReplayEvent {
   readonly place: Place;
-  /** Unix µs; if missing, the previous event's time. */
+  /** Unix µs; if missing or far ahead, the previous event's time. */
   readonly time: number;
+  readonly printed: number;
   /** Rounded above 2^53; if missing, slightly above the previous event's. */
   readonly sequence: number;
   readonly start: ReplayStart;

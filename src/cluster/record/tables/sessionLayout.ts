@@ -38,7 +38,8 @@ export class SessionLayout {
         connection.changed = start.sequence;
         return;
       case 'login':
-        connection.changed = start.sequence;
+        // What follows a login without a readable name says nothing about session handles.
+        connection.changed = user === undefined ? -Infinity : start.sequence;
         return;
       default:
     }

@@ -1,12 +1,14 @@
 import { getOrAdd } from '../../../log/maps';
 import { userKey } from '../../../log/event/who';
 import type { Vocabulary } from '../../../log/scan/vocabulary';
+import { isMasked } from '../../../log/text/masking';
 
 /** How the record spells a user's name. */
 export interface Spelling {
   name: string;
   /** Whether it comes from a successful command. A refused name is printed as it was typed. */
   isAccepted: boolean;
+  readonly isMasked: boolean;
 }
 
 /** User names are not case sensitive. Each user is spelled as in their first successful command. */
@@ -21,7 +23,11 @@ export class UserNames {
 
   spellingOf(printed: string): Spelling {
     const key = userKey(printed);
-    return getOrAdd(this.spellings, key, () => ({ name: printed, isAccepted: false }));
+    return getOrAdd(this.spellings, key, () => ({
+      name: printed,
+      isAccepted: false,
+      isMasked: isMasked(printed),
+    }));
   }
 
   /** Where readers keep the results of `spellingOf`, by the number of the name. */

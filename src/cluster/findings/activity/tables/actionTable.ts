@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Verb } from '../../../../log/reference/opcode';
 import type { ExactNumber } from '../../../../log/text/exactNumber';
+import { isMasked } from '../../../../log/text/masking';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Actor } from '../../../record/actors';
 import { createdTypeOf, documentedName, verbOf } from '../../../record/commands';
@@ -76,7 +77,7 @@ export class ActionRow implements FactRow<Columns> {
     const table = record.tableOf(this.event);
     const row = rowOf(this.event);
     const name = table.targetUser(row) ?? table.user(row);
-    return name === undefined ? undefined : record.userName(name);
+    return name === undefined || isMasked(name) ? undefined : record.userName(name);
   }
 
   get handles(): readonly string[] {

@@ -1,7 +1,7 @@
 /**
  * Finds clocks that were set back, which shows as time running backwards within one log. A clock
- * that jumps ahead is not reported: in its own log it looks like a pause, and a comparison with the
- * other HSMs cannot tell it from a schedule that repeats.
+ * that jumps ahead is reported only if the replay does not believe it. Otherwise it looks like a pause, and a
+ * comparison with the other HSMs cannot tell it from a schedule that repeats.
  */
 import * as l10n from '@vscode/l10n';
 import { describeClause, type Wording } from '../../activity/wording';
@@ -37,6 +37,13 @@ export const jumpingClocks: Detector<TurnRow> = {
 function describeSetbacks(hsm: string, rows: readonly TurnRow[]): Wording {
   const clock = { phrase: l10n.t('the clock of {0}', formatName(hsm)) };
   const size = formatLength(largest(rows));
+  if (rows.every(({ turn }) => turn.place === turn.before?.place)) {
+    const wording = describeClause(clock, l10n.t('was {0} ahead', size));
+    const handling = l10n.t(
+      'Events with such a date are audited at the time of the event before them.',
+    );
+    return { ...wording, sentence: `${wording.sentence} ${handling}` };
+  }
   if (rows.length === 1) return describeClause(clock, l10n.t('went back by {0}', size));
   const [count, length] = [formatTimes(rows.length), formatLength(lengthOf(rows))];
   return describeClause(clock, l10n.t('went back by up to {0}, {1} in {2}', size, count, length));
