@@ -15,9 +15,11 @@ import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { LogSet } from '../logSet';
 import type { NamedLog } from '../namedLog';
 import { differingCopiesOf } from './differingCopies';
+import { whyNoEvents } from './events';
 import { FoundInRecord } from './foundInRecord';
 import { observedSafety } from './logSafety';
 import { withLookedUpCalls } from './lookedUpCalls';
+import { maskingNotes } from './maskedValues';
 import { unaskedRules } from './unaskedRules';
 
 export interface AuditOptions extends VerdictScope {
@@ -52,12 +54,19 @@ export function* verdictOf(
   const isSome = isPart || set.isPart;
   const kept = safety === undefined ? [] : [observedSafety(safety, record, isSome, period.from)];
   const differingCopies = yield* differingCopiesOf(set);
+  const masking = { rules: [], notes: maskingNotes(set) };
   const scope = {
     readAt: set.readAt,
     ...period,
     isPart: isSome,
     differingCopies,
-    observed: [...compared, ...kept, ...(safety ? [] : [unaskedRules(record)]), ...observed],
+    observed: [
+      ...compared,
+      ...kept,
+      ...(safety ? [] : [unaskedRules(record)]),
+      masking,
+      ...observed,
+    ],
   };
   const verdict = yield* verdictInSteps(record, rules, scope);
   return yield* verdictWhere(set, verdict, where);
@@ -71,7 +80,8 @@ export function* verdictWhere(
 ): Steps<Verdict> {
   if (where === undefined) return verdict;
   const found = new FoundInRecord(set, yield* set.record(), where);
-  return narrowed(verdict, (event) => found.has(event));
+  const isUnmatched = (yield* whyNoEvents(set, where)) !== undefined;
+  return { ...narrowed(verdict, (event) => found.has(event)), isUnmatched };
 }
 
 /** Asks AWS about the log group among the logs; undefined if they are all files. */

@@ -1,9 +1,12 @@
 /** Describes how a log is written, without anything that it says: for a bug report. */
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../log/maps';
+import { getOrAdd, groupedBy } from '../../log/maps';
+import type { RecordFacts } from '../../cluster/findings/activity/recordFacts';
 import { formatCounts } from '../../cluster/findings/detect/assumptions/assumptions';
+import { sampleOf } from '../../cluster/findings/detect/assumptions/measures';
 import { defaultRules } from '../../cluster/findings/rules/rule';
-import { distinct, eachInSteps } from '../../cluster/findings/series';
+import { distinct, eachInSteps, isMost } from '../../cluster/findings/series';
+import { logOf, rowOf } from '../../cluster/record/recordLog';
 import { type AuditField, fieldOf, type LogEvent } from '../../log/event/auditEvent';
 import { outcomeOf } from '../../log/event/outcome';
 import { commandTypeByName } from '../../log/reference/commandTypes';
@@ -32,7 +35,7 @@ const firmwareWords: ReadonlySet<string> = new Set(
 
 /** Has no name, handle, id or time from the logs. @param version of the product */
 export function* shapesOf(set: LogSet, version: string): Steps<string> {
-  const { assumptions } = yield* verdictOf(set, defaultRules.rules);
+  const { assumptions, facts: known } = yield* verdictOf(set, defaultRules.rules);
   const names = new Set<string | undefined>();
   const examples: { readonly event: LogEvent; count: number }[] = [];
   for (const { log } of set.logs) {
@@ -46,9 +49,10 @@ export function* shapesOf(set: LogSet, version: string): Steps<string> {
     });
   }
   const users = distinct(names).map((name) => name.toLowerCase());
+  const usual = loginLabels(set, known);
   const counts = new Map<string, number>();
   for (const { event, count } of examples) {
-    const shape = linesOf(event, users).join('\n  ');
+    const shape = linesOf(event, users, usual).join('\n  ');
     counts.set(shape, (counts.get(shape) ?? 0) + count);
   }
   const shapes = [...counts].sort(([, one], [, other]) => other - one);
@@ -64,7 +68,21 @@ export function* shapesOf(set: LogSet, version: string): Steps<string> {
   return `${blocks.join('\n\n')}\n`;
 }
 
-function linesOf(event: LogEvent, users: readonly string[]): readonly string[] {
+/** The labels that most successful logins have. The firmware wrote them: a user's text is not that common. */
+function loginLabels({ logs }: LogSet, facts: RecordFacts): ReadonlySet<string> {
+  const logins = sampleOf(facts, 'login').map((event) =>
+    logs[logOf(event)]?.log.eventAlone(rowOf(event)),
+  );
+  const all = logins.flatMap((login) => distinct(login?.fields.map(({ label }) => label) ?? []));
+  const groups = [...groupedBy(all, (label) => label).values()];
+  return new Set(groups.filter(({ length }) => length > 2 && isMost(length, logins.length)).flat());
+}
+
+function linesOf(
+  event: LogEvent,
+  users: readonly string[],
+  usual: ReadonlySet<string>,
+): readonly string[] {
   /** Words of the firmware are shown, unless they could be or contain someone's name. */
   const safe = (text: string, form: RegExp): string =>
     form.test(text) && !users.some((user) => user !== '' && text.toLowerCase().includes(user))
@@ -73,7 +91,7 @@ function linesOf(event: LogEvent, users: readonly string[]): readonly string[] {
   const label = ({ id, label: text }: Pick<AuditField, 'label'> & { id: string }): string =>
     id === 'unknown'
       ? safe(text, /^[A-Za-z][A-Za-z /()_]{0,40}$/).replace(/(?<![<a-z])[a-z]+/gi, (word) =>
-          firmwareWords.has(word.toLowerCase()) ? word : '<word>',
+          usual.has(text) || firmwareWords.has(word.toLowerCase()) ? word : '<word>',
         )
       : text;
   if (event.kind === 'certificate')

@@ -61,6 +61,8 @@ const lateMs = 3_600_000;
 const freshMs = 60_000;
 /** The polling interval while no tab shows the tail, in ms. */
 const hiddenPollMs = 30_000;
+/** How often the rules are checked again while a tail brings no events. */
+const judgedEveryMs = 300_000;
 
 /** State that survives a window reload. */
 export interface ClusterMemory {
@@ -214,6 +216,13 @@ export class ClusterLogs implements ReadableLogs {
           following.state = state;
           onRead(this.soFar());
         },
+        // A silence grows without any event.
+        onCurrent: () => {
+          const now = this.byService(clock.now());
+          if (now - (following.readAt ?? readAt ?? now) < judgedEveryMs) return;
+          following.readAt = now;
+          onRead(this.soFar());
+        },
         clock,
         signal,
       });
@@ -236,7 +245,10 @@ export class ClusterLogs implements ReadableLogs {
   private get isStale(): boolean {
     const { readAt, following, host } = this;
     if (readAt === undefined) return false;
-    return this.isReloadWanted || (following === undefined && host.clock.now() - readAt > freshMs);
+    return (
+      this.isReloadWanted ||
+      (following === undefined && this.byService(host.clock.now()) - readAt > freshMs)
+    );
   }
 
   /**
@@ -355,7 +367,7 @@ export class ClusterLogs implements ReadableLogs {
     ]);
     throwFailure(read);
     if (unread.length > 0) throw new HumanError(unreadMessages(unread).join(' '), 'retry');
-    if (range.to === endOfTime) this.readAt = begun;
+    if (range.to === endOfTime) this.readAt = this.byService(begun);
     return characters;
   }
 
@@ -437,6 +449,11 @@ export class ClusterLogs implements ReadableLogs {
     );
   }
 
+  /** A time of this host by the service's clock, which dates the events. Unix ms. */
+  private byService(time: number): number {
+    return time + (this.host.source().clockAhead ?? 0);
+  }
+
   private async publish(onRead: ReadListener): Promise<void> {
     await this.logs.index();
     onRead(this.soFar());
@@ -445,7 +462,10 @@ export class ClusterLogs implements ReadableLogs {
   private soFar(readTo = this.progressMessage): ReadLogs {
     const { indexed } = this.logs;
     // The sample has no present.
-    const readAt = this.host.source().settings === undefined ? undefined : this.readAt;
+    const readAt =
+      this.host.source().settings === undefined
+        ? undefined
+        : (this.following?.readAt ?? this.readAt);
     const logs = indexed.logs.map((log) => ({
       ...withListings(log, this.host.listings ?? []),
       readAt,

@@ -12,6 +12,8 @@ import { type Audience, warning, ReadAction, remark } from './readableLogs';
 export interface TailStatus {
   readonly audience: Audience;
   state?: TailState;
+  /** When it was last told to have all events, by the service's clock. Unix ms. */
+  readAt?: number;
   /**
    * The number of late events and the time of the last, Unix ms. They sort among older rows and are
    * easy to miss.

@@ -55,9 +55,11 @@ export function findingsText(
   const totals = findingTotals(verdict.findings);
   const none = verdict.facts.lacksResults
     ? l10n.t('Incidents cannot be ruled out.')
-    : verdict.isNews === true
-      ? l10n.t('No new incidents.')
-      : l10n.t('No open incidents.');
+    : verdict.isUnmatched === true
+      ? l10n.t('No event matches the search, so it says nothing about incidents.')
+      : verdict.isNews === true
+        ? l10n.t('No new incidents.')
+        : l10n.t('No open incidents.');
   const blocks = [
     [l10n.t('From {0} to {1}', clock(begin), clock(end)), ...verdict.notes],
     open.length === 0 ? [none] : [],
@@ -93,9 +95,9 @@ function incidentBlocks(verdict: Verdict, style: Style): readonly (readonly stri
     const listed = ranks(count, maxIncidents).map(
       (one) => `${titleOf(one, style)}  ${style.clock(one.time)}`,
     );
-    const rest = note ? [`  ${note}`] : more(members.length - told.length - listed.length);
+    const rest = more(members.length - told.length - listed.length);
     const [first, ...others] = [...told, [...listed, ...rest]];
-    return [[styled(style.io, 'bold', title), ...first], ...others];
+    return [[styled(style.io, 'bold', title), ...(note ? [`  ${note}`] : []), ...first], ...others];
   });
 }
 

@@ -12,6 +12,8 @@ export const verdictParts = ['incidents', 'notTested', 'changes', 'routine'] as 
 
 export function verdictNotes(verdict: Verdict): readonly string[] {
   const [now] = inGroups(openIncidents(verdict), verdict, formatMoment);
+  if (verdict.isUnmatched === true)
+    return [l10n.t('An empty list says nothing about incidents here.'), ...verdict.notes];
   return verdict.notes.concat(now?.note ?? []);
 }
 

@@ -3,9 +3,11 @@ import type { ClusterRecord } from '../record/clusterRecord';
 import { deliveryOf } from './activity/delivery';
 import { RecordFacts } from './activity/recordFacts';
 import { routineOf } from './activity/routine';
+import { severalClustersNotes } from './activity/severalClusters';
 import { readContext } from './activity/subjects';
 import { assumptionsOf } from './detect/assumptions/assumptions';
 import { applyConditions } from './detect/conditions';
+import { quietOf } from './detect/departures/quiet';
 import { runDetectors } from './detect/detection';
 import { isNotable, type Finding } from './detect/finding';
 import { observedInListings } from './detect/listed/listedFindings';
@@ -51,6 +53,7 @@ export function* verdictInSteps(
   const notes = [
     ...(facts.lacksResults ? [unreadableResults(facts)] : []),
     ...observed.flatMap((one) => one.notes ?? []),
+    ...severalClustersNotes(facts),
     ...notesOn(context, differingCopies),
   ];
   const exceptionOf = exceptionLookup(rules, facts, notes);
@@ -89,6 +92,7 @@ export function* verdictInSteps(
   return {
     ...{ from, to, isPart, differingCopies, rules, ...order, notTested, assumptions },
     failing: order.findings.find(({ plain }) => groupOf([plain]) === 'now'),
+    quiet: (readAt ?? Infinity) < to ? yield* quietOf(context, findings) : undefined,
     rulesWithoutInput: given.rules.filter((rule) => !hasInput(rule)),
     routine: [...routineOf(context), ...observed.flatMap((one) => one.routine?.(context) ?? [])],
     notes: [...notes, ...formerIncidentNotes({ ...order, context, notTested }, reviewed)],

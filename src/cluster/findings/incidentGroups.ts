@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { atOnce } from '../../log/slices';
 import { formatInteger } from '../../log/text/quantities';
+import { joinSentences } from './phrases';
 import { groups, type Group } from './rules/rule';
 import { day } from './series';
 import type { Verdict } from './verdict';
@@ -26,9 +27,13 @@ export function inGroups<Item extends { readonly group: Group }>(
 ): readonly { group: Group; title: string; members: readonly Item[]; note?: string }[] {
   return groups.flatMap((group) => {
     const [title, members] = [groupTitle(group), listed.filter((one) => one.group === group)];
+    const quiet = group === 'now' ? verdict?.quiet?.(clock) : undefined;
+    const counted = `${title} (${formatInteger(members.length)})`;
     if (members.length > 0)
-      return { group, members, title: `${title} (${formatInteger(members.length)})` };
-    return verdict && group === 'now' ? { group, members, title, note: atEnd(verdict, clock) } : [];
+      return { group, members, title: counted, ...(quiet && { note: quiet }) };
+    if (verdict === undefined || group !== 'now') return [];
+    const rest = quiet && verdict.failing === undefined ? undefined : atEnd(verdict, clock);
+    return { group, members, title, note: joinSentences(quiet, rest) };
   });
 }
 
@@ -37,6 +42,10 @@ function atEnd({ failing, facts, isPart }: Verdict, clock: (usecs: number) => st
   const end = `${isPart ? l10n.t('the loaded part') : whole}, ${clock(facts.end)}`;
   if (facts.lacksResults || atOnce(facts.events.unreadable(facts.end - day))?.areTooMany === true)
     return l10n.t('Unknown, because results in the log cannot be read.');
+  const unnamed = facts.record.events.unnamedLogins.values();
+  const isRecent = (time: number): boolean => time > facts.end - day && time <= facts.end;
+  if (failing === undefined && unnamed.some((login) => isRecent(facts.record.timeOf(login))))
+    return l10n.t('Unknown, because user names in the log cannot be read.');
   if (failing === undefined) return l10n.t('Nothing is failing at the end of {0}.', end);
   const { review, exception, headline } = failing;
   const why = review ? l10n.t('Reviewed') : exception ? l10n.t('Excepted') : l10n.t('Not listed');

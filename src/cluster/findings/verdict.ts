@@ -7,6 +7,7 @@ import type { History } from './activity/history';
 import type { RecordFacts } from './activity/recordFacts';
 import type { Routine } from './activity/routine';
 import type { Assumption } from './detect/assumptions/assumptions';
+import type { Quiet } from './detect/departures/quiet';
 import { isOpen } from './detect/finding';
 import type { NotTested } from './detect/needs';
 import type { Observed } from './detect/observations';
@@ -50,6 +51,8 @@ export interface Verdict {
   readonly findings: readonly DescribedFinding[];
   /** The first finding that is happening now, even if it is closed, or a search or baseline hides it. */
   readonly failing: DescribedFinding | undefined;
+  /** Work that is overdue now, but has no finding yet because its events may be late. */
+  readonly quiet: Quiet | undefined;
   /** Work on persistent keys and users first. */
   readonly routine: readonly Routine[];
   readonly notTested: readonly NotTested[];
@@ -60,6 +63,8 @@ export interface Verdict {
   readonly isNews?: boolean;
   /** Whether findings that a search did not match are left out. */
   readonly isNarrowed?: boolean;
+  /** Whether that search matched no event, so that an empty list says nothing. */
+  readonly isUnmatched?: boolean;
   /** What it was derived from. Only the reports and baselines read these. */
   readonly facts: RecordFacts;
   readonly history: History;

@@ -36,6 +36,8 @@ export interface TailOptions {
   /** Returns a reason if no live session, billed by the minute, may run now. Called repeatedly. */
   readonly whyNotLive?: () => string | undefined;
   readonly onState?: (state: TailState) => void;
+  /** Called whenever all that the service has is known to have been yielded. */
+  readonly onCurrent?: () => void;
 }
 
 export interface TailState {
@@ -123,6 +125,7 @@ class Tail {
     try {
       yield* this.read();
       this.worked();
+      this.options.onCurrent?.();
     } finally {
       this.pollingReason = undefined;
     }
@@ -182,6 +185,7 @@ class Tail {
       this.wasSampled = false;
       yield* this.read({ which, lookBack: true, session });
       confirmedAt = clock.now();
+      this.options.onCurrent?.();
       if (this.state.isSampled && !next.isSampled) this.change({ isSampled: false });
     }
   }

@@ -81,10 +81,7 @@ export class FindingsModel {
         ...hiddenNotes(open, explored),
       ],
       verdict: {
-        allClear:
-          open.length > 0
-            ? undefined
-            : allClear(verdict, explored, isEmptySearch(selection.search)),
+        allClear: open.length > 0 ? undefined : allClear(verdict, explored, selection),
         incidents: stories('incidents', open),
         reviewed: stories('reviewed', reviewed),
         changes:
@@ -189,14 +186,16 @@ function latestList(changes: readonly DescribedFinding[], clock: Clock): ShownVe
 function allClear(
   { rules, notTested, isPart, facts: { record, lacksResults } }: Verdict,
   { incidents, clock }: Explored,
-  isUnsearched: boolean,
+  { search, found }: Selection['ofFindings'],
 ): ShownVerdict['allClear'] {
   const title =
-    !isUnsearched && incidents.length > 0
-      ? l10n.t('No open incident matches the search')
-      : isPart
-        ? l10n.t('No open incidents in the loaded part')
-        : l10n.t('No open incidents');
+    !isEmptySearch(search) && found.count() === 0 && incidents.length === 0
+      ? l10n.t('No event matches the search')
+      : !isEmptySearch(search) && incidents.length > 0
+        ? l10n.t('No open incident matches the search')
+        : isPart
+          ? l10n.t('No open incidents in the loaded part')
+          : l10n.t('No open incidents');
   const [all, span] = [rules.rules.length, clock.span(record.first, record.last)];
   const tested = all - new Set(notTested.map(({ rule }) => rule.id)).size;
   return {

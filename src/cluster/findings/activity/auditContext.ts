@@ -196,6 +196,17 @@ export class AuditContext {
     return Math.max(facts.end, Math.min(facts.to - 1, readAt - thresholds.deliveryDelay));
   }
 
+  /** The time up to which a silence that has not ended is measured, Unix µs. */
+  get now(): number {
+    return Math.max(this.horizon, Math.min(this.facts.to - 1, this.input.readAt ?? -Infinity));
+  }
+
+  /** The same context, as if no event could be late. */
+  withoutDelay(): AuditContext {
+    const readAt = this.now + this.thresholds.deliveryDelay;
+    return new AuditContext({ ...this.input, readAt }, this.activities, this.routines);
+  }
+
   get isTooShort(): boolean {
     return this.length < this.thresholds.routineSpan;
   }

@@ -133,7 +133,7 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
       formatLength(thresholds.deliveryDelay),
     );
   if (context.horizon > facts.end && !facts.isPart) {
-    const until = formatUtc(context.horizon).slice(0, 16);
+    const until = formatUtc(context.now).slice(0, 16);
     note('The log group has no later event, so silences are measured until {0} UTC.', until);
   }
   if (facts.unreadable?.areTooMany === false) notes.push(unreadableResults(facts));

@@ -50,8 +50,8 @@ export function incidentLines(known: DocumentFacts, from: number, to?: number): 
     if (own.length === 0 && from > 0) return [];
     const isCut = from === 0 && own.length < members.length;
     const top = heading(isCut ? l10n.t('{0}, listed in full from page 2', title) : title);
-    if (text !== undefined) return [top, note(text)];
-    return own.length === 0 ? [top] : [top, ...tableOf(columns, own, line, maxListed)];
+    const table = own.length === 0 ? [] : tableOf(columns, own, line, maxListed);
+    return [top, ...(text === undefined ? [] : [note(text)]), ...table];
   });
 }
 

@@ -161,8 +161,8 @@ class FindingsView implements PageView<ToFindings> {
         if (one.isOfVerdict) card.prepend(this.ticks.box(one.headline, [one.id]));
         return card;
       });
-      const list = cards.length > 0 ? element('div', { class: 'cards' }, ...cards) : (note ?? '');
-      return element('section', { class: group, 'aria-label': title }, header, list);
+      const list = cards.length > 0 ? element('div', { class: 'cards' }, ...cards) : '';
+      return element('section', { class: group, 'aria-label': title }, header, note ?? '', list);
     });
     return [
       ...sections,

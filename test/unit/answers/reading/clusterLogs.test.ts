@@ -268,6 +268,25 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(text, eventTexts(stored));
     assert.match(notes, /^Polling\. There is no Live Tail here/);
   });
+
+  it('are read up to the service’s present, which moves on while a tail brings nothing', async () => {
+    const clockAhead = -3 * 86_400_000;
+    const source = Object.assign(new OneHsm(stored), {
+      clockAhead,
+      settings: () => Promise.resolve(undefined),
+    });
+    const start = Date.now();
+    let now = start;
+    const logs = logsOf(source, { clock: { ...systemClock, now: () => now } });
+    assert.equal((await read(logs)).logs[0]?.readAt, start + clockAhead);
+    now += 3_600_000;
+    const stopping = new AbortController();
+    await logs.follow(
+      { isAsked: () => true, isShown: () => true },
+      ({ logs: [log] }) => log?.readAt === now + clockAhead && stopping.abort(),
+      stopping.signal,
+    );
+  });
 });
 
 describe('the notes on a tail', () => {

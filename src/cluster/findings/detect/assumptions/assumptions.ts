@@ -164,26 +164,23 @@ export function* assumptionsOf(context: AuditContext): Steps<readonly Assumption
   return all;
 }
 
+/** The number of further assumptions, which docs/findings.md lists under “What the replay assumes”. */
+const untestable = 9;
+
 /** One sentence on all assumptions. */
 export function formatAssumptions(all: readonly Assumption[]): string {
   const of = (result: Assumption['result']) => all.filter((one) => one.result === result);
   const [holding, failing, unseen] = [of('holds'), of('fails'), of('not-seen')];
-  if (holding.length === all.length)
-    return l10n.t('All {0} assumptions about how HSMs log hold.', all.length);
+  const claims = failing.map(({ claim }) => l10n.t('that {0}', claim)).join(', ');
   const parts = [
     [l10n.t('none holds'), l10n.t('1 holds')][holding.length] ?? l10n.t('{0} hold', holding.length),
-    unseen.length > 0 && l10n.t('{0} could not be seen', unseen.length),
-    failing.length === 0 && l10n.t('none fails'),
-    failing.length === 1 && l10n.t('1 fails'),
-    failing.length > 1 && l10n.t('{0} fail', failing.length),
+    failing.length === 1 && l10n.t('1 fails ({0})', claims),
+    failing.length > 1 && l10n.t('{0} fail ({1})', failing.length, claims),
+    unseen.length > 0 && l10n.t('{0} could not be seen in this log', unseen.length),
+    l10n.t('{0} cannot be tested by any log', untestable),
   ].filter((part) => part !== false);
-  const sentence = l10n.t(
-    'Of {0} assumptions about how HSMs log, {1}',
-    all.length,
-    formatList(parts),
-  );
-  const claims = failing.map(({ claim }) => l10n.t('that {0}', claim));
-  return claims.length === 0 ? `${sentence}.` : `${sentence}: ${claims.join(', ')}.`;
+  const count = all.length + untestable;
+  return l10n.t('Of {0} assumptions about how HSMs log, {1}.', count, formatList(parts));
 }
 
 /** `3 of 26 HSMs whose logs end` */

@@ -18,7 +18,10 @@ import { silencesOf } from '../events/silentHsms';
 const maxSample = 2000;
 
 /** Successful events, with their copies on other HSMs. */
-function sampleOf({ events }: RecordFacts, ...commands: readonly Command[]): readonly Place[] {
+export function sampleOf(
+  { events }: RecordFacts,
+  ...commands: readonly Command[]
+): readonly Place[] {
   return events.opcodesOf(...commands).flatMap((opcode) => {
     const all = events.withCopies(opcode);
     const length = Math.min(all.length, maxSample);

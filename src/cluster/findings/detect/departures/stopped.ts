@@ -47,6 +47,11 @@ export const stopped: Detector = {
   },
 };
 
+/** In µs. Only a pause up to the horizon is a silence, but one that has not ended runs to now. */
+function lengthOf({ from, to }: Stretch, { horizon, now }: AuditContext): number {
+  return (to >= horizon ? Math.max(to, now) : to) - from;
+}
+
 /** @param due when the next act was due, Unix µs */
 function describeSilence(
   activity: Activity,
@@ -54,8 +59,8 @@ function describeSilence(
   due: number,
   context: AuditContext,
 ): Wording {
-  const { from, to } = pause;
-  const [isOpen, length] = [to >= context.horizon, formatLength(to - from)];
+  const { from } = pause;
+  const [isOpen, length] = [pause.to >= context.horizon, formatLength(lengthOf(pause, context))];
   const what = formatActivity(activity, 'gerund', commandIn(activity));
   const wording = describeClause(
     doerOf(activity),
@@ -76,7 +81,7 @@ function describeSilence(
 }
 
 function describeAbsence(logins: Activity, pause: Pause, context: AuditContext): Wording {
-  const [isOpen, length] = [pause.to >= context.horizon, formatLength(pause.to - pause.from)];
+  const [isOpen, length] = [pause.to >= context.horizon, formatLength(lengthOf(pause, context))];
   const wording = describeClause(
     doerOf(logins),
     isOpen
@@ -136,7 +141,7 @@ function silenceOf(
   const isOpen = to >= horizon;
   // The service backs up a cluster every day, whatever the team does.
   const limit = verb === 'backup' ? Infinity : due + thresholds.ongoingLimit;
-  const last = isOpen ? Math.min(horizon, limit) : to;
+  const last = isOpen ? Math.min(context.now, limit) : to;
   const next = isOpen ? undefined : activity.places.at(activity.indexAt(to));
   const failure = context
     .activitiesOf(activity.subject)
@@ -236,7 +241,11 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Detectio
         ...(isHandover(activity, pause, context) && handedOver),
       };
     } else {
-      const measure = { unit: 'µs', measured: length, usual: longestPause(times) } as const;
+      const measure = {
+        unit: 'µs',
+        measured: lengthOf(pause, context),
+        usual: longestPause(times),
+      } as const;
       const why = (): string =>
         l10n.t('Its rate until then was {0}.', formatUsualRate(activity, context, pause.from + 1));
       yield { ...silenceOf(activity, pause, pause.from, context), measure, why };
@@ -290,7 +299,7 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Detection>
     const days = Math.floor((from - logins.first) / day);
     yield {
       ...silenceOf(logins, pause, from, context),
-      measure: { unit: 'µs', measured: to - from, usual: pause.longest, days },
+      measure: { unit: 'µs', measured: lengthOf(pause, context), usual: pause.longest, days },
       describe: () => describeAbsence(logins, pause, context),
       why: () =>
         pause.longest === 0

@@ -236,7 +236,10 @@ describe('the Findings view', () => {
     atOnce(model.checkRules());
     const { assumptions, assumed } = shownFindings(model).verdict!;
     const holding = assumed.filter(({ reason }) => /^Holds for [\d,]+ of [\d,]+ /.test(reason));
-    assert.equal(assumptions, `All ${holding.length} assumptions about how HSMs log hold.`);
+    assert.equal(
+      assumptions,
+      `Of ${holding.length + 9} assumptions about how HSMs log, ${holding.length} hold and 9 cannot be tested by any log.`,
+    );
     assert.equal(holding.length, assumed.length);
     assert.deepEqual(holding[0]?.titles, ['The reference knows every command']);
   });
@@ -296,6 +299,8 @@ describe('the Findings view', () => {
       label: '0 incidents to review',
       isAlert: false,
     });
+    atOnce(quiet.search('routine-stopped'));
+    assert.equal(shownFindings(quiet).verdict?.allClear?.title, 'No event matches the search');
   });
 
   it('puts only the first of very many incidents into words, and the others on request', () => {

@@ -230,7 +230,7 @@ describe('the notes on a log group', () => {
   it('say until when silences are measured, unless only a part is loaded', () => {
     const readAt = second(10 * aDay + 3 * anHour);
     assert.deepEqual(notes([], { readAt }), [
-      'The log group has no later event, so silences are measured until 2026-03-12 10:00 UTC.',
+      'The log group has no later event, so silences are measured until 2026-03-12 11:00 UTC.',
     ]);
     assert.deepEqual(notes([], { readAt, isPart: true }), [
       'Only a part of the logs is loaded, so findings that the rest could explain are left out.',

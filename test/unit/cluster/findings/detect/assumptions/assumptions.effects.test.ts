@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import {
   assumptionsOf,
   formatAssumptions,
@@ -111,21 +112,32 @@ describe('the summary of the assumptions', () => {
     [
       [
         ['not-seen', 'not-seen'],
-        'Of 2 assumptions about how HSMs log, none holds, 2 could not be seen and none fails.',
+        'Of 11 assumptions about how HSMs log, none holds, 2 could not be seen in this log and 9 cannot be tested by any log.',
       ],
-      [['holds', 'holds'], 'All 2 assumptions about how HSMs log hold.'],
+      [
+        ['holds', 'holds'],
+        'Of 11 assumptions about how HSMs log, 2 hold and 9 cannot be tested by any log.',
+      ],
       [
         ['holds', 'holds', 'not-seen'],
-        'Of 3 assumptions about how HSMs log, 2 hold, 1 could not be seen and none fails.',
+        'Of 12 assumptions about how HSMs log, 2 hold, 1 could not be seen in this log and 9 cannot be tested by any log.',
       ],
       [
         ['holds', 'fails'],
-        'Of 2 assumptions about how HSMs log, 1 holds and 1 fails: that claim 1 is true.',
+        'Of 11 assumptions about how HSMs log, 1 holds, 1 fails (that claim 1 is true) and 9 cannot be tested by any log.',
       ],
       [
         ['fails', 'holds', 'fails'],
-        'Of 3 assumptions about how HSMs log, 1 holds and 2 fail: that claim 0 is true, that claim 2 is true.',
+        'Of 12 assumptions about how HSMs log, 1 holds, 2 fail (that claim 0 is true, that claim 2 is true) and 9 cannot be tested by any log.',
       ],
     ],
   );
+
+  it('counts as many untestable ones as the manual lists', () => {
+    const [, section = ''] = readFileSync('docs/findings.md', 'utf8').split(
+      '## What the replay assumes',
+    );
+    const rows = section.split('\n## ')[0]!.match(/^\|/gm)!.length - 2;
+    assert.match(formatAssumptions([]), new RegExp(` ${rows} cannot be tested`));
+  });
 });

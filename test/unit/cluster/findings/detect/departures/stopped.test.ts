@@ -148,14 +148,14 @@ describe('steady work that stops', () => {
     ],
   );
   outcomes(
-    'lasts until the end of the log, but links other findings for 12 hours at most',
+    'lasts until now, but links other findings for 12 hours at most',
     (hours: number) => {
       const { rows, cause, size } = silence(last + hours, workAt(user, hourly));
       return [hoursAfter(rows[0]?.last), hoursAfter(cause?.until), size! / hour];
     },
     [
-      [5, [5, 5, 5]],
-      [20, [20, 13, 20]],
+      [5, [6, 6, 5]],
+      [20, [21, 13, 20]],
     ],
   );
 

@@ -1,0 +1,45 @@
+/** Clients log in to every HSM of their cluster, so HSMs that share no logins may be of two. */
+import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../log/maps';
+import { partitionPoint } from '../../../log/ordering/binarySearch';
+import type { Place } from '../../record/recordLog';
+import { formatName } from '../phrases';
+import { hour } from '../series';
+import type { RecordFacts } from './recordFacts';
+
+/** How many logins of an HSM are compared, at least and at most. */
+const [minLogins, maxLogins] = [10, 200];
+
+export function severalClustersNotes(facts: RecordFacts): readonly string[] {
+  const { record, events } = facts;
+  if (record.isMixed || record.hsms.length < 2 || record.logs.every(({ cluster }) => cluster))
+    return [];
+  const logins = groupedBy(events.ofCommand('login'), (event) => facts.hsmOf(event));
+  const between = (hsm: string, from: number, to: number): readonly Place[] => {
+    const own = logins.get(hsm) ?? [];
+    const indexAt = (time: number): number =>
+      partitionPoint(own.length, (at) => record.timeOf(own[at] ?? 0) < time);
+    return own.slice(indexAt(from), indexAt(to));
+  };
+  for (const one of record.hsms)
+    for (const other of record.hsms) {
+      // Running clients log in to an HSM that has just joined, and to no other.
+      const [from, to] = [Math.max(one.first, other.first) + hour, Math.min(one.last, other.last)];
+      if (one === other || !(from < to)) continue;
+      const own = between(one.name, from, to).slice(0, maxLogins);
+      const others = between(other.name, from, record.timeOf(own.at(-1) ?? 0) + 1);
+      const least = Math.min(own.length, others.length);
+      const originals = new Set(own.map((event) => facts.originalOf(event)));
+      // Users of the same name may log in to both clusters at the same moment by chance.
+      const shared = others.filter((event) => originals.has(facts.originalOf(event))).length;
+      if (least < minLogins || 10 * shared >= least) continue;
+      return [
+        l10n.t(
+          'These logs may be of two clusters: {0} and {1} were in use at the same time, but not with the same logins. Audit each cluster on its own, or their users and keys are mixed up.',
+          formatName(one.name),
+          formatName(other.name),
+        ),
+      ];
+    }
+  return [];
+}

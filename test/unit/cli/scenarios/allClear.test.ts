@@ -1,0 +1,288 @@
+import assert from 'node:assert/strict';
+import type { Endpoint } from '../../../endpoint/server';
+import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { smallCluster } from '../../../fixtures/cluster/clusterStory';
+import { clockText } from '../../../fixtures/sample/eventText';
+import type { Sarif } from '../../../fixtures/sarif';
+import { temporaryFolder } from '../../../host/temporaryFolder';
+import {
+  aDay,
+  exportKeys,
+  makeKeys,
+  times,
+  visit,
+} from '../../cluster/findings/scenarios/scenario';
+import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
+import { runCommand } from '../fakeIo';
+
+const minute = 60_000;
+const year = 365 * aDay * 1000;
+
+/** payments_app logs in every ten minutes. */
+function busy(days: number): SimulatedCluster {
+  const cluster = smallCluster(1, false);
+  work(cluster, days);
+  return cluster;
+}
+
+function work(cluster: SimulatedCluster, days: number): void {
+  times(Math.ceil(days * 144), () => {
+    cluster.pass(600);
+    visit(cluster, 'payments_app');
+  });
+}
+
+/** The logs of a cluster, with each event moved by a number of ms. */
+function moved({ hsms }: SimulatedCluster, by: (usecs: bigint) => number) {
+  return hsms.map(({ name, events }) => ({
+    name,
+    events: events.map((event) => {
+      const usecs = event.usecs + BigInt(Math.round(by(event.usecs)) * 1000);
+      const text = event.text.replace(/\S+ \S+, usecs:\d+/, `${clockText(usecs)}, usecs:${usecs}`);
+      return { ...event, usecs, text };
+    }),
+  }));
+}
+
+const lastOf = ({ events }: SimulatedCluster): bigint =>
+  events.flat().reduce((most, { usecs }) => (usecs > most ? usecs : most), 0n);
+/** How far to move a cluster so that its last event was some minutes ago. */
+const toAgo = (cluster: SimulatedCluster, minutes: number): number =>
+  Date.now() - minutes * minute - Number(lastOf(cluster) / 1000n);
+const filesOf = (hsms: ReturnType<typeof moved>): Record<string, string> =>
+  Object.fromEntries(
+    hsms.map(({ name, events }) => [
+      `${name}.log`,
+      events.map(({ text }) => `${text}\n\n`).join(''),
+    ]),
+  );
+const auditFiles = (files: Record<string, string>, words: string[] = [], more = {}) =>
+  runCommand(['audit', ...Object.keys(files), ...words], { ...files, ...more });
+
+describe('a log group that has gone quiet @slow', () => {
+  let endpoint: Endpoint;
+  const group = useGroupEndpoint('/aws/cloudhsm/cluster-quiettest22', (one) => (endpoint = one));
+  const audit = (...words: string[]) => group.run(['audit', '--no-cloudtrail', ...words]);
+  const seed = (cluster: SimulatedCluster, minutes: number): void => {
+    const by = toAgo(cluster, minutes);
+    group.seed(...moved(cluster, () => by));
+  };
+
+  for (const days of [1, 9])
+    it(`says for how long, in the text and the report, with a log of ${days * 24} hours`, async () => {
+      seed(busy(days), 61);
+      for (const format of ['text', 'md', 'html']) {
+        const { output, code } = await audit('--format', format, '--fail-on', 'critical');
+        assert.match(
+          output,
+          /The cluster has been quiet for 6\d minutes, .*Late delivery could explain it\./,
+        );
+        assert.doesNotMatch(output, /Nothing is failing/);
+        assert.equal(code, 0);
+      }
+    });
+
+  it('says so although somebody else has logged in since', async () => {
+    const cluster = busy(9);
+    cluster.pass(40 * 60);
+    visit(cluster, 'signing_app');
+    seed(cluster, 20);
+    assert.match(
+      (await audit()).output,
+      /Regular work of payments_app has been missing for (?:1 hour|6\d minutes)/,
+    );
+  });
+
+  it('says nothing of a usual pause, or of a period that is over', async () => {
+    seed(busy(9), 12);
+    assert.match((await audit()).output, /Nothing is failing/);
+    assert.doesNotMatch((await audit('--until', '1d')).output, /quiet/);
+  });
+
+  it('measures a reported silence up to now', async () => {
+    seed(busy(9), 6 * 60);
+    const { output } = await audit();
+    assert.match(output, /has lasted 6 hours|for 6 hours/);
+    assert.doesNotMatch(output, /(?:lasted|for) 5 hours|Late delivery/);
+  });
+
+  it('goes by the service’s clock if this host’s is days ahead', async () => {
+    const behind = 3 * aDay * 1000;
+    endpoint.faults.add({ kind: 'clockSkew', milliseconds: -behind });
+    seed(busy(9), behind / minute + 2);
+    const { output } = await audit();
+    assert.match(output, /Nothing is failing/);
+    assert.doesNotMatch(output, /routine-stopped\]/);
+  });
+
+  it('is noticed after an event that is dated a year ahead, also through a cache', async () => {
+    const cluster = busy(5);
+    const odd = cluster.events[0]!.at(-1)!.usecs;
+    work(cluster, 4);
+    const by = toAgo(cluster, 6 * 60);
+    const logs = moved(cluster, (usecs) => by + (usecs === odd ? year : 0));
+    const isOld = (at: number, log: number): boolean => cluster.events[log]![at]!.usecs <= odd;
+    const part = (old: boolean) =>
+      logs.map(({ name, events }, log) => ({
+        name,
+        events: events.filter((_, at) => isOld(at, log) === old),
+      }));
+    const folder = await temporaryFolder('cloudhsm-ahead');
+    try {
+      group.seed(...part(true));
+      await audit('--cache', folder.path);
+      for (const { name, events } of part(false))
+        endpoint.store.seed(
+          '/aws/cloudhsm/cluster-quiettest22',
+          name,
+          events.map(({ usecs, text }) => ({
+            timestamp: Number(usecs / 1000n),
+            message: text,
+            ingestionTime: Date.now(),
+          })),
+        );
+      const { output } = await audit('--cache', folder.path);
+      assert.match(output, /has lasted 6 hours|for 6 hours/);
+      assert.match(output, /was 365 days ahead/);
+      assert.doesNotMatch(output, /events-missing\]/);
+    } finally {
+      await folder.remove();
+    }
+  });
+});
+
+describe('an event that is dated a year ahead @slow', () => {
+  const endOf = (output: string) => /^From .* to (\S+)/.exec(output)?.[1];
+
+  for (const [where, index, ago] of [
+    ['at the end of a recent log', -1, 0],
+    ['in the middle of a recent log', -40, 0],
+    ['in the middle of an old log', -40, 2 * year],
+  ] as const)
+    it(`is reported, and is not the end, ${where}`, async () => {
+      const cluster = busy(2);
+      const [odd, by] = [cluster.events[0]!.at(index)!.usecs, toAgo(cluster, 600) - ago];
+      const plain = await auditFiles(filesOf(moved(cluster, () => by)));
+      const { output } = await auditFiles(
+        filesOf(moved(cluster, (usecs) => by + (usecs === odd ? year : 0))),
+      );
+      assert.match(output, /The clock of hsm-\w+ was 365 days ahead\. Events with such a date/);
+      assert.equal(endOf(output), endOf(plain.output));
+      assert.doesNotMatch(output, /hsm-silent\]|routine-stopped\]/);
+    });
+
+  it('is not seen in a log that only runs on beyond this host’s clock', async () => {
+    const cluster = busy(0.5);
+    cluster.pass(4 * aDay);
+    work(cluster, 0.5);
+    const by = toAgo(cluster, -3 * 1440);
+    assert.doesNotMatch((await auditFiles(filesOf(moved(cluster, () => by)))).output, /ahead/);
+  });
+
+  it('is still audited, and hides nothing from a later run with its baseline', async () => {
+    const cluster = busy(1);
+    const [key = 0, wrapping = 0] = makeKeys(cluster, 2);
+    exportKeys(cluster, [key], wrapping);
+    const odd = cluster.events[0]!.findLast(({ text }) => text.includes('CN_WRAP_KEY'))!.usecs;
+    const by = toAgo(cluster, 5 * 1440);
+    const night = async (baseline?: string) => {
+      const files = filesOf(moved(cluster, (usecs) => by + (usecs === odd ? year : 0)));
+      const words = ['--format', 'sarif', ...(baseline ? ['--baseline', 'baseline'] : [])];
+      const { output } = await auditFiles(files, words, { baseline });
+      const { results } = (JSON.parse(output) as Sarif).runs[0]!;
+      const news = results.filter(({ baselineState }) => baselineState !== 'unchanged');
+      return { output, news: news.map(({ ruleId }) => ruleId) };
+    };
+    const first = await night();
+    assert.ok(first.news.includes('key-exported'), first.news.join());
+    work(cluster, 1);
+    const second = await night(first.output);
+    assert.deepEqual(
+      second.news.filter((rule) => /clock|key/.test(rule)),
+      [],
+    );
+    exportKeys(cluster, [key], wrapping);
+    assert.ok((await night(second.output)).news.includes('key-exported'));
+  });
+
+  it('does not keep a checkpoint from being continued with newer files', async () => {
+    const cluster = busy(2);
+    const [odd, end] = [cluster.events[0]!.at(-40)!.usecs, lastOf(cluster)];
+    work(cluster, 2);
+    const by = toAgo(cluster, 60);
+    const logs = moved(cluster, (usecs) => by + (usecs === odd ? year : 0));
+    const [older = {}, newer = {}] = [true, false].map((isOld) =>
+      filesOf(
+        logs.map(({ name, events }, log) => ({
+          name,
+          events: events.filter((_, at) => cluster.events[log]![at]!.usecs <= end === isOld),
+        })),
+      ),
+    );
+    const { output: saved } = await runCommand(['checkpoint', ...Object.keys(older)], older);
+    const next = await runCommand(['checkpoint', ...Object.keys(newer), '--previous', 'saved'], {
+      ...newer,
+      saved,
+    });
+    assert.equal(next.code, 0, next.complaints);
+  });
+});
+
+describe('a search that matches no event', () => {
+  it('is not said to have no open incidents', async () => {
+    const files = filesOf(moved(busy(0.1), () => 0));
+    const { output } = await auditFiles(files, ['--where', 'routine-stopped']);
+    assert.match(output, /^No event matches the search/m);
+    assert.doesNotMatch(output, /No open incidents/);
+    assert.doesNotMatch(
+      (await auditFiles(files, ['--where', 'user:payments_app'])).output,
+      /No event matches/,
+    );
+  });
+});
+
+describe('logins whose names cannot be read @slow', () => {
+  const cluster = smallCluster(1, false);
+  times(9, () => {
+    cluster.pass(aDay);
+    const [key = 0, wrapping = 0] = makeKeys(cluster, 2);
+    exportKeys(cluster, [key], wrapping);
+  });
+  times(12, () => cluster.tryPassword('payments_app', cluster.hsms[0]!));
+  const edited = (from: RegExp, to: string): Record<string, string> =>
+    Object.fromEntries(
+      Object.entries(filesOf(moved(cluster, () => 0))).map(([name, text]) => [
+        name,
+        text.replace(from, to),
+      ]),
+    );
+
+  it('are not blamed on session handles', async () => {
+    const { output } = await auditFiles(edited(/^User Name/gm, 'Principal'));
+    assert.doesNotMatch(output, /Session handles do not tie|masked:/);
+  });
+
+  it('show their label in the shapes, unlike one that a single login has', async () => {
+    const shapes = async (files: Record<string, string>) =>
+      (await runCommand(['check', '--shapes', ...Object.keys(files)], files)).output;
+    assert.match(await shapes(edited(/^User Name/gm, 'Principal')), /Principal: <text>/);
+    const once = await shapes(edited(/(CN_LOGIN[^]*?\n)User Name/, '$1Principal'));
+    assert.match(once, /<word>: <text>/);
+    assert.doesNotMatch(once, /Principal/);
+  });
+
+  it('are not named by their asterisks if the log is masked', async () => {
+    const { output } = await auditFiles(edited(/payments_app/g, '************'));
+    assert.match(output, /The log is masked.*logs:Unmask/);
+    assert.doesNotMatch(
+      output,
+      /\*\*\*|Session handles do not tie|hsms-differ[^:\n]*\]|Nothing is failing/,
+    );
+    assert.match(output, /exported key/);
+  });
+
+  it('are not the only values whose masking is said', async () => {
+    const { output } = await auditFiles(edited(/(Key Handle\s*: )[1-9]\d*/g, '$1******'));
+    assert.match(output, /The log is masked/);
+  });
+});
