@@ -11,6 +11,7 @@ import {
   forSequence,
   forSession,
   forTarget,
+  forLastDetail,
   forUser,
   forUserId,
   forValue,
@@ -85,14 +86,14 @@ function varies(label: u32): bool {
 // @ts-ignore: decorator
 @inline
 function isInMemos(action: u32): bool {
-  return action - forFew <= forUserId - forFew;
+  return action - forFew <= forLastDetail - forFew;
 }
 
 /** Whether a label's values are interned. */
 // @ts-ignore: decorator
 @inline
 function isNamed(action: u32): bool {
-  return action - forValue <= forUserId - forValue;
+  return action - forValue <= forLastDetail - forValue;
 }
 
 // @ts-ignore: decorator
@@ -264,7 +265,7 @@ function readValue(at: usize, to: usize, label: u32): u32 {
     else {
       if (action == forUser) runShape |= hasUser;
       else if (action == forTarget) runShape |= hasTarget;
-      else if (action == forUserId) runShape |= hasUserId;
+      else if (action >= forUserId) runShape |= hasUserId << (action - forUserId);
       if (runCells < 2) {
         store<u32>(runCell + 8 * <usize>runCells, u32(cell(action)));
         store<u32>(runCell + 8 * <usize>runCells, given, 4);

@@ -79,11 +79,13 @@ export const forReboot: u32 = 3;
 export const forUser: u32 = 4;
 export const forTarget: u32 = 5;
 export const forUserId: u32 = 6;
-export const forSequence: u32 = 7;
-export const forSession: u32 = 8;
-export const forPrivateKey: u32 = 9;
-export const forPublicKey: u32 = 10;
-export const forKey: u32 = 11;
+/** The actions after `forUserId`, up to this one, are for `details` in src/log/scan/shape.ts. */
+export const forLastDetail: u32 = 10;
+export const forSequence: u32 = 11;
+export const forSession: u32 = 12;
+export const forPrivateKey: u32 = 13;
+export const forPublicKey: u32 = 14;
+export const forKey: u32 = 15;
 
 // Classes of interned values. Must match src/log/scan/scanLabels.ts.
 export const classReboot: u32 = 5;
@@ -105,5 +107,7 @@ export const isCertificate: u64 = 512;
 /** The printed date and `usecs` disagree. */
 export const hasOtherTime: u64 = 1024;
 export const hasUserId: u64 = 2048;
+/** One bit for each detail, in the order of their actions. */
+export const hasDetails: u64 = 0xf000;
 export const operationShift: u64 = 24;
 export const resultShift: u64 = 36;

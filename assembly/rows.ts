@@ -17,6 +17,7 @@ import {
   hasPrivateKey,
   hasPublicKey,
   hasTarget,
+  hasDetails,
   hasUser,
   hasUserId,
   hasWideKeys,
@@ -92,7 +93,7 @@ export function commit(
   store<u32>(shapes + 4 * row, shape);
   if (
     shapeKey &
-    (hasPrivateKey | hasPublicKey | hasKey | hasUser | hasTarget | hasUserId | hasColumn)
+    (hasPrivateKey | hasPublicKey | hasKey | hasUser | hasTarget | hasUserId | hasDetails | hasColumn)
   ) {
     if (shapeKey & hasColumn) extra = put(extra, column);
     if (shapeKey & hasPrivateKey) extra = putKey(extra, privateKey, wide);
@@ -101,6 +102,8 @@ export function commit(
     if (shapeKey & hasUser) extra = put(extra, load<u32>(cell(forUser)));
     if (shapeKey & hasTarget) extra = put(extra, load<u32>(cell(forTarget)));
     if (shapeKey & hasUserId) extra = put(extra, load<u32>(cell(forUserId)));
+    for (let left = shapeKey & hasDetails; left != 0; left &= left - 1)
+      extra = put(extra, load<u32>(cell(forUserId + u32(ctz(left) - ctz(hasUserId)))));
     store<u32>(stExtras, extra);
   }
   store<u32>(stRows, u32(row + 1));

@@ -111,7 +111,7 @@ export function scan(from: usize, to: usize, isLast: bool): usize {
     }
     const start = at;
     const startLine = line;
-    for (let i: usize = 16; i < 96; i += 16) v128.store(cells + i, i64x2.splat(0));
+    for (let i: usize = 16; i < 128; i += 16) v128.store(cells + i, i64x2.splat(0));
     let p = date;
     if (date == 0) {
       p = at;

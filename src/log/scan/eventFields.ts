@@ -13,11 +13,11 @@ import { timeFault, type TimeFault } from '../event/timeFault';
 import type { Segment } from '../text/segments';
 import { firstWord } from '../table/otherText';
 import { userTypeDisagrees } from '../reference/userTypes';
-import { Bare, Has, otherRole } from './shape';
+import { Bare, Has, otherRole, type Detail } from './shape';
 import { parseNumber, parseHex, parseNamed, parseResponse, parseTime } from '../text/values';
 
 /** The indexed fields of an event; undefined if the event lacks them. */
-export interface EventFields {
+export interface EventFields extends Partial<Record<Detail, string>> {
   /** The log stream named in the line prefix. */
   stream: string | undefined;
   /** Unix µs. */
@@ -143,6 +143,10 @@ function readField(text: string, line: FieldLine, fields: EventFields): void {
     case 'userName':
     case 'targetUserName':
     case 'userId':
+    case 'targetUserType':
+    case 'targetUserId':
+    case 'operation':
+    case 'userIds':
       fields[id] = value();
       return;
     case 'response': {

@@ -6,7 +6,7 @@ import type { LogBytes } from './logBytes';
 import { oddEvents } from './oddEvents';
 import { PrefixMask } from './prefixMask';
 import { Stopped, type Scanner } from './scanner';
-import { Has } from './shape';
+import { details, Has } from './shape';
 import { TablePiece } from './tablePiece';
 
 /** Size of the text handed to the decoder. It doubles while odd events follow each other. */
@@ -246,11 +246,13 @@ export class Indexer {
     keyExtra(Has.privateKey, privateKey);
     keyExtra(Has.publicKey, publicKey);
     keyExtra(Has.key, key);
-    if (fields.userName !== undefined) extra(Has.user, vocabulary.numberOfName(fields.userName));
-    if (fields.targetUserName !== undefined) {
-      extra(Has.target, vocabulary.numberOfName(fields.targetUserName));
-    }
-    if (fields.userId !== undefined) extra(Has.userId, vocabulary.numberOfName(fields.userId));
+    const nameExtra = (bit: number, value: string | undefined): void => {
+      if (value !== undefined) extra(bit, vocabulary.numberOfName(value));
+    };
+    nameExtra(Has.user, fields.userName);
+    nameExtra(Has.target, fields.targetUserName);
+    nameExtra(Has.userId, fields.userId);
+    details.forEach((id, at) => nameExtra(Has.detail << at, fields[id]));
     if (sequence !== undefined) has |= Has.sequence;
     if (isWide(sequence)) extra(Has.wideSequence, high(sequence ?? 0n));
     if (sessionHandle !== undefined) has |= Has.session;

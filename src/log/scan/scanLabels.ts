@@ -1,6 +1,7 @@
 import type { FieldId } from '../event/auditEvent';
 import { labels } from '../text/labels';
 import type { ScanMemory } from './scanMemory';
+import { details } from './shape';
 
 /** Classes of values that the scanner interns. Each is numbered separately. */
 export const ValueClass = {
@@ -39,15 +40,15 @@ const labelUses: Readonly<Partial<Record<FieldId, LabelUse>>> = {
   userName: { action: 4 },
   targetUserName: { action: 5 },
   userId: { action: 6 },
-  sequence: { action: 7 },
-  sessionHandle: { action: 8 },
-  privateKey: { action: 9 },
-  publicKey: { action: 10 },
-  key: { action: 11 },
+  ...Object.fromEntries(details.map((id, at) => [id, { action: 7 + at }])),
+  sequence: { action: 11 },
+  sessionHandle: { action: 12 },
+  privateKey: { action: 13 },
+  publicKey: { action: 14 },
+  key: { action: 15 },
   // Not indexed, but they have few enough values to be memoised.
   versionNo: { action: 1 },
   mechanism: { action: 1 },
-  targetUserType: { action: 1 },
   mfaEnabled: { action: 1 },
 };
 

@@ -95,7 +95,7 @@ export class ScannedValues {
       this.texts[valueClass]?.[number];
     const operation = (low >>> 24) | ((high & 0xf) << 8);
     const result = (high >>> 4) & 0xfff;
-    const has = (low & 0x1ff) | ((low & 0x800) === 0 ? 0 : Has.userId);
+    const has = (low & 0x1ff) | ((low & 0x800) === 0 ? 0 : Has.userId) | ((low & 0xf000) << 4);
     if ((low & 0x200) !== 0) {
       const response = value(ValueClass.result, result);
       const opcode = value(ValueClass.operation, operation);

@@ -55,7 +55,13 @@ export const Has = {
   otherText: 16384,
   /** A line has an unknown label. */
   otherLabel: 32768,
+  /** The first of `details`; the others have the next bits. */
+  detail: 65536,
 } as const;
+
+/** The lines of newer firmware that are indexed as printed. Their order must match the scanner's. */
+export const details = ['targetUserType', 'targetUserId', 'operation', 'userIds'] as const;
+export type Detail = (typeof details)[number];
 
 /**
  * Shared fields plus the layout of a row's extras, its optional 32-bit values. Indexes are relative
@@ -69,6 +75,7 @@ export class Shape {
   readonly user: number;
   readonly target: number;
   readonly userId: number;
+  readonly details: readonly number[];
   readonly sequenceHigh: number;
   readonly sessionHigh: number;
   readonly length: number;
@@ -93,6 +100,7 @@ export class Shape {
     this.user = place(Has.user);
     this.target = place(Has.target);
     this.userId = place(Has.userId);
+    this.details = details.map((_, at) => place(Has.detail << at));
     this.sequenceHigh = place(Has.wideSequence);
     this.sessionHigh = place(Has.wideSession);
     this.length = place(Has.wideLength);

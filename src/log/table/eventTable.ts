@@ -1,6 +1,6 @@
 import { lastAtOrBefore, lastNotAbove } from '../ordering/binarySearch';
 import { exactNumber, type ExactNumber } from '../text/exactNumber';
-import { Has, type Shape, type ShapeFacts } from '../scan/shape';
+import { details, Has, type Detail, type Shape, type ShapeFacts } from '../scan/shape';
 import { TablePiece } from '../scan/tablePiece';
 
 export const Kind = { audit: 0, certificate: 1 } as const;
@@ -226,6 +226,11 @@ export class EventTable {
   /** `User id` as printed: who acted. */
   userId(row: number): string | undefined {
     return this.name(row, this.shape(row)?.userId);
+  }
+
+  /** The value of one of `details`, as printed. Untrusted. */
+  detail(row: number, id: Detail): string | undefined {
+    return this.name(row, this.shape(row)?.details[details.indexOf(id)]);
   }
 
   /** The log stream (HSM id), if the event's prefix names it. */
