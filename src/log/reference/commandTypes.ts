@@ -26,6 +26,15 @@ export const commandTypes: readonly CommandType[] = table<CommandType>([
     confidence: 'documented',
   },
   {
+    name: 'TIME_INFO_CMD',
+    code: 0xeee2n,
+    meaning:
+      'This event is probably not a command: the HSM compares its clock with that of its host.',
+    provenance: "The queries of AWS's workshop filter out this name and this number.",
+    source: 'aws-workshop',
+    confidence: 'inferred',
+  },
+  {
     name: 'SPECIAL',
     code: 0xffffn,
     meaning: 'This event is not a command: it only marks the end of the log.',

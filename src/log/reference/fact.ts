@@ -10,6 +10,7 @@ export type Source =
   | 'aws-limits'
   | 'aws-monitoring-guidance'
   | 'aws-siem-sample'
+  | 'aws-workshop'
   | 'azure-tables'
   | 'azure-operation-logging'
   | 'azure-sample'

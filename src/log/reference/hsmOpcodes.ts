@@ -1,14 +1,12 @@
-import type { Opcode } from './opcode';
+import { listed, type Opcode } from './opcode';
 import { table } from './table';
-import {
-  interpretingPage,
-  opcodePage,
-  opcodePageOf2018,
-  opcodePageOf2023,
-  userGuide,
-} from './userGuide';
+import { interpretingPage, opcodePageOf2018, opcodePageOf2023, userGuide } from './userGuide';
 
-const until2023 = 'The opcode list had it until 2023; the current one does not.';
+const listedUntil2023 = {
+  ...listed,
+  provenance: 'The opcode list had it until 2023; the current one does not.',
+  link: opcodePageOf2023,
+} as const;
 
 /** The HSM itself: cloning, backups, certificates between HSMs, initialisation, markers of the log. */
 export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
@@ -19,9 +17,8 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Cloning from this HSM started',
     meaning: 'Starts cloning on the source HSM.',
     provenance: 'The opcode list had it until 2022; the current one does not.',
+    ...listed,
     link: opcodePageOf2018,
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_CLONE_SOURCE_STAGE1',
@@ -29,10 +26,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Clone source end',
     done: 'Cloning from this HSM finished',
     meaning: 'Ends cloning on the source HSM.',
-    provenance: until2023,
-    link: opcodePageOf2023,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listedUntil2023,
   },
   {
     name: 'CN_CLONE_TARGET_INIT',
@@ -40,10 +34,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Clone target start',
     done: 'Cloning to this HSM started',
     meaning: 'Starts cloning on the HSM that receives the copy.',
-    provenance: until2023,
-    link: opcodePageOf2023,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listedUntil2023,
   },
   {
     name: 'CN_CLONE_TARGET_STAGE1',
@@ -51,10 +42,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Clone target end',
     done: 'Cloning to this HSM finished',
     meaning: 'Ends cloning on the HSM that receives the copy.',
-    provenance: until2023,
-    link: opcodePageOf2023,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listedUntil2023,
   },
   {
     name: 'CN_BACKUP_BEGIN',
@@ -64,9 +52,8 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Backup started',
     meaning: 'Starts a backup of the HSM.',
     note: 'AWS CloudHSM takes backups automatically, at least once every 24 hours.',
+    ...listed,
     link: userGuide('manage-backups'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_BACKUP_END',
@@ -75,9 +62,8 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Backup end',
     done: 'Backup finished',
     meaning: 'Ends a backup of the HSM.',
+    ...listed,
     link: userGuide('manage-backups'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_RESTORE_BEGIN',
@@ -89,9 +75,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'This can be the first event of an HSM that was added to a cluster.',
     provenance:
       'It was the first event of an HSM added to a measured hsm2m.medium cluster; the user guide says that such a stream begins with a login.',
-    link: opcodePage,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listed,
   },
   {
     name: 'CN_RESTORE_END',
@@ -100,9 +84,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Restore end',
     done: 'Restore from a backup finished',
     meaning: 'Finishes restoring the HSM from a backup.',
-    link: opcodePage,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listed,
   },
   {
     name: 'CN_CERT_AUTH_STORE_CERT',
@@ -111,9 +93,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Stored the cluster certificate',
     meaning: 'Stores the certificate of the cluster on the HSM.',
     note: 'It is unrelated to PKCS #11 certificate storage, which has its own log stream.',
-    link: opcodePage,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listed,
   },
   {
     name: 'CN_CERT_AUTH_VALIDATE_PEER_CERTS',
@@ -122,10 +102,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Validated a certificate',
     meaning: 'Validates a certificate, probably that of another HSM.',
     happened: 'Validated a certificate, probably that of another HSM.',
-    provenance: until2023,
-    link: opcodePageOf2023,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listedUntil2023,
   },
   {
     name: 'CN_CERT_AUTH_SOURCE_KEY_EXCHANGE',
@@ -133,10 +110,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Key exchange (source)',
     done: 'Exchanged keys with another HSM, as the source',
     meaning: 'Runs the source side of a certificate-based key exchange.',
-    provenance: until2023,
-    link: opcodePageOf2023,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listedUntil2023,
   },
   {
     name: 'CN_CERT_AUTH_TARGET_KEY_EXCHANGE',
@@ -144,10 +118,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Key exchange (target)',
     done: 'Exchanged keys with another HSM, as the target',
     meaning: 'Runs the target side of a certificate-based key exchange.',
-    provenance: until2023,
-    link: opcodePageOf2023,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listedUntil2023,
   },
   {
     name: 'CN_INIT_TOKEN',
@@ -159,9 +130,8 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     meaning: 'Starts the initialisation of the HSM.',
     happened: 'Initialisation of the HSM started.',
     provenance: "In AWS's example it is the first event of a cluster's first HSM.",
+    ...listed,
     link: interpretingPage,
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_INIT_DONE',
@@ -171,9 +141,8 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Initialisation finished',
     meaning: 'Ends the initialisation of the HSM.',
     happened: 'Initialisation of the HSM finished.',
+    ...listed,
     link: interpretingPage,
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_GEN_PSWD_ENC_KEY',
@@ -186,9 +155,8 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'HSMs cloned from a cluster’s first HSM use the same key.',
     provenance:
       "In AWS's example it is part of the start-up of a cluster's first HSM; HSMs cloned from it use the same key.",
+    ...listed,
     link: interpretingPage,
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_GEN_KEY_ENC_KEY',
@@ -197,9 +165,8 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Generated the key encryption key',
     meaning: 'Generates the key encryption key (KEK) of the HSM.',
     happened: 'Generated the HSM’s key encryption key (KEK).',
+    ...listed,
     link: interpretingPage,
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_CLOSE_PARTITION_SESSIONS',
@@ -207,10 +174,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Close HSM sessions',
     done: 'Closed the sessions on the HSM',
     meaning: 'Closes sessions on the HSM.',
-    provenance: until2023,
-    link: opcodePageOf2023,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listedUntil2023,
   },
   {
     name: 'CN_STORE_KBK_SHARE',
@@ -219,10 +183,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Stored the key backup key',
     meaning: 'Stores the key backup key (KBK), or a share of it, on the HSM.',
     happened: 'Stored the key backup key (KBK), or a share of it.',
-    provenance: until2023,
-    link: opcodePageOf2023,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listedUntil2023,
   },
   {
     name: 'CN_SET_NODEID',
@@ -230,10 +191,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Set node id',
     done: "Set the HSM's node ID",
     meaning: 'Sets the node ID of the HSM in its cluster.',
-    provenance: until2023,
-    link: opcodePageOf2023,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listedUntil2023,
   },
   {
     name: 'CN_ZEROIZE',
@@ -242,10 +200,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Zeroize HSM',
     done: 'Erased the HSM',
     meaning: 'Zeroizes the HSM, which erases its contents.',
-    provenance: until2023,
-    link: opcodePageOf2023,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listedUntil2023,
   },
   {
     name: 'CN_FIPS_RAND',
@@ -255,9 +210,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     meaning: 'Generates a FIPS-compliant random number.',
     happened: 'Generated a FIPS-compliant random number.',
     provenance: 'One edition of the opcode list gives it for hsm1.medium only.',
-    link: opcodePage,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listed,
   },
   {
     name: 'END_MARKER_OPCODE',
@@ -270,9 +223,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'The HSM’s log ends here: it accepts no more commands that it would log.',
     note: 'The marker does not say whether the HSM was deleted or failed.',
     provenance: 'It was the last event of deleted HSMs in a measured hsm2m.medium cluster.',
-    link: opcodePage,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listed,
   },
   {
     name: 'UNKNOWN_OPCODE',

@@ -1,6 +1,6 @@
-import type { Opcode } from './opcode';
+import { listed, type Opcode } from './opcode';
 import { table } from './table';
-import { interpretingPage, opcodePage, userGuide } from './userGuide';
+import { interpretingPage, userGuide } from './userGuide';
 
 /** Keys: made, changed, deleted, shared, exported, imported and copied between HSMs. */
 export const keyOpcodes: readonly Opcode[] = table<Opcode>([
@@ -19,9 +19,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['key generate-symmetric aes', 'key generate-symmetric generic-secret'],
       key_mgmt_util: ['genSymKey'],
     },
+    ...listed,
     link: userGuide('cloudhsm_cli-key-generate-symmetric'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_GENERATE_KEY_PAIR',
@@ -39,9 +38,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['key generate-asymmetric-pair rsa', 'key generate-asymmetric-pair ec'],
       key_mgmt_util: ['genRSAKeyPair', 'genECCKeyPair', 'genDSAKeyPair'],
     },
+    ...listed,
     link: userGuide('cloudhsm_cli-key-generate-asymmetric-pair'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_CREATE_OBJECT',
@@ -54,9 +52,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     key: 'the imported public key',
     provenance: 'No sample shows which line has the handle.',
     causedBy: { 'CloudHSM CLI': ['key import pem'], key_mgmt_util: ['importPubKey'] },
+    ...listed,
     link: userGuide('cloudhsm_cli-key-import-pem'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_MODIFY_OBJECT',
@@ -74,9 +71,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
       key_mgmt_util: ['setAttribute'],
       cloudhsm_mgmt_util: ['setAttribute'],
     },
+    ...listed,
     link: userGuide('cloudhsm_cli-key-set-attribute'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_DESTROY_OBJECT',
@@ -91,9 +87,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'This opcode is for session keys, but older logs use it for persistent keys too.',
     provenance: 'Until 2023 the opcode list gave it for the deletion of any key.',
     causedBy: { 'CloudHSM CLI': ['key delete'], key_mgmt_util: ['deleteKey'] },
+    ...listed,
     link: userGuide('cloudhsm_cli-key-delete'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_TOMBSTONE_OBJECT',
@@ -109,9 +104,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     provenance:
       'Until 2023 the opcode list said that the key is only marked for deletion and stays on the HSM. No sample shows which line has the handle.',
     causedBy: { 'CloudHSM CLI': ['key delete'], key_mgmt_util: ['deleteKey'] },
+    ...listed,
     link: userGuide('cloudhsm_cli-key-delete'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_SHARE_OBJECT',
@@ -126,9 +120,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'Only an Operation line says which of the two it was, and the event may not name the key.',
     provenance: "AWS's sample has no key lines.",
     causedBy: { 'CloudHSM CLI': ['key share', 'key unshare'], cloudhsm_mgmt_util: ['shareKey'] },
+    ...listed,
     link: userGuide('cloudhsm_cli-key-share'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_WRAP_KEY',
@@ -144,9 +137,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'The command exSymKey records this event too, and writes the key to a file in plaintext.',
     provenance: "AWS's sample is from exSymKey.",
     causedBy: { 'CloudHSM CLI': ['key wrap'], key_mgmt_util: ['wrapKey', 'exSymKey'] },
+    ...listed,
     link: userGuide('cloudhsm_cli-key-wrap'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_WRAP_KEY2',
@@ -174,9 +166,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'Imported key {0} from an encrypted copy.',
     key: 'the imported key, not the wrapping key',
     causedBy: { 'CloudHSM CLI': ['key unwrap'], key_mgmt_util: ['unWrapKey', 'imSymKey'] },
+    ...listed,
     link: userGuide('cloudhsm_cli-key-unwrap'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_NIST_AES_WRAP',
@@ -192,9 +183,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     provenance:
       "The order is that of AWS's samples. Until 2023 the opcode list described it for files.",
     causedBy: { key_mgmt_util: ['exSymKey', 'imSymKey', 'aesWrapUnwrap'] },
+    ...listed,
     link: interpretingPage,
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_NIST_AES_WRAP_UNWRAP2',
@@ -220,13 +210,12 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'Derived a symmetric key from another key on the HSM.',
     key: 'either the original key or the derived key',
     provenance: 'No sample shows which of the two keys the handle is.',
-    link: opcodePage,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listed,
   },
   {
     name: 'CN_EXTRACT_MASKED_OBJECT_USER',
     code: 0xf0n,
+    stem: 'CN_EXTRACT_MAS',
     category: 'key sync',
     command: 'extract-key',
     short: 'Copy key out (sync)',
@@ -237,14 +226,15 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
       'Copied key {0} out in encrypted (masked) form, usually for the other HSMs of the cluster.',
     key: 'the key that was copied out',
     note: 'The log records copies made by clients, but not those made by AWS. The command extractMaskedObject of key_mgmt_util saves such a copy to a file.',
-    provenance: 'No source says what extractMaskedObject records.',
+    provenance:
+      "No source says what extractMaskedObject records. The dashboard of AWS's SIEM sample shows a second opcode that begins with CN_EXTRACT_MAS, but not its full name.",
+    ...listed,
     link: interpretingPage,
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_INSERT_MASKED_OBJECT_USER',
     code: 0xf1n,
+    stem: 'CN_INSERT_MAS',
     category: 'key sync',
     command: 'insert-key',
     short: 'Copy key in (sync)',
@@ -255,8 +245,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
       'Received an encrypted (masked) copy of key {0}, usually from another HSM of the cluster.',
     key: 'the key that was copied in, which has this handle on every HSM',
     note: 'The log records copies made by clients, but not those made by AWS. If no HSM copied the key out, it may come from a cloned cluster, as with “key replicate”.',
+    ...listed,
     link: interpretingPage,
-    source: 'aws-reference',
-    confidence: 'documented',
   },
 ]);

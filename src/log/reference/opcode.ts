@@ -1,4 +1,12 @@
 import type { Fact } from './fact';
+import { opcodePage } from './userGuide';
+
+/** The source of an opcode that is in AWS's list. */
+export const listed = {
+  link: opcodePage,
+  source: 'aws-reference',
+  confidence: 'documented',
+} as const;
 
 /** Views group, colour and filter opcodes by category. */
 export type OpcodeCategory =
@@ -83,6 +91,8 @@ export interface Opcode extends Fact {
   /** Printed in hexadecimal. Undefined if no source gives the number. */
   readonly code?: bigint;
   readonly category: OpcodeCategory;
+  /** An unknown opcode whose name begins with this is taken for another form of this one. */
+  readonly stem?: string;
   /** By default `other`. */
   readonly command?: Command;
   /** Required for an opcode that creates, moves, changes or deletes a key or a user. */

@@ -21,6 +21,13 @@ export function opcodeByName(name: string): Opcode | undefined {
   return byName.get(name);
 }
 
+const withStem = opcodes.filter(({ stem }) => stem !== undefined);
+
+/** The opcode that has the stem of a name. Real logs have more forms of some than AWS documents. */
+export function relativeOf(name: string): Opcode | undefined {
+  return withStem.find(({ stem = '' }) => name.startsWith(stem));
+}
+
 /** Most opcode numbers are not public, so a miss does not mean that the opcode is unknown. */
 export function opcodeByCode(code: bigint): Opcode | undefined {
   return byCode.get(code);

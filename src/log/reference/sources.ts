@@ -51,6 +51,10 @@ export const sources: Readonly<Record<Source, SourceReference>> = tableById<
     title: 'AWS sample: SIEM on Amazon OpenSearch Service, CloudHSM loader',
     url: 'https://github.com/aws-samples/siem-on-amazon-opensearch-service',
   },
+  'aws-workshop': {
+    title: 'AWS sample: CloudHSM workshop, dashboard',
+    url: 'https://github.com/aws-samples/cloudhsm-workshop',
+  },
   'azure-tables': {
     title: 'Azure Monitor reference: CHSMManagementAuditLogs',
     url: 'https://learn.microsoft.com/azure/azure-monitor/reference/tables/chsmmanagementauditlogs',

@@ -1,6 +1,6 @@
-import type { Opcode } from './opcode';
+import { listed, type Opcode } from './opcode';
 import { table } from './table';
-import { interpretingPage, opcodePage, userGuide } from './userGuide';
+import { interpretingPage, userGuide } from './userGuide';
 
 /** Logins, sessions, users and quorum. */
 export const userOpcodes: readonly Opcode[] = table<Opcode>([
@@ -23,9 +23,8 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       key_mgmt_util: ['loginHSM'],
       cloudhsm_mgmt_util: ['loginHSM'],
     },
+    ...listed,
     link: userGuide('cloudhsm_cli-login'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_LOGOUT',
@@ -43,9 +42,8 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       key_mgmt_util: ['logoutHSM'],
       cloudhsm_mgmt_util: ['logoutHSM'],
     },
+    ...listed,
     link: userGuide('cloudhsm_cli-logout'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_APP_FINALIZE',
@@ -58,9 +56,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'A client closed its connection, which deleted its session keys and quorum tokens.',
     note: 'It takes the place of a logout if the user did not log out.',
     users: 'actor',
-    link: opcodePage,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listed,
   },
   {
     name: 'CN_CLOSE_SESSION',
@@ -73,9 +69,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'A client closed one session, which deleted that session’s keys and quorum tokens.',
     note: 'It takes the place of a logout if the user did not log out.',
     users: 'actor',
-    link: opcodePage,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listed,
   },
   {
     name: 'CN_AUTHORIZE_SESSION',
@@ -100,9 +94,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'A client set up an authenticated session with end-to-end encryption.',
     note: 'This event is normal and very frequent.',
     provenance: 'It was the most frequent opcode in the log of a measured hsm2m.medium cluster.',
-    link: opcodePage,
-    source: 'aws-reference',
-    confidence: 'documented',
+    ...listed,
   },
   {
     name: 'CN_CREATE_USER',
@@ -119,9 +111,8 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['user create --role crypto-user'],
       cloudhsm_mgmt_util: ['createUser CU'],
     },
+    ...listed,
     link: userGuide('cloudhsm_cli-user-create'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_CREATE_CO',
@@ -140,9 +131,8 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['user create --role admin'],
       cloudhsm_mgmt_util: ['createUser CO'],
     },
+    ...listed,
     link: userGuide('cloudhsm_cli-user-create'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_CREATE_APPLIANCE_USER',
@@ -172,9 +162,8 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     meaning: 'Deletes a user of any type.',
     users: 'target',
     causedBy: { 'CloudHSM CLI': ['user delete'], cloudhsm_mgmt_util: ['deleteUser'] },
+    ...listed,
     link: userGuide('cloudhsm_cli-user-delete'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_CHANGE_PSWD',
@@ -190,9 +179,8 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['user change-password', 'cluster activate'],
       cloudhsm_mgmt_util: ['changePswd'],
     },
+    ...listed,
     link: userGuide('cloudhsm_cli-user-change-password'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_SET_M_VALUE',
@@ -208,9 +196,8 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['quorum token-sign set-quorum-value'],
       cloudhsm_mgmt_util: ['setMValue'],
     },
+    ...listed,
     link: userGuide('cloudhsm_cli-qm-token-set-qm'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_GET_TOKEN',
@@ -225,9 +212,8 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['quorum token-sign generate'],
       cloudhsm_mgmt_util: ['getToken'],
     },
+    ...listed,
     link: userGuide('cloudhsm_cli-qm-token-gen'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_APPROVE_TOKEN',
@@ -240,9 +226,8 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'The approvers sign the token outside the HSM, so the log names only the user who requested it.',
     users: 'unstated',
     causedBy: { cloudhsm_mgmt_util: ['approveToken'] },
+    ...listed,
     link: userGuide('quorum-auth-chsm-cli'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
   {
     name: 'CN_DELETE_TOKEN',
@@ -253,8 +238,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     meaning: 'Deletes one or more quorum tokens.',
     users: 'unstated',
     causedBy: { 'CloudHSM CLI': ['quorum token-sign delete'] },
+    ...listed,
     link: userGuide('cloudhsm_cli-qm-token-del'),
-    source: 'aws-reference',
-    confidence: 'documented',
   },
 ]);
