@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { describeAuditName } from '../cluster/describe/describeAuditName';
 import { describeOpcode } from '../cluster/describe/describeName';
 import { describeRule } from '../cluster/findings/rules/ruleWords';
 import { ClientFailures } from '../log/client/clientFailures';
@@ -23,7 +24,7 @@ import { messageNamed } from '../log/client/reference/messages';
 import { pkcs11ByCode, pkcs11ByName } from '../log/client/reference/pkcs11Codes';
 import { opcodeName } from '../log/cloudwatchSearch/opcodeInput';
 import type { Description } from '../log/reference/description';
-import { opcodeByName } from '../log/reference/opcodes';
+import { opcodeByName, relativeOf } from '../log/reference/opcodes';
 import { responseByCode, responses } from '../log/reference/responses';
 import { formatHex } from '../log/text/exactNumber';
 
@@ -98,7 +99,7 @@ class ExplainedText {
   private addLine(line: ClientLine): void {
     const { audit, others } = this;
     const isFailed = clientOutcome(line) === 'failure';
-    const opcodes = isFailed ? [] : (line.message.match(/\bCN_\w+/g) ?? []);
+    const opcodes = isFailed ? [] : (line.message.match(/\bCN_\w+\b(?<!_CMD)/g) ?? []);
     const target = line.kind === 'other' ? audit : others;
     for (const one of opcodes.flatMap((word) => describeCode(word))) target.set(one.title, one);
     const description = isFailed || others.size >= maxOthers ? undefined : describeClientLine(line);
@@ -189,15 +190,18 @@ function describeCode(word: string, set?: ClientCode['set']): readonly Descripti
   };
   const named = set && describeIn(set);
   if (named !== undefined) return [named];
-  const opcode = opcodeByName(opcodeName(word));
+  const opcode =
+    opcodeByName(opcodeName(word)) ??
+    (/^\w+…?$/.test(name) && relativeOf(name) ? { name } : undefined);
   const message = messageNamed(name);
-  return [
+  const meanings = [
     describeIn('pkcs11'),
     describeIn('hsm'),
     opcode && describeNamedOpcode(opcode),
     describeMessageCode(name),
     message && describeClientMessage(message),
   ].filter((one) => one !== undefined);
+  return meanings.length > 0 ? meanings : [describeAuditName(word) ?? []].flat();
 }
 
 function describeNamedOpcode({ name, code }: { name: string; code?: bigint }): Description {

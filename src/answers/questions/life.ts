@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { gapState } from '../../cluster/record/clusterState';
+import { namedKeysOf } from '../../cluster/record/commands';
 import type { Gap } from '../../cluster/record/tables/hsms';
 import { rowOf } from '../../cluster/record/recordLog';
 import {
@@ -8,7 +9,6 @@ import {
   type LifeEvent,
   type LifeSubject,
   livesOf,
-  namedKeysOf,
   type SubjectLife,
 } from '../../cluster/record/subjectLife';
 import { columns } from '../../cluster/report/columns';

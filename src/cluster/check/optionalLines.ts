@@ -78,7 +78,8 @@ export function* optionalLines(
       peers.add(group, ids);
       return peers;
     };
-    const isOnUsers = facts.logType === onUsers;
+    // Newer firmware has several log types for users, and each of them covers several commands.
+    const isOnUsers = facts.logType === onUsers || ids.includes('versionNo');
     const similar = `${group.start}\n${(isOnUsers ? commandOf(facts) : facts.logType) ?? ''}`;
     samples.set(group, { ids, isOnUsers, boot: join(group.start), similar: join(similar) });
   }

@@ -11,7 +11,7 @@ import type { Opcode } from '../../log/reference/opcode';
 import { opcodeByName } from '../../log/reference/opcodes';
 import { formatHex } from '../../log/text/exactNumber';
 import { quoted } from '../../log/text/printable';
-import { keysOf } from './describeHandle';
+import { eitherKey, keysOf } from './describeHandle';
 import { codeWarning, describeOpcode, toolFacts } from './describeName';
 import { describeResponse, responseOf } from './describeResponse';
 
@@ -64,7 +64,8 @@ function successSentence(opcode: Opcode, event: AuditEvent): string | undefined 
   if (outcomeOf(event) !== 'success') return undefined;
   const { happened, done } = opcode;
   const subject = userOf(opcode, event) ?? keyOf(opcode, event);
-  const isFirstOfficer = fieldOf(event, 'userType')?.name === 'CN_CRYPTO_PRE_OFFICER';
+  const type = fieldOf(event, 'targetUserType') ?? fieldOf(event, 'userType');
+  const isFirstOfficer = type?.name === 'CN_CRYPTO_PRE_OFFICER';
   if (opcode.name === 'CN_CHANGE_PSWD' && isFirstOfficer && subject !== undefined)
     return l10n.t('Activated the cluster by changing the password of {0}.', subject);
   if (subject === undefined && (happened ?? done).includes('{0}')) return undefined;
@@ -99,6 +100,6 @@ function keyOf({ users, publicKey }: Opcode, event: AuditEvent): string | undefi
   if (users !== undefined) return undefined;
   const [first, second] = new Set(keysOf(event).map(({ number }) => String(number)));
   return first === undefined || second === undefined || publicKey === undefined
-    ? first
+    ? (eitherKey(event) ?? first)
     : l10n.t('{0} and {1}', first, second);
 }

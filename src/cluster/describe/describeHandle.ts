@@ -81,8 +81,19 @@ export function keysOf(event: AuditEvent): readonly NumberField[] {
     .filter(({ number = 0n }) => number !== 0n);
 }
 
+/** `7 or 6`, if `Key Handle` differs from the older lines. No source says which is meant. */
+export function eitherKey(event: AuditEvent): string | undefined {
+  const handles = keysOf(event).map(({ number }) => String(number));
+  const key = fieldOf(event, 'key')?.number ? handles.pop() : undefined;
+  if (key === undefined || handles.length === 0 || handles.includes(key)) return undefined;
+  return l10n.t('{0} or {1}', handles.join('/'), key);
+}
+
 function keyRole({ id, number }: NumberField, event: AuditEvent): string {
   const handle = String(number);
+  const either = eitherKey(event);
+  if (either !== undefined)
+    return l10n.t('The command was on key {0}: no source says which.', either);
   const outcome = outcomeOf(event);
   if (outcome === 'failure') return l10n.t('The command failed for key {0}.', handle);
   const opcode = opcodeByName(fieldOf(event, 'opcode')?.name ?? '');

@@ -4,7 +4,12 @@ import { printable } from '../../log/text/printable';
 import { commandTypeByCode, commandTypeByName } from '../../log/reference/commandTypes';
 import { logTypeByCode, logTypeByName } from '../../log/reference/logTypes';
 import type { NamedUser, Opcode } from '../../log/reference/opcode';
-import { classifyUnknownOpcode, opcodeByCode, opcodeByName } from '../../log/reference/opcodes';
+import {
+  classifyUnknownOpcode,
+  opcodeByCode,
+  opcodeByName,
+  relativeOf,
+} from '../../log/reference/opcodes';
 import { factSentences, type Description, type ValueWords } from '../../log/reference/description';
 
 type Words = Omit<Description, 'title'>;
@@ -62,6 +67,12 @@ export function codeWarning(known: Opcode, code: bigint | undefined): string[] {
 }
 
 function describeUnknownOpcode(name: string, code: bigint | undefined): Words {
+  const relative = relativeOf(name);
+  if (relative !== undefined) {
+    const like = l10n.t('AWS does not document this name. It is read as {0}.', relative.name);
+    const words = describeOpcode({ name: relative.name, code: undefined });
+    return { ...words, sentences: [like, ...words.sentences] };
+  }
   const sentences = [l10n.t('Unknown opcode: the meaning of {0} is not known.', printable(name))];
   const byCode = code === undefined ? undefined : opcodeByCode(code);
   if (byCode !== undefined) {

@@ -33,6 +33,8 @@ export interface InventoryKey extends NamedKeyState, Spread {
   readonly inferredOwner: string | null;
   readonly lastExport: number | null;
   readonly exportEvent: Place | undefined;
+  /** Whether that event names another key too, which may be the one that left. */
+  readonly isExportUnsure: boolean;
   /** Whether the log has every event since its creation. */
   readonly isFullyLogged: boolean;
 }
@@ -80,6 +82,7 @@ export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inven
         inferredOwner: key.owner === null ? key.madeBy : null,
         lastExport: own?.time ?? null,
         exportEvent: own?.place,
+        isExportUnsure: own !== undefined && facts.otherKeyOf(own.place) !== undefined,
         isFullyLogged: key.made !== null && key.made >= completeSince,
       }),
     );
@@ -130,8 +133,8 @@ function* lastExports(
   const found = new Map<ExactNumber, TimedEvent>();
   yield* eachInSteps(places.length, (index) => {
     const [place = 0, time = NaN] = [places[index], times[index]];
-    const [handle = -1] = facts.keysOf(place);
-    if (time <= at && handles.has(handle)) found.set(handle, { place, time });
+    for (const handle of [facts.keysOf(place)[0] ?? -1, facts.otherKeyOf(place) ?? -1])
+      if (time <= at && handles.has(handle)) found.set(handle, { place, time });
   });
   return found;
 }

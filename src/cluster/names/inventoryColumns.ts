@@ -146,18 +146,21 @@ function ownerByCreation({ inferredOwner }: InventoryKey): Reading | undefined {
   return owner && { ...owner, why: l10n.t('The user who creates a key owns it.') };
 }
 
-function extractableByExport({ extractable, lastExport }: InventoryKey): Reading | undefined {
-  if (extractable !== null || lastExport === null) return undefined;
+function extractableByExport(key: InventoryKey): Reading | undefined {
+  if (key.extractable !== null || key.lastExport === null || key.isExportUnsure) return undefined;
   return { value: true, text: l10n.t('Yes'), look: 'inferred', why: l10n.t('It was exported.') };
 }
 
 function onceExtractable(key: InventoryKey): Reading | undefined {
-  if (key.neverExtractable !== null || (key.extractable !== true && key.lastExport === null))
-    return undefined;
+  const wasExported = key.lastExport !== null && !key.isExportUnsure;
+  if (key.neverExtractable !== null || (key.extractable !== true && !wasExported)) return undefined;
   return { value: false, text: l10n.t('No'), look: 'inferred' };
 }
 
-function noExport({ lastExport, isFullyLogged }: InventoryKey): Reading | undefined {
+function noExport(key: InventoryKey): Reading | undefined {
+  const { lastExport, isExportUnsure, isFullyLogged } = key;
+  const why = l10n.t('An export names this key and another, and only one of them left.');
+  if (isExportUnsure) return { value: lastExport, text: l10n.t('Possibly'), look: 'warning', why };
   if (lastExport !== null) return undefined;
   return quiet(null, isFullyLogged ? l10n.t('Never') : l10n.t('Not in log'));
 }

@@ -108,7 +108,7 @@ export function hsmLoginOf(event: EventReader, start: LoginStart): number {
   return isFailedLogin ? none : start.hsmLoginAt(connectionOf(session), sequence, event.time);
 }
 
-/** When a name was first created, and when it was deleted for good. Its id is then given out again. */
+/** When a user was created, and when it was deleted for good. Its id and its name are then given out again. */
 interface NameLife {
   readonly name: string;
   from: number;
@@ -119,8 +119,9 @@ interface NameLife {
 export class UserIds {
   /** By `LoginStart.hsmNumber`. */
   private readonly hsms: (Map<string, Timeline<NameLife>> | undefined)[] = [];
-  /** Cluster-wide; undefined for an id that belonged to several users. */
-  private readonly everywhere = new Map<string, NameLife | undefined>();
+  /** The users that have had each id on any HSM. */
+  private readonly everywhere = new Map<string, Set<NameLife>>();
+  /** The latest of each name. */
   private readonly lives = new Map<string, NameLife>();
   /** Counts learned names. Each also applies to earlier events. */
   learned = 0;
@@ -130,19 +131,22 @@ export class UserIds {
     let lives = ids.get(id);
     if (lives === undefined) ids.set(id, (lives = new Timeline()));
     const last = lives.values.at(-1);
-    const life = last?.name === name ? last : this.lifeOf(name, -Infinity);
+    const life = last?.name === name && last.to === Infinity ? last : this.lifeOf(name, -Infinity);
     // The user exists, even if it was deleted on another HSM.
     life.to = Infinity;
     if (life === last) return;
     lives.add(time, life);
     this.learned++;
-    const known = this.everywhere.has(id) ? this.everywhere.get(id) : life;
-    this.everywhere.set(id, known === life ? life : undefined);
+    getOrAdd(this.everywhere, id, () => new Set()).add(life);
   }
 
-  /** Notes that a user was created or deleted. */
-  change(name: string, time: number, isCreated: boolean): void {
-    this.lifeOf(name, isCreated ? time : -Infinity).to = isCreated ? Infinity : time;
+  create(name: string, time: number): void {
+    if (this.lifeOf(name, time).to < Infinity)
+      this.lives.set(name, { name, from: time, to: Infinity });
+  }
+
+  delete(name: string, time: number): void {
+    this.lifeOf(name, -Infinity).to = time;
   }
 
   private lifeOf(name: string, from: number): NameLife {
@@ -153,7 +157,12 @@ export class UserIds {
   nameOf(hsm: number, id: string, time: number): string | undefined {
     const lives = this.hsms[hsm]?.get(id);
     const at = lives?.indexAt(time) ?? none;
-    const life = lives === undefined ? this.everywhere.get(id) : lives.values[Math.max(0, at)];
-    return life && (time > life.to || (at === none && time < life.from)) ? undefined : life?.name;
+    const own = lives?.values[Math.max(0, at)];
+    if (own !== undefined && (at !== none || own.from <= time))
+      return time <= own.to ? own.name : undefined;
+    const then = [...(this.everywhere.get(id) ?? [])].filter(
+      ({ from, to }) => from <= time && time <= to,
+    );
+    return then.length === 1 ? then[0]?.name : undefined;
   }
 }

@@ -170,6 +170,12 @@ export class ClusterRecord {
     return this.tables.names.of(name);
   }
 
+  /** The user who had an id on the HSM of an event, at its time. */
+  userWithId(id: string, event: Place): string | undefined {
+    const { fields, start } = this.eventAt(logOf(event), rowOf(event));
+    return start && this.tables.userIds.nameOf(start.hsmNumber, id, fields.time);
+  }
+
   actor(event: Place): Actor {
     return this.by(logOf(event), rowOf(event));
   }

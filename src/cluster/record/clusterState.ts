@@ -3,7 +3,7 @@ import type { Certainty } from '../../log/event/who';
 import type { ClusterRecord } from './clusterRecord';
 import type { Gap, Hsm } from './tables/hsms';
 import type { KeyLife } from './tables/keys';
-import { hsmsHolding, type Change } from './tables/presence';
+import { hsmsHolding, lastMomentWithHsm, type Change } from './tables/presence';
 import { logOf, rowOf, type Place } from './recordLog';
 import type { UserLife } from './tables/users';
 
@@ -123,7 +123,8 @@ function userState(
   at: number,
   lastLogins: ReadonlyMap<string, number>,
 ): readonly UserState[] {
-  const on = hsmsHolding(user, record.hsms, at);
+  const held = lastMomentWithHsm(record.hsms, at);
+  const on = hsmsHolding(user, record.hsms, held);
   // Only the creating client copies a user, so it is gone with the last HSM that had it.
   if (on === undefined || (on.length === 0 && user.made !== undefined)) return [];
   const isActive = user.activated === undefined || user.activated.time <= at;
@@ -138,7 +139,7 @@ function userState(
       approvedBy: [],
       // An earlier user may have had the same name.
       lastLogin: lastLogin !== null && lastLogin >= (made ?? -Infinity) ? lastLogin : null,
-      on: namesOf(on),
+      on: held < at ? [] : namesOf(on),
       sure,
       event: (user.made ?? user.appeared)?.event,
     },

@@ -1,6 +1,6 @@
 import { namesSender } from '../../log/event/who';
 import type { Command, Opcode, Verb } from '../../log/reference/opcode';
-import { opcodeByName, opcodes } from '../../log/reference/opcodes';
+import { opcodeByName, opcodes, relativeOf } from '../../log/reference/opcodes';
 import { indexBy } from '../../log/reference/table';
 import { userTypeByName } from '../../log/reference/userTypes';
 import { Has, type Shape, type ShapeFacts } from '../../log/scan/shape';
@@ -14,6 +14,8 @@ const variant = /(?:_V)?\d+$/;
 
 /** The name that AWS documents: `CN_WRAP_KEY` for `CN_WRAP_KEY2`. */
 export function documentedName(opcode: string): string {
+  const relative = relativeOf(opcode);
+  if (relative !== undefined) return relative.name;
   const endsInLetter = opcode.charCodeAt(opcode.length - 1) > 0x39;
   return endsInLetter || opcode.startsWith('0x') ? opcode : opcode.replace(variant, '');
 }
@@ -122,12 +124,33 @@ export function commandFacts(shape: Shape): CommandFacts {
   };
 }
 
-/** The keys that a command was run on. */
+/** Where the key lines differ, the dashboard of AWS's SIEM sample goes by `Key Handle` for these. */
+const byKeyHandle: ReadonlySet<Verb | undefined> = new Set(['delete', 'share']);
+
+/** The keys that a command was run on, unless it was `otherKeyOf`. */
 export function keysOf(table: EventTable, row: number): readonly ExactNumber[] {
   const secret = table.exactHandle(row, 'privateKey');
   const publicKey = table.exactHandle(row, 'publicKey');
+  const key = table.exactHandle(row, 'key');
+  const older = secret || publicKey;
+  const differs = key !== 0 && key !== secret && key !== publicKey;
+  if (differs && (older === 0 || byKeyHandle.has(verbOf(table.opcode(row) ?? '')))) return [key];
   if (secret !== 0 && publicKey !== 0) return [secret, publicKey];
-  // Some logs print a different `Key Handle` next to the other two.
-  const handle = secret || publicKey || table.exactHandle(row, 'key');
-  return handle === 0 ? [] : [handle];
+  return older === 0 ? [] : [older];
+}
+
+/** Newer firmware may print a `Key Handle` that differs from the older lines. No source says which is meant. */
+export function otherKeyOf(table: EventTable, row: number): ExactNumber | undefined {
+  if (table.exactHandle(row, 'key') === 0) return undefined;
+  const keys = keysOf(table, row);
+  return namedKeysOf(table, row).find((handle) => !keys.includes(handle));
+}
+
+/** Every key handle that an event prints. */
+export function namedKeysOf(table: EventTable, row: number): readonly ExactNumber[] {
+  const keys: ExactNumber[] = [];
+  table.visitKeys(row, (handle) => {
+    if (handle !== 0) keys.push(handle);
+  });
+  return keys;
 }

@@ -2,7 +2,8 @@ import { rowsWithout } from '../../log/ordering/distinctEvents';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import { isSameUser, type Certainty } from '../../log/event/who';
 import type { ClusterRecord } from './clusterRecord';
-import { placeOf, type Place, type RecordLog } from './recordLog';
+import { namedKeysOf } from './commands';
+import { placeOf, type Place } from './recordLog';
 import { hsmOf } from './replay/startEvents';
 import { creationOf, roleOf } from './clusterState';
 import type { KeyLife, KeyOrigin } from './tables/keys';
@@ -56,15 +57,6 @@ export function lifeOf(
   return found
     .concat([...copies.values()].flat())
     .sort((one, other) => one.time - other.time || one.event - other.event);
-}
-
-/** Every key handle that an event prints. */
-export function namedKeysOf(table: RecordLog['table'], row: number): readonly ExactNumber[] {
-  const keys: ExactNumber[] = [];
-  table.visitKeys(row, (handle) => {
-    if (handle !== 0) keys.push(handle);
-  });
-  return keys;
 }
 
 /**

@@ -25,7 +25,7 @@ const rows: readonly Limit[] = table<Limit>([
     ask: '“key list --verbose” in CloudHSM CLI',
   },
   {
-    unknown: 'With whom a key is shared, and on older firmware which key it was',
+    unknown: 'On older firmware, which key was shared and with whom',
     ask: '“key list --verbose” in CloudHSM CLI',
   },
   {

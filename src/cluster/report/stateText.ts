@@ -3,7 +3,6 @@ import { isGuessedName } from '../../log/event/hsmId';
 import { formatNames } from '../findings/phrases';
 import type { Inventory } from '../names/inventory';
 import { inventoryTables, withInferences } from '../names/namedTables';
-import type { ClusterState } from '../record/clusterState';
 import { formatUtc } from '../../log/time/moments';
 import type { LogTimes } from '../../log/time/timeInput';
 import { alignedTable } from './alignedTable';
@@ -15,7 +14,7 @@ export function logSpanMessage({ first, last }: LogTimes, time: (usecs: number) 
 
 /** The header of a cluster state: its time and any caveats. */
 export function stateHead(
-  { at, gaps, hsms, keys, logins }: ClusterState,
+  { at, gaps, hsms, keys, logins }: Inventory,
   log: LogTimes | undefined,
   time: (usecs: number) => string,
 ): string {
@@ -29,6 +28,8 @@ export function stateHead(
   if (hsms.some(({ name }) => isGuessedName(name))) {
     lines.push(l10n.t('The log names no HSM, so they are guessed from session handles.'));
   }
+  if (hsms.length > 0 && hsms.every(({ ended }) => ended !== null))
+    lines.push(l10n.t('No HSM is left. The users and keys live on in the backup of the last one.'));
   const holes = gaps.filter(({ after }) => after !== null);
   if (holes.length > 0) {
     lines.push(
@@ -58,6 +59,8 @@ export function stateHead(
   if (keys.some(({ kind, made }) => kind === null && made !== null)) {
     lines.push(l10n.t('A key without a kind may be a session key that no longer exists.'));
   }
+  if (keys.some(({ isExportUnsure }) => isExportUnsure))
+    lines.push(l10n.t('An export names two keys, and only one left. Both are listed as exported.'));
   return `${lines.join('\n')}\n`;
 }
 

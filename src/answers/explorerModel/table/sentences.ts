@@ -3,7 +3,7 @@ import { shortHsm } from '../../../log/event/hsmId';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/event/who';
 import type { Command } from '../../../log/reference/opcode';
-import { documentedName } from '../../../cluster/record/commands';
+import { documentedName, otherKeyOf } from '../../../cluster/record/commands';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { Citation } from '../../../log/reference/description';
@@ -25,7 +25,12 @@ import type { EventColumns } from '../columns/eventColumns';
  * `Changed the password of payments_app`, `Login failed · wrong password`. The wording comes from
  * `done`, `failed` and `short` in the reference tables.
  */
-export function whatHappened(kind: EventKind, keys: Words, life?: KeyLife): Words {
+export function whatHappened(
+  kind: EventKind,
+  keys: Words,
+  life?: KeyLife,
+  type = kind.facts.userType,
+): Words {
   const { facts, user, target, who } = kind;
   const opcode = facts.opcode ?? '';
   const known = operationOf(facts);
@@ -42,7 +47,7 @@ export function whatHappened(kind: EventKind, keys: Words, life?: KeyLife): Word
     return [{ text: failureMessage(facts), look: 'failed' }, ...about(subject), ...reason(facts)];
   }
   if (opcode === 'CN_CHANGE_PSWD') {
-    if (facts.userType === 'CN_CRYPTO_PRE_OFFICER')
+    if (type?.startsWith('CN_CRYPTO_PRE_OFFICER') === true)
       return [{ text: l10n.t('Activated the cluster') }];
     if (isSameUser(named, who)) return [{ text: l10n.t('Changed its own password') }];
   }
@@ -84,12 +89,19 @@ export function whatHappenedAt(
   const { columns, named } = folds.events;
   const keys = columns.keys[place] ?? 0;
   const life = named.lifeOf(keys, columns.times[place] ?? 0);
-  const words = whatHappened(kind, keyWords(folds.events, names, place), life);
-  const table = namesWrappingKey ? logs[kind.log]?.table : undefined;
-  const wrapping = table && wrappingKeyOf(table, columns.rows[place] ?? 0);
+  const [table, row] = [logs[kind.log]?.table, columns.rows[place] ?? 0];
+  const part = (key: ExactNumber): Part =>
+    keyPart(key, names?.label(key, folds.events.timeAt(place)));
+  const first = keyWords(folds.events, names, place);
+  const other = table && otherKeyOf(table, row) && table.exactHandle(row, 'key');
+  const subject = other ? filledWords(l10n.t('{0} or {1}'), first, part(other)) : first;
+  const words = whatHappened(kind, subject, life, table?.detail(row, 'targetUserType'));
+  if (table === undefined || !namesWrappingKey) return words;
+  const [wrapping, ids] = [wrappingKeyOf(table, row), table.detail(row, 'userIds')];
+  if (ids !== undefined)
+    return [...words, ...about([{ text: l10n.t('user IDs {0}', printable(ids, 64)) }])];
   if (wrapping === undefined) return words;
-  const label = names?.label(wrapping, folds.events.timeAt(place));
-  return [...words, ...about(filledWords(l10n.t('wrapping key {0}'), keyPart(wrapping, label)))];
+  return [...words, ...about(filledWords(l10n.t('wrapping key {0}'), part(wrapping)))];
 }
 
 /** The sentence for a whole fold. */

@@ -1,11 +1,12 @@
 /** Describes a run of commands of one kind. Names from the log are quoted where needed. */
 import * as l10n from '@vscode/l10n';
 import { opcodeByName } from '../../../log/reference/opcodes';
+import { formatList } from '../../../log/text/lists';
 import { formatInteger } from '../../../log/text/quantities';
 import { commandOf, verbOf } from '../../record/commands';
 import { formatLength, formatName, formatNames, formatSome, formatTimes } from '../phrases';
 import { distinct, lengthOf, type Timed } from '../series';
-import { formatKeys, nameOf, type MentionedKey } from './keyWords';
+import { formatKeys, idOf, nameOf, type MentionedKey } from './keyWords';
 import type { Sender } from './senders';
 import { describeClause, formatDoer, type Doer, type Wording } from './wording';
 
@@ -13,6 +14,10 @@ import { describeClause, formatDoer, type Doer, type Wording } from './wording';
 export interface Action extends Timed {
   readonly opcode: string;
   readonly createsAdmin: boolean;
+  readonly isActivation: boolean;
+  /** What newer firmware prints about a share. */
+  readonly operation: string;
+  readonly sharedWith: readonly { readonly id: string; readonly name: string | undefined }[];
   readonly hsm: string;
   readonly sender?: Sender;
   readonly by: string | undefined;
@@ -44,7 +49,8 @@ function isOnUnnamedKeys(rows: readonly Action[]): boolean {
 export function actionSentence(rows: readonly Action[]): string {
   let clause = describeClause(subjectOf(rows), predicateOf(rows, false)).headline;
   if (rows.length > 1) {
-    const objects = new Set(rows.map((row) => row.handles[0] ?? row.user)).size;
+    const objectOf = (row: Action): unknown => row.labelledKeys.map(idOf)[0] ?? row.user;
+    const objects = new Set(rows.map(objectOf)).size;
     const length = formatLength(lengthOf(rows));
     clause =
       objects === rows.length
@@ -124,6 +130,23 @@ function formatHsms(rows: readonly Action[]): string {
   return hsms.length === 1 ? formatNames(hsms) : l10n.t('{0} HSMs', hsms.length);
 }
 
+/** No sample shows `Operation`, so only AWS's own verbs are understood. */
+function formatSharing(rows: readonly Action[], keys: string, isShort: boolean): string {
+  if (rows.some(({ sharedWith }) => sharedWith.length === 0))
+    return l10n.t(isShort ? 'changed who can use {0}' : 'shared or unshared {0}', keys);
+  const all = rows.flatMap(({ sharedWith }) => sharedWith);
+  const users = distinct(
+    all.map(({ id, name }) => (name ? formatName(name) : l10n.t('user id {0}', id))),
+  );
+  const whom = users.length > maxInHeadline ? formatSome(users, String) : formatList(users);
+  const areAll = (verb: RegExp): boolean => rows.every(({ operation }) => verb.test(operation));
+  if (areAll(/^shar/i)) return l10n.t('shared {0} with {1}', keys, whom);
+  const did = areAll(/^un.?shar/i)
+    ? 'stopped sharing {0} with {1}'
+    : 'shared or unshared {0} with {1}';
+  return l10n.t(did, keys, whom);
+}
+
 /** What was done, without the subject: `exported 12 keys`. */
 function predicateOf(rows: readonly Action[], isShort: boolean): string {
   const [first] = rows;
@@ -143,9 +166,7 @@ function predicateOf(rows: readonly Action[], isShort: boolean): string {
     case 'export':
       return l10n.t('exported {0}', keys);
     case 'share':
-      return isShort
-        ? l10n.t('changed who can use {0}', keys)
-        : l10n.t('shared or unshared {0}', keys);
+      return formatSharing(rows, keys, isShort);
     case 'modify':
       return l10n.t('changed the attributes of {0}', keys);
     case 'delete':
@@ -157,6 +178,10 @@ function predicateOf(rows: readonly Action[], isShort: boolean): string {
     case 'deleteUser':
       return l10n.t('deleted {0}', whom);
     case 'resetPassword':
+      if (first.isActivation)
+        return rows.length === 1
+          ? l10n.t('activated the cluster')
+          : l10n.t('activated the cluster, and changed the password of {0}', whom);
       if (first.isOwnAccount === true)
         return rows.every((row) => row.by === first.by)
           ? l10n.t('changed its own password')

@@ -2,6 +2,7 @@ import { firstAtLeast } from '../../../log/ordering/binarySearch';
 import { orderByTime } from '../../../log/ordering/orderByTime';
 import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
+import type { ExactNumber } from '../../../log/text/exactNumber';
 import { isUnknownOpcode } from '../../record/commands';
 import type { Place } from '../../record/recordLog';
 import { IntegerList, none, NumberList } from '../../record/tables/columns';
@@ -223,8 +224,12 @@ export class Activity implements Act {
     if (this.knownKeys !== undefined) return this.knownKeys;
     const { facts } = this;
     const keys = new Int32Array(this.count);
+    let previous: ExactNumber | undefined;
     yield* eachInSteps(this.count, (at) => {
-      const [handle] = facts.keysOf(this.places.at(at));
+      const [first] = facts.keysOf(this.places.at(at));
+      // Of two keys that may be meant, the one that stays the same is the wrapping key.
+      const handle = first === previous ? (facts.otherKeyOf(this.places.at(at)) ?? first) : first;
+      previous = first;
       keys[at] = handle === undefined ? none : facts.record.keys.indexAt(handle, this.timeAt(at));
     });
     return (this.knownKeys = keys);

@@ -69,9 +69,9 @@ function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
   for (const [handle, count] of lasting)
     areAllLasting.set(handle, record.keys.withHandle(handle).length === count);
   const actsOf = memoized((verb: Verb) => memoized((object: ObjectClass) => ({ verb, object })));
-  const actOf: ActOf = ({ facts: { verb }, key, time }, place) => {
+  const actOf: ActOf = ({ facts: { verb }, key, otherKey, time }, place) => {
     if (verb === undefined) return undefined;
-    const isSure = areAllLasting.get(key);
+    const isSure = otherKey === 0 && areAllLasting.get(key);
     if (isSure !== false) return actsOf(verb)(isSure ? 'persistent keys' : 'session keys');
     return actsOf(verb)(objectOf(new ActionRow(facts, place, time), verb, facts));
   };

@@ -16,6 +16,19 @@ export interface MentionedKey {
   readonly handle: string;
   /** Untrusted. */
   readonly label: string | undefined;
+  /** Tells apart the keys that have had the handle. */
+  readonly life?: number;
+  /** The event names this one too, and does not show which of the two is meant. */
+  readonly or?: MentionedKey;
+}
+
+/** Equal for two mentions of the same key. */
+export function idOf({ handle, life, or }: MentionedKey): string {
+  return [handle, life, or?.handle, or?.life].join('/');
+}
+
+export function handleOfId(id: string): string {
+  return id.split('/')[0] ?? '';
 }
 
 /** A label that needs no quotes: one word, which cannot pass for a handle or end a sentence. */
@@ -27,7 +40,8 @@ function isKmsKey({ label }: MentionedKey): boolean {
 
 /** `7`, `tls-root 7`, `"ledger master" 7` */
 export function nameOf(key: MentionedKey): string {
-  const { handle, label } = key;
+  const { handle, label, or } = key;
+  if (or !== undefined) return l10n.t('{0} or {1}', nameOf({ handle, label }), nameOf(or));
   const arn = inferredArn(label ?? '');
   if (arn !== undefined) return l10n.t('{0} (inferred to be {1})', handle, shownLabel(arn));
   return label === undefined || isKmsKey(key) || plainLabel.test(label)
@@ -39,27 +53,30 @@ function formatKey(key: MentionedKey): string {
   return isKmsKey(key) ? nameOf(key) : l10n.t('key {0}', nameOf(key));
 }
 
-/** A short phrase only counts more keys than this. */
-export const maxNamedKeys = 2;
+/** Whether a short phrase names these distinct keys. It only counts more than two, or two with one handle. */
+export function areNamed(keys: readonly MentionedKey[]): boolean {
+  return keys.length <= 2 && new Set(keys.map(nameOf)).size === keys.length;
+}
 
 /**
- * `key tls-root 7`, `keys 7 and 8`, `12 keys (7, 8, …)`. A handle counts once.
+ * `key tls-root 7`, `keys 7 and 8`, `12 keys (7, 8, …)`, `12 keys (all with handle 6)`
  * @param isShort whether more than two keys are only counted
  */
 export function formatKeys(all: readonly MentionedKey[], isShort = false): string {
-  const keys = firstOfEach(all, ({ handle }) => handle);
+  const keys = firstOfEach(all, idOf);
+  const named = firstOfEach(keys, nameOf);
   const [first, second] = keys;
   if (first === undefined) return l10n.t('a key');
   if (second === undefined) return formatKey(first);
-  if (keys.length === maxNamedKeys)
-    return keys.some(isKmsKey)
+  if (areNamed(keys))
+    return keys.some((key) => isKmsKey(key) || key.or !== undefined)
       ? l10n.t('{0} and {1}', formatKey(first), formatKey(second))
       : l10n.t('keys {0} and {1}', nameOf(first), nameOf(second));
   const count = l10n.t('{0} keys', formatInteger(keys.length));
   if (isShort) return count;
   // Keys with a label come first, because only some are named.
-  const named = keys.sort(
-    (one, other) => Number(one.label === undefined) - Number(other.label === undefined),
-  );
-  return `${count} (${formatSome(named, nameOf)})`;
+  named.sort((one, other) => Number(one.label === undefined) - Number(other.label === undefined));
+  const some = formatSome(named, nameOf);
+  const reused = named.length === 1 ? '{0} (all with handle {1})' : '{0} (with the handles {1})';
+  return l10n.t(named.length < keys.length ? reused : '{0} ({1})', count, some);
 }

@@ -3,7 +3,7 @@ import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { ClusterRecord } from '../../record/clusterRecord';
-import { keysOf } from '../../record/commands';
+import { keysOf, otherKeyOf } from '../../record/commands';
 import { logOf, rowOf, type Place } from '../../record/recordLog';
 import { hsmOf } from '../../record/replay/startEvents';
 import { IntegerList, RowViews } from '../../record/tables/columns';
@@ -367,12 +367,25 @@ export class RecordFacts {
 
   /** A handle, with its label at a time. */
   labelled(handle: ExactNumber, time: number): MentionedKey {
-    return { handle: String(handle), label: this.record.names.label(handle, time) };
+    const life = this.record.keys.indexAt(handle, time);
+    return { handle: String(handle), label: this.record.names.label(handle, time), life };
   }
 
-  /** The first key that a command was run on. */
+  /** The first key that a command was run on. Of two that may be meant, the one that has lasted longer. */
   keyOf(event: Place): KeyLife | undefined {
-    return this.record.keys.withHandleAt(this.keysOf(event)[0] ?? 0, this.record.timeOf(event));
+    const { keys, names } = this.record;
+    const time = this.record.timeOf(event);
+    const key = keys.withHandleAt(this.keysOf(event)[0] ?? 0, time);
+    const handle = this.otherKeyOf(event);
+    if (handle === undefined || key?.ended?.event === event) return key;
+    const other = keys.withHandleAt(handle, time);
+    const since = (one?: KeyLife): number =>
+      one && names.kindOf(one) === 'session' ? Infinity : (one?.made?.time ?? -Infinity);
+    return key !== undefined && since(key) <= since(other) ? key : other;
+  }
+
+  otherKeyOf(event: Place): ExactNumber | undefined {
+    return otherKeyOf(this.record.tableOf(event), rowOf(event));
   }
 
   keysOf(event: Place): readonly ExactNumber[] {

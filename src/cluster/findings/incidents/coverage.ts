@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUsers } from '../activity/actionWords';
 import type { AuditContext } from '../activity/auditContext';
-import { formatKeys } from '../activity/keyWords';
+import { formatKeys, handleOfId, idOf } from '../activity/keyWords';
 import { isOnOwnNewKeys } from '../activity/stakes';
 import { ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
@@ -77,7 +77,7 @@ function mark(
   }
   if (user !== undefined || verb === 'changeQuorum' || row.keyKind === 'session') return;
   // The event of a share may name no key.
-  const [key = isHabit ? ownKey : `at ${time}`] = row.handles;
+  const [key = isHabit ? ownKey : `at ${time}`] = row.labelledKeys.map(idOf);
   add('keys', [isHabit && isOnOwnNewKeys([row], context) ? ownKey : key]);
 }
 
@@ -123,7 +123,9 @@ export function coversOf(findings: readonly Finding[], context: AuditContext): C
     }
   }
   const { keys, users, hsms } = marksOf(findings, context);
-  const all = { keys: keys.size, users: users.size, hsms: hsms.size, ...covers };
+  // Reviews count handles, whichever keys had them.
+  const handles = new Set([...keys].map(handleOfId));
+  const all = { keys: handles.size, users: users.size, hsms: hsms.size, ...covers };
   return Object.fromEntries(Object.entries(all).filter(([, count]) => count > 0));
 }
 
@@ -185,7 +187,7 @@ export function newsSince(
     return values.length > 0 ? name(values) : more > 0 && count(formatInteger(more));
   };
   const nameKeys = (values: readonly string[]): string => {
-    const handles = values.filter((value) => /^\d+$/.test(value));
+    const handles = values.map(handleOfId).filter((value) => /^\d+$/.test(value));
     return handles.length === 0
       ? l10n.t('further keys')
       : formatKeys(handles.map((handle) => ({ handle, label: undefined })));

@@ -6,12 +6,12 @@ import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import { formatUsers } from '../activity/actionWords';
 import { objectOf } from '../activity/history';
-import { formatKeys, maxNamedKeys } from '../activity/keyWords';
+import { areNamed, formatKeys, idOf } from '../activity/keyWords';
 import type { RecordFacts } from '../activity/recordFacts';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import { actsOf, laterRowsOf } from '../detect/finding';
 import { isRule, isSerious } from '../rules/rule';
-import { byTime, distinct, startOf } from '../series';
+import { byTime, distinct, firstOfEach, startOf } from '../series';
 import type { DescribedFinding } from './describedFinding';
 import type { Topic } from './topics';
 
@@ -157,10 +157,13 @@ function usersOf(rows: readonly ActionRow[]): string {
 
 /** `key 7`, `the 141 keys`, `the oldest 71 keys` */
 function keysOf(rows: readonly ActionRow[], areOldest = false): string {
-  const keys = rows.flatMap(({ labelledKeys }) => labelledKeys);
+  const all = rows.flatMap(({ labelledKeys }) => labelledKeys);
+  // If either of two keys may have left, both must be replaced.
+  const both = all.flatMap(({ or, ...key }) => (or ? [key, or] : key));
+  const keys = firstOfEach(rows.every(({ verb }) => verb === 'export') ? both : all, idOf);
   if (keys.length === 0) return l10n.t('the keys');
   const named = formatKeys(keys, true);
-  if (distinct(keys.map(({ handle }) => handle)).length <= maxNamedKeys) return named;
+  if (areNamed(keys)) return named;
   return areOldest ? l10n.t('the oldest {0}', named) : l10n.t('the {0}', named);
 }
 

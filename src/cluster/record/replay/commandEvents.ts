@@ -3,7 +3,7 @@ import { knownResponse } from '../../../log/search/shapeWords';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { hsmLoginOf, printedId } from '../actors';
 import { wrongPassword } from '../lockouts';
-import { createdTypeOf, documentedName, opcodesWith } from '../commands';
+import { documentedName, opcodesWith } from '../commands';
 import type { Place } from '../recordLog';
 import type { TokenHolder } from '../tables/approvals';
 import { none } from '../tables/columns';
@@ -72,6 +72,7 @@ export class CommandEvents {
           this.useToken(event);
         this.onKey(event, event.fields.key, isCopy);
         this.onKey(event, event.fields.secondKey, isCopy);
+        if (facts.verb === 'export') this.onKey(event, event.fields.otherKey, isCopy);
         return;
       default:
         return;
@@ -83,7 +84,7 @@ export class CommandEvents {
     const user = fields.targetUser ?? fields.user;
     if (user === undefined) return;
     const code = fields.facts.responseCode;
-    const type = user === fields.user ? fields.facts.userType : undefined;
+    const type = fields.targetType;
     if (code === wrongPassword || userExists.test(fields.facts.shape.facts.responseText ?? ''))
       this.tables.users.seen(user, type, start.life, { time, event: place });
     else if (knownResponse(fields.facts.shape.facts)?.login === 'no such user')
@@ -113,18 +114,14 @@ export class CommandEvents {
     const { fields, start, time, place } = event;
     const { command } = event.fields.facts;
     const { users } = this.tables;
-    const target = fields.targetUser;
-    const name = target ?? fields.user;
+    const name = fields.targetUser ?? fields.user;
     const change: Change = { time, event: place };
     // Changing one's own password needs no quorum.
     if (command !== 'change-password' || name !== this.userOf(event)) this.useToken(event);
     if (name === undefined) return;
-    // If a target is printed, the user type is the sender's.
-    const isOwn = target === undefined || target === fields.user;
-    const printed = isOwn ? event.fields.facts.userType : undefined;
+    const printed = fields.targetType;
     if (command === 'create-user') {
-      const type = createdTypeOf(event.fields.facts.opcode) ?? printed;
-      users.create(name, type, start.life, change, isCopy);
+      users.create(name, fields.createdType ?? printed, start.life, change, isCopy);
     } else if (command === 'delete-user') {
       users.delete(name, printed, start.life, change);
     } else {
@@ -185,6 +182,7 @@ export class CommandEvents {
       case 'destroy-key':
       case 'tombstone-key':
         if (isCopy || (command === 'destroy-key' && keys.isDisplaced(handle, event))) return;
+        handle = keys.likelier(handle, event.fields.otherKey);
         keys.delete(handle, event, command === 'tombstone-key');
         return;
       default:

@@ -5,7 +5,8 @@ import { TablePiece } from '../../../log/scan/tablePiece';
 import { Vocabulary } from '../../../log/scan/vocabulary';
 import { EventTable } from '../../../log/table/eventTable';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { commandFacts, keysOf, type CommandFacts } from '../commands';
+import { parseNamed } from '../../../log/text/values';
+import { commandFacts, createdTypeOf, keysOf, otherKeyOf, type CommandFacts } from '../commands';
 import type { Spelling, UserNames } from '../tables/userNames';
 
 /** Cached by shape number. */
@@ -100,11 +101,36 @@ export class EventReader {
     return this.name(this.facts.shape.userId);
   }
 
+  /** The type of the user that a command is about. If a target is printed, `User Type` is the sender's. */
+  get targetType(): string | undefined {
+    const { targetUser, facts } = this;
+    if (facts.shape.target < 0) return facts.userType;
+    const printed = this.table.detail(this.row, 'targetUserType');
+    if (printed !== undefined) return printed.slice(0, parseNamed(printed).nameEnd);
+    return targetUser !== undefined && targetUser === this.user ? facts.userType : undefined;
+  }
+
+  /** The type of the user that a command creates. CN_CREATE_USER may create any, so the printed one holds. */
+  get createdType(): string | undefined {
+    const type = createdTypeOf(this.facts.opcode);
+    return type === 'CN_CRYPTO_USER' ? (this.targetType ?? type) : type;
+  }
+
   /** The first of `keysOf`, or 0. */
   get key(): ExactNumber {
     const { privateKey, publicKey, key, wideKeys } = this.facts.shape;
-    if (wideKeys) return keysOf(this.table, this.row)[0] ?? 0;
+    if (wideKeys || this.hasBothKeyForms) return keysOf(this.table, this.row)[0] ?? 0;
     return this.extra(privateKey) || this.extra(publicKey) || this.extra(key);
+  }
+
+  /** `otherKeyOf`, or 0. */
+  get otherKey(): ExactNumber {
+    return this.hasBothKeyForms ? (otherKeyOf(this.table, this.row) ?? 0) : 0;
+  }
+
+  private get hasBothKeyForms(): boolean {
+    const { privateKey, publicKey, key } = this.facts.shape;
+    return key >= 0 && (privateKey >= 0 || publicKey >= 0);
   }
 
   /** The public key of a key pair, or 0. */

@@ -1,4 +1,5 @@
 import { OutcomeCode } from '../../../log/event/outcome';
+import { copyDelay } from '../tables/copies';
 import type { HsmLife, Backup, Turn } from '../tables/hsms';
 import type { ReplayEvent, RecordTables, ReplayStart } from '../tables/recordTables';
 
@@ -13,7 +14,7 @@ const maxVacancy = 86_400e6;
 export class HsmEvents {
   private readonly current = new Map<HsmLife, ReplayStart>();
   /** The HSMs that have ended and have no successor yet, the latest last. */
-  private readonly vacancies: HsmLife[] = [];
+  private vacancies: HsmLife[] = [];
   /** When HSMs joined without replacing one, the latest last. */
   private readonly additions: number[] = [];
   private backup: Backup | undefined;
@@ -25,7 +26,7 @@ export class HsmEvents {
     const { start, time, sequence } = event;
     const { life } = start;
     if (!start.isCurrent) this.begin(event, sequence);
-    if (life.ended !== undefined && event.fields.facts.command !== 'end') life.ended = undefined;
+    if (life.ended !== undefined && event.fields.facts.command !== 'end') this.resume(life);
     if (event.printed > time) {
       const { place, printed } = event;
       this.tables.redated.set(place, time);
@@ -64,7 +65,8 @@ export class HsmEvents {
     start.isCurrent = true;
     life.ahead = start.ahead;
     if (life.index >= 0) return;
-    const isNew = sequence === 0 && command !== 'initialise';
+    if (sequence > 0 && this.inheritsNumbers(event)) start.sequence = sequence - 1;
+    const isNew = sequence === start.sequence + 1 && command !== 'initialise';
     if (isNew) this.join(life, time);
     // An HSM that joins later is restored from a backup, even if its log does not show it.
     if (isNew && command !== 'restore-begin' && this.tables.hsms.length > 0) this.addRestore(event);
@@ -89,6 +91,24 @@ export class HsmEvents {
     life.ended = time;
   }
 
+  /** An HSM that logs after its end marker has not left. */
+  private resume(life: HsmLife): void {
+    life.ended = undefined;
+    this.vacancies = this.vacancies.filter((one) => one !== life);
+    for (const one of this.tables.hsms) if (one.replaces === life.name) one.replaces = undefined;
+  }
+
+  /** Whether a new HSM goes on with the numbers of the one whose backup it has. It then lacks no beginning. */
+  private inheritsNumbers({ start, sequence, fields }: ReplayEvent): boolean {
+    const others = this.tables.keys.isFromStart ? [...this.current.values()] : [];
+    const isRestore = fields.facts.command === 'restore-begin';
+    const alike = others.filter(
+      (one) => one !== start && one.rebootCounter === start.rebootCounter,
+    );
+    // A backup and the end marker come after the last number that the backup has.
+    return alike.some((one) => isRestore || Math.abs(one.sequence - sequence) <= 2);
+  }
+
   /** @param previous the start that has the event before it */
   private addTurn(what: Turn['what'], event: ReplayEvent, previous?: ReplayStart): void {
     const { start, place, time } = event;
@@ -97,7 +117,15 @@ export class HsmEvents {
   }
 
   private addRestore({ start, time }: ReplayEvent): void {
-    start.life.restores.push({ at: time, backup: this.backup ?? 'cluster' });
+    const { backup } = this;
+    let newest = backup;
+    // AWS takes a backup whenever an HSM is added or deleted, but not every firmware logs it.
+    for (const hsm of this.tables.hsms.slice(-maxWitnesses)) {
+      const isLater = (hsm.ended ?? hsm.first) > (backup?.hsm.ended ?? Infinity);
+      const at = (hsm.ended ?? time) - 1;
+      if (hsm !== start.life && isLater && at > (newest?.at ?? Infinity)) newest = { hsm, at };
+    }
+    start.life.restores.push({ at: time, backup: newest ?? 'cluster' });
   }
 
   /** Records the gap before an event, if there is one. */
@@ -172,6 +200,9 @@ export class HsmEvents {
         this.addTurn('restore', event);
         return;
       case 'initialise':
+        // A restore may initialise the HSM before it fills it.
+        if (life.turns.some((turn) => turn.what === 'restore' && time - turn.time < copyDelay))
+          return;
         this.tables.users.initialise(time, event.place);
         if (life.first < time) life.restores.push({ at: time, backup: 'nothing' });
         return;

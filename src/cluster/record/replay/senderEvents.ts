@@ -33,10 +33,7 @@ export class SenderEvents {
     const { command } = facts;
     if (facts.ended !== OutcomeCode.success || facts.isOfService) return;
     if (facts.namesId) this.learnId(event);
-    if (command === 'create-user' || command === 'delete-user') {
-      const { user = '', targetUser = user } = event.fields;
-      this.tables.userIds.change(targetUser, event.time, command === 'create-user');
-    }
+    if (command === 'create-user' || command === 'delete-user') this.onUser(event);
     const changesLogin =
       command === 'login' ||
       command === 'logout' ||
@@ -54,6 +51,16 @@ export class SenderEvents {
     if (changesLogin) this.onConnection(event, connection);
     else if (facts.isExecutedOnce) connection.worked = connection.last;
     if (this.followsSessions) this.onSession(event, connection);
+  }
+
+  private onUser({ fields, start, time }: ReplayEvent): void {
+    const { userIds } = this.tables;
+    const { user = '', targetUser = user } = fields;
+    const isCreated = fields.facts.command === 'create-user';
+    if (isCreated) userIds.create(targetUser, time);
+    const id = fields.table.detail(fields.row, 'targetUserId') ?? '';
+    if (/^[1-9]\d*$/.test(id)) userIds.learn(start.hsmNumber, id, targetUser, time);
+    if (!isCreated) userIds.delete(targetUser, time);
   }
 
   private onSession(event: ReplayEvent, connection: Connection): void {

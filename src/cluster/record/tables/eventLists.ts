@@ -54,6 +54,6 @@ function listNameOf(opcode: string, facts: ShapeFacts): ListName | undefined {
     return isHarmless ? undefined : Unsuccessful.refusedLogin;
   }
   // An HSM records its clock by itself.
-  if (logType === 'TIME_INFO_LOG') return undefined;
+  if (logType === 'TIME_INFO_LOG' || facts.commandType === 'TIME_INFO_CMD') return undefined;
   return ended === OutcomeCode.unknown ? Unsuccessful.unreadable : opcode;
 }

@@ -137,7 +137,7 @@ class KeyView implements KeyLife {
   }
 
   get wentUnseen(): boolean {
-    return this.is(KeyIs.disconnected) && this.columns.hasEnded(this.key);
+    return this.is(KeyIs.disconnected | KeyIs.replaced) && this.columns.hasEnded(this.key);
   }
 
   get isBackedUp(): boolean {

@@ -21,7 +21,7 @@ export interface KeyLife extends Life {
    */
   readonly kind: 'token' | 'session' | undefined;
   readonly origin: KeyOrigin | undefined;
-  /** Whether it ended with its connection, which no event records. */
+  /** Whether no event records its end: its connection closed, or its handle was given out again. */
   readonly wentUnseen: boolean;
 }
 
@@ -161,6 +161,15 @@ export class Keys {
 
   private isDeleted(key: number): boolean {
     return this.all.is(key, KeyIs.ended) && !this.all.is(key, KeyIs.disconnected);
+  }
+
+  /** Of two handles that an event prints, the first, unless only the other belongs to a key. */
+  likelier(handle: ExactNumber, other: ExactNumber): ExactNumber {
+    const isThere = (one: ExactNumber): boolean => {
+      const key = this.latest.at(this.all.handles.find(one));
+      return key !== none && !this.isDeleted(key);
+    };
+    return other !== 0 && isThere(other) && !isThere(handle) ? other : handle;
   }
 
   /** Records an extraction or insertion. Only token keys are copied. */

@@ -78,13 +78,9 @@ export class Users {
     return this.latest.get(name)?.find((user) => isSameType(user.type, type));
   }
 
-  private add(
-    name: string,
-    type: string | undefined,
-    made: Change | undefined,
-    isFirst = false,
-  ): User {
-    const user = new User(name, type, made, isFirst);
+  private add(name: string, type: string | undefined, made: Change | undefined): User {
+    const first = type === preOfficer ? this.initialised : undefined;
+    const user = new User(name, type, first ?? made, first !== undefined);
     this.all.push(user);
     const others = this.latest.get(name)?.filter((one) => !isSameType(one.type, type));
     this.latest.set(name, others === undefined ? [user] : [user, ...others]);
@@ -149,10 +145,11 @@ export class Users {
     change: Change,
     isCopy: boolean,
   ): void {
+    const isActivation = type === preOfficer || this.find(name, type)?.type === preOfficer;
     const user = this.seen(name, type, hsm, change);
     if (isCopy) return;
     user.passwords.push(change);
-    if (type !== preOfficer) return;
+    if (!isActivation) return;
     user.activated = change;
     user.type = officer;
   }
@@ -166,8 +163,7 @@ export class Users {
       else user = undefined;
     }
     if (user === undefined) {
-      const isFirst = type === preOfficer && this.initialised !== undefined;
-      user = this.add(name, type, isFirst ? this.initialised : undefined, isFirst);
+      user = this.add(name, type, undefined);
       if (user.made !== undefined) user.isOn(hsm, user.made.time);
       else if (this.isFromStart) user.appeared = { time, event };
     }

@@ -3,11 +3,11 @@ import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
-import { formatLength, formatNames } from '../../findings/phrases';
+import { formatLength, formatNames, joinSentences } from '../../findings/phrases';
 import { isSerious, isUrgent } from '../../findings/rules/rule';
 import { day, distinct } from '../../findings/series';
 import { openIncidents } from '../../findings/verdict';
-import type { Life } from '../../record/tables/presence';
+import type { Change } from '../../record/tables/presence';
 import { routineInPeriod } from './activity';
 import { completenessSection, eventsInPeriod, hsmLines } from './completeness';
 import { type FrontPage, inlinesOf, type Section, type Text } from './document';
@@ -127,11 +127,11 @@ function openCount(open: number, urgent: number): string {
 function inventorySentence(known: DocumentFacts): Text {
   const { facts, state } = known;
   const users = (count: number): string => counted(count, '1 user', '{0} users');
-  const changed = (end: 'made' | 'ended'): string => {
-    const [ofUsers = 0, ofKeys = 0] = [facts.record.users, facts.lastingKeys].map(
-      (lives: { filter(test: (life: Life) => boolean): readonly Life[] }) =>
-        lives.filter((life) => facts.isInTime(life[end]?.time ?? NaN)).length,
-    );
+  const isIn = (change: Change | undefined): boolean => facts.isInTime(change?.time ?? NaN);
+  const unseen = facts.lastingKeys.filter((key) => key.wentUnseen && isIn(key.ended)).length;
+  const changed = (end: 'made' | 'ended', without = 0): string => {
+    const ofUsers = facts.record.users.filter((user) => isIn(user[end])).length;
+    const ofKeys = facts.lastingKeys.filter((key) => isIn(key[end])).length - without;
     if (ofUsers + ofKeys === 0) return '';
     const keys = counted(ofKeys, '1 key', '{0} keys');
     const what = formatList([ofUsers > 0 ? users(ofUsers) : [], ofKeys > 0 ? keys : []].flat());
@@ -139,7 +139,7 @@ function inventorySentence(known: DocumentFacts): Text {
       return end === 'made' ? l10n.t('{0} was created', what) : l10n.t('{0} was deleted', what);
     return end === 'made' ? l10n.t('{0} were created', what) : l10n.t('{0} were deleted', what);
   };
-  const [made, ended] = [changed('made'), changed('ended')];
+  const [made, ended] = [changed('made'), changed('ended', unseen)];
   const keys = keyCount(state.keys.map(({ kind }) => kind));
   // What is older than the log or was created in a gap, and has done nothing since, is in no event.
   const isAll =
@@ -148,7 +148,10 @@ function inventorySentence(known: DocumentFacts): Text {
     !isPartlyRead(known) &&
     !isOneOfSeveral(known) &&
     known.verdict.history.unseenCopies.length === 0;
-  const held = formatList([users(state.users.length), keys]);
+  // A key of unknown kind may have gone with its connection.
+  const isUpperLimit = isAll && state.keys.some(({ kind }) => kind === null);
+  const most = isUpperLimit ? l10n.t('up to {0}', keys) : keys;
+  const held = formatList([users(state.users.length), most]);
   let lead = l10n.t('The log shows {0}, and there may be more:', held);
   if (isAll) {
     lead =
@@ -166,10 +169,15 @@ function inventorySentence(known: DocumentFacts): Text {
     made === '' && ended === ''
       ? l10n.t('none was created or deleted in this period')
       : l10n.t('in this period, {0}, and {1}', made || ended, second);
-  const rest =
-    facts.sessionKeys === 0 ? `${changes}.` : l10n.t('{0}. Session keys are not counted.', changes);
+  const gone = counted(unseen, '1 key', '{0} keys');
   const hasPairs = known.verdict.history.activities.some(({ isOfPairs }) => isOfPairs);
-  return statement(lead, hasPairs ? l10n.t('{0} A key pair counts as two keys.', rest) : rest);
+  const rest = joinSentences(
+    `${changes}.`,
+    unseen > 0 && l10n.t('{0} went without a deletion, as session keys do.', gone),
+    facts.sessionKeys > 0 && l10n.t('Session keys are not counted.'),
+    hasPairs && l10n.t('A key pair counts as two keys.'),
+  );
+  return statement(lead, rest);
 }
 
 function routineSentence({ verdict }: DocumentFacts): Text {

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import { inventoryAtEnd, inventoryOf, isLasting } from '../../names/inventory';
 import { namedStateAt } from '../../names/namedState';
-import type { RecordFacts } from '../../findings/activity/recordFacts';
+import { lastMomentWithHsm } from '../../record/tables/presence';
 import { accessOf, beginOf } from '../periodFacts';
 import { type ReportRequest, shortHash } from '../report';
 import { acceptedSections, changesSection, routineSection } from './activity';
@@ -21,7 +21,10 @@ export function* reportDocument(request: ReportRequest): Steps<ReportDocument> {
   const { verdict, subject, version, rulesHash } = request;
   const { facts } = verdict;
   const begin = beginOf(facts);
-  const [atEnd, at] = [yield* inventoryAtEnd(facts), lastMomentWithHsm(facts)];
+  const [atEnd, at] = [
+    yield* inventoryAtEnd(facts),
+    lastMomentWithHsm(facts.record.hsms, facts.end),
+  ];
   const all = at === atEnd.at ? atEnd : yield* inventoryOf(facts, namedStateAt(facts.record, at));
   // Where HSMs cannot be told apart, each one's copy of a user looks like another user.
   const users = [...new Map(all.users.map((user) => [user.name, user])).values()];
@@ -64,14 +67,6 @@ export function* reportDocument(request: ReportRequest): Steps<ReportDocument> {
     appendices,
     evidence: evidence.places,
   };
-}
-
-/** A cluster without HSMs keeps its users and keys in the backup of the last one. */
-function lastMomentWithHsm(facts: RecordFacts): number {
-  const { record, end } = facts;
-  if (facts.membersAt(end).length > 0) return end;
-  const ends = record.hsms.flatMap(({ ended = Infinity }) => (ended <= end ? ended : []));
-  return ends.length === 0 ? end : Math.max(...ends) - 1;
 }
 
 function contents(appendices: readonly Section[]): Section {

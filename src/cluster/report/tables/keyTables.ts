@@ -53,7 +53,7 @@ function* commandRows(
     const change = moves[verbOf(action.opcode) ?? 'create']?.();
     const wrappingKey = action.wrappingKey?.toString() ?? null;
     const wrapping = action.key?.kind === 'session' ? undefined : action.wrappingEvent;
-    const row = { time, change, keys: action.handles, by, sure, wrappingKey };
+    const row = { time, change, keys: action.possibleHandles, by, sure, wrappingKey };
     rows.push(citations.cite(row, [...facts.evidenceOf(event), wrapping]));
   };
   yield* eachInSteps(places.length, add, 512);

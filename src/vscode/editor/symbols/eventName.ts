@@ -6,7 +6,7 @@ import type { ShapeFacts } from '../../../log/scan/shape';
 import type { OpcodeCategory } from '../../../log/reference/opcode';
 import { classifyUnknownOpcode, opcodeByName } from '../../../log/reference/opcodes';
 import { plainLabel } from '../plainLabel';
-import { namedKeysOf } from '../../../cluster/record/subjectLife';
+import { namedKeysOf } from '../../../cluster/record/commands';
 import { type LabelAt, labelledHandle } from '../../../log/listings/keyLabel';
 
 const usecsPerDay = 86_400_000_000;

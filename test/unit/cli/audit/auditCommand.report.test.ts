@@ -158,6 +158,20 @@ describe('the body of a report', () => {
     assert.equal(Number(to) - Number(from) + 1, 50);
   });
 
+  it('counts no key as deleted that went with its connection', async () => {
+    const [file] = scriptedTexts([
+      '0 a 0.1 INIT_TOKEN',
+      '1 a 1.1 LOGIN | User Name : admin | User Type : CN_CRYPTO_PRE_OFFICER (6)',
+      ...[10, 20, 30].flatMap((second) => [
+        `${second} a 2.1 LOGIN bob`,
+        `${second + 1} a 2.1 GENERATE_KEY 6`,
+        `${second + 2} a 2.1 APP_FINALIZE bob`,
+      ]),
+    ]).values();
+    const page = firstPage(await report('md', { [first]: file ?? '' }));
+    assert.match(page, /and up to 1 key .* none was deleted\. 2 keys went without a deletion/);
+  });
+
   it('counts the same new keys on the first page and under the keys', async () => {
     const { hsms } = play((cluster) => {
       makeKeys(cluster, 3);

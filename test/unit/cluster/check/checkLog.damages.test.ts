@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { checkLog } from '../../../../src/cluster/check/checkLog';
 import { AuditLog } from '../../../../src/log/table/auditLog';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import {
   classicForm,
   eventText,
@@ -180,6 +181,14 @@ describe('the check of a damaged event', () => {
         assert.equal(found(newer.with(row, `${newer[row]}\n${line}`)), 'added-line', line);
       }
     }
+  });
+
+  it('is none if newer firmware prints a line for only one command of a log type', () => {
+    const texts = scriptedTexts([
+      '0 a 1.1 GENERATE_KEY 6 | Version No : 1.0 | Mechanism : 4224',
+      ...[1, 2, 3, 4].map((second) => `${second} a 1.1 MODIFY_OBJECT 6 | Version No : 1.0`),
+    ]);
+    assert.doesNotMatch(found([...texts.values()]), /added-line/);
   });
 
   it('is none where an HSM had other firmware before it restarted', () => {

@@ -24,6 +24,17 @@ const time = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812';
 const success = 'Response : 0:HSM Return: SUCCESS';
 
 describe('the description of', () => {
+  it('a command whose key lines differ names both keys', () => {
+    const text = `${time}\nOpcode : CN_WRAP_KEY (0x1a)\n${success}\nPriv/Secret Key Handle : 7\nKey Handle : 6`;
+    for (const id of ['opcode', 'privateKey', 'key'] as const)
+      assert.match(words(describeFirst(text, id)), /key 7 or 6/, id);
+  });
+
+  it('an undocumented form of an opcode says how it is read', () => {
+    const text = words(describeFirst(`${time}\nOpcode : CN_EXTRACT_MASKED_KEY (0xe1)`, 'opcode'));
+    assert.match(text, /does not document this name\. It is read as CN_EXTRACT_MASKED_OBJECT_USER/);
+  });
+
   it('a time gives UTC, the local clock and how long ago', () => {
     const text = words(describeFirst(time, 'time'));
     assert.match(text, /UTC: 2026-03-12T03:12:07\.140812Z/);

@@ -80,6 +80,9 @@ describe('a sentence about commands', () => {
     describeActions(
       given.map(({ handles = [], ...more }, index) => ({
         time: at(index),
+        isActivation: false,
+        operation: '',
+        sharedWith: [],
         createsAdmin: more.opcode === 'CN_CREATE_CO',
         opcode: 'CN_WRAP_KEY',
         hsm: 'hsm-a',

@@ -4,14 +4,14 @@ import type { ExactNumber } from '../../../../log/text/exactNumber';
 import { isMasked } from '../../../../log/text/masking';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Actor } from '../../../record/actors';
-import { createdTypeOf, documentedName, verbOf } from '../../../record/commands';
+import { documentedName, verbOf } from '../../../record/commands';
 import { logOf, placeOf, rowOf, type Place } from '../../../record/recordLog';
 import type { KeyLife } from '../../../record/tables/keys';
 import { moveToWrappingStep } from '../../../record/wrappingKeys';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { testOf, type Value, type Where } from '../../rules/values';
 import { distinct } from '../../series';
-import { actionSentence } from '../actionWords';
+import { actionSentence, type Action } from '../actionWords';
 import type { MentionedKey } from '../keyWords';
 import type { RecordFacts } from '../recordFacts';
 import type { Sender } from '../senders';
@@ -47,7 +47,21 @@ export class ActionRow implements FactRow<Columns> {
   }
 
   get createsAdmin(): boolean {
-    return createdTypeOf(this.opcode) === 'CN_CRYPTO_OFFICER';
+    return this.facts.record.fieldsOf(this.event).createdType === 'CN_CRYPTO_OFFICER';
+  }
+
+  get isActivation(): boolean {
+    return this.facts.userAt(this.user ?? '', this.time)?.activated?.event === this.event;
+  }
+
+  get operation(): string {
+    return this.facts.record.tableOf(this.event).detail(rowOf(this.event), 'operation') ?? '';
+  }
+
+  get sharedWith(): Action['sharedWith'] {
+    const { record } = this.facts;
+    const ids = record.tableOf(this.event).detail(rowOf(this.event), 'userIds')?.match(/\w+/g);
+    return ids?.map((id) => ({ id, name: record.userWithId(id, this.event) })) ?? [];
   }
 
   private get actor(): Actor {
@@ -85,7 +99,15 @@ export class ActionRow implements FactRow<Columns> {
   }
 
   get labelledKeys(): readonly MentionedKey[] {
-    return this.facts.keysOf(this.event).map((handle) => this.facts.labelled(handle, this.time));
+    const { facts, event, time } = this;
+    const other = facts.otherKeyOf(event);
+    const or = other !== undefined && { or: facts.labelled(other, time) };
+    return facts.keysOf(event).map((handle) => ({ ...facts.labelled(handle, time), ...or }));
+  }
+
+  /** With the handle that may be meant instead. */
+  get possibleHandles(): readonly string[] {
+    return distinct([...this.handles, this.facts.otherKeyOf(this.event)?.toString()]);
   }
 
   get labelledWrappingKey(): MentionedKey | undefined {
@@ -176,7 +198,7 @@ export class ActionRow implements FactRow<Columns> {
   }
 
   get involved(): Involved {
-    const keys = [...this.handles, this.wrappingKey?.toString()];
+    const keys = [...this.possibleHandles, this.wrappingKey?.toString()];
     return { users: [this.by, this.user], keys, hsms: [this.hsm], login: this.login };
   }
 

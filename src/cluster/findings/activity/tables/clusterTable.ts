@@ -36,9 +36,14 @@ class ClusterRow implements FactRow<Columns> {
 
   /** The latest changes to the number of officers. */
   get events(): readonly Place[] {
-    const changes = this.facts.record.users
+    const { record } = this.facts;
+    const changes = record.users
       .filter(({ type }) => type === 'CN_CRYPTO_OFFICER')
-      .flatMap(({ made, activated, ended }) => [made, activated, ended])
+      .flatMap(({ made, activated, ended }) => {
+        // The last event gives the incident its id, and released versions missed an activation without `User Name`.
+        const isCited = activated && record.fieldsOf(activated.event).user !== undefined;
+        return [made, isCited ? activated : undefined, ended];
+      })
       .filter((one) => one !== undefined)
       .filter(({ time }) => time <= this.time);
     changes.sort((one, other) => one.time - other.time);

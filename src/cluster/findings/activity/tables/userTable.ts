@@ -8,6 +8,7 @@ import {
   hsmsHolding,
   isOn,
   lastMark,
+  lastMomentWithHsm,
   lastRestore,
   type Change,
 } from '../../../record/tables/presence';
@@ -15,6 +16,7 @@ import type { UserLife } from '../../../record/tables/users';
 import { formatName, formatNames } from '../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { Value, Where } from '../../rules/values';
+import { hour } from '../../series';
 import type { RecordFacts } from '../recordFacts';
 import { describeClause } from '../wording';
 import type { FactRow, Involved, TableRows } from './factRow';
@@ -23,24 +25,36 @@ type Columns = ColumnOf<'users'>;
 
 export function* userRows(facts: RecordFacts): TableRows {
   const { record, end } = facts;
+  const held = lastMomentWithHsm(record.hsms, end);
+  const ends = record.hsms.flatMap(({ ended = Infinity }) => (ended <= end ? ended - 1 : []));
+  ends.sort((one, other) => other - one);
+  // What was wrong when the HSMs began to go stays found.
+  const moments = held < end ? ends.filter((time) => held - time < hour) : [end];
   for (const user of record.users) {
-    const on = hsmsHolding(user, record.hsms, end);
-    if (on === undefined || on.length === 0) continue;
-    yield new UserRow(facts, user, on);
+    const rowAt = (time: number): UserRow => new UserRow(facts, user, time);
+    const last = rowAt(held);
+    // A user that nobody deleted and that no HSM has was lost with the last that had it.
+    const isLost = last.on.length === 0 && last.deletion === undefined && user.made !== undefined;
+    const times = isLost ? [ends.find((time) => rowAt(time).on.length > 0) ?? []].flat() : moments;
+    const partial = times.map(rowAt).find((row) => row.on.length > 0 && row.missingOn.length > 0);
+    if (partial !== undefined || last.on.length > 0) yield partial ?? last;
   }
 }
 
 class UserRow implements FactRow<Columns> {
   readonly sure = 'inferred';
   readonly time: number;
+  readonly on: readonly Hsm[];
 
+  /** @param at when the HSMs are compared: at the end of the period, unless they were gone by then */
   constructor(
     private readonly facts: RecordFacts,
     private readonly user: UserLife,
-    private readonly on: readonly Hsm[],
+    private readonly at: number,
     private readonly isAboutHsms = true,
   ) {
     this.time = facts.end;
+    this.on = hsmsHolding(user, facts.record.hsms, at) ?? [];
   }
 
   get since(): number | undefined {
@@ -52,17 +66,17 @@ class UserRow implements FactRow<Columns> {
   }
 
   shownFor(where: Where): UserRow {
-    return new UserRow(this.facts, this.user, this.on, where.missingOn !== undefined);
+    return new UserRow(this.facts, this.user, this.at, where.missingOn !== undefined);
   }
 
-  /** Ignores a deletion after the audited period. */
-  private get deletion(): Change | undefined {
+  /** Ignores a later deletion. */
+  get deletion(): Change | undefined {
     const { ended } = this.user;
-    return ended !== undefined && ended.time <= this.time ? ended : undefined;
+    return ended !== undefined && ended.time <= this.at ? ended : undefined;
   }
 
-  private get missingOn(): readonly Hsm[] {
-    const { facts, time, on } = this;
+  get missingOn(): readonly Hsm[] {
+    const { facts, at: time, on } = this;
     if (!this.isAboutHsms || !facts.canCompareHsms) return [];
     // A deleted user is reported as restored only if the log shows which backup each HSM was restored from.
     if (this.deletion !== undefined && !on.every((hsm) => this.isContentKnown(hsm))) return [];
@@ -71,8 +85,8 @@ class UserRow implements FactRow<Columns> {
 
   /** Whether no gap could hide a newer backup than the one the HSM seems to be restored from. */
   private isContentKnown(hsm: Hsm): boolean {
-    const { facts, time } = this;
-    const { at, backup } = lastRestore(hsm, time) ?? {};
+    const { facts } = this;
+    const { at, backup } = lastRestore(hsm, this.at) ?? {};
     if (at === undefined || typeof backup !== 'object') return true;
     return facts.gapsBetween(backup.at, at).length === 0;
   }
@@ -97,6 +111,12 @@ class UserRow implements FactRow<Columns> {
     const { backup } = restore;
     if (typeof backup === 'string') return backup === 'nothing';
     return backup.at <= changedAt || this.isMissingOn(backup.hsm, backup.at);
+  }
+
+  /** Whether the last HSM lacked the user. */
+  private get isGone(): boolean {
+    const { hsms } = this.facts.record;
+    return !hsmsHolding(this.user, hsms, lastMomentWithHsm(hsms, this.time))?.length;
   }
 
   /** When the user was last logged in, or else created. */
@@ -124,7 +144,7 @@ class UserRow implements FactRow<Columns> {
       case 'missingOn':
         return this.missingOn.length;
       case 'silence':
-        return this.facts.isPart ? undefined : this.silence;
+        return this.facts.isPart || this.isGone ? undefined : this.silence;
     }
   }
 
@@ -154,9 +174,16 @@ class UserRow implements FactRow<Columns> {
       const silence = formatDuration(BigInt(Math.round(this.silence)));
       return { who, did: l10n.t('has not logged in for {0}', silence) };
     }
-    return this.deletion === undefined
-      ? { who, did: l10n.t('exists on {0}, but not on {1}', there, missing) }
-      : { who, did: l10n.t('was deleted, but still exists on {0}', there) };
+    const [differs, outlives] =
+      this.at === this.time
+        ? ['exists on {0}, but not on {1}', 'was deleted, but still exists on {0}']
+        : [
+            this.isGone
+              ? 'was lost with {0}, because it was not on {1}'
+              : 'existed on {0}, but not on {1}',
+            'was deleted, but still existed on {0}',
+          ];
+    return { who, did: l10n.t(this.deletion === undefined ? differs : outlives, there, missing) };
   }
 
   get sentence(): string {

@@ -165,7 +165,7 @@ export function* assumptionsOf(context: AuditContext): Steps<readonly Assumption
 }
 
 /** The number of further assumptions, which docs/findings.md lists under “What the replay assumes”. */
-const untestable = 9;
+const untestable = 12;
 
 /** One sentence on all assumptions. */
 export function formatAssumptions(all: readonly Assumption[]): string {

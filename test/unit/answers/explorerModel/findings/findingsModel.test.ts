@@ -238,7 +238,7 @@ describe('the Findings view', () => {
     const holding = assumed.filter(({ reason }) => /^Holds for [\d,]+ of [\d,]+ /.test(reason));
     assert.equal(
       assumptions,
-      `Of ${holding.length + 9} assumptions about how HSMs log, ${holding.length} hold and 9 cannot be tested by any log.`,
+      `Of ${holding.length + 12} assumptions about how HSMs log, ${holding.length} hold and 12 cannot be tested by any log.`,
     );
     assert.equal(holding.length, assumed.length);
     assert.deepEqual(holding[0]?.titles, ['The reference knows every command']);

@@ -29,6 +29,17 @@ describe("the explorer's rows", () => {
     );
   });
 
+  it('say what the lines of newer firmware add', () => {
+    assert.deepEqual(
+      rows(
+        '0 a 1.3 CHANGE_PSWD | Target User Name : admin | Target User Type : CN_CRYPTO_PRE_OFFICER (6)',
+        '9 a 1.3 WRAP_KEY 7 | Key Handle : 6',
+        '19 a 1.3 SHARE_OBJECT 6 | UserIDs : 4',
+      ),
+      ['Activated the cluster', 'Exported key 7 or 6', 'Shared or unshared key 6 · user IDs 4'],
+    );
+  });
+
   it('name no wrapping key that could belong to an export or an import', () => {
     assert.deepEqual(
       rows('0 a 1.3 WRAP_KEY 7', '0.1 a 1.3 NIST_AES_WRAP 6', '0.2 a 1.3 UNWRAP_KEY 8'),

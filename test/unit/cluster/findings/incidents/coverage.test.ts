@@ -7,6 +7,7 @@ import type {
 } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import {
+  coversOf,
   eventTimesOf,
   newsSince,
   type Seen,
@@ -17,6 +18,7 @@ import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedClu
 import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
 import { activity, at, finding, quietContext, row } from '../madeUpFindings';
 import { aDay, command, judge, makeKeys, visit } from '../scenarios/scenario';
+import { commandsIn, scripted } from '../scriptedAudit';
 import { setRule } from '../madeUpContext';
 
 /** Plays some steps, a day apart, after the creation of ten keys. Each step has one act of the given kind. */
@@ -282,5 +284,20 @@ describe('the list of what is new since a review', () => {
 
     it('measures the first pause from the review, not from an earlier occasion', () =>
       assert.deepEqual([isNew(-300, 9), isNew(-300, 11)], [false, true]));
+  });
+});
+
+describe('a key that got the handle of a reviewed one', () => {
+  it('is new, although the review counts handles', () => {
+    const life = (second: number) => [
+      `${second} a 1.1 GENERATE_KEY 6`,
+      `${second + 1} a 1.1 WRAP_KEY 6`,
+      `${second + 2} a 1.1 TOMBSTONE_OBJECT 6`,
+    ];
+    const context = scripted(['0 a 1.1 LOGIN bob', ...life(10), ...life(90)]);
+    const rows = commandsIn(context).filter(({ verb }) => verb === 'export');
+    const findings = [finding('burst', rows)];
+    assert.deepEqual(newsSince({ through: rows[1]!.time }, findings, context), ['key 6']);
+    assert.equal(coversOf(findings, context).keys, 1);
   });
 });

@@ -117,9 +117,9 @@ describe('several senders without a name', () => {
 describe('a user id that is reused', () => {
   it('has a name only while that user exists', () => {
     const ids = new UserIds();
-    ids.change('bob', 10, true);
+    ids.create('bob', 10);
     ids.learn(0, '8', 'bob', 20);
-    ids.change('bob', 30, false);
+    ids.delete('bob', 30);
     for (const hsm of [0, 1])
       assert.deepEqual(
         [5, 15, 25, 35].map((time) => ids.nameOf(hsm, '8', time)),

@@ -112,23 +112,23 @@ describe('the summary of the assumptions', () => {
     [
       [
         ['not-seen', 'not-seen'],
-        'Of 11 assumptions about how HSMs log, none holds, 2 could not be seen in this log and 9 cannot be tested by any log.',
+        'Of 14 assumptions about how HSMs log, none holds, 2 could not be seen in this log and 12 cannot be tested by any log.',
       ],
       [
         ['holds', 'holds'],
-        'Of 11 assumptions about how HSMs log, 2 hold and 9 cannot be tested by any log.',
+        'Of 14 assumptions about how HSMs log, 2 hold and 12 cannot be tested by any log.',
       ],
       [
         ['holds', 'holds', 'not-seen'],
-        'Of 12 assumptions about how HSMs log, 2 hold, 1 could not be seen in this log and 9 cannot be tested by any log.',
+        'Of 15 assumptions about how HSMs log, 2 hold, 1 could not be seen in this log and 12 cannot be tested by any log.',
       ],
       [
         ['holds', 'fails'],
-        'Of 11 assumptions about how HSMs log, 1 holds, 1 fails (that claim 1 is true) and 9 cannot be tested by any log.',
+        'Of 14 assumptions about how HSMs log, 1 holds, 1 fails (that claim 1 is true) and 12 cannot be tested by any log.',
       ],
       [
         ['fails', 'holds', 'fails'],
-        'Of 12 assumptions about how HSMs log, 1 holds, 2 fail (that claim 0 is true, that claim 2 is true) and 9 cannot be tested by any log.',
+        'Of 15 assumptions about how HSMs log, 1 holds, 2 fail (that claim 0 is true, that claim 2 is true) and 12 cannot be tested by any log.',
       ],
     ],
   );

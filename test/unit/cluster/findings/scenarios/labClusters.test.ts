@@ -1,0 +1,309 @@
+import assert from 'node:assert/strict';
+import { LogSet } from '../../../../../src/answers/logSet';
+import { verdictOf } from '../../../../../src/answers/questions/audit';
+import { stateOf } from '../../../../../src/answers/questions/state';
+import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
+import { stateAt } from '../../../../../src/cluster/record/clusterState';
+import { changesBetween } from '../../../../../src/cluster/record/stateChanges';
+import { stateHead } from '../../../../../src/cluster/report/stateText';
+import { atOnce } from '../../../../../src/log/slices';
+import { AuditLog } from '../../../../../src/log/table/auditLog';
+import {
+  scriptedLogs,
+  scriptedRecord,
+  scriptedTexts,
+} from '../../../../fixtures/cluster/scriptedLog';
+import { hsmA, hsmB, hsmC } from '../scriptedAudit';
+
+const day = 86_400;
+const start = ['0 a 0.1 INIT_TOKEN', '1 a 1.1 LOGIN admin'];
+
+function verdictOn(...lines: readonly string[]) {
+  return atOnce(verdictOf(new LogSet(scriptedLogs(...lines)), defaultRules.rules));
+}
+
+function sentences(rule: string, ...lines: readonly string[]): readonly string[] {
+  return verdictOn(...lines).findings.flatMap((one) => (one.rule.id === rule ? one.sentence : []));
+}
+
+function usersAtEnd(...lines: readonly string[]): readonly string[] {
+  const record = scriptedRecord(...lines);
+  return stateAt(record, record.last).users.map(({ name, role }) => `${name}: ${role}`);
+}
+
+/** The lines of newer firmware about the user that a command is on. */
+function target(name: string, id: number, type = 'CN_CRYPTO_USER (1)'): string {
+  return `| Target User Name : ${name} | Target User Type : ${type} | Target User id : ${id}`;
+}
+
+describe('a cluster whose HSMs come and go', () => {
+  const backup = (second: number, hsm: string) => [
+    `${second} ${hsm} 0.1 BACKUP_BEGIN`,
+    `${second + 1} ${hsm} 0.1 BACKUP_END`,
+  ];
+  /** ann is created while b joins, and so is only on a. */
+  const join = [
+    ...start,
+    ...backup(10, 'a'),
+    '20 a 1.1 CREATE_USER ann',
+    '30 b 0.1 RESTORE_BEGIN',
+    '60 a 2.1 LOGIN admin',
+    '60 b 2.1 LOGIN admin',
+  ];
+
+  it('keeps its users without an HSM, and says where they are', () => {
+    const lines = [...start, '2 a 1.1 CREATE_USER ann', '9 a 0.1 END_MARKER_OPCODE'];
+    const { state } = atOnce(stateOf(new LogSet(scriptedLogs(...lines))));
+    assert.deepEqual(
+      state.users.map(({ name, on }) => [name, on]),
+      [
+        ['admin', []],
+        ['ann', []],
+      ],
+    );
+    assert.match(stateHead(state, undefined, String), /No HSM is left/);
+  });
+
+  it('reports a user that was lost with the only HSM that had it', () => {
+    const lost = [`ann was lost with ${hsmA}, because it was not on ${hsmB}.`];
+    for (const last of ['110 b 0.1 END_MARKER_OPCODE', `${day} b 3.1 LOGIN admin`]) {
+      const lines = [...join, '100 a 0.1 END_MARKER_OPCODE', last];
+      assert.deepEqual(sentences('user-on-some-hsms', ...lines), lost);
+      assert.deepEqual(usersAtEnd(...lines), ['admin: crypto officer']);
+    }
+  });
+
+  it('reports a difference that lasted until the teardown, but not one that had ended before', () => {
+    const found = (second: number) =>
+      sentences(
+        'user-on-some-hsms',
+        ...join,
+        '100 b 0.1 END_MARKER_OPCODE',
+        `${second} a 0.1 END_MARKER_OPCODE`,
+      );
+    assert.deepEqual(
+      [found(110), found(day)],
+      [[`ann existed on ${hsmA}, but not on ${hsmB}.`], []],
+    );
+  });
+
+  it('keeps a user that was created on an HSM which logs no backup', () => {
+    const record = scriptedRecord(
+      ...start,
+      ...backup(10, 'a'),
+      '20 a 0.1 END_MARKER_OPCODE',
+      '100 b 1.1 LOGIN admin',
+      '101 b 1.1 CREATE_USER ann',
+      '110 b 0.1 END_MARKER_OPCODE',
+      '200 c 0.1 RESTORE_BEGIN',
+    );
+    assert.deepEqual(stateAt(record, record.last).users.at(-1)?.on, [hsmC]);
+  });
+
+  it('does not take an initialisation within a restore for an erasure', () => {
+    const lines = [
+      ...start,
+      '2 a 1.1 CREATE_USER ann',
+      ...backup(10, 'a'),
+      '20 a 0.1 END_MARKER_OPCODE',
+      '30 b 0.1 RESTORE_BEGIN',
+    ];
+    const after = (second: number) => usersAtEnd(...lines, `${second} b 0.1 INIT_TOKEN`);
+    assert.ok(after(31).includes('ann: crypto user'));
+    assert.ok(!after(9000).includes('ann: crypto user'));
+  });
+
+  it('has no successor for an HSM that logs on after an end marker', () => {
+    const { hsms } = scriptedRecord(
+      ...start,
+      '10 a 0.1 END_MARKER_OPCODE',
+      '20 b 0.1 RESTORE_BEGIN',
+      '30 a 1.1 LOGIN admin',
+    );
+    assert.deepEqual(
+      hsms.map(({ replaces }) => replaces),
+      [undefined, undefined],
+    );
+  });
+
+  it('lacks no beginning if a restored HSM goes on with the numbers of its backup', () => {
+    const gaps = (counter: string) => {
+      const skipped = ['3 b 0.1 -', '3 b 0.1 -'];
+      const texts = scriptedTexts([
+        ...start,
+        ...backup(10, 'a'),
+        ...skipped,
+        '30 b 0.1 RESTORE_BEGIN',
+      ]);
+      const logs = Array.from(texts, ([name, text]) => ({
+        name,
+        log: AuditLog.of(name === hsmB ? text.replace(': 0x10\n', `: ${counter}\n`) : text),
+      }));
+      return atOnce(new LogSet(logs).record()).gaps.length;
+    };
+    assert.deepEqual([gaps('0x10'), gaps('0x11')], [0, 1]);
+  });
+});
+
+describe('the users of newer firmware', () => {
+  const first = 'CN_CRYPTO_PRE_OFFICER (6)';
+
+  it('have the role that their creation prints', () => {
+    const lines = [
+      '0 a 0.1 INIT_TOKEN',
+      `1 a 0.1 CREATE_USER ${target('admin', 1, first)}`,
+      `2 a 0.1 CREATE_USER ${target('app_user', 2, 'CN_APPLIANCE_USER (5)')}`,
+      `${2 * day} a 1.1 CREATE_USER ${target('eve', 3, 'CN_CRYPTO_OFFICER (2)')}`,
+    ];
+    assert.deepEqual(usersAtEnd(...lines), [
+      'admin: precrypto officer',
+      'app_user: appliance user',
+      'eve: crypto officer',
+    ]);
+    assert.match(sentences('admin-changed', ...lines).join(), /created eve with the admin role/);
+  });
+
+  it('activate the cluster, which then has one admin', () => {
+    const lines = [
+      '0 a 0.1 INIT_TOKEN',
+      `1 a 1.1 LOGIN | User Name : admin | User Type : ${first}`,
+      `2 a 1.1 CHANGE_PSWD ${target('admin', 1, first)}`,
+    ];
+    assert.deepEqual(sentences('user-changed', ...lines), ['admin activated the cluster.']);
+    assert.deepEqual(sentences('few-officers', ...lines), ['The cluster has 1 admin.']);
+    // Released versions named the incident after the initialisation.
+    assert.match(verdictOn(...lines).incidents[0]?.id ?? '', /^20260302-080000-/);
+  });
+
+  describe('that a share prints', () => {
+    const shared = (operation: string, ids: string, ...before: readonly string[]) =>
+      sentences(
+        'key-shared',
+        ...start,
+        `2 a 1.1 CREATE_USER ${target('ann', 4)}`,
+        ...before,
+        `${2 * day} a 2.1 LOGIN bob`,
+        `${2 * day + 1} a 2.1 SHARE_OBJECT 6 | Operation : ${operation} | UserIDs : ${ids}`,
+      ).join();
+
+    it('are named, or else given by their ids', () => {
+      assert.deepEqual(
+        [shared('share (1)', '4'), shared('UNSHARE (0)', '4,9'), shared('other (2)', '4')],
+        [
+          'bob shared key 6 with ann.',
+          'bob stopped sharing key 6 with ann and user id 9.',
+          'bob shared or unshared key 6 with ann.',
+        ],
+      );
+    });
+
+    it('are those who have the ids at that time', () => {
+      const gone = `3 a 1.1 DELETE_USER ${target('ann', 4)}`;
+      assert.deepEqual(
+        [`4 a 1.1 CREATE_USER ${target('cy', 4)}`, `4 a 1.1 CREATE_USER ${target('ann', 5)}`].map(
+          (next) => shared('share (1)', '4', gone, next),
+        ),
+        ['bob shared key 6 with cy.', 'bob shared key 6 with user id 4.'],
+      );
+    });
+  });
+});
+
+describe('the keys of a lab', () => {
+  const at = (second: number, command: string) => `${2 * day + second} a 2.1 ${command}`;
+  const begin = [...start, at(0, 'LOGIN bob')];
+
+  it('are counted by their lives, whatever their handles', () => {
+    const lives = Array.from({ length: 12 }, (_, life) => [
+      at(60 * life + 1, 'GENERATE_KEY 6'),
+      at(60 * life + 30, 'TOMBSTONE_OBJECT 6'),
+    ]);
+    assert.deepEqual(sentences('burst', ...begin, ...lives.flat()), [
+      'bob deleted 12 keys (all with handle 6) in 11 minutes.',
+    ]);
+  });
+
+  it('are not deleted by whoever gets their handle next', () => {
+    const record = scriptedRecord(...begin, at(1, 'GENERATE_KEY 6'), at(60, 'GENERATE_KEY 6'));
+    const { keys } = changesBetween(record, record.first, record.last);
+    assert.deepEqual(
+      keys.map(({ change }) => change),
+      ['made', 'gone', 'made'],
+    );
+  });
+
+  it('are both named if the lines of a deletion differ, and the one that exists is deleted', () => {
+    for (const [older, newer] of [
+      [9, 6],
+      [6, 9],
+    ]) {
+      const lines = [
+        ...begin,
+        at(1, 'GENERATE_KEY 6'),
+        at(30, `TOMBSTONE_OBJECT ${older} | Key Handle : ${newer}`),
+      ];
+      assert.deepEqual(sentences('key-deleted', ...lines), [
+        `bob deleted key ${newer} or ${older}.`,
+      ]);
+      const record = scriptedRecord(...lines);
+      assert.deepEqual(stateAt(record, record.last).keys, []);
+    }
+  });
+
+  it('are both to be replaced if either may have been exported', () => {
+    for (const [older, newer] of [
+      [7, 6],
+      [6, 7],
+    ]) {
+      const lines = [
+        ...begin,
+        at(1, 'GENERATE_KEY 6'),
+        at(day, 'UNWRAP_KEY 7'),
+        at(day + 1, `WRAP_KEY ${older} | Key Handle : ${newer}`),
+        at(day + 2, 'DESTROY_OBJECT 7'),
+      ];
+      const incident = verdictOn(...lines).incidents.find(({ level }) => level === 'high');
+      assert.match(incident?.headline ?? '', new RegExp(`exported key ${older} or ${newer}`));
+      assert.match(incident?.advice ?? '', new RegExp(`replace keys ${older} and ${newer}`));
+      const { state } = atOnce(stateOf(new LogSet(scriptedLogs(...lines))));
+      assert.deepEqual(
+        state.keys.map(({ handle, isExportUnsure }) => [handle, isExportUnsure]),
+        [['6', true]],
+      );
+    }
+  });
+
+  it('are each counted if one wrapping key may have exported them all', () => {
+    const exports = Array.from({ length: 12 }, (_, key) =>
+      at(key + 1, `WRAP_KEY 7 | Key Handle : ${key + 20}`),
+    );
+    assert.match(
+      sentences('burst', ...begin, ...exports).join(),
+      /^bob exported 12 keys \(7 or 20, /,
+    );
+  });
+
+  it('are copied by any opcode that begins like the documented ones', () => {
+    const copy = [
+      ...start,
+      '5 b 0.1 RESTORE_BEGIN',
+      at(0, 'LOGIN bob'),
+      at(1, 'GENERATE_KEY 6'),
+      at(day, 'EXTRACT_MASKED_KEY 6'),
+    ];
+    const rules = (last: string) =>
+      verdictOn(
+        ...copy,
+        last,
+        `${4 * day} b 0.1 FIPS_RAND`,
+        `${4 * day} a 0.1 FIPS_RAND`,
+      ).findings.map(({ rule }) => rule.id);
+    const isOdd = (id: string) => /unknown-command|masked-copy-out|key-inserted/.test(id);
+    assert.deepEqual(
+      [`${3 * day} b 2.1 INSERT_MASKED_KEY 6`, `${3 * day} b 0.1 FIPS_RAND`].map((last) =>
+        rules(last).filter(isOdd),
+      ),
+      [[], ['masked-copy-out']],
+    );
+  });
+});
