@@ -57,7 +57,8 @@ export function routineRow(
     who: [{ text: who, ...(user !== undefined && { term: termOf('user', user) }) }],
     what: capitalised(what),
     howOften: capitalised(howOften),
-    when: clock.span(first, last),
+    // A narrow column breaks between the dates, not within one.
+    when: clock.span(first, last).replace(/(?<!–) /g, '\u00a0'),
     perDay: bars,
     perDayText: l10n.t(
       '{0} times on {1} days, at most {2} a day, last on {3}',

@@ -64,17 +64,19 @@ export function* linkFindings(
     const { logins, users, keys, hsms } = involvedIn(finding);
     for (const { event } of logins) share(`login ${event}`, Infinity);
     const [isNear, hasFailed] = [closeness === 'near', activity?.verb === 'fail'];
+    const acts = actsOf(finding);
     const changes = isNear || hasFailed ? [] : actionsIn(rows).filter(({ verb }) => verb);
     if (cause !== undefined) share(`cause ${cause.key}`, cause.until + pause);
-    for (const event of [causedBy, ...[...actsOf(finding), ...changes].map((act) => act.event)])
+    for (const event of [causedBy, ...[...acts, ...changes].map((act) => act.event)])
       if (event !== undefined && causes.has(event)) share(`command ${event}`, Infinity);
     const accounts = distinct(changes.map(({ user }) => user));
     const changed = changes.flatMap(({ verb, handles }) => (verb === 'export' ? [] : handles));
     const senders = accounts.length > 0 ? changes.map(({ by }) => by) : users;
     for (const one of subjectsOf(accounts, changed))
       share(`changed ${one}`, last + pause, `used ${one}`);
+    // A change while refusals go on explains the login that ends them. One amid commands explains none.
     for (const one of isNear ? [] : subjectsOf(senders, keys))
-      share(`used ${one}`, last, `changed ${one}`);
+      share(`used ${one}`, acts.length > 0 ? time : last, `changed ${one}`);
 
     // What lasts for hours would collect whatever else its sender happens to do meanwhile.
     const [isMain, isLong] = [isNear || isSerious(finding.level), last - time > pause];

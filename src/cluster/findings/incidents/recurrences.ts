@@ -4,7 +4,14 @@ import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
 import type { Family } from '../activity/activity';
 import { isOfFamily } from '../activity/families';
-import { involvedIn, isNotable, isState, lastingLevelOf, type Finding } from '../detect/finding';
+import {
+  actsOf,
+  involvedIn,
+  isNotable,
+  isState,
+  lastingLevelOf,
+  type Finding,
+} from '../detect/finding';
 import { isRule } from '../rules/rule';
 import { distinct, visitInSteps } from '../series';
 import { marksOf } from './coverage';
@@ -55,8 +62,10 @@ function kindOf(finding: Finding, context: AuditContext): string {
   const isOwn = !isExport && users.some((name) => !who.includes(name));
   const sets = [who, quorum, repeatKey === '' ? [] : hsms, ...(isOwn ? [] : [keys, wrappingKeys])];
   const sender = typeof activity?.subject === 'symbol' && activity.subject.toString();
-  const how = isNotable(finding) && [lastingLevelOf(finding), question];
-  return JSON.stringify([rule.id, how, activity?.kind, sender, sets.map((set) => [...set].sort())]);
+  const how = isNotable(finding)
+    ? [lastingLevelOf(finding), question, activity?.kind, sender]
+    : actsOf(finding)[0]?.verb;
+  return JSON.stringify([rule.id, how, sets.map((set) => [...set].sort())]);
 }
 
 /** Whoever creates an account can choose its name, so the name alone counts only if it is older than the log. */

@@ -1,7 +1,7 @@
 import type { Place } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import type { IncidentStep } from '../activity/wording';
-import { actsOf, hasActs } from '../detect/finding';
+import { actsOf, hasActs, isOpen } from '../detect/finding';
 import { byLevel, isSerious } from '../rules/rule';
 import { byTime, distinct } from '../series';
 import type { DescribedFinding } from './describedFinding';
@@ -25,6 +25,8 @@ const maxPause = 600e6;
 export function storyOf(topics: readonly Topic[], context: AuditContext): Story {
   const split = topics.map(occasionsOf);
   const all = [...split.flatMap((own) => own.slice(0, 1)), ...split.flatMap((own) => own.slice(1))];
+  // An occasion that has reopened a review must not be lost behind those that it closed.
+  all.sort((one, other) => Number(isOpen(other.merged)) - Number(isOpen(one.merged)));
   const shown = all.slice(0, maxShown).sort((one, other) => byTime(one.merged, other.merged));
   const given = new Set<string>();
   /**

@@ -64,6 +64,16 @@ describe('things that happen in the same hour', () => {
     ]);
   });
 
+  it('are not one headline just because an account was deleted between two of the commands', () => {
+    const verdict = judge((cluster) => {
+      for (const [at, user] of ['signing_app', 'archive_app'].entries()) {
+        visit(cluster, user, (client) => client.deleteKey(7 + at));
+        visit(cluster, 'security_officer', (client) => client.deleteUser(user));
+      }
+    });
+    assert.deepEqual(headlines(verdict), ['signing_app and archive_app deleted keys 7 and 8']);
+  });
+
   it('do not join a temporary account just because its admin did them', () => {
     const { incidents } = judge((cluster) => {
       visit(cluster, 'security_officer', (client) => client.createUser('temp'));

@@ -113,6 +113,23 @@ describe('the same change by members of a family', () => {
     assert.deepEqual(tenants('deleteKey'), ['3 users deleted 3 keys, on 3 occasions']);
   });
 
+  it('is one incident if an admin removes each of them afterwards, as a routine', () => {
+    const verdict = judge(
+      (cluster) => {
+        daily(cluster, 6, (day) =>
+          visit(cluster, 'security_officer', (client) => client.createUser(`tenant_${day}`)),
+        );
+        times(3, (at) => {
+          if (at < 2) visit(cluster, `tenant_${at}`, (client) => client.deleteKey(7 + at));
+          visit(cluster, 'security_officer', (client) => client.deleteUser(`tenant_${at}`));
+          cluster.pass(at < 2 ? 4 * aDay : anHour);
+        });
+      },
+      { levels: { 'short-lived-user': 'off' } },
+    );
+    assert.equal(verdict.incidents.length, 1);
+  });
+
   it('is an incident for each key that leaves', () => {
     assert.equal(tenants('exportKey').length, 3);
   });
@@ -152,6 +169,11 @@ describe('the review of an incident that has happened several times', () => {
       assert.match(news.join(), new RegExp(`^1 of its ${runs + 1} occasions, from 2026-`));
       assert.equal(findings.filter(({ review }) => review === undefined).length, 1);
     }
+  });
+
+  it('gives a step to the repeat that reopens it, however many were reviewed', () => {
+    const { steps, findings } = after(13, reviewAfter(12)).incidents[0]!;
+    assert.equal(steps.at(-1)?.time, findings.at(-1)?.time);
   });
 
   it('covers no repeat if it gives only a time or only a number', () => {
