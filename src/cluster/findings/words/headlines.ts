@@ -135,8 +135,9 @@ function partBefore(
   { plain, count }: DescribedFinding,
 ): DescribedFinding | undefined {
   const rows = actsOf(plain).filter(({ time }) => time <= main.time);
-  if (plain.isCircumstantial === true || isMost(count - rows.length, count)) return undefined;
   const own = rows.filter(({ user }) => user !== undefined && main.users.includes(user));
+  const isLater = own.length === 0 && isMost(count - rows.length, count);
+  if (plain.isCircumstantial === true || isLater) return undefined;
   return new DescribedFinding({ ...plain, rows: own.length > 0 ? own : rows });
 }
 

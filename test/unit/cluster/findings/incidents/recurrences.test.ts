@@ -172,7 +172,8 @@ describe('the review of an incident that has happened several times', () => {
   });
 
   it('gives a step to the repeat that reopens it, however many were reviewed', () => {
-    const { steps, findings } = after(13, reviewAfter(12)).incidents[0]!;
+    const refused = ({ incidents }: Verdict) => incidents.find(({ findings }) => findings[1])!;
+    const { steps, findings } = refused(after(13, withReview('', refused(after(12)), 'Known')));
     assert.equal(steps.at(-1)?.time, findings.at(-1)?.time);
   });
 
