@@ -82,6 +82,11 @@ describe('a log group that has gone quiet @slow', () => {
       }
     });
 
+  it('says so if the pause is longer than the log', async () => {
+    seed(busy(1), 3 * 1440);
+    assert.match((await audit()).output, /The cluster has been quiet for 3 days/);
+  });
+
   it('says so although somebody else has logged in since', async () => {
     const cluster = busy(9);
     cluster.pass(40 * 60);

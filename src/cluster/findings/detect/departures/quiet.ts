@@ -5,7 +5,7 @@ import type { Activity } from '../../activity/activity';
 import { formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatLength, formatSome } from '../../phrases';
-import { distinct, isMost, longestPause } from '../../series';
+import { day, distinct } from '../../series';
 import type { Finding } from '../finding';
 import { stopped } from './stopped';
 
@@ -18,17 +18,11 @@ export function* quietOf(
   found: readonly Finding[],
 ): Steps<Quiet | undefined> {
   const { now, facts, activities } = context;
-  const { stopLength, stopCount, pauseFactor, graceTime, deliveryDelay } = context.thresholds;
   if (!context.rule('routine-stopped') || facts.membersAt(now).length === 0) return undefined;
   const work = activities.filter(({ verb }) => !['fail', 'copy', 'backup'].includes(verb));
   const latest = work.reduce((most, { last }) => Math.max(most, last), 0);
-  // The detector knows nights and weekends, but needs days of log. Steady work shows its pace sooner.
-  const isOverdue = ({ times, first, last }: Activity): boolean =>
-    last > latest - deliveryDelay &&
-    times.length >= stopCount &&
-    isMost(last - first, context.length) &&
-    now - last >= Math.max(stopLength, pauseFactor * longestPause(times));
-  const overdue = work.filter(isOverdue);
+  const overdue = pausedWork(work, context);
+  // The detector also sees one account that stops while others go on.
   for (const one of stopped.find(context.withoutDelay()))
     if (one?.isOngoing === true && one.activity) overdue.push(one.activity);
     else yield;
@@ -39,9 +33,32 @@ export function* quietOf(
   const since = waiting.reduce((most, { last }) => Math.max(most, last), 0);
   const [length, who] = [formatLength(now - since), distinct(waiting.map(formatSubject))];
   const fact =
-    latest < since + graceTime
+    latest < since + context.thresholds.graceTime
       ? l10n.t('The cluster has been quiet for {0}', length)
       : l10n.t('Regular work of {0} has been missing for {1}', formatSome(who, String), length);
   const rest = '{0}, since {1}, which is much longer than usual. Late delivery could explain it.';
   return (clock) => l10n.t(rest, fact, clock(since));
+}
+
+/**
+ * The last frequent work, if all of it has paused for far longer than at this time on nine days in ten.
+ * A short log is compared with its other hours.
+ */
+function pausedWork(work: readonly Activity[], context: AuditContext): Activity[] {
+  const { now, facts, thresholds, length } = context;
+  const { stopLength, stopCount, pauseFactor, pastDays } = thresholds;
+  const frequent = work.filter(({ times }) => times.length >= stopCount);
+  const pauseAt = (time: number): number =>
+    time -
+    frequent.reduce(
+      (most, one) => Math.max(most, one.times[one.indexAt(time) - 1] ?? 0),
+      facts.first,
+    );
+  const [pause, step] = [pauseAt(now), length < pastDays * day ? length / 24 : day];
+  const earlier = Array.from({ length: 28 }, (_, at) => now - (Math.ceil(pause / step) + at) * step)
+    .filter((time) => time > facts.first)
+    .map(pauseAt);
+  const alike = earlier.filter((one) => pauseFactor * one > pause);
+  if (pause < stopLength || 10 * alike.length >= earlier.length) return [];
+  return frequent.filter(({ last }) => last > now - pause - stopLength);
 }
