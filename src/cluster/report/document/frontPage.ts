@@ -255,7 +255,8 @@ function incidentList(known: DocumentFacts, room: number): Section {
   ];
   const { row, line } = heights;
   const headings = distinct(['now', ...open.map(({ group }) => group)]).length;
-  let left = room - headings * (row + line) - (open[0]?.group === 'now' ? 0 : line);
+  const notes = known.verdict.quiet ? 2 : Number(open[0]?.group !== 'now');
+  let left = room - headings * (row + line) - notes * line;
   const shown = open
     .slice(0, maxIncidents)
     .filter(

@@ -210,6 +210,21 @@ describe('an event that is dated a year ahead @slow', () => {
     assert.ok((await night(second.output)).news.includes('key-exported'));
   });
 
+  it('hides no further key if an earlier release took it for the end of the baseline', async () => {
+    const cluster = busy(1);
+    const [key = 0, other = 0, wrapping = 0] = makeKeys(cluster, 3);
+    exportKeys(cluster, [key], wrapping);
+    visit(cluster, 'signing_app');
+    const [odd, by] = [cluster.events[0]!.at(-1)!.usecs, toAgo(cluster, 1440)];
+    const files = () => filesOf(moved(cluster, (usecs) => by + (usecs === odd ? year : 0)));
+    const end = odd + BigInt(by + year) * 1000n;
+    const { output } = await auditFiles(files(), ['--format', 'sarif']);
+    const baseline = output.replace(/"endUsecs": ?\d+/, `"endUsecs":${end}`);
+    exportKeys(cluster, [other], wrapping);
+    const later = await auditFiles(files(), ['--baseline', 'baseline'], { baseline });
+    assert.match(later.output, /New since the baseline.*further keys/);
+  });
+
   it('does not keep a checkpoint from being continued with newer files', async () => {
     const cluster = busy(2);
     const [odd, end] = [cluster.events[0]!.at(-40)!.usecs, lastOf(cluster)];
