@@ -129,7 +129,7 @@ export function alertsOf(
       const isKnown = isCovered(plain, known.get(incident ?? '') ?? []);
       return { ...alert, novelty: isKnown ? 'unchanged' : 'new' };
     }
-    const seen = { through: baseline.endUsecs + 1, covers: before.covers };
+    const seen = { through: baseline.endUsecs + 1, covers: before.covers, isBaseline: true };
     const news = newsSince(seen, [plain], context);
     const novelty = news.length > 0 ? 'updated' : noveltyOf(plain, reported, before);
     // Refusals are compared with their number when they were last news, or they could creep up for ever.

@@ -10,6 +10,7 @@ import { applyConditions } from './detect/conditions';
 import { quietOf } from './detect/departures/quiet';
 import { runDetectors } from './detect/detection';
 import { isNotable, type Finding } from './detect/finding';
+import { applyFloors } from './detect/floors';
 import { observedInListings } from './detect/listed/listedFindings';
 import { notesOn, unreadableResults } from './detect/notTested';
 import { observedFindings, observedNotTested } from './detect/observations';
@@ -67,6 +68,8 @@ export function* verdictInSteps(
   findings = [...findings, ...sameLoginWork(findings, context)];
   // From here on, descriptions and later occasions of a routine leave out the acts of incidents.
   context.setApart(findings.filter(isDeparture));
+  // Only now are the later occasions of a routine known.
+  findings = yield* applyFloors(findings, context);
   findings = yield* applyExceptions(dropRequested(findings), exceptionOf, context);
   // These depend on which findings are open.
   const added = [

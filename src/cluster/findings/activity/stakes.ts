@@ -1,7 +1,9 @@
 /** Maps an act to the rule that covers it, and says how much it matters. */
 import type { RuleId } from '../rules/rule';
+import { firstOfEach } from '../series';
 import type { Act, Activity } from './activity';
 import type { AuditContext } from './auditContext';
+import { idOf } from './keyWords';
 import type { ActionRow } from './tables/actionTable';
 
 export const keyRules = {
@@ -78,4 +80,12 @@ export function isOnOwnNewKeys(
       time - key.made.time < thresholds.newKeyAge && facts.senders.of(key.made.event) === sender
     );
   });
+}
+
+/** Exports of this many keys from earlier logins matter even as a routine. */
+export const manyKeys = 3;
+
+/** The first of some commands on each key. */
+export function furtherKeys(rows: readonly ActionRow[]): readonly ActionRow[] {
+  return firstOfEach(rows, ({ labelledKeys }) => labelledKeys.map(idOf)[0]);
 }

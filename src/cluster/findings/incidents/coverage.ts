@@ -4,13 +4,13 @@ import { formatInteger } from '../../../log/text/quantities';
 import { formatUsers } from '../activity/actionWords';
 import type { AuditContext } from '../activity/auditContext';
 import { formatKeys, handleOfId, idOf } from '../activity/keyWords';
-import { isOnOwnNewKeys } from '../activity/stakes';
-import { ActionRow } from '../activity/tables/actionTable';
+import { furtherKeys, isOnOwnNewKeys, manyKeys } from '../activity/stakes';
+import { ActionRow, actionsIn } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import { actsOf, hasActs, isState, laterRowsOf, type Finding } from '../detect/finding';
 import { formatNames } from '../phrases';
 import type { Covers } from '../rules/rule';
-import { byTime, distinct, timesOf } from '../series';
+import { byTime, distinct, lengthOf, shortestSpan, timesOf } from '../series';
 
 export interface Seen {
   /** The end of the time that was seen, Unix µs, exclusive. */
@@ -19,6 +19,7 @@ export interface Seen {
   readonly covers?: Covers | undefined;
   /** Whether `through` is only the start of the last occasion, as version 0.1.0 wrote it. */
   readonly isStart?: boolean | undefined;
+  readonly isBaseline?: boolean;
 }
 
 /** The kinds of things that a row involves. A further one reopens an incident. */
@@ -160,13 +161,18 @@ export function newsSince(
       count(row, 'missing', isKnown);
     }
     if (laterRows.length === 0) continue;
-    // For a reviewed routine, ignore new HSMs, and new keys unless they were exported.
+    // For a reviewed routine, ignore new HSMs, and new keys unless their export is news.
     const wasRoutine =
       seen.isStart === true ||
       context.isRegular(timesOf([...allRows, ...laterRows].filter(isSeen).sort(byTime)));
     const isExport = (rule.amountsTo ?? actsOf(finding)[0]?.verb) === 'export';
     const spare = noMarks();
-    const ignored = wasRoutine && { hsms: spare.hsms, ...(!isExport && { keys: spare.keys }) };
+    const ignored = wasRoutine && {
+      hsms: spare.hsms,
+      ...((!isExport || keepsItsPace([...allRows, ...laterRows], through, context)) && {
+        keys: spare.keys,
+      }),
+    };
     for (const row of laterRows) {
       mark(isSeen(row) ? before : { ...after, ...ignored }, finding, row, true, context);
       count(row, 'missing', isSeen(row));
@@ -192,6 +198,8 @@ export function newsSince(
       ? l10n.t('further keys')
       : formatKeys(handles.map((handle) => ({ handle, label: undefined })));
   };
+  // A slow spray has further names every night, so only the number of its refusals is news.
+  const isSpray = findings.every((one) => one.question === 'more' && isOfRefusals(one));
   const refusals = covers?.refusals ?? seenSums.refusals;
   const moreRefusals = sums.refusals - refusals;
   // Take the smaller count, so that gaps that have expired cannot hide new ones.
@@ -204,7 +212,8 @@ export function newsSince(
       l10n.t('wrapping with {0}', nameKeys(further('wrappingKeys'))),
     lockouts.length > 0
       ? l10n.t('another lockout of {0}', formatUsers(distinct(lockouts), false))
-      : phrase(
+      : !(isSpray && seen.isBaseline === true) &&
+        phrase(
           'users',
           (names) =>
             names.length === 1 ? l10n.t('user {0}', formatNames(names)) : formatUsers(names, false),
@@ -222,6 +231,26 @@ export function newsSince(
         : l10n.t('{0} more refusals', formatInteger(moreRefusals))),
     days < daysBefore && l10n.t('a retention of {0} days instead of {1}', days, daysBefore),
   ].filter((one) => one !== false);
+}
+
+/**
+ * Whether a routine was seen to export key after key, and has not reached `burstFactor` times that rate since.
+ * @param through the end of what was seen, Unix µs
+ */
+function keepsItsPace(rows: readonly FactRow[], through: number, context: AuditContext): boolean {
+  const { burstFactor, routineSpan } = context.thresholds;
+  const exports = actionsIn(rows).filter((row) => !row.isOnKeyOfLogin);
+  const seen = exports.filter(({ time }) => time < through);
+  const { length: keys } = furtherKeys(seen);
+  const { length: occasions } = context.occasionsOf(seen);
+  if (keys < manyKeys || occasions < 2) return false;
+  // A window holds at least one occasion, so that a monthly batch is not taken for a faster rate.
+  const pause = lengthOf(seen) / (occasions - 1);
+  const window = Math.max(routineSpan, pause);
+  const limit = Math.ceil((burstFactor * keys * window) / (occasions * pause));
+  return (
+    shortestSpan(Float64Array.from(timesOf(furtherKeys(exports).slice(keys))), limit) >= window
+  );
 }
 
 /**

@@ -30,6 +30,8 @@ const lowerings = {
   harmless: 'medium',
   /** The refusals were spread out, or there was one too few for the highest level. */
   several: 'medium',
+  /** It has become routine, but is too harmful to be dismissed. */
+  habit: 'medium',
   /** The failure has ended. */
   over: 'medium',
   /** At least one HSM kept working. */

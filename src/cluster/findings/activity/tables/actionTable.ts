@@ -191,6 +191,14 @@ export class ActionRow implements FactRow<Columns> {
     return { user: actor.name, time: facts.record.timeOf(event), event };
   }
 
+  /** Whether its key was created or imported in the same login, or else by the same unnamed sender. */
+  get isOnKeyOfLogin(): boolean {
+    const { made } = this.key ?? {};
+    const making = made && new ActionRow(this.facts, made.event, made.time);
+    if (this.sender === undefined || making?.sender !== this.sender) return false;
+    return making.login?.event === this.login?.event;
+  }
+
   /** The wrong passwords before the command's login. */
   get failures(): Failures {
     const { login } = this;

@@ -105,11 +105,11 @@ describe('the test of a value', () => {
 describe('the level of a finding', () => {
   const { rule } = finding('burst', [0]);
 
-  it('is lowered to medium for four of the reasons, and to low for the others', () => {
+  it('is lowered to medium for five of the reasons, and to low for the others', () => {
     const levels = loweringNames.map((name) => [name, gradeOf(rule, [name]).level]);
     assert.deepEqual(
       levels.filter(([, level]) => level !== 'low'),
-      ['harmless', 'several', 'over', 'some-left'].map((name) => [name, 'medium']),
+      ['harmless', 'several', 'habit', 'over', 'some-left'].map((name) => [name, 'medium']),
     );
   });
 

@@ -5,6 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { alertsOf, auditedOf } from '../../../../../src/cli/audit/alerts';
 import { baselineOf } from '../../../../../src/cli/audit/sarifBaseline';
 import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
+import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
 import type { Incident } from '../../../../../src/cluster/findings/words/incident';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
@@ -43,6 +44,11 @@ function exportsFurtherKeys({ lead, news }: Incident): boolean {
     lead.plain.occasions !== undefined &&
     /^\d+ keys/.test(news.join())
   );
+}
+
+/** Whether only a floor makes it serious. The releases had it as a minor change, which nobody reviewed. */
+function isRaised({ plain }: DescribedFinding): boolean {
+  return plain.lowered.includes('habit');
 }
 
 /** One cluster gets a new HSM every day. In the other, a burst turns out to begin a routine. */
@@ -147,7 +153,9 @@ for (const [what, recipes, planted, least] of sets) {
         const renamed = incidents.filter(
           ({ review, lapsedReview, findings }) =>
             (review ?? lapsedReview) === undefined &&
-            findings.some((one) => one.level !== 'low' && !one.plain.isCircumstantial),
+            findings.some(
+              (one) => one.level !== 'low' && !one.plain.isCircumstantial && !isRaised(one),
+            ),
         );
         assert.deepEqual(
           renamed.map(({ headline }) => headline),
@@ -162,7 +170,9 @@ for (const [what, recipes, planted, least] of sets) {
       for (const { name, record } of audits) {
         const rules = readRules(released(`${name}.json`, '0.2.0').toString());
         const { incidents } = atOnce(verdictInSteps(record, rules));
-        const open = incidents.filter(({ review }) => review === undefined);
+        const open = incidents.filter(
+          ({ review, findings }) => !review && !findings.every(isRaised),
+        );
         assert.deepEqual(
           open.map(({ headline }) => headline),
           [],
@@ -176,7 +186,8 @@ for (const [what, recipes, planted, least] of sets) {
       for (const { name, verdict } of audits) {
         const baseline = baselineOf(gunzipSync(released(`${name}.sarif.gz`, '0.2.0')).toString());
         const news = alertsOf(verdict, baseline).filter(
-          ({ finding, novelty }) => novelty !== 'unchanged' && finding.level !== 'low',
+          ({ finding, novelty }) =>
+            novelty !== 'unchanged' && finding.level !== 'low' && !isRaised(finding),
         );
         assert.deepEqual(
           news.map(({ finding }) => finding.sentence),

@@ -17,18 +17,7 @@ import {
   rewritten,
   type Rewrite,
 } from '../../../../fixtures/workloads/otherHardware';
-import {
-  aDay,
-  alarms,
-  command,
-  daily,
-  exportKeys,
-  judge,
-  makeKeys,
-  play,
-  times,
-  visit,
-} from './scenario';
+import { aDay, alarms, command, daily, judge, makeKeys, play, times, visit } from './scenario';
 
 type Logs = readonly { readonly hsm: string; readonly text: string }[];
 
@@ -161,8 +150,9 @@ describe('the assumptions about a log', () => {
   const keyWork = logsOf(
     play((cluster) =>
       daily(cluster, 12, () => {
-        const [key = 0, wrapping = 0] = makeKeys(cluster, 2);
-        exportKeys(cluster, [key], wrapping);
+        visit(cluster, 'payments_app', (client) =>
+          client.exportKey(client.makeTokenKey(), client.makeTokenKey()),
+        );
         times(8, () => visit(cluster, 'signing_app'));
       }),
     ),

@@ -92,7 +92,7 @@ describe('routine work', () => {
 
   it('counts the occasions since it began, not their commands', () => {
     const { findings } = judge((cluster) =>
-      daily(cluster, 9, () => exportKeys(cluster, [7, 8, 9], 77)),
+      daily(cluster, 9, () => exportKeys(cluster, [7, 8], 77)),
     );
     assert.ok(findings.some(({ sentence }) => sentence.endsWith('has happened 8 times since.')));
   });
@@ -214,7 +214,10 @@ describe('a departure from routine', () => {
       const keys = makeKeys(cluster, 12);
       daily(cluster, 15, (day) => day % 7 === 0 && exportKeys(cluster, keys, 77));
     });
-    assert.deepEqual(alarms(verdict), []);
+    assert.deepEqual(
+      verdict.incidents.map(({ lead }) => lead?.plain.lowered),
+      [['habit']],
+    );
   });
 
   it('is found for a key that a weekly job has never exported before', () => {
@@ -224,7 +227,7 @@ describe('a departure from routine', () => {
         if (day % 7 === 0) exportKeys(cluster, day === 28 ? keys : keys.slice(0, 3), 77);
       });
     });
-    assert.deepEqual(alarms(verdict), ['high key-exported']);
+    assert.deepEqual(alarms(verdict), ['high key-exported', 'medium key-exported']);
   });
 
   it('is found only once if a user keeps deleting keys that it has just created', () => {
@@ -246,10 +249,11 @@ describe('a departure from routine', () => {
     assert.deepEqual(alarms(verdict), Array(3).fill('medium key-deleted'));
   });
 
-  it('is not found for a routine export more than an hour after three refused logins', () => {
+  it('is not found for a routine export if another login follows three refused ones', () => {
     const verdict = judge((cluster) => {
       const { key, wrapping } = escrow(cluster);
       guess(cluster, 'payments_app', 3);
+      visit(cluster, 'payments_app');
       cluster.pass(2 * anHour);
       exportKeys(cluster, [key], wrapping);
     });

@@ -1,0 +1,171 @@
+/** Learning may fold harm into one finding, but never dismiss it. */
+import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../../log/maps';
+import type { Steps } from '../../../log/slices';
+import { formatInteger } from '../../../log/text/quantities';
+import { describeActions } from '../activity/actionWords';
+import type { Activity } from '../activity/activity';
+import type { AuditContext } from '../activity/auditContext';
+import { formatKeys } from '../activity/keyWords';
+import { furtherKeys, manyKeys, ruleOf } from '../activity/stakes';
+import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
+import type { FactRow } from '../activity/tables/factRow';
+import { formatLength } from '../phrases';
+import { gradeOf } from '../rules/levels';
+import { isSerious, rankOf } from '../rules/rule';
+import { byTime, day, distinct, eachInSteps, runsOf, startOf, visitInSteps } from '../series';
+import type { Detection } from './detector';
+import { describeSpray } from './events/refusalWords';
+import { Refusal, refusalSeries } from './events/refusals';
+import { allRowsOf, isNotable, type Finding } from './finding';
+import { lackOf } from './needs';
+
+type Found<Row extends FactRow> = Steps<readonly Omit<Detection<Row>, 'rule'>[]>;
+/** Whether no other finding reports a row at the level of the floor. */
+type IsUntold = (row: FactRow) => boolean;
+
+/** A habit is medium, and stands for its later occasions. The rest has its rule's level each time. */
+const floors = [
+  { id: 'key-exported', isHabit: false, find: exportsAfterGuesses },
+  { id: 'key-exported', isHabit: true, find: exportsOfOlderKeys },
+  { id: 'password-spray', isHabit: true, find: strangeNames },
+] as const;
+
+/** The time within which refused names add up, in µs. */
+const sprayWindow = 30 * day;
+
+const eventsOf = (rows: readonly FactRow[]) => new Set(rows.map(({ event }) => event));
+const describe = (rows: readonly FactRow[]) => describeActions(actionsIn(rows));
+
+/** Adds a finding for what the others leave below a floor. It replaces those whose first row it takes. */
+export function* applyFloors(
+  given: readonly Finding[],
+  context: AuditContext,
+): Steps<readonly Finding[]> {
+  let findings = given;
+  for (const { id, isHabit, find } of floors) {
+    const rule = context.rule(id);
+    if (rule === undefined || lackOf(context.facts, 'whole log') !== undefined) continue;
+    const grade = gradeOf(rule, [isHabit && 'habit']);
+    const alike = findings.filter(
+      (one) => (one.rule === rule || one.alsoExcusedBy === id) && one.question !== 'stopped',
+    );
+    const enough = alike.filter(
+      (one) => rankOf(one.level) >= rankOf(grade.level) || (isHabit && isNotable(one)),
+    );
+    const told = eventsOf(enough.flatMap((one) => (isHabit ? allRowsOf(one) : one.rows)));
+    const found = yield* find(context, ({ event }) => !told.has(event), enough);
+    const taken = eventsOf(found.flatMap<FactRow>(({ rows }) => rows));
+    const replaced = new Set(
+      alike.filter(
+        ({ rows, level }) => taken.has(rows[0]?.event) && (isHabit || !isSerious(level)),
+      ),
+    );
+    findings = [
+      ...findings.filter((one) => !replaced.has(one)),
+      // A habit lasts too long to belong to whatever else happened as it began.
+      ...found.map((one): Finding => ({ ...one, ...grade, joins: isHabit ? 'none' : undefined })),
+    ];
+  }
+  return findings;
+}
+
+/** The exports of persistent keys that pass a test, by activity. */
+function* exportsWhere(context: AuditContext, test: (row: ActionRow) => boolean) {
+  const all: { readonly activity: Activity; readonly rows: ActionRow[] }[] = [];
+  for (const activity of context.activities.filter((one) => ruleOf(one) === 'key-exported')) {
+    const rows: ActionRow[] = [];
+    const visit = (row: ActionRow): unknown => test(row) && rows.push(row);
+    yield* eachInSteps(activity.count, (at) => visit(activity.rowAt(at)), 256);
+    if (rows.length > 0) all.push({ activity, rows });
+  }
+  return all;
+}
+
+function* exportsAfterGuesses(context: AuditContext, isUntold: IsUntold): Found<ActionRow> {
+  const limit = context.thresholds.refusalsBeforeLogin;
+  if (context.facts.refusedLogins.total < limit) return [];
+  const all = yield* exportsWhere(context, (row) => row.failures.count() >= limit && isUntold(row));
+  return all.flatMap(({ activity, rows: own }) =>
+    Array.from(groupedBy(own, ({ login }) => login?.event).values(), (rows) => {
+      const measured = rows[0].failures.count();
+      const why = () =>
+        l10n.t('That login came after {0} wrong passwords.', formatInteger(measured));
+      return { activity, rows, measure: { unit: 'logins', measured, limit }, describe, why };
+    }),
+  );
+}
+
+function* exportsOfOlderKeys(context: AuditContext, isUntold: IsUntold): Found<ActionRow> {
+  const occasionsOf = (rows: readonly ActionRow[]) =>
+    runsOf(rows, context.thresholds.occasionPause, day);
+  const all = yield* exportsWhere(context, (row) => !row.isOnKeyOfLogin);
+  const untoldKeys = all.map(({ rows }) => furtherKeys(rows.filter(isUntold)));
+  // Accounts that each stay below the limit are counted together.
+  const isSpread =
+    furtherKeys(untoldKeys.filter(({ length }) => length < manyKeys).flat()).length >= manyKeys;
+  return all.flatMap(({ activity, rows: own }, at) => {
+    const keys = untoldKeys[at] ?? [];
+    if (keys.length < (isSpread ? 1 : manyKeys)) return [];
+    const [rows = [], ...later] = occasionsOf(own.filter(isUntold));
+    const why = (): string =>
+      l10n.t(
+        'In all, this routine has exported {0}, which it did not create in the same login. A patient theft looks the same.',
+        formatKeys(keys.flatMap(({ labelledKeys }) => labelledKeys)),
+      );
+    return {
+      ...{ activity, rows, describe, why, question: 'new' },
+      measure: { unit: 'keys', measured: keys.length, limit: manyKeys },
+      occasions: () => occasionsOf(own.filter(({ time }) => time >= startOf(rows))).length,
+      laterRows: () => later.flat(),
+    };
+  });
+}
+
+/** Refused names that never logged in and were not created later. */
+function* strangeNames(
+  context: AuditContext,
+  isUntold: IsUntold,
+  sprays: readonly Finding[],
+): Found<Refusal> {
+  const { facts, thresholds } = context;
+  const limit = thresholds.sprayNames;
+  const isStrange = ({ user, time }: Refusal): boolean =>
+    facts.lastLoginOf(user) === undefined &&
+    facts.usersNamed(user).every(({ made }) => !made || made.time < time);
+  const all = [...(yield* context.shared(refusalSeries)).values()]
+    .flatMap((own) =>
+      own.flatMap(({ rows }) => rows.filter((row) => isUntold(row) && isStrange(row))),
+    )
+    .sort(byTime);
+  /** The names in the window that ends with a refusal, each with its latest refusal. */
+  const names = new Map<string, Refusal>();
+  const sprayed: Refusal[] = [];
+  let [start, taken] = [0, 0];
+  yield* visitInSteps(all, (row, at) => {
+    names.set(row.user, row);
+    for (let old = all[start]; old && row.time - old.time > sprayWindow; old = all[++start])
+      if (names.get(old.user) === old) names.delete(old.user);
+    if (names.size < limit) return;
+    for (const one of all.slice(Math.max(start, taken), (taken = at + 1))) sprayed.push(one);
+  });
+  // A slow spray that was found by its surge goes on in these refusals.
+  const slow = sprays.flatMap(({ question, rows }) =>
+    question === 'more' ? rows.filter((row) => row instanceof Refusal) : [],
+  );
+  const runs = runsOf([...slow, ...sprayed].sort(byTime), sprayWindow).filter((rows) =>
+    rows.some(isUntold),
+  );
+  return runs.map((rows) => ({
+    rows,
+    question: 'more',
+    measure: { unit: 'users', measured: distinct(rows.map(({ user }) => user)).length, limit },
+    describe: (own) => describeSpray(own, facts),
+    why: () =>
+      l10n.t(
+        'At least {0} of these names were refused within {1}, have no login in the log and were not created afterwards.',
+        limit,
+        formatLength(sprayWindow),
+      ),
+  }));
+}

@@ -1,0 +1,241 @@
+import assert from 'node:assert/strict';
+import { alertsOf, auditedOf } from '../../../../../src/cli/audit/alerts';
+import { writtenReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import type { Verdict } from '../../../../../src/cluster/findings/verdict';
+import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
+import {
+  aDay,
+  alarms,
+  anHour,
+  daily,
+  exportKeys,
+  guess,
+  judge,
+  play,
+  times,
+  verdictOn,
+  visit,
+  type Scenario,
+} from '../scenarios/scenario';
+
+const user = 'payments_app';
+const daysBefore = ({ now }: SimulatedCluster, days: number): number =>
+  Number(now) - days * aDay * 1e6;
+const reviewsOf = ({ incidents }: Verdict) => ({
+  reviews: incidents.map((one) => writtenReview(one, 'Known')),
+});
+
+/** Exports one key after another, from a handle on, with a pause of some days after each. */
+function steal(
+  cluster: SimulatedCluster,
+  count: number,
+  pause: number,
+  first = 100,
+  wrapping = 77,
+): void {
+  daily(
+    cluster,
+    count * pause,
+    (day) => day % pause === 0 && exportKeys(cluster, [first + day / pause], wrapping),
+  );
+}
+
+/** How many of the last nights would fail a job that keeps a baseline. */
+function failingNights(cluster: SimulatedCluster, nights: number): number {
+  let before = verdictOn(cluster.events, {}, { to: daysBefore(cluster, nights) });
+  let alerts = alertsOf(before, undefined);
+  return times(nights, (night) => {
+    const results = new Map(alerts.map((one) => [one.fingerprint, one.reported]));
+    const baseline = { ...auditedOf(before, []), isOfFirstVersion: false, results };
+    before = verdictOn(cluster.events, {}, { to: daysBefore(cluster, nights - night - 1) });
+    alerts = alertsOf(before, baseline);
+    return alerts.some(
+      ({ finding, novelty }) => novelty !== 'unchanged' && finding.level !== 'low',
+    );
+  }).filter(Boolean).length;
+}
+
+describe('the floor for exports of older keys', () => {
+  it('makes one incident of three keys or more, at any pace', () => {
+    for (const [count, pause] of [
+      [3, 4],
+      [8, 4],
+      [20, 1],
+      [4, 30],
+    ] as const) {
+      const verdict = judge((cluster) => steal(cluster, count, pause));
+      assert.deepEqual(alarms(verdict), ['medium key-exported']);
+      assert.match(verdict.incidents[0]?.why ?? '', new RegExp(`has exported ${count} keys`));
+      assert.ok(verdict.changes.every(({ rule }) => rule.id !== 'key-exported'));
+    }
+  });
+
+  it('leaves alone two keys, and keys that were created in the same login', () => {
+    const two: Scenario = (cluster) => daily(cluster, 9, () => exportKeys(cluster, [7, 8], 77));
+    const own: Scenario = (cluster) =>
+      daily(cluster, 9, () =>
+        visit(cluster, user, (client) => client.exportKey(client.makeTokenKey(), 77)),
+      );
+    assert.deepEqual([alarms(judge(two)), alarms(judge(own))], [[], []]);
+  });
+
+  it('counts accounts together that each export fewer', () => {
+    const verdict = judge((cluster) =>
+      daily(cluster, 9, () => {
+        exportKeys(cluster, [7, 8], 77);
+        visit(cluster, 'signing_app', (client) => client.exportKey(9, 77));
+      }),
+    );
+    assert.deepEqual(alarms(verdict), ['medium key-exported', 'medium key-exported']);
+  });
+
+  it('holds in a later period, and fails no further night', () => {
+    const cluster = play((own) => steal(own, 8, 4));
+    const late = verdictOn(cluster.events, {}, { from: daysBefore(cluster, 5) });
+    assert.deepEqual([alarms(late), failingNights(cluster, 20)], [['medium key-exported'], 0]);
+  });
+
+  it('gives way to an exception, and to a level in the rules file', () => {
+    const { events } = play((cluster) => steal(cluster, 8, 4));
+    const exception = {
+      rule: 'key-exported',
+      where: { by: user },
+      reason: 'Escrow',
+      until: '2099-01-01',
+    };
+    for (const rules of [
+      { exceptions: [exception] },
+      { levels: { 'key-exported': 'off' } },
+      { levels: { 'key-exported': 'low' } },
+    ])
+      assert.deepEqual(alarms(verdictOn(events, rules)), []);
+  });
+
+  describe('after a review', () => {
+    /** The review is written after five keys, one every six days. */
+    const isOpenAfter = (more: Scenario, wait = 0): boolean => {
+      let to = 0;
+      const { events } = play((cluster) => {
+        cluster.pass(wait * aDay);
+        steal(cluster, 5, 6);
+        to = Number(cluster.now);
+        more(cluster);
+      });
+      return alarms(verdictOn(events, reviewsOf(verdictOn(events, {}, { to })))).length > 0;
+    };
+
+    it('reopens at three times the rate, however late the routine began', () => {
+      for (const wait of [0, 20])
+        assert.deepEqual(
+          [6, 3, 2].map((pause) => isOpenAfter((cluster) => steal(cluster, 6, pause, 200), wait)),
+          [false, false, true],
+        );
+    });
+
+    it('reopens for another wrapping key or user', () => {
+      assert.ok(isOpenAfter((cluster) => steal(cluster, 1, 6, 200, 78)));
+      assert.ok(
+        isOpenAfter((cluster) =>
+          visit(cluster, 'signing_app', (client) => client.exportKey(200, 77)),
+        ),
+      );
+    });
+  });
+});
+
+describe('the floor for an export after wrong passwords', () => {
+  const after =
+    (count: number, pause = 0): Scenario =>
+    (cluster) => {
+      daily(cluster, 9, () => exportKeys(cluster, [7], 77));
+      times(count, () => {
+        guess(cluster, user, 1);
+        cluster.pass(pause);
+      });
+      exportKeys(cluster, [7], 77);
+    };
+
+  it('is high from three on, however slowly they came', () => {
+    assert.deepEqual(
+      [after(2), after(3), after(3, 5 * anHour)].map((happens) => alarms(judge(happens))),
+      [[], ['high key-exported'], ['high key-exported']],
+    );
+  });
+
+  it('is not covered by the review of the routine', () => {
+    const cluster = play((own) => {
+      own.pass(20 * aDay);
+      after(3)(own);
+    });
+    const rules = reviewsOf(verdictOn(cluster.events, {}, { to: daysBefore(cluster, 0.5) }));
+    assert.deepEqual(alarms(verdictOn(cluster.events, rules)), ['high key-exported']);
+  });
+
+  it('makes one incident if it happens every day', () => {
+    const { incidents } = judge((cluster) =>
+      daily(cluster, 9, () => {
+        guess(cluster, user, 3);
+        exportKeys(cluster, [7], 77);
+      }),
+    );
+    assert.deepEqual(
+      incidents.map(({ level }) => level),
+      ['high'],
+    );
+  });
+});
+
+describe('the floor for refused names', () => {
+  const spray =
+    (count: number, hours: number): Scenario =>
+    (cluster) =>
+      times(count, (at) => {
+        guess(cluster, `name${at}`, 1);
+        cluster.pass(hours * anHour);
+      });
+
+  it('takes five names within 30 days', () => {
+    assert.deepEqual(
+      [spray(4, 24), spray(5, 7 * 24), spray(9, 8 * 24)].map((happens) => alarms(judge(happens))),
+      [[], ['medium password-spray'], []],
+    );
+  });
+
+  it('does not count a name that logs in, or is created later', () => {
+    const created: Scenario = (cluster) => {
+      spray(5, 48)(cluster);
+      visit(cluster, 'security_officer', (admin) => admin.createUser('name2'));
+    };
+    const known: Scenario = (cluster) => {
+      spray(4, 48)(cluster);
+      guess(cluster, user, 1);
+      cluster.pass(aDay);
+      visit(cluster, user);
+    };
+    for (const happens of [created, known])
+      assert.ok(!alarms(judge(happens)).includes('medium password-spray'));
+  });
+
+  it('keeps its incident on every day, and fails a night only when the refusals have doubled @slow', () => {
+    const cluster = play(spray(40 * 8, 3));
+    const ids = times(
+      38,
+      (day) => verdictOn(cluster.events, {}, { to: daysBefore(cluster, day) }).incidents.at(-1)?.id,
+    );
+    assert.deepEqual(ids, Array<unknown>(38).fill(ids[0]));
+    assert.deepEqual(alarms(verdictOn(cluster.events)), ['medium password-spray']);
+    assert.equal(failingNights(cluster, 24), 1);
+  });
+
+  it('is closed by a review until a further name is refused', () => {
+    const cluster = play(spray(8, 48));
+    const openAfter = (days: number) =>
+      alarms(
+        verdictOn(
+          cluster.events,
+          reviewsOf(verdictOn(cluster.events, {}, { to: daysBefore(cluster, days) })),
+        ),
+      );
+    assert.deepEqual([0, 3].map(openAfter), [[], ['medium password-spray']]);
+  });
+});
