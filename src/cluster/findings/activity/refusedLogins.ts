@@ -41,27 +41,20 @@ export class RefusedLogins {
     private readonly attempts: ReadonlyMap<string, readonly TimedEvent[]>,
     private readonly logins: ReadonlyMap<string, NumberList>,
     readonly total: number,
+    /** The logins that failed only because someone was logged in already. They are no refusals. */
+    readonly secondLogins: ReadonlyMap<string, readonly TimedEvent[]>,
   ) {}
 
   static *read(record: ClusterRecord, events: AuditedEvents): Steps<RefusedLogins> {
-    const { places, times } = yield* events.originals(Unsuccessful.refusedLogin);
-    const [byUser, attempts] = [new Map<string, TimedEvent[]>(), new Map<string, TimedEvent[]>()];
-    yield* eachInSteps(places.length, (at) => {
-      const [place = 0, time = 0] = [places[at], times[at]];
-      const table = record.tableOf(place);
-      const user = table.user(rowOf(place));
-      if (user === undefined || isMasked(user)) return;
-      const isWrongPassword = table.responseCode(rowOf(place)) === wrongPassword;
-      const refusal = { place, time };
-      addTo(byUser, record.userName(user), refusal);
-      if (isWrongPassword) addTo(attempts, record.userName(user), refusal);
-    });
-    return new RefusedLogins(
-      byUser,
-      attempts,
-      record.logins.timesOf(attempts.keys()),
-      places.length,
-    );
+    const [byUser, total] = yield* byName(record, events, Unsuccessful.refusedLogin);
+    const [second] = yield* byName(record, events, Unsuccessful.secondLogin);
+    const isWrong = ({ place }: TimedEvent): boolean =>
+      record.tableOf(place).responseCode(rowOf(place)) === wrongPassword;
+    const attempts = new Map<string, readonly TimedEvent[]>();
+    for (const [user, own] of byUser)
+      if (own.some(isWrong)) attempts.set(user, own.filter(isWrong));
+    const logins = record.logins.timesOf(attempts.keys());
+    return new RefusedLogins(byUser, attempts, logins, total, second);
   }
 
   /** A user's refusals in an inclusive time range, Unix µs, as indexes [from, to) of all of them. */
@@ -103,4 +96,17 @@ export class RefusedLogins {
     const times = this.logins.get(user)?.values() ?? new Float64Array();
     return times[firstAtLeast(times, login) - 1] ?? -Infinity;
   }
+}
+
+/** The events of a list by user name, and their number. */
+function* byName(record: ClusterRecord, events: AuditedEvents, list: number) {
+  const { places, times } = yield* events.originals(list);
+  const byUser = new Map<string, TimedEvent[]>();
+  yield* eachInSteps(places.length, (at) => {
+    const [place = 0, time = 0] = [places[at], times[at]];
+    const user = record.tableOf(place).user(rowOf(place));
+    if (user !== undefined && !isMasked(user))
+      addTo(byUser, record.userName(user), { place, time });
+  });
+  return [byUser, places.length] as const;
 }

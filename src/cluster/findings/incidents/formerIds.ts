@@ -26,6 +26,7 @@ export function possibleIdsOf(
       : [rows];
     const times = [
       ...parts.map(startOf),
+      ...(finding.aliases ?? []).map(({ time }) => time),
       ...timesOf(involvedIn(finding).logins.slice(0, maxNeighbours)),
     ];
     if (question === 'more' && activity !== undefined) {

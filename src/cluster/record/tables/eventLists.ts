@@ -13,7 +13,7 @@ export const busyResponses: ReadonlySet<number | undefined> = new Set([140, 187]
 const alreadyLoggedIn = 159;
 
 /** The lists of events that did not succeed. An unreadable event shows neither success nor failure. */
-export const Unsuccessful = { refusedLogin: 0, failed: 1, unreadable: 2 } as const;
+export const Unsuccessful = { refusedLogin: 0, failed: 1, unreadable: 2, secondLogin: 3 } as const;
 
 /** The documented name of an opcode, for its successful events, or a value of `Unsuccessful`. */
 export type ListName = string | number;
@@ -51,7 +51,7 @@ function listNameOf(opcode: string, facts: ShapeFacts): ListName | undefined {
     if (opcode !== 'CN_LOGIN' || busyResponses.has(responseCode)) return Unsuccessful.failed;
     const isHarmless =
       responseCode === alreadyLoggedIn || knownResponse(facts)?.login === 'already logged in';
-    return isHarmless ? undefined : Unsuccessful.refusedLogin;
+    return isHarmless ? Unsuccessful.secondLogin : Unsuccessful.refusedLogin;
   }
   // An HSM records its clock by itself.
   if (logType === 'TIME_INFO_LOG' || facts.commandType === 'TIME_INFO_CMD') return undefined;

@@ -3,8 +3,8 @@ import { lastNotAbove } from '../../../../log/ordering/binarySearch';
 import type { Change } from '../../../record/tables/presence';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RuleId } from '../../rules/rule';
-import { day, endOf, week } from '../../series';
-import type { Finding } from '../finding';
+import { day, endOf, startOf, week } from '../../series';
+import type { Alias, Finding } from '../finding';
 import type { Refusal, Series } from './refusals';
 
 /** The last change of a user's password before a series, unless its responses show another cause. */
@@ -17,6 +17,13 @@ export function changeBefore(
   const change = passwords[lastNotAbove(passwords.length, (at) => passwords[at]?.time ?? 0, time)];
   // No client has a password from before the cluster's activation.
   return change === activated ? undefined : change;
+}
+
+/** Up to version 0.3.0 a finding began with the first failed login of any cause. Reviews name that time. */
+export function formerStarts(own: Alias, { user, time }: Series, context: AuditContext): Alias[] {
+  const all = context.facts.refusedLogins.secondLogins.get(user) ?? [];
+  const run = context.occasionsOf([...all.filter((one) => one.time < time), { time }]).at(-1) ?? [];
+  return [startOf(run), time].flatMap((at) => (at < own.time ? { ...own, time: at } : []));
 }
 
 /**

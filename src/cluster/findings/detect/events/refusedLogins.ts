@@ -11,7 +11,7 @@ import { formatLength, formatName, formatTimes, joinSentences } from '../../phra
 import type { RuleId } from '../../rules/rule';
 import { byTime, endOf, lengthOf, runsOf, startOf } from '../../series';
 import type { Detection, Detector } from '../detector';
-import { changeBefore, isOutage, linksOf } from './refusalCauses';
+import { changeBefore, formerStarts, isOutage, linksOf } from './refusalCauses';
 import {
   describeLogin,
   describeRefusals,
@@ -223,6 +223,11 @@ function guesses(
       rows: [login],
       evidence: refusals,
       began: startOf(refusals),
+      aliases: formerStarts(
+        { rule: 'login-after-failures', time: startOf(refusals) },
+        series,
+        context,
+      ),
       repeatKey: user,
       // People mistype, so each further refusal raises the level.
       lowered: [refusals.length === least && 'few', refusals.length === least + 1 && 'several'],
@@ -244,7 +249,10 @@ function guesses(
     if (!isFew) reported.add(series);
     found.push({
       ...failingOf('refused-logins', rows, refusalsWithoutLogin, context, change),
-      aliases: login && !isGuess ? [{ rule: 'login-after-failures', time: login.time }] : undefined,
+      aliases: [
+        ...(login && !isGuess ? [{ rule: 'login-after-failures', time: login.time }] : []),
+        ...formerStarts({ rule: 'refused-logins', time }, series, context),
+      ],
       isOngoing: isOngoing && !isOther,
       lowered: [isFew && 'few'],
       repeatKey: user,

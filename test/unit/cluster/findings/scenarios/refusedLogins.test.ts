@@ -1,8 +1,22 @@
 import assert from 'node:assert/strict';
+import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
+import { writtenReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { responses, userTypes } from '../../../../fixtures/sample/codes';
 import type { Coded, EventResponse } from '../../../../fixtures/sample/eventText';
-import { aDay, alarms, anHour, daily, guess, judge, times, visit, type Scenario } from './scenario';
+import {
+  aDay,
+  alarms,
+  anHour,
+  daily,
+  guess,
+  judge,
+  play,
+  times,
+  verdictOn,
+  visit,
+  type Scenario,
+} from './scenario';
 
 const user = 'signing_app';
 
@@ -304,6 +318,24 @@ describe('the cause of a refusal', () => {
         ['high', `${user} logged in after 5 refusals`, []],
       );
       assert.match(finding?.why ?? '', /It was also refused 1[01] times for a wrong role\./);
+    }
+  });
+
+  it('leaves an incident closed whose review began at a failed login that is no guess', () => {
+    const second = error(9001, 'Other type of user has already logged in');
+    for (const response of [second, responses.unknownUser]) {
+      let start = 0;
+      const { events } = play((cluster) => {
+        refuse(cluster, 2, response, cryptoOfficer);
+        start = Number(cluster.events[0]!.at(-2)!.usecs);
+        guess(cluster, user, 5);
+        visit(cluster, user);
+      });
+      const review = {
+        ...writtenReview(verdictOn(events).incidents[0]!, 'Known'),
+        incident: idAt(start),
+      };
+      assert.deepEqual(alarms(verdictOn(events, { reviews: [review] })), []);
     }
   });
 
