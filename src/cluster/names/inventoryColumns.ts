@@ -191,6 +191,7 @@ function spread({ on, notOn, isMissing, coverage }: Held): Reading | undefined {
   if (on.length > 0 && notOn?.length === 0) return quiet(on.length, text, formatNames(on));
   if (coverage === 'full')
     return quiet(on.length, l10n.t('All HSMs'), l10n.t('According to the list.'));
+  if (notOn !== null && total === 0) return quiet(null, l10n.t('No HSM left'));
   if (notOn === null || on.length === 0) return { value: null };
   const seen = l10n.t('Seen on {0}. It may be on the others too.', formatNames(on));
   return quiet(on.length, l10n.t('At least {0}', on.length), seen);

@@ -3,6 +3,7 @@ import { LogSet } from '../../../../../src/answers/logSet';
 import { verdictOf } from '../../../../../src/answers/questions/audit';
 import { stateOf } from '../../../../../src/answers/questions/state';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
+import { userColumns } from '../../../../../src/cluster/names/inventoryColumns';
 import { stateAt } from '../../../../../src/cluster/record/clusterState';
 import { changesBetween } from '../../../../../src/cluster/record/stateChanges';
 import { stateHead } from '../../../../../src/cluster/report/stateText';
@@ -62,6 +63,7 @@ describe('a cluster whose HSMs come and go', () => {
       ],
     );
     assert.match(stateHead(state, undefined, String), /No HSM is left/);
+    assert.equal(userColumns().on.word(state.users[0]!)?.text, 'No HSM left');
   });
 
   it('reports a user that was lost with the only HSM that had it', () => {
