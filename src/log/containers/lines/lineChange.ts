@@ -109,7 +109,7 @@ const headLabels: readonly (string | undefined)[] = [
  */
 function pieceLabelOf(labels: readonly string[]): string | undefined {
   const [first] = labels;
-  const place = headLabels.indexOf(first);
+  const place = [...headLabels, 'Response'].indexOf(first);
   if (place < 0 && first === 'Time') return undefined;
   if (first === undefined || secondLabels.has(first) || !labels.includes('Time')) return undefined;
   const areCut = labels.every((label, at) => {

@@ -196,3 +196,10 @@ describe('a few prefixed lines before one of several megabytes', () => {
     );
   });
 });
+
+describe('a log that is cut just before a response', () => {
+  it('is not taken for excerpts that begin there', () => {
+    const text = `${lines(sampleEvents().filter(isAudit)).join('\n')}\n`;
+    assert.equal(readBytes(text.slice(text.indexOf('Response'))).container, 'raw');
+  });
+});
