@@ -4,7 +4,8 @@ import type { NamedListing } from '../../log/listings/listing';
 import { ClusterNames } from '../names/clusterNames';
 import { actorOf, hsmLoginOf, traceOf, type Actor } from './actors';
 import type { Gap, Hsm } from './tables/hsms';
-import type { ConnectionSession, LoginStart } from './tables/connections';
+import type { ConnectionSession } from './tables/connections';
+import type { ReplayStart } from './tables/recordTables';
 import type { EventLists } from './tables/eventLists';
 import { KeyLives } from './tables/keyLives';
 import type { HsmLogin } from './tables/loginColumns';
@@ -25,7 +26,7 @@ import { tallyOf } from '../../log/table/pieceTally';
 import { hsmOf } from './replay/startEvents';
 
 /** The start is undefined if the log mixes several HSMs. */
-type LogReader = StartReader<LoginStart | undefined>;
+type LogReader = StartReader<ReplayStart | undefined>;
 
 /**
  * The history of a cluster, built by replaying the events of all its HSMs once, in time order. It

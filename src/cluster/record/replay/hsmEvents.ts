@@ -56,7 +56,10 @@ export class HsmEvents {
       this.stop(before, event);
       // A log may be cut within its first event, after the reboot counter.
       const wasCut = before.rebootCounter === undefined && sequence !== 0;
-      if (start.isOneHsm && before.isOneHsm && !wasCut) {
+      if (before.renumbered?.start === start) {
+        life.renumbered.push({ place: event.place, time });
+        start.sequence = sequence - 1;
+      } else if (start.isOneHsm && before.isOneHsm && !wasCut) {
         life.restarts.push(time);
         this.addTurn('restart', event, before);
       }
@@ -136,6 +139,8 @@ export class HsmEvents {
       start.unnumbered++;
     } else {
       const missing = sequence - Math.floor(start.sequence) - 1 - start.unnumbered;
+      if (sequence === start.sequence && Number.isSafeInteger(sequence))
+        start.life.renumbered.push({ place, time });
       if (missing > 0) {
         // A gap at the beginning of a start is bounded by the previous start's last event.
         const earlier = start.life.last < time ? start.life.last : -Infinity;

@@ -150,8 +150,9 @@ export class Replay implements EventVisitor {
 
   /** Whether a start's new events come after those already replayed. */
   private follows(events: StartEvents): boolean {
-    const { hsm, rebootCounter, rows, isNamed, isOneHsm } = events;
+    const { hsm, rebootCounter, rows, isNamed, isOneHsm, since } = events;
     const start = this.starts.get(startId(hsm, rebootCounter));
+    if (since !== undefined || start?.renumbered !== undefined) return false;
     const table = this.logs[rows.logs.at(0)]?.table;
     const time = table?.time(rows.firsts.at(0)) ?? NaN;
     if (time < this.time - maxLate) return false;
@@ -173,15 +174,20 @@ export class Replay implements EventVisitor {
     this.hsmEvents.read(event);
   }
 
-  private startFor({ hsm, rebootCounter, isOneHsm, isNamed }: StartEvents): ReplayStart {
+  private startFor({ hsm, rebootCounter, isOneHsm, isNamed, since }: StartEvents): ReplayStart {
     const id = startId(hsm, rebootCounter);
-    return getOrAdd(this.starts, id, () => {
+    const create = (): ReplayStart => {
       const life = getOrAdd(this.lives, hsm, () => new HsmLife(hsm));
       const start = new ReplayStart(life, rebootCounter, isOneHsm, this.tables.logins.hsmLogins);
       start.ahead = this.clocks.aheadOf(id);
+      life.isMixed ||= !isOneHsm;
       if (hsmIdIn(hsm) === hsm || (isNamed && !this.isGuessed(hsm))) this.identified.add(hsm);
       return start;
-    });
+    };
+    let start = getOrAdd(this.starts, id, create);
+    if (since === undefined) return start;
+    while (start.renumbered !== undefined) ({ start } = start.renumbered);
+    return (start.renumbered = { since, start: create() }).start;
   }
 
   isGuessed(hsm: string): boolean {

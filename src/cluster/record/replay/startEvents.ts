@@ -18,6 +18,8 @@ export interface StartEvents {
   /** Whether any event is a CN_CLOSE_SESSION. */
   readonly closesSessions: boolean;
   readonly rows: RowRuns;
+  /** If the sequence numbers restart here although the HSM has not: the time of the first event, Unix µs. */
+  readonly since?: number | undefined;
 }
 
 /** The increment for an event without a sequence number. */
@@ -38,6 +40,7 @@ class Start {
   /** Whether the sequence numbers are consecutive. */
   isWhole = true;
   closesSessions = false;
+  readonly renumbered = undefined;
   private last = -1;
 
   constructor(
@@ -81,7 +84,7 @@ export function* startEvents(
   }
   const all: StartEvents[] = [];
   for (const start of starts.values()) {
-    if (start.rows.length > 0) all.push(yield* inOrder(start, logs));
+    if (start.rows.length > 0) all.push(...(yield* inOrder(start, logs)));
   }
   return all;
 }
@@ -119,11 +122,11 @@ function startOf(
   return getOrAdd(starts, id, () => new Start(named ?? name, rebootCounter, named !== undefined));
 }
 
-function* inOrder(start: Start, logs: readonly RecordLog[]): Steps<StartEvents> {
+function* inOrder(start: Start, logs: readonly RecordLog[]): Steps<readonly StartEvents[]> {
   const { hsm, rebootCounter, isNamed, closesSessions, rows } = start;
   if (start.isAscending) {
     const isOneHsm = yield* isOfOneHsm(start, rows, logs);
-    return { hsm, rebootCounter, isOneHsm, isNamed, closesSessions, rows };
+    return [{ hsm, rebootCounter, isOneHsm, isNamed, closesSessions, rows }];
   }
   const places = rows.places();
   let last = -1;
@@ -137,31 +140,57 @@ function* inOrder(start: Start, logs: readonly RecordLog[]): Steps<StartEvents> 
   const time = (index: number): number => tableOf(index)?.time(rowOf(places[index] ?? 0)) ?? NaN;
   const opcode = (index: number): string | undefined =>
     tableOf(index)?.opcode(rowOf(places[index] ?? 0));
-  const order = new Uint32Array(places.length).map((_, index) => index);
-  order.sort(
-    (one, other) =>
-      (sequences[one] ?? 0) - (sequences[other] ?? 0) || time(one) - time(other) || one - other,
-  );
+  const byTime = (one: number, other: number): number => time(one) - time(other) || one - other;
+  const byNumber = (one: number, other: number): number =>
+    (sequences[one] ?? 0) - (sequences[other] ?? 0) || byTime(one, other);
+  const all = new Uint32Array(places.length).map((_, index) => index).sort(byNumber);
   // Each file may fit one HSM, while two of them give one number to different events.
-  const isTaken = (index: number, at: number): boolean =>
-    at > 0 &&
-    sequences[index] === sequences[order[at - 1] ?? 0] &&
-    time(index) > time(order[at - 1] ?? 0);
+  const areReused = all.some(
+    (index, at) =>
+      at > 0 &&
+      sequences[index] === sequences[all[at - 1] ?? 0] &&
+      time(index) > time(all[at - 1] ?? 0),
+  );
   const isKnown = isNamed || hsmIdIn(hsm) === hsm;
-  const isOneHsm =
-    (isKnown || !order.some(isTaken)) && (yield* isOfOneHsm(start, rowsOf(order), logs));
-  if (!isOneHsm) order.sort((one, other) => time(one) - time(other) || one - other);
-  // Drop duplicates: same sequence number, time and opcode.
-  const kept = order.filter((index, at) => {
-    const before = order[at - 1];
-    return (
-      before === undefined ||
-      sequences[index] !== sequences[before] ||
-      time(index) !== time(before) ||
-      opcode(index) !== opcode(before)
-    );
+  const runs = isKnown && areReused ? numberingRuns(all.toSorted(byTime), sequences) : [all];
+  const sinces = runs.map(([first = 0], at) => (at === 0 ? undefined : time(first)));
+  let isOneHsm = isKnown || !areReused;
+  for (const run of runs)
+    isOneHsm &&= yield* isOfOneHsm(start, rowsOf(run === all ? run : run.sort(byNumber)), logs);
+  return (isOneHsm ? runs : [all.sort(byTime)]).map((order, number) => {
+    // Drop duplicates: same sequence number, time and opcode.
+    const kept = order.filter((index, at) => {
+      const before = order[at - 1];
+      return (
+        before === undefined ||
+        sequences[index] !== sequences[before] ||
+        time(index) !== time(before) ||
+        opcode(index) !== opcode(before)
+      );
+    });
+    const since = sinces[number];
+    return { hsm, rebootCounter, isOneHsm, isNamed, closesSessions, rows: rowsOf(kept), since };
   });
-  return { hsm, rebootCounter, isOneHsm, isNamed, closesSessions, rows: rowsOf(kept) };
+}
+
+/** With more, the numbers are more likely those of several HSMs. */
+const maxRuns = 8;
+
+/**
+ * Cuts events where their sequence numbers restart: they fall, and stay lower for a while.
+ * @param order indexes of `sequences`, in time order
+ */
+function numberingRuns(order: Uint32Array, sequences: Float64Array): readonly Uint32Array[] {
+  const firsts = [0];
+  let highest = -1;
+  const isLower = (index: number): boolean => (sequences[index] ?? 0) < highest;
+  for (const [at, index] of order.entries()) {
+    const restarts = isLower(index) && order.subarray(at, at + minConsecutive).every(isLower);
+    if (restarts) firsts.push(at);
+    highest = Math.max(restarts ? -1 : highest, sequences[index] ?? 0);
+  }
+  if (firsts.length > maxRuns) return [order];
+  return firsts.map((first, run) => order.subarray(first, firsts[run + 1]));
 }
 
 /**

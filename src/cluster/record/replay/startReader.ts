@@ -1,8 +1,13 @@
 import { EventReader } from './eventReader';
 import type { RecordLog } from '../recordLog';
 
+/** A start, and the one that follows it from a time on because the sequence numbers restart. */
+interface Renumbered<Start> {
+  readonly renumbered: { readonly since: number; readonly start: Start } | undefined;
+}
+
 /** Reads events together with their HSM start, caching the lookup of each start. */
-export class StartReader<Start> {
+export class StartReader<Start extends Renumbered<Start> | undefined> {
   /** By the container's stream, then by `startKey`. */
   private readonly known = new Map<string | undefined, Map<string, Start>>();
   private last: Start | undefined;
@@ -30,7 +35,10 @@ export class StartReader<Start> {
     // Assigned even if equal: identical string objects compare faster.
     this.lastKey = startKey;
     this.lastStream = stream;
-    return this.last;
+    let start = this.last;
+    while (start?.renumbered && this.fields.time >= start.renumbered.since)
+      ({ start } = start.renumbered);
+    return start;
   }
 
   private lookUp(stream: string | undefined, key: string): Start | undefined {

@@ -19,6 +19,10 @@ export interface Hsm {
   readonly restores: readonly Restore[];
   /** What happened to the HSM itself, in the order of its log. */
   readonly turns: readonly Turn[];
+  /** Its events whose sequence number was used before in the same boot, or starts again. */
+  readonly renumbered: readonly TimedEvent[];
+  /** Whether its events do not fit one HSM. */
+  readonly isMixed: boolean;
   /** Its latest event; NaN if no event has a time. */
   readonly lastEvent: Place;
   /** Pairs of consecutive events between which the other HSMs logged two or more logins. */
@@ -62,6 +66,8 @@ export class HsmLife implements Hsm {
   replaces: string | undefined;
   readonly restores: Restore[] = [];
   readonly turns: Turn[] = [];
+  readonly renumbered: TimedEvent[] = [];
+  isMixed = false;
   lastEvent = NaN;
   readonly pauses: Hsm['pauses'][number][] = [];
   /** Its previous event, and how many logins the cluster had then. */

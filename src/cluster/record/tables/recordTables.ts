@@ -64,6 +64,8 @@ export class ReplayStart extends LoginStart {
   time = NaN;
   /** The number of events since the last one with a sequence number. */
   unnumbered = 0;
+  /** The rest of the same boot, if its sequence numbers restart. */
+  renumbered: { readonly since: number; readonly start: ReplayStart } | undefined;
 
   constructor(
     readonly life: HsmLife,
