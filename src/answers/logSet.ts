@@ -3,6 +3,7 @@ import { ofCluster } from '../cluster/names/keyStore';
 import { ClusterRecord } from '../cluster/record/clusterRecord';
 import { ClusterRecords } from '../cluster/record/clusterRecords';
 import type { RecordLog } from '../cluster/record/recordLog';
+import { hsmOf } from '../cluster/record/replay/startEvents';
 import { SenderLookup } from '../cluster/record/senderLookup';
 import type { NamedListing } from '../log/listings/listing';
 import { atOnce, type Steps } from '../log/slices';
@@ -172,14 +173,16 @@ export class LogSet {
 
   /** What an answer from the record lacks, and how the listings fit it. */
   *recordNotes(): Steps<readonly Note[]> {
-    const notes = this.logs.filter(isUntimed).map((log): Note => ({
-      code: 'unread',
-      file: log.fileName ?? log.name,
-      sentence: untimedMessage(),
-    }));
-    const { isMixed } = yield* this.record();
+    const record = yield* this.record();
+    const notes = this.logs.flatMap((log, number): Note | [] => {
+      const file = log.fileName ?? log.name;
+      if (isUntimed(log)) return { code: 'untimed', file, sentence: untimedMessage() };
+      if (log.hasNextPage !== true || isContinued(record, number)) return [];
+      const sentence = l10n.t('it ends in a token for the next page, and no file continues it.');
+      return { code: 'next-page', file, sentence };
+    });
     notes.push(...(yield* this.listingNotes()));
-    if (!isMixed) return notes;
+    if (!record.isMixed) return notes;
     const sentence = l10n.t(
       'a log is incomplete or mixes events of several HSMs without naming them, so missing events cannot be counted and most commands cannot be attributed to a user. Pass the log of each HSM as a separate file.',
     );
@@ -202,6 +205,19 @@ export class LogSet {
 export function unreadOf(log: NamedLog): readonly string[] {
   const { input, missing } = log;
   return [input?.unread ?? [], missing ?? [], isUntimed(log) ? untimedMessage() : []].flat();
+}
+
+/** Whether another log has a later event of one of a log's HSMs. If pages lack between them, that leaves a gap. */
+function isContinued({ logs, hsms }: ClusterRecord, number: number): boolean {
+  const log = logs[number];
+  if (log === undefined) return false;
+  const names = new Set<string>();
+  let last = -Infinity;
+  for (let row = 0; row < log.table.length; row++) {
+    names.add(hsmOf(log, row));
+    if (log.table.time(row) > last) last = log.table.time(row);
+  }
+  return hsms.some((hsm) => names.has(hsm.name) && hsm.last > last);
 }
 
 /** Leaves out logs that were split by partition, of which there are at most 255. */

@@ -1,3 +1,4 @@
+import type { Fault } from '../cluster/findings/activity/faults';
 import type { RecordLog } from '../cluster/record/recordLog';
 import type { NamedListing } from '../log/listings/listing';
 import type { AuditLog } from '../log/table/auditLog';
@@ -35,6 +36,8 @@ export interface NamedLog {
   readonly missing?: string | undefined;
   /** For a log extracted from JSON or CSV: notes on content other than events. */
   readonly notes?: readonly string[];
+  /** Whether it ends in a token for the next page. */
+  readonly hasNextPage?: boolean;
   /** The lists of its cluster's keys and users. They go wherever the log goes: see `withListings`. */
   readonly listings?: readonly NamedListing[];
 }
@@ -67,6 +70,8 @@ export interface LogInput {
   readonly isFile: boolean;
   /** Why parts of it could not be read. */
   readonly unread: readonly string[];
+  /** The faults in all that was read with it. The list grows until the reading ends. */
+  readonly faults: readonly Fault[];
   /** For a log group that was read: asks AWS how well it keeps its events. */
   readonly safety?: ((hasKeyStore: boolean) => Promise<GroupSafety | undefined>) | undefined;
   /** Of the bytes that were read; undefined if they cannot be read again. */

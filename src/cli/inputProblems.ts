@@ -1,14 +1,9 @@
 import { basename, dirname } from 'node:path';
 import { InputNotes } from '../answers/input/inputNotes';
-import { type Note, type NoteCode, noteText } from '../answers/note';
+import { type Note, type NoteCode, noteKinds, noteText } from '../answers/note';
 import { sampleLogFolder } from '../sources/sample/sampleFiles';
 import { exitCodes } from './command';
 import type { Io } from './io';
-
-const exitCodeOf: Partial<Record<NoteCode, number>> = {
-  unread: exitCodes.failed,
-  eventless: exitCodes.found,
-};
 
 /** Prints the notes on a command's input as they come up, and derives its exit code. */
 export class InputProblems extends InputNotes {
@@ -28,7 +23,15 @@ export class InputProblems extends InputNotes {
   }
 
   get exitCode(): number {
-    return this.all.reduce((most, { code }) => Math.max(most, exitCodeOf[code] ?? 0), this.highest);
+    return this.exitCodeOf(() => true);
+  }
+
+  /** The exit code if only some of the notes count. */
+  exitCodeOf(counts: (effect: (typeof noteKinds)[NoteCode]['effect']) => boolean): number {
+    const kinds = this.all
+      .map(({ code }) => noteKinds[code])
+      .filter(({ effect }) => counts(effect));
+    return kinds.reduce((most, { exitCode }) => Math.max(most, exitCode), this.highest);
   }
 }
 

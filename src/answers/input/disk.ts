@@ -31,14 +31,9 @@ export interface Disk {
   read(file: string): AsyncIterable<Uint8Array>;
   /**
    * Expands an operand: a file to itself, a folder to its files, recursively and sorted by name.
-   * @param onSkipped called for hidden files and for the permission test file of an S3 export
    * @param beside all file operands
    */
-  filesOf(
-    word: string,
-    onSkipped?: (file: string) => void,
-    beside?: readonly string[],
-  ): Promise<readonly string[]>;
+  filesOf(word: string, beside?: readonly string[]): Promise<readonly string[]>;
   /**
    * Returns undefined if the path is inaccessible. Without this method, every path counts as a
    * different file.

@@ -15,7 +15,7 @@ export type Batch = EventBatch | ClientBatch;
 /** What is known of a part beyond its content. */
 export interface BatchContext {
   /** The path as given; undefined for fetched events. */
-  readonly file?: string;
+  readonly file?: string | undefined;
   /** From the file name or `--stream`, for events that name none. */
   readonly stream?: string | undefined;
   readonly cluster?: string | undefined;

@@ -23,11 +23,12 @@ export function fetchedBatch(entries: readonly PrintedEvent[]): EventBatch {
   const entryOf = (row: number): number => part.placeOf(row).record ?? 0;
   const texts: StrayText[] = [];
   let row = 0;
-  for (const { message, record } of events) {
+  for (const { message, stream, record } of events) {
     const before = row;
     while (row < part.log.length && entryOf(row) === record) row++;
-    if (row === before)
-      texts.push({ before, line: undefined, text: message.trim().slice(0, strayLength) });
+    if (row > before) continue;
+    const [text, time] = [message.trim(), (entries[record]?.event.timestamp ?? NaN) * 1000];
+    texts.push({ before, line: undefined, text: text.slice(0, strayLength), stream, time });
   }
   const bytes = texts.reduce((sum, { text }) => sum + Buffer.byteLength(text), 0);
   const isLate = entries.some((one) => one.isLate === true)

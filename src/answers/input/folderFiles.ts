@@ -4,8 +4,10 @@ import { beginsCheckpoint } from '../../cluster/checkpoints/checkpointFile';
 import type { Damage } from '../../log/containers/notes/describeDamage';
 import { Has } from '../../log/scan/shape';
 import { tallyOf } from '../../log/table/pieceTally';
+import type { LogText } from '../../log/text/logText';
 import type { Batch } from './eventBatch';
 import { hasClientText } from './eventlessFiles';
+import { mayBeLog } from './eventTraces';
 import { DamagedFile, SkippedFile } from './inputErrors';
 
 /** How `audit` begins its reports, which quote events, and its SARIF. */
@@ -25,11 +27,19 @@ const historyStarts = [
   /^table,(?:role|kind,origin),made,madeBy,/,
 ];
 
+/** How our other output begins. It may quote parts of events, but has no whole one. */
+const outputStarts = [
+  /^(?:cloudhsm-logs \d|From \d{4}-|At \d{4}-|(?:User|Key)s? \(\d| *events +bytes +Files)/,
+  /^.{1,500}(?:Events +Commands|: (?:error|warning|note): .* \[[\w-]+\])\r?\n/,
+  /^\{\s*"v":\s*\d/,
+];
+
 /** @throws SkippedFile if this is the beginning of one of our own reports */
 export function skipReport(head: Uint8Array): void {
   const text = new TextDecoder().decode(head.subarray(0, 1024));
   if (reportStarts.some((start) => start.test(text)))
     throw new SkippedFile(l10n.t('it is an audit report, not a log.'));
+  if (text.startsWith('b0VIM')) throw new SkippedFile(l10n.t('it is a swap file of Vim.'));
   if (historyStarts.some((start) => start.test(text)))
     throw new SkippedFile(l10n.t('it is the history of a key or user, not a log.'));
 }
@@ -53,6 +63,9 @@ const damageOfLogs: readonly Damage[] = [
   'python',
 ];
 
+/** Formats that cannot be looked into. */
+const closedFormats: readonly Damage[] = ['archive', 'tar', 'parquet', 'workbook'];
+
 /**
  * Passes on the batches of a file that has at least one whole event, or is a client log.
  * @param read reads the file from its start
@@ -63,6 +76,7 @@ export async function* unlessEventless(
 ): AsyncGenerator<Batch, void, undefined> {
   const records = { skipped: 0, ofOtherGroups: 0 };
   let [isFirst, isLog, isClient] = [true, false, false];
+  let [isOwn, isSuspect] = [false, false];
   try {
     for await (const batch of read()) {
       isLog ||= hasWholeEvent(batch);
@@ -70,25 +84,32 @@ export async function* unlessEventless(
       if (isLog && !isFirst) break;
       if (isLog) yield batch;
       else if (batch.client === undefined) {
+        isOwn ||= isFirst && isOwnOutput(batch.log.content);
         isFirst = false;
         isClient ||= hasClientText(batch);
+        isSuspect ||= !isClient && !isOwn && mayBeLog(batch);
         records.skipped += batch.rest.skipped;
         records.ofOtherGroups += batch.rest.ofOtherGroups ?? 0;
       }
     }
   } catch (error) {
-    if (isLog || !(error instanceof DamagedFile) || mayHideEvents(error)) throw error;
-    throw new SkippedFile(error.notes.join(' '));
+    if (isLog || !(error instanceof DamagedFile) || isOfLog(error)) throw error;
+    isSuspect ||= error.kinds.some((kind) => closedFormats.includes(kind));
+    throw new SkippedFile(error.notes.join(' '), isSuspect && !error.kinds.includes('table'));
   }
   if (isLog && !isFirst) yield* read();
   if (isLog) return;
   const reason = isClient
     ? l10n.t('it is a client log. “cloudhsm-logs summary” lists its failures.')
     : l10n.t('there is no complete audit event in it.');
-  throw new SkippedFile(reason, records);
+  throw new SkippedFile(reason, isSuspect && !isClient, records);
 }
 
-function mayHideEvents({ kinds, isCompressed }: DamagedFile): boolean {
+function isOwnOutput(text: LogText): boolean {
+  return outputStarts.some((start) => start.test(text.slice(0, Math.min(text.length, 1024))));
+}
+
+function isOfLog({ kinds, isCompressed }: DamagedFile): boolean {
   return kinds.some((kind) => damageOfLogs.includes(kind) || (kind === 'cut' && isCompressed));
 }
 

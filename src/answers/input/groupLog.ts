@@ -7,7 +7,7 @@ import { type Cluster, type LogSource, streamsSince } from '../../sources/logSou
 import { allTime } from '../../sources/timeRange';
 import type { ExpiringLog } from '../questions/filedLogs';
 import { fetchedBatch } from './fetchedBatch';
-import { DamagedFile } from './inputErrors';
+import { UnfetchedParts } from './inputErrors';
 
 /**
  * Presents all streams of a log group as a file that can be read once. Nothing comes from a cache.
@@ -27,7 +27,7 @@ export function uncachedGroup(
       const streams = await streamsSince(source, cluster, allTime.from, signal);
       const fetched = new FetchedRange({ source, streams, range: allTime, signal });
       for await (const events of fetched.events()) yield fetchedBatch(events);
-      if (fetched.unread.length > 0) throw new DamagedFile(unreadMessages(fetched.unread));
+      if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
     },
   };
 }

@@ -13,13 +13,18 @@ export class DamagedFile extends Error {
   }
 }
 
+/** Parts of a log group could not be fetched; the rest was. */
+export class UnfetchedParts extends DamagedFile {}
+
 /** A pipe has turned out to be a listing, which has been noted. */
 export class ListingPipe extends Error {}
 
 /** A file in a folder has turned out to be no log. The message says why. */
 export class SkippedFile extends Error {
+  /** @param mayBeLog false if it is plainly something else */
   constructor(
     reason: string,
+    readonly mayBeLog = false,
     readonly records: SkippedRecords = { skipped: 0, ofOtherGroups: 0 },
   ) {
     super(reason);

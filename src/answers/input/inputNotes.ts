@@ -1,5 +1,7 @@
 import { basename, dirname, join } from 'node:path';
 import * as l10n from '@vscode/l10n';
+import type { Fault } from '../../cluster/findings/activity/faults';
+import { hsmIdIn } from '../../log/event/hsmId';
 import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes';
 import {
   irregularEvents,
@@ -22,13 +24,14 @@ import { eventlessFileMessage, hasClientText } from './eventlessFiles';
 import type { Batch, EventBatch } from './eventBatch';
 import type { LogFile } from './logFile';
 import type { Disk } from './disk';
-import { type Note, type NoteCode, shownName } from '../note';
+import { faultOf, type Note, type NoteCode } from '../note';
 import { OutOfMemory } from './memory';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { readErrorMessage } from '../../sources/files/readErrors';
 import { SkippedFiles } from './skippedFiles';
 import { formatInteger } from '../../log/text/quantities';
-import { DamagedFile, ListingPipe, SkippedFile } from './inputErrors';
+import { DamagedFile, ListingPipe, SkippedFile, UnfetchedParts } from './inputErrors';
+import { mayBeLog, strayFaults } from './eventTraces';
 
 /** The start of a raw event, or of a JSON record that holds one. */
 const ofOtherForm = /Time\s*:\s*\d\d\/\d\d\/\d\d|^\s*\{.*"(?:opcode|message|@message)"\s*:/;
@@ -52,6 +55,10 @@ interface FileState {
   bytesBetween: number;
   /** Whether it has client lines that were not read as such. */
   hasClientText: boolean;
+  /** Whether it could be a log, as long as it has no events. */
+  mayBeLog: boolean;
+  /** Its stray text that could be events. */
+  readonly strays: Fault[];
   /** The number of places with stray text, and how many of them the batches list. */
   places: number;
   named: number;
@@ -68,12 +75,16 @@ interface FileState {
 }
 
 /** The result of reading a file, for reports. */
-export type FileResult = Readonly<Omit<FileState, 'hasClientText' | 'named' | 'doubts'>>;
+export type FileResult = Readonly<
+  Omit<FileState, 'hasClientText' | 'mayBeLog' | 'strays' | 'named' | 'doubts'>
+>;
 
 /** Follows the reading of files, and notes all that was not read or not understood. */
 export class InputNotes {
   /** In the order in which they came up. */
   readonly all: Note[] = [];
+  /** What could hide a command from an audit. */
+  readonly faults: Fault[] = [];
   /** The lists of keys and users among the files. */
   readonly listings: NamedListing[] = [];
   /** Includes those that list nothing. */
@@ -111,6 +122,7 @@ export class InputNotes {
     } catch (error) {
       this.failed(file.name, error);
     }
+    for (const note of file.notes?.() ?? []) this.addNote(note);
   }
 
   read(file: string, { whole: batch }: Batch): void {
@@ -135,7 +147,8 @@ export class InputNotes {
     }
     this.listingFiles.push(file);
     if (!isEmptyListing(listing)) this.listings.push({ ...listing, file, time: dayInName(file) });
-    for (const sentence of listing.problems) this.add(listing.fault ?? 'listing', file, sentence);
+    const code = listing.fault ?? (listing.isCut ? 'cut-list' : 'listing');
+    for (const sentence of listing.problems) this.add(code, file, sentence);
   }
 
   /** Takes a listing that is also read as a client log, because there is no other input. */
@@ -156,7 +169,12 @@ export class InputNotes {
 
   private readEvents(file: string, state: FileState, batch: EventBatch): void {
     this.hasAuditEvents ||= batch.length > 0;
-    if (state.events === 0) state.hasClientText ||= hasClientText(batch);
+    if (state.events === 0) {
+      state.hasClientText ||= hasClientText(batch);
+      state.mayBeLog ||= !state.hasClientText && mayBeLog(batch);
+    }
+    const isOfGroup = batch.context.file === undefined;
+    state.strays.push(...strayFaults(batch, isOfGroup));
     const { texts, places, bytes, skipped } = batch.rest;
     const [first] = texts;
     if (first !== undefined && state.named === 0) {
@@ -174,7 +192,8 @@ export class InputNotes {
     const other = texts.find(({ text }) => isOtherEncoding(text));
     if (other !== undefined) otherEncoding(other.line);
     const events = texts.find(({ text }) => ofOtherForm.test(text));
-    if (events !== undefined) this.otherForm(file, events.line);
+    if (events !== undefined && isOfGroup) this.otherEntries(file);
+    else if (events !== undefined) this.otherForm(file, events.line);
     const isBeginning = state.events === batch.length;
     for (const { row, doubt: own } of irregularEvents(batch.log.table)) {
       // Output of `tail` starts in the middle of an event.
@@ -191,6 +210,15 @@ export class InputNotes {
       // UTF-16 embedded in other text is reported by the file reader.
       if (isInUtf16(text)) otherEncoding(line);
     }
+  }
+
+  private otherEntries(group: string): void {
+    if (this.all.some(({ code, file }) => code === 'other-form' && file === group)) return;
+    this.add(
+      'other-form',
+      group,
+      l10n.t('some of its events are in an unknown form, and are not read.'),
+    );
   }
 
   /** Reports a file that changes format partway through. */
@@ -221,15 +249,24 @@ export class InputNotes {
     if (error instanceof SkippedFile) {
       this.files.delete(file);
       const other = this.otherOutputs.get(file);
+      if (error.mayBeLog) {
+        this.add(
+          'unknown-file',
+          file,
+          l10n.t('skipped, though it may be a log: {0}', error.message),
+        );
+        return;
+      }
       const records = other === undefined ? error.records : { skipped: 0, ofOtherGroups: 0 };
       this.skipped.add(this.folders.get(file) ?? file, file, other ?? error.message, records);
       return;
     }
     const state = this.state(file);
     const reasons = error instanceof DamagedFile ? error.notes : [readUpTo(state, error, file)];
+    const isOfData = error instanceof DamagedFile && !(error instanceof UnfetchedParts);
     for (const reason of reasons) {
       state.unread.push(reason);
-      this.add('unread', file, reason);
+      this.add(isOfData ? 'damaged' : 'unread', file, reason);
     }
   }
 
@@ -243,7 +280,7 @@ export class InputNotes {
   }
 
   /**
-   * Reports irregular events. One that could not be parsed counts as a read failure.
+   * Reports irregular events. One that names no command counts as unread.
    * @param shown the kinds that the output already shows
    */
   reportIrregularities(shown: readonly Irregularity[] = []): void {
@@ -251,7 +288,7 @@ export class InputNotes {
       for (const [doubt, { count, line }] of doubts) {
         // Newer firmware and log collectors add their own labels.
         if (shown.includes(doubt) || (doubt === 'other-label' && count * 4 > events)) continue;
-        const code = doubt === 'no-command' ? 'unread' : 'irregular';
+        const code = doubt === 'no-command' ? doubt : 'irregular';
         this.add(code, file, irregularityMessage(doubt, count, line));
       }
     }
@@ -294,27 +331,13 @@ export class InputNotes {
     this.add('repeated', file, l10n.t('this file is named twice; it is read once.'));
   }
 
-  /** Reports the skipped files of a folder, since they might be logs. */
-  leftOut(folder: string, files: readonly string[]): void {
-    const [first = ''] = files;
-    this.add(
-      'skipped',
-      folder,
-      files.length === 1
-        ? l10n.t(
-            '{0} in it is skipped: it is hidden, or the permission test of an S3 export.',
-            shownName(first),
-          )
-        : l10n.t(
-            '{0} files in it are skipped: they are hidden, or the permission test of an S3 export. The first is {1}.',
-            files.length,
-            shownName(first),
-          ),
-    );
+  add(code: NoteCode, file: string | undefined, sentence: string): void {
+    this.addNote({ code, file, sentence });
   }
 
-  add(code: NoteCode, file: string | undefined, sentence: string): void {
-    const note = { code, file, sentence };
+  private addNote(note: Note): void {
+    const fault = faultOf(note);
+    if (fault !== undefined) this.faults.push(fault);
     this.all.push(note);
     this.onNote?.(note);
   }
@@ -335,12 +358,16 @@ export class InputNotes {
       if (state.events > 0) {
         if (other !== undefined && this.clientStems.has(stemOf(file)))
           this.add('listing', file, other);
+        for (const fault of state.strays) this.faults.push(fault);
         if (!saysBetween && state.places > 0) this.add('stray', file, strayTextMessage(state));
         if (saysBetween && state.places > state.named)
           this.add('stray', file, unlistedTextMessage(state));
       } else if (state.unread.length === 0 && !this.mayBeEventless(file, state, hasEvents)) {
         const isPipe = file === '-' || this.disk.identify?.(file)?.isPipe === true;
-        this.add('eventless', file, other ?? eventlessFileMessage(state, isPipe));
+        const isOther = other !== undefined || state.hasClientText;
+        const isLog = state.mayBeLog || state.bytes === 0 || hsmIdIn(basename(file)) !== undefined;
+        const code = isLog && !isOther ? 'unknown-log' : 'eventless';
+        this.add(code, file, other ?? eventlessFileMessage(state, isPipe));
       }
     }
     const trails = new Set(this.listings.filter(isTrailListing).map(({ file }) => file));
@@ -371,6 +398,8 @@ export class InputNotes {
       bytes: 0,
       bytesBetween: 0,
       hasClientText: false,
+      mayBeLog: false,
+      strays: [],
       places: 0,
       named: 0,
       skipped: 0,

@@ -7,6 +7,7 @@ import type { ReopenedBytes } from '../../sources/files/fileBytes';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import type { Checksum } from '../namedLog';
+import type { Note } from '../note';
 import { ClientFiles } from './clientFiles';
 import type { InputNotes } from './inputNotes';
 import { DamagedFile, ListingPipe } from './inputErrors';
@@ -26,6 +27,9 @@ import { headLength } from '../../log/containers/containers';
 
 /** Records of a container are indexed this many at a time, unless they arrive through a pipe. */
 const minBatchEvents = 256;
+
+/** Hidden files and the permission test of an S3 export need not be logs, even in the folder of an HSM. */
+const besideLogs = /^\.|^aws-logs-write-test$/;
 
 type Batches = AsyncIterable<Batch> | Iterable<Batch>;
 
@@ -48,6 +52,10 @@ export interface LogFile {
    * @throws ChangedFile unless it still holds them
    */
   readonly assertUnchanged?: () => Promise<void>;
+  /** For a file that was read: whether it ends in a token for the next page. */
+  readonly hasNextPage?: () => boolean;
+  /** For a log group that was read: what is wrong with it, other than its events. */
+  readonly notes?: () => readonly Note[];
   /** For a log group: when its reading begins, Unix ms. */
   readonly readAt?: number;
   /** For a log group that was read through a cache: what expired before it was fetched. */
@@ -76,13 +84,13 @@ interface OtherInputs {
  * A listing of keys or users goes to the notes, and is returned too only if it is also a client log.
  * @param otherwise the stream name to use if neither the content nor the file name gives one
  * @param hasClients whether to read client logs; otherwise they count as files without events
- * @param notes is notified of duplicates, and of files found or skipped in folders
+ * @param notes is notified of duplicates, and of files found in folders
  */
 export async function namedLogs(
   words: readonly string[],
   disk: Disk,
   otherwise: string | undefined,
-  notes: Pick<InputNotes, 'again' | 'foundIn' | 'leftOut' | 'listed' | 'listedAlone'>,
+  notes: Pick<InputNotes, 'again' | 'foundIn' | 'listed' | 'listedAlone'>,
   hasClients = false,
   {
     showsClients = hasClients,
@@ -111,8 +119,7 @@ export async function namedLogs(
   const onPiped = (file: string) =>
     isStreamed && isOnlyInput ? undefined : (listing: Listing) => take(file, listing, isOnlyInput);
   for (const word of words) {
-    const skipped: string[] = [];
-    for (const file of await disk.filesOf(word, (one) => skipped.push(one), words)) {
+    for (const file of await disk.filesOf(word, words)) {
       const identity = file === '-' ? undefined : disk.identify?.(file);
       const { id } = identity ?? { id: file };
       if (id !== undefined && seen.has(id)) {
@@ -128,7 +135,6 @@ export async function namedLogs(
       const listing = identity?.id === undefined ? undefined : disk.readListing?.(file);
       if (listing !== undefined) listings.set(log, listing);
     }
-    if (skipped.length > 0) notes.leftOut(word, skipped);
   }
   const isAlone =
     !hasOthers && [...listings.values()].filter((one) => !one.isOtherOutput).length === logs.length;
@@ -155,13 +161,15 @@ function logFile(
   const { stream, cluster } = namesInPath(file);
   const context = { file, stream: stream ?? otherwise, cluster };
   const isOnce = file === '-' || identity?.isPipe === true;
-  const maySkip = isInFolder && hsmIdIn(stream ?? '') === undefined;
+  const isAside = besideLogs.test(basename(file));
+  const maySkip = isInFolder && (isAside || hsmIdIn(stream ?? '') === undefined);
   // A report may be saved in the folder of an HSM.
-  const mayBeReport = isInFolder && hsmIdIn(basename(file)) === undefined;
+  const mayBeReport = isInFolder && (isAside || hsmIdIn(basename(file)) === undefined);
   const version = new FileVersion(file, identity, disk, () => fromDisk(0));
   let onBytes: ((bytes: Uint8Array) => void) | undefined;
   let checksum: (() => Checksum) | undefined;
   let wasOpened = false;
+  let hasNextPage = false;
   let kept: { readonly bytes: ReopenedBytes; readonly batches: readonly EventBatch[] } | undefined;
 
   async function* inPlace(raw: RawInput, maxKept: number): AsyncIterable<EventBatch> {
@@ -178,7 +186,7 @@ function logFile(
       other ??= otherEncodingIn(part);
     }
     version.wasRead(raw.bytes.size);
-    if (other !== undefined) throw changedEncoding(other);
+    if (other !== undefined) throw new DamagedFile([changedEncoding(other).message]);
     // A small file is one part, which would keep its text in memory too.
     if (batches.length > 1 && events <= maxKept) kept = { bytes: raw.bytes, batches };
   }
@@ -208,6 +216,7 @@ function logFile(
       }
       version.wasRead();
       const { reading, isCompressed } = opened;
+      ({ hasNextPage } = reading);
       if (reading.damages.size > 0)
         throw new DamagedFile(damageNotes(reading), [...reading.damages.keys()], isCompressed);
     } finally {
@@ -240,7 +249,8 @@ function logFile(
     };
     return (checksum = () => ({ bytes, sha256: hash.copy().digest('hex') }));
   }
-  return { name: file, isOnce, batches, ...(isOnce ? { beginChecksum } : { version }) };
+  const own = isOnce ? { beginChecksum } : { version };
+  return { name: file, isOnce, batches, hasNextPage: () => hasNextPage, ...own };
 }
 
 function skipRawReport({ bytes }: RawInput): void {

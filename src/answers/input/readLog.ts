@@ -33,6 +33,7 @@ export async function readLog(
     name,
     isFile,
     unread: result.unread,
+    faults: notes.faults,
     safety: file.safety,
     checksum: async () => piped?.() ?? version?.checksum(),
     // A file that could not be read has been reported.
@@ -52,6 +53,7 @@ export async function readLog(
     onBatch?.(batch, read.log);
   });
   if (notes.isSkipped(name)) return undefined;
+  if (read.log !== undefined && file.hasNextPage?.()) return { ...read.log, hasNextPage: true };
   if (read.log !== undefined || read.isClient === true) return read.log;
   const log = AuditLog.of('');
   return { log, name: undefined, fileName: name, input: inputOf(log.table, true) };

@@ -8,6 +8,7 @@ import { unwrappedPart } from '../../log/containers/unwrappedPart';
 export interface UnwrappedText extends Pick<LogPart, 'log' | 'placeOf'> {
   /** Sentences about content other than events. */
   readonly notes: readonly string[];
+  readonly hasNextPage: boolean;
   /** UTF-16 offset of a row's event in the container's text, if it has one. */
   readonly rawOffset: (row: number) => number | undefined;
 }
@@ -30,5 +31,11 @@ export function unwrappedText(
     // The code units that fit into the bytes before the event.
     return new TextEncoder().encodeInto(text, new Uint8Array(offset)).read;
   };
-  return { log, placeOf, rawOffset, notes: readingNotes(reading) };
+  return {
+    log,
+    placeOf,
+    rawOffset,
+    notes: readingNotes(reading),
+    hasNextPage: reading.hasNextPage,
+  };
 }

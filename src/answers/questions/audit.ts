@@ -4,22 +4,28 @@ import {
   type CheckpointTest,
   observedByCheckpoint,
 } from '../../cluster/checkpoints/checkpointTest';
+import type { Fault } from '../../cluster/findings/activity/faults';
 import { verdictInSteps } from '../../cluster/findings/findings';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
 import { narrowed, type Verdict, type VerdictScope } from '../../cluster/findings/verdict';
 import { hasKmsUser } from '../../cluster/names/keyStorePairs';
+import { TextBytes } from '../../log/scan/logBytes';
 import type { Search } from '../../log/search/search';
 import { atOnce, type Steps } from '../../log/slices';
 import { Kind } from '../../log/table/eventTable';
+import { rawPart } from '../../log/table/logPart';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
+import { EventBatch } from '../input/eventBatch';
+import { strayFaults } from '../input/eventTraces';
 import type { LogSet } from '../logSet';
 import type { NamedLog } from '../namedLog';
+import { faultOf } from '../note';
 import { differingCopiesOf } from './differingCopies';
 import { whyNoEvents } from './events';
 import { FoundInRecord } from './foundInRecord';
 import { observedSafety } from './logSafety';
 import { withLookedUpCalls } from './lookedUpCalls';
-import { maskingNotes } from './maskedValues';
+import { maskedValues } from './maskedValues';
 import { unaskedRules } from './unaskedRules';
 
 export interface AuditOptions extends VerdictScope {
@@ -53,23 +59,29 @@ export function* verdictOf(
     checkpoint === undefined ? [] : [observedByCheckpoint(checkpoint, createHash('sha256'))];
   const isSome = isPart || set.isPart;
   const kept = safety === undefined ? [] : [observedSafety(safety, record, isSome, period.from)];
-  const differingCopies = yield* differingCopiesOf(set);
-  const masking = { rules: [], notes: maskingNotes(set) };
+  const copied: readonly Fault[] = safety?.clusterCalls.mayBeCopy ? [{ kind: 'copied-group' }] : [];
   const scope = {
     readAt: set.readAt,
     ...period,
     isPart: isSome,
-    differingCopies,
-    observed: [
-      ...compared,
-      ...kept,
-      ...(safety ? [] : [unaskedRules(record)]),
-      masking,
-      ...observed,
-    ],
+    faults: [...(yield* faultsOf(set)), ...copied],
+    observed: [...compared, ...kept, ...(safety ? [] : [unaskedRules(record)]), ...observed],
   };
   const verdict = yield* verdictInSteps(record, rules, scope);
   return yield* verdictWhere(set, verdict, where);
+}
+
+/** The faults that were found in reading some logs. The replay adds those of single events. */
+function* faultsOf(set: LogSet): Steps<readonly Fault[]> {
+  const lists = new Set(set.logs.map(({ input }) => input?.faults ?? []));
+  // The editor indexes documents and log streams itself.
+  const strays = set.logs.flatMap(({ input, log, name: stream, fileName: file, arn }) => {
+    if (input !== undefined) return [];
+    const part = rawPart(log, new TextBytes(log.content), log.content.length, { record: 0 });
+    return strayFaults(new EventBatch(part, { stream, file }), arn !== undefined);
+  });
+  const noted = (yield* set.recordNotes()).flatMap((note) => faultOf(note) ?? []);
+  return [...lists, strays, noted, maskedValues(set), yield* differingCopiesOf(set)].flat();
 }
 
 /** Narrows the verdict on a set to what rests on matching events, without applying the rules again. */

@@ -1,21 +1,25 @@
 import { contradict } from '../../cluster/check/contradiction';
+import type { Fault } from '../../cluster/findings/activity/faults';
 import { eachInSteps } from '../../cluster/findings/series';
+import { placeOf } from '../../cluster/record/recordLog';
 import type { Steps } from '../../log/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
 import type { LogSet } from '../logSet';
+import { streamOfRow } from '../namedLog';
 
 interface Copy {
   readonly log: AuditLog;
+  readonly number: number;
   readonly row: number;
 }
 
 /**
- * The number of duplicates that differ from their first copy in a name, a key or the response. Answers
+ * The duplicates that differ from their first copy in a name, a key or the response. Answers
  * use only one of the two, and it may be the one that was edited.
  */
-export function* differingCopiesOf(set: LogSet): Steps<number> {
-  if ((yield* set.repeats()) === 0) return 0;
+export function* differingCopiesOf(set: LogSet): Steps<readonly Fault[]> {
+  if ((yield* set.repeats()) === 0) return [];
   const distinct = yield* set.found({ duplicates: 'drop' });
   const firstByTime = new Map<number, Copy | undefined>();
   function* eachEvent(visit: (copy: Copy, time: number, isFirst: boolean) => void): Steps<void> {
@@ -24,17 +28,21 @@ export function* differingCopiesOf(set: LogSet): Steps<number> {
       yield* eachInSteps(log.length, (row) => {
         const isFirst = distinct[number]?.[next] === row;
         if (isFirst) next++;
-        visit({ log, row }, log.table.time(row), isFirst);
+        visit({ log, number, row }, log.table.time(row), isFirst);
       });
     }
   }
   // Memory goes only to the events that have a duplicate.
   yield* eachEvent((_, time, isFirst) => isFirst || firstByTime.set(time, undefined));
-  let differing = 0;
+  const differing: Fault[] = [];
   yield* eachEvent((copy, time, isFirst) => {
     const first = firstByTime.get(time);
     if (isFirst && firstByTime.has(time)) firstByTime.set(time, copy);
-    else if (first !== undefined && differs(first, copy)) differing++;
+    else if (first !== undefined && differs(first, copy)) {
+      const { number, row } = copy;
+      const hsm = streamOfRow(set.logs[number], row);
+      differing.push({ kind: 'differing-copies', hsm, time, event: placeOf(number, row) });
+    }
   });
   return differing;
 }

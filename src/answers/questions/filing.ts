@@ -10,6 +10,7 @@ import { FileText } from '../../sources/files/fileText';
 import { HumanError } from '../../sources/humanError';
 import type { Batch, EventBatch } from '../input/eventBatch';
 import { DamagedFile } from '../input/inputErrors';
+import { isUnread } from '../note';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
 
@@ -62,7 +63,8 @@ export class Filing {
         ),
       );
     }
-    const hasUnread = notes.all.some(({ code }) => code === 'unread');
+    // Nobody can mend a log group, so its unknown entries are left out like any other text.
+    const hasUnread = notes.all.some((note) => isUnread(note) && note.code !== 'other-form');
     return { boots: this.filed.boots, cluster, untimed, hasUnread };
   }
 }

@@ -35,7 +35,7 @@ const trailRules = new Set<string>([
   'kms-material-left',
 ]);
 
-/** Why CloudTrail did not answer for this cluster, if an active rule needs it. */
+/** Why CloudTrail did not answer, if an active rule needs it. */
 export function trailOutage(
   { rules }: Verdict,
   safety: GroupSafety | undefined,

@@ -1,18 +1,13 @@
-import * as l10n from '@vscode/l10n';
+import type { Fault } from '../../cluster/findings/activity/faults';
 import type { Shape } from '../../log/scan/shape';
 import type { AuditLog } from '../../log/table/auditLog';
 import { tallyOf } from '../../log/table/pieceTally';
 import { isMasked } from '../../log/text/masking';
 import type { LogSet } from '../logSet';
 
-/** Says so if a data protection policy has replaced values in the logs. */
-export function maskingNotes({ logs }: LogSet): readonly string[] {
-  if (!logs.some(({ log }) => hasMaskedValues(log))) return [];
-  return [
-    l10n.t(
-      'The log is masked: values are replaced by asterisks, as a data protection policy does, and were not audited. Save it with “aws logs filter-log-events --unmask”, which needs logs:Unmask, and audit that file.',
-    ),
-  ];
+/** One fault for all logs in which a data protection policy has replaced values. */
+export function maskedValues({ logs }: LogSet): readonly Fault[] {
+  return logs.some(({ log }) => hasMaskedValues(log)) ? [{ kind: 'masked' }] : [];
 }
 
 /** A masked value other than a name changes the shape of its event, so one event of each shape is enough. */

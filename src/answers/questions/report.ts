@@ -6,7 +6,7 @@ import { reportWriter, type ReportFormat } from '../../cluster/report/reportWrit
 import type { Run, Steps } from '../../log/slices';
 import type { LogSet } from '../logSet';
 import { placeIn } from '../namedLog';
-import { damagedEventsOf, eventCountsOf, filesOf, subjectOf } from './reportInputs';
+import { eventCountsOf, filesOf, subjectOf } from './reportInputs';
 import { rulesHashOf } from './rulesHash';
 
 export interface ReportOptions extends Pick<
@@ -39,9 +39,8 @@ export async function* reportOf(
   const task = l10n.t('Preparing the report');
   const listed = files ?? (await filesOf(set, nameOf, run));
   const eventCounts = await run(eventCountsOf(set, record, request.verdict), task);
-  const damagedEvents = await run(damagedEventsOf(set), task);
   const [subject, rulesHash] = [subjectOf(set, paths), rulesHashOf(request.verdict)];
-  const whole = { ...request, subject, rulesHash, files: listed, eventCounts, damagedEvents };
+  const whole = { ...request, subject, rulesHash, files: listed, eventCounts };
   const writer = await run(reportWriter(whole, format), task);
   const { evidence } = writer;
   await set.assertUnchanged();

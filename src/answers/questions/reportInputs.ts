@@ -7,7 +7,6 @@ import type { RecordLog } from '../../cluster/record/recordLog';
 import { hsmOf } from '../../cluster/record/replay/startEvents';
 import type { ReportFile, ReportSubject } from '../../cluster/report/report';
 import { inBatches } from '../../log/batches';
-import { irregularEvents } from '../../log/event/irregularity';
 import type { Run, Steps } from '../../log/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import { tallyOf, streamsOf } from '../../log/table/pieceTally';
@@ -62,19 +61,6 @@ function* eventsChecksum(log: AuditLog): Steps<Checksum> {
   };
   yield* inBatches(0, log.length, add, 512);
   return { bytes, sha256: hash.digest('hex') };
-}
-
-/** The number of events that name no command, so that no rule can see them. */
-export function* damagedEventsOf({ logs }: LogSet): Steps<number> {
-  let [seen, damaged] = [0, 0];
-  for (const { log } of logs) {
-    for (const { doubt } of irregularEvents(log.table)) {
-      if (doubt === 'no-command') damaged++;
-      if (++seen % 4096 === 0) yield;
-    }
-    yield;
-  }
-  return damaged;
 }
 
 /** By HSM, the number of its distinct events in [from, to), Unix µs. */

@@ -22,7 +22,7 @@ import { readLog } from '../input/readLog';
 import { isPlainList, type NamedListing } from '../../log/listings/listing';
 import { readListing } from '../../log/listings/readListing';
 import { withListings } from '../namedLog';
-import type { Note } from '../note';
+import { isUnread, type Note, type NoteCode } from '../note';
 import { type ReadLog, remark, warning, isClientText } from './readableLogs';
 
 /** A file or folder path, or a function that returns a document's log. */
@@ -103,10 +103,10 @@ export class FileReading {
     const others = all.filter(({ code }) => code !== 'skipped' && code !== 'repeated');
     const isTold = (file: string | undefined): boolean =>
       this.isAlone || this.notes.loneListings.some((listing) => listing.file === file);
-    const faults = others.filter(({ code, file }) => code !== 'eventless' || !isTold(file));
+    const faults = others.filter(({ code, file }) => !isEventless(code) || !isTold(file));
     return [
-      ...faults.filter(({ code }) => code === 'unread').map((note) => warning(this.textOf(note))),
-      ...faults.filter(({ code }) => code !== 'unread').map((note) => warning(this.textOf(note))),
+      ...faults.filter(isUnread).map((note) => warning(this.textOf(note))),
+      ...faults.filter((note) => !isUnread(note)).map((note) => warning(this.textOf(note))),
       ...all.filter(({ code }) => code === 'skipped').map((note) => remark(this.textOf(note))),
     ];
   }
@@ -182,7 +182,7 @@ export class FileReading {
         ({ code, sentence }) =>
           !marked.includes(sentence) &&
           (code !== 'stray' || log.placeOf !== undefined) &&
-          (code !== 'eventless' || !this.isAlone),
+          (!isEventless(code) || !this.isAlone),
       );
       return { ...log, notes: notes.map((note) => this.textOf(note)) };
     });
@@ -194,6 +194,10 @@ export class FileReading {
     const name = path.isAbsolute(file) ? path.relative(this.folder, file) : file;
     return `${printable(name.startsWith('..') || name === '' ? path.basename(file) : name, 64)}: ${text}`;
   }
+}
+
+function isEventless(code: NoteCode): boolean {
+  return code === 'eventless' || code === 'unknown-log';
 }
 
 /**

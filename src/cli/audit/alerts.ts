@@ -33,8 +33,7 @@ export interface Alert {
 
 export function auditedOf(verdict: Verdict, clusters: readonly string[]): Audited {
   const { record, end } = verdict.facts;
-  const judged =
-    verdict.isNarrowed === true || verdict.facts.lacksResults ? undefined : judgedBy(verdict);
+  const judged = verdict.isNarrowed === true ? undefined : judgedBy(verdict);
   return { clusters, hsms: record.hsms.map(({ name }) => name), endUsecs: end, judged };
 }
 
@@ -159,8 +158,9 @@ export function untestedResults(
   );
   const reviewed = new Set<unknown>(rules.reviews?.map(({ incident }) => incident));
   return baseline.written.filter(
-    ({ ruleId, partialFingerprints, properties: { incident } }) =>
-      untested.has(ruleId) &&
+    ({ ruleId, partialFingerprints, properties: { incident, fault } }) =>
+      // Only an answer from CloudTrail shows whether a log group may be a copy.
+      untested.has(fault === 'copied-group' ? 'log-deleted' : ruleId) &&
       !found.has(partialFingerprints?.primaryLocationLineHash ?? '') &&
       !found.has(`${ruleId} ${String(incident)}`) &&
       !reviewed.has(incident),
@@ -206,6 +206,14 @@ export function newsOf(
 /** The properties of a SARIF result from which `baselineOf` restores `reported`. */
 export function reportedProperties({ finding, reported }: Alert): object {
   const { level, incident, last, through, covers } = reported;
-  const { isOngoing: ongoing } = finding;
-  return { level, incident, ongoing, lastUsecs: last, throughUsecs: through, covers };
+  const { isOngoing: ongoing, plain } = finding;
+  return {
+    level,
+    incident,
+    ongoing,
+    lastUsecs: last,
+    throughUsecs: through,
+    covers,
+    fault: plain.fault,
+  };
 }

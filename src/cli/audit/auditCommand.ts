@@ -1,11 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { clustersOf } from '../../answers/namedLog';
 import { noteText } from '../../answers/note';
-import { unreadableResults } from '../../cluster/findings/detect/notTested';
 import type { Level } from '../../cluster/findings/rules/rule';
-import { failsAsExcerpt, gate, type Verdict } from '../../cluster/findings/verdict';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
-import { atOnce } from '../../log/slices';
 import { sinceOption, validateTimeRange, untilOption } from '../cloudwatch/timeOption';
 import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
@@ -15,16 +12,16 @@ import { validateLocal, localOption } from '../localClock';
 import { watched, watching } from '../progress';
 import { readCluster, clusterOperands, clusterOptions } from '../record/readCluster';
 import { tellIfNothingMatches, whereOption, whereInLogs } from '../where/whereOption';
+import type { Outcome } from '../sarif/sarifLog';
 import { version } from '../version';
 import { checkpointExitCode, checkpointOption, readCheckpointOption } from './checkpointOption';
+import { outcomeOf } from './exitCode';
 import { findingsText } from './findingReports';
 import { findingsSarif } from './findingsSarif';
 import { periodOf, periodOption, validatePeriod } from './periodOption';
 import { readRulesFile, rulesOption } from './rulesOption';
 import { baselineRefusal, newsOf } from './alerts';
-import { readBaseline, type Baseline } from './sarifBaseline';
-import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
-import { trailOutage } from '../../answers/questions/lookedUpCalls';
+import { readBaseline } from './sarifBaseline';
 import { safetyOf, verdictOf } from '../../answers/questions/audit';
 import { reportOf } from '../../answers/questions/report';
 
@@ -78,7 +75,7 @@ export const audit: Command = {
       'a finding reaches that level (the gaps of an excerpt count as high), the log differs from --checkpoint, the period has no events, or a file has no audit events',
     ),
     l10n.t(
-      'a file could not be read completely or compared with --checkpoint, the arguments are invalid, or, with --fail-on, CloudTrail did not answer or at least a tenth of the results are unreadable',
+      'a file could not be read completely or compared with --checkpoint, the arguments are invalid, or, with --fail-on, a rule could not be tested or at least a tenth of the results are unreadable. A fault in the data counts only until it is reviewed or in the baseline',
     ),
   ],
   isGate: () => true,
@@ -106,6 +103,7 @@ export const audit: Command = {
     });
     if (cluster === undefined) return exitCodes.failed;
     const { set, record } = cluster;
+    complaints.end(false);
     const clusters = clustersOf(set.logs);
     const refusal = baseline && baselineRefusal(baseline, clusters);
     if (refusal !== undefined) {
@@ -117,9 +115,10 @@ export const audit: Command = {
     if (!(record.first < period.to && record.last >= period.from)) {
       if (Number.isFinite(record.first)) tell(io, l10n.t('there are no events in this period.'));
       complaints.raise(exitCodes.found);
-      complaints.end(false);
-      return complaints.exitCode;
+      return complaints.exitCodeOf((effect) => baseline === undefined || effect === 'failure');
     }
+    complaints.reportIrregularities();
+    let outcome = (): Outcome => ({ exitCode: complaints.exitCode });
     try {
       const where = whereInLogs(words, record, record.names, io);
       tellIfNothingMatches(set, where, io);
@@ -127,18 +126,11 @@ export const audit: Command = {
       const safety = await safetyOf(set);
       const steps = verdictOf(set, given.rules, { ...period, where, checkpoint, safety });
       const verdict = watched(steps, l10n.t('Applying the rules'), io);
-      if (verdict.facts.lacksResults) tell(io, unreadableResults(verdict.facts));
       const news = newsOf(verdict, baseline, clusters);
       const least = stringValue(words, 'fail-on') as Level | undefined;
-      const result = least === undefined ? 'pass' : gate(news, least);
-      if (result !== 'pass')
-        complaints.raise(result === 'fail' ? exitCodes.found : exitCodes.failed);
-      if (least !== undefined && failsAsExcerpt(news, least)) tell(io, excerptMessage());
-      for (const reason of least === undefined ? [] : blindSpots(verdict, baseline, safety)) {
-        tell(io, reason);
-        if (result === 'pass') complaints.raise(exitCodes.failed);
-      }
       complaints.raise(checkpointExitCode(checkpoint, verdict, least !== undefined, io));
+      const hasBaseline = baseline !== undefined;
+      outcome = outcomeOf({ news, hasBaseline, least, safety }, complaints, io);
       const format = stringValue(words, 'format') ?? 'text';
       await set.assertUnchanged();
       if (isReport(format)) {
@@ -151,45 +143,16 @@ export const audit: Command = {
         const options = { verdict, checkpoint, format, nameOf, paths, rulesFile, version };
         await writeAll(io, reportOf(set, options, watching(io)));
       } else if (format === 'sarif') {
-        await writeAll(io, findingsSarif(verdict, baseline, set, complaints.fileResults, io));
+        const run = { files: complaints.fileResults, outcome: outcome() };
+        await writeAll(io, findingsSarif(verdict, baseline, set, run, io));
       } else await io.write(findingsText(news, record, io, words.values.local === true));
       await set.assertUnchanged();
     } catch (error) {
       complaints.changed(error);
     }
-    complaints.reportIrregularities();
-    complaints.end(false);
-    return complaints.exitCode;
+    return outcome().exitCode;
   },
 };
-
-/** What `--fail-on` could not test although nothing is wrong with the rules or the input as a whole. */
-function blindSpots(
-  verdict: Verdict,
-  baseline: Baseline | undefined,
-  safety: GroupSafety | undefined,
-): readonly string[] {
-  const { facts } = verdict;
-  // A long log must not hide that its newest events, the only ones that can be news, were not audited.
-  const news =
-    baseline && !facts.lacksResults
-      ? atOnce(facts.events.unreadable(baseline.endUsecs + 1))
-      : undefined;
-  const outage = trailOutage(verdict, safety);
-  return [
-    news?.areTooMany === true &&
-      l10n.t(
-        'at least a tenth of the events since the baseline have unreadable results. “cloudhsm-logs check --shapes” shows why.',
-      ),
-    outage !== undefined && l10n.t('the rules that need CloudTrail were not tested. {0}', outage),
-  ].filter((reason) => reason !== false);
-}
-
-function excerptMessage(): string {
-  return l10n.t(
-    'the log skips sequence numbers, which --fail-on counts as missing events. Pass the log of each HSM as a separate file, or add an exception for events-missing to the rules file.',
-  );
-}
 
 function isReport(format: string): format is ReportFormat {
   return reportFormats.some((one) => one === format);

@@ -53,9 +53,8 @@ export function findingsText(
   const open = openIncidents(verdict);
   const isWhole = !record.isMixed && missingEvents(verdict.facts.gapsBetween(begin, end)) === 0n;
   const totals = findingTotals(verdict.findings);
-  const none = verdict.facts.lacksResults
-    ? l10n.t('Incidents cannot be ruled out.')
-    : verdict.isUnmatched === true
+  const none =
+    verdict.isUnmatched === true
       ? l10n.t('No event matches the search, so it says nothing about incidents.')
       : verdict.isNews === true
         ? l10n.t('No new incidents.')

@@ -1,9 +1,8 @@
 import type { Verdict } from '../../cluster/findings/verdict';
 import { rowOf, type Place, logOf } from '../../cluster/record/recordLog';
 import type { EventOrigin } from '../../log/export/exportedEvent';
-import type { FileResult } from '../../answers/input/inputNotes';
 import type { Disk } from '../../answers/input/disk';
-import { sarifParts } from '../sarif/sarifLog';
+import { sarifParts, type SarifRun } from '../sarif/sarifLog';
 import { distinct } from '../../cluster/findings/series';
 import { alertsOf, auditedOf, baselineNotes, untestedResults } from './alerts';
 import type { Baseline } from './sarifBaseline';
@@ -17,7 +16,7 @@ export function findingsSarif(
   verdict: Verdict,
   baseline: Baseline | undefined,
   { logs }: LogSet,
-  files: readonly FileResult[],
+  invocation: Pick<SarifRun, 'files' | 'outcome'>,
   disk: Disk,
 ): AsyncIterable<string> {
   const clusters = clustersOf(logs);
@@ -43,7 +42,7 @@ export function findingsSarif(
   }));
   const kept = untestedResults(verdict, baseline, clusters);
   return sarifParts(
-    { ...run, results: located, kept, files, properties: auditedOf(verdict, clusters) },
+    { ...run, results: located, kept, ...invocation, properties: auditedOf(verdict, clusters) },
     disk,
   );
 }

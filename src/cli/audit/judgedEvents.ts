@@ -33,6 +33,10 @@ export function judgedBy(
         if (time >= from && time <= end) events[dayOf(time)] = (events[dayOf(time)] ?? 0) + 1;
   for (const time of record.redated.values())
     if (time >= from && time <= end) events[dayOf(time)] = (events[dayOf(time)] ?? 0) + 1;
+  // If they can be read the next time, their day has changed.
+  for (const { event, time = NaN, count = 1 } of verdict.facts.faults)
+    if (event !== undefined && time >= from && time <= end)
+      events[dayOf(time)] = (events[dayOf(time)] ?? 0) - count;
   const reviewed = verdict.rules.reviews?.slice(0, reviews).map(({ incident }) => incident) ?? [];
   const rules = hashOf([rulesHashOf(verdict), ...reviewed].join());
   return { firstUsecs: first, expiredUsecs: expiredUntil, events, reviews, rules };

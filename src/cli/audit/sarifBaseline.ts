@@ -17,7 +17,7 @@ export interface Audited {
   readonly hsms: readonly string[];
   /** The end of its period, Unix µs, inclusive. */
   readonly endUsecs: number;
-  /** Undefined up to version 0.2.0, and if `--where` or unreadable results left out findings. */
+  /** Undefined up to version 0.2.0, and if `--where` left out findings. */
   readonly judged?: Judged | undefined;
 }
 

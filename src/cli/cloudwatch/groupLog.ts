@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { amount } from '../../cluster/findings/rules/values';
 import { systemClock } from '../../sources/clock';
 import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
-import { CachedStreams, type Lapse } from '../../sources/fetch/cachedStreams';
+import { CachedStreams } from '../../sources/fetch/cachedStreams';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import { type LogSource, streamsSince } from '../../sources/logSource';
@@ -10,7 +10,7 @@ import { allTime } from '../../sources/timeRange';
 import { ClientBatch } from '../../answers/input/clientBatch';
 import type { ExpiringLog } from '../../answers/questions/filedLogs';
 import { groupRetention } from '../../answers/input/groupLog';
-import { DamagedFile } from '../../answers/input/inputErrors';
+import { UnfetchedParts } from '../../answers/input/inputErrors';
 import { type CommandArgs, stringValue } from '../command';
 import { type Io, tell } from '../io';
 import {
@@ -51,7 +51,7 @@ export function groupLog(
   since = allTime.from,
 ): ExpiringLog {
   let source: LogSource | undefined;
-  let lapses: readonly Lapse[] = [];
+  let cache: CachedStreams | undefined;
   const asksTrail = words.values['no-cloudtrail'] !== true;
   const begun = io.now?.() ?? systemClock.now();
   return {
@@ -60,7 +60,14 @@ export function groupLog(
     get readAt() {
       return begun + (source?.clockAhead ?? 0);
     },
-    lapses: () => lapses,
+    lapses: () => cache?.lapses ?? [],
+    notes: () =>
+      (cache?.deleted ?? []).map(({ stream: hsm, sentence, hasExpired }) => ({
+        code: hasExpired ? 'skipped' : 'deleted-stream',
+        file: undefined,
+        hsm,
+        sentence,
+      })),
     async hsms() {
       const health = await source?.health?.();
       return (await health?.facts(clusterOf(name)))?.hsms;
@@ -79,15 +86,15 @@ export function groupLog(
         if (mistake !== undefined) throw new HumanError(`${mistake}.`);
         source = await sourceOf(own, io, signal);
         const fetched = await wholeGroup(source, own, io, signal, since);
-        if (fetched instanceof CachedStreams) ({ lapses } = fetched);
+        if (fetched instanceof CachedStreams) cache = fetched;
         const clients = hasClients ? new FetchedClients() : undefined;
         for await (const events of fetched.events()) {
           for (const run of clients?.split(events) ?? [events])
             yield run instanceof ClientBatch ? run : fetchedBatch(run);
         }
-        if (fetched.unread.length > 0) throw new DamagedFile(unreadMessages(fetched.unread));
+        if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
       } catch (error) {
-        if (!signal.aborted || error instanceof HumanError || error instanceof DamagedFile) {
+        if (!signal.aborted || error instanceof HumanError || error instanceof UnfetchedParts) {
           throw error;
         }
         throw new HumanError(l10n.t('It was interrupted.'), undefined, { cause: error });

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSet } from '../../answers/logSet';
-import { noteText } from '../../answers/note';
+import { faultOf, noteKinds, noteText } from '../../answers/note';
 import { whyNoEvents } from '../../answers/questions/events';
 import { missingEvents } from '../../cluster/record/tables/hsms';
 import { parseSearch } from '../../log/search/parseSearch';
@@ -68,7 +68,7 @@ function* coverageOf({ set, notes, client, time }: Reading): Steps<Omit<Answer, 
       to: iso(times.last),
       events: logs.reduce((sum, { log }) => sum + log.length, 0) - (yield* set.repeats()),
       missingEvents: isCounted ? String(missingEvents(record.gaps)) : null,
-      isFullyRead: !all.some(({ code }) => code === 'unread' || code === 'eventless'),
+      isFullyRead: all.every((note) => noteKinds[note.code].exitCode === 0 && !faultOf(note)),
       readAt: new Date(time).toISOString(),
     },
     notes: [...all.map(noteText), ...remarks.filter((remark) => typeof remark === 'string')],

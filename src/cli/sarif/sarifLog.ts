@@ -46,12 +46,20 @@ export interface WholeResult {
   readonly ruleId: string;
 }
 
+/** How an audit ends. */
+export interface Outcome {
+  readonly exitCode: number;
+  /** Set if the exit code is 2 only because of faults in the data. The results are then complete. */
+  readonly onlyDataFaults?: true;
+}
+
 export interface SarifRun {
   readonly rules: readonly SarifRule[];
   readonly results: readonly SarifResult[];
   /** Results of an earlier run that still stand. */
   readonly kept?: readonly WholeResult[];
   readonly files: readonly FileResult[];
+  readonly outcome?: Outcome;
   /** About the run as a whole. */
   readonly notices?: readonly { readonly level: SarifLevel; readonly text: string }[];
   readonly properties?: object;
@@ -75,7 +83,7 @@ export function fingerprinter(): (identity: string) => string {
  * https://docs.github.com/en/code-security/code-scanning/integrating-with-code-scanning/sarif-support-for-code-scanning
  */
 export async function* sarifParts(
-  { rules, results, kept = [], files, notices = [], properties }: SarifRun,
+  { rules, results, kept = [], files, outcome, notices = [], properties }: SarifRun,
   disk: Pick<Disk, 'read' | 'identify'>,
 ): AsyncIterable<string> {
   const indexes = new Map(rules.map(({ id }, index) => [id, index]));
@@ -89,6 +97,8 @@ export async function* sarifParts(
         invocations: [
           {
             executionSuccessful: files.every(({ unread }) => unread.length === 0),
+            exitCode: outcome?.exitCode,
+            properties: outcome?.onlyDataFaults && { onlyDataFaults: true },
             toolExecutionNotifications: [
               ...files.flatMap(notifications),
               ...notices.map(({ level, text }) => ({ level, message: message(text) })),

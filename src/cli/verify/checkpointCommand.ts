@@ -59,7 +59,7 @@ export const checkpoint: Command = {
       }).finally(() => complaints.end(false));
       await io.write(checkpointText(made.checkpoint));
       if (reportFaults(made, io)) complaints.raise(exitCodes.found);
-      return complaints.exitCode;
+      return Math.min(complaints.exitCode, exitCodes.found);
     } catch (error) {
       return failure(error, complaints, io);
     }

@@ -1,6 +1,7 @@
 import type { Steps } from '../../log/slices';
 import type { ClusterRecord } from '../record/clusterRecord';
 import { deliveryOf } from './activity/delivery';
+import { eventFaults } from './activity/eventFaults';
 import { RecordFacts } from './activity/recordFacts';
 import { routineOf } from './activity/routine';
 import { severalClustersNotes } from './activity/severalClusters';
@@ -9,10 +10,11 @@ import { assumptionsOf } from './detect/assumptions/assumptions';
 import { applyConditions } from './detect/conditions';
 import { quietOf } from './detect/departures/quiet';
 import { runDetectors } from './detect/detection';
-import { isNotable, type Finding } from './detect/finding';
+import { faultFindings } from './detect/faultFindings';
+import { isNotable, isOpen, type Finding } from './detect/finding';
 import { applyFloors } from './detect/floors';
 import { observedInListings } from './detect/listed/listedFindings';
-import { notesOn, unreadableResults } from './detect/notTested';
+import { notesOn } from './detect/notTested';
 import { observedFindings, observedNotTested } from './detect/observations';
 import { groupFindings } from './incidents/grouping';
 import { groupOf } from './incidents/rank';
@@ -38,24 +40,25 @@ export function* verdictInSteps(
   given: RuleSet,
   scope: VerdictScope = {},
 ): Steps<Verdict> {
-  const { from = -Infinity, to = Infinity, isPart = false, differingCopies = 0, readAt } = scope;
+  const { from = -Infinity, to = Infinity, isPart = false, readAt } = scope;
   const { deliveryDelay } = thresholdsOf(given);
   const delivery = readAt && !isPart ? deliveryOf(record, readAt, deliveryDelay) : undefined;
   const facts = yield* RecordFacts.read(record, from, to, isPart, delivery);
+  facts.faults = [...(scope.faults ?? []), ...(yield* eventFaults(record))];
   const observed = [...(scope.observed ?? []), ...observedInListings(facts)];
   const hasInput = ({ id, method }: Rule): boolean =>
     method !== 'observation' ||
     id === 'assumption-fails' ||
+    id === 'not-audited' ||
     observed.some((one) => one.rules.includes(id));
   const ids = record.ids();
   const reviews = given.reviews?.filter((review) => isOfCluster(review, ids)) ?? [];
   const rules = { ...given, reviews, rules: given.rules.filter(hasInput) };
   const context = yield* readContext(facts, rules, readAt);
   const notes = [
-    ...(facts.lacksResults ? [unreadableResults(facts)] : []),
     ...observed.flatMap((one) => one.notes ?? []),
     ...severalClustersNotes(facts),
-    ...notesOn(context, differingCopies),
+    ...notesOn(context),
   ];
   const exceptionOf = exceptionLookup(rules, facts, notes);
 
@@ -84,6 +87,7 @@ export function* verdictInSteps(
     exceptionOf,
     context,
   );
+  findings = [...findings, ...faultFindings(context, exceptionOf)];
 
   const grouped = yield* groupFindings(findings, reviews, context);
   const described = yield* flatMapInSteps(cutToPeriod(grouped.findings, from), (one) => [
@@ -93,9 +97,10 @@ export function* verdictInSteps(
   const notTested = [...conditions.notTested, ...observedNotTested(observed, rules.rules)];
   const reviewed = reviews.map(({ incident }) => incident);
   return {
-    ...{ from, to, isPart, differingCopies, rules, ...order, notTested, assumptions },
+    ...{ from, to, isPart, rules, ...order, notTested, assumptions },
     failing: order.findings.find(({ plain }) => groupOf([plain]) === 'now'),
     quiet: (readAt ?? Infinity) < to ? yield* quietOf(context, findings) : undefined,
+    openFaults: new Set(grouped.findings.filter(isOpen).flatMap(({ fault }) => fault ?? [])),
     rulesWithoutInput: given.rules.filter((rule) => !hasInput(rule)),
     routine: [...routineOf(context), ...observed.flatMap((one) => one.routine?.(context) ?? [])],
     notes: [...notes, ...formerIncidentNotes({ ...order, context, notTested }, reviewed)],

@@ -1,7 +1,7 @@
 /** The three groups of open incidents, in the words of every front end. */
 import * as l10n from '@vscode/l10n';
-import { atOnce } from '../../log/slices';
 import { formatInteger } from '../../log/text/quantities';
+import type { FaultKind } from './activity/faults';
 import { joinSentences } from './phrases';
 import { groups, type Group } from './rules/rule';
 import { day } from './series';
@@ -37,15 +37,20 @@ export function inGroups<Item extends { readonly group: Group }>(
   });
 }
 
+const hidingFailures: readonly FaultKind[] = [
+  'no-result',
+  'no-name',
+  'masked',
+  'unknown-opcodes',
+  'next-page',
+];
+
 function atEnd({ failing, facts, isPart }: Verdict, clock: (usecs: number) => string): string {
   const whole = facts.end < facts.record.last ? l10n.t('the period') : l10n.t('the audit log');
   const end = `${isPart ? l10n.t('the loaded part') : whole}, ${clock(facts.end)}`;
-  if (facts.lacksResults || atOnce(facts.events.unreadable(facts.end - day))?.areTooMany === true)
-    return l10n.t('Unknown, because results in the log cannot be read.');
-  const unnamed = facts.record.events.unnamedLogins.values();
-  const isRecent = (time: number): boolean => time > facts.end - day && time <= facts.end;
-  if (failing === undefined && unnamed.some((login) => isRecent(facts.record.timeOf(login))))
-    return l10n.t('Unknown, because user names in the log cannot be read.');
+  const faults = facts.faultsSince(facts.end - day);
+  if (failing === undefined && faults.some(({ kind }) => hidingFailures.includes(kind)))
+    return l10n.t('Unknown, because some of the latest events could not be audited.');
   if (failing === undefined) return l10n.t('Nothing is failing at the end of {0}.', end);
   const { review, exception, headline } = failing;
   const why = review ? l10n.t('Reviewed') : exception ? l10n.t('Excepted') : l10n.t('Not listed');

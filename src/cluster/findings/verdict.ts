@@ -3,6 +3,7 @@ import { groupedBy } from '../../log/maps';
 import { formatInteger } from '../../log/text/quantities';
 import type { Place } from '../record/recordLog';
 import type { AuditContext } from './activity/auditContext';
+import type { Fault, FaultKind } from './activity/faults';
 import type { History } from './activity/history';
 import type { RecordFacts } from './activity/recordFacts';
 import type { Routine } from './activity/routine';
@@ -24,8 +25,8 @@ export interface VerdictScope {
   readonly to?: number | undefined;
   /** True if only some of the cluster's logs, or only some of their time, were loaded. */
   readonly isPart?: boolean | undefined;
-  /** The number of duplicates that differ from their first copy. */
-  readonly differingCopies?: number | undefined;
+  /** Those that the readers have found. */
+  readonly faults?: readonly Fault[] | undefined;
   /** For a log group: when it was read, Unix µs. Silences are measured up to then. */
   readonly readAt?: number | undefined;
   /** What was seen outside the events. */
@@ -38,7 +39,8 @@ export interface Verdict {
   readonly from: number;
   readonly to: number;
   readonly isPart: boolean;
-  readonly differingCopies: number;
+  /** The kinds of faults that no review or exception has closed, also before the period. */
+  readonly openFaults: ReadonlySet<FaultKind>;
   /** The rules that were applied. */
   readonly rules: RuleSet;
   /** The active rules that were not applied, because they need more than the events. */
@@ -104,11 +106,13 @@ export function ranked(
 
 /**
  * Keeps what rests on at least one of the given events, and what was observed about the log as a
- * whole. Incidents keep their ids and reviews.
+ * whole or could not be read. Incidents keep their ids and reviews.
  */
 export function narrowed(verdict: Verdict, hasEvent: (place: Place) => boolean): Verdict {
-  const findings = verdict.findings.filter(({ event, users, keys, allEvents }) =>
-    event === undefined ? users.length + keys.length === 0 : allEvents.some(hasEvent),
+  const findings = verdict.findings.filter(
+    ({ plain, event, users, keys, allEvents }) =>
+      plain.fault !== undefined ||
+      (event === undefined ? users.length + keys.length === 0 : allEvents.some(hasEvent)),
   );
   const records = verdict.incidents.map(({ record }) => record);
   const routine = verdict.routine.filter(({ events }) => events.some(hasEvent));

@@ -33,8 +33,6 @@ export interface ReportRequest extends Pick<LoadedRules, 'rulesFile'> {
   readonly files: readonly ReportFile[];
   /** By HSM, the number of its events in the audited period. */
   readonly eventCounts: ReadonlyMap<string, number>;
-  /** How many events of the logs name no command. */
-  readonly damagedEvents: number;
   /** Undefined if the logs were not verified. */
   readonly checkpoint?: CheckpointTest | undefined;
   /** The product version. */

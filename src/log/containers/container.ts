@@ -76,6 +76,8 @@ export interface ContainerSink {
   /** A sink without this method receives the events of a run one by one. */
   run?(run: EventRun): void;
   note(note: ContainerNote): void;
+  /** Says whether the latest page of an API's answer has a token for another. */
+  page?(hasNext: boolean): void;
 }
 
 export interface UnwrapOptions {

@@ -92,7 +92,7 @@ export interface Listing {
   /** Whether some of its keys or users could not be read. */
   readonly isCut?: true;
   /** The code of the notes on its problems, if they must not pass: an audit relies on CloudTrail. */
-  readonly fault?: 'unread' | 'eventless';
+  readonly fault?: 'damaged' | 'partial-calls';
   /** Whether it also holds lines or failures of a client. */
   readonly isClientLog: boolean;
   /** Only for CloudTrail events. */

@@ -49,7 +49,7 @@ export function readTrailListing(text: string, endsEarly = false): Listing | und
     problems,
     isClientLog,
     looksLikeClientLog: isClientLog,
-    ...(problems.length > 0 && { fault: isCut ? 'unread' : 'eventless' }),
+    ...(problems.length > 0 && { fault: isCut ? 'damaged' : 'partial-calls' }),
     ...(text.includes(kmsEventSource) && {
       keyStoreCalls: events.flatMap(({ keyStore }) => keyStore ?? []),
     }),

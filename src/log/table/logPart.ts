@@ -57,6 +57,9 @@ export interface StrayText {
   readonly line: number | undefined;
   /** The start of the text, trimmed. Untrusted. */
   readonly text: string;
+  /** For an entry of a log group: its stream, and its time in Unix µs. */
+  readonly stream?: string;
+  readonly time?: number;
 }
 
 /** How much of a stray text is kept, in UTF-16 code units. */

@@ -21,8 +21,10 @@ interface Asked<Value> {
   readonly value: Value;
   /** Why it is incomplete, in printable sentences. */
   readonly unread?: string;
-  /** Whether AWS failed to answer, or answered for another account or region. A denial is an answer. */
+  /** Whether AWS failed to answer, so that asking later may help. A denial is an answer. */
   readonly isOutage?: boolean;
+  /** Whether the answer may be for another account or region than the cluster's. */
+  readonly mayBeCopy?: true;
 }
 
 /** What shows whether a log group keeps its events. */
@@ -195,5 +197,5 @@ async function whyNotOwn(
     'Nothing shows that the cluster is in this account and region, so the log group may be a copy. {0}',
     listed.unread ?? l10n.t('Use a connection to the cluster’s own account and region.'),
   );
-  return { unread, isOutage: true };
+  return listed.isOutage ? { unread, isOutage: true } : { unread, mayBeCopy: true };
 }

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { mkdir, readdir } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
@@ -8,7 +9,8 @@ import { sequenceOf } from '../eventOrder';
 import { HumanError } from '../humanError';
 import type { Cluster, LogStream, StoredEvent } from '../logSource';
 import { diskSpool, folderName } from '../spool/spool';
-import type { StreamSpool } from '../spool/streamSpool';
+import { nodeSpoolFiles } from '../spool/spoolFiles';
+import { StreamSpool } from '../spool/streamSpool';
 import { allTime, type TimeRange } from '../timeRange';
 import { mergedEvents, type StreamEvent } from './eventMerge';
 import type { FetchTarget } from './lanePlan';
@@ -47,11 +49,20 @@ export interface Lapse extends TimeRange {
   readonly stream: string;
 }
 
+/** A stream that the cache has, and the log group no longer does. */
+export interface DeletedStream {
+  readonly stream: string;
+  readonly sentence: string;
+  /** Whether the retention period shows that it had no events left. */
+  readonly hasExpired: boolean;
+}
+
 /** Reads whole streams through a spool that stays on disk, and fetches only what it lacks. */
 export class CachedStreams {
   /** What could not be read. Valid once `events` has finished. */
   unread: readonly Unread[] = [];
   readonly lapses: Lapse[] = [];
+  readonly deleted: DeletedStream[] = [];
 
   constructor(private readonly options: CacheOptions) {}
 
@@ -130,7 +141,7 @@ export class CachedStreams {
     if (unexplained.length > 0 && this.unread.length === 0) await fetch(unexplained);
 
     for (const one of cached) await this.label(one);
-    await this.tellOfDeleted(folder);
+    await this.findDeleted(folder);
     yield* mergedEvents(cached, allTime);
     // Cleanup can fail on a full disk or beside another run, but the result is already out.
     for (const { spool } of cached) await disk.sweep(spool).catch(() => undefined);
@@ -166,22 +177,36 @@ export class CachedStreams {
   }
 
   /** A stream that was created again has a new folder, so its old one is found too. */
-  private async tellOfDeleted(folder: string): Promise<void> {
-    const { listed, tell } = this.options;
+  private async findDeleted(folder: string): Promise<void> {
+    const { listed } = this.options;
     const current = new Set(listed.map((stream) => folderName(this.keyOf(stream))));
     const accounts = new Set(listed.map(({ arn = '' }) => accountOf(arn)));
     for (const name of await readdir(folder)) {
       const label = current.has(name) ? undefined : await readLabel(path.join(folder, name));
       if (label?.group !== this.group) continue;
       if (accounts.size > 0 && !accounts.has(accountOf(label.arn))) continue;
-      tell(
-        l10n.t(
-          'The log stream {0} was deleted after it was cached, and its old events are left out. They are still in {1}: keep that folder as evidence elsewhere, or delete it.',
-          printable(label.name, 64),
-          printable(path.join(folder, name), 1024),
-        ),
+      const own = path.join(folder, name);
+      const sentence = l10n.t(
+        'The log stream {0} was deleted after it was cached, and its old events are left out. They are still in {1}: keep that folder as evidence elsewhere, or delete it.',
+        printable(label.name, 64),
+        printable(own, 1024),
       );
+      this.deleted.push({ stream: label.name, sentence, hasExpired: await this.hasExpired(own) });
     }
+  }
+
+  /** Whether all events in the folder of a stream are older than the retention period. False if that is unknown. */
+  private async hasExpired(folder: string): Promise<boolean> {
+    const { source, cluster, clock } = this.options;
+    const settings = await source.settings?.(cluster).catch((error: unknown) => {
+      if (!(error instanceof HumanError)) throw error;
+    });
+    const kept = (settings?.retentionDays ?? Infinity) * 86_400_000;
+    const from = Math.max(0, clock.now() + (source.clockAhead ?? 0) - kept);
+    const spool = new StreamSpool(nodeSpoolFiles, folder, randomUUID, () => clock.now());
+    await spool.refresh();
+    // A damaged cache cannot show it, and is not repaired, because it is evidence.
+    return (await count(spool, [{ ...allTime, from }]).catch(() => NaN)) === 0;
   }
 }
 

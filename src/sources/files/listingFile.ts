@@ -112,7 +112,7 @@ export function tooLarge(head: string): Listing {
     ...noListing,
     problems: [problem],
     isCut: true,
-    ...(isTrail && { fault: 'unread' }),
+    ...(isTrail && { fault: 'damaged' }),
     isClientLog,
     looksLikeClientLog: isClientLog,
   };

@@ -1,15 +1,15 @@
 import type { Dirent } from 'node:fs';
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import * as path from 'node:path';
 import { parseTree, type ParseError } from 'jsonc-parser';
-
-/** The file that an S3 export task writes to test its permissions. */
-const writeTest = 'aws-logs-write-test';
 
 /** Files that every evidence export has besides the logs. Reading them would duplicate events. */
 const alwaysBeside = ['events.ndjson', 'manifest.json', 'README.txt', 'SHA256SUMS'];
 /** Includes the optional files. */
 const besidesEvidence = [...alwaysBeside, 'events.csv', 'report.html', 'checkpoint.json'];
+
+/** What a folder has in which Git keeps a repository. */
+const ofGit = ['HEAD', 'objects', 'refs'];
 
 /** The top-level members of schemas/rules-1.schema.json. */
 const rulesMembers: ReadonlySet<unknown> = new Set([
@@ -25,46 +25,42 @@ const maxRulesBytes = 1 << 18;
 
 /**
  * Expands a path to its files, recursively and sorted by name. From an evidence export, only the
- * logs are taken. Rules files in a folder are left out. An empty or unreadable folder is yielded
+ * logs are taken. Rules files and Git's own folder are left out. An empty or unreadable folder is yielded
  * itself, so that reading it reports the error.
- * @param onSkipped called for hidden files and S3 write tests
  * @param beside all paths given, since a shell expands `FOLDER/*` to every file of an evidence
  * export
  */
 export async function* logFiles(
   given: string,
-  onSkipped?: (file: string) => void,
   beside: readonly string[] = [],
 ): AsyncGenerator<string, void, undefined> {
   if (await isBesideEvidence(given, beside)) return;
   let isEmpty = true;
-  for await (const file of filesOf(given, onSkipped)) {
+  for await (const file of filesOf(given, new Set())) {
     isEmpty = false;
     yield file;
   }
   if (isEmpty) yield given;
 }
 
-async function* filesOf(
-  given: string,
-  onSkipped?: (file: string) => void,
-): AsyncGenerator<string, void, undefined> {
+/** @param seen the real paths of the folders so far, since links can form a cycle */
+async function* filesOf(given: string, seen: Set<string>): AsyncGenerator<string, void, undefined> {
   const entries = given === '-' ? undefined : await entriesOf(given);
   if (entries === undefined) {
-    yield given;
+    if (seen.size === 0 || !(await isRulesFile(given))) yield given;
     return;
   }
+  const real = await realpath(given).catch(() => given);
+  const names = entries.map(({ name }) => name);
+  if (seen.has(real) || ofGit.every((name) => names.includes(name))) return;
+  seen.add(real);
   entries.sort((one, other) => (one.name < other.name ? -1 : 1));
   const besides = (await isEvidence(given, entries)) ? besidesEvidence : [];
   for (const entry of entries) {
     if (besides.includes(entry.name)) continue;
     const file = path.join(given, entry.name);
-    if (entry.name === writeTest || entry.name.startsWith('.')) onSkipped?.(file);
-    else if (entry.isDirectory()) yield* filesOf(file, onSkipped);
-    // Links to folders could form a cycle.
-    else if (entry.isFile() || (entry.isSymbolicLink() && !(await isFolder(file)))) {
-      if (!(await isRulesFile(file))) yield file;
-    }
+    if (entry.isDirectory() || entry.isSymbolicLink()) yield* filesOf(file, seen);
+    else if (entry.isFile() && !(await isRulesFile(file))) yield file;
   }
 }
 
@@ -105,11 +101,4 @@ async function isEvidence(folder: string, entries: readonly Dirent[]): Promise<b
 /** Undefined if the path is not a readable folder. */
 function entriesOf(folder: string): Promise<Dirent[] | undefined> {
   return readdir(folder, { withFileTypes: true }).catch(() => undefined);
-}
-
-function isFolder(file: string): Promise<boolean> {
-  return stat(file).then(
-    (one) => one.isDirectory(),
-    () => false,
-  );
 }

@@ -184,7 +184,7 @@ function latestList(changes: readonly DescribedFinding[], clock: Clock): ShownVe
 }
 
 function allClear(
-  { rules, notTested, isPart, facts: { record, lacksResults } }: Verdict,
+  { rules, notTested, isPart, facts: { record } }: Verdict,
   { incidents, clock }: Explored,
   { search, found }: Selection['ofFindings'],
 ): ShownVerdict['allClear'] {
@@ -199,7 +199,7 @@ function allClear(
   const [all, span] = [rules.rules.length, clock.span(record.first, record.last)];
   const tested = all - new Set(notTested.map(({ rule }) => rule.id)).size;
   return {
-    title: lacksResults ? l10n.t('Incidents cannot be ruled out') : title,
+    title,
     text: l10n.t('Rules tested: {0} of {1}. Period: {2}.', tested, all, span),
   };
 }

@@ -6,7 +6,7 @@ import type { ClusterRecord } from '../../record/clusterRecord';
 import { commandOf } from '../../record/commands';
 import { logOf, rowOf } from '../../record/recordLog';
 import { NumberList } from '../../record/tables/columns';
-import { Unsuccessful, type ListName } from '../../record/tables/eventLists';
+import type { ListName } from '../../record/tables/eventLists';
 import { eachInSteps } from '../series';
 
 const rowsPerStep = 8192;
@@ -18,28 +18,19 @@ interface TimedEvents {
   readonly times: Float64Array;
 }
 
-export interface UnreadableResults {
-  readonly count: number;
-  readonly all: number;
-  readonly areTooMany: boolean;
-}
-
 /** The commands of a record up to the end of the audited period, by opcode and outcome. */
 export class AuditedEvents {
   private readonly lists = new Map<ListName, Float64Array>();
   /** The documented name of each opcode in the logs, with its number. */
   readonly opcodes: ReadonlyMap<string, bigint | undefined>;
 
-  private constructor(
-    private readonly record: ClusterRecord,
-    private readonly from: number,
-  ) {
+  private constructor(private readonly record: ClusterRecord) {
     this.opcodes = record.events.opcodes;
   }
 
-  /** The audited period is [from, to), in Unix µs. */
-  static *of(record: ClusterRecord, from: number, to: number): Steps<AuditedEvents> {
-    const events = new AuditedEvents(record, from);
+  /** @param to the end of the audited period, Unix µs, exclusive */
+  static *of(record: ClusterRecord, to: number): Steps<AuditedEvents> {
+    const events = new AuditedEvents(record);
     for (const [name, list] of record.events.lists) {
       const kept = to > record.last ? list : new NumberList();
       const keep = (at: number): void => {
@@ -49,30 +40,6 @@ export class AuditedEvents {
       events.lists.set(name, kept.values());
     }
     return events;
-  }
-
-  /**
-   * Counts the commands that show neither success nor failure. A tenth or more makes an audit unreliable.
-   * @param since Unix µs; the count never begins before the audited period
-   * @returns undefined if there are none
-   */
-  *unreadable(since = -Infinity): Steps<UnreadableResults | undefined> {
-    const from = Math.max(this.from, since);
-    const count = yield* this.countFrom(this.withCopies(Unsuccessful.unreadable), from);
-    if (count === 0) return undefined;
-    let all = 0;
-    for (const list of this.lists.values()) all += yield* this.countFrom(list, from);
-    return { count, all, areTooMany: 10 * count >= all };
-  }
-
-  private *countFrom(list: Float64Array, from: number): Steps<number> {
-    if (from <= this.record.first) return list.length;
-    let count = 0;
-    const visit = (at: number): void => {
-      if (this.record.timeOf(list[at] ?? 0) >= from) count++;
-    };
-    yield* eachInSteps(list.length, visit, rowsPerStep);
-    return count;
   }
 
   /** The events of one list, with their copies, and only roughly in time order. */

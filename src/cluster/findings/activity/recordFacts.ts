@@ -15,8 +15,9 @@ import type { Login } from '../../record/tables/loginColumns';
 import type { Change } from '../../record/tables/presence';
 import type { UserLife } from '../../record/tables/users';
 import { day, distinct, eachInSteps } from '../series';
-import { AuditedEvents, type UnreadableResults } from './auditedEvents';
+import { AuditedEvents } from './auditedEvents';
 import type { Delivery } from './delivery';
+import type { Fault } from './faults';
 import type { MentionedKey } from './keyWords';
 import { Senders } from './senders';
 import { RefusedLogins, type Failures } from './refusedLogins';
@@ -57,7 +58,8 @@ export class RecordFacts {
   /** When a quorum was first set; Infinity if none was. */
   readonly firstQuorum: number;
   readonly senders: Senders;
-  unreadable: UnreadableResults | undefined;
+  /** What could hide a command from the rules, whatever the audited period. */
+  faults: readonly Fault[] = [];
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
   readonly expiredUntil: number;
   /** Maps each failed command or refused login to its events on all HSMs. */
@@ -97,10 +99,9 @@ export class RecordFacts {
     isPart = false,
     delivery: Delivery = new Map(),
   ): Steps<RecordFacts> {
-    const events = yield* AuditedEvents.of(record, from, to);
+    const events = yield* AuditedEvents.of(record, to);
     const refusedLogins = yield* RefusedLogins.read(record, events);
     const facts = new RecordFacts(record, from, to, events, isPart, refusedLogins, delivery);
-    facts.unreadable = yield* events.unreadable();
     yield* facts.readCopies();
     yield* eachInSteps(record.keys.length, (at) => facts.readKey(at), 4096);
     return facts;
@@ -147,9 +148,12 @@ export class RecordFacts {
     return !this.record.isMixed && !this.record.hasGuessedHsms;
   }
 
-  /** Whether so many results cannot be read that finding nothing proves nothing. */
-  get lacksResults(): boolean {
-    return this.unreadable?.areTooMany === true;
+  /** The faults in the audited period, or from a later time on. */
+  faultsSince(later = -Infinity): readonly Fault[] {
+    const since = Math.max(this.from, later);
+    return this.faults.filter(
+      ({ time }) => time === undefined || (time >= since && time < this.to),
+    );
   }
 
   isInTime(time: number): boolean {

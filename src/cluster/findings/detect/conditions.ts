@@ -22,7 +22,7 @@ import { byTime, endOf, lengthOf, visitInSteps } from '../series';
 import type { Search } from './detector';
 import type { Finding, Reasons } from './finding';
 import type { NotTested } from './needs';
-import { undecided, unreadableResults } from './notTested';
+import { undecided } from './notTested';
 
 /** Reads each table of `tableSchemas` from a record. A table may skip the rows that cannot match `where`. */
 const factTables: Readonly<Record<string, (facts: RecordFacts, where: Where) => TableRows>> = {
@@ -49,9 +49,7 @@ export function* applyConditions(
       continue;
     }
     const reason = yield* undecided(rule, context);
-    if (context.facts.lacksResults && rule.method !== 'observation')
-      notTested.push({ rule: written, cause: 'input', reason: unreadableResults(context.facts) });
-    else if (reason !== undefined) notTested.push({ rule: written, ...reason });
+    if (reason !== undefined) notTested.push({ rule: written, ...reason });
     // A team's rule may still match on what the log does show.
     if (!usesCondition(rule) || (reason !== undefined && rule.method !== undefined)) continue;
     const rows = yield* matchingRows(rule, context);

@@ -1,5 +1,6 @@
 import type { Place } from '../../record/recordLog';
 import type { Activity } from '../activity/activity';
+import type { FaultKind } from '../activity/faults';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import type { FactRow, LoginEvent } from '../activity/tables/factRow';
 import type { Wording } from '../activity/wording';
@@ -63,6 +64,8 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   readonly isOngoing?: boolean | undefined;
   /** Whether it describes the circumstances of an incident, rather than what was done to keys and users. */
   readonly isCircumstantial?: boolean | undefined;
+  /** For a finding about input that could not be audited. */
+  readonly fault?: FaultKind | undefined;
   /** Whether the `where` of its rule found it, rather than a detector. */
   readonly isByCondition?: boolean;
   /** Whether it is routine work, which is shown only as a step of an incident. */

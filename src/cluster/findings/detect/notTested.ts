@@ -79,16 +79,8 @@ function undecidedColumn({ where }: Rule, column: string, facts: RecordFacts): s
   }
 }
 
-export function unreadableResults({ unreadable }: RecordFacts): string {
-  return l10n.t(
-    'The result cannot be read in {0} of {1} events, so they were not audited. “cloudhsm-logs check --shapes” shows why.',
-    formatInteger(unreadable?.count ?? 0),
-    formatInteger(unreadable?.all ?? 0),
-  );
-}
-
 /** What limits the verdict as a whole. */
-export function notesOn(context: AuditContext, differingCopies: number): readonly string[] {
+export function notesOn(context: AuditContext): readonly string[] {
   const { facts, thresholds } = context;
   const expired = facts.record.hsms
     .filter((hsm) => facts.lacksBeginning(hsm) && !facts.record.isGuessed(hsm.name))
@@ -135,13 +127,6 @@ export function notesOn(context: AuditContext, differingCopies: number): readonl
   if (context.horizon > facts.end && !facts.isPart) {
     const until = formatUtc(context.now).slice(0, 16);
     note('The log group has no later event, so silences are measured until {0} UTC.', until);
-  }
-  if (facts.unreadable?.areTooMany === false) notes.push(unreadableResults(facts));
-  if (differingCopies > 0) {
-    note(
-      'Events that occur twice with different content: {0}. One copy may have been edited, and only one was audited. “cloudhsm-logs check” shows them.',
-      formatInteger(differingCopies),
-    );
   }
   return notes;
 }

@@ -221,8 +221,12 @@ export function newsSince(
         ),
     further('roles').length > 0 && l10n.t('the admin role'),
     further('quorum').length > 0 && l10n.t('another change of the quorum'),
-    missing === 1 && l10n.t('1 more missing event'),
-    missing > 1 && l10n.t('{0} more missing events', formatInteger(missing)),
+    missing > 0 &&
+      (findings[0]?.fault !== undefined
+        ? l10n.t('more that could not be audited')
+        : missing === 1
+          ? l10n.t('1 more missing event')
+          : l10n.t('{0} more missing events', formatInteger(missing))),
     missing <= 0 && phrase('hsms', formatNames, (more) => l10n.t('further HSMs ({0})', more)),
     refusals > 0 &&
       sums.refusals >= context.thresholds.reopenFactor * refusals &&

@@ -14,7 +14,7 @@ import {
   type Thresholds,
 } from './rule';
 import { RuleReader } from './ruleReader';
-import { tableSchemas } from './tableSchemas';
+import { queriedTables, tableSchemas } from './tableSchemas';
 import { amount, type ColumnKind, type Condition } from './values';
 
 const ruleMembers = [
@@ -130,8 +130,7 @@ function ruleOf(reader: RuleReader, node: Node): Rule {
     );
     reader.fail(member('id'), sentence);
   }
-  const tables = Object.keys(tableSchemas).filter((name) => name !== 'observations');
-  const table = reader.word(member('table'), tables);
+  const table = reader.word(member('table'), queriedTables);
   const raise = members.get('raise');
   const raised = raise && reader.members(raise, ['level', 'where'], ['level', 'where']);
   return {

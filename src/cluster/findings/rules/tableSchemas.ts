@@ -103,7 +103,23 @@ const schemas = {
     },
     subject: ['subject', 'user', 'key'],
   },
+  faults: {
+    row: 'a part of the input that could not be audited. Only exceptions can use these columns',
+    columns: {
+      kind: ['text', 'What is wrong with it, such as no-result.'],
+      opcode: ['opcode', 'The opcode of the events.'],
+      label: ['text', 'The line that the events lack or that cannot be read, such as Response.'],
+      hsm: ['hsm', 'The HSM that it concerns.'],
+      file: ['text', 'The name of the file, without its folder.'],
+    },
+    subject: ['kind', 'opcode', 'label', 'file'],
+  },
 } as const satisfies Record<string, TableSchema>;
+
+/** The tables on which a team can write rules. */
+export const queriedTables = Object.keys(schemas).filter(
+  (name) => name !== 'observations' && name !== 'faults',
+);
 
 export const tableSchemas: Readonly<Record<string, TableSchema>> = schemas;
 

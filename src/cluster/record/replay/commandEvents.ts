@@ -29,9 +29,6 @@ export class CommandEvents {
     const { facts, time } = event.fields;
     const { command, ended, opcode } = facts;
     if (!Number.isNaN(time)) this.tables.events.add(event.place, facts);
-    const needsName = ended === OutcomeCode.success || facts.shape.user >= 0;
-    if (command === 'login' && needsName && event.fields.user === undefined)
-      this.tables.events.unnamedLogins.add(event.place);
     if (ended !== OutcomeCode.success) {
       if (command === 'login' || command === 'create-user' || command === 'delete-user')
         this.refused(event);

@@ -23,8 +23,6 @@ export class EventLists {
   readonly lists = new Map<ListName, NumberList>();
   /** The successful commands on keys, users and the quorum, whatever their opcode. */
   readonly work = new NumberList();
-  /** The logins whose user name is masked, and the successful ones that have none. */
-  readonly unnamedLogins = new NumberList();
   /** The documented name of each opcode in the logs, with its number. */
   readonly opcodes = new Map<string, bigint | undefined>();
   private readonly byShape = new Map<CommandFacts, NumberList | null>();

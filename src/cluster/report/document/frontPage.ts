@@ -43,7 +43,8 @@ export function frontPage(known: DocumentFacts): FrontPage {
   const verdict = [
     // All else rests on the log.
     ...(known.checkpoint?.result === 'changed' ? leading.toReversed() : leading),
-    ...(facts.lacksResults ? [] : [inventorySentence(known), routineSentence(known)]),
+    inventorySentence(known),
+    routineSentence(known),
     ...unknownCommands(known),
   ];
   return {
@@ -72,12 +73,7 @@ function statement(lead: string, rest: string): Text {
 }
 
 function quietSentence(known: DocumentFacts): Text {
-  const { verdict, facts } = known;
-  if (facts.lacksResults)
-    return statement(
-      l10n.t('Incidents cannot be ruled out:'),
-      l10n.t('too many events have no readable result.'),
-    );
+  const { verdict } = known;
   const lead = isPartlyRead(known)
     ? l10n.t('No incident needs attention in the part that was read:')
     : l10n.t('No incident needs attention:');
@@ -164,6 +160,15 @@ function inventorySentence(known: DocumentFacts): Text {
       lead,
       l10n.t('changes cannot be counted, because the HSMs cannot be told apart.'),
     );
+  if (
+    facts
+      .faultsSince()
+      .some(({ opcode, kind }) => opcode !== undefined || kind === 'unknown-opcodes')
+  )
+    return statement(
+      lead,
+      l10n.t('changes cannot be counted, because not all events were audited.'),
+    );
   const second = made === '' ? l10n.t('none was created') : ended || l10n.t('none was deleted');
   const changes =
     made === '' && ended === ''
@@ -247,8 +252,7 @@ function incidentList(known: DocumentFacts, room: number): Section {
   const minor = known.verdict.changes.length;
   const remarks = [
     open.length > 0 && l10n.t('Details follow.'),
-    open.length === 0 &&
-      (known.facts.lacksResults ? l10n.t('Unknown.') : l10n.t('No open incidents.')),
+    open.length === 0 && l10n.t('No open incidents.'),
     reviewed > 0 && l10n.t('Already reviewed: {0}.', formatInteger(reviewed)),
     minor > 0 && l10n.t('Minor changes: {0}.', formatInteger(minor)),
     excepted > 0 && l10n.t('Excepted findings: {0}.', formatInteger(excepted)),

@@ -4,6 +4,9 @@ import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { agedName, differs, isTooNew, lackedEvents } from '../../checkpoints/checkpointTest';
 import type { Range } from '../../checkpoints/ranges';
+import type { Fault } from '../../findings/activity/faults';
+import type { RecordFacts } from '../../findings/activity/recordFacts';
+import { formatFaults } from '../../findings/detect/faultWords';
 import { day, distinct } from '../../findings/series';
 import { missingEvents } from '../../record/tables/hsms';
 import type { Text } from './document';
@@ -13,17 +16,16 @@ import { counted, eventCount, hsmName } from './wording';
 /** The lead of a sentence, and the rest without its full stop. A fault unless it is marked sound. */
 type Claim = readonly [lead: string, clause: string, isSound?: boolean];
 
-/** Whether the period's results can be read, whether its events are all there, and whether they are unchanged. */
+/** Whether the period's events could be audited, whether they are all there, and whether they are unchanged. */
 export function logSentences(known: DocumentFacts): readonly Text[] {
-  const fault =
-    editedCopies(known) ?? missingNumbers(known) ?? partRead(known) ?? lackingLogs(known);
+  const fault = missingNumbers(known) ?? partRead(known) ?? lackingLogs(known);
   const gapless = l10n.t('no sequence number is missing in this period');
   const sentence = ([lead, clause, isSound = false]: Claim): Text => [
     { kind: isSound ? 'strong' : 'alarm', text: lead },
     ` ${clause}.`,
   ];
   const complete: Claim = fault ?? [l10n.t('The log has no gaps:'), gapless, true];
-  return distinct([lackingResults(known), complete, verification(known)]).map(sentence);
+  return distinct([notAudited(known), complete, verification(known)]).map(sentence);
 }
 
 function lackedByCheckpoint(
@@ -45,9 +47,19 @@ function lackedByCheckpoint(
   );
 }
 
+/** An event without a command may have been anything, so it counts in every period. Mixed HSMs have their own sentence. */
+function faultsOf(facts: RecordFacts): readonly Fault[] {
+  const commandless = facts.faults.filter(({ kind }) => kind === 'no-command');
+  return distinct([...facts.faultsSince(), ...commandless]).filter(
+    ({ kind }) => kind !== 'mixed-hsms',
+  );
+}
+
 /** Whether some of the input was not loaded, read or understood. */
-export function isPartlyRead({ facts, files, damagedEvents }: DocumentFacts): boolean {
-  return facts.isPart || damagedEvents > 0 || files.some(({ unread }) => unread.length > 0);
+export function isPartlyRead({ facts, files }: DocumentFacts): boolean {
+  return (
+    facts.isPart || faultsOf(facts).length > 0 || files.some(({ unread }) => unread.length > 0)
+  );
 }
 
 /** Whether the only HSM of the logs shows that there are others. */
@@ -55,26 +67,11 @@ export function isOneOfSeveral({ facts }: DocumentFacts): boolean {
   return facts.record.hsms.length === 1 && facts.lacksOtherHsms(facts.end);
 }
 
-function lackingResults({ facts: { unreadable } }: DocumentFacts): Claim | undefined {
-  if (unreadable === undefined) return undefined;
-  return [
-    unreadable.areTooMany
-      ? l10n.t('The log could not be audited:')
-      : l10n.t('The log was audited only in part:'),
-    l10n.t('the result cannot be read in {0}', eventCount(unreadable.count)),
-  ];
-}
-
-function editedCopies({ verdict: { differingCopies } }: DocumentFacts): Claim | undefined {
-  if (differingCopies === 0) return undefined;
-  return [
-    l10n.t('The log contradicts itself:'),
-    counted(
-      differingCopies,
-      '1 event occurs twice with different content',
-      '{0} events occur twice with different content',
-    ),
-  ];
+/** Also if they are reviewed or excepted, because that does not make them readable. */
+function notAudited({ facts }: DocumentFacts): Claim | undefined {
+  const faults = faultsOf(facts);
+  if (faults.length === 0) return undefined;
+  return [l10n.t('The log was audited only in part:'), formatFaults(faults)];
 }
 
 function missingNumbers({ facts }: DocumentFacts): Claim | undefined {
@@ -103,14 +100,11 @@ function missingNumbers({ facts }: DocumentFacts): Claim | undefined {
   ];
 }
 
-function partRead(known: DocumentFacts): Claim | undefined {
-  if (!isPartlyRead(known)) return undefined;
-  const isOnlyDamaged = !isPartlyRead({ ...known, damagedEvents: 0 });
+function partRead({ facts, files }: DocumentFacts): Claim | undefined {
+  if (!facts.isPart && files.every(({ unread }) => unread.length === 0)) return undefined;
   return [
     l10n.t('The log was read only in part:'),
-    isOnlyDamaged
-      ? l10n.t('{0} could not be understood', eventCount(known.damagedEvents))
-      : l10n.t('no sequence number is missing in that part'),
+    l10n.t('no sequence number is missing in that part'),
   ];
 }
 

@@ -18,6 +18,10 @@ export type JsonPiece =
 const streamed = /"(?:events|results)"\s*:\s*\[/y;
 const streamedCut = /"(?:events|results)"\s*(?::\s*)?$/y;
 
+/** The token of `filter-log-events` and of the AWS CLI. `get-log-events` always has two with other names. */
+const tokenKey = /^"[nN]extToken"$/;
+const tokenMember = /"[nN]extToken"\s*:\s*"[^"]/;
+
 /**
  * Where to resume after damage: the start of a log event, record, row or bare message. A match and
  * its lookbehind fit in `maxStartLength`.
@@ -54,6 +58,8 @@ export class JsonCutter {
   private readonly enclosing: ('list' | 'answer')[] = [];
   /** Whether the last token in a response was a colon. */
   private afterColon = false;
+  /** Whether the last key in a response was that of a page token. */
+  private isAtToken = false;
   /** After damage, brackets may be unbalanced. */
   private damaged = false;
   /** Whether members have appeared outside any object. */
@@ -66,10 +72,12 @@ export class JsonCutter {
   /**
    * @param emit called for each piece
    * @param known fast path: consumes records that match a template and returns the offset after them
+   * @param onPage called at the start of each response, and at its token for the next page
    */
   constructor(
     private readonly emit: (piece: JsonPiece) => void,
     private readonly known: (at: number) => number,
+    private readonly onPage?: (hasNext: boolean) => void,
   ) {}
 
   /** Whether an array or response is still open. Always false after damage. */
@@ -182,6 +190,8 @@ export class JsonCutter {
     if (end === undefined && !ended) return undefined;
     this.afterColon = false;
     if (typeof end === 'number') {
+      if (isValue && this.isAtToken && text[at] === '"' && end - at > 2) this.onPage?.(true);
+      this.isAtToken = !isValue && tokenKey.test(text.slice(at, end));
       // Only tokens and streams belong here, so an event must have lost its envelope.
       if (end - at > minEventLength && ofEvent.test(text.slice(at, end))) {
         this.emit({ kind: 'value', start: at, end });
@@ -206,6 +216,7 @@ export class JsonCutter {
       if (list.at !== undefined && /"@?message"\s*:/.test(text.slice(at, key))) {
         this.emit({ kind: 'lost', start: at, end: key });
       }
+      if (list.at !== undefined) this.onPage?.(tokenMember.test(text.slice(at, key)));
       return list.at;
     }
     if (typeof end === 'number') {

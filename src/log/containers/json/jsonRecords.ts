@@ -23,6 +23,7 @@ class JsonRecords extends RecordReader {
   private readonly cutter = new JsonCutter(
     (piece) => this.emitPiece(piece),
     (at) => this.emitTemplated(at),
+    (hasNext) => this.sink.page?.(hasNext),
   );
   /** Offsets of the values already emitted from the current piece. */
   private readonly taken = new Set<number>();

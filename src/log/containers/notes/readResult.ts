@@ -50,6 +50,9 @@ export class ReadResult implements ContainerSink {
   /** Counts by kind of damage, in order of first occurrence. */
   readonly damages = new Map<Damage, number>();
 
+  /** Whether the last page of an API's answer has a token for another. */
+  hasNextPage = false;
+
   private lostStream: string | undefined;
   private taken = { bytes: 0, places: 0, skipped: 0, ofOtherGroups: 0 };
 
@@ -85,6 +88,10 @@ export class ReadResult implements ContainerSink {
         this.foreignBytes += note.lost ?? 0;
         this.damagedPart(note);
     }
+  }
+
+  page(hasNext: boolean): void {
+    this.hasNextPage = hasNext;
   }
 
   take(): Unwrapped {

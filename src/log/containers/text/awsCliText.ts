@@ -47,6 +47,9 @@ const rowEndCut = /[ \t\r\n]*\t\d{0,13}$/;
 const metadataRows =
   /^(?:(?:SEARCHEDLOGSTREAMS|NEXTTOKEN)\t.*|[bf]\/\d+(?:\/s)?\t[bf]\/\d+(?:\/s)?) {0,512}\r{0,2}(?:\n|$)/gm;
 
+/** The AWS CLI ends with this row if it has stopped before the last page. */
+const tokenRow = /^NEXTTOKEN\t(?!None\b)\S/m;
+
 /** Streams events out of AWS CLI text output, one record at a time. */
 class CliTextRecords extends RecordReader {
   /** Number of columns after a message that starts its row, taken from the first such row. */
@@ -68,6 +71,7 @@ class CliTextRecords extends RecordReader {
       if (next === undefined && !ended) return start;
       const end = next ?? text.length;
       const isLast = next === undefined && !this.isFull;
+      if (isLast) this.sink.page?.(tokenRow.test(text.slice(start)));
       if (record === undefined) this.emitOther(start, end);
       else if (record.isFirst === true) this.emitMessageFirst(start, end, isLast);
       else this.emitRow(record, end, isLast);

@@ -91,11 +91,11 @@ describe('the first page of a report on the sample', () => {
     const text = sample[oldest] ?? '';
     const withCopy = (copy: string): Logs => ({ [`copy/${oldest}`]: copy, ...sample });
     const edited = withCopy(text.replaceAll('backup_officer', 'someone_else'));
-    assert.match(await page(edited), /contradicts itself:\S* \d+ events occur twice/);
+    assert.match(await page(edited), /audited only in part:.* two copies of an event differ/);
     const { output } = await runCommand(['audit', ...Object.keys(edited)], edited);
-    assert.match(output, /occur twice with different content: \d+\./);
+    assert.match(output, /^high: .* two copies of an event differ/m);
     for (const copy of [text, text.slice(0, text.lastIndexOf('User Name'))])
-      assert.doesNotMatch(await page(withCopy(copy)), /contradicts/);
+      assert.doesNotMatch(await page(withCopy(copy)), /two copies/);
   });
 
   it('has a cut end and a renamed officer as its first incident, which is critical @slow', async () => {
@@ -230,7 +230,7 @@ describe('the first page of a report on the sample', () => {
       quietDays,
     );
     assert.match(text, /No incident needs attention in the part that was read:/);
-    assert.match(text, /read only in part:\*\* 1 event could not be understood/);
+    assert.match(text, /audited only in part:\*\* in 1 event, the command cannot be read/);
   });
 
   it('does not count rules as passed in a period without events', async () => {

@@ -51,7 +51,7 @@ describe('the three groups of an audit @slow', () => {
     const { output } = await runCommand(['audit', 'a.log'], {
       'a.log': text.replace(/^Response.*\n/gm, ''),
     });
-    assert.match(output, /^Happening now\n {2}Unknown, because results/m);
+    assert.match(output, /^Happening now\n {2}Unknown, because some/m);
   });
 
   it('names a failure that a baseline or a search hides', async () => {

@@ -397,9 +397,8 @@ describe('the check of what was not all read', () => {
     assert.equal(code, 2);
   });
 
-  it('says which files of a folder are left out', async () => {
+  it('reads a hidden log in a folder', async () => {
     await writeFile(path.join(folder.path, '.hsm-b.log'), event(0));
-    const { complaints } = await runOnDisk(['summary', folder.path]);
-    assert.match(complaints, /: [^\n]*\.hsm-b\.log in it is skipped: it is hidden/);
+    assert.match((await runOnDisk(['summary', folder.path])).output, /^ +1 .*\.hsm-b\.log$/m);
   });
 });

@@ -123,6 +123,21 @@ describe('--cache @slow', () => {
     assert.equal((await cached()).output, (await plain()).output);
   });
 
+  it('reports a deleted stream, unless all its events had expired', async () => {
+    arrive(busiest.events);
+    await cached();
+    endpoint.store.deleteStream(group, busiest.name);
+    const age = Math.floor((Date.now() - busiest.events.at(-1)!.timestamp) / 86_400_000);
+    const areReported = [];
+    for (const days of [undefined, age + 1, age - 1]) {
+      endpoint.store.group(group).retentionInDays = days;
+      const { output, complaints } = await cached(['audit', '--format', 'sarif']);
+      assert.match(complaints, /was deleted after it was cached/);
+      areReported.push(output.includes('the log stream was deleted'));
+    }
+    assert.deepEqual(areReported, [true, true, false]);
+  });
+
   it('keeps log groups of the same name in two accounts apart @slow', async () => {
     arrive(busiest.events);
     const words = [...state, '--linked-accounts'];

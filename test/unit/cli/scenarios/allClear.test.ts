@@ -293,7 +293,7 @@ describe('logins whose names cannot be read @slow', () => {
 
   it('are not named by their asterisks if the log is masked', async () => {
     const { output } = await auditFiles(edited(/payments_app/g, '************'));
-    assert.match(output, /The log is masked.*logs:Unmask/);
+    assert.match(output, /values are masked[^]*logs:Unmask/);
     assert.doesNotMatch(
       output,
       /\*\*\*|Session handles do not tie|hsms-differ[^:\n]*\]|Nothing is failing/,
@@ -303,6 +303,6 @@ describe('logins whose names cannot be read @slow', () => {
 
   it('are not the only values whose masking is said', async () => {
     const { output } = await auditFiles(edited(/(Key Handle\s*: )[1-9]\d*/g, '$1******'));
-    assert.match(output, /The log is masked/);
+    assert.match(output, /values are masked/);
   });
 });

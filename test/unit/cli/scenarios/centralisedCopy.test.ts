@@ -24,14 +24,22 @@ describe('a copy of a log group in another account @slow', () => {
     assert.doesNotMatch(output, doubt);
   });
 
-  it('does not pass them if the cluster is not listed, unless they are not asked for', async () => {
+  it('is a finding if the cluster is not listed, unless CloudTrail is not asked for', async () => {
     endpoint.surroundings.clusters.length = 0;
-    const { code, output, complaints } = await audit();
-    assert.equal(code, 2);
+    const { output } = await audit();
+    assert.match(output, /^high: .* it may be a copy.*\[not-audited\]/m);
     assert.match(output, doubt);
     assert.match(output, /backup-shared.*: Nothing shows/);
-    assert.match(complaints, /may be a copy.*--no-cloudtrail/);
-    assert.equal((await audit('--no-cloudtrail')).code, 0);
+    assert.doesNotMatch((await audit('--no-cloudtrail')).output, /may be a copy/);
+  });
+
+  it('stays in the baseline of a run that does not ask CloudTrail', async () => {
+    endpoint.surroundings.clusters.length = 0;
+    const since = async (baseline: string, ...words: string[]): Promise<string> =>
+      (await group.run(['audit', '--baseline', 'baseline', ...words], { baseline })).output;
+    const night = (await audit('--format', 'sarif')).output;
+    const frequent = await since(night, '--format', 'sarif', '--no-cloudtrail');
+    assert.match(await since(frequent), /No new incidents/);
   });
 
   it('is told from the original by a call on the cluster, but not by a refused one or a backup', async () => {
@@ -43,7 +51,7 @@ describe('a copy of a log group in another account @slow', () => {
       added(3, { errorCode: 'CloudHsmResourceNotFoundException' }),
       deletedBackup(today - 2, 'backup-x'),
     );
-    assert.match((await audit()).complaints, /may be a copy.*cloudhsm:DescribeClusters/);
+    assert.match((await audit()).output, /may be a copy.*cloudhsm:DescribeClusters/);
     trail.push(added(1));
     assert.doesNotMatch((await audit()).output, doubt);
   });

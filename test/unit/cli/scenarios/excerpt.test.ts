@@ -44,6 +44,6 @@ describe('a log that skips events of HSMs which it does not name', () => {
   it('does not pass --fail-on high, which says why and what to do', async () => {
     const { code, complaints } = await run('audit', '--fail-on', 'high');
     assert.equal(code, 1);
-    assert.match(complaints, /skips sequence numbers.*separate file, or add an exception/);
+    assert.match(complaints, /may be an excerpt.*separate file, or add an exception/);
   });
 });

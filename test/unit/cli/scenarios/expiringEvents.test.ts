@@ -157,21 +157,21 @@ describe('events without a result @slow', () => {
 
   it('at the end of the log are taken neither for a job that has stopped nor for health', async () => {
     const { output } = await audit(stripped(logs(39, 43), logs(0, 39)));
-    assert.match(output, /Happening now\n {2}Unknown, because results/);
+    assert.match(output, /Happening now\n {2}Unknown, because some/);
     assert.doesNotMatch(output, /routine-stopped/);
   });
 
-  it('fail the gate if they are a tenth of the events since the baseline', async () => {
+  it('fail the gate if they are new since the baseline', async () => {
     const baseline = await sarif(logs(0, 41));
     assert.equal((await audit({ ...logs(0, 43), baseline })).code, 0);
-    const { code, complaints } = await audit({ ...stripped(logs(41, 43), logs(0, 41)), baseline });
-    assert.equal(code, 2);
-    assert.match(complaints, /at least a tenth of the events since the baseline/);
+    const { code, output } = await audit({ ...stripped(logs(41, 43), logs(0, 41)), baseline });
+    assert.equal(code, 1);
+    assert.match(output, /^high: .* the result cannot be read/m);
   });
 
   it('keep the report from giving an all-clear', async () => {
     const { output } = await audit(stripped(logs(0, 30)), '--format', 'md');
-    assert.match(output, /Incidents cannot be ruled out/);
+    assert.match(output, /The log was audited only in part/);
     assert.doesNotMatch(output, /No incident needs attention|none was created/);
   });
 });

@@ -47,28 +47,28 @@ describe('the results of commands', () => {
     it(`let no audit pass if they are ${how}`, async () => {
       const { code, output, complaints } = await run(gate, edit);
       assert.equal(code, 2);
-      assert.match(output, /^From .*\nThe result cannot be read in (\d+) of \1 events/);
+      assert.match(output, /^high: \d+ events of hsm.log could not be audited: the result/m);
       assert.doesNotMatch(output, /No open incidents|Nothing is failing/);
-      assert.match(complaints, /The result cannot be read/);
+      assert.match(complaints, /the result cannot be read in at least a tenth/);
       assert.match((await run(['check', '--shapes'], edit)).output, cause);
       const report = await run(['audit', '--format', 'md'], edit);
       assert.equal(report.code, 0);
-      assert.match(report.output, /The log could not be audited/);
+      assert.match(report.output, /The log was audited only in part/);
       assert.doesNotMatch(report.output, /No open incidents/);
     });
 
-  it('fail the gate from a tenth on, and are counted below that', async () => {
+  it('fail a gate of any level from a tenth on, and are a finding below that', async () => {
     const lacking = (count: number) =>
       run(gate, (text, at) => (at < count ? leftOut(text) : text), events.slice(-40));
     const [few, tenth] = [await lacking(3), await lacking(4)];
     assert.deepEqual([few.code, tenth.code], [0, 2]);
-    assert.match(few.output, /cannot be read in 3 of 40 events/);
+    assert.match(few.output, /3 events of hsm.log could not be audited/);
   });
 
   it('are on page 1 of the report, however few they are, beside its other faults', async () => {
     const edit = (text: string, at: number) => (at === 20 ? leftOut(text) : text);
     const { output } = await run(['audit', '--format', 'md'], edit, events.slice(-40));
-    assert.match(output, /audited only in part:\*\* the result cannot be read in 1 event\./);
+    assert.match(output, /audited only in part:\*\* in 1 event, the result cannot be read\./);
     assert.match(output, /The log may be incomplete:\*\* it is that of one HSM/);
   });
 

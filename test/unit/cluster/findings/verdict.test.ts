@@ -43,16 +43,11 @@ const routine = (days: number, from = 0) =>
 
 describe('a verdict', () => {
   it('says what it covers', () => {
-    const covered = ({ from, to, isPart, differingCopies }: Verdict) => ({
-      from,
-      to,
-      isPart,
-      differingCopies,
-    });
-    const scope = { from: second(0), to: second(5), isPart: true, differingCopies: 2 };
+    const covered = ({ from, to, isPart }: Verdict) => ({ from, to, isPart });
+    const scope = { from: second(0), to: second(5), isPart: true };
     assert.deepEqual(
       [covered(audit([login])), covered(audit([login], scope))],
-      [{ from: -Infinity, to: Infinity, isPart: false, differingCopies: 0 }, scope],
+      [{ from: -Infinity, to: Infinity, isPart: false }, scope],
     );
   });
 
@@ -111,12 +106,6 @@ describe('a verdict', () => {
     const incident = idAt(second(0));
     const { notes } = audit([login], {}, { reviews: [{ incident, reason: 'Drill', findings: 1 }] });
     assert.equal(notes.at(-1), `Reported earlier, and no longer an incident: ${incident}.`);
-  });
-
-  it('begins its notes with results that cannot be read', () => {
-    const [plain, damaged] = [[login], [login, unreadable(5)]].map((lines) => audit(lines).notes);
-    assert.equal(damaged!.length, plain!.length + 1);
-    assert.match(damaged![0]!, /result/);
   });
 
   const exportCount = (verdict: Verdict) =>
@@ -305,11 +294,11 @@ describe('the groups of incidents', () => {
 
   const isUnknown = (all: readonly string[], scope?: VerdictScope) =>
     noteOn(audit([login, ...all], scope)).endsWith(
-      'Unknown, because results in the log cannot be read.',
+      'Unknown, because some of the latest events could not be audited.',
     );
   const readable = (from: number) => times(20, (index) => `${from + index} a 1.1 WRAP_KEY 7`);
 
-  it('make no claim if the results of the whole log, or of its last day, cannot be read', () => {
+  it('make no claim if the results of the log’s last day cannot be read', () => {
     assert.deepEqual(
       [
         isUnknown([unreadable(100), ...alive(9 * aDay)]),
@@ -317,7 +306,7 @@ describe('the groups of incidents', () => {
           isUnknown([...readable(1), unreadable(100), ...alive(end)]),
         ),
       ],
-      [true, true, false],
+      [false, true, false],
     );
   });
 

@@ -16,7 +16,7 @@ describe('a packed file that is read whole', () => {
     const line = `${JSON.stringify(trailRecords()[0])}\n`;
     assert.equal(listingIn(gzipSync(line))?.fault, undefined);
     const cut = gzipSync(line, { finishFlush: constants.Z_SYNC_FLUSH });
-    assert.equal(listingIn(cut)?.fault, 'unread');
+    assert.equal(listingIn(cut)?.fault, 'damaged');
   });
 });
 
@@ -56,8 +56,8 @@ describe('CloudTrail in base64', () => {
   }
 
   it('is a fault if a record is damaged or cut off', () => {
-    assert.equal(read([`H4sI${'/'.repeat(40)}`, ...packed].join('\n'))?.fault, 'unread');
-    assert.equal(read(packed.join('\n').slice(0, -40))?.fault, 'unread');
+    assert.equal(read([`H4sI${'/'.repeat(40)}`, ...packed].join('\n'))?.fault, 'damaged');
+    assert.equal(read(packed.join('\n').slice(0, -40))?.fault, 'damaged');
   });
 
   it('is read from a pipe', async () => {
@@ -76,7 +76,7 @@ describe('a file that is too large to read whole', () => {
   it('is a fault if it is from CloudTrail, but not if it only mentions an event source', () => {
     const trail = tooLarge(JSON.stringify({ Records: trailRecords() }).slice(0, 512));
     const log = tooLarge('INFO polling the event source sqs.eu-west-1.amazonaws.com\n');
-    assert.deepEqual([trail.fault, trail.isClientLog], ['unread', false]);
+    assert.deepEqual([trail.fault, trail.isClientLog], ['damaged', false]);
     assert.deepEqual([log.fault, log.isClientLog], [undefined, true]);
   });
 });

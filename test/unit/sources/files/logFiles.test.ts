@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { logFiles } from '../../../../src/sources/files/logFiles';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
@@ -32,10 +32,21 @@ describe('the files that paths name', () => {
   });
 });
 
+describe('a folder with a link to its parent', () => {
+  it('yields each file once', async () => {
+    const scratch = await temporaryFolder('links');
+    const log = path.join(scratch.path, '.hsm.log');
+    await writeFile(log, '');
+    await symlink(scratch.path, path.join(scratch.path, 'again'), 'junction');
+    assert.deepEqual(await named(scratch.path), [log]);
+    await scratch.remove();
+  });
+});
+
 async function named(...paths: string[]): Promise<string[]> {
   const files: string[] = [];
   for (const given of paths) {
-    for await (const file of logFiles(given, undefined, paths)) files.push(file);
+    for await (const file of logFiles(given, paths)) files.push(file);
   }
   return files;
 }

@@ -195,29 +195,21 @@ describe('opening a log', () => {
     }
   });
 
-  it('takes stream and cluster from the names of an export, and skips its test file', async () => {
+  it('takes stream and cluster from the names of an export', async () => {
     const task = `exports/${cluster}/0a1b-2c3d`;
     const first = write(`${task}/hsm-abcdefghij2/000000.gz`, gzipSync(raw));
-    write(`${task}/aws-logs-write-test`, 'Permission Check Successful');
     const saved = write(`exports/hsm-zyxwvut7654.log`, raw);
-    const skipped: string[] = [];
     const files: string[] = [];
-    for await (const file of logFiles(path.join(folder, 'exports'), (file) => skipped.push(file))) {
-      files.push(file);
-    }
+    for await (const file of logFiles(path.join(folder, 'exports'))) files.push(file);
     assert.deepEqual(files, [first, saved]);
-    assert.deepEqual(
-      skipped.map((file) => path.basename(file)),
-      ['aws-logs-write-test'],
-    );
     const [one] = (await readAll(await openLog(first))).records;
     assert.deepEqual([one?.stream, one?.cluster], ['hsm-abcdefghij2', cluster]);
     const [two] = (await readAll(await openLog(saved))).records;
     assert.deepEqual([two?.stream, two?.cluster], ['hsm-zyxwvut7654', undefined]);
   });
 
-  it('gives a folder without files, a hidden file aside, itself', async () => {
-    write('nothing/.hidden', raw);
+  it('yields a folder itself if it holds only a rules file', async () => {
+    write('nothing/rules.json', '{ "rules": [] }');
     const files: string[] = [];
     for await (const file of logFiles(path.join(folder, 'nothing'))) files.push(file);
     assert.deepEqual(files, [path.join(folder, 'nothing')]);

@@ -2,12 +2,10 @@ import assert from 'node:assert/strict';
 import { deliveryOf } from '../../../../../src/cluster/findings/activity/delivery';
 import { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
 import { hour } from '../../../../../src/cluster/findings/series';
-import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/slices';
-import { AuditLog } from '../../../../../src/log/table/auditLog';
-import { scriptedRecord, scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
+import { scriptedRecord } from '../../../../fixtures/cluster/scriptedLog';
 import { second, secondOf, type Scope } from '../detect/contexts';
-import { aDay, anHour, judge, times, visit } from '../scenarios/scenario';
+import { aDay, anHour, judge, visit } from '../scenarios/scenario';
 import { alive, gap, hsmA, hsmB, scripted } from '../scriptedAudit';
 
 function factsOf(lines: readonly string[], scope?: Scope): RecordFacts {
@@ -56,58 +54,6 @@ describe('the delivery of a log group', () => {
     assert.deepEqual(
       [3, 4].map((hours) => facts.wroteAfter(record.hsms[1]!, second(hours * anHour))),
       [true, false],
-    );
-  });
-});
-
-describe('results that cannot be read', () => {
-  /** A command a second, of which the one at second 5 has no response. */
-  const unreadable = (count: number, from = -Infinity, to = Infinity) => {
-    const lines = times(count, (at) => `${at} a 1.1 WRAP_KEY 7${at === 5 ? ' !1' : ''}`);
-    const log = AuditLog.of(
-      scriptedTexts(lines)
-        .get(hsmA)!
-        .replace(/Response : 1:.*\n/, ''),
-    );
-    return atOnce(
-      RecordFacts.read(new ClusterRecord([{ name: hsmA, table: log.table }]), from, to),
-    );
-  };
-
-  it('make a log inconclusive if they affect at least a tenth of its commands', () => {
-    assert.deepEqual(
-      [10, 11].map((count) => unreadable(count).lacksResults),
-      [true, false],
-    );
-  });
-
-  it('are counted only in the period, which includes its start but not its end', () => {
-    const periods = [
-      [5, 9],
-      [6, 9],
-      [0, 5],
-      [0, 19],
-    ] as const;
-    assert.deepEqual(
-      periods.map(([from, to]) => unreadable(20, second(from), second(to)).unreadable),
-      [
-        { count: 1, all: 4, areTooMany: true },
-        undefined,
-        undefined,
-        { count: 1, all: 19, areTooMany: false },
-      ],
-    );
-  });
-
-  it('do not make a period without commands inconclusive', () => {
-    assert.equal(unreadable(10, second(99)).lacksResults, false);
-  });
-
-  it('make the end of a log inconclusive if they affect a tenth of the commands since a given time', () => {
-    const { events } = unreadable(15);
-    assert.deepEqual(
-      [4, 5, 6, 99].map((at) => atOnce(events.unreadable(second(at)))?.areTooMany === true),
-      [false, true, false, false],
     );
   });
 });

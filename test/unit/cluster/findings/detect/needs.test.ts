@@ -204,8 +204,8 @@ describe('a built-in condition', () => {
 });
 
 describe('the notes on a verdict', () => {
-  const notes = (days: number, options?: Options, differing = 0): string =>
-    notesOn(contextOf(waits(days), options), differing).join(' ');
+  const notes = (days: number, options?: Options): string =>
+    notesOn(contextOf(waits(days), options)).join(' ');
 
   it('say that a log of less than a week shows no routine, unless it is only a part', () => {
     assert.match(notes(6.9), /^Routine takes/);
@@ -216,9 +216,5 @@ describe('the notes on a verdict', () => {
   it('name only the retired thresholds that the rules file sets', () => {
     const rules = { thresholds: { habitDays: 4, burstKeys: 12 } };
     assert.equal(notes(8, { rules }), 'These thresholds no longer have an effect: habitDays.');
-  });
-
-  it('count even one event that occurs twice with different content', () => {
-    assert.match(notes(8, {}, 1), /^Events that occur twice with different content: 1\./);
   });
 });

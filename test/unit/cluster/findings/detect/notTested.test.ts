@@ -196,30 +196,12 @@ describe('a built-in rule', () => {
 });
 
 describe('results that cannot be read', () => {
-  const sentence = (all: number): string =>
-    `The result cannot be read in 1 of ${all} events, so they were not audited. “cloudhsm-logs check --shapes” shows why.`;
-  const audit = (all: number) =>
-    verdictFor([times(all, (at) => `${at} a 1.1 GENERATE_KEY ${at + 1}`)], {
+  it('turn no rule off', () => {
+    const verdict = verdictFor([times(5, (at) => `${at} a 1.1 GENERATE_KEY ${at + 1}`)], {
       edit: (text) => text.replace('0:HSM Return: SUCCESS', '?'),
-      observed: [{ rules: ['log-changed'] }],
     });
-
-  it('are noted once, however many there are', () => {
-    for (const all of [10, 11])
-      assert.deepEqual(
-        audit(all).notes.filter((note) => note.includes('cannot be read')),
-        [sentence(all)],
-      );
-  });
-
-  it('leave the rules on events untested once they are a tenth of all events, but no other rule', () => {
-    const { cause, reason } =
-      audit(10).notTested.find(({ rule }) => rule.id === 'shared-account') ?? {};
-    assert.deepEqual([cause, reason], ['input', sentence(10)]);
-    assert.deepEqual(
-      [untested('shared-account', audit(11)), untested('log-changed', audit(10))],
-      ['', ''],
-    );
+    assert.equal(untested('shared-account', verdict), '');
+    assert.ok(verdict.findings.some(({ rule }) => rule.id === 'not-audited'));
   });
 });
 

@@ -22,7 +22,7 @@ import {
 } from '../../scenarios/scenario';
 
 const isListed = ({ rule }: { rule: { id: string; method?: string | undefined } }): boolean =>
-  rule.method === 'observation' && rule.id !== 'assumption-fails';
+  rule.method === 'observation' && !['assumption-fails', 'not-audited'].includes(rule.id);
 const told = ({ findings }: Verdict) =>
   findings.filter(isListed).map(({ level, sentence }) => `${level}: ${sentence}`);
 const reason = ({ notTested }: Verdict, id: string): string =>

@@ -1,0 +1,85 @@
+/** Decides the exit code of `audit`. Each reason for a 2 is on standard error, whatever the format. */
+import * as l10n from '@vscode/l10n';
+import { trailOutage } from '../../answers/questions/lookedUpCalls';
+import type { RecordFacts } from '../../cluster/findings/activity/recordFacts';
+import { isOpen } from '../../cluster/findings/detect/finding';
+import type { Level } from '../../cluster/findings/rules/rule';
+import { failsAsExcerpt, gate, type Verdict } from '../../cluster/findings/verdict';
+import { Unsuccessful } from '../../cluster/record/tables/eventLists';
+import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
+import { exitCodes } from '../command';
+import type { InputProblems } from '../inputProblems';
+import { type Io, tell } from '../io';
+import type { Outcome } from '../sarif/sarifLog';
+
+interface Audit {
+  /** Without what the baseline has reported. */
+  readonly news: Verdict;
+  readonly hasBaseline: boolean;
+  /** The value of `--fail-on`. */
+  readonly least: Level | undefined;
+  readonly safety: GroupSafety | undefined;
+}
+
+/**
+ * A fault in the data counts until a review, an exception or the baseline closes its finding. A failure
+ * to read counts every time.
+ * @returns a function, because a file may still turn out to have changed
+ */
+export function outcomeOf(audit: Audit, problems: InputProblems, io: Io): () => Outcome {
+  const { news, hasBaseline, least } = audit;
+  const { facts, findings, openFaults, context } = news;
+  const faults = context.rule('not-audited') === undefined ? [] : facts.faults;
+  const reported = new Set<string>(
+    faults.flatMap(({ kind, time = -Infinity }) => (time < facts.to ? kind : [])),
+  );
+  const open = new Set<unknown>(
+    hasBaseline ? findings.filter(isOpen).map(({ plain }) => plain.fault) : openFaults,
+  );
+  const counts = (effect: string): boolean => !reported.has(effect) || open.has(effect);
+  if (least !== undefined) problems.raise(gateExitCode(audit, least, io));
+  const isUnreadable = least !== undefined && counts('no-result') && lacksResults(facts);
+  if (isUnreadable) {
+    const sentence = l10n.t(
+      'the result cannot be read in at least a tenth of the events. “cloudhsm-logs check --shapes” shows why.',
+    );
+    tell(io, sentence);
+  }
+  return () => {
+    const exitCode = isUnreadable ? exitCodes.failed : problems.exitCodeOf(counts);
+    const others = problems.exitCodeOf((effect) => !reported.has(effect));
+    const onlyDataFaults = exitCode === exitCodes.failed && others < exitCode;
+    return onlyDataFaults ? { exitCode, onlyDataFaults } : { exitCode };
+  };
+}
+
+/** What `--fail-on` makes of the findings, and of the rules that could not be tested. */
+function gateExitCode({ news, safety }: Audit, least: Level, io: Io): number {
+  const result = gate(news, least);
+  const outage = trailOutage(news, safety);
+  for (const { rule, cause, reason } of news.notTested)
+    if (cause !== 'log') tell(io, l10n.t('the rule {0} was not tested. {1}', rule.id, reason));
+  if (outage !== undefined)
+    tell(io, l10n.t('the rules that need CloudTrail were not tested. {0}', outage));
+  if (failsAsExcerpt(news, least)) {
+    const sentence = l10n.t(
+      'the log may be an excerpt, which --fail-on counts as missing events. Pass the log of each HSM as a separate file, or add an exception to the rules file.',
+    );
+    tell(io, sentence);
+  }
+  if (result === 'fail') return exitCodes.found;
+  return result === 'pass' && outage === undefined ? exitCodes.done : exitCodes.failed;
+}
+
+/** Whether a tenth of the period's results cannot be read, so that no `--fail-on` can pass. */
+function lacksResults({ events, record, from }: RecordFacts): boolean {
+  const count = (list: Float64Array): number =>
+    list.reduce(
+      (sum, event) => sum + Number(from <= record.first || record.timeOf(event) >= from),
+      0,
+    );
+  const unreadable = count(events.withCopies(Unsuccessful.unreadable));
+  const names = unreadable === 0 ? [] : [...record.events.lists.keys()];
+  const all = names.reduce<number>((sum, name) => sum + count(events.withCopies(name)), 0);
+  return unreadable > 0 && 10 * unreadable >= all;
+}

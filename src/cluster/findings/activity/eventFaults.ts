@@ -1,0 +1,122 @@
+/** Finds the events that the replay could not make sense of. */
+import { OutcomeCode } from '../../../log/event/outcome';
+import { hsmIdIn } from '../../../log/event/hsmId';
+import { getOrAdd } from '../../../log/maps';
+import { opcodeByCode } from '../../../log/reference/opcodes';
+import { Bare, Has, type ShapeFacts } from '../../../log/scan/shape';
+import type { Steps } from '../../../log/slices';
+import { tallyOf } from '../../../log/table/pieceTally';
+import type { ClusterRecord } from '../../record/clusterRecord';
+import { commandOf, isUnknownOpcode, verbOf } from '../../record/commands';
+import { logOf, placeOf, rowOf, type RecordLog } from '../../record/recordLog';
+import { hsmOf } from '../../record/replay/startEvents';
+import { dayOf } from '../series';
+import type { Fault } from './faults';
+
+type Defect = Pick<Fault, 'kind' | 'label'>;
+
+/** An HSM records its clock by itself, and no HSM writes certificate events. */
+function isCommand({ isCertificate, logType, commandType }: ShapeFacts): boolean {
+  return !isCertificate && logType !== 'TIME_INFO_LOG' && commandType !== 'TIME_INFO_CMD';
+}
+
+/** What keeps the rules from judging the events of a shape. */
+function defectOf(facts: ShapeFacts): Defect | undefined {
+  const { opcode = '', opcodeCode, commandType, bare, has, ended, responseFault } = facts;
+  const hasCodes = commandType !== undefined && (bare & Bare.commandType) === 0;
+  const isCut = isUnknownOpcode(opcode) && hasCodes && (bare & Bare.opcode) !== 0;
+  if (!/\w/.test(opcode) || isCut) return { kind: 'no-command', label: 'Opcode' };
+  if (ended === OutcomeCode.unknown) return { kind: 'no-result', label: 'Response' };
+  if (responseFault === 'contradiction') return { kind: 'contradiction', label: 'Response' };
+  const verb = opcodeCode === undefined ? undefined : opcodeByCode(opcodeCode)?.verb;
+  if (verb !== undefined && verb !== verbOf(opcode))
+    return { kind: 'contradiction', label: 'Opcode' };
+  if ((has & Has.repeated) !== 0) return { kind: 'contradiction' };
+  const label = lackedName(facts);
+  return label === undefined ? undefined : { kind: 'no-name', label };
+}
+
+/** The line that should name the user or key of a login, or of a successful command on one. */
+function lackedName({ opcode = '', logType = '', has, ended }: ShapeFacts): string | undefined {
+  const hasUser = (has & (Has.user | Has.target)) !== 0;
+  if (commandOf({ opcode }) === 'login') return hasUser ? undefined : 'User Name';
+  if (hasUser || verbOf(opcode) === undefined || ended !== OutcomeCode.success) return undefined;
+  if ((has & (Has.privateKey | Has.key)) !== 0) return undefined;
+  if (logType.includes('USER_DETAILS')) return 'User Name';
+  if (logType.includes('KEY_DETAILS') || (has & Has.publicKey) !== 0) return 'Key Handle';
+  // The event has lost all that follows its response.
+  return logType === '' ? 'Log type' : undefined;
+}
+
+/** Counts the faults of a record's events, for each HSM, opcode and day. */
+export function* eventFaults(record: ClusterRecord): Steps<readonly Fault[]> {
+  const faults = new Map<string, Fault & { count: number }>();
+  const add = (fault: Fault): void => {
+    const { kind, label, hsm, opcode, time = NaN } = fault;
+    const key = [kind, label, hsm, opcode, dayOf(time)].join('\n');
+    getOrAdd(faults, key, () => ({ ...fault, count: 0 })).count++;
+  };
+  for (const [number, log] of record.logs.entries()) {
+    const { table } = log;
+    let first = 0;
+    for (const { piece, rows } of table.parts()) {
+      const { kinds, times } = tallyOf(piece, rows);
+      const commands = kinds.filter(({ shape }) => isCommand(shape.facts));
+      const defects = new Map(commands.map(({ shape }) => [shape, defectOf(shape.facts)]));
+      const hasAny = times.withoutTime > 0 || [...defects.values()].some(Boolean);
+      for (let at = 0, row = first; hasAny && at < rows; at++, row++) {
+        const shape = piece.vocabulary.shape(piece.shapes[at] ?? 0);
+        const isUntimed = Number.isNaN(piece.times[at]) && defects.has(shape);
+        const defect = defects.get(shape) ?? (isUntimed ? untimed : undefined);
+        if (defect === undefined || (isUntimed && row === 0 && isCutHarmless(log, record)))
+          continue;
+        const timed = table.timedRow(row);
+        const time = record.timeOf(placeOf(number, timed < 0 ? row + 1 : timed));
+        const { opcode } = shape.facts;
+        const event = placeOf(number, row);
+        add({ ...defect, hsm: hsmOf(log, row), opcode, event, time: time || undefined });
+      }
+      first += rows;
+      yield;
+    }
+  }
+  for (const { name: hsm, renumbered, isMixed } of record.hsms) {
+    for (const { place: event, time } of renumbered) add({ kind: 'renumbered', hsm, event, time });
+    if (isMixed) add({ kind: hsmIdIn(hsm) === hsm ? 'renumbered' : 'mixed-hsms', hsm });
+  }
+  for (const hsm of hsmsWithoutKnownOpcodes(record)) add({ kind: 'unknown-opcodes', hsm });
+  return [...faults.values()];
+}
+
+const untimed: Defect = { kind: 'no-time', label: 'Time' };
+
+/** Whether a log's cut first event hides nothing: its HSM has no earlier event, or another log spans it. */
+function isCutHarmless(log: RecordLog, { hsms, logs }: ClusterRecord): boolean {
+  if (log.table.length < 2) return false;
+  const [time, hsm] = [log.table.time(1), hsmOf(log, 1)];
+  const spans = (other: RecordLog): boolean =>
+    other.table.time(0) < time &&
+    time <= other.table.time(other.table.length - 1) &&
+    hsmOf(other, 0) === hsm;
+  return hsms.some(({ name, first }) => name === hsm && time <= first) || logs.some(spans);
+}
+
+/** A real log may have many unknown opcodes. With nothing else, no rule has anything to judge. */
+function hsmsWithoutKnownOpcodes({ logs, events }: ClusterRecord): ReadonlySet<string> {
+  const hsms = new Set<string>();
+  function* hsmsWith(isUnknown: boolean): Iterable<string> {
+    for (const [opcode, list] of events.lists) {
+      if (typeof opcode !== 'string' || isUnknownOpcode(opcode) !== isUnknown) continue;
+      for (const event of list.values()) {
+        const log = logs[logOf(event)];
+        if (log !== undefined) yield hsmOf(log, rowOf(event));
+      }
+    }
+  }
+  for (const hsm of hsmsWith(true)) hsms.add(hsm);
+  for (const hsm of hsmsWith(false)) {
+    if (hsms.size === 0) break;
+    hsms.delete(hsm);
+  }
+  return hsms;
+}

@@ -1,0 +1,40 @@
+/** The one list of what could hide a command from the rules. Readers, the cache and the replay add to it. */
+import type { Place } from '../../record/recordLog';
+
+/** The names are public: an exception gives one as `kind`. */
+export type FaultKind =
+  | 'no-command'
+  | 'no-time'
+  | 'no-result'
+  | 'no-name'
+  | 'contradiction'
+  | 'differing-copies'
+  | 'unknown-opcodes'
+  | 'masked'
+  | 'renumbered'
+  | 'mixed-hsms'
+  | 'stray-text'
+  | 'deleted-stream'
+  | 'copied-group'
+  | 'damaged-file'
+  | 'unknown-file'
+  | 'next-page'
+  | 'cut-list';
+
+/** A fault in the data. Unlike a failure to read, it is still there the next time. */
+export interface Fault {
+  readonly kind: FaultKind;
+  /** Where it is: the name of an HSM or its log, or else a file as it was given. */
+  readonly hsm?: string | undefined;
+  readonly file?: string | undefined;
+  /** How many events or places it has; 1 by default. */
+  readonly count?: number | undefined;
+  /** When the first of them was, Unix µs. All are on that day. Without a time, it is in every period. */
+  readonly time?: number | undefined;
+  readonly event?: Place | undefined;
+  readonly opcode?: string | undefined;
+  /** The line that the events lack, or that cannot be read. */
+  readonly label?: string | undefined;
+  /** What its reader has to say about it. It may quote the log. */
+  readonly sentence?: string | undefined;
+}

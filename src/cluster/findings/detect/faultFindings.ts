@@ -1,0 +1,68 @@
+/** Turns the faults in the data into findings: one for each kind and HSM. */
+import * as l10n from '@vscode/l10n';
+import { hsmIdIn } from '../../../log/event/hsmId';
+import { groupedBy } from '../../../log/maps';
+import type { AuditContext } from '../activity/auditContext';
+import type { Fault } from '../activity/faults';
+import type { FactRow } from '../activity/tables/factRow';
+import { gradeOf } from '../rules/levels';
+import type { Exception } from '../rules/rule';
+import type { ColumnOf } from '../rules/tableSchemas';
+import { byTime, dayOf, distinct } from '../series';
+import { describeFaults, nameInPath } from './faultWords';
+import type { Finding } from './finding';
+
+type FaultRow = FactRow<ColumnOf<'faults'>> & { readonly fault: Fault };
+
+/** @param exceptionOf applied here, because a finding counts only the days of its own rows */
+export function faultFindings(
+  context: AuditContext,
+  exceptionOf: (finding: Finding, row: FactRow) => Exception | undefined,
+): readonly Finding[] {
+  const { faults, end, to } = context.facts;
+  const rule = context.rule('not-audited');
+  if (rule === undefined) return [];
+  const rows = faults.filter(({ time = -Infinity }) => time < to).map((one) => rowOf(one, end));
+  const groups = groupedBy(rows.sort(byTime), ({ fault }) => `${fault.kind} ${hsmOf(fault) ?? ''}`);
+  return [...groups].flatMap(([key, all]) => {
+    const { kind } = all[0].fault;
+    const files = distinct(all.map(({ fault }) => (hsmOf(fault) ? undefined : fileOf(fault))));
+    const finding: Finding<FaultRow> = {
+      ...gradeOf(rule, [kind === 'mixed-hsms' && 'excerpt']),
+      fault: kind,
+      rows: all,
+      joins: 'none',
+      anchor: { subject: [key, ...files.toSorted()].join('\n'), isDated: false, isGroup: true },
+      describe: (some) => describeFaults(some.map(({ fault }) => fault)),
+      why: () => l10n.t('It could hide a command, since no rule can see it.'),
+    };
+    const parts = groupedBy(all, (row) => exceptionOf(finding, row));
+    return Array.from(parts, ([exception, own]) => ({ ...finding, exception, rows: counted(own) }));
+  });
+}
+
+function hsmOf({ hsm, file = '' }: Fault): string | undefined {
+  return hsmIdIn(hsm ?? nameInPath(file));
+}
+
+/** Without its folder, which differs between the editor and the command line. */
+function fileOf({ hsm, file = hsm }: Fault): string | undefined {
+  return file && nameInPath(file);
+}
+
+function rowOf(fault: Fault, end: number): FaultRow {
+  const { kind, opcode, label, event, time = end } = fault;
+  const hsm = hsmOf(fault);
+  const values = { kind, opcode, label, hsm, file: fault.file && fileOf(fault) };
+  const [events, involved] = [distinct([event]), { hsms: distinct([hsm]) }];
+  return { fault, time, event, events, involved, value: (name) => values[name], sure: 'recorded' };
+}
+
+/** A review or a baseline counts the days with faults, so that one that keeps growing is new once a day. */
+function counted(rows: readonly FaultRow[]): readonly FaultRow[] {
+  return rows.map((row, at) => {
+    const { time, count = 1 } = row.fault;
+    const isNewDay = dayOf(row.time) !== dayOf(rows[at - 1]?.fault.time ?? NaN);
+    return { ...row, amounts: { missing: time === undefined ? count : Number(isNewDay) } };
+  });
+}

@@ -1,0 +1,230 @@
+import assert from 'node:assert/strict';
+import { nodeDisk } from '../../../../src/answers/input/disk';
+import { tooLarge } from '../../../../src/sources/files/listingFile';
+import { smallCluster } from '../../../fixtures/cluster/clusterStory';
+import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
+import type { Sarif } from '../../../fixtures/sarif';
+import { aDay, daily, visit } from '../../cluster/findings/scenarios/scenario';
+import { type Content, runCommand, systemError } from '../fakeIo';
+
+type Files = Record<string, Content>;
+type Edit = (text: string, event: KnownEvent) => string;
+
+const cluster = smallCluster(1, false);
+cluster.pass(2 * aDay);
+daily(cluster, 8, () => [visit(cluster, 'payments_app'), visit(cluster, 'signing_app')]);
+const [hsmA = '', hsmB = ''] = cluster.hsms.map(({ name }) => name);
+const logins = cluster.hsms[0]!.events.filter(({ opcode }) => opcode === 'CN_LOGIN').slice(-16);
+/** One of the two daily logins on the first HSM. */
+const login = (day: number, second = false): KnownEvent => logins[2 * day + Number(second)]!;
+const dateOf = ({ usecs }: KnownEvent): string => new Date(Number(usecs / 1000n)).toISOString();
+
+const logs = (edit: Edit = (text) => text): Files =>
+  Object.fromEntries(
+    cluster.hsms.map(({ name, events }) => [
+      `logs/${name}.log`,
+      events.map((event) => `${edit(event.text, event)}\n\n`).join(''),
+    ]),
+  );
+const changed = (from: RegExp, to: string, ...events: KnownEvent[]): Files =>
+  logs((text, event) => (events.includes(event) ? text.replace(from, to) : text));
+const noResult = (...events: KnownEvent[]): Files => changed(/^Response.*\n/m, '', ...events);
+const noCommand = (...events: KnownEvent[]): Files => changed(/^Opcode.*\n/m, '', ...events);
+
+const audit = (files: Files, ...words: string[]) =>
+  runCommand(['audit', 'logs', '--fail-on', 'high', ...words], files);
+const headlinesOf = (output: string): readonly string[] =>
+  output.match(/(?<=^high: ).*(?= \[not-audited\])/gm) ?? [];
+const invocationOf = async (files: Files, ...words: string[]) => {
+  const { code, output } = await audit(files, '--format', 'sarif', ...words);
+  const [run] = (JSON.parse(output) as Sarif).runs;
+  const { exitCode, properties } = run!.invocations[0] as Record<string, unknown>;
+  assert.equal(exitCode, code);
+  return [code, properties];
+};
+
+describe('input that could hide a command', () => {
+  const until = '2099-01-01';
+  const own = cluster.hsms[0]!.events;
+  const rows = own.map(({ text }) => `EVENTS\t1772438400000\t${text}\t1772438400000\n`).join('');
+  const renumbered = logs((text, { hsm, sequence }) => {
+    const number = hsm === hsmA && sequence >= 30 ? sequence - 30 : sequence;
+    return text.replace(/(?<=^Sequence No\s*: ).*/m, `0x${number.toString(16)}`);
+  });
+  const one = (cause: string): string => `1 event of ${hsmA} could not be audited: ${cause}`;
+  const whole = (cause: string, what = `The log of ${hsmA}`): string =>
+    `${what} could not be fully audited: ${cause}`;
+  const kinds: readonly (readonly [string, Files, string])[] = [
+    ['no-time', changed(/^Time.*\n/, '', login(3)), one('the time cannot be read')],
+    ['no-result', noResult(login(3)), one('the result cannot be read')],
+    [
+      'no-name',
+      changed(/^User Name/m, 'Username', login(3)),
+      one('the user or key cannot be read'),
+    ],
+    [
+      'contradiction',
+      changed(/\(0xd\)/, '(0x1a)', login(3)),
+      one('the lines contradict each other'),
+    ],
+    [
+      'differing-copies',
+      {
+        ...logs(),
+        [`logs/z/${hsmA}.log`]: changed(/payments/, 'archive', login(3))[`logs/${hsmA}.log`]!,
+      },
+      whole('two copies of an event differ, and only one was audited'),
+    ],
+    [
+      'unknown-opcodes',
+      logs((text, { hsm }) =>
+        hsm === hsmA ? text.replace(/^Opcode.*/m, 'Opcode : X (0x999)') : text,
+      ),
+      whole('no opcode is known'),
+    ],
+    ['renumbered', renumbered, whole('sequence numbers repeat or restart within one boot')],
+    [
+      'stray-text',
+      changed(/$/, '\n\nop=CN_WRAP_KEY seq=0x99', login(3)),
+      whole('some text may be events in an unknown format'),
+    ],
+    [
+      'unknown-file',
+      { ...logs(), 'logs/more.zip': 'PK\x03\x04' },
+      whole('no event can be read, but it may be a log', 'more.zip'),
+    ],
+    [
+      'next-page',
+      { ...logs(), [`logs/${hsmA}.log`]: `${rows}NEXTTOKEN\teyJu\n` },
+      whole('the next page of events is missing', `${hsmA}.log`),
+    ],
+  ];
+
+  it('is absent from the plain logs', async () => assert.equal((await audit(logs())).code, 0));
+
+  for (const [kind, files, headline] of kinds)
+    it(`is a high finding, which an exception for ${kind} excuses`, async () => {
+      const { code, output } = await audit(files);
+      assert.deepEqual([code, headlinesOf(output)], [1, [headline]]);
+      const exception = { rule: 'not-audited', where: { kind }, reason: 'Known', until };
+      const rules = JSON.stringify({ exceptions: [exception] });
+      const excused = await audit({ ...files, 'rules.json': rules }, '--rules', 'rules.json');
+      assert.deepEqual(headlinesOf(excused.output), []);
+      assert.match(excused.output, /known exceptions: 1\./);
+    });
+
+  it('includes a list above the limit', async () => {
+    const listing = tooLarge('{"error_code":0,"data":{"matched_keys":[');
+    const { code, output } = await runCommand(
+      ['audit', 'logs', '--fail-on', 'high'],
+      { ...logs(), 'logs/keys.json': '' },
+      {
+        identify: (file) => ({ ...nodeDisk().identify?.(__filename), id: file, isPipe: false }),
+        readListing: (file) => (file.endsWith('.json') ? listing : undefined),
+      },
+    );
+    const headline = whole('part of the list cannot be read', 'keys.json');
+    assert.deepEqual([code, headlinesOf(output)], [1, [headline]]);
+  });
+
+  it('leaves senders and the search for gaps intact after sequence numbers restart', async () => {
+    const text = String(renumbered[`logs/${hsmA}.log`]).split('\n\n').toSpliced(-4, 1).join('\n\n');
+    const { output } = await audit({ ...renumbered, [`logs/${hsmA}.log`]: text });
+    assert.match(output, new RegExp(`1 event is missing from the log of ${hsmA}`));
+    assert.doesNotMatch(output, /sender has no name|hsm-restarted/);
+  });
+
+  it('is not hidden by a search, which cannot match it', async () => {
+    assert.equal((await audit(noResult(login(3)), '--where', 'user:archive_app')).code, 1);
+  });
+
+  it('is excused only for the opcode and label of an exception', async () => {
+    const codeWith = async (where: object): Promise<number> => {
+      const rules = JSON.stringify({
+        exceptions: [{ rule: 'not-audited', where, reason: 'Known', until }],
+      });
+      return (await audit({ ...noResult(login(3)), r: rules }, '--rules', 'r')).code;
+    };
+    const wheres = [{ opcode: 'CN_LOGIN' }, { opcode: 'CN_LOGOUT' }, { label: 'Time' }];
+    assert.deepEqual(await Promise.all(wheres.map(codeWith)), [0, 1, 1]);
+  });
+});
+
+describe('a fault that was reported before', () => {
+  const other = cluster.hsms[1]!.events.findLast(({ opcode }) => opcode === 'CN_LOGIN')!;
+  const before = noCommand(login(3));
+  const closers: Record<string, () => Promise<readonly [string, string]>> = {
+    baseline: async () => ['--baseline', (await audit(before, '--format', 'sarif')).output],
+    async review() {
+      const [review] = /\{ ?"incident".*\}/.exec((await audit(before)).output) ?? assert.fail();
+      return ['--rules', `{ "reviews": [${review}] }`];
+    },
+  };
+
+  for (const [name, close] of Object.entries(closers)) {
+    const codeOf = async (files: Files, ...words: string[]): Promise<number> => {
+      const [option, closer] = await close();
+      return (await audit({ ...files, closer }, option, 'closer', ...words)).code;
+    };
+
+    it(`passes with its ${name}, in any period, and if it grows on the same day @slow`, async () => {
+      assert.equal(await codeOf(before), 0);
+      assert.equal(await codeOf(before, '--since', dateOf(login(5))), 0);
+      assert.equal(await codeOf(noCommand(login(3), login(3, true))), 0);
+    });
+
+    it(`is new despite its ${name} on another day, for another HSM, or of another kind @slow`, async () => {
+      assert.equal(await codeOf(noCommand(login(3), login(5))), 2);
+      assert.equal(await codeOf(noCommand(login(1), login(3))), 2);
+      assert.equal(await codeOf(noCommand(login(3), other)), 2);
+      const more = { [`logs/${hsmB}.log`]: noResult(other)[`logs/${hsmB}.log`]! };
+      assert.equal(await codeOf({ ...before, ...more }), 1);
+    });
+
+    it(`does not let a failure to read pass with its ${name}`, async () => {
+      assert.equal(await codeOf({ ...before, 'logs/secret': systemError('EACCES') }), 2);
+    });
+  }
+
+  it('still exits with 2 without either, at any level, in any period, and with the rule off', async () => {
+    const files = { ...before, off: '{ "levels": { "not-audited": "off" } }' };
+    const options = [
+      [],
+      ['--fail-on', 'critical'],
+      ['--since', dateOf(login(5))],
+      ['--rules', 'off'],
+    ];
+    for (const words of options)
+      assert.equal((await runCommand(['audit', 'logs', ...words], files)).code, 2, words.join(' '));
+  });
+});
+
+describe('the exit code of an audit', () => {
+  const where = { opcode: 'CN_WRAP_KYE' };
+  const typo = JSON.stringify({
+    rules: [{ id: 'own', level: 'high', title: 'Own', table: 'actions', where }],
+  });
+
+  it('is in the SARIF, which says whether only faults in the data made it 2', async () => {
+    const cut = noCommand(login(3));
+    assert.deepEqual(await invocationOf(noResult(login(3))), [1, undefined]);
+    assert.deepEqual(await invocationOf(cut), [2, { onlyDataFaults: true }]);
+    assert.deepEqual(await invocationOf({ ...cut, typo }, '--rules', 'typo'), [2, undefined]);
+    const denied = { ...cut, 'logs/secret': systemError('EACCES') };
+    assert.deepEqual(await invocationOf(denied), [2, undefined]);
+  });
+
+  it('has its reason on standard error in every format @slow', async () => {
+    for (const format of ['text', 'html', 'md', 'json', 'csv', 'sarif']) {
+      const { code, complaints } = await audit(
+        { ...logs(), typo },
+        '--rules',
+        'typo',
+        '--format',
+        format,
+      );
+      assert.equal(code, 2);
+      assert.match(complaints, /the rule own was not tested\. .*CN_WRAP_KYE/);
+    }
+  });
+});
