@@ -1,13 +1,14 @@
 #!/bin/sh
 # Watches the audit log of an AWS CloudHSM cluster. Run it every night: see docs/nightly.md.
 #
-#   nightly.sh [--first] GROUP FOLDER [CONNECTION OPTION…]
+#   nightly.sh [--first | --frequent] GROUP FOLDER [CONNECTION OPTION…]
 #
-# FOLDER keeps what one night hands to the next. Standard error is used only if the night fails.
+# With --frequent it only audits the newest events, and can run every few minutes between two nights.
+# FOLDER keeps what one run hands to the next. Standard error is used only if the run fails.
 # Exit code 0: nothing new. 1: a new incident, or the log has changed. 2: a step could not be done.
 #
 #   CLOUDHSM_RULES     a rules file (default: none)
-#   CLOUDHSM_FAIL_ON   the lowest level that fails a night (default: medium)
+#   CLOUDHSM_FAIL_ON   the lowest level that fails a run (default: medium)
 #   CLOUDHSM_CACHE     the folder for fetched events (default: FOLDER/cache)
 
 set -eu
@@ -24,6 +25,32 @@ fail() {
 give_up() {
   echo "$1" >&2
   exit 2
+}
+
+# Locks the folder, if no other run has. The system unlocks it when this run ends, even if it is killed.
+try_lock() {
+  if command -v flock >/dev/null; then
+    flock -n 9
+  else
+    perl -MFcntl=:flock -e 'flock STDIN, LOCK_EX | LOCK_NB or exit 1' <&9
+  fi
+}
+
+# A night waits for its turn. A frequent run leaves its work to the run that has the lock.
+lock() {
+  exec 9>>"$folder/.lock"
+  waited=0
+  until try_lock; do
+    [ $? -eq 1 ] || give_up "$folder could not be locked, which needs flock or perl."
+    if [ "$mode" = --frequent ]; then
+      echo "Another run is using $folder, so this one is skipped."
+      trap - EXIT
+      exit 0
+    fi
+    [ "$waited" -lt 3600 ] || give_up "Another run has been using $folder for an hour."
+    sleep 1
+    waited=$((waited + 1))
+  done
 }
 
 # Runs cloudhsm-logs with its output in a file of tonight's folder, and sets $status and $code.
@@ -78,29 +105,40 @@ verify() {
   fi
 }
 
-# The whole log decides the night, so that neither a missed night nor a late event hides an incident.
-audit() {
-  set -- audit "$group" --cache "${CLOUDHSM_CACHE:-$folder/cache}" "$@"
+audit_step() {
+  name=$1
+  shift
   [ -z "${CLOUDHSM_RULES:-}" ] || set -- "$@" --rules "$CLOUDHSM_RULES"
+  step "$name" audit "$group" --cache "${CLOUDHSM_CACHE:-$folder/cache}" "$@"
+}
+
+# The whole log decides each run, so that neither a missed night nor a late event hides an incident.
+# Sets $found, which is empty if the log could not be audited.
+audit() {
   [ ! -e "$baseline" ] || set -- "$@" --baseline "$baseline"
-  step findings.sarif "$@" --format sarif --fail-on "${CLOUDHSM_FAIL_ON:-medium}"
+  audit_step findings.sarif "$@" --format sarif --fail-on "${CLOUDHSM_FAIL_ON:-medium}"
+  # A new fault in the data exits with 2. It is an incident like any other, and all else was audited.
+  has_faults=no
+  if [ "$status" -eq 2 ] && grep -qx ' *"onlyDataFaults": true' "$output"; then
+    has_faults=yes
+    code=1
+  fi
   found=$code
   if [ "$found" -eq 1 ]; then
-    # These say what could not be tested, which exit code 1 alone would hide.
-    cat "$output.notes" >&2
-    step incidents.txt "$@"
-    cat "$output" >&2
+    audit_step incidents.txt "$@"
+    if [ "$has_faults" = yes ] && [ "$status" -eq 2 ] && [ -s "$output" ]; then code=1; fi
   fi
-  if [ "$code" -eq 2 ]; then
-    cat "$output.notes" >&2
-    fail 2 "The log of $group could not be audited."
-    return
-  fi
-  [ "$found" -eq 0 ] || fail 1 "The log of $group has a new incident."
-  is_audited=yes
+  [ "$code" -eq 2 ] || return 0
+  found=
+  cat "$output.notes" >&2
+  fail 2 "The log of $group could not be audited."
+}
+
+# With tonight's findings as the baseline, no fault in the data counts twice.
+write_report() {
   last=$(recall reported)
   [ "$last" -gt 0 ] || last=$((now - day))
-  step report.html "$@" --format html --since "$last"
+  audit_step report.html "$@" --baseline "$tonight/findings.sarif" --format html --since "$last"
   if [ "$code" -eq 0 ]; then
     cat "$output.notes"
     echo "The report on the time since the last night: $output"
@@ -114,28 +152,45 @@ audit() {
   fi
 }
 
+# Last of all, so that the incidents of a run that is cut short are reported by the next, and only once.
+report_incidents() {
+  if [ "$found" -eq 1 ]; then
+    # The notes say what could not be read or tested, which exit code 1 alone would hide.
+    cat "$tonight/findings.sarif.notes" "$tonight/incidents.txt" >&2
+    fail 1 "The log of $group has a new incident."
+  fi
+  keep "$tonight/findings.sarif" findings.sarif
+}
+
+retention_in() {
+  sed -n 's/.*"days": *\([0-9a-z]*\).*/\1/p' "$1"
+}
+
 # The previous hashes are carried forward, so a rewritten log never becomes the reference.
 write_checkpoint() {
   [ ! -e "$checkpoint" ] || set -- "$@" --previous "$checkpoint"
   [ -z "$since" ] || set -- "$@" --since "$since"
   step checkpoint.json checkpoint "$group" "$@"
-  [ "$code" -eq 0 ] || cat "$output.notes" >&2
   if [ "$code" -eq 2 ]; then
+    cat "$output.notes" >&2
     rm "$output"
     fail 2 "No checkpoint of $group was written."
     return
   fi
-  [ "$code" -eq 0 ] || fail 1 "The checkpoint of $group was written, but the log or its retention has faults."
+  # Its other reasons for exit code 1 are reported by verify and audit.
+  if [ "$code" -eq 1 ] && [ -e "$checkpoint" ] && [ "$(retention_in "$output")" != "$(retention_in "$checkpoint")" ]; then
+    cat "$output.notes" >&2
+    fail 1 "The checkpoint of $group was written, but its retention has changed."
+  else
+    cat "$output.notes"
+  fi
   keep "$output" checkpoint.json
   echo "The new checkpoint: $output"
 }
 
-is_first=no
-if [ "${1:-}" = --first ]; then
-  is_first=yes
-  shift
-fi
-[ $# -ge 2 ] || give_up "Usage: nightly.sh [--first] GROUP FOLDER [CONNECTION OPTION…]"
+mode=
+case ${1:-} in --first | --frequent) mode=$1 && shift ;; esac
+[ $# -ge 2 ] || give_up "Usage: nightly.sh [--first | --frequent] GROUP FOLDER [CONNECTION OPTION…]"
 group=$1
 folder=$2
 shift 2
@@ -144,27 +199,35 @@ case $group in cluster-*) group=/aws/cloudhsm/$group ;; esac
 checkpoint=$folder/checkpoint.json
 baseline=$folder/findings.sarif
 
+# A failed command of the shell, as on a full disk, must not look like an incident.
+trap 'exit 2' EXIT
+[ "$mode" != --first ] || mkdir -p "$folder"
+[ ! -d "$folder" ] || lock
+
 # Starting again by itself after losing the folder would accept whatever the log holds by then.
-if [ "$is_first" = no ] && [ ! -e "$checkpoint" ]; then
+if [ "$mode" != --first ] && [ ! -e "$checkpoint" ]; then
   give_up "$checkpoint is missing. Restore it, or use --first to start from the log as it is now."
-elif [ "$is_first" = yes ] && [ -e "$checkpoint" ]; then
+elif [ "$mode" = --first ] && [ -e "$checkpoint" ]; then
   give_up "$checkpoint exists. Leave out --first, or move the file away to start again."
 fi
 
-# A failed command of the shell, as on a full disk, must not look like an incident.
-trap 'exit 2' EXIT
 now=$(date +%s)
-mkdir -p "$folder/nights"
-tonight=$(mktemp -d "$folder/nights/$(date -u +%Y-%m-%dT%H%M%SZ)-XXXXXX")
 since=
-is_audited=no
-
-[ "$is_first" = yes ] || verify "$@"
-audit "$@"
-write_checkpoint "$@"
+if [ "$mode" = --frequent ]; then
+  tonight=$folder/frequent
+  rm -rf "$tonight"
+  mkdir "$tonight"
+  audit --refetch 1h --no-cloudtrail "$@"
+else
+  mkdir -p "$folder/nights"
+  tonight=$(mktemp -d "$folder/nights/$(date -u +%Y-%m-%dT%H%M%SZ)-XXXXXX")
+  [ "$mode" = --first ] || verify "$@"
+  audit "$@"
+  [ -z "$found" ] || write_report "$@"
+  write_checkpoint "$@"
+fi
+[ -z "$found" ] || report_incidents
 find "$tonight" -type f -size 0 -exec rm {} +
-# Last, so that a night that is cut short reports its incidents again.
-[ "$is_audited" = no ] || keep "$tonight/findings.sarif" findings.sarif
 
 trap - EXIT
 exit "$result"

@@ -67,7 +67,7 @@ describe('--refetch @slow', () => {
     await fill();
     for (const hsm of hsms) arrive(hsm, event(count));
     const { asked, code, output } = await quick();
-    const promised = /a run makes (\d+) requests/.exec(readFileSync('docs/recipes.md', 'utf8'));
+    const promised = /a run makes (\d+)\srequests/.exec(readFileSync('docs/nightly.md', 'utf8'));
     assert.equal(asked.length, Number(promised?.[1]), asked.join());
     assert.ok(!asked.includes('LookupEvents'));
     assert.equal(code, 0);

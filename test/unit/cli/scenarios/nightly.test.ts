@@ -1,127 +1,16 @@
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
-import { once } from 'node:events';
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import * as path from 'node:path';
-import { createInterface } from 'node:readline';
-import { type Endpoint, startEndpoint } from '../../../endpoint/server';
-import { smallCluster } from '../../../fixtures/cluster/clusterStory';
-import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
-import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
+import { readdir, readFile, rm } from 'node:fs/promises';
+import { startEndpoint } from '../../../endpoint/server';
 import { alertFaults, type Sarif } from '../../../fixtures/sarif';
-import { useShortBackoff } from '../../../fixtures/shortBackoff';
-import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
-import { aDay, anHour, daily, visit } from '../../cluster/findings/scenarios/scenario';
-import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
-import { type Outcome, runOnDisk } from '../fakeIo';
-import { skipOnWindows } from '../../../host/skips';
-
-const script = path.resolve('examples/nightly.sh');
-const group = 'cluster-nightlytest';
-const logGroup = `/aws/cloudhsm/${group}`;
-
-/** Stands in for `cloudhsm-logs` and runs it in the tests' process, which has loaded the AWS SDK. */
-const relay = `#!/usr/bin/env bash
-exec 3<>"/dev/tcp/127.0.0.1/$RELAY"
-printf '%s\\t' "$@" >&3 && echo >&3 && read -r code <&3
-cat "$0.output" && cat "$0.complaints" >&2 && exit "$code"`;
+import { aDay, visit } from '../../cluster/findings/scenarios/scenario';
+import { assertQuiet, group, logGroup, stored, useNightlyJob } from './nightlyJob';
 
 /** The tests are consecutive nights of one cluster. */
 describe('the nightly job @slow', () => {
-  let awsFiles: AwsFiles;
-  let endpoint: Endpoint;
-  let folder: TemporaryFolder;
-  let server: Server;
-  let cluster: SimulatedCluster;
-  /** The commands of the last night. */
-  let commands: string[][] = [];
-  const delivered = new Set<KnownEvent>();
-
-  before(async function () {
-    skipOnWindows(this, 'shell');
-    awsFiles = await makeAwsFiles();
-    awsFiles.setEnvironment({
-      AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE',
-      AWS_SECRET_ACCESS_KEY: 'secret',
-      AWS_EC2_METADATA_DISABLED: 'true',
-    });
-    endpoint = await startEndpoint();
-    // A missing permission must not fail a night.
-    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
-    folder = await temporaryFolder('nightly');
-    const program = (name: string, text: string) =>
-      writeFile(path.join(folder.path, name), text, { mode: 0o755 });
-    await program('cloudhsm-logs', relay);
-    await program('date', '#!/bin/sh\nif [ "$1" = +%s ]; then echo "$NOW"; else echo "$STAMP"; fi');
-    const serve = async (socket: Socket): Promise<void> => {
-      const [line] = (await once(createInterface(socket), 'line')) as [string];
-      const words = line.split('\t').slice(0, -1);
-      commands.push(words);
-      const { code, output, complaints } = await runOnDisk(words, () =>
-        Number(cluster.now / 1000n),
-      );
-      await program('cloudhsm-logs.output', output);
-      await program('cloudhsm-logs.complaints', complaints);
-      socket.end(`${code}\n`);
-    };
-    server = createServer((socket) => void serve(socket));
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    cluster = smallCluster(1, false);
-    cluster.pass(2 * aDay);
-    visit(cluster, 'archive_app', (client) => client.deleteKey(6));
-    work(20);
-  });
-  after(async () => {
-    if (process.platform === 'win32') return;
-    server.close();
-    await Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]);
-  });
-
-  useShortBackoff();
-
-  const work = (days: number): void => daily(cluster, days, () => visit(cluster, 'payments_app'));
-  const steal = (key: number, user = 'signing_app'): void => {
-    visit(cluster, user, (client) => client.exportKey(key, 77));
-    cluster.pass(2 * anHour);
-  };
-  const stored = ({ usecs, text }: KnownEvent) => ({
-    timestamp: Number(usecs / 1000n),
-    message: text,
-    ingestionTime: Date.now(),
-  });
-  const deliver = (): void => {
-    for (const { name, events } of cluster.hsms) {
-      endpoint.store.seed(logGroup, name, events.filter((one) => !delivered.has(one)).map(stored));
-      for (const event of events) delivered.add(event);
-    }
-  };
-  const state = (name = ''): string => path.join(folder.path, 'the state', name);
-
-  function night(first: readonly string[] = [], url = endpoint.url): Promise<Outcome> {
-    const now = Number(cluster.now / 1_000_000n);
-    const env = {
-      PATH: `${folder.path}${path.delimiter}${process.env.PATH}`,
-      RELAY: String((server.address() as AddressInfo).port),
-      NOW: String(now),
-      STAMP: new Date(now * 1000).toISOString().slice(0, 10),
-    };
-    const words = [...first, group, state(), '--region', 'us-east-1', '--endpoint', url];
-    commands = [];
-    return new Promise((resolve) => {
-      execFile(script, words, { env }, (error, output, complaints) =>
-        resolve({ code: Number(error?.code ?? 0), output, complaints }),
-      );
-    });
-  }
-  /** Lets some days pass, and runs the job. */
-  const nextNight = (days = 1): Promise<Outcome> => {
-    work(days);
-    deliver();
-    return night();
-  };
-  const assertQuiet = ({ code, complaints }: Outcome): void =>
-    assert.deepEqual([code, complaints], [0, '']);
+  const job = useNightlyJob((cluster) =>
+    visit(cluster, 'archive_app', (client) => client.deleteKey(6)),
+  );
+  const { cluster, commands, deliver, night, nextNight, state, steal, work } = job;
   const argument = (command: string, option: string): string | undefined => {
     const words = commands.findLast(([name]) => name === command) ?? assert.fail(command);
     return words.includes(option) ? words[words.indexOf(option) + 1] : undefined;
@@ -196,13 +85,13 @@ describe('the nightly job @slow', () => {
   });
 
   it('fails while CloudTrail is down, and still prints a new incident', async () => {
-    endpoint.faults.clear();
-    endpoint.faults.add({ kind: 'serviceUnavailable' }, { operation: 'LookupEvents' });
+    job.endpoint().faults.clear();
+    job.endpoint().faults.add({ kind: 'serviceUnavailable' }, { operation: 'LookupEvents' });
     const quiet = await nextNight();
     steal(5);
     const eventful = await nextNight();
-    endpoint.faults.clear();
-    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    job.endpoint().faults.clear();
+    job.endpoint().faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     assert.deepEqual([quiet.code, eventful.code], [2, 1]);
     for (const { complaints } of [quiet, eventful])
       assert.match(complaints, /the rules that need CloudTrail were not tested/);
@@ -234,8 +123,8 @@ describe('the nightly job @slow', () => {
     const at = events.findIndex(({ text }) => text.includes('archive_app'));
     const text = events[at]!.text.replace('archive_app', 'another_app');
     const renamed = events.with(at, { ...events[at]!, text });
-    endpoint.store.deleteStream(logGroup, name);
-    endpoint.store.seed(logGroup, name, renamed.map(stored));
+    job.endpoint().store.deleteStream(logGroup, name);
+    job.endpoint().store.seed(logGroup, name, renamed.map(stored));
     assert.doesNotMatch((await nextNight()).complaints, /has changed/);
     for (const days of [27, 1]) {
       const { code, complaints } = await nextNight(days);

@@ -1,0 +1,158 @@
+/** Runs examples/nightly.sh against a simulated cluster and CloudWatch. */
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFile } from 'node:fs/promises';
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import * as path from 'node:path';
+import { createInterface } from 'node:readline';
+import { text } from 'node:stream/consumers';
+import { type Endpoint, startEndpoint } from '../../../endpoint/server';
+import { smallCluster } from '../../../fixtures/cluster/clusterStory';
+import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
+import { useShortBackoff } from '../../../fixtures/shortBackoff';
+import { skipOnWindows } from '../../../host/skips';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import {
+  aDay,
+  anHour,
+  daily,
+  type Scenario,
+  visit,
+} from '../../cluster/findings/scenarios/scenario';
+import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
+import { type Outcome, runOnDisk } from '../fakeIo';
+
+const script = path.resolve('examples/nightly.sh');
+export const group = 'cluster-nightlytest';
+export const logGroup = `/aws/cloudhsm/${group}`;
+
+/** Stands in for `cloudhsm-logs` and runs it in the tests' process, which has loaded the AWS SDK. */
+const relay = `#!/usr/bin/env bash
+exec 3<>"/dev/tcp/127.0.0.1/$RELAY"
+printf '%s\\t' "$@" >&3 && echo >&3 && read -r code <&3
+cat "$0.output" && cat "$0.complaints" >&2 && exit "$code"`;
+
+export function stored({ usecs, text: message }: Pick<KnownEvent, 'usecs' | 'text'>) {
+  return { timestamp: Number(usecs / 1000n), message, ingestionTime: Date.now() };
+}
+
+export function assertQuiet({ code, complaints }: Outcome): void {
+  assert.deepEqual([code, complaints], [0, '']);
+}
+
+/** @param past what happens before 20 days of ordinary work */
+export function useNightlyJob(past: Scenario) {
+  let awsFiles: AwsFiles;
+  let endpoint: Endpoint;
+  let folder: TemporaryFolder;
+  let server: Server;
+  const cluster = smallCluster(1, false);
+  /** The commands of the last run. */
+  const commands: string[][] = [];
+  const delivered = new Set<KnownEvent>();
+  /** The process group of each run that has not ended. */
+  const running = new Set<number>();
+  const hooks: {
+    /** Called after a command has run, and before the job gets its answer. */
+    afterCommand?: ((words: readonly string[]) => Promise<void> | void) | undefined;
+    rules?: string;
+  } = {};
+
+  before(async function () {
+    skipOnWindows(this, 'shell');
+    awsFiles = await makeAwsFiles();
+    awsFiles.setEnvironment({
+      AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE',
+      AWS_SECRET_ACCESS_KEY: 'secret',
+      AWS_EC2_METADATA_DISABLED: 'true',
+    });
+    endpoint = await startEndpoint();
+    // A missing permission must not fail a night.
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    folder = await temporaryFolder('nightly');
+    const program = (name: string, content: string) =>
+      writeFile(path.join(folder.path, name), content, { mode: 0o755 });
+    await program('cloudhsm-logs', relay);
+    await program('date', '#!/bin/sh\nif [ "$1" = +%s ]; then echo "$NOW"; else echo "$STAMP"; fi');
+    const serve = async (socket: Socket): Promise<void> => {
+      // A killed job hangs up.
+      const lines = createInterface(socket).on('error', () => undefined);
+      const [line] = (await once(lines, 'line')) as [string];
+      const words = line.split('\t').slice(0, -1);
+      commands.push(words);
+      const { code, output, complaints } = await runOnDisk(words, () =>
+        Number(cluster.now / 1000n),
+      );
+      await program('cloudhsm-logs.output', output);
+      await program('cloudhsm-logs.complaints', complaints);
+      await hooks.afterCommand?.(words);
+      socket.on('error', () => undefined).end(`${code}\n`);
+    };
+    server = createServer((socket) => void serve(socket));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    cluster.pass(2 * aDay);
+    past(cluster);
+    work(20);
+  });
+  after(async () => {
+    if (process.platform === 'win32') return;
+    kill();
+    server.close();
+    await Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]);
+  });
+  useShortBackoff();
+
+  const work = (days: number): void => daily(cluster, days, () => visit(cluster, 'payments_app'));
+  const state = (name = ''): string => path.join(folder.path, 'the state', name);
+  const steal = (key: number, user = 'signing_app'): void => {
+    visit(cluster, user, (client) => client.exportKey(key, 77));
+    cluster.pass(2 * anHour);
+  };
+
+  /** @param change rewrites the text of each new event */
+  const deliver = (change = (event: KnownEvent): string => event.text): void => {
+    for (const { name, events } of cluster.hsms) {
+      const fresh = events.filter((one) => !delivered.has(one));
+      const changed = fresh.map((event) => stored({ ...event, text: change(event) }));
+      if (fresh.length > 0) endpoint.store.seed(logGroup, name, changed);
+      for (const event of fresh) delivered.add(event);
+    }
+  };
+
+  const night = async (mode: readonly string[] = [], url = endpoint.url): Promise<Outcome> => {
+    const now = Number(cluster.now / 1_000_000n);
+    const env = {
+      PATH: `${folder.path}${path.delimiter}${process.env.PATH}`,
+      RELAY: String((server.address() as AddressInfo).port),
+      NOW: String(now),
+      STAMP: new Date(now * 1000).toISOString().slice(0, 10),
+      CLOUDHSM_RULES: hooks.rules,
+    };
+    const words = [...mode, group, state(), '--region', 'us-east-1', '--endpoint', url];
+    commands.length = 0;
+    const child = spawn(script, words, { env, detached: true });
+    running.add(child.pid!);
+    const [output, complaints, [code]] = await Promise.all([
+      text(child.stdout),
+      text(child.stderr),
+      once(child, 'exit') as Promise<[number | null]>,
+    ]);
+    running.delete(child.pid!);
+    return { code: code ?? NaN, output, complaints };
+  };
+
+  /** Lets some days pass, and runs the job. */
+  const nextNight = (days = 1): Promise<Outcome> => {
+    work(days);
+    deliver();
+    return night();
+  };
+
+  const kill = (): void => {
+    for (const pid of running) process.kill(-pid, 'SIGKILL');
+  };
+
+  const actions = { work, steal, deliver, night, nextNight, kill };
+  return { cluster, commands, hooks, state, endpoint: () => endpoint, ...actions };
+}
