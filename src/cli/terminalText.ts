@@ -1,0 +1,31 @@
+import { stripVTControlCharacters } from 'node:util';
+import { textWidth } from '../log/text/textWidth';
+import { wrappedLines } from '../log/text/wrappedLines';
+import type { Io } from './io';
+
+/** The columns that a line takes, which may have colours. */
+function shownWidth(line: string): number {
+  return textWidth(stripVTControlCharacters(line));
+}
+
+/**
+ * Wraps a paragraph to the terminal's width. In a pipe it stays one line, for grep. A word is never
+ * broken, so that an id or a path can be copied.
+ * @param head begins the first line, and is not wrapped
+ * @param indent the column at which further lines start; by default, below the text
+ * @returns lines without a final line break
+ */
+export function wrapped(
+  { width }: Pick<Io, 'width'>,
+  text: string,
+  head = '',
+  indent = shownWidth(head),
+): string {
+  if (width === undefined) return head + text;
+  const [first = ''] = wrappedLines(text, (line) => shownWidth(head + line) <= width);
+  const rest = text.slice(first.length).trimStart();
+  const others =
+    rest === '' ? [] : wrappedLines(rest, (line) => indent + shownWidth(line) <= width);
+  const lines = [head + first, ...others.map((line) => ' '.repeat(indent) + line.trimStart())];
+  return lines.map((line) => line.trimEnd()).join('\n');
+}

@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { styled } from '../../../src/cli/colours';
+import { wrapped } from '../../../src/cli/terminalText';
+
+describe('wrapped', () => {
+  const text = 'one two three four five';
+
+  it('leaves one line in a pipe', () => {
+    assert.equal(wrapped({}, text.repeat(20), '- '), `- ${text.repeat(20)}`);
+  });
+
+  it('continues below the text, or at the given indent', () => {
+    assert.equal(
+      wrapped({ width: 16 }, text, 'high  '),
+      'high  one two\n      three four\n      five',
+    );
+    assert.equal(wrapped({ width: 17 }, text, 'high  ', 2), 'high  one two\n  three four five');
+  });
+
+  it('counts the columns that text takes, without its colours', () => {
+    const head = styled({ hasColours: true }, 'red', 'high ');
+    assert.equal(
+      wrapped({ width: 12 }, 'one two 鍵鍵 鍵鍵', head),
+      `${head}one two\n     鍵鍵\n     鍵鍵`,
+    );
+  });
+
+  it('never breaks a word', () => {
+    assert.equal(wrapped({ width: 8 }, 'see /a/long/path now'), 'see\n/a/long/path\nnow');
+  });
+});
