@@ -9,7 +9,7 @@ import { objectOf } from '../activity/history';
 import { areNamed, formatKeys, idOf } from '../activity/keyWords';
 import type { RecordFacts } from '../activity/recordFacts';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
-import { actsOf, laterRowsOf } from '../detect/finding';
+import { actsOf, allRowsOf } from '../detect/finding';
 import { isRule, isSerious } from '../rules/rule';
 import { byTime, distinct, firstOfEach, startOf } from '../series';
 import type { DescribedFinding } from './describedFinding';
@@ -72,7 +72,9 @@ export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
     const harm = kindOfHarm(merged, lead, facts);
     // The keys that a habit has exported since must be replaced too.
     const later =
-      harm === 'export' ? actionsIn(parts.flatMap((one) => laterRowsOf(one.plain))) : [];
+      harm === 'export'
+        ? actionsIn(parts.flatMap(({ plain }) => allRowsOf(plain.whole ?? plain)))
+        : [];
     const rows = [...actsOf(merged.plain), ...later].filter(({ event }) => !undone.has(event));
     return harm === undefined || rows.length === 0 ? [] : { harm, merged, rows };
   });

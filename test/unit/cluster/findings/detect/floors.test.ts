@@ -93,6 +93,7 @@ describe('the floor for exports of older keys', () => {
     const cluster = play((own) => steal(own, 8, 4));
     const late = verdictOn(cluster.events, {}, { from: daysBefore(cluster, 5) });
     assert.deepEqual([alarms(late), failingNights(cluster, 20)], [['medium key-exported'], 0]);
+    assert.match(late.incidents[0]?.advice ?? '', /replace the 8 keys/);
   });
 
   it('gives way to an exception, and to a level in the rules file', () => {
