@@ -6,6 +6,7 @@ import type { Io } from './io';
 /** The options that every command has. */
 export const commonOptions: Readonly<Record<string, Option>> = {
   color: {
+    about: () => l10n.t('default: on a terminal, unless NO_COLOR is set'),
     choices: () => ({
       auto: l10n.t('colours on a terminal, unless NO_COLOR is set (the default)'),
       always: l10n.t('colours in a pipe too'),

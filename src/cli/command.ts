@@ -4,11 +4,11 @@ import type { Io } from './io';
  * Defines an option for parsing, help and completion. Without `value` or `choices` it is a switch.
  */
 export interface Option {
-  /** A short description. Omit it if the choices explain the option. */
+  /** A short description. Without it, the help says that the first choice is the default. */
   readonly about?: () => string;
   /** The placeholder in the help, such as `NAME`. If set, values are not limited to `choices`. */
   readonly value?: string;
-  /** The allowed values and their descriptions. */
+  /** The allowed values, and their descriptions for completion. */
   readonly choices?: () => Readonly<Record<string, string>>;
   /** For a comma-separated list: its items and their descriptions, for completion. */
   readonly items?: () => Readonly<Record<string, string>>;
@@ -41,6 +41,8 @@ export interface Command {
   /** The operands in the usage line: `FILE…`, `GROUP`, `bash|zsh`. */
   readonly operands?: string;
   readonly options: Readonly<Record<string, Option>>;
+  /** The arguments of a typical call, for its help. A test runs it. */
+  readonly example: string;
   /** One line for the list of commands. */
   summary(): string;
   /** The paragraphs of its help. */

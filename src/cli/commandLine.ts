@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
 import * as l10n from '@vscode/l10n';
+import { editDistance } from '../log/text/editDistance';
 import { quoted } from '../log/text/printable';
 import { commonOptions } from './colours';
 import type { Command, CommandArgs, Option } from './command';
@@ -26,22 +27,44 @@ export function parseCommandLine(
   if (asked === undefined) return { kind: 'help', text: usage(commands) };
   const command = commands.find((one) => one.name === asked);
   if (command === undefined) {
-    return { kind: 'mistake', message: noCommand(asked), usage: usage(commands) };
+    const hint = l10n.t('Run “cloudhsm-logs --help” for a list of commands.\n');
+    return { kind: 'mistake', message: noCommand(asked, commands), usage: hint };
   }
   return isHelp ? { kind: 'help', text: commandHelp(command) } : parseCommandArgs(command, rest);
 }
 
-function noCommand(name: string): string {
+function noCommand(name: string, commands: readonly Command[]): string {
   if (name === '-' || /^[^-].*[./]/.test(name)) {
     return l10n.t('the command comes first: cloudhsm-logs decode {0}', quoted(name));
   }
   return name.startsWith('-')
-    ? l10n.t('the command comes first, not {0}', quoted(name))
-    : l10n.t('there is no command {0}', quoted(name));
+    ? l10n.t('the command comes first, not {0}', quoted(name)) + suggestion(name, builtIn)
+    : l10n.t('there is no command {0}', quoted(name)) +
+        suggestion(name, [...commands.map((one) => one.name), 'help', ...builtIn]);
+}
+
+const builtIn = ['--help', '--version'];
+
+/** Ends a sentence with the closest known word; empty if none is close. `--json` finds `--format json`. */
+function suggestion(typed: string, known: readonly string[]): string {
+  const bare = (word: string): string => word.toLowerCase().replace(/^\S+ |^-+/, '');
+  const own = bare(typed);
+  const typosIn = (word: string): number =>
+    own.length > 2 && word !== own && word.startsWith(own) ? 1 : editDistance(own, word);
+  const [closest] = known
+    .map((word) => ({ word, typos: typosIn(bare(word)) }))
+    .filter(({ typos }) => typos <= Math.min(2, own.length / 2))
+    .sort((one, other) => one.typos - other.typos);
+  return closest === undefined ? '' : `. ${l10n.t('Did you mean {0}?', quoted(closest.word))}`;
 }
 
 function parseCommandArgs(command: Command, args: readonly string[]): CommandLine {
   const known = { ...command.options, ...commonOptions };
+  const spellings = Object.entries(known).flatMap(([name, { choices }]) => [
+    `--${name}`,
+    ...Object.keys(choices?.() ?? {}).map((choice) => `--${name} ${choice}`),
+  ]);
+  const hint = (word: string): string => suggestion(word, [...spellings, ...builtIn]);
   const { tokens } = parseArgs({
     args: [...args],
     options: {
@@ -71,17 +94,18 @@ function parseCommandArgs(command: Command, args: readonly string[]): CommandLin
       continue;
     }
     if (/^-[^-]./.test(word) && token.value === undefined) {
-      wrong ??= l10n.t(
-        'there is no option {0}; a file whose name begins with - goes after --',
-        quoted(word),
-      );
+      wrong ??=
+        l10n.t(
+          'there is no option {0}; a file whose name begins with - goes after --',
+          quoted(word),
+        ) + hint(word);
       continue;
     }
     if (token.name === 'help') return { kind: 'help', text: commandHelp(command) };
     if (token.name === 'version') return { kind: 'version' };
     const option = Object.hasOwn(known, token.name) ? known[token.name] : undefined;
     if (option === undefined) {
-      wrong ??= l10n.t('there is no option {0}', quoted(token.rawName));
+      wrong ??= l10n.t('there is no option {0}', quoted(token.rawName)) + hint(token.rawName);
     } else if (isSwitch(option)) {
       if (token.value !== undefined) wrong ??= l10n.t('{0} takes no value', token.rawName);
       if (option.operand !== undefined && !(token.name in values)) words.push(option.operand);
@@ -118,7 +142,7 @@ export function mistakeIn({ name }: Command, message: string): CommandLine {
     kind: 'mistake',
     message: `${name}: ${message}`,
     // The full help would push the error off the screen.
-    usage: l10n.t('cloudhsm-logs {0} --help lists its options.\n', name),
+    usage: l10n.t('Run “cloudhsm-logs {0} --help” for its options.\n', name),
   };
 }
 

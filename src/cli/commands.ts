@@ -20,16 +20,16 @@ import { verify } from './verify/verifyCommand';
 
 /** All commands, in help order. Help and shell completion are generated from this table. */
 export const commands: readonly Command[] = [
+  audit,
+  life,
+  state,
+  explain,
   decode,
   summary,
   count,
   check,
-  state,
-  life,
-  audit,
   checkpoint,
   verify,
-  explain,
   clusters,
   streams,
   fetch,

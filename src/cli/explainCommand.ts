@@ -14,14 +14,15 @@ export const explain: Command = {
   options: {
     local: { about: () => l10n.t('show times in the local time zone (default: as printed)') },
   },
+  example: 'CKR_PIN_INCORRECT',
   summary: () => l10n.t('explain a code, rule or log line, and what to do about it'),
   about: () =>
     l10n.t(
-      'Explains what codes, messages and opcodes mean, what usually causes them and what to do. RULE is the id of a built-in rule of audit. TEXT is one or more lines from a client, an application or an audit log, in quotes; - reads it from standard input. Given several lines, it explains each distinct failure once.',
+      'Explains what codes, messages and opcodes mean, what usually causes them and what to do. RULE is the id of a built-in audit rule. TEXT is one or more lines from a client, an application or an audit log, in quotes; - reads it from standard input. Given several lines, it explains each distinct failure once.',
     ),
   exits: () => [
     l10n.t('an explanation was printed'),
-    l10n.t('a code, every failure in the text, or all of the text is unknown'),
+    l10n.t('a code is unknown, or nothing in the text could be explained'),
     l10n.t('the text could not be read, or the arguments are invalid'),
   ],
   validate: ({ words }) =>

@@ -1,85 +1,94 @@
 import * as l10n from '@vscode/l10n';
 import { commonOptions } from './colours';
 import type { Command, Option } from './command';
-import { wrappedLines } from '../log/text/wrappedLines';
+import { wrapped } from './terminalText';
 
-const lineWidth = 80;
+const page = { width: 80 };
 
-export function usage(commands: readonly Command[]): string {
-  return [
-    l10n.t('usage: cloudhsm-logs COMMAND [OPTION…] FILE… or GROUP'),
-    '',
-    wrapped(
-      l10n.t(
-        'Reads audit logs of AWS CloudHSM, from files or from CloudWatch. FILE - is standard input, a folder means all files in it, and anything after -- is a file even if it begins with -. GROUP is a log group or the id of a cluster.',
-      ),
-    ),
-    '',
-    rows(commands.map((command) => [command.name, command.summary()])),
-    '',
-    l10n.t('Every command takes:'),
-    '',
-    optionsHelp(commonOptions),
-    '',
-    wrapped(
-      l10n.t(
-        'cloudhsm-logs COMMAND --help explains a command, cloudhsm-logs --version prints the version.',
-      ),
-    ),
-    '',
-  ].join('\n');
-}
-
-export function commandHelp(command: Command): string {
-  const { name, operands = '', options } = command;
-  const hasOptions = Object.keys(options).length > 0;
-  const called = [
-    'usage: cloudhsm-logs',
-    name,
-    ...(hasOptions ? [l10n.t('[OPTION…]')] : []),
-    operands,
-  ];
-  return [
-    called.join(' ').trimEnd(),
-    '',
-    ...command
-      .about()
-      .split('\n\n')
-      .flatMap((paragraph) => [wrapped(paragraph), '']),
-    ...(hasOptions ? [optionsHelp(options), ''] : []),
-    l10n.t('exit code:'),
-    rows(command.exits().map((meaning, code) => [String(code), meaning])),
-    '',
-  ].join('\n');
-}
+/** A longer term has its description on the next line. */
+const maxTerm = 25;
 
 type Row = readonly [term: string, meaning: string];
 
-function optionsHelp(options: Readonly<Record<string, Option>>): string {
-  return rows(Object.entries(options).flatMap(([name, option]) => optionRows(`--${name}`, option)));
-}
-
-/** One row per choice, and one for the option itself. */
-function optionRows(name: string, { about, value, choices }: Option): readonly Row[] {
-  return [
-    ...Object.entries(choices?.() ?? {}).map(([word, meaning]): Row => [
-      `${name} ${word}`,
-      meaning,
+export function usage(commands: readonly Command[]): string {
+  const tasks = [
+    [l10n.t('Investigate:'), ['audit', 'review', 'life', 'state', 'explain']],
+    [l10n.t('Read events:'), ['decode', 'summary', 'count']],
+    [l10n.t('Check integrity:'), ['check', 'checkpoint', 'verify']],
+    [l10n.t('Read from CloudWatch:'), ['clusters', 'streams', 'fetch', 'tail', 'search', 'query']],
+  ] as const;
+  const grouped = new Set<string>(tasks.flatMap(([, names]) => names));
+  const others = commands.map(({ name }) => name).filter((name) => !grouped.has(name));
+  const column = Math.max(...commands.map(({ name }) => name.length));
+  const rowsOf = (names: readonly string[]): readonly Row[] =>
+    commands.flatMap((one) =>
+      names.includes(one.name) ? [[one.name.padEnd(column), one.summary()]] : [],
+    );
+  return paragraphs([
+    section(
+      l10n.t('Examples:'),
+      [
+        ['cloudhsm-logs audit --sample', l10n.t('what needs attention?')],
+        ['cloudhsm-logs life --sample --key 262155', l10n.t('who touched this key?')],
+        ['cloudhsm-logs decode --sample --where failed', l10n.t('which commands failed?')],
+      ],
+      page.width,
+    ),
+    l10n.t('usage: cloudhsm-logs COMMAND [OPTION…] FILE…|GROUP'),
+    wrapped(
+      page,
+      l10n.t(
+        'Reads AWS CloudHSM logs. FILE is a file, a folder, or - for standard input. GROUP is a CloudWatch log group or a cluster id. --sample reads a bundled cluster instead.',
+      ),
+    ),
+    ...tasks.map(([title, names]) => section(title, rowsOf(names))),
+    section(l10n.t('Set up:'), rowsOf(others)),
+    section(l10n.t('Options of every command:'), [
+      ...optionRows(commonOptions),
+      ['--help', l10n.t('show an example and the options of a command')],
+      ['--version', l10n.t('print the version')],
     ]),
-    ...(about === undefined ? [] : [[`${name} ${value ?? ''}`.trimEnd(), about()] as const]),
-  ];
+  ]);
 }
 
-/** Lays out terms and descriptions in two columns. */
-function rows(pairs: readonly Row[]): string {
-  const indent = Math.max(...pairs.map(([term]) => term.length)) + 4;
-  return pairs
-    .map(([term, meaning]) => `  ${term.padEnd(indent - 2)}${wrapped(meaning, indent)}`)
-    .join('\n');
+export function commandHelp(command: Command): string {
+  const { name, operands = '', options, example } = command;
+  const hasOptions = Object.keys(options).length > 0;
+  const called = [name, ...(hasOptions ? [l10n.t('[OPTION…]')] : []), operands];
+  const about = command.about().split('\n');
+  return paragraphs([
+    `usage: cloudhsm-logs ${called.join(' ').trimEnd()}`,
+    // An indented line is a command, which must stay whole to be copied.
+    about.map((line) => (line.startsWith(' ') ? line : wrapped(page, line))).join('\n'),
+    `${l10n.t('Example:')}\n  cloudhsm-logs ${name} ${example}`,
+    section(l10n.t('Options:'), optionRows(options)),
+    section(
+      l10n.t('Exit codes:'),
+      command.exits().map((meaning, code) => [String(code), meaning]),
+    ),
+  ]);
 }
 
-/** @param indent the column at which every line starts */
-function wrapped(text: string, indent = 0): string {
-  const lines = wrappedLines(text, (line) => indent + line.length <= lineWidth);
-  return lines.join(`\n${' '.repeat(indent)}`);
+function optionRows(options: Readonly<Record<string, Option>>): readonly Row[] {
+  return Object.entries(options).map(([name, { about, value, choices }]) => {
+    const words = Object.keys(choices?.() ?? {});
+    const meaning = about?.() ?? l10n.t('default: {0}', words[0] ?? '');
+    return value === undefined
+      ? [`--${name} ${words.join('|')}`.trimEnd(), meaning]
+      : [`--${name} ${value}`, [...words, meaning].join(', ')];
+  });
+}
+
+/** Lays out terms and descriptions in two columns. Empty without rows. */
+function section(title: string, rows: readonly Row[], longest = maxTerm): string {
+  const column = Math.max(0, ...rows.map(([{ length }]) => (length > longest ? 0 : length)));
+  const lines = rows.flatMap(([term, meaning]) => {
+    const line = (head: string): string => wrapped(page, meaning, `  ${head.padEnd(column)}  `);
+    return term.length > column ? [`  ${term}`, line('')] : line(term);
+  });
+  return rows.length === 0 ? '' : [title, ...lines].join('\n');
+}
+
+function paragraphs(texts: readonly string[]): string {
+  return `${texts.filter((text) => text !== '').join('\n\n')}\n`;
 }

@@ -4,7 +4,7 @@ import { type CommandArgs, type Option, exitCodes } from './command';
 
 export const fileStreamOption: Option = {
   value: 'NAME',
-  about: () => l10n.t('the log stream (HSM) of files that do not name theirs'),
+  about: () => l10n.t('the log stream (HSM) to assume for files that name none'),
 };
 
 export const sampleOption: Option = {

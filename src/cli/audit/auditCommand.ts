@@ -30,6 +30,7 @@ export const audit: Command = {
   operands: clusterOperands,
   options: {
     format: {
+      about: () => l10n.t('default: text; html, md, json and csv write the full report'),
       choices: () => ({
         text: l10n.t('the findings as text (the default)'),
         html: l10n.t('the report as one printable HTML file'),
@@ -46,6 +47,7 @@ export const audit: Command = {
     rules: rulesOption,
     checkpoint: checkpointOption,
     'fail-on': {
+      about: () => l10n.t('exit with 1 if a finding has this level or a higher one'),
       choices: () => ({
         informational: l10n.t('exit with 1 on any finding'),
         low: l10n.t('exit with 1 on low or higher'),
@@ -56,18 +58,18 @@ export const audit: Command = {
     },
     baseline: {
       value: 'FILE',
-      about: () =>
-        l10n.t('the SARIF of an earlier audit: only findings that are new since then count'),
+      about: () => l10n.t('report only what is new since this SARIF file of an earlier audit'),
       selects: true,
     },
-    'no-cloudtrail': { about: () => l10n.t('do not ask CloudTrail; its rules are not tested') },
+    'no-cloudtrail': { about: () => l10n.t('skip CloudTrail and the rules that need it') },
     local: localOption,
     ...clusterOptions,
   },
-  summary: () => l10n.t('find what an auditor would ask about, and write a report'),
+  example: '--sample --period 2026-03',
+  summary: () => l10n.t('list the incidents of a cluster, or write an audit report'),
   about: () =>
     l10n.t(
-      'Replays the audit logs of all HSMs of a cluster, checks them against rules, and reports each finding with its evidence. Pass the complete logs, even to report on a shorter period.',
+      'Checks a cluster’s audit logs against the rules and lists the incidents. Pass the complete logs of every HSM, even to report on a shorter period.',
     ),
   exits: () => [
     l10n.t('all files were read, and no finding reaches the level of --fail-on'),

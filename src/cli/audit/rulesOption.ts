@@ -12,7 +12,7 @@ import { type Io, tell } from '../io';
 
 export const rulesOption: Option = {
   value: 'FILE',
-  about: () => l10n.t('a JSON file of extra rules, level overrides and known exceptions'),
+  about: () => l10n.t('a JSON file with your rules, exceptions and reviews'),
 };
 
 /**

@@ -26,13 +26,14 @@ export const check: Command = {
       about: () => l10n.t('the files are the result of a filter or a query: gaps are expected'),
     },
     shapes: {
-      about: () => l10n.t('describe how the events are written, without names, for a bug report'),
+      about: () => l10n.t('describe the format of the events, without names, for a bug report'),
     },
     where: whereOption,
     stream: fileStreamOption,
     'listed-at': listedAtOption,
     sample: sampleOption,
   },
+  example: '--sample',
   summary: () => l10n.t('check for missing, duplicate, truncated and out-of-order events'),
   about: () =>
     l10n.t(

@@ -9,7 +9,8 @@ import { listExits, listFormatOption, printListing } from './listing';
 export const clusters: Command = {
   name: 'clusters',
   options: { format: listFormatOption, ...connectionOptions },
-  summary: () => l10n.t('list the log groups of clusters in CloudWatch'),
+  example: '--region us-east-1',
+  summary: () => l10n.t('list the log groups of your clusters'),
   about: () =>
     l10n.t('Prints the log group of each cluster in the account and region, one per line.'),
   exits: listExits,

@@ -67,7 +67,7 @@ export const cacheOption: Option = {
 
 export const refetchOption: Option = {
   value: 'DURATION',
-  about: () => l10n.t('how far back cached events are fetched again (default: 14d)'),
+  about: () => l10n.t('how far back to fetch cached events again (default: 14d)'),
   validate: (text) => (amount(text) >= 0 ? undefined : l10n.t('needs a duration such as 1h or 3d')),
 };
 

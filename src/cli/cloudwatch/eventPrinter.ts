@@ -14,10 +14,9 @@ import { watching } from '../progress';
 
 export const fetchedOptions: Readonly<Record<string, Option>> = {
   format: {
+    about: () => l10n.t('default: table on a terminal, raw in a pipe'),
     choices: () => ({
-      raw: l10n.t(
-        'each event as stored, followed by a newline (the default in a pipe); control characters are escaped on a terminal',
-      ),
+      raw: l10n.t('each event as stored (the default in a pipe)'),
       table: l10n.t('one decoded event per line (the default on a terminal)'),
       ndjson: l10n.t('one JSON object per line, a stable format for programs'),
       csv: l10n.t('comma-separated values with a header, for spreadsheets'),

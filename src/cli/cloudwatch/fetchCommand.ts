@@ -35,10 +35,11 @@ export const fetch: Command = {
     'exit-code': exitCodeOption,
     ...connectionOptions,
   },
-  summary: () => l10n.t('print the events of a cluster from CloudWatch, raw or decoded'),
+  example: 'cluster-production2 --since 2026-04-01 > april.log',
+  summary: () => l10n.t('print a cluster’s events, raw or decoded'),
   about: () =>
     l10n.t(
-      'Prints the events of a log group, ordered by time and sequence number. GROUP is a log group or the id of a cluster.',
+      'Prints the events of a log group, ordered by time and sequence number. GROUP is a log group or a cluster id.',
     ),
   exits: () => [
     l10n.t('all requested events were printed'),

@@ -44,7 +44,7 @@ const queryOption: Option = {
   value: 'TEXT',
   about: () =>
     l10n.t(
-      "a query of your own: 'stats count(*) by @logStream'; - reads it from standard input, including the log groups, range and limit of a saved query (.cwli)",
+      "or your own query, such as 'stats count(*) by @logStream'; - reads a query or a saved .cwli file from standard input",
     ),
 };
 
@@ -101,10 +101,11 @@ export const query: Command = {
     'exit-code': exitCodeOption,
     ...connectionOptions,
   },
+  example: 'cluster-production2 --query failed-logins --since 2026-04',
   summary: () => l10n.t('run a built-in or custom CloudWatch Logs Insights query'),
   about: () =>
     l10n.t(
-      'Runs a CloudWatch Logs Insights query. AWS bills per gigabyte scanned; the amount is printed at the end. GROUP is a log group or the id of a cluster; there may be several.\n\nA query returns at most 100,000 rows.',
+      'Runs a CloudWatch Logs Insights query. AWS bills per gigabyte scanned; the amount is printed at the end. GROUP is a log group or a cluster id. You can give several.\n\nA query returns at most 100,000 rows.',
     ),
   exits: () => [
     l10n.t('all rows were printed'),

@@ -40,11 +40,11 @@ export const search: Command = {
     'exit-code': exitCodeOption,
     ...connectionOptions,
   },
-  summary: () =>
-    l10n.t('find events of a cluster in CloudWatch by user, key, opcode, failure, text'),
+  example: 'cluster-production2 --user admin --since 2026-03-01',
+  summary: () => l10n.t('find events by user, key, opcode, failure or text'),
   about: () =>
     l10n.t(
-      'Prints the events of a log group that match, ordered by time and sequence number. GROUP is a log group or the id of a cluster. An event must match every option, and any one value of a repeated option.',
+      'Prints the events of a log group that match, ordered by time and sequence number. GROUP is a log group or a cluster id. An event must match every option, and any one value of a repeated option.',
     ),
   exits: () => [
     l10n.t('the whole time range was searched'),

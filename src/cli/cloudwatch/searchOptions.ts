@@ -47,7 +47,7 @@ export const filterOptions: Readonly<Record<string, Option>> = {
   },
   text: {
     value: 'TEXT',
-    about: () => l10n.t('only events with this text, as it is printed'),
+    about: () => l10n.t('only events that contain this exact text'),
     selects: true,
   },
   where: whereOption,

@@ -15,10 +15,11 @@ export const streams: Command = {
     local: localOption,
     ...connectionOptions,
   },
-  summary: () => l10n.t('list the log streams of a cluster, one per HSM'),
+  example: 'cluster-production2',
+  summary: () => l10n.t('list a cluster’s log streams, one per HSM'),
   about: () =>
     l10n.t(
-      'Prints the streams of a log group, the one with the newest event first: the name, a tab and the time of the last event, which can be an hour old. GROUP is a log group or the id of a cluster.',
+      'Lists the streams of a log group, most recent first. Each line has the name, a tab and the time of the last event, which can lag by an hour. GROUP is a log group or a cluster id.',
     ),
   exits: listExits,
   validate: (words) => validateGroups(words) ?? validateLocal(words),

@@ -25,14 +25,15 @@ export const tail: Command = {
     ...fetchedOptions,
     ...connectionOptions,
   },
-  summary: () => l10n.t('print the events of a cluster as they arrive'),
+  example: 'cluster-production2 --failed --since 2026-04-17 --limit 20',
+  summary: () => l10n.t('print a cluster’s events as they arrive'),
   about: () =>
     l10n.t(
-      'Prints the events of a log group as they arrive, until interrupted. GROUP is a log group or the id of a cluster.\n\nUses Live Tail if the region, endpoint and permissions allow it, otherwise polls every two seconds, and says which. AWS charges for each minute of Live Tail, so it switches to polling after three hours. It catches up after an outage. Late events are printed on arrival and marked in the table; polling finds those up to an hour late.',
+      'Prints the events of a log group as they arrive, until interrupted. GROUP is a log group or a cluster id.\n\nUses Live Tail if the region, endpoint and permissions allow it, otherwise polls every two seconds, and says which. AWS charges for each minute of Live Tail, so it switches to polling after three hours. It catches up after an outage. Late events are printed on arrival and marked in the table; polling finds those up to an hour late.',
     ),
   exits: () => [
-    l10n.t('it was interrupted, or --limit is reached'),
-    l10n.t('the log cannot be read any more'),
+    l10n.t('it was interrupted, or reached --limit'),
+    l10n.t('the log can no longer be read'),
     l10n.t('the arguments are invalid'),
   ],
   validate: (words) =>

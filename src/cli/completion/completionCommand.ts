@@ -11,14 +11,15 @@ export function completion(commands: () => readonly Command[]): Command {
     name: 'completion',
     operands: Object.keys(scripts).join('|'),
     options: {},
+    example: 'bash',
     summary: () => l10n.t('print a shell completion script'),
     about: () =>
       l10n.t(
-        'Prints a script that makes a shell complete commands, options and their values.\n\nbash, zsh: put this into ~/.bashrc, or after compinit in ~/.zshrc: source <(cloudhsm-logs completion bash)\n\nfish: cloudhsm-logs completion fish > ~/.config/fish/completions/cloudhsm-logs.fish\n\nPowerShell, in its profile: cloudhsm-logs completion powershell | Out-String | Invoke-Expression',
+        'Prints a script that completes commands, options and their values. To load it, add a line to your shell’s startup file.\n\n~/.bashrc:\n  source <(cloudhsm-logs completion bash)\n~/.zshrc, after compinit:\n  source <(cloudhsm-logs completion zsh)\n~/.config/fish/config.fish:\n  cloudhsm-logs completion fish | source\nPowerShell’s $PROFILE:\n  cloudhsm-logs completion powershell | Out-String | Invoke-Expression',
       ),
     exits: () => [
       l10n.t('the script was printed'),
-      l10n.t('never'),
+      l10n.t('not used'),
       l10n.t('the arguments are invalid'),
     ],
     validate({ words }) {
@@ -26,7 +27,7 @@ export function completion(commands: () => readonly Command[]): Command {
       if (shell === undefined) return l10n.t('specify a shell: {0}', shells);
       return words.length === 1 && Object.hasOwn(scripts, shell)
         ? undefined
-        : l10n.t('it takes one of {0}, not {1}', shells, quoted(words.join(' ')));
+        : l10n.t('the shell must be one of {0}, not {1}', shells, quoted(words.join(' ')));
     },
     async run({ words: [shell = ''] }, io) {
       await io.write(scripts[shell]?.(wordLists(commands())) ?? '');

@@ -40,6 +40,7 @@ export const count: Command = {
       },
     },
     per: {
+      about: () => l10n.t('count each period separately, in UTC; weeks begin on Monday'),
       choices: () => ({
         hour: l10n.t('count each hour separately'),
         day: l10n.t('count each day separately, in UTC'),
@@ -57,6 +58,7 @@ export const count: Command = {
     },
     ...clusterOptions,
   },
+  example: '--sample --by who --per month',
   summary: () => l10n.t('count events by user, opcode, key or HSM, and by period'),
   about: () =>
     l10n.t(

@@ -42,6 +42,7 @@ export const decode: Command = {
     sample: sampleOption,
     'exit-code': exitCodeOption,
   },
+  example: '--sample --where "failed user:admin"',
   summary: () => l10n.t('print decoded events as a table, JSON lines or CSV'),
   about: () =>
     l10n.t(

@@ -26,9 +26,7 @@ export const printOptions: Readonly<Record<string, Option>> = {
   },
   who: {
     about: () =>
-      l10n.t(
-        'add who sent each command, and which event it is a copy of, to JSON lines (version 2) and CSV; the table already shows the sender',
-      ),
+      l10n.t('add the sender and the original of each copied event to ndjson (version 2) and csv'),
   },
   local: localOption,
   utc: { about: () => l10n.t('show times in UTC') },

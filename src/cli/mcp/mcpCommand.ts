@@ -10,14 +10,15 @@ export const mcp: Command = {
   name: 'mcp',
   operands: 'FILE…|GROUP…',
   options: { rules: rulesOption, ...clusterOptions },
-  summary: () => l10n.t('answer the questions of an AI assistant about these logs'),
+  example: '--sample',
+  summary: () => l10n.t('answer an AI assistant’s questions about the logs'),
   about: () =>
     l10n.t(
-      'Serves the Model Context Protocol on standard input and output. An assistant starts this command, and can then read findings, events, counts, users and keys from the given logs, and nothing else. The answers go to the provider of the assistant.',
+      'Serves the Model Context Protocol on standard input and output. An assistant starts this command, and can then read findings, events, counts, users and keys from the given logs, and nothing else. The answers are sent to the assistant’s provider.',
     ),
   exits: () => [
     l10n.t('the assistant closed the input'),
-    l10n.t('not used; a question that cannot be answered gets an error'),
+    l10n.t('not used'),
     l10n.t('the arguments are invalid'),
   ],
   validate: (words) =>

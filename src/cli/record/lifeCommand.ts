@@ -34,6 +34,7 @@ export const life: Command = {
     },
     ...recordOptions,
   },
+  example: '--sample --key release-signing',
   summary: () => l10n.t('show the history of a key or user'),
   about: () =>
     l10n.t(

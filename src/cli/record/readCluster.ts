@@ -26,7 +26,7 @@ export const clusterOptions: Readonly<Record<string, Option>> = {
     value: 'NAME',
     about: () =>
       l10n.t(
-        'the log stream (HSM) of files that do not name theirs; for a log group, the only stream to read',
+        'the log stream (HSM) to assume for files that name none; for a log group, the only stream to read',
       ),
   },
   'listed-at': listedAtOption,

@@ -37,6 +37,7 @@ export const state: Command = {
     where: whereOption,
     ...recordOptions,
   },
+  example: '--sample --at 2026-04-01',
   summary: () => l10n.t('list the users, keys, logins and HSMs of a cluster at a time'),
   about: () =>
     l10n.t(

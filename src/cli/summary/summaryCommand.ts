@@ -33,6 +33,7 @@ export const summary: Command = {
     sample: sampleOption,
     'exit-code': exitCodeOption,
   },
+  example: '--sample',
   summary: () => l10n.t('count events, streams, opcodes, users, responses and failures'),
   about: () =>
     l10n.t(

@@ -21,15 +21,15 @@ export const checkpoint: Command = {
     },
     since: {
       value: 'TIME',
-      about: () =>
-        l10n.t('with --previous, read only from the UTC day of this time on: 7d, 2026-03-12'),
+      about: () => l10n.t('with --previous, start reading on this day (UTC): 7d, 2026-03-12'),
     },
     ...comparedOptions,
   },
-  summary: () => l10n.t('print hashes of the logs, to verify them later'),
+  example: '--sample > checkpoint.json',
+  summary: () => l10n.t('print hashes of the logs, so that you can verify them later'),
   about: () =>
     l10n.t(
-      'Prints a small JSON file of hashes by HSM, boot and day, without any text of the log. With it, “verify” can show that the log has not changed since. Keep it where those who can change the log cannot change it.',
+      'Prints a small JSON file with hashes by HSM, boot and day, and no log text. “verify” uses it to show that the log has not changed. Keep it where the log’s admins cannot edit it.',
     ),
   exits: () => [
     l10n.t('the checkpoint was written'),

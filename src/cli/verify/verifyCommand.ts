@@ -28,18 +28,19 @@ export const verify: Command = {
     },
     since: {
       value: 'TIME',
-      about: () => l10n.t('compare only from the UTC day of this time on: 7d, 2026-03-12'),
+      about: () => l10n.t('start comparing on this day (UTC): 7d, 2026-03-12'),
     },
     format: reportFormatOption(),
     ...comparedOptions,
   },
+  example: '--sample --against checkpoint.json',
   summary: () => l10n.t('compare logs with a checkpoint or a copy'),
   about: () =>
     l10n.t(
-      'Says for each range of events whether it is the same as in the reference, changed, missing, added, expired or not compared. This proves that the log is unchanged since the reference was made, if somebody else has kept the reference. It does not prove that an HSM wrote the events.',
+      'Compares logs with a reference, and reports each range of events as unchanged, changed, missing, added, expired or not compared. If the reference was kept safe, a match proves that the log has not changed since. It does not prove that an HSM wrote the events.',
     ),
   exits: () => [
-    l10n.t('all that the reference holds is there and unchanged, or has expired'),
+    l10n.t('every event in the reference is unchanged or has expired'),
     l10n.t('events are changed or missing'),
     l10n.t('something could not be read or compared, or the arguments are invalid'),
   ],

@@ -13,6 +13,7 @@ const print: Command = {
     name: { value: 'NAME', about: () => 'how it is called', selects: true },
     fast: { about: () => 'soon', short: 'f' },
   },
+  example: 'a.log',
   summary: () => 'prints it',
   about: () => 'Prints it.',
   exits: () => ['printed', 'not all', 'wrong'],
@@ -66,7 +67,7 @@ describe('the command line', () => {
       const help = commandHelp(command);
       assert.match(
         help,
-        new RegExp(`^usage: cloudhsm-logs ${command.name} [^]*\nexit code:\n {2}0 [^]*\\n$`),
+        new RegExp(`^usage: cloudhsm-logs ${command.name} [^]*\nExit codes:\n {2}0 [^]*\\n$`),
       );
       for (const option of Object.keys(command.options)) assert.ok(help.includes(`--${option}`));
       for (const line of help.split('\n')) assert.ok(line.length <= 80, line);
@@ -100,6 +101,23 @@ describe('the command line', () => {
       assert.equal(mistake(file), message);
     }
     assert.equal(mistake('print', 'a', '--__proto__'), 'print: there is no option "--__proto__"');
+  });
+
+  it('suggests the command or option that was probably meant', () => {
+    const meant = (...words: string[]) => {
+      const line = parseCommandLine(words, commands);
+      assert.equal(line.kind, 'mistake');
+      return /\. Did you mean "(.*)"\?$/.exec(line.message)?.[1];
+    };
+    assert.equal(meant('audti'), 'audit');
+    assert.equal(meant('help', 'sum'), 'summary');
+    assert.equal(meant('version'), '--version');
+    assert.equal(meant('--hlep'), '--help');
+    assert.equal(meant('audit', '--failon', 'high'), '--fail-on');
+    assert.equal(meant('audit', '-sample'), '--sample');
+    assert.equal(meant('decode', 'a.log', '--csv'), '--format csv');
+    assert.equal(meant('frobnicate'), undefined);
+    assert.equal(meant('decode', 'a.log', '--x'), undefined);
   });
 
   it('says its version wherever it is asked for it', () => {

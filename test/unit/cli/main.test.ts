@@ -166,7 +166,10 @@ describe('the command as a process', () => {
     assert.match(`${code} ${output}`, /^0 cloudhsm-logs \d+\.\d+\.\d+\n$/);
     const wrong = await run('', 'encode');
     assert.deepEqual([wrong.code, wrong.output], [2, '']);
-    assert.match(wrong.complaints, /^cloudhsm-logs: there is no command "encode"\nusage: /);
+    assert.match(
+      wrong.complaints,
+      /^cloudhsm-logs: there is no command "encode"\. Did you mean "decode"\?\nRun /,
+    );
   });
 
   it('checks what it is piped: 0 for nothing but notes, 1 for findings, 2 for a missing file @slow', async () => {

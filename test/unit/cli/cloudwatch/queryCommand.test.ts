@@ -264,9 +264,7 @@ describe('the words of the command that asks Logs Insights', () => {
   it('are explained, with every query of the library', () => {
     const help = parseCommandLine(['query', '--help'], commands);
     assert.ok(help.kind === 'help');
-    for (const { id, title } of queryLibrary()) {
-      assert.match(help.text, new RegExp(`^  --query ${id} +${title}$`, 'm'));
-    }
+    for (const { id } of queryLibrary()) assert.ok(help.text.includes(` ${id},`), id);
     assert.ok(help.text.split('\n').every((line) => line.length <= 100));
   });
 });

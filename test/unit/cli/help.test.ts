@@ -1,0 +1,92 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { Readable } from 'node:stream';
+import { nodeDisk } from '../../../src/answers/input/disk';
+import { commands } from '../../../src/cli/commands';
+import { commandHelp, usage } from '../../../src/cli/help';
+import { runProgram } from '../../../src/cli/program';
+import { type Endpoint, startEndpoint } from '../../endpoint/server';
+import { eagerRates } from '../../fixtures/eagerRates';
+import { fillWithRecipes, readingTime } from '../../fixtures/manualScenes';
+import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
+import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
+
+const firstExamples = usage(commands)
+  .split('\n')
+  .slice(1, 4)
+  .map((line) => line.trim().split('  ')[0] ?? '');
+
+describe('the help', () => {
+  it('begins with three examples', () => {
+    assert.match(usage(commands), /^Examples:\n(?: {2}cloudhsm-logs .*\n){3}\n/);
+  });
+
+  it('lists each command once, under its task, in 80 columns', () => {
+    const text = usage(commands);
+    for (const { name } of commands) assert.equal(text.split(`\n  ${name} `).length, 2, name);
+    assert.match(text, /^Check integrity:\n {2}check .*\n {2}checkpoint .*\n {2}verify .*\n\n/m);
+    assert.match(text, /^Set up:\n {2}mcp .*\n {2}completion .*\n\n/m);
+    for (const line of text.split('\n')) assert.ok(line.length <= 80, line);
+  });
+
+  it('lists the values of an option on one line, and names the right default', () => {
+    for (const command of commands) {
+      for (const [name, { choices, value, about }] of Object.entries(command.options)) {
+        if (choices === undefined || value !== undefined) continue;
+        assert.ok(commandHelp(command).includes(`--${name} ${Object.keys(choices()).join('|')}`));
+        if (about === undefined) assert.match(Object.values(choices())[0] ?? '', /\(the default\)/);
+      }
+    }
+  });
+});
+
+/** An example may read the file that an earlier one wrote. */
+describe('the examples of the help @slow', () => {
+  const home = process.cwd();
+  let awsFiles: AwsFiles;
+  let endpoint: Endpoint;
+  let folder: TemporaryFolder;
+
+  before(async () => {
+    awsFiles = await makeAwsFiles();
+    endpoint = await startEndpoint();
+    awsFiles.setEnvironment({
+      AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE',
+      AWS_SECRET_ACCESS_KEY: 'secret',
+      AWS_EC2_METADATA_DISABLED: 'true',
+      AWS_REGION: 'us-east-1',
+      AWS_ENDPOINT_URL: endpoint.url,
+    });
+    fillWithRecipes(endpoint, []);
+    folder = await temporaryFolder('help');
+    process.chdir(folder.path);
+  });
+  after(() => {
+    process.chdir(home);
+    return Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]);
+  });
+
+  const own = commands.map((command) => /^Example:\n {2}(.*)/m.exec(commandHelp(command))?.[1]);
+  for (const example of [...firstExamples, ...own]) {
+    it(`runs ${example}`, async () => {
+      const [line = '', file] = (example ?? '').split(' > ');
+      const [program, ...words] = Array.from(line.matchAll(/"([^"]*)"|\S+/g), (m) => m[1] ?? m[0]);
+      assert.equal(program, 'cloudhsm-logs');
+      const pieces: Buffer[] = [];
+      let complaints = '';
+      const ping = Buffer.from('{"jsonrpc":"2.0","id":1,"method":"ping"}\n');
+      const code = await runProgram(words, {
+        ...nodeDisk({ standardInput: () => Readable.from([ping]) }),
+        isTerminal: false,
+        now: () => readingTime,
+        rates: eagerRates(),
+        write: (text) => Promise.resolve(void pieces.push(Buffer.from(text))),
+        complain: (text) => (complaints += text),
+        onInterrupt: () => () => undefined,
+      });
+      assert.equal(code, 0, complaints);
+      assert.notEqual(pieces.join(''), '');
+      if (file !== undefined) writeFileSync(file, Buffer.concat(pieces));
+    });
+  }
+});
