@@ -1,4 +1,5 @@
 import { audit } from './audit/auditCommand';
+import { review } from './audit/reviewCommand';
 import { check } from './check/checkCommand';
 import { clusters } from './cloudwatch/clustersCommand';
 import { fetch } from './cloudwatch/fetchCommand';
@@ -21,6 +22,7 @@ import { verify } from './verify/verifyCommand';
 /** All commands, in help order. Help and shell completion are generated from this table. */
 export const commands: readonly Command[] = [
   audit,
+  review,
   life,
   state,
   explain,

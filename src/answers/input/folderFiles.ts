@@ -29,7 +29,7 @@ const historyStarts = [
 
 /** How our other output begins. It may quote parts of events, but has no whole one. */
 const outputStarts = [
-  /^(?:cloudhsm-logs \d|From \d{4}-|At \d{4}-|(?:User|Key)s? \(\d| *events +bytes +Files)/,
+  /^(?:cloudhsm-logs \d|From \d{4}-|(?:Already r|R)eviewed [\w-]+-[\da-f]{4,8}: |At \d{4}-|(?:User|Key)s? \(\d| *events +bytes +Files)/,
   /^.{1,500}(?:Events +Commands|: (?:error|warning|note): .* \[[\w-]+\])\r?\n/,
   /^\{\s*"v":\s*\d/,
 ];

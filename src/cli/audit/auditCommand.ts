@@ -1,34 +1,36 @@
 import * as l10n from '@vscode/l10n';
 import { clustersOf } from '../../answers/namedLog';
-import { noteText } from '../../answers/note';
+import { reportOf } from '../../answers/questions/report';
 import type { Level } from '../../cluster/findings/rules/rule';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
-import { sinceOption, validateTimeRange, untilOption } from '../cloudwatch/timeOption';
 import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
-import { tell, writeAll } from '../io';
-import { validateFiles } from '../inputOptions';
+import { writeAll } from '../io';
 import { validateLocal, localOption } from '../localClock';
-import { watched, watching } from '../progress';
-import { readCluster, clusterOperands, clusterOptions } from '../record/readCluster';
-import { tellIfNothingMatches, whereOption, whereInLogs } from '../where/whereOption';
+import { watching } from '../progress';
+import { clusterOperands } from '../record/readCluster';
 import type { Outcome } from '../sarif/sarifLog';
 import { version } from '../version';
-import { checkpointExitCode, checkpointOption, readCheckpointOption } from './checkpointOption';
+import { whereOption } from '../where/whereOption';
+import { newsOf } from './alerts';
+import { checkpointExitCode } from './checkpointOption';
+import { auditCluster, auditInputs, validateInputs } from './clusterAudit';
 import { outcomeOf } from './exitCode';
-import { findingsText } from './findingReports';
+import { findingsText, headOf, joinBlocks } from './findingReports';
 import { findingsSarif } from './findingsSarif';
-import { periodOf, periodOption, validatePeriod } from './periodOption';
+import { incidentOption, namedIncidents } from './incidentOption';
+import { incidentBlocks, styleOf } from './incidentText';
 import { readRulesFile, rulesOption } from './rulesOption';
-import { baselineRefusal, newsOf } from './alerts';
 import { readBaseline } from './sarifBaseline';
-import { safetyOf, verdictOf } from '../../answers/questions/audit';
-import { reportOf } from '../../answers/questions/report';
 
 export const audit: Command = {
   name: 'audit',
   operands: clusterOperands,
   options: {
+    incident: incidentOption(() =>
+      l10n.t('show this incident in full; the end of its id is enough'),
+    ),
+    all: { about: () => l10n.t('show everything on a terminal, as in a pipe') },
     format: {
       about: () => l10n.t('default: text; html, md, json and csv write the full report'),
       choices: () => ({
@@ -40,12 +42,8 @@ export const audit: Command = {
         sarif: l10n.t('the findings in SARIF 2.1.0, for code scanning'),
       }),
     },
-    period: periodOption,
-    since: sinceOption(),
-    until: untilOption,
     where: whereOption,
     rules: rulesOption,
-    checkpoint: checkpointOption,
     'fail-on': {
       about: () => l10n.t('exit with 1 if a finding has this level or a higher one'),
       choices: () => ({
@@ -61,11 +59,10 @@ export const audit: Command = {
       about: () => l10n.t('report only what is new since this SARIF file of an earlier audit'),
       selects: true,
     },
-    'no-cloudtrail': { about: () => l10n.t('skip CloudTrail and the rules that need it') },
     local: localOption,
-    ...clusterOptions,
+    ...auditInputs,
   },
-  example: '--sample --period 2026-03',
+  example: '--sample --incident 00d8',
   summary: () => l10n.t('list the incidents of a cluster, or write an audit report'),
   about: () =>
     l10n.t(
@@ -82,15 +79,16 @@ export const audit: Command = {
   ],
   isGate: () => true,
   validate: (words) =>
-    validatePeriod(words) ??
-    validateTimeRange(words) ??
+    (words.values.incident !== undefined && (words.values.format ?? 'text') !== 'text'
+      ? l10n.t('--incident works only with --format text; other formats have all incidents')
+      : undefined) ??
     (words.values.where !== undefined && isReport(stringValue(words, 'format') ?? 'text')
       ? l10n.t(
           '--where selects findings for --format text and sarif; a report always covers its whole period',
         )
       : undefined) ??
     validateLocal(words) ??
-    validateFiles(words),
+    validateInputs(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
     const given = await readRulesFile(stringValue(words, 'rules'), io);
@@ -98,37 +96,14 @@ export const audit: Command = {
     const earlier = stringValue(words, 'baseline');
     const baseline = earlier === undefined ? undefined : await readBaseline(earlier, io);
     if (baseline === null) return exitCodes.failed;
-    const verifying = await readCheckpointOption(words, io);
-    if (verifying === undefined) return exitCodes.failed;
-    const cluster = await readCluster(verifying.words, io, complaints, {
-      onBatch: (file, batch) => verifying.tester?.add(file, batch),
-    });
-    if (cluster === undefined) return exitCodes.failed;
-    const { set, record } = cluster;
-    complaints.end(false);
-    const clusters = clustersOf(set.logs);
-    const refusal = baseline && baselineRefusal(baseline, clusters);
-    if (refusal !== undefined) {
-      tell(io, noteText({ file: earlier, sentence: refusal }));
-      return exitCodes.failed;
-    }
-    const now = io.now?.() ?? Date.now();
-    const period = periodOf(words, now);
-    if (!(record.first < period.to && record.last >= period.from)) {
-      if (Number.isFinite(record.first)) tell(io, l10n.t('there are no events in this period.'));
-      complaints.raise(exitCodes.found);
-      return complaints.exitCodeOf((effect) => baseline === undefined || effect === 'failure');
-    }
-    complaints.reportIrregularities();
+    const audited = await auditCluster(words, io, complaints, given.rules, baseline);
+    if (typeof audited === 'number') return audited;
+    const { set, verdict, checkpoint, safety } = audited;
+    const named = namedIncidents(words, verdict, io);
+    if (named === undefined) return exitCodes.failed;
     let outcome = (): Outcome => ({ exitCode: complaints.exitCode });
     try {
-      const where = whereInLogs(words, record, record.names, io);
-      tellIfNothingMatches(set, where, io);
-      const checkpoint = await verifying.tester?.result(complaints, watching(io), now);
-      const safety = await safetyOf(set);
-      const steps = verdictOf(set, given.rules, { ...period, where, checkpoint, safety });
-      const verdict = watched(steps, l10n.t('Applying the rules'), io);
-      const news = newsOf(verdict, baseline, clusters);
+      const news = newsOf(verdict, baseline, clustersOf(set.logs));
       const least = stringValue(words, 'fail-on') as Level | undefined;
       complaints.raise(checkpointExitCode(checkpoint, verdict, least !== undefined, io));
       const hasBaseline = baseline !== undefined;
@@ -147,7 +122,15 @@ export const audit: Command = {
       } else if (format === 'sarif') {
         const run = { files: complaints.fileResults, outcome: outcome() };
         await writeAll(io, findingsSarif(verdict, baseline, set, run, io));
-      } else await io.write(findingsText(news, record, io, words.values.local === true));
+      } else {
+        const style = styleOf(io, words.values.local === true);
+        const told = named.flatMap((one) => incidentBlocks(one, style));
+        await io.write(
+          told.length > 0
+            ? joinBlocks([headOf(verdict, style), ...told])
+            : findingsText(news, verdict, style, io.isTerminal && words.values.all !== true),
+        );
+      }
       await set.assertUnchanged();
     } catch (error) {
       complaints.changed(error);

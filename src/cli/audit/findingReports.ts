@@ -1,213 +1,170 @@
 import * as l10n from '@vscode/l10n';
 import { rulesHashOf } from '../../answers/questions/rulesHash';
-import type { Routine } from '../../cluster/findings/activity/routine';
-import type { IncidentStep } from '../../cluster/findings/activity/wording';
 import { formatAssumptions } from '../../cluster/findings/detect/assumptions/assumptions';
 import { inGroups } from '../../cluster/findings/incidentGroups';
-import { writtenReview } from '../../cluster/findings/incidents/reviews';
-import { rankOf } from '../../cluster/findings/rules/rule';
+import { isUrgent } from '../../cluster/findings/rules/rule';
 import { formatLevel } from '../../cluster/findings/rules/ruleWords';
-import { distinct } from '../../cluster/findings/series';
-import { latestChanges, openIncidents, type Verdict } from '../../cluster/findings/verdict';
+import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
 import { findingTotals } from '../../cluster/findings/words/describedFinding';
 import type { Incident } from '../../cluster/findings/words/incident';
-import { formatReview, frameOf } from '../../cluster/findings/words/incidentFrame';
-import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import { formatReview } from '../../cluster/findings/words/incidentFrame';
 import { missingEvents } from '../../cluster/record/tables/hsms';
 import { missingTotal } from '../../cluster/report/periodFacts';
 import { shortHash } from '../../cluster/report/report';
 import { groupedBy } from '../../log/maps';
+import { formatList } from '../../log/text/lists';
 import { formatInteger } from '../../log/text/quantities';
-import { padToWidth, textWidth } from '../../log/text/textWidth';
-import { formatUtc } from '../../log/time/moments';
 import { styled } from '../colours';
-import type { Io } from '../io';
-import { localClock } from '../localClock';
+import { wrapped } from '../terminalText';
 import { version } from '../version';
+import { shortId } from './incidentOption';
+import { aligned, sentenceOf, storyOf, type Style, titleOf } from './incidentText';
 
-/** The incidents that are told in full, more of them if they are high, and those that are listed at all. */
-const minTold = 3;
-const maxTold = 5;
-const maxIncidents = 20;
-const maxRoutine = 10;
-const maxReviews = 5;
+type Lines = readonly string[];
 
-interface Style {
-  readonly io: Pick<Io, 'hasColours'>;
-  /** Formats Unix µs. */
-  readonly clock: (usecs: number) => string;
-}
-
-/** Renders a verdict as text: incidents first, then changes, routine and what was not tested. */
+/**
+ * Renders a verdict as text: incidents first, then changes, routine and what was not tested.
+ * @param whole the verdict without a baseline, in which a short id must be unique too
+ * @param isBrief tells only the first incident, lists the others and counts the rest
+ */
 export function findingsText(
   verdict: Verdict,
-  record: ClusterRecord,
-  io: Pick<Io, 'hasColours'>,
-  isLocal: boolean,
+  whole: Verdict,
+  style: Style,
+  isBrief: boolean,
 ): string {
-  const clock = (usecs: number): string =>
-    (isLocal ? localClock(usecs, 0)?.replace('.', '') : undefined) ?? formatUtc(usecs);
-  const style = { io, clock };
-  const begin = Math.max(verdict.from, record.first);
-  const end = Math.min(verdict.to, record.last);
   const open = openIncidents(verdict);
-  const isWhole = !record.isMixed && missingEvents(verdict.facts.gapsBetween(begin, end)) === 0n;
-  const totals = findingTotals(verdict.findings);
+  const idOf = ({ id }: Incident): string => shortId(id, whole);
   const none =
     verdict.isUnmatched === true
       ? l10n.t('No event matches the search, so it says nothing about incidents.')
       : verdict.isNews === true
         ? l10n.t('No new incidents.')
         : l10n.t('No open incidents.');
-  const blocks = [
-    [l10n.t('From {0} to {1}', clock(begin), clock(end)), ...verdict.notes],
-    open.length === 0 ? [none] : [],
-    ...incidentBlocks(verdict, style),
-    reviewLines(verdict, style),
-    changeLines(verdict, style),
-    routineLines(verdict, style),
-    notTestedLines(verdict, style),
-    [
-      [...totals, ...(isWhole ? [] : [missingTotal(verdict.facts)])].join(' '),
-      formatAssumptions(verdict.assumptions),
-      l10n.t(
-        'Audited by cloudhsm-logs {0} with rules {1}.',
-        version,
-        shortHash(rulesHashOf(verdict)),
-      ),
-      ...open.slice(0, 1).map(reviewHint),
-      l10n.t('The whole report, with its evidence: --format html'),
-    ],
+  const told = (incident: Incident): Lines => [
+    titleOf(incident, style),
+    ...storyOf(incident, style),
   ];
+  const groups = inGroups(open, verdict, style.clock).flatMap(({ title, members, note }) => {
+    const [first = [], ...others] = isBrief
+      ? [members.flatMap(lister(verdict, idOf, style))]
+      : members.map(told);
+    const notes = note ? [wrapped(style.io, note, '  ')] : [];
+    return [[styled(style.io, 'bold', title), ...notes, ...first], ...others];
+  });
+  const rules = shortHash(rulesHashOf(verdict));
+  const hint = 'Open an incident with --incident {0}, and close it with “cloudhsm-logs review”.';
+  const end = [
+    findingTotals(verdict.findings).join(' '),
+    ...(isBrief
+      ? leftOut(verdict)
+      : [
+          formatAssumptions(verdict.assumptions),
+          l10n.t('Audited by cloudhsm-logs {0} with rules {1}.', version, rules),
+        ]),
+    ...open.slice(0, 1).map((one) => l10n.t(hint, idOf(one))),
+    l10n.t('For the full report with its evidence, use --format html.'),
+  ];
+  return joinBlocks([
+    headOf(verdict, style),
+    open.length === 0 ? [wrapped(style.io, none)] : [],
+    ...groups,
+    ...(isBrief ? [] : quietSections(verdict, style)),
+    // A rule that cannot be used is a mistake to correct, so it is never only counted.
+    notTestedLines(
+      verdict.notTested.filter(({ cause }) => !isBrief || cause !== 'log'),
+      style,
+    ),
+    end.map((line) => wrapped(style.io, line)),
+  ]);
+}
+
+export function joinBlocks(blocks: readonly Lines[]): string {
   const texts = blocks.filter(({ length }) => length > 0).map((lines) => lines.join('\n'));
   return `${texts.join('\n\n')}\n`;
 }
 
-function incidentBlocks(verdict: Verdict, style: Style): readonly (readonly string[])[] {
+/** What was audited, and what limits the verdict. A saved audit is recognised by its first line. */
+export function headOf({ from, to, facts, notes }: Verdict, { io, clock, zone }: Style): Lines {
+  const { record } = facts;
+  const [begin, end] = [Math.max(from, record.first), Math.min(to, record.last)];
+  const isWhole = !record.isMixed && missingEvents(facts.gapsBetween(begin, end)) === 0n;
+  const cluster = record.ids().filter((id) => id.startsWith('cluster-'));
+  const period = l10n.t('From {0} to {1}', clock(begin), clock(end));
+  // Scripts read the first line of a pipe, which therefore has only the period.
+  const title = io.isTerminal ? [period + zone, ...cluster].join(' · ') : period;
+  const lines = [title, ...(isWhole ? [] : [missingTotal(facts)])];
+  return [...lines, ...notes].map((line) => wrapped(io, line));
+}
+
+/** Gives each incident a line with its level, short id and time, and the first its story. */
+function lister(verdict: Verdict, idOf: (one: Incident) => string, style: Style) {
+  const { io, clock } = style;
   const open = openIncidents(verdict);
-  const high = open.filter(({ level }) => rankOf(level) >= rankOf('high')).length;
-  const count = Math.min(Math.max(high, minTold), maxTold);
-  return inGroups(open, verdict, style.clock).flatMap(({ title, members, note }) => {
-    const ranks = (from: number, to: number) =>
-      open.slice(from, to).filter((one) => members.includes(one));
-    const told = ranks(0, count).map((one) => [titleOf(one, style), ...storyOf(one, style)]);
-    const listed = ranks(count, maxIncidents).map(
-      (one) => `${titleOf(one, style)}  ${style.clock(one.time)}`,
-    );
-    const rest = more(members.length - told.length - listed.length);
-    const [first, ...others] = [...told, [...listed, ...rest]];
-    return [[styled(style.io, 'bold', title), ...(note ? [`  ${note}`] : []), ...first], ...others];
+  const widest = (textOf: (one: Incident) => string): number =>
+    open.reduce((most, one) => Math.max(most, textOf(one).length), 0);
+  const [levels, ids] = [widest(({ level }) => formatLevel(level)), widest(idOf)];
+  const year = clock(verdict.facts.end).slice(0, 5);
+  const isOneYear = open.every(({ time }) => clock(time).startsWith(year));
+  return (incident: Incident): Lines => {
+    const { level, time, headline } = incident;
+    const word = formatLevel(level).padEnd(levels);
+    const cells = [
+      isUrgent(level) ? styled(io, 'red', word) : word,
+      styled(io, 'bold', idOf(incident).padEnd(ids)),
+      styled(
+        io,
+        'dim',
+        clock(time)
+          .slice(isOneYear ? year.length : 0, 16)
+          .replace('T', ' '),
+      ),
+    ];
+    const line = wrapped(io, headline, `${cells.join('  ')}  `);
+    return incident === open[0] ? [line, ...storyOf(incident, style)] : [line];
+  };
+}
+
+function leftOut({ incidents, changes, routine, notTested }: Verdict): Lines {
+  const parts = (
+    [
+      [incidents.filter(({ review }) => review), '1 reviewed incident', '{0} reviewed incidents'],
+      [changes, '1 minor change', '{0} minor changes'],
+      [routine, '1 routine', '{0} routines'],
+      [notTested.filter(({ cause }) => cause === 'log'), '1 untested rule', '{0} untested rules'],
+    ] as const
+  ).flatMap(([{ length }, one, many]) =>
+    length === 0 ? [] : l10n.t(length === 1 ? one : many, formatInteger(length)),
+  );
+  return parts.length === 0 ? [] : [l10n.t('Use --all to see {0}.', formatList(parts))];
+}
+
+function quietSections({ incidents, changes, routine }: Verdict, style: Style): readonly Lines[] {
+  const { clock } = style;
+  const reviewed = incidents.flatMap(({ id, headline, review }) =>
+    review ? [[id, l10n.t('{0}. Reason: {1}', headline, formatReview(review))]] : [],
+  );
+  const minor = changes.map((one) => [clock(one.time), `${sentenceOf(one)} [${one.rule.id}]`]);
+  const usual = routine.map(({ who, what, howOften, first, last }) => {
+    const [from = '', to = ''] = [first, last].map((time) => clock(time).slice(0, 10));
+    return [l10n.t('{0} to {1}', from, to), `${who} ${what}, ${howOften}`];
   });
-}
-
-function titleOf({ level, isOngoing, headline, findings }: Incident, { io }: Style): string {
-  const word = isOngoing ? l10n.t('{0}, ongoing', formatLevel(level)) : formatLevel(level);
-  const rules = distinct(findings.map(({ rule }) => rule.id)).join(', ');
-  const shown = rankOf(level) >= rankOf('high') ? styled(io, 'red', word) : word;
-  return `${shown}: ${styled(io, 'bold', headline)} [${rules}]`;
-}
-
-function storyOf(incident: Incident, { clock, io }: Style): readonly string[] {
-  const { id, steps, extent } = incident;
-  const { remarks, explanations } = frameOf(incident);
-  const size =
-    extent.findings === 1 ? l10n.t('1 finding') : l10n.t('{0} findings', extent.findings);
   return [
-    ...steps.flatMap((step) => {
-      const time = clock(step.time);
-      const why = step.why ? [`  ${' '.repeat(time.length)}  ${styled(io, 'dim', step.why)}`] : [];
-      return [`  ${time}  ${sentenceOf(step)}`, ...why];
-    }),
-    ...remarks.map((remark) => `  ${remark}`),
-    ...aligned([
-      ...explanations.map(({ label, text }) => [`${label}:`, text]),
-      [l10n.t('Incident:'), `${id}, ${size}.`],
-    ]),
+    section(l10n.t('Reviewed'), aligned(reviewed, style), style),
+    section(l10n.t('Minor changes'), aligned(minor, style), style),
+    section(l10n.t('Routine'), aligned(usual, style), style),
   ];
 }
 
-function sentenceOf({ sentence, sure }: IncidentStep): string {
-  return sure === 'inferred' ? l10n.t('{0} (inferred)', sentence) : sentence;
-}
-
-function reviewHint(incident: Incident): string {
-  const review = JSON.stringify(writtenReview(incident, '…'));
-  return l10n.t(
-    'To close the first incident, add this to "reviews" in the rules file: {0}',
-    review,
-  );
-}
-
-function reviewLines({ incidents }: Verdict, style: Style): readonly string[] {
-  const reviewed = incidents.filter(({ review }) => review !== undefined);
-  const lines = reviewed.slice(0, maxReviews).map(({ time, headline, review }) => {
-    const said = review === undefined ? '' : formatReview(review);
-    return `  ${style.clock(time)}  ${l10n.t('{0}. Reason: {1}', headline, said)}`;
-  });
-  return section(
-    l10n.t('Reviewed'),
-    reviewed.length,
-    [...lines, ...more(reviewed.length - maxReviews)],
-    style,
-  );
-}
-
-function changeLines({ changes }: Verdict, style: Style): readonly string[] {
-  const lines = latestChanges(changes).map(({ latest, count }) => {
-    const { id } = latest.rule;
-    const rule = count === 1 ? id : l10n.t('{0}, the latest of {1}', id, formatInteger(count));
-    return `  ${style.clock(latest.time)}  ${sentenceOf(latest)} [${rule}]`;
-  });
-  return section(l10n.t('Minor changes'), changes.length, lines, style);
-}
-
-function routineLines({ routine }: Verdict, style: Style): readonly string[] {
-  // Where there is no room for all, one line stands for each user's work with session keys.
-  const isSpare = (one: Routine): boolean =>
-    routine.length > maxRoutine && one.object === 'session keys' && one !== typical.get(one.user);
-  const typical = new Map<string | undefined, Routine>();
-  for (const one of routine.filter(({ object }) => object === 'session keys')) {
-    if (one.verb === 'export' || !typical.has(one.user)) typical.set(one.user, one);
-  }
-  const shown = routine.filter((one) => !isSpare(one)).slice(0, maxRoutine);
-  const rows = shown.map(({ who, what, howOften, first, last }) => {
-    const [from = '', to = ''] = [first, last].map((time) => style.clock(time).slice(0, 10));
-    return [who, what, howOften, l10n.t('{0} to {1}', from, to)];
-  });
-  return section(
-    l10n.t('Routine'),
-    routine.length,
-    [...aligned(rows), ...more(routine.length - shown.length)],
-    style,
-  );
-}
-
-function notTestedLines({ notTested }: Verdict, style: Style): readonly string[] {
+function notTestedLines(notTested: Verdict['notTested'], style: Style): Lines {
   const lines = Array.from(
     groupedBy(notTested, ({ reason }) => reason),
-    ([reason, own]) => `  ${own.map(({ rule }) => rule.id).join(', ')}: ${reason}`,
+    ([reason, own]) =>
+      wrapped(style.io, `${own.map(({ rule }) => rule.id).join(', ')}: ${reason}`, '  ', 4),
   );
-  return section(l10n.t('Not tested'), notTested.length, lines, style);
+  return section(l10n.t('Not tested'), lines, style, notTested.length);
 }
 
-function section(
-  title: string,
-  count: number,
-  lines: readonly string[],
-  { io }: Style,
-): readonly string[] {
+export function section(title: string, lines: Lines, { io }: Style, count = lines.length): Lines {
   return count === 0 ? [] : [styled(io, 'bold', `${title} (${formatInteger(count)})`), ...lines];
-}
-
-function more(count: number): readonly string[] {
-  return count > 0 ? [`  ${l10n.t('and {0} more', formatInteger(count))}`] : [];
-}
-
-/** Indents rows and lines up their columns. */
-function aligned(rows: readonly (readonly string[])[]): readonly string[] {
-  const widthOf = (column: number): number =>
-    Math.max(...rows.map((row) => textWidth(row[column] ?? '')));
-  const line = (row: readonly string[]): string =>
-    row.map((cell, column) => `  ${padToWidth(cell, widthOf(column))}`).join('');
-  return rows.map((row) => line(row).trimEnd());
 }

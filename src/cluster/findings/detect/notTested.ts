@@ -111,7 +111,7 @@ export function notesOn(context: AuditContext): readonly string[] {
     );
   if (context.isTooShort && !facts.isPart) {
     note(
-      'Routine takes {0} to show, and the log covers {1}, so nothing on persistent keys counts as routine.',
+      'The log covers {1}. Learning what is routine needs {0}, so no work on persistent keys counts as routine.',
       formatLength(thresholds.routineSpan),
       formatLength(context.length),
     );

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
 import { type Content, runCommand } from '../fakeIo';
+import { firstReview } from '../firstReview';
 
 const { hsms } = clusterStory();
 const logs: Readonly<Record<string, string>> = Object.fromEntries(
@@ -40,7 +41,10 @@ describe('audit --checkpoint', () => {
       /\ncritical: The log has changed since the checkpoint of .*\[log-changed\]/,
     );
     assert.equal((await audit(renamed, '--fail-on', 'critical', '--where', 'user:nobody')).code, 1);
-    const rules = { 'rules.json': `{"reviews":[${/\{"incident".*\}/.exec(output)?.[0]}]}` };
+    const inputs = ['--checkpoint', 'kept.json', ...names];
+    const rules = {
+      'rules.json': await firstReview(inputs, { 'kept.json': checkpoint, ...renamed }),
+    };
     const reviewed = async (files: object): Promise<number> =>
       (await audit({ ...files, ...rules }, '--rules', 'rules.json', '--fail-on', 'critical')).code;
     assert.equal(await reviewed(renamed), 0);

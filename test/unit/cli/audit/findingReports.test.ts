@@ -1,6 +1,46 @@
 import assert from 'node:assert/strict';
 import { tellStory } from '../../../fixtures/sample/story';
+import { nodeDisk } from '../../../../src/answers/input/disk';
 import { runCommand } from '../fakeIo';
+
+describe('the text of an audit @slow', () => {
+  /** Without a width, the output is a pipe. */
+  async function sample(width: number | undefined, ...words: string[]): Promise<string> {
+    const io = { ...nodeDisk(), ...(width !== undefined && { width, isTerminal: true }) };
+    return (await runCommand(['audit', '--sample', ...words], {}, io)).output;
+  }
+
+  it('lists the sample in 70 lines of a terminal, each incident with an id', async () => {
+    const text = await sample(100);
+    assert.ok(text.split('\n').length <= 70);
+    assert.equal(text.match(/^(?:high|medium) +[\da-f]{4} {2}\d\d-\d\d /gm)?.length, 11);
+    assert.deepEqual(text.match(/(?<=Incident: +)\S+/g), ['20260417-183102-dfe1,']);
+    assert.match(text, /^Use --all to see 19 minor changes, 9 routines and 6 untested rules\.$/m);
+  });
+
+  it('fits the width of a terminal', async () => {
+    for (const words of [[], ['--all', '--local'], ['--incident', '00d8']])
+      for (const line of (await sample(80, ...words)).split('\n'))
+        assert.ok(line.length <= 80, line);
+  });
+
+  it('has everything in a pipe, as with --all', async () => {
+    const text = await sample(undefined);
+    assert.equal(text.match(/^(?:high|medium)(?:, ongoing)?: .* \[.*\]$/gm)?.length, 11);
+    assert.equal(text.match(/^ {2}Incident: /gm)?.length, 11);
+    assert.match(text, /^Minor changes \(19\)\n(?: {2}.*\n){19}\nRoutine \(9\)/m);
+    const wordsOf = (all: string) => all.replace(/.*/, '').split(/\s+/);
+    assert.deepEqual(wordsOf(await sample(80, '--all')), wordsOf(text));
+  });
+
+  it('opens one incident, with the reasons for its level', async () => {
+    const text = await sample(undefined, '--incident', '00d8');
+    assert.deepEqual(text.match(/(?<=Incident: +)\S+/g), ['20260416-234109-00d8,']);
+    assert.match(text, /^ {2}What to do: +Find out whether/m);
+    assert.match(text, /^Why it is high\n {2}high +key-exported /m);
+    assert.match(text, /^ {2}low +unusual-login .* usual level is medium\. There is too little/m);
+  });
+});
 
 describe('the three groups of an audit @slow', () => {
   async function audit(words: readonly string[], others = {}): Promise<string> {

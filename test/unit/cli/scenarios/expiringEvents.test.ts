@@ -3,6 +3,7 @@ import { once } from '../../../../src/cluster/findings/series';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { daily, exportKeys, play, visit } from '../../cluster/findings/scenarios/scenario';
 import { runCommand } from '../fakeIo';
+import { firstReview } from '../firstReview';
 
 type Files = Record<string, string>;
 
@@ -42,9 +43,7 @@ function audit(files: Files, ...words: readonly string[]) {
 const sarif = async (files: Files, ...words: readonly string[]) =>
   (await audit(files, '--format', 'sarif', ...words)).output;
 
-/** A rules file with the review that `audit` proposes for its first incident. */
-const reviewed = async (files: Files) =>
-  `{"reviews":[${/\{"incident".*\}/.exec((await audit(files)).output)![0]}]}`;
+const reviewed = (files: Files) => firstReview(['logs'], files);
 
 function temporaryAccount(cluster: SimulatedCluster, day: number, isThief = false): void {
   visit(cluster, 'security_officer', (client) => client.createUser(`ci_${day}`));

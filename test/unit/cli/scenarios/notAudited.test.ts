@@ -6,6 +6,7 @@ import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 import type { Sarif } from '../../../fixtures/sarif';
 import { aDay, daily, visit } from '../../cluster/findings/scenarios/scenario';
 import { type Content, runCommand, systemError } from '../fakeIo';
+import { firstReview } from '../firstReview';
 
 type Files = Record<string, Content>;
 type Edit = (text: string, event: KnownEvent) => string;
@@ -155,10 +156,7 @@ describe('a fault that was reported before', () => {
   const before = noCommand(login(3));
   const closers: Record<string, () => Promise<readonly [string, string]>> = {
     baseline: async () => ['--baseline', (await audit(before, '--format', 'sarif')).output],
-    async review() {
-      const [review] = /\{ ?"incident".*\}/.exec((await audit(before)).output) ?? assert.fail();
-      return ['--rules', `{ "reviews": [${review}] }`];
-    },
+    review: async () => ['--rules', await firstReview(['logs'], before)],
   };
 
   for (const [name, close] of Object.entries(closers)) {

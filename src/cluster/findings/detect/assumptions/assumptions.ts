@@ -4,8 +4,8 @@
  */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
-import { formatList } from '../../../../log/text/lists';
 import { formatInteger } from '../../../../log/text/quantities';
+import { joinSentences } from '../../phrases';
 import type { Occasions } from '../../../record/tables/occasions';
 import type { AuditContext } from '../../activity/auditContext';
 import { keyRules } from '../../activity/stakes';
@@ -167,20 +167,21 @@ export function* assumptionsOf(context: AuditContext): Steps<readonly Assumption
 /** The number of further assumptions, which docs/findings.md lists under “What the replay assumes”. */
 const untestable = 12;
 
-/** One sentence on all assumptions. */
+/** What the log says about all assumptions. */
 export function formatAssumptions(all: readonly Assumption[]): string {
   const of = (result: Assumption['result']) => all.filter((one) => one.result === result);
   const [holding, failing, unseen] = [of('holds'), of('fails'), of('not-seen')];
   const claims = failing.map(({ claim }) => l10n.t('that {0}', claim)).join(', ');
-  const parts = [
-    [l10n.t('none holds'), l10n.t('1 holds')][holding.length] ?? l10n.t('{0} hold', holding.length),
-    failing.length === 1 && l10n.t('1 fails ({0})', claims),
-    failing.length > 1 && l10n.t('{0} fail ({1})', failing.length, claims),
-    unseen.length > 0 && l10n.t('{0} could not be seen in this log', unseen.length),
-    l10n.t('{0} cannot be tested by any log', untestable),
-  ].filter((part) => part !== false);
-  const count = all.length + untestable;
-  return l10n.t('Of {0} assumptions about how HSMs log, {1}.', count, formatList(parts));
+  return joinSentences(
+    l10n.t(
+      'This log confirms {0} of the {1} assumptions about how HSMs log.',
+      holding.length || l10n.t('none'),
+      all.length + untestable,
+    ),
+    failing.length > 0 && l10n.t('It contradicts {0} ({1}).', failing.length, claims),
+    unseen.length > 0 && l10n.t('It has too little evidence for {0}.', unseen.length),
+    l10n.t('No log can test the other {0}.', untestable),
+  );
 }
 
 /** `3 of 26 HSMs whose logs end` */

@@ -238,7 +238,7 @@ describe('the Findings view', () => {
     const holding = assumed.filter(({ reason }) => /^Holds for [\d,]+ of [\d,]+ /.test(reason));
     assert.equal(
       assumptions,
-      `Of ${holding.length + 12} assumptions about how HSMs log, ${holding.length} hold and 12 cannot be tested by any log.`,
+      `This log confirms ${holding.length} of the ${holding.length + 12} assumptions about how HSMs log. No log can test the other 12.`,
     );
     assert.equal(holding.length, assumed.length);
     assert.deepEqual(holding[0]?.titles, ['The reference knows every command']);

@@ -208,7 +208,7 @@ describe('the notes on a verdict', () => {
     notesOn(contextOf(waits(days), options)).join(' ');
 
   it('say that a log of less than a week shows no routine, unless it is only a part', () => {
-    assert.match(notes(6.9), /^Routine takes/);
+    assert.match(notes(6.9), /Learning what is routine needs 7 days/);
     assert.equal(notes(7.1), '');
     assert.match(notes(6.9, { isPart: true }), /^Only a part of the logs is loaded[^.]*\.$/);
   });

@@ -112,23 +112,23 @@ describe('the summary of the assumptions', () => {
     [
       [
         ['not-seen', 'not-seen'],
-        'Of 14 assumptions about how HSMs log, none holds, 2 could not be seen in this log and 12 cannot be tested by any log.',
+        'This log confirms none of the 14 assumptions about how HSMs log. It has too little evidence for 2. No log can test the other 12.',
       ],
       [
         ['holds', 'holds'],
-        'Of 14 assumptions about how HSMs log, 2 hold and 12 cannot be tested by any log.',
+        'This log confirms 2 of the 14 assumptions about how HSMs log. No log can test the other 12.',
       ],
       [
         ['holds', 'holds', 'not-seen'],
-        'Of 15 assumptions about how HSMs log, 2 hold, 1 could not be seen in this log and 12 cannot be tested by any log.',
+        'This log confirms 2 of the 15 assumptions about how HSMs log. It has too little evidence for 1. No log can test the other 12.',
       ],
       [
         ['holds', 'fails'],
-        'Of 14 assumptions about how HSMs log, 1 holds, 1 fails (that claim 1 is true) and 12 cannot be tested by any log.',
+        'This log confirms 1 of the 14 assumptions about how HSMs log. It contradicts 1 (that claim 1 is true). No log can test the other 12.',
       ],
       [
         ['fails', 'holds', 'fails'],
-        'Of 15 assumptions about how HSMs log, 1 holds, 2 fail (that claim 0 is true, that claim 2 is true) and 12 cannot be tested by any log.',
+        'This log confirms 1 of the 15 assumptions about how HSMs log. It contradicts 2 (that claim 0 is true, that claim 2 is true). No log can test the other 12.',
       ],
     ],
   );
@@ -138,6 +138,6 @@ describe('the summary of the assumptions', () => {
       '## What the replay assumes',
     );
     const rows = section.split('\n## ')[0]!.match(/^\|/gm)!.length - 2;
-    assert.match(formatAssumptions([]), new RegExp(` ${rows} cannot be tested`));
+    assert.match(formatAssumptions([]), new RegExp(`the other ${rows}[.]`));
   });
 });

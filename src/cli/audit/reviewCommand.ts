@@ -1,0 +1,82 @@
+import { existsSync } from 'node:fs';
+import * as l10n from '@vscode/l10n';
+import { shownName } from '../../answers/note';
+import { withReview } from '../../cluster/findings/incidents/reviews';
+import { RulesError } from '../../cluster/findings/rules/ruleReader';
+import { formatList } from '../../log/text/lists';
+import { formatUtcDay } from '../../log/time/moments';
+import { editFile } from '../../sources/files/editFile';
+import { HumanError } from '../../sources/humanError';
+import { type Command, type CommandArgs, exitCodes, stringValue, stringValues } from '../command';
+import { InputProblems } from '../inputProblems';
+import { tell } from '../io';
+import { clusterOperands } from '../record/readCluster';
+import { wrapped } from '../terminalText';
+import { auditCluster, auditInputs, validateInputs } from './clusterAudit';
+import { incidentOption, namedIncidents } from './incidentOption';
+import { readRulesFile } from './rulesOption';
+
+export const review: Command = {
+  name: 'review',
+  operands: clusterOperands,
+  options: {
+    incident: incidentOption(() => l10n.t('the id of an incident, or its end; can be repeated')),
+    reason: { value: 'TEXT', selects: true, about: () => l10n.t('what the review found') },
+    by: { value: 'NAME', selects: true, about: () => l10n.t('who reviewed it') },
+    rules: { value: 'FILE', selects: true, about: () => l10n.t('the rules file to add it to') },
+    ...auditInputs,
+  },
+  example: '--sample --incident 00d8 --reason CHG-7 --rules my.json',
+  summary: () => l10n.t('close incidents that you have looked into'),
+  about: () =>
+    l10n.t(
+      'Adds a review of each incident to a rules file, and creates the file if needed. Audits that use the file then count the incident as closed, until it grows. Pass the same logs as to “audit”.',
+    ),
+  exits: () => [
+    l10n.t('every given incident has a review'),
+    l10n.t('not used'),
+    l10n.t('nothing was written: an id, a file or an argument could not be used'),
+  ],
+  isGate: () => true,
+  validate: (words) => validateReview(words) ?? validateInputs(words),
+  async run(words, io) {
+    const [file = '', reason = '', by] = ['rules', 'reason', 'by'].map((name) =>
+      stringValue(words, name)?.trim(),
+    );
+    const given = await readRulesFile(existsSync(file) ? file : undefined, io);
+    if (given === undefined) return exitCodes.failed;
+    const complaints = new InputProblems(io);
+    const audited = await auditCluster(words, io, complaints, given.rules);
+    // A fault in the data is an incident like any other. A failure to read hides part of one.
+    const hasFailed = complaints.exitCodeOf((effect) => effect === 'failure') === exitCodes.failed;
+    const named =
+      typeof audited === 'number' || hasFailed
+        ? undefined
+        : namedIncidents(words, audited.verdict, io);
+    const open = named?.filter((one) => one.review === undefined) ?? [];
+    const signed = { by, date: formatUtcDay((io.now?.() ?? Date.now()) * 1000) };
+    try {
+      if (open.length > 0)
+        editFile(file, (text) =>
+          open.reduce((all, one) => withReview(all, one, reason, signed), text),
+        );
+    } catch (error) {
+      if (!(error instanceof HumanError || error instanceof RulesError)) throw error;
+      tell(io, l10n.t('no review was written to {0}: {1}', shownName(file), error.message));
+      return exitCodes.failed;
+    }
+    if (named === undefined) tell(io, l10n.t('no review was written.'));
+    for (const { id, headline, review: earlier } of named ?? []) {
+      const done = earlier ? 'Already reviewed {0}: {1}' : 'Reviewed {0}: {1}';
+      await io.write(`${wrapped(io, l10n.t(done, id, headline), '', 2)}\n`);
+    }
+    return named === undefined ? exitCodes.failed : exitCodes.done;
+  },
+};
+
+function validateReview(words: CommandArgs): string | undefined {
+  const isBlank = (name: string): boolean => stringValues(words, name).join('').trim() === '';
+  const missing = ['incident', 'reason', 'rules'].filter(isBlank).map((name) => `--${name}`);
+  if (missing.length > 0) return l10n.t('specify {0}', formatList(missing));
+  return words.values.rules === '-' ? l10n.t('--rules must be a file') : undefined;
+}

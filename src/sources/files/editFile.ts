@@ -1,0 +1,35 @@
+import * as fs from 'node:fs';
+import * as l10n from '@vscode/l10n';
+import { HumanError } from '../humanError';
+import { textOf } from './textEncoding';
+
+/**
+ * Replaces the text of a file all at once, or creates the file. It keeps its permissions, and a link stays
+ * a link. As in Git, the new text is written to a lock file, so that no edit overwrites another.
+ * @throws HumanError if the file cannot be written, or whatever `change` throws. The file is then unchanged.
+ */
+export function editFile(file: string, change: (text: string) => string): void {
+  let held: string | undefined;
+  try {
+    const path = fs.lstatSync(file, { throwIfNoEntry: false }) ? fs.realpathSync(file) : file;
+    const before = fs.statSync(path, { throwIfNoEntry: false });
+    if (before?.isFile() === false) throw new HumanError(l10n.t('it is not a regular file.'));
+    if (before) fs.accessSync(path, fs.constants.W_OK);
+    fs.writeFileSync(`${path}.lock`, '', { flag: 'wx' });
+    held = `${path}.lock`;
+    if (before) fs.chmodSync(held, before.mode);
+    if (before && process.getuid?.() === 0) fs.chownSync(held, before.uid, before.gid);
+    const text = fs.existsSync(path) ? textOf(fs.readFileSync(path)) : '';
+    fs.writeFileSync(held, change(text), { flush: true });
+    fs.renameSync(held, path);
+  } catch (error) {
+    if (held !== undefined) fs.rmSync(held, { force: true });
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    if (syscall === undefined) throw error;
+    const sentence =
+      code === 'EEXIST'
+        ? 'another command is writing it. Try again, or else delete the .lock file beside it.'
+        : 'it cannot be written ({0}). Check its folder, its permissions and the free disk space.';
+    throw new HumanError(l10n.t(sentence, code ?? ''));
+  }
+}

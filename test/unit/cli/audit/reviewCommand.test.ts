@@ -1,0 +1,95 @@
+import assert from 'node:assert/strict';
+import * as fs from 'node:fs';
+import * as path from 'node:path';
+import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { commands } from '../../../../src/cli/commands';
+import { tellStory } from '../../../fixtures/sample/story';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { runOnDisk } from '../fakeIo';
+
+const theft = '20260416-234109-00d8';
+
+describe('review @slow', () => {
+  let folder: TemporaryFolder;
+  let rules: string;
+  beforeEach(async () => {
+    folder = await temporaryFolder('review');
+    rules = path.join(folder.path, 'rules.json');
+  });
+  afterEach(() => folder.remove());
+
+  const review = (...words: string[]) =>
+    runOnDisk(['review', '--sample', '--rules', rules, '--reason', 'Ticket 4711', ...words], () =>
+      Date.UTC(2026, 3, 20),
+    );
+  const text = () => fs.readFileSync(rules, 'utf8');
+
+  it('creates the rules file, with a review that closes the incident', async () => {
+    const { code, output } = await review('--incident', '00d8', '--by', 'Security');
+    assert.equal(code, 0);
+    assert.match(output, new RegExp(`^Reviewed ${theft}: signing_app exported key`));
+    assert.deepEqual(JSON.parse(text()), {
+      reviews: [
+        {
+          incident: theft,
+          cluster: ['cluster-sampledemo2', 'hsm-a4tzqk7wnme', 'hsm-c2pmvg5lsoa', 'hsm-b6jx3rfdhyu'],
+          findings: 4,
+          through: '2026-04-16T23:44:45Z',
+          covers: { keys: 1, users: 2 },
+          reason: 'Ticket 4711',
+          by: 'Security',
+          date: '2026-04-20',
+        },
+      ],
+    });
+    const audit = await runOnDisk(['audit', '--sample', '--rules', rules]);
+    assert.match(audit.output, new RegExp(`^Reviewed \\(1\\)\n  ${theft} .*Ticket 4711`, 'm'));
+  });
+
+  it('takes several ids, keeps comments, and reviews no incident twice', async () => {
+    fs.writeFileSync(rules, '// Ours\n{\n\t"reviews": [] // none yet\n}\n');
+    await review('--incident', `00d8,${theft}`, '--incident', 'B5C0');
+    const { code, output } = await review('--incident', '00d8,dfe1');
+    assert.equal(code, 0);
+    assert.match(output, /^Already reviewed \S+00d8: .*\nReviewed \S+dfe1: /);
+    assert.deepEqual(text().match(/\w{4}(?=",\n\t+"cluster")/g), ['00d8', 'b5c0', 'dfe1']);
+    assert.match(text(), /^\/\/ Ours\n[^]*\/\/ none yet/);
+  });
+
+  it('writes nothing if one id is unknown, or a log cannot be read', async () => {
+    for (const words of [['00d8,ffff'], ['00d8', path.join(folder.path, 'missing.log')]]) {
+      const { code, output, complaints } = await review('--incident', ...words);
+      assert.deepEqual([code, output, fs.readdirSync(folder.path)], [2, '', []]);
+      assert.match(complaints, /no review was written/);
+    }
+  });
+
+  it('leaves a broken rules file as it is', async () => {
+    fs.writeFileSync(rules, '{ "reviews": [');
+    const { code, complaints } = await review('--incident', '00d8');
+    assert.deepEqual([code, text()], [2, '{ "reviews": [']);
+    assert.match(complaints, /rules\.json:1:\d+/);
+  });
+
+  it('closes a fault in the data', async () => {
+    const log = path.join(folder.path, 'hsm-a4tzqk7wnme.log');
+    fs.writeFileSync(log, rawLog().replace(/^Response.*\n/gm, ''));
+    const audit = () => runOnDisk(['audit', log, '--rules', rules]);
+    fs.writeFileSync(rules, '{}');
+    const [id = ''] = /not-audited-\w{8}/.exec((await audit()).output) ?? [];
+    const words = ['--incident', id.slice(-4), '--reason', 'Known', '--rules', rules];
+    assert.equal((await runOnDisk(['review', log, ...words])).code, 0);
+    assert.match((await audit()).output, new RegExp(`^Reviewed \\(1\\)\n  ${id} `, 'm'));
+  });
+
+  it('names the options that are missing or blank', () => {
+    const line = parseCommandLine(['review', '--sample', '--reason', ' '], commands);
+    assert.ok(line.kind === 'mistake');
+    assert.equal(line.message, 'review: specify --incident, --reason and --rules');
+  });
+});
+
+function rawLog(): string {
+  const events = tellStory(1)[0]!.events.slice(0, 100);
+  return events.map(({ message }) => `${message}\n\n`).join('');
+}

@@ -1,0 +1,24 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { temporaryFolder } from '../../host/temporaryFolder';
+import { type Content, runCommand } from './fakeIo';
+
+/** The rules file that `review` writes for the first incident of an audit with these inputs. */
+export async function firstReview(
+  inputs: readonly string[],
+  files: Readonly<Record<string, Content>>,
+): Promise<string> {
+  const { output } = await runCommand(['audit', ...inputs], files);
+  const [, id = ''] = /Incident: +([\w-]+)/.exec(output) ?? assert.fail(output);
+  const folder = await temporaryFolder('review');
+  try {
+    const rules = path.join(folder.path, 'rules.json');
+    const words = ['review', ...inputs, '--incident', id, '--reason', 'Known', '--rules', rules];
+    const { code, complaints } = await runCommand(words, files);
+    assert.equal(code, 0, complaints);
+    return readFileSync(rules, 'utf8');
+  } finally {
+    await folder.remove();
+  }
+}
