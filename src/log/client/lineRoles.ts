@@ -45,7 +45,7 @@ const noError: Role = {
 
 export const roleOf = perSample((line): Role | undefined => {
   const explanation = explanationOf(line);
-  const tells = explanation?.kind === 'message' ? explanation.fact.tells : undefined;
+  const tells = explanation?.kind === 'message' ? (explanation.fact.tells ?? 'failure') : undefined;
   if (tells === 'connecting' || tells === 'connected')
     return { ...noError, is: tells, key: `connecting ${line.hsm}` };
   if (isFailure(line, tells)) return errorRole(line, 'failure');

@@ -1,6 +1,6 @@
 import type { Fact } from './fact';
 import { indexBy, table } from './table';
-import { interpretingPage } from './userGuide';
+import { interpreted } from './userGuide';
 
 export interface CommandType extends Fact {
   /** Printed in hexadecimal. */
@@ -12,18 +12,14 @@ export const commandTypes: readonly CommandType[] = table<CommandType>([
     name: 'CN_MGMT_CMD',
     code: 0x0n,
     meaning: 'This is a management command, such as a login or a change to a user or key.',
-    link: interpretingPage,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...interpreted,
   },
   {
     name: 'CN_CERT_AUTH_CMD',
     code: 0x9n,
     meaning: 'This command is probably part of the HSM’s authentication with certificates.',
     provenance: 'AWS lists name and number without more.',
-    link: interpretingPage,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...interpreted,
   },
   {
     name: 'TIME_INFO_CMD',

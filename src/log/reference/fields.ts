@@ -3,7 +3,7 @@ import type { CertificateField, FieldId } from '../event/auditEvent';
 import { factSentences, type ValueWords } from './description';
 import type { Fact } from './fact';
 import { tableById } from './table';
-import { interpretingPage, userGuide } from './userGuide';
+import { userGuide, interpreted } from './userGuide';
 
 /**
  * Describes a field. `name` is its printed label. `meaning` is for a value that no other table explains,
@@ -13,12 +13,6 @@ export interface FieldFact extends Fact {
   /** As a heading: `Sequence number`. */
   readonly title: string;
 }
-
-const documented = {
-  link: interpretingPage,
-  source: 'aws-interpreting',
-  confidence: 'documented',
-} as const;
 
 /** The label appears in AWS's SIEM loader; its meaning is inferred. */
 const fromLoader = { source: 'aws-siem-sample', confidence: 'inferred' } as const;
@@ -30,6 +24,7 @@ const certificate = {
 } as const;
 
 const loaderOnly = "Not in the user guide; AWS's loader of these logs knows it.";
+const onlyInLoader = { ...fromLoader, provenance: loaderOnly };
 
 /** The fields of an HSM event. */
 export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldId, FieldFact>({
@@ -37,7 +32,7 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     name: 'Time',
     title: 'Time',
     meaning: 'The HSM recorded this event {0}.',
-    ...documented,
+    ...interpreted,
   },
   versionNo: {
     name: 'Version No',
@@ -52,7 +47,7 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     title: 'Sequence number',
     meaning: 'This is event {0} since the HSM started.',
     provenance: 'Azure documents the restart for the same firmware family.',
-    ...documented,
+    ...interpreted,
   },
   rebootCounter: {
     name: 'Reboot counter',
@@ -60,27 +55,26 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     meaning: 'At this event, the HSM’s hardware had a reboot count of {0}.',
     provenance:
       'AWS says that it stays the same within a stream, and that two HSMs may have the same number.',
-    ...documented,
+    ...interpreted,
   },
   commandType: {
     name: 'Command Type(hex)',
     title: 'Command type',
     meaning: 'The command type {0} is not known.',
-    ...documented,
+    ...interpreted,
   },
   opcode: {
     name: 'Opcode',
     title: 'Opcode',
     meaning: 'The opcode {0} is not known.',
-    ...documented,
+    ...interpreted,
     link: userGuide('cloudhsm-audit-log-reference'),
   },
   userId: {
     name: 'User id',
     title: 'User ID',
     meaning: 'The user with ID {0} probably sent this command.',
-    provenance: loaderOnly,
-    ...fromLoader,
+    ...onlyInLoader,
   },
   sessionHandle: {
     name: 'Session Handle',
@@ -88,33 +82,33 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     meaning: 'The command ran in session {0}.',
     provenance:
       'In AWS’s samples, a login and the user’s next commands have different handles. Handles are reused.',
-    ...documented,
+    ...interpreted,
   },
   response: {
     name: 'Response',
     title: 'Response',
     meaning: 'The response {0} cannot be read, so it is not known whether the command succeeded.',
-    ...documented,
+    ...interpreted,
   },
   logType: {
     name: 'Log type',
     title: 'Log type',
     meaning: 'The log type {0} is not known.',
-    ...documented,
+    ...interpreted,
   },
   privateKey: {
     name: 'Priv/Secret Key Handle',
     title: 'Private or secret key handle',
     meaning: 'The command involved private or secret key {0}.',
     provenance: "AWS's samples show a deleted public key on this line.",
-    ...documented,
+    ...interpreted,
   },
   publicKey: {
     name: 'Public Key Handle',
     title: 'Public key handle',
     meaning: 'The command involved public key {0}.',
     provenance: "AWS's samples show a deleted public key on the other line.",
-    ...documented,
+    ...interpreted,
   },
   key: {
     name: 'Key Handle',
@@ -146,13 +140,13 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     name: 'User Name',
     title: 'User name',
     meaning: 'User {0} is either the sender of this command or its target.',
-    ...documented,
+    ...interpreted,
   },
   userType: {
     name: 'User Type',
     title: 'User type',
     meaning: 'The user type {0} is not known.',
-    ...documented,
+    ...interpreted,
   },
   mechanism: {
     name: 'Mechanism',
@@ -165,29 +159,25 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     name: 'Target User Name',
     title: 'Target user name',
     meaning: 'User {0} is probably the target of this command.',
-    provenance: loaderOnly,
-    ...fromLoader,
+    ...onlyInLoader,
   },
   targetUserType: {
     name: 'Target User Type',
     title: 'Target user type',
     meaning: 'The user type {0}, probably that of the command’s target, is not known.',
-    provenance: loaderOnly,
-    ...fromLoader,
+    ...onlyInLoader,
   },
   targetUserId: {
     name: 'Target User id',
     title: 'Target user ID',
     meaning: 'The user with ID {0} is probably the target of this command.',
-    provenance: loaderOnly,
-    ...fromLoader,
+    ...onlyInLoader,
   },
   mfaEnabled: {
     name: 'Mfa enabled',
     title: 'MFA enabled',
     meaning: 'The value {0} probably says whether this user has multi-factor authentication.',
-    provenance: loaderOnly,
-    ...fromLoader,
+    ...onlyInLoader,
   },
   operation: {
     name: 'Operation',
@@ -200,15 +190,13 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     name: 'Number of Users',
     title: 'Number of users',
     meaning: 'The key was probably shared or unshared with this many users: {0}.',
-    provenance: loaderOnly,
-    ...fromLoader,
+    ...onlyInLoader,
   },
   userIds: {
     name: 'UserIDs',
     title: 'User IDs',
     meaning: 'The key was probably shared or unshared with the users who have these IDs: {0}.',
-    provenance: loaderOnly,
-    ...fromLoader,
+    ...onlyInLoader,
   },
   unknown: {
     name: '(any other label)',

@@ -1,13 +1,17 @@
 import type { Fact } from './fact';
 import { indexBy, table } from './table';
-import { interpretingPage } from './userGuide';
+import { interpreted } from './userGuide';
 
 export interface LogType extends Fact {
   /** Printed in decimal. Undefined if no source gives the number. */
   readonly code?: bigint;
 }
 
-const dashboardOnly = "Known only from a dashboard of AWS's SIEM sample.";
+const dashboardOnly = {
+  provenance: "Known only from a dashboard of AWS's SIEM sample.",
+  source: 'aws-siem-sample',
+  confidence: 'inferred',
+} as const;
 
 /** The log type says which details an event has. */
 export const logTypes: readonly LogType[] = table<LogType>([
@@ -15,25 +19,19 @@ export const logTypes: readonly LogType[] = table<LogType>([
     name: 'MINIMAL_LOG_ENTRY',
     code: 0n,
     meaning: 'This event has no details about a user or key.',
-    link: interpretingPage,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...interpreted,
   },
   {
     name: 'MGMT_KEY_DETAILS_LOG',
     code: 1n,
     meaning: 'The next lines give the handles of the keys involved.',
-    link: interpretingPage,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...interpreted,
   },
   {
     name: 'MGMT_USER_DETAILS_LOG',
     code: 2n,
     meaning: 'The next lines give the name and type of a user.',
-    link: interpretingPage,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...interpreted,
   },
   {
     name: 'UNKNOWN_LOG_TYPE',
@@ -41,9 +39,7 @@ export const logTypes: readonly LogType[] = table<LogType>([
     meaning: 'This type has no name in the log, and appears when a key is shared.',
     provenance:
       "No lines follow in AWS's sample. AWS's loader of these logs also knows lines on the sharing, such as Operation.",
-    link: interpretingPage,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...interpreted,
   },
   {
     name: 'TIME_INFO_LOG',
@@ -56,9 +52,7 @@ export const logTypes: readonly LogType[] = table<LogType>([
     name: 'GENERIC_LOG',
     meaning: 'This is a general event.',
     provenance: 'AWS names the type without its number or an example.',
-    link: interpretingPage,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...interpreted,
   },
   {
     name: 'PARTITION_BACKUP_RESTORE_LOG',
@@ -70,23 +64,17 @@ export const logTypes: readonly LogType[] = table<LogType>([
   {
     name: 'USER_AUTH_LOG',
     meaning: 'This event is probably about authenticating a user.',
-    provenance: dashboardOnly,
-    source: 'aws-siem-sample',
-    confidence: 'inferred',
+    ...dashboardOnly,
   },
   {
     name: 'KEY_DETAILS_LOG',
     meaning: 'The next lines probably describe a key.',
-    provenance: dashboardOnly,
-    source: 'aws-siem-sample',
-    confidence: 'inferred',
+    ...dashboardOnly,
   },
   {
     name: 'USER_MANAGE_LOG',
     meaning: 'This event is probably about managing a user.',
-    provenance: dashboardOnly,
-    source: 'aws-siem-sample',
-    confidence: 'inferred',
+    ...dashboardOnly,
   },
 ]);
 

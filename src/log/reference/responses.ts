@@ -1,6 +1,6 @@
 import type { Fact } from './fact';
 import { indexBy, table } from './table';
-import { interpretingPage, userGuide } from './userGuide';
+import { userGuide, interpreted } from './userGuide';
 
 /** Where the response was seen: in an audit log, or only in the output of a client tool or library. */
 export type SeenIn = 'audit log' | 'client';
@@ -35,6 +35,8 @@ export const wrongUser = {
 
 const fromClient = 'This code comes from the client, not from an HSM.';
 
+const clientDocs = { source: 'aws-client-docs', confidence: 'documented' } as const;
+
 const yoltScripts = {
   seenIn: ['client'],
   link: 'https://github.com/Yolt-group/aws-cloudhsm-scripts',
@@ -59,8 +61,7 @@ export const throttled: HsmResponse = {
     'Retry with backoff, as recent SDKs do (on hsm2m.medium, fully from 5.16.2); if it persists, add HSMs.',
   seenIn: ['client'],
   link: userGuide('troubleshoot-hsm-throttling'),
-  source: 'aws-client-docs',
-  confidence: 'documented',
+  ...clientDocs,
 };
 
 export const responses: readonly HsmResponse[] = table<HsmResponse>([
@@ -69,9 +70,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     code: 0n,
     meaning: 'The command succeeded.',
     seenIn: ['audit log', 'client'],
-    link: interpretingPage,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...interpreted,
   },
   {
     name: 'ERR_BAD_PKCS_DATA',
@@ -83,8 +82,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
       'If the signature should be valid, verify it with the data, key and mechanism that made it.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-verify'),
-    source: 'aws-client-docs',
-    confidence: 'documented',
+    ...clientDocs,
   },
   {
     name: 'Already maximum number of sessions are issued',
@@ -109,9 +107,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     usualCause: 'The user name is wrong, or the user does not exist on this HSM.',
     whatToDo: userCheck,
     seenIn: ['audit log'],
-    link: interpretingPage,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...interpreted,
   },
   {
     name: 'RET_USER_LOGIN_FAILURE',
@@ -125,9 +121,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     whatToDo:
       'Correct the password at the client. Five wrong passwords (20 in clusters created before February 2018) lock the user until an admin runs “user change-password”.',
     seenIn: ['audit log'],
-    link: interpretingPage,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...interpreted,
   },
   {
     name: 'Invalid object handle is passed to this operation',
@@ -139,8 +133,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     whatToDo: 'Look the key up with “key list” and compare its handle or key reference.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-deleteKey'),
-    source: 'aws-client-docs',
-    confidence: 'documented',
+    ...clientDocs,
   },
   {
     name: 'This operation violates the current configured/FIPS policies',
@@ -152,8 +145,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     whatToDo: 'Use an algorithm and a key size that the mode of the cluster allows.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-genECCKeyPair'),
-    source: 'aws-client-docs',
-    confidence: 'documented',
+    ...clientDocs,
   },
   throttled,
   {
@@ -166,8 +158,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     whatToDo: 'Run the command as the key’s owner, whom “key list --verbose” or getKeyInfo shows.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-Error2String'),
-    source: 'aws-client-docs',
-    confidence: 'documented',
+    ...clientDocs,
   },
   {
     name: "This user doesn't exist",
@@ -193,8 +184,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
       'Log in as a crypto user (CU) to work with keys, and as an admin (CO) to manage users.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-Error2String'),
-    source: 'aws-client-docs',
-    confidence: 'documented',
+    ...clientDocs,
   },
   {
     name: 'Server in cluster is unavailable',
@@ -207,8 +197,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
       'Check the state of the HSMs and the network path to them. Then check whether the command reached every HSM.',
     seenIn: ['client'],
     link: userGuide('key_mgmt_util-genECCKeyPair'),
-    source: 'aws-client-docs',
-    confidence: 'documented',
+    ...clientDocs,
   },
   {
     name: 'Cluster error',
@@ -245,8 +234,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     whatToDo: 'Request a token, have it signed by enough approvers, then repeat the command.',
     seenIn: ['client'],
     link: userGuide('quorum-authentication-crypto-officers'),
-    source: 'aws-client-docs',
-    confidence: 'documented',
+    ...clientDocs,
   },
   {
     name: 'This user is already created',

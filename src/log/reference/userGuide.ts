@@ -6,6 +6,13 @@ export function userGuide(page: string): string {
 /** The page that explains the fields of an audit event and shows examples. */
 export const interpretingPage = userGuide('interpreting-audit-logs');
 
+/** The source of a row that comes from that page. */
+export const interpreted = {
+  link: interpretingPage,
+  source: 'aws-interpreting',
+  confidence: 'documented',
+} as const;
+
 export const monitoringGuidance =
   'https://docs.aws.amazon.com/prescriptive-guidance/latest/monitoring-cloudhsm/security-monitoring.html';
 

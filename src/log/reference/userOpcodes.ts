@@ -1,6 +1,6 @@
 import { listed, type Opcode } from './opcode';
 import { table } from './table';
-import { interpretingPage, userGuide } from './userGuide';
+import { userGuide, interpreted } from './userGuide';
 
 /** Logins, sessions, users and quorum. */
 export const userOpcodes: readonly Opcode[] = table<Opcode>([
@@ -147,9 +147,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'This happens when a cluster’s first HSM is initialised.',
     provenance: "It is in AWS's example of a first HSM. The current opcode list leaves it out.",
     users: 'target',
-    link: interpretingPage,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...interpreted,
   },
   {
     name: 'CN_DELETE_USER',

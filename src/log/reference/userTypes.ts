@@ -1,6 +1,6 @@
 import type { Fact } from './fact';
 import { indexBy, table } from './table';
-import { userGuide } from './userGuide';
+import { userGuide, interpreted } from './userGuide';
 
 /** If the name used in audit logs is unknown, `name` is the short name. */
 export interface UserType extends Fact {
@@ -14,7 +14,8 @@ export interface UserType extends Fact {
   readonly cliRole?: string;
 }
 
-const cliUsers = userGuide('understanding-users');
+const documented = { ...interpreted, link: userGuide('understanding-users') };
+const vendorTool = { source: 'cavium-source', confidence: 'vendor' } as const;
 
 export const userTypes: readonly UserType[] = table<UserType>([
   {
@@ -24,9 +25,7 @@ export const userTypes: readonly UserType[] = table<UserType>([
     role: 'crypto user',
     cliRole: 'crypto-user',
     meaning: 'A crypto user owns, manages and uses keys.',
-    link: cliUsers,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...documented,
   },
   {
     name: 'CN_CRYPTO_OFFICER',
@@ -35,9 +34,7 @@ export const userTypes: readonly UserType[] = table<UserType>([
     role: 'crypto officer',
     cliRole: 'admin',
     meaning: 'An admin, which older tools call a crypto officer, manages users.',
-    link: cliUsers,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...documented,
   },
   {
     name: 'CN_APPLIANCE_USER',
@@ -46,9 +43,7 @@ export const userTypes: readonly UserType[] = table<UserType>([
     role: 'appliance user',
     cliRole: 'internal(APPLIANCE_USER)',
     meaning: 'AWS uses the appliance user to clone and synchronise HSMs.',
-    link: cliUsers,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...documented,
   },
   {
     name: 'CN_CRYPTO_PRE_OFFICER',
@@ -59,9 +54,7 @@ export const userTypes: readonly UserType[] = table<UserType>([
     meaning:
       'An unactivated admin activates a new cluster by setting its own password, and then becomes an admin.',
     note: 'It exists only on the first HSM.',
-    link: cliUsers,
-    source: 'aws-interpreting',
-    confidence: 'documented',
+    ...documented,
   },
   {
     name: 'Unknown',
@@ -70,8 +63,7 @@ export const userTypes: readonly UserType[] = table<UserType>([
     role: 'unknown',
     meaning: 'The HSM does not know this type of user.',
     provenance: "The name in an audit log is not known; this one is from the vendor's tool.",
-    source: 'cavium-source',
-    confidence: 'vendor',
+    ...vendorTool,
   },
   {
     name: 'PCO',
@@ -82,8 +74,7 @@ export const userTypes: readonly UserType[] = table<UserType>([
     provenance:
       "The name in an audit log is not known; this one is from the vendor's tool. An AWS page shows PCO as the type of the user admin in listUsers.",
     link: userGuide('quorum-authentication-crypto-officers'),
-    source: 'cavium-source',
-    confidence: 'vendor',
+    ...vendorTool,
   },
   {
     name: 'HMCO',
@@ -92,8 +83,7 @@ export const userTypes: readonly UserType[] = table<UserType>([
     role: 'HSM master crypto officer',
     meaning: 'A master crypto officer is the officer of the whole HSM.',
     provenance: "The name in an audit log is not known; this one is from the vendor's tool.",
-    source: 'cavium-source',
-    confidence: 'vendor',
+    ...vendorTool,
   },
 ]);
 

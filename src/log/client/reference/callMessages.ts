@@ -2,7 +2,6 @@ import { documented, inferred, reported, type ClientMessage } from './clientMess
 
 export const readOnlySession: ClientMessage = {
   name: 'ReadOnly cannot be created by Hsm1 provider',
-  tells: 'failure',
   meaning: 'The PKCS #11 library does not open read-only sessions.',
   note: 'Client SDK 5.5.0 and later probably open them.',
   provenance: 'A public report says that 5.5.0 and later do.',
@@ -14,7 +13,6 @@ export const readOnlySession: ClientMessage = {
 
 export const sessionCallback: ClientMessage = {
   name: 'Notify callback function is not supported',
-  tells: 'failure',
   meaning: 'The PKCS #11 library takes no callback when a session is opened.',
   usualCause:
     'The application, or a layer such as pkcs11-provider, passes a callback to C_OpenSession.',
@@ -26,7 +24,6 @@ export const sessionCallback: ClientMessage = {
 
 export const weakHash: ClientMessage = {
   name: 'Digest security strength … is weaker than the key security strength',
-  tells: 'failure',
   meaning: 'The client refuses an ECDSA signature whose hash is weaker than the key.',
   note: 'Applications see an invalid mechanism. TLS 1.0 and 1.1 fail too, because they sign with SHA-1.',
   usualCause:
@@ -41,7 +38,6 @@ export const gcmIv: ClientMessage = {
   name: 'Expect IV to be all 0',
   words:
     /^(?!.*(?:CBC|CTR|decrypt|unwrap)).*(?:\biv\b.{0,60}(?:\bzero|\ball 0)|gcm.{0,120}\biv\b|\biv\b.{0,120}gcm)/i,
-  tells: 'failure',
   meaning: 'The client refused the IV that the application gave for AES-GCM.',
   usualCause: 'With AES-GCM, the application supplies an IV, although the HSM generates it.',
   whatToDo:
@@ -66,7 +62,6 @@ export const callMessages: readonly ClientMessage[] = [
   gcmIv,
   {
     name: 'Ed25519 key generation not available',
-    tells: 'failure',
     isShared: true,
     meaning: 'The cluster does not generate Ed25519 keys.',
     usualCause: 'Ed25519 needs an hsm2m.medium cluster that is not in FIPS mode.',
@@ -82,7 +77,6 @@ export const callMessages: readonly ClientMessage[] = [
       'No matching initialized token was found',
     ],
     printedTwice: /No matching initialized/,
-    tells: 'failure',
     meaning: 'No slot has a token with the label or serial number that the application looks for.',
     usualCause: 'The token is called hsm1 with Client SDK 5, and cavium with Client SDK 3.',
     whatToDo: inferred(
@@ -92,7 +86,6 @@ export const callMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Error in deserialization of data: Invalid integer conversion',
-    tells: 'failure',
     meaning: 'Client SDK 5.12.0 cannot read some attributes of keys on hsm2m.medium.',
     usualCause:
       'The cluster was migrated to hsm2m.medium, which Client SDK 5.12.0 does not fully support.',
@@ -101,7 +94,6 @@ export const callMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Ephemeral key is not expected because we cannot build it',
-    tells: 'failure',
     meaning: 'The filter key-reference cannot select a session key before Client SDK 5.18.0.',
     whatToDo: 'Filter by an attribute such as attr.label, or update to 5.18.0 or later.',
     ...documented('ki-cli-sdk'),
@@ -109,7 +101,6 @@ export const callMessages: readonly ClientMessage[] = [
   {
     name: 'libncurses.so.5: cannot open shared object file',
     evidence: 'loader',
-    tells: 'failure',
     isShared: true,
     meaning: 'The tools of Client SDK 3 need version 5 of ncurses, which is not installed.',
     whatToDo: 'Install ncurses-compat-libs, or update the client to 1.1.2 or later.',

@@ -35,10 +35,10 @@ export interface ClientMessage extends ClientFact {
   /** What the line must match too. */
   readonly only?: RegExp;
   /**
-   * `common`: a wording so common that it does not flag application lines. `connecting`: a failure
-   * only if repeated before `connected`. `news`: informational.
+   * Omitted for a failure. `common`: a wording so common that it does not flag application lines.
+   * `connecting`: a failure only if repeated before `connected`. `news`: informational.
    */
-  readonly tells: 'failure' | 'common' | 'connecting' | 'connected' | 'news';
+  readonly tells?: 'common' | 'connecting' | 'connected' | 'news';
   /** Software without an HSM prints this failure too, so a file must also name CloudHSM to be a client log. */
   readonly isShared?: true;
 }

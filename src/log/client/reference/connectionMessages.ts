@@ -21,7 +21,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   {
     name: 'LIQUIDSECURITY: Daemon socket connection error',
     also: ['LIQUIDSECURITY: Invalid Operation'],
-    tells: 'failure',
     meaning: 'The tool has no working client daemon, or the daemon has no HSM.',
     note: 'After all HSMs of a cluster were replaced, the daemon looks for them at their old addresses.',
     usualCause: 'The daemon is stopped, or its configuration names an HSM that is gone.',
@@ -33,7 +32,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   {
     name: 'Keep-alive failed for',
     also: ['Maximum keep-alive attempts have been reached'],
-    tells: 'failure',
     meaning: 'A connection to an HSM that had worked has gone stale.',
     usualCause:
       'The connection went stale in a paused process, such as an idle Lambda function. If the process was running, the network dropped the connection or the HSM was replaced.',
@@ -46,7 +44,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   {
     name: 'Disconnected with server',
     also: ['Connection retry attempts on HSM failed'],
-    tells: 'failure',
     meaning: 'The connection to an HSM has ended.',
     usualCause:
       'The connection went stale in a paused process, such as an idle Lambda function. Otherwise the network dropped it, or the HSM was replaced.',
@@ -59,7 +56,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   {
     name: 'Communication with the device was lost',
     also: ['Underlying connection to provider was lost', 'underlying Provider connection was lost'],
-    tells: 'failure',
     meaning: 'The JCE provider has lost its connection to the HSMs.',
     usualCause:
       'If it fails every time, the provider probably has no credentials. If it fails now and then, the connection broke, as it does in an idle Lambda function.',
@@ -70,7 +66,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   },
   {
     name: 'hostname has invalid value %%HSM_IP_ADDRESS%%',
-    tells: 'failure',
     meaning: 'The client SDK was never told the address of an HSM.',
     usualCause: 'The SDK was installed and not configured, for example in a new container image.',
     whatToDo: 'Run the configure tool of the SDK, such as “configure-jce -a ADDRESS”.',
@@ -79,7 +74,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   },
   {
     name: 'No credentials in the property bag',
-    tells: 'failure',
     isShared: true,
     meaning: 'The configure tool found no AWS credentials with which to look the cluster up.',
     usualCause:
@@ -102,7 +96,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Discarding HSM response because it does not match a pending request',
-    tells: 'failure',
     meaning: 'An HSM sent an answer that no request waits for any more.',
     provenance: 'No public source gives a cause or a remedy.',
     ...reported('hyperledger/fabric-ca#259'),
@@ -110,7 +103,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   {
     name: 'failed to create appender: … PermissionDenied',
     also: ['Error writing to log file. Falling back to standard error.'],
-    tells: 'failure',
     isShared: true,
     meaning:
       'The client SDK may not write its log file: it stops, or the log goes on in the terminal.',
@@ -121,7 +113,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   },
   {
     name: "partition owner certificate doesn't exist",
-    tells: 'failure',
     meaning: 'The client has no certificate by which to know the HSMs of its cluster.',
     usualCause: 'The file customerCA.crt is missing.',
     whatToDo:
@@ -133,7 +124,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Certificate signature failure',
-    tells: 'failure',
     isShared: true,
     meaning: 'The HSM’s certificate appears not to be signed by the CA that the client trusts.',
     usualCause: 'Probably customerCA.crt is that of another cluster.',
@@ -154,7 +144,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   },
   {
     name: 'HSM is disconnected',
-    tells: 'failure',
     meaning: 'The client has no connection to an HSM.',
     usualCause:
       'If this client has never connected, the network blocks it, or the cluster enforces mTLS and the client has no certificate. If it worked before, the connection broke, as it does in an idle Lambda function.',
@@ -165,7 +154,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Could not read configuration-referenced file',
-    tells: 'failure',
     meaning: 'The client cannot read a file that its configuration names.',
     usualCause: 'A path in the client’s configuration is wrong, or was emptied instead of removed.',
     whatToDo: inferred('Correct the path and its permissions, or remove the setting.'),
@@ -175,7 +163,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   {
     name: 'CA certificate key too weak',
     also: ['Certificate verification error with error code 67'],
-    tells: 'failure',
     meaning:
       'Client SDK 5.17.0 and 5.17.1 refuse a cluster whose CA has an RSA key below 2048 bits.',
     whatToDo: updateTo5172,
@@ -185,7 +172,6 @@ export const connectionMessages: readonly ClientMessage[] = [
   {
     name: 'Failed to create cert/key from provided pfx file',
     also: ['Error: NotPkcs8'],
-    tells: 'failure',
     meaning: 'The client cannot read its TLS private key, which is not in the format PKCS #8.',
     whatToDo: 'Convert the key with “openssl pkcs8 -topk8”, or update to 5.12.0 or later.',
     explains: 'connection',

@@ -15,7 +15,6 @@ export const javaMessages: readonly ClientMessage[] = [
   {
     name: 'libcloudhsm_jce.so: failed to map segment from shared object',
     evidence: 'loader',
-    tells: 'failure',
     meaning: 'The JCE provider unpacked its native library, but may not run it from that folder.',
     usualCause: 'The temporary folder is mounted with noexec.',
     whatToDo: inferred('Start Java with -Djava.io.tmpdir set to a folder that allows execution.'),
@@ -25,7 +24,6 @@ export const javaMessages: readonly ClientMessage[] = [
     name: 'Failed to load cloudhsm_jce native library',
     also: ['no caviumjca in java.library.path', 'libcaviumjca.so: cannot open shared object file'],
     evidence: 'symptom',
-    tells: 'failure',
     meaning: 'A library of the client SDK, or one that it needs, could not be loaded.',
     whatToDo: inferred(
       'Install the client SDK that was built for this operating system and processor, and check its library with ldd. For JCE, java.io.tmpdir must be writable and not noexec; with Client SDK 3, start Java with -Djava.library.path=/opt/cloudhsm/lib.',
@@ -35,7 +33,6 @@ export const javaMessages: readonly ClientMessage[] = [
   {
     name: 'JCE cannot authenticate the provider CloudHSM',
     also: ['JCE cannot authenticate the provider Cavium', 'has unsigned entries - com/amazonaws/'],
-    tells: 'failure',
     meaning: 'Oracle’s JDK accepts a JCE provider only from a signed JAR file.',
     usualCause: 'The build repacked the provider into the unsigned JAR file of the application.',
     whatToDo: 'Put the provider’s own JAR file on the class path (-cp), or use OpenJDK.',
@@ -43,7 +40,6 @@ export const javaMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Non CloudHsm key is not supported',
-    tells: 'failure',
     meaning: 'The JCE provider was given a key that is not in the HSM.',
     usualCause: 'The key is not in the HSM: it comes from a file or from another provider.',
     whatToDo: inferred(
@@ -53,7 +49,6 @@ export const javaMessages: readonly ClientMessage[] = [
   },
   {
     name: 'java.security.KeyStore.keyStoreSpi accessible',
-    tells: 'failure',
     isShared: true,
     meaning: 'The JDK forbids the reflection that the provider’s key store uses.',
     usualCause: 'A client SDK before 5.8 runs on Java 16 or later.',
@@ -71,7 +66,6 @@ export const javaMessages: readonly ClientMessage[] = [
       'no such provider: CloudHSM',
       'no such provider: Cavium',
     ],
-    tells: 'failure',
     meaning: 'Java did not find the CloudHSM provider, or could not create its key store.',
     usualCause:
       'The CloudHSM provider is not registered, or it failed as the last “Caused by” line says.',
@@ -87,7 +81,6 @@ export const javaMessages: readonly ClientMessage[] = [
       'Provider CloudHSM does not provide',
       'Provider Cavium does not provide',
     ],
-    tells: 'failure',
     meaning: 'The JCE provider has no algorithm of this name.',
     ...missingAlgorithm,
   },
@@ -105,7 +98,6 @@ export const javaMessages: readonly ClientMessage[] = [
       'keystore load: load failed',
       'unable to sign jar: java.security.ProviderException',
     ],
-    tells: 'failure',
     evidence: 'symptom',
     meaning: 'A call of PKCS #11 failed, and Java’s tool hides its code.',
     usualCause:

@@ -5,14 +5,12 @@ export const busyHsm: ClientMessage = {
   ...throttled,
   name: 'The HSM could not queue the request for processing',
   also: ['HSM is already busy generating the keys(or random bytes)'],
-  tells: 'failure',
   explains: 'call',
 };
 
 export const unavailableKey: ClientMessage = {
   name: 'Key … does not meet the availability requirements',
   also: ['does not meet the availability requirements', 'key must be available on at least 2 HSMs'],
-  tells: 'failure',
   meaning: 'The client SDK refuses the key because fewer than two HSMs have it.',
   usualCause:
     'Fewer than two HSMs have the key: the cluster has one HSM, one of two is being replaced, or the key is very new.',
@@ -25,7 +23,6 @@ export const unavailableKey: ClientMessage = {
 export const keyUsage: ClientMessage = {
   name: 'attributes are not set to allow it to do',
   also: ['exception.KeyUsageException'],
-  tells: 'failure',
   isShared: true,
   meaning: 'The attributes of the key do not allow this use.',
   usualCause:
@@ -43,7 +40,6 @@ export const keyMessages: readonly ClientMessage[] = [
   keyUsage,
   {
     name: 'Sequence number is outside of window',
-    tells: 'failure',
     meaning: 'A request reached the HSM too late among many parallel ones; a retry can succeed.',
     usualCause: 'Under heavy load, the client machine delayed one of its threads.',
     whatToDo: `${updateTo5172} It retries. Until then retry in the application, run fewer operations at once, or add processor cores.`,
@@ -52,7 +48,6 @@ export const keyMessages: readonly ClientMessage[] = [
   {
     name: 'Reached max number of sessions in session pool',
     also: ['InternalException: There are too many operations'],
-    tells: 'failure',
     meaning: 'The JCE provider has no session left for another operation.',
     usualCause: 'The application begins operations and does not complete them.',
     whatToDo:
@@ -61,7 +56,6 @@ export const keyMessages: readonly ClientMessage[] = [
   },
   {
     name: 'failed to tombstone on node',
-    tells: 'failure',
     meaning: 'An unwanted copy of a key stayed on an HSM.',
     usualCause: 'The key did not reach all HSMs, and the client could not clean it up everywhere.',
     whatToDo: 'Delete the key with this handle.',
@@ -69,7 +63,6 @@ export const keyMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Could not find the given key label',
-    tells: 'failure',
     meaning: 'No key that this session can see has the label.',
     usualCause:
       'The key was a session key, which was deleted when its session closed. Otherwise it belongs to another user, or has another label.',
@@ -87,7 +80,6 @@ export const keyMessages: readonly ClientMessage[] = [
       'The requested PKCS #11 object is not available',
       'No key with alias',
     ],
-    tells: 'failure',
     isShared: true,
     evidence: 'verdict',
     meaning: 'The search for a key found nothing.',
@@ -99,7 +91,6 @@ export const keyMessages: readonly ClientMessage[] = [
   },
   {
     name: 'PKCS #11 error in key',
-    tells: 'failure',
     evidence: 'verdict',
     meaning: 'GnuTLS prints this for ten PKCS #11 codes about a key.',
     usualCause:
@@ -110,7 +101,6 @@ export const keyMessages: readonly ClientMessage[] = [
   },
   {
     name: 'KeyStore should return only one key',
-    tells: 'failure',
     meaning: 'Several keys have the label that was asked for, which CloudHSM allows.',
     whatToDo:
       'Give each key a label of its own with “key set-attribute”, or search by more attributes.',

@@ -20,7 +20,6 @@ function connectionError(code: string, meaning: string, whatToDo: string): Clien
       (words) => `${words}…${code}`,
     ),
     words: new RegExp(String.raw`FAILED\W+(?:\w+=)?${code}|${code}\W+FAILED`),
-    tells: 'failure',
     meaning,
     whatToDo,
     ...keyStorePage,
@@ -30,7 +29,7 @@ function connectionError(code: string, meaning: string, whatToDo: string): Clien
 /** An exception of the KMS API about the cluster that a key store is given. */
 function clusterError(name: string, meaning: string, whatToDo: string): ClientMessage {
   const link = 'https://docs.aws.amazon.com/kms/latest/APIReference/API_CreateCustomKeyStore.html';
-  return { name, tells: 'failure', meaning, whatToDo, ...keyStorePage, link };
+  return { name, meaning, whatToDo, ...keyStorePage, link };
 }
 
 /** A refused login of this user. `LineContexts` supplies the name from the command above. */
@@ -41,7 +40,6 @@ export const kmsUser: ClientMessage = {
     'kmsuser…CKR_PIN_INCORRECT',
     'kmsuser…RET_USER_LOGIN_FAILURE',
   ],
-  tells: 'failure',
   meaning: 'The login of kmsuser was refused.',
   usualCause:
     '(1) The key store is connected, so KMS has changed the password to one that only it knows. (2) The password is wrong.',
@@ -124,14 +122,12 @@ export const keyStoreMessages: readonly ClientMessage[] = [
   ),
   {
     name: 'because the kmsuser is locked out',
-    tells: 'failure',
     meaning: 'KMS cannot use its keys, because too many wrong passwords have locked kmsuser.',
     whatToDo: resetPassword,
     ...keyStorePage,
   },
   {
     name: 'KMS cannot communicate with your…CloudHSM cluster',
-    tells: 'failure',
     meaning: 'A request with a KMS key failed, because KMS did not reach the cluster.',
     usualCause: 'A brief network problem, or a rule that blocks the traffic.',
     whatToDo:
@@ -140,7 +136,6 @@ export const keyStoreMessages: readonly ClientMessage[] = [
   },
   {
     name: 'KMSInternalException…PKCS',
-    tells: 'failure',
     meaning: 'The cluster had no free PKCS #11 session for KMS.',
     usualCause: 'A burst of requests used up the sessions that KMS has with the cluster.',
     whatToDo: 'Retry with exponential backoff.',
@@ -148,7 +143,6 @@ export const keyStoreMessages: readonly ClientMessage[] = [
   },
   {
     name: 'CustomKeyStoreInvalidStateException',
-    tells: 'failure',
     meaning: 'The connection state of the key store does not allow the request.',
     usualCause: 'The key store is disconnected, so KMS cannot create keys in it.',
     whatToDo: 'Connect the key store. If its state is FAILED, disconnect it first.',

@@ -10,7 +10,6 @@ export const loadMessages: readonly ClientMessage[] = [
   {
     name: 'Error relocating … symbol not found',
     also: ['Error loading shared library ld-linux', "version `GLIBC_…' not found"],
-    tells: 'failure',
     isShared: true,
     meaning: 'The library was built for another C library than this system has.',
     usualCause: 'The system has musl, as Alpine does, or an older glibc than the package needs.',
@@ -53,7 +52,6 @@ export const loadMessages: readonly ClientMessage[] = [
     also: ['is not a PKCS11 library'],
     words:
       /(?:unable to|failed to|cannot|could not|error) (?:load|open|add)(?:ing)? (?:(?:the|PKCS ?#?11|native|shared|HSM) )*(?:module|library|\S{1,256}\.(?:so|dll)\b)|\bdlopen|LoadLibrary|UnsatisfiedLinkError|DllNotFound|Error: Load \(/i,
-    tells: 'failure',
     meaning: 'The library did not load or did not start; the message does not say why.',
     usualCause: `${wrongFile} (3) A dependency is missing. (4) It loaded, but is not configured or reaches no HSM.`,
     whatToDo: `${checkFile} Then look for “not found” with ldd. Only if it loads does it write a log, in /opt/cloudhsm/run.`,

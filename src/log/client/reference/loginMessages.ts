@@ -24,7 +24,6 @@ export const loginMessages: readonly ClientMessage[] = [
     ],
     // NSS calls its own database a token too.
     only: /^(?!.*token NSS )/,
-    tells: 'failure',
     isShared: true,
     meaning: 'The login failed because the user name or the password is wrong.',
     usualCause:
@@ -54,7 +53,6 @@ export const loginMessages: readonly ClientMessage[] = [
   {
     name: 'Failed to login to HSM … User is already logged in',
     also: ['AccountAlreadyLoggedInException'],
-    tells: 'failure',
     meaning:
       'The user is already logged in: the application logged in a second time on the same slot.',
     usualCause: 'Each session logs in, although one login applies to all sessions of a slot.',
@@ -64,7 +62,6 @@ export const loginMessages: readonly ClientMessage[] = [
   },
   {
     name: 'User type should be CO or CU',
-    tells: 'failure',
     meaning: 'The HSM refused the command for this type of user.',
     usualCause:
       'An admin set the attribute trusted of a key on hsm2m.medium, with Client SDK 5.12.0 or earlier.',
@@ -73,7 +70,6 @@ export const loginMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Quorum approval is required for this operation',
-    tells: 'failure',
     meaning: 'The command needs the approval of several admins.',
     usualCause: 'The cluster asks for a quorum, and the command was given without a signed token.',
     whatToDo: 'Generate a token, have it signed, and repeat the command with --approval.',

@@ -149,7 +149,7 @@ export function messageNamed(text: string): ClientMessage | undefined {
 function anyFailure(isShared: true | undefined): RegExp {
   return new RegExp(
     wordings
-      .filter(({ message }) => message.tells === 'failure' && message.isShared === isShared)
+      .filter(({ message }) => message.tells === undefined && message.isShared === isShared)
       .map(({ parts }) => parts.map(escaped).join('.{0,200}?'))
       .join('|'),
   );

@@ -5,7 +5,6 @@ import { documented, reported, type ClientMessage } from './clientMessage';
 function apiError(kind: string, action: string, meaning: string, whatToDo: string): ClientMessage {
   return {
     name: `CloudHsm${kind}Exception`,
-    tells: 'failure',
     meaning,
     whatToDo,
     link: apiPage(action),
@@ -18,7 +17,6 @@ function apiError(kind: string, action: string, meaning: string, whatToDo: strin
 export const serviceMessages: readonly ClientMessage[] = [
   {
     name: 'iam:CreateServiceLinkedRole to create the CloudHSM Service Linked Role',
-    tells: 'failure',
     meaning: 'The cluster was not created, because the caller may not create CloudHSM’s IAM role.',
     whatToDo:
       'Allow iam:CreateServiceLinkedRole, or create the role AWSServiceRoleForCloudHSM first. A federated user cannot create it.',
@@ -26,7 +24,6 @@ export const serviceMessages: readonly ClientMessage[] = [
   },
   {
     name: 'already contains an HSM but has not yet been fully activated',
-    tells: 'failure',
     meaning: 'A cluster can have only one HSM until it is activated.',
     whatToDo:
       'Initialize the cluster, activate it with “cloudhsm-cli cluster activate”, and then add the other HSMs.',
@@ -34,7 +31,6 @@ export const serviceMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Provided HsmType is not supported',
-    tells: 'failure',
     meaning:
       'New clusters cannot have this type of HSM, such as hsm1.medium, whose support has ended.',
     whatToDo: 'Create the cluster with --hsm-type hsm2m.medium and a --mode.',

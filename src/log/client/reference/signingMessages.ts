@@ -8,7 +8,6 @@ export const signingMessages: readonly ClientMessage[] = [
   {
     name: 'cloudhsm.so: cannot open shared object file',
     evidence: 'loader',
-    tells: 'failure',
     meaning: 'OpenSSL did not find the CloudHSM engine or provider.',
     whatToDo: inferred(
       'Install the OpenSSL Provider if the message names the folder ossl-modules, and else the OpenSSL Dynamic Engine. Link its library into that folder as cloudhsm.so.',
@@ -24,7 +23,6 @@ export const signingMessages: readonly ClientMessage[] = [
       'Failed to load Crypto Device API `cloudhsm',
       'ENGINE_by_id(\\"cloudhsm\\")',
     ],
-    tells: 'failure',
     meaning: 'OpenSSL could not load or start the CloudHSM engine.',
     usualCause:
       'The engine is not installed, or the service has no credentials in its environment, which differs from that of your shell.',
@@ -36,7 +34,6 @@ export const signingMessages: readonly ClientMessage[] = [
   {
     name: 'Object manager operation failed: Object handle … not found',
     also: ['WrongObjectType(…CloudHsmProviderContext', 'Object handle not found'],
-    tells: 'failure',
     meaning: 'A forked worker lost its objects in the OpenSSL provider, and fails every handshake.',
     usualCause:
       'A known issue of the OpenSSL provider 5.17.0 to 5.18.0, most often after the connection to an HSM was restored.',
@@ -46,7 +43,6 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'no shared signature algorithms',
-    tells: 'failure',
     isShared: true,
     meaning: 'The two sides of a TLS handshake have no signature algorithm in common.',
     usualCause:
@@ -74,7 +70,6 @@ export const signingMessages: readonly ClientMessage[] = [
   {
     name: 'Unable to enumerate private keys',
     evidence: 'attempt',
-    tells: 'failure',
     meaning: 'The PKCS #11 engine of OpenSSL (libp11) could not list the private keys.',
     usualCause:
       'The engine searched before it logged in, and CloudHSM shows no keys without a login.',
@@ -85,7 +80,6 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Found slot without user PIN',
-    tells: 'failure',
     meaning: 'The PKCS #11 engine of OpenSSL (libp11) refused a token that reports no user PIN.',
     usualCause: 'An old libp11 expects a flag that the library of Client SDK 3 does not set.',
     whatToDo: inferred('Update libp11 and the client SDK.'),
@@ -95,7 +89,6 @@ export const signingMessages: readonly ClientMessage[] = [
     name: 'PKCS11_get_private_key returned NULL',
     also: ['ENGINE_load_private_key…failed'],
     evidence: 'vague',
-    tells: 'failure',
     meaning: 'An OpenSSL engine could not load the private key; the errors before it say why.',
     whatToDo: inferred(
       'Check the key’s file, or its label and the token’s (hsm1 with Client SDK 5) in the PKCS #11 URI. Check that the PIN is a crypto user’s name, a colon and the password.',
@@ -104,7 +97,6 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Failed to set pkcs11 engine MODULE_PATH',
-    tells: 'failure',
     meaning: 'The tool osslsigncode gave a PKCS #11 library to an engine that takes none.',
     usualCause: 'The option -pkcs11engine names cloudhsm.so.',
     whatToDo: 'Use the engine pkcs11.so with -pkcs11module.',
@@ -114,7 +106,6 @@ export const signingMessages: readonly ClientMessage[] = [
     name: 'key values mismatch',
     also: ['Failed to checking the consistency of a private key'],
     evidence: 'symptom',
-    tells: 'failure',
     isShared: true,
     meaning: 'The public key in the certificate does not match the private key that was loaded.',
     whatToDo: inferred(
@@ -124,7 +115,6 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'No certificate found in the keystore SunPKCS11',
-    tells: 'failure',
     meaning: 'Java’s PKCS #11 key store lists a private key only together with its certificate.',
     whatToDo: inferred(
       'Store the certificate in the HSM with the ID of its key, or sign through the JCE provider.',
@@ -135,7 +125,6 @@ export const signingMessages: readonly ClientMessage[] = [
     name: 'jarsigner: Certificate chain not found for',
     also: ['Alias <…> does not exist'],
     evidence: 'verdict',
-    tells: 'failure',
     isShared: true,
     meaning: 'The key store has no private key with a certificate under this alias.',
     whatToDo: inferred(
@@ -146,7 +135,6 @@ export const signingMessages: readonly ClientMessage[] = [
   {
     name: 'Failed to create a SunPKCS11 provider',
     evidence: 'vague',
-    tells: 'failure',
     meaning: 'Java could not start its PKCS #11 provider; the last “Caused by” line says why.',
     whatToDo: inferred(
       'Reduce the provider’s configuration to name and library, and check that the PKCS #11 library is configured.',
@@ -155,7 +143,6 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'SignTool Error: No certificates were found',
-    tells: 'failure',
     isShared: true,
     meaning:
       'SignTool found no certificate that is valid for signing and has a usable private key.',
@@ -167,7 +154,6 @@ export const signingMessages: readonly ClientMessage[] = [
   {
     name: 'SignTool Error: No private key is available',
     also: ['Could not associate private key with certificate'],
-    tells: 'failure',
     isShared: true,
     meaning: 'SignTool found the certificate, but could not open its private key.',
     whatToDo: inferred(
@@ -178,7 +164,6 @@ export const signingMessages: readonly ClientMessage[] = [
   {
     name: 'SignerSign() failed',
     evidence: 'vague',
-    tells: 'failure',
     isShared: true,
     meaning: 'SignTool chose a certificate but could not sign; the Windows error code says why.',
     whatToDo: inferred(
@@ -188,7 +173,6 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Could not verify certificate public key against private key',
-    tells: 'failure',
     isShared: true,
     meaning: 'The tool certutil cannot test a key of the key storage provider 5.14 or 5.15.',
     usualCause: 'A known fault of the key storage provider 5.14 and 5.15: the key may be good.',
@@ -197,7 +181,6 @@ export const signingMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Container name inconsistent',
-    tells: 'failure',
     meaning: 'The key storage provider 5.16.0 reports a wrong name for the container of a key.',
     usualCause: 'A harmless fault of the key storage provider 5.16.0: the key still works.',
     whatToDo: 'Update to 5.16.1 or later.',

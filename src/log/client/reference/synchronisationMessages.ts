@@ -16,7 +16,6 @@ const assessment: Origin = {
 export const synchronisationMessages: readonly ClientMessage[] = [
   {
     name: '"role": "inconsistent"',
-    tells: 'failure',
     meaning: 'The user has another role on some HSMs of the cluster.',
     usualCause: 'Two clients created the same user at the same time, with different roles.',
     whatToDo: 'Delete the user in both roles, then create it again.',
@@ -25,7 +24,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   {
     name: '"locked": "inconsistent"',
     also: ['"locked": inconsistent'],
-    tells: 'failure',
     meaning: 'The user is locked on some HSMs of the cluster only.',
     usualCause: 'Each HSM counts wrong passwords for itself, so only some have locked the user.',
     whatToDo:
@@ -34,7 +32,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   },
   {
     name: '"status": "inconsistent"',
-    tells: 'failure',
     isShared: true,
     meaning: 'The user’s MFA or quorum setting differs between the HSMs of the cluster.',
     usualCause: 'A change to the user’s MFA or quorum setting reached only some of the HSMs.',
@@ -44,7 +41,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   },
   {
     name: '"certificate-reference"…"cluster-coverage": "inconsistent"',
-    tells: 'failure',
     meaning: 'Some HSMs of the cluster do not have this mTLS trust anchor.',
     usualCause: 'The trust anchor was registered or deregistered on only some of the HSMs.',
     whatToDo:
@@ -53,7 +49,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   },
   {
     name: '"key-coverage": "inconsistent"',
-    tells: 'failure',
     meaning: 'This user owns or shares the key on only some HSMs of the cluster.',
     whatToDo: 'Repeat “key share” or “key unshare” for this user.',
     ...keyReplication,
@@ -61,7 +56,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   {
     name: '"key-reference"…"cluster-coverage": "inconsistent"',
     also: ['The selected key is not synchronized throughout the cluster'],
-    tells: 'failure',
     meaning: 'The key is not synchronised across the HSMs of the cluster.',
     note: 'CloudHSM copies keys between the HSMs of a cluster at intervals.',
     whatToDo:
@@ -71,7 +65,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   {
     name: '"mfa"…"cluster-coverage": "inconsistent"',
     also: ['"username"…"cluster-coverage": "inconsistent"'],
-    tells: 'failure',
     meaning: 'Some HSMs of the cluster do not have the user.',
     usualCause: 'The user was created or deleted on only some of the HSMs.',
     whatToDo: 'Repeat the command that created or deleted the user.',
@@ -79,7 +72,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   },
   {
     name: '"cluster-coverage": "inconsistent"',
-    tells: 'failure',
     meaning: 'Some HSMs of the cluster lack the listed user, key or trust anchor.',
     usualCause: 'A user, key or trust anchor was created or removed on only some of the HSMs.',
     whatToDo: 'Repeat the command that created or removed it.',
@@ -90,7 +82,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
     also: 'sign verify encrypt decrypt wrap unwrap derive label id extractable modifiable destroyable trusted wrap-with-trusted'
       .split(' ')
       .map((attribute) => `"${attribute}": "inconsistent"`),
-    tells: 'failure',
     isShared: true,
     meaning: 'This attribute of the key differs between the HSMs of the cluster.',
     usualCause:
@@ -100,7 +91,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Specified user is inconsistent across the cluster',
-    tells: 'failure',
     meaning: 'The user cannot be replicated, because it differs between the source cluster’s HSMs.',
     whatToDo:
       'Find the inconsistent value with “user list” and repair it in the source cluster. Then replicate the user again.',
@@ -108,7 +98,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   },
   {
     name: 'User replicate failed on … connections',
-    tells: 'failure',
     meaning: 'Some HSMs of the destination cluster did not accept the user.',
     usualCause:
       'The destination cluster has the user with other attributes, or the copy goes from hsm2m.medium to hsm1.medium, which is not supported.',
@@ -118,7 +107,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   },
   {
     name: 'Key replicate failed on … connections',
-    tells: 'failure',
     meaning: 'Some HSMs of the destination cluster did not accept the key.',
     usualCause:
       'The destination cluster has a key with the same reference, but other attributes or users.',
@@ -129,7 +117,6 @@ export const synchronisationMessages: readonly ClientMessage[] = [
   {
     name: 'Trust anchor is already installed in Hsm',
     also: ['Trust anchor already exists'],
-    tells: 'failure',
     meaning: 'At least one HSM had this mTLS trust anchor already.',
     note: 'The HSMs that lacked it may have received it despite the error.',
     provenance: 'In a public test, the HSMs that lacked it received it despite the error.',
