@@ -176,7 +176,6 @@ class Page {
       kept: this.state.views?.[view],
       keep: (kept) => this.setState({ views: { ...this.state.views, [view]: kept } }),
       send: (message) => this.send({ type: 'view', view, message }),
-      showEvents: (search, event) => this.follow(search, event),
       say: (sentence) => this.announcer.say(sentence),
     };
   }

@@ -10,8 +10,6 @@ export interface ViewHost<Sent = unknown, Kept = unknown> extends LinkHost {
   keep(state: Kept): void;
   /** Sends a message to the view's `TabView`. */
   send(message: Sent): void;
-  /** Like `follow`, and selects an event by its id. */
-  showEvents(search: string, event?: string): void;
   /** Announces a sentence to screen readers. */
   say(sentence: string): void;
 }
