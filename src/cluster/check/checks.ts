@@ -6,29 +6,10 @@ import { table } from '../../log/reference/table';
 export type Severity = 'error' | 'warning' | 'information';
 
 /** The codes are public and stable; docs/checks.md explains each. */
-export type CheckCode =
-  | 'sequence-gap'
-  | 'late-start'
-  | 'filtered-log'
-  | 'duplicate-event'
-  | 'sequence-conflict'
-  | 'mixed-streams'
-  | 'sequence-decrease'
-  | 'newest-first'
-  | 'time-backwards'
-  | 'time-mismatch'
-  | 'reboot-change'
-  | 'reboot-decrease'
-  | 'opcode-mismatch'
-  | 'response-mismatch'
-  | 'role-mismatch'
-  | 'cut-event'
-  | 'added-line'
-  | 'end-marker'
-  | 'events-after-end';
+export type CheckCode = (typeof checks)[number]['code'];
 
-export interface Check {
-  readonly code: CheckCode;
+export interface Check<Code = CheckCode> {
+  readonly code: Code;
   /** The default; `CheckOptions` may lower it. */
   readonly severity: Severity;
   /** A few words. Shown through `checkTitle`. */
@@ -37,11 +18,16 @@ export interface Check {
   readonly link: string;
 }
 
-function check(code: CheckCode, severity: Severity, title: string, link = interpretingPage): Check {
+function check<Code extends string>(
+  code: Code,
+  severity: Severity,
+  title: string,
+  link = interpretingPage,
+): Check<Code> {
   return { code, severity, title, link };
 }
 
-export const checks: readonly Check[] = table([
+export const checks = table([
   check('sequence-gap', 'warning', 'Events are missing'),
   check('late-start', 'warning', 'The beginning is missing'),
   check('filtered-log', 'warning', 'The log looks filtered'),

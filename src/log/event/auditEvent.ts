@@ -13,34 +13,7 @@ export interface Span {
 }
 
 /** The fields that are known by their label, whatever its spacing. `unknown` is any other label. */
-export type FieldId =
-  | 'time'
-  | 'versionNo'
-  | 'sequence'
-  | 'rebootCounter'
-  | 'commandType'
-  | 'opcode'
-  | 'userId'
-  | 'sessionHandle'
-  | 'response'
-  | 'logType'
-  | 'privateKey'
-  | 'publicKey'
-  | 'key'
-  | 'localTime'
-  | 'hostTime'
-  | 'propagationDelay'
-  | 'userName'
-  | 'userType'
-  | 'mechanism'
-  | 'targetUserName'
-  | 'targetUserType'
-  | 'targetUserId'
-  | 'mfaEnabled'
-  | 'operation'
-  | 'numberOfUsers'
-  | 'userIds'
-  | 'unknown';
+export type FieldId = keyof FieldForms;
 
 interface FieldBase {
   readonly id: FieldId;

@@ -1,28 +1,4 @@
-/** The source of a reference row. `sources.ts` has the title and URL of each. */
-export type Source =
-  | 'aws-interpreting'
-  | 'aws-reference'
-  | 'aws-certificates'
-  | 'aws-client-docs'
-  | 'aws-cloudtrail'
-  | 'aws-api-reference'
-  | 'aws-metrics'
-  | 'aws-limits'
-  | 'aws-monitoring-guidance'
-  | 'aws-siem-sample'
-  | 'aws-workshop'
-  | 'azure-tables'
-  | 'azure-operation-logging'
-  | 'azure-sample'
-  | 'cavium-source'
-  | 'third-party-capture'
-  | 'third-party-assessment'
-  | 'public-code'
-  | 'aws-client-sample'
-  | 'client-log-reports'
-  | 'azure-client'
-  | 'alibaba-client'
-  | 'pkcs11-standard';
+import type { Source } from './sources';
 
 /**
  * How reliable a row is:

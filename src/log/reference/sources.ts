@@ -1,16 +1,10 @@
-import type { Source } from './fact';
 import { tableById } from './table';
 import { interpretingPage, monitoringGuidance, opcodePage, userGuide } from './userGuide';
 
-export interface SourceReference {
-  readonly title: string;
-  readonly url: string;
-}
+/** The source of a reference row. */
+export type Source = keyof typeof sources;
 
-export const sources: Readonly<Record<Source, SourceReference>> = tableById<
-  Source,
-  SourceReference
->({
+export const sources = tableById({
   'aws-interpreting': {
     title: 'AWS CloudHSM User Guide: Interpreting audit logs',
     url: interpretingPage,

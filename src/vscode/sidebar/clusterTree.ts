@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
-import { sampleConnectionName, type AwsConnection } from '../../sources/connections/connection';
+import { sampleConnectionName } from '../../sources/connections/connection';
+import type { Connections } from '../../sources/connections/connections';
 import { HumanError } from '../../sources/humanError';
 import { clusterId } from '../../sources/clusterHealth/healthSource';
 import type { Cluster, LogSource } from '../../sources/logSource';
@@ -21,14 +22,7 @@ import { TreeMessage } from './treeMessage';
 import { TreeNodes } from './treeNodes';
 
 /** The connections that the tree shows. */
-export interface TreeConnections {
-  /** The AWS connections, in the order shown. */
-  all(): readonly AwsConnection[];
-  /** One message per invalid entry in the settings. */
-  problems(): readonly string[];
-  /** The source of a connection or of the sample; throws `HumanError`. */
-  source(name: string): LogSource;
-}
+export type TreeConnections = Pick<Connections, 'all' | 'problems' | 'source'>;
 
 /** The tree of connections, clusters and streams. Each list is fetched when it is opened. */
 export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Disposable {

@@ -5,14 +5,14 @@ import {
 } from '../../../src/log/reference/certificateEvents';
 import { commandTypes } from '../../../src/log/reference/commandTypes';
 import { factSentences } from '../../../src/log/reference/description';
-import type { Confidence, Fact, Source } from '../../../src/log/reference/fact';
+import type { Confidence, Fact } from '../../../src/log/reference/fact';
 import { certificateFieldFacts, fieldFacts } from '../../../src/log/reference/fields';
 import { logTypes } from '../../../src/log/reference/logTypes';
 import { metrics } from '../../../src/log/reference/metrics';
 import { trailCalls, trailServiceEvents } from '../../../src/log/reference/trailEvents';
 import { opcodes } from '../../../src/log/reference/opcodes';
 import { responses } from '../../../src/log/reference/responses';
-import { sources } from '../../../src/log/reference/sources';
+import { sources, type Source } from '../../../src/log/reference/sources';
 import { userTypes } from '../../../src/log/reference/userTypes';
 import { maxSentenceLength as maxSentenceOfTools } from '../../../src/cli/mcp/pages';
 import { remedyOf } from '../../../src/log/client/lines/describeClientLine';

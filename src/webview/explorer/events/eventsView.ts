@@ -1,33 +1,25 @@
 import type { Overview } from '../../../answers/explorerModel/shown';
 import { button, differs, element, fillPlaceholders } from '../../rendering';
 import { icon } from '../icon';
-import type { FromPage, PageState, PageWords, ToPage } from '../messages';
+import type { PageState, ToPage } from '../messages';
 import type { PageView } from '../pageView';
-import { actionButton, renderWords, type LinkHost } from '../wording';
-import { Banners } from './banners';
+import { actionButton, renderWords } from '../wording';
+import { Banners, type BannerHost } from './banners';
 import { ChartView } from './chart';
 import chartStyle from './chart.css';
 import { DetailsView } from './details';
 import detailsStyle from './details.css';
 import style from './events.css';
-import { FacetsView } from './facets';
+import { FacetsView, type FacetHost } from './facets';
 import { Splitter } from './splitter';
-import { Table } from './table';
+import { Table, type TableHost } from './table';
 import tableStyle from './table.css';
 
 export const eventsStyles = [style, chartStyle, tableStyle, detailsStyle];
 
-export interface EventsHost extends LinkHost {
-  readonly words: PageWords;
-  readonly send: (message: FromPage) => void;
+export interface EventsHost extends BannerHost, FacetHost, Omit<TableHost, 'placed' | 'openText'> {
   readonly kept: PageState;
-  readonly showEvents: (search: string, event: string) => void;
-  readonly showFindings: () => void;
   readonly keep: (change: Partial<PageState>) => void;
-  /** Starts a term in the search box. */
-  readonly beginTerm: (field: string) => void;
-  /** Goes back or removes the last filter. */
-  readonly dropFilter: () => void;
 }
 
 type EventsMessage = Extract<

@@ -1,10 +1,10 @@
 import type { Facet } from '../../../answers/explorerModel/shown';
 import { element, fillPlaceholders, countText, button } from '../../rendering';
 import type { PageWords } from '../messages';
+import type { LinkHost } from '../wording';
 
-export interface FacetHost {
+export interface FacetHost extends LinkHost {
   readonly words: PageWords;
-  term(term: string, not: boolean): void;
   /** Starts a term in the search box, for values that are not listed. */
   beginTerm(field: string): void;
 }
