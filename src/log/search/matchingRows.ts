@@ -1,6 +1,6 @@
 import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
-import { atOnce } from '../slices';
+import { atOnce, type Steps } from '../slices';
 import { inBatches } from '../batches';
 import type { Search, TermCondition, Term } from './search';
 import {
@@ -24,10 +24,7 @@ export function matchingRows(search: Search, log: SearchedLog): Uint32Array {
   return atOnce(matchingRowsInSteps(search, log));
 }
 
-export function* matchingRowsInSteps(
-  search: Search,
-  log: SearchedLog,
-): Generator<undefined, Uint32Array, undefined> {
+export function* matchingRowsInSteps(search: Search, log: SearchedLog): Steps<Uint32Array> {
   const size = search.terms.some(({ wanted }) => wanted.kind === 'text') ? textsPerStep : undefined;
   const terms = [...search.terms].sort((one, other) => cost(one.wanted) - cost(other.wanted));
   const found = new FoundRows(search.time, neededSession(terms));

@@ -1,4 +1,5 @@
 import type { Span } from '../event/auditEvent';
+import type { Steps } from '../slices';
 import { isBlank } from '../text/blanks';
 import { lineEnd } from '../text/fieldLine';
 import { LinePlaces } from '../text/linePlaces';
@@ -21,9 +22,7 @@ export interface OtherPlace {
 }
 
 /** Finds the text outside events, in steps. Returns undefined if there is none. */
-export function* otherTextSteps(
-  log: AuditLog,
-): Generator<undefined, OtherText | undefined, undefined> {
+export function* otherTextSteps(log: AuditLog): Steps<OtherText | undefined> {
   let places = 0;
   let first: Span | undefined;
   for (const place of otherPlaces(log)) {

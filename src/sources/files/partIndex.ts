@@ -5,6 +5,7 @@ import { compiledScan } from '../../log/scan/scanMemory';
 import { Scanner } from '../../log/scan/scanner';
 import type { PieceParts, TablePiece } from '../../log/scan/tablePiece';
 import { Vocabulary, type VocabularyDelta } from '../../log/scan/vocabulary';
+import type { Steps } from '../../log/slices';
 import type { FilePart } from './fileParts';
 import type { PartJob } from './partJob';
 
@@ -63,11 +64,7 @@ export function auditJob(module = compiledScan()): PartJob<IndexedPart, PartMess
 }
 
 /** Indexes a part in steps. */
-function* indexPart(
-  log: LogBytes,
-  part: FilePart,
-  scanner: Scanner,
-): Generator<undefined, IndexedPart, undefined> {
+function* indexPart(log: LogBytes, part: FilePart, scanner: Scanner): Steps<IndexedPart> {
   const pieces: TablePiece[] = [];
   const { from, to } = part;
   const indexing = new Indexer(log, from, to, scanner, 0, (piece) => pieces.push(piece));

@@ -13,7 +13,7 @@ import {
 import { checkConnections } from '../../sources/connections/connectionCheck';
 import { HumanError } from '../../sources/humanError';
 import { typeInTerminal } from '../remedies';
-import type { Command, CommandFactory, Context } from './context';
+import type { CommandFactory, Context } from './context';
 import { pickOrType } from './pickers/pickOrType';
 import { withCancellableProgress } from './progress';
 import { pickConnectionRow } from './pickers/rowPick';
@@ -65,8 +65,7 @@ export const addConnection: CommandFactory = (context) => async () => {
 
 /** Asks for another region for a connection, given by its row, a row below it or its name. */
 export const changeRegion: CommandFactory =
-  (context): Command =>
-  async (chosen?: ConnectionNode | MessageNode | string) => {
+  (context) => async (chosen?: ConnectionNode | MessageNode | string) => {
     const row = typeof chosen === 'object' && chosen.kind === 'message' ? chosen.parent : chosen;
     const title = vscode.l10n.t('Change the region of which connection?');
     const asked = row ?? (await pickConnectionRow(context, title, false));
@@ -155,12 +154,10 @@ export const showSample: CommandFactory = (context) => async () => {
  * Types an error's sign-in command into a terminal. Without an error row, asks for a connection and
  * probes it.
  */
-export const signIn: CommandFactory =
-  (context): Command =>
-  async (node?: MessageNode) => {
-    const command = node === undefined ? await askedCommand(context) : node.error?.terminal;
-    if (command !== undefined) void typeInTerminal(command);
-  };
+export const signIn: CommandFactory = (context) => async (node?: MessageNode) => {
+  const command = node === undefined ? await askedCommand(context) : node.error?.terminal;
+  if (command !== undefined) void typeInTerminal(command);
+};
 
 async function askedCommand(context: Context): Promise<string | undefined> {
   const connection = await pickConnectionRow(

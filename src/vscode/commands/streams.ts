@@ -9,26 +9,24 @@ import type { AuditDocuments } from '../editor/reading/auditDocuments';
 import type { StreamNode } from '../sidebar/nodes';
 import { HumanError } from '../../sources/humanError';
 import type { TimeRange } from '../../sources/timeRange';
-import type { Command, CommandFactory, Context } from './context';
+import type { CommandFactory, Context } from './context';
 import { withCancellableProgress } from './progress';
 import { pickStreamRow } from './pickers/rowPick';
 import { activeTabUri, allTabs, sameUri, textUris } from '../openTexts';
 import { rowUri } from './views/explorerTarget';
 
 /** Opens a stream at its newest events, as the text that the HSM wrote. */
-export const openStream: CommandFactory =
-  (context): Command =>
-  async (chosen?: StreamNode) => {
-    const node = chosen ?? (await pickStreamRow(context, vscode.l10n.t('Open which log stream?')));
-    if (node === undefined) return;
-    const uri = rowUri(node);
-    await withCancellableProgress(
-      vscode.l10n.t('Fetching the newest events of {0}', node.stream.name),
-      (signal) => context.streams.open(uri, signal),
-    );
-    const editor = await vscode.window.showTextDocument(uri, { preview: false });
-    revealEnd(editor, context.audit);
-  };
+export const openStream: CommandFactory = (context) => async (chosen?: StreamNode) => {
+  const node = chosen ?? (await pickStreamRow(context, vscode.l10n.t('Open which log stream?')));
+  if (node === undefined) return;
+  const uri = rowUri(node);
+  await withCancellableProgress(
+    vscode.l10n.t('Fetching the newest events of {0}', node.stream.name),
+    (signal) => context.streams.open(uri, signal),
+  );
+  const editor = await vscode.window.showTextDocument(uri, { preview: false });
+  revealEnd(editor, context.audit);
+};
 
 /** Scrolls to the newest event, unless the cursor has already been moved. */
 function revealEnd(editor: vscode.TextEditor, audit: AuditDocuments): void {
@@ -171,7 +169,7 @@ function olderEventsMessage(count: number): string {
 
 /** Quick fix for a gap: refetches just its time range. Defaults to the gap at the cursor. */
 export const fetchGap: CommandFactory =
-  ({ decoded, streams }): Command =>
+  ({ decoded, streams }) =>
   async (chosen?: vscode.Uri, chosenPart?: TimeRange) => {
     const [uri, part] =
       chosen === undefined || chosenPart === undefined ? await gapAtCursor() : [chosen, chosenPart];

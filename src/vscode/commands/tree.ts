@@ -10,7 +10,7 @@ import {
 } from '../sidebar/nodes';
 import { consoleLink } from '../../sources/cloudwatch/arn';
 import { HumanError } from '../../sources/humanError';
-import type { Command, CommandFactory, Context } from './context';
+import type { CommandFactory, Context } from './context';
 import { pickAmong, pickListRow, pickLogRow } from './pickers/rowPick';
 import { askText } from '../prompts';
 
@@ -44,22 +44,19 @@ export const refreshRow: CommandFactory =
 export const refresh: CommandFactory = (context) => () => refreshRow(context)();
 
 /** Fetches the next page of a list. */
-export const loadMore: CommandFactory =
-  (context): Command =>
-  async (chosen?: MoreNode) => {
-    const cut = context.tree.openedLists().filter((list) => listOf(list).canLoadMore);
-    if (chosen === undefined && cut.length === 0) {
-      throw new HumanError(vscode.l10n.t('All open lists in the sidebar are fully loaded.'));
-    }
-    const title = vscode.l10n.t('Load more of which list?');
-    const list = chosen?.parent ?? (await pickAmong(context, cut, title));
-    if (list !== undefined) await context.tree.loadMore(list);
-  };
+export const loadMore: CommandFactory = (context) => async (chosen?: MoreNode) => {
+  const cut = context.tree.openedLists().filter((list) => listOf(list).canLoadMore);
+  if (chosen === undefined && cut.length === 0) {
+    throw new HumanError(vscode.l10n.t('All open lists in the sidebar are fully loaded.'));
+  }
+  const title = vscode.l10n.t('Load more of which list?');
+  const list = chosen?.parent ?? (await pickAmong(context, cut, title));
+  if (list !== undefined) await context.tree.loadMore(list);
+};
 
 /** Filters a connection's clusters or a cluster's streams by name. Empty text clears the filter. */
 export const filterNames: CommandFactory =
-  (context): Command =>
-  async (chosen?: ConnectionNode | ClusterNode | FilterNode) => {
+  (context) => async (chosen?: ConnectionNode | ClusterNode | FilterNode) => {
     const title = vscode.l10n.t('Filter which list by name?');
     const node = chosen ?? (await pickListRow(context, title));
     if (node === undefined) return;
@@ -79,19 +76,17 @@ export const filterNames: CommandFactory =
     await context.tree.filter(list, text.trim());
   };
 
-export const clearNameFilter: CommandFactory =
-  (context): Command =>
-  async (chosen?: FilterNode) => {
-    const filtered = context.tree.openedLists().filter((list) => listOf(list).filter !== undefined);
-    if (chosen === undefined && filtered.length === 0) {
-      throw new HumanError(vscode.l10n.t('No list in the sidebar is filtered by name.'));
-    }
-    const title = vscode.l10n.t('Show all of which list?');
-    const { selected } = context.tree;
-    const row = chosen ?? (selected?.kind === 'filter' ? selected : undefined);
-    const list = row?.parent ?? (await pickAmong(context, filtered, title));
-    if (list !== undefined) await context.tree.filter(list, undefined);
-  };
+export const clearNameFilter: CommandFactory = (context) => async (chosen?: FilterNode) => {
+  const filtered = context.tree.openedLists().filter((list) => listOf(list).filter !== undefined);
+  if (chosen === undefined && filtered.length === 0) {
+    throw new HumanError(vscode.l10n.t('No list in the sidebar is filtered by name.'));
+  }
+  const title = vscode.l10n.t('Show all of which list?');
+  const { selected } = context.tree;
+  const row = chosen ?? (selected?.kind === 'filter' ? selected : undefined);
+  const list = row?.parent ?? (await pickAmong(context, filtered, title));
+  if (list !== undefined) await context.tree.filter(list, undefined);
+};
 
 export const addFavourite = onLog(
   () => vscode.l10n.t('Show which log first?'),
@@ -99,8 +94,7 @@ export const addFavourite = onLog(
 );
 
 export const removeFavourite: CommandFactory =
-  (context): Command =>
-  async (chosen?: ClusterNode | StreamNode) => {
+  (context) => async (chosen?: ClusterNode | StreamNode) => {
     const favourites = context.tree.favouriteNodes();
     if (chosen === undefined && favourites.length === 0) {
       throw new HumanError(vscode.l10n.t('There are no favourites to remove.'));

@@ -13,7 +13,7 @@ import { clusterId } from '../../../sources/clusterHealth/healthSource';
 import type { AwsConnection } from '../../../sources/connections/connection';
 import { HumanError } from '../../../sources/humanError';
 import type { Cluster } from '../../../sources/logSource';
-import type { Command, CommandFactory, Context } from '../context';
+import type { CommandFactory, Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import { pickClusterRow } from '../pickers/rowPick';
 import { activeText, addressOf, explorerTarget } from '../views/explorerTarget';
@@ -22,8 +22,7 @@ import { pickItem } from '../../prompts';
 
 /** Opens a document with the alarms that AWS advises for a cluster. */
 export const writeAlarms: CommandFactory =
-  (context): Command =>
-  async (chosen?: ClusterNode | HealthNode) => {
+  (context) => async (chosen?: ClusterNode | HealthNode) => {
     const title = vscode.l10n.t('Write alarms for which cluster?');
     const node = chosen ?? (await pickClusterRow(context, title, true));
     if (node === undefined) return;

@@ -8,15 +8,14 @@ import { openTrailStreamCommand, type TrailStreamLink } from '../../editor/decod
 import { type ClusterNode, type ConnectionNode, connectionOf } from '../../sidebar/nodes';
 import { defaultLogGroupPrefix } from '../../../sources/connections/connection';
 import { HumanError } from '../../../sources/humanError';
-import type { Command, CommandFactory } from '../context';
+import type { CommandFactory } from '../context';
 import { showAt } from '../goTo/showAt';
 import { withCancellableProgress } from '../progress';
 import { pickConnectionRow, pickListRow } from '../pickers/rowPick';
 
 /** Opens the CloudTrail events of a cluster or a whole connection, one line per event. */
 export const openTrail: CommandFactory =
-  (context): Command =>
-  async (chosen?: ClusterNode | ConnectionNode) => {
+  (context) => async (chosen?: ClusterNode | ConnectionNode) => {
     const title = vscode.l10n.t('Open the CloudTrail events of which clusters?');
     const node = chosen ?? (await pickListRow(context, title, true));
     if (node === undefined) return;
@@ -73,7 +72,7 @@ const dayMs = 24 * 60 * 60 * 1000;
  * event at the cursor.
  */
 export const openTrailStream: CommandFactory =
-  ({ streams, connections, tree }): Command =>
+  ({ streams, connections, tree }) =>
   async (link?: TrailStreamLink) => {
     const { document, cluster, hsm, end, time } = link ?? (await linkAtCursor());
     const address = trailAddress(vscode.Uri.parse(document, true));

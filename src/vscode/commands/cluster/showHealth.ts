@@ -14,7 +14,7 @@ import { clusterId } from '../../../sources/clusterHealth/healthSource';
 import { HumanError } from '../../../sources/humanError';
 import { rangeAround, type TimeRange, inUsecs } from '../../../sources/timeRange';
 import { connectionOf, type ClusterNode, type HealthNode } from '../../sidebar/nodes';
-import type { Command, CommandFactory, Context } from '../context';
+import type { CommandFactory, Context } from '../context';
 import { askForTarget, folderOf, offerToOpen } from '../export/exportTarget';
 import { withCancellableProgress } from '../progress';
 import { withErrorReporting } from '../errorReporting';
@@ -25,8 +25,7 @@ const hourMs = 60 * 60_000;
 
 /** Shows the metrics of a cluster as charts, under one timeline of audit and CloudTrail events. */
 export const showHealth: CommandFactory =
-  (context): Command =>
-  async (chosen?: ClusterNode | HealthNode) => {
+  (context) => async (chosen?: ClusterNode | HealthNode) => {
     const title = vscode.l10n.t('Show the health of which cluster?');
     const node = chosen ?? (await pickClusterRow(context, title, true));
     if (node === undefined) return;

@@ -8,7 +8,7 @@ import {
   type ExportedRow,
   type ExportFormat,
 } from '../../documents/export/exportedEvents';
-import { hostSlicing, inSlices } from '../../../log/slices';
+import { hostSlicing, inSlices, type Steps } from '../../../log/slices';
 import { baseName, bareName } from '../../documents/files/tabName';
 import { writeFileAtomically } from '../../documents/files/atomicFiles';
 import type { ShownClients } from '../../../answers/explorerModel/client/clientSelection';
@@ -57,7 +57,7 @@ export const exportEvents: CommandFactory = (context) => async () => {
 function* withClientRows(
   list: EventList,
   clients: ShownClients | undefined,
-): Generator<undefined, EventList<ExportedRow>, undefined> {
+): Steps<EventList<ExportedRow>> {
   if (clients === undefined) return list;
   const { rows, found } = clients;
   const files = rows.logs.map(({ origin, name }) =>

@@ -3,7 +3,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { auditLanguage } from '../../editor/languages';
 import { findingSource, problemCode, problemSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../../sources/humanError';
-import type { Command, CommandFactory } from '../context';
+import type { CommandFactory } from '../context';
 import { pickItem } from '../../prompts';
 
 export const foldSuccessfulEvents = onSuccessfulEvents('editor.fold');
@@ -28,7 +28,7 @@ function onSuccessfulEvents(command: 'editor.fold' | 'editor.unfold'): CommandFa
 
 /** Quick fix that hides one kind of problem in one file. Asks which if run without arguments. */
 export const hideProblems: CommandFactory =
-  ({ hiddenProblems }): Command =>
+  ({ hiddenProblems }) =>
   async (chosen?: vscode.Uri, chosenCode?: string) => {
     const uri = chosen ?? vscode.window.activeTextEditor?.document.uri;
     const code = chosenCode ?? (uri && (await askForCode(uri)));

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { hostSlicing, inSlices } from '../../../log/slices';
+import { hostSlicing, inSlices, type Steps } from '../../../log/slices';
 import { ClientFailures, type ClientFailure } from '../../../log/client/clientFailures';
 import { ClientReader } from '../../../log/client/indexing/clientReader';
 import { withoutColours } from '../../../log/text/printable';
@@ -38,9 +38,7 @@ export class ClientLogs {
   }
 }
 
-function* readingSteps(
-  document: vscode.TextDocument,
-): Generator<undefined, ClientLog | undefined, undefined> {
+function* readingSteps(document: vscode.TextDocument): Steps<ClientLog | undefined> {
   const { version } = document;
   const failures = new ClientFailures();
   const secrets: number[] = [];

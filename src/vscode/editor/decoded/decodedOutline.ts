@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { formatDay } from '../../../cluster/checkpoints/checkpoint';
 import type { DecodedView } from '../../../answers/decoded/decodedView';
 import { OutcomeCode } from '../../../log/event/outcome';
-import { inSlices, backgroundSlicing } from '../../../log/slices';
+import { inSlices, backgroundSlicing, type Steps } from '../../../log/slices';
 import { EventNames } from '../symbols/eventName';
 import { runs } from '../symbols/outlineGroups';
 import type { DecodedLookup } from './decodedHover';
@@ -23,11 +23,7 @@ export class DecodedOutline implements vscode.DocumentSymbolProvider {
   }
 }
 
-function* daySymbols({
-  eventCount,
-  logs,
-  parts,
-}: DecodedView): Generator<undefined, vscode.DocumentSymbol[], undefined> {
+function* daySymbols({ eventCount, logs, parts }: DecodedView): Steps<vscode.DocumentSymbol[]> {
   const { order, lineOfEntry } = parts;
   const named = logs.map(({ log }) => ({
     table: log.table,

@@ -12,7 +12,7 @@ import { checkSteps } from '../../../cluster/check/checkLog';
 import { checkByCode, type Severity } from '../../../cluster/check/checks';
 import { unclearParts } from '../../../answers/decoded/unclearParts';
 import type { Span } from '../../../log/event/auditEvent';
-import { hostSlicing, inSlices } from '../../../log/slices';
+import { hostSlicing, inSlices, type Steps } from '../../../log/slices';
 import { firstLine } from '../../../cluster/subjects/subjectPlaces';
 import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
@@ -175,10 +175,7 @@ export class Problems implements vscode.Disposable {
     this.checked.fire({ uri });
   }
 
-  private *problemSteps(
-    uri: vscode.Uri,
-    log: AuditLog,
-  ): Generator<undefined, vscode.Diagnostic[], undefined> {
+  private *problemSteps(uri: vscode.Uri, log: AuditLog): Steps<vscode.Diagnostic[]> {
     const remark = (code: string, own: Severity, place: Span, words: string) => {
       const level = this.level(uri, code, own);
       return level === 'off' ? [] : [problemAt(rangeOf(place), words, severities[level], code)];

@@ -3,7 +3,7 @@ import { ownRecordSteps } from '../../../cluster/subjects/ownRecord';
 import { AuditLog } from '../../../log/table/auditLog';
 import { EventTable } from '../../../log/table/eventTable';
 import { indexSteps } from '../../../log/table/indexLog';
-import { inSlices, type Slicing } from '../../../log/slices';
+import { inSlices, type Slicing, type Steps } from '../../../log/slices';
 import { ChunkedText, textLength } from './documentText';
 import { isTextOf, savedBytes, type OpenSaved, type SavedBytes } from './savedBytes';
 import { lazy } from '../../lazy';
@@ -59,7 +59,7 @@ export class DocumentReading {
 function* stepsWhile<Result>(
   steps: Generator<unknown, Result, undefined>,
   goesOn: () => boolean,
-): Generator<undefined, Result | undefined, undefined> {
+): Steps<Result | undefined> {
   while (goesOn()) {
     const step = steps.next();
     if (step.done === true) return step.value;
@@ -92,7 +92,7 @@ function* readingSteps(
 }
 
 /** Indexes a file, stopping early if it proves unusable. */
-function* savedTable(saved: SavedBytes): Generator<undefined, EventTable, undefined> {
+function* savedTable(saved: SavedBytes): Steps<EventTable> {
   const table = new EventTable();
   const steps = indexSteps(saved, saved.size, { table, offset: 0, line: 0 });
   try {

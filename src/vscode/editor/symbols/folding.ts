@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { backgroundSlicing, inSlices } from '../../../log/slices';
+import { backgroundSlicing, inSlices, type Steps } from '../../../log/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { lastLine } from '../eventRange';
@@ -17,7 +17,7 @@ export class Folding implements vscode.FoldingRangeProvider {
   }
 }
 
-function* foldingSteps(log: AuditLog): Generator<undefined, vscode.FoldingRange[], undefined> {
+function* foldingSteps(log: AuditLog): Steps<vscode.FoldingRange[]> {
   const ranges: vscode.FoldingRange[] = [];
   for (let row = 0; row < log.length; row++) {
     if ((row + 1) % rowsPerStep === 0) yield;

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { formatDay } from '../../../cluster/checkpoints/checkpoint';
 import { OutcomeCode } from '../../../log/event/outcome';
-import { backgroundSlicing, inSlices } from '../../../log/slices';
+import { backgroundSlicing, inSlices, type Steps } from '../../../log/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { EventNames } from './eventName';
@@ -53,10 +53,7 @@ export class Outline implements vscode.DocumentSymbolProvider {
     return inSlices(this.symbolSteps(log, names), backgroundSlicing);
   }
 
-  private *symbolSteps(
-    log: AuditLog,
-    names: EventNames,
-  ): Generator<undefined, vscode.DocumentSymbol[], undefined> {
+  private *symbolSteps(log: AuditLog, names: EventNames): Steps<vscode.DocumentSymbol[]> {
     if (log.length <= maxUngrouped) return yield* allEvents(log, names);
     const { events, groups } = this.choice();
     const branches = groups === 'session' ? groupsBySession : groupsByDay;
@@ -103,10 +100,7 @@ function failedSessions(
 }
 
 /** A flat list. Names include the day if the log spans several. */
-function* allEvents(
-  log: AuditLog,
-  names: EventNames,
-): Generator<undefined, vscode.DocumentSymbol[], undefined> {
+function* allEvents(log: AuditLog, names: EventNames): Steps<vscode.DocumentSymbol[]> {
   const days = yield* runs(0, log.length, (row) => names.day(row));
   return days.flatMap(({ from, to, value }) => {
     const day = days.length > 1 && value !== undefined ? formatDay(value) : '';
@@ -124,7 +118,7 @@ function* branch(
   names: EventNames,
   group: OutlineGroup,
   listing: Listing,
-): Generator<undefined, vscode.DocumentSymbol, undefined> {
+): Steps<vscode.DocumentSymbol> {
   yield; // there may be many short branches
   const { rows, groups } = group;
   const [first = 0] = rows;
@@ -176,7 +170,7 @@ function* eventSymbols(
   names: EventNames,
   rows: readonly number[],
   listing: Listing,
-): Generator<undefined, vscode.DocumentSymbol[], undefined> {
+): Steps<vscode.DocumentSymbol[]> {
   const symbols: EventSymbol[] = [];
   let untilStep = rowsPerStep;
   for (const row of rows) {
