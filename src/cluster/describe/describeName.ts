@@ -22,7 +22,7 @@ export function describeOpcode({ name, code }: Pick<NamedField, 'name' | 'code'>
   const { category, users, key, publicKey } = opcode;
   const facts = [
     [l10n.t('Category'), l10n.t(category)],
-    [l10n.t('User name'), users && namedUser(users)],
+    [l10n.t('User name'), users && l10n.t(namedUsers[users])],
     [l10n.t('Key handle'), key && l10n.t(key)],
     [l10n.t('Public key handle'), publicKey && l10n.t(publicKey)],
   ] as const;
@@ -44,16 +44,11 @@ export function toolFacts({ causedBy = {} }: Opcode): Description['facts'] {
   ]);
 }
 
-function namedUser(users: NamedUser): string {
-  switch (users) {
-    case 'actor':
-      return l10n.t('the sender');
-    case 'target':
-      return l10n.t('the target, not the sender');
-    case 'unstated':
-      return l10n.t('either the sender or the target');
-  }
-}
+const namedUsers: Readonly<Record<NamedUser, string>> = {
+  actor: 'the sender',
+  target: 'the target, not the sender',
+  unstated: 'either the sender or the target',
+};
 
 export function codeWarning(known: Opcode, code: bigint | undefined): string[] {
   if (known.code === undefined || code === undefined || known.code === code) return [];

@@ -78,7 +78,7 @@ export function describeActor(
   login: Pick<LinkedEvent, 'place' | 'line'> | undefined,
 ): Description {
   if (actor.name === undefined) {
-    const sentences = [whyUnknown(actor.why)];
+    const sentences = [l10n.t(whyUnknown[actor.why])];
     const title = actor.why === 'service' ? l10n.t('By the service') : l10n.t('Sender not known');
     return { title, sentences, facts: [], link: undefined };
   }
@@ -101,25 +101,11 @@ export function describeActor(
   };
 }
 
-function whyUnknown(why: WhyUnknown): string {
-  switch (why) {
-    case 'service':
-      return l10n.t('The AWS CloudHSM service sends this command, not a user.');
-    case 'no-login':
-      return l10n.t(
-        'This log has no login for the command. AWS sends its own commands without one.',
-      );
-    case 'gap':
-      return l10n.t(
-        'Events are missing since the last login on this connection: another user may have logged in.',
-      );
-    case 'layout':
-      return l10n.t(
-        'In this log, session handles do not tie commands to logins, so no user is inferred.',
-      );
-    case 'several-hsms':
-      return l10n.t(
-        'The user cannot be determined: the log mixes several HSMs or is incomplete, and does not say which HSM wrote which event. Open the log of each HSM separately.',
-      );
-  }
-}
+const whyUnknown: Readonly<Record<WhyUnknown, string>> = {
+  service: 'The AWS CloudHSM service sends this command, not a user.',
+  'no-login': 'This log has no login for the command. AWS sends its own commands without one.',
+  gap: 'Events are missing since the last login on this connection: another user may have logged in.',
+  layout: 'In this log, session handles do not tie commands to logins, so no user is inferred.',
+  'several-hsms':
+    'The user cannot be determined: the log mixes several HSMs or is incomplete, and does not say which HSM wrote which event. Open the log of each HSM separately.',
+};

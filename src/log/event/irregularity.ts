@@ -94,6 +94,29 @@ export function* irregularEvents(
   }
 }
 
+/** `{0}` says which events. */
+const messages: Readonly<Record<Irregularity, string>> = {
+  'no-command':
+    '{0} could not be understood: no command is named there. Lines are missing or were changed; get the log again as the HSM wrote it.',
+  'cut-beginning':
+    'the first event has lost its beginning, with the command. The log was cut there.',
+  'unread-result':
+    'a line in {0} has an unknown label, and none is a response. Failures among them are not counted.',
+  'loose-lines':
+    'no time, sequence number or session ties the lines of {0} together. If grep picked them, a response may belong to another command.',
+  'unread-time':
+    'the time of {0} could not be read. Its date or its zone may be ambiguous, like 12/03/2026 or CST: write it as 2026-03-12 10:00:00+01:00.',
+  'short-time': 'the time of {0} has no seconds.',
+  'cut-time': 'usecs is cut off in {0}. The date text is used instead.',
+  'other-time': 'the two times differ in {0}. usecs is shown there.',
+  'lost-letters':
+    'characters in a user name are lost in {0}: they are not UTF-8, and “�” is shown there. Save the file as UTF-8 from where it was written.',
+  'other-text': 'text in {0} is not part of any field.',
+  'odd-name': 'a name in {0} is followed by other text instead of its number.',
+  'repeated-label': 'a line occurs twice in {0}. The first one counts.',
+  'other-label': 'a line in {0} has a label that hardly any other event has.',
+};
+
 /**
  * A warning about the events in a file that share an irregularity.
  * @param line the one-based line of the first; undefined if the file has no lines
@@ -105,51 +128,7 @@ export function irregularityMessage(
 ): string {
   const events = count === 1 ? l10n.t('1 event') : l10n.t('{0} events', count);
   const where = line === undefined ? events : l10n.t('{0} (from line {1} on)', events, line);
-  switch (doubt) {
-    case 'no-command':
-      return l10n.t(
-        '{0} could not be understood: no command is named there. Lines are missing or were changed; get the log again as the HSM wrote it.',
-        where,
-      );
-    case 'cut-beginning':
-      return l10n.t(
-        'the first event has lost its beginning, with the command. The log was cut there.',
-      );
-    case 'unread-result':
-      return l10n.t(
-        'a line in {0} has an unknown label, and none is a response. Failures among them are not counted.',
-        where,
-      );
-    case 'loose-lines':
-      return l10n.t(
-        'no time, sequence number or session ties the lines of {0} together. If grep picked them, a response may belong to another command.',
-        where,
-      );
-    case 'unread-time':
-      return l10n.t(
-        'the time of {0} could not be read. Its date or its zone may be ambiguous, like 12/03/2026 or CST: write it as 2026-03-12 10:00:00+01:00.',
-        where,
-      );
-    case 'short-time':
-      return l10n.t('the time of {0} has no seconds.', where);
-    case 'cut-time':
-      return l10n.t('usecs is cut off in {0}. The date text is used instead.', where);
-    case 'other-time':
-      return l10n.t('the two times differ in {0}. usecs is shown there.', where);
-    case 'lost-letters':
-      return l10n.t(
-        'characters in a user name are lost in {0}: they are not UTF-8, and “�” is shown there. Save the file as UTF-8 from where it was written.',
-        where,
-      );
-    case 'other-text':
-      return l10n.t('text in {0} is not part of any field.', where);
-    case 'odd-name':
-      return l10n.t('a name in {0} is followed by other text instead of its number.', where);
-    case 'repeated-label':
-      return l10n.t('a line occurs twice in {0}. The first one counts.', where);
-    case 'other-label':
-      return l10n.t('a line in {0} has a label that hardly any other event has.', where);
-  }
+  return l10n.t(messages[doubt], where);
 }
 
 /** The ignored time of an event whose date text and `usecs` disagree. */

@@ -64,35 +64,24 @@ export const maxColumnWidths: Readonly<Record<DecodedColumn, number>> = {
   copies: 34,
 };
 
+const titles: Readonly<Record<DecodedColumn, string>> = {
+  time: 'Time (UTC)',
+  outcome: 'Outcome',
+  opcode: 'Opcode',
+  subject: 'User or key',
+  by: 'By',
+  response: 'Response',
+  meaning: 'Meaning',
+  hsm: 'HSM',
+  sequence: 'Sequence',
+  reboot: 'Reboot',
+  session: 'Session',
+  category: 'Category',
+  copies: 'Same action (inferred)',
+};
+
 export function columnTitle(column: DecodedColumn): string {
-  switch (column) {
-    case 'time':
-      return l10n.t('Time (UTC)');
-    case 'outcome':
-      return l10n.t('Outcome');
-    case 'opcode':
-      return l10n.t('Opcode');
-    case 'subject':
-      return l10n.t('User or key');
-    case 'by':
-      return l10n.t('By');
-    case 'response':
-      return l10n.t('Response');
-    case 'meaning':
-      return l10n.t('Meaning');
-    case 'hsm':
-      return l10n.t('HSM');
-    case 'sequence':
-      return l10n.t('Sequence');
-    case 'reboot':
-      return l10n.t('Reboot');
-    case 'session':
-      return l10n.t('Session');
-    case 'category':
-      return l10n.t('Category');
-    case 'copies':
-      return l10n.t('Same action (inferred)');
-  }
+  return l10n.t(titles[column]);
 }
 
 /**

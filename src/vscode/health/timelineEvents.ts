@@ -155,7 +155,7 @@ function addLog(entries: Entry[], { table }: AuditLog, place: number): void {
 function columns(entries: readonly Entry[], places: readonly string[]): Timeline {
   const kinds = new Map<string, number>();
   return {
-    lanes: lanes.map(laneLabel),
+    lanes: lanes.map((lane) => l10n.t(laneLabels[lane])),
     times: new Float64Array(entries.map(({ time }) => time)),
     lane: new Uint8Array(entries.map(({ lane }) => lane)),
     failed: new Uint8Array(entries.map(({ failed }) => Number(failed))),
@@ -167,19 +167,11 @@ function columns(entries: readonly Entry[], places: readonly string[]): Timeline
   };
 }
 
-function laneLabel(lane: Lane): string {
-  switch (lane) {
-    case 'failures':
-      return l10n.t('Failures');
-    case 'users':
-      return l10n.t('Users');
-    case 'keys':
-      return l10n.t('Keys');
-    case 'backups':
-      return l10n.t('Backups');
-    case 'initialisation':
-      return l10n.t('Initialising');
-    case 'trail':
-      return 'CloudTrail';
-  }
-}
+const laneLabels: Readonly<Record<Lane, string>> = {
+  failures: 'Failures',
+  users: 'Users',
+  keys: 'Keys',
+  backups: 'Backups',
+  initialisation: 'Initialising',
+  trail: 'CloudTrail',
+};

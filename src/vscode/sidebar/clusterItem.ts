@@ -60,7 +60,9 @@ export function hsmItem({ hsm }: HsmNode): vscode.TreeItem {
 
 /** A possible reason for a missing log group, or the link to the check. Labels must be short. */
 export function noLogsItem(node: NoLogsNode): vscode.TreeItem {
-  const { label, sentence } = noLogsMessage(node);
+  const [name, message] = noLogsMessages[node.reason];
+  const label = vscode.l10n.t(name);
+  const sentence = vscode.l10n.t(message, node.parent.connection.aws?.region ?? '');
   const item = new vscode.TreeItem(label);
   item.iconPath = icon(node.reason === 'check' ? 'checklist' : 'info');
   item.description = sentence;
@@ -170,42 +172,17 @@ function hsmCount(count: number): string {
   return count === 1 ? vscode.l10n.t('1 HSM') : vscode.l10n.t('{0} HSMs', count);
 }
 
-function noLogsMessage({ reason, parent }: NoLogsNode): {
-  readonly label: string;
-  readonly sentence: string;
-} {
-  switch (reason) {
-    case 'noHsm':
-      return {
-        label: vscode.l10n.t('No HSM.'),
-        sentence: vscode.l10n.t('Only an HSM writes a log. Create one first.'),
-      };
-    case 'new':
-      return {
-        label: vscode.l10n.t('Cluster too new?'),
-        sentence: vscode.l10n.t(
-          'CloudHSM creates the log group with the first audit event, a few minutes after the first login.',
-        ),
-      };
-    case 'role':
-      return {
-        label: vscode.l10n.t('Service role missing?'),
-        sentence: vscode.l10n.t(
-          'Without the service-linked role AWSServiceRoleForCloudHSM CloudHSM cannot write logs.',
-        ),
-      };
-    case 'place':
-      return {
-        label: vscode.l10n.t('Wrong region?'),
-        sentence: vscode.l10n.t(
-          'This connection reads {0}. The log group may also have been deleted.',
-          parent.connection.aws?.region ?? '',
-        ),
-      };
-    case 'check':
-      return {
-        label: vscode.l10n.t('Check why'),
-        sentence: vscode.l10n.t('there are no logs, step by step'),
-      };
-  }
-}
+/** `{0}` is the connection's region. */
+const noLogsMessages: Readonly<Record<NoLogsNode['reason'], [label: string, sentence: string]>> = {
+  noHsm: ['No HSM.', 'Only an HSM writes a log. Create one first.'],
+  new: [
+    'Cluster too new?',
+    'CloudHSM creates the log group with the first audit event, a few minutes after the first login.',
+  ],
+  role: [
+    'Service role missing?',
+    'Without the service-linked role AWSServiceRoleForCloudHSM CloudHSM cannot write logs.',
+  ],
+  place: ['Wrong region?', 'This connection reads {0}. The log group may also have been deleted.'],
+  check: ['Check why', 'there are no logs, step by step'],
+};

@@ -38,7 +38,7 @@ export function metricItem({ reading, health }: MetricNode, time: TreeTimeFormat
       : vscode.TreeItemCollapsibleState.None,
   );
   const value = formatReading(reading);
-  const state = formatState(reading.state);
+  const state = vscode.l10n.t(states[reading.state].name);
   item.iconPath = stateIcon(reading.state);
   item.description = value;
   item.tooltip = tooltip(reading, health, time);
@@ -63,7 +63,7 @@ export function readingItem(
       ? []
       : [vscode.l10n.t('State in CloudHSM: {0}', printable(reading.hsmState))]),
   ].join('\n');
-  setAccessibleLabel(item, formatState(reading.state));
+  setAccessibleLabel(item, vscode.l10n.t(states[reading.state].name));
   return item;
 }
 
@@ -159,37 +159,17 @@ function formatDegraded({ hsms }: MetricReading): readonly string[] {
   ];
 }
 
-function formatState(state: HealthState): string {
-  switch (state) {
-    case 'alarm':
-      return vscode.l10n.t('in alarm');
-    case 'concern':
-      return vscode.l10n.t('needs attention');
-    case 'fine':
-      return vscode.l10n.t('fine');
-    case 'unknown':
-      return vscode.l10n.t('unknown');
-    case 'unpublished':
-      return vscode.l10n.t('not published');
-    case 'gone':
-      return vscode.l10n.t('no longer in the cluster');
-  }
-}
+const states: Readonly<Record<HealthState, { name: string; icon: string; colour?: string }>> = {
+  alarm: { name: 'in alarm', icon: 'error', colour: 'problemsErrorIcon.foreground' },
+  concern: { name: 'needs attention', icon: 'warning', colour: 'problemsWarningIcon.foreground' },
+  fine: { name: 'fine', icon: 'pass', colour: 'testing.iconPassed' },
+  unknown: { name: 'unknown', icon: 'question' },
+  unpublished: { name: 'not published', icon: 'circle-slash' },
+  gone: { name: 'no longer in the cluster', icon: 'circle-slash' },
+};
 
 function stateIcon(state: HealthState): vscode.ThemeIcon {
-  switch (state) {
-    case 'alarm':
-      return icon('error', 'problemsErrorIcon.foreground');
-    case 'concern':
-      return icon('warning', 'problemsWarningIcon.foreground');
-    case 'fine':
-      return icon('pass', 'testing.iconPassed');
-    case 'unknown':
-      return icon('question');
-    case 'unpublished':
-    case 'gone':
-      return icon('circle-slash');
-  }
+  return icon(states[state].icon, states[state].colour);
 }
 
 function tooltip(reading: MetricReading, health: ClusterHealth, time: TreeTimeFormat): string {
@@ -236,14 +216,8 @@ function tooltip(reading: MetricReading, health: ClusterHealth, time: TreeTimeFo
 }
 
 function alarmState(state: ClusterAlarm['state']): string {
-  switch (state) {
-    case 'ALARM':
-      return vscode.l10n.t('in alarm');
-    case 'OK':
-      return vscode.l10n.t('OK');
-    case 'INSUFFICIENT_DATA':
-      return vscode.l10n.t('not enough data');
-  }
+  const names = { ALARM: 'in alarm', OK: 'OK', INSUFFICIENT_DATA: 'not enough data' };
+  return vscode.l10n.t(names[state]);
 }
 
 /**

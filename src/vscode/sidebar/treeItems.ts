@@ -151,11 +151,11 @@ function streamItem(
   item.contextValue = stream.arn === undefined ? 'stream' : 'stream.arn';
   item.command = openLog;
   const isEnded = streamState(node, time.now()) === 'gone';
-  item.iconPath = icon(streamIcons[stream.kind], isEnded ? 'disabledForeground' : undefined);
+  item.iconPath = icon(streamKinds[stream.kind].icon, isEnded ? 'disabledForeground' : undefined);
   const { lastEventTime } = stream;
   const none = vscode.l10n.t('no events');
   const last = lastEventTime === undefined ? none : time.long(lastEventTime);
-  const kind = streamKind(stream.kind);
+  const kind = vscode.l10n.t(streamKinds[stream.kind].name);
   // Fits beside an HSM id in a sidebar of default width.
   const short = lastEventTime === undefined ? none : time.short(lastEventTime);
   const hsm = parent.connection.facts
@@ -181,22 +181,11 @@ function streamItem(
   return item;
 }
 
-const streamIcons = {
-  hsm: 'circuit-board', // a lock would suggest a read-only file
-  certificates: 'verified',
-  other: 'output',
+const streamKinds = {
+  hsm: { name: 'HSM audit log', icon: 'circuit-board' }, // a lock would suggest a read-only file
+  certificates: { name: 'certificates', icon: 'verified' },
+  other: { name: 'other stream', icon: 'output' },
 };
-
-function streamKind(kind: StreamNode['stream']['kind']): string {
-  switch (kind) {
-    case 'hsm':
-      return vscode.l10n.t('HSM audit log');
-    case 'certificates':
-      return vscode.l10n.t('certificates');
-    case 'other':
-      return vscode.l10n.t('other stream');
-  }
-}
 
 function filterItem(node: FilterNode): vscode.TreeItem {
   const item = new vscode.TreeItem(vscode.l10n.t('Filter: {0}', printable(node.text)));

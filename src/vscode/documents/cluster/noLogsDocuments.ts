@@ -82,14 +82,11 @@ function stepText({ title, outcome, finding, remedy, command }: CheckStep, index
 }
 
 function outcomeWord(outcome: CheckOutcome): string {
-  switch (outcome) {
-    case 'passed':
-      return `✓ ${l10n.t('passed')}`;
-    case 'failed':
-      return `✗ ${l10n.t('failed')}`;
-    case 'unknown':
-      return `? ${l10n.t('not known')}`;
-  }
+  return {
+    passed: `✓ ${l10n.t('passed')}`,
+    failed: `✗ ${l10n.t('failed')}`,
+    unknown: `? ${l10n.t('not known')}`,
+  }[outcome];
 }
 
 /** The fence is longer than any run of backticks in the text, so the text cannot close it. */

@@ -75,28 +75,20 @@ function subjectColour(part: string, isAfterName: boolean): ColourType {
   return /^\d/.test(part) ? 'cloudhsmNumber' : 'cloudhsmLabel';
 }
 
+/** The other columns stay plain, or are coloured by their text. */
+const columnColours: Readonly<Partial<Record<ShownCell['column'], ColourType>>> = {
+  time: 'cloudhsmNumber',
+  sequence: 'cloudhsmNumber',
+  reboot: 'cloudhsmNumber',
+  session: 'cloudhsmNumber',
+  opcode: 'cloudhsmOpcode',
+  hsm: 'cloudhsmLabel',
+  by: 'cloudhsmText',
+};
+
 function colourOf({ column, text }: ShownCell): ColourType | undefined {
   if (text === none) return 'cloudhsmAside';
-  switch (column) {
-    case 'time':
-    case 'sequence':
-    case 'reboot':
-    case 'session':
-      return 'cloudhsmNumber';
-    case 'outcome':
-      return text.startsWith('FAILED') ? 'cloudhsmFailure' : 'cloudhsmSuccess';
-    case 'opcode':
-      return 'cloudhsmOpcode';
-    case 'hsm':
-      return 'cloudhsmLabel';
-    case 'response':
-    case 'meaning':
-    case 'category':
-    case 'copies':
-      return undefined;
-    case 'by':
-      return 'cloudhsmText';
-    case 'subject': // see subjectColours
-      return undefined;
-  }
+  if (column === 'outcome')
+    return text.startsWith('FAILED') ? 'cloudhsmFailure' : 'cloudhsmSuccess';
+  return columnColours[column];
 }

@@ -214,7 +214,7 @@ export class Problems implements vscode.Disposable {
     const other = this.isOff(uri, otherText) ? undefined : yield* otherTextSteps(log);
     if (other) shown.unshift(...remark(otherText, 'warning', other.first, otherTextMessage(other)));
     if (excerpt === undefined || log.length === 0) return shown;
-    const words = excerptMessage(excerpt);
+    const words = vscode.l10n.t(excerptMessages[excerpt]);
     return [...remark(partlyLoaded, 'information', firstLine(log, 0), words), ...shown];
   }
 
@@ -310,23 +310,13 @@ function isOfPart({ code, severity }: CheckFinding): boolean {
   return severity === 'information' && (code === 'late-start' || code === 'filtered-log');
 }
 
-function excerptMessage(excerpt: Excerpt): string {
-  switch (excerpt) {
-    case 'newest':
-      return vscode.l10n.t(
-        'These are the newest events of their stream. Older ones do not count as a gap; open them to check the whole stream.',
-      );
-    case 'range':
-      return vscode.l10n.t(
-        'These are the events of a time range. Events left out do not count as a gap; open the whole log to check it.',
-      );
-    case 'incomplete':
-      return vscode.l10n.t(
-        'Not all events of this document could be fetched, so its gaps may not be gaps in the log. Use the link above the first event to fetch what is missing.',
-      );
-    case 'search':
-      return vscode.l10n.t(
-        'These are the events that a search found. Events left out do not count as a gap; open the stream to check it.',
-      );
-  }
-}
+const excerptMessages: Readonly<Record<Excerpt, string>> = {
+  newest:
+    'These are the newest events of their stream. Older ones do not count as a gap; open them to check the whole stream.',
+  range:
+    'These are the events of a time range. Events left out do not count as a gap; open the whole log to check it.',
+  incomplete:
+    'Not all events of this document could be fetched, so its gaps may not be gaps in the log. Use the link above the first event to fetch what is missing.',
+  search:
+    'These are the events that a search found. Events left out do not count as a gap; open the stream to check it.',
+};

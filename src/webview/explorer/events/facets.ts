@@ -76,30 +76,13 @@ export class FacetsView {
     const at = buttons.indexOf(event.target as HTMLButtonElement);
     const there = buttons[at];
     if (there === undefined) return;
-    const go = (to: number): void => {
-      event.preventDefault();
-      buttons[Math.min(buttons.length - 1, Math.max(0, to))]?.focus();
-    };
-    switch (event.key) {
-      case 'ArrowDown':
-        go(at + 1);
-        break;
-      case 'ArrowUp':
-        go(at - 1);
-        break;
-      case 'Home':
-        go(0);
-        break;
-      case 'End':
-        go(buttons.length - 1);
-        break;
-      case 'Enter':
-      case ' ':
-        // The browser's synthetic click may lose the Alt key.
-        if (!event.altKey) break;
-        event.preventDefault();
-        there.dispatchEvent(new MouseEvent('click', { altKey: true, bubbles: true }));
-        break;
-    }
+    const last = buttons.length - 1;
+    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: last }[event.key];
+    if (to !== undefined) buttons[Math.min(last, Math.max(0, to))]?.focus();
+    // The browser's synthetic click may lose the Alt key.
+    else if (event.altKey && (event.key === 'Enter' || event.key === ' '))
+      there.dispatchEvent(new MouseEvent('click', { altKey: true, bubbles: true }));
+    else return;
+    event.preventDefault();
   }
 }
