@@ -55,15 +55,8 @@ function checkTimes(kinds: EventKinds, findings: Findings): readonly number[] {
   findings.addEach(
     'time-mismatch',
     kinds.rowsOf(faults.different),
-    () =>
-      l10n.t(
-        'The date text and usecs disagree. usecs is the one that counts; as far as is known an HSM prints both from one clock, so most likely one of them was changed.',
-      ),
-    (count) =>
-      l10n.t(
-        'The date text and usecs disagree in {0} events. That is too many for individual edits: something rewrote the log, into another time zone for example.',
-        count,
-      ),
+    'The date text and usecs disagree. usecs is the one that counts; as far as is known an HSM prints both from one clock, so most likely one of them was changed.',
+    'The date text and usecs disagree in {0} events. That is too many for individual edits: something rewrote the log, into another time zone for example.',
     { field: 'time' },
   );
   // If every event is like this, a tool rewrote the log or the firmware differs.
@@ -71,15 +64,8 @@ function checkTimes(kinds: EventKinds, findings: Findings): readonly number[] {
   findings.addEach(
     'time-mismatch',
     halves,
-    () =>
-      l10n.t(
-        'Only one of the two times of this event can be read, so they cannot be compared. An HSM prints both; the other one was damaged or removed.',
-      ),
-    (count) =>
-      l10n.t(
-        'Only one of the two times of {0} events can be read, so they cannot be compared. An HSM prints both; this many were more likely changed by a tool than by hand.',
-        count,
-      ),
+    'Only one of the two times of this event can be read, so they cannot be compared. An HSM prints both; the other one was damaged or removed.',
+    'Only one of the two times of {0} events can be read, so they cannot be compared. An HSM prints both; this many were more likely changed by a tool than by hand.',
     { field: 'time' },
   );
   return joined;
@@ -135,59 +121,28 @@ function mismatch({ name, code }: Opcode, count: number): string {
 }
 
 function checkResponses(kinds: EventKinds, findings: Findings): void {
-  const wrong = new Set<number>();
-  const other = new Set<number>();
-  for (const [number, { facts }] of kinds.all) {
-    if (facts.responseFault === 'contradiction') wrong.add(number);
-    if (facts.responseFault === 'other-number') other.add(number);
-  }
   findings.addEach(
     'response-mismatch',
-    kinds.rowsOf(other),
-    () =>
-      l10n.t(
-        'The text of this response is published with a different number. Firmware may have changed, or one of the two was edited.',
-      ),
-    (count) =>
-      l10n.t(
-        'In {0} events the response text is published with a different number. That is too many for individual edits: firmware may have changed.',
-        count,
-      ),
+    kinds.rowsWhere(({ responseFault }) => responseFault === 'other-number'),
+    'The text of this response is published with a different number. Firmware may have changed, or one of the two was edited.',
+    'In {0} events the response text is published with a different number. That is too many for individual edits: firmware may have changed.',
     { field: 'response' },
   );
   findings.addEach(
     'response-mismatch',
-    kinds.rowsOf(wrong),
-    () =>
-      l10n.t(
-        'The number and text of this response disagree on whether the command succeeded. As far as is known an HSM prints both from one result, so most likely one of them was changed.',
-      ),
-    (count) =>
-      l10n.t(
-        'The response number and text contradict each other in {0} events. That is too many for individual edits: a tool or firmware version writes them this way.',
-        count,
-      ),
+    kinds.rowsWhere(({ responseFault }) => responseFault === 'contradiction'),
+    'The number and text of this response disagree on whether the command succeeded. As far as is known an HSM prints both from one result, so most likely one of them was changed.',
+    'The response number and text contradict each other in {0} events. That is too many for individual edits: a tool or firmware version writes them this way.',
     { field: 'response' },
   );
 }
 
 function checkRoles(kinds: EventKinds, findings: Findings): void {
-  const wrong = new Set<number>();
-  for (const [number, { facts }] of kinds.all) {
-    if ((facts.bare & otherRole) !== 0) wrong.add(number);
-  }
   findings.addEach(
     'role-mismatch',
-    kinds.rowsOf(wrong),
-    () =>
-      l10n.t(
-        'The name and number of this user type are published for different roles. One of them was changed, or the firmware is newer.',
-      ),
-    (count) =>
-      l10n.t(
-        'The name and number of the user type are published for different roles in {0} events. That is too many for individual edits: firmware may have changed.',
-        count,
-      ),
+    kinds.rowsWhere(({ bare }) => (bare & otherRole) !== 0),
+    'The name and number of this user type are published for different roles. One of them was changed, or the firmware is newer.',
+    'The name and number of the user type are published for different roles in {0} events. That is too many for individual edits: firmware may have changed.',
     { field: 'userType' },
   );
 }
@@ -202,22 +157,11 @@ function checkCuts(
   others: readonly number[],
   findings: Findings,
 ): ReadonlySet<number> {
-  const repeating = new Set<number>();
-  for (const [number, { facts }] of kinds.all) {
-    if ((facts.has & Has.repeated) !== 0) repeating.add(number);
-  }
   findings.addEach(
     'cut-event',
-    kinds.rowsOf(repeating),
-    () =>
-      l10n.t(
-        'A label occurs twice in one event. Either the first lines of the next event were lost, merging the two, or a line was added.',
-      ),
-    (count) =>
-      l10n.t(
-        'A label occurs twice in each of {0} events. This many were more likely written that way by a tool than changed by hand.',
-        count,
-      ),
+    kinds.rowsWhere(({ has }) => (has & Has.repeated) !== 0),
+    'A label occurs twice in one event. Either the first lines of the next event were lost, merging the two, or a line was added.',
+    'A label occurs twice in each of {0} events. This many were more likely written that way by a tool than changed by hand.',
   );
   const missing = missingLabels(kinds);
   if (missing.length > 0) {
@@ -249,11 +193,7 @@ function checkCuts(
           : l10n.t(
               'This event is incomplete: a line that the others have is missing or truncated. The text was cut or edited here.',
             ),
-    (count) =>
-      l10n.t(
-        '{0} events are incomplete: lines that the others have are missing or truncated. This many were more likely left out by a tool than cut by hand.',
-        count,
-      ),
+    '{0} events are incomplete: lines that the others have are missing or truncated. This many were more likely left out by a tool than cut by hand.',
   );
   return new Set(cuts);
 }
@@ -267,11 +207,7 @@ function checkAdditions(added: readonly AddedLine[], findings: Findings): void {
         'No event of this command has the line {0}. Either it was added, or newer firmware prints it.',
         quoted(added[at]?.text ?? '', 96),
       ),
-    (count) =>
-      l10n.t(
-        '{0} events have lines that no event of their command has. This many were more likely written by a tool than added by hand.',
-        count,
-      ),
+    '{0} events have lines that no event of their command has. This many were more likely written by a tool than added by hand.',
   );
 }
 
@@ -283,12 +219,11 @@ function checkEnds(
   streams: readonly StreamRows[],
   findings: Findings,
 ): void {
-  const ends = new Set<number>();
-  for (const [number, { facts }] of kinds.all) if (facts.opcode === endMarker) ends.add(number);
-  if (ends.size === 0) return;
+  const ends = kinds.rowsWhere(({ opcode }) => opcode === endMarker);
+  if (ends.length === 0) return;
   const lastOf = new Map(streams.map((one) => [one.stream, lastRow(one)]));
   const [first, ...others] = streams;
-  for (const row of kinds.rowsOf(ends)) {
+  for (const row of ends) {
     const last = lastOf.get(others.length === 0 ? first?.stream : table.stream(row));
     if (last === undefined || !isLater(table, last, row)) {
       const sentence = l10n.t(

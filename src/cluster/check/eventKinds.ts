@@ -56,6 +56,12 @@ export class EventKinds {
     return this.numbers[row] ?? 0;
   }
 
+  /** The rows of the kinds whose facts pass a test, ascending. */
+  rowsWhere(test: (facts: ShapeFacts) => boolean): readonly number[] {
+    const wanted = [...this.all].filter(([, { facts }]) => test(facts));
+    return this.rowsOf(new Set(wanted.map(([number]) => number)));
+  }
+
   /** The rows of the given kinds, ascending. */
   rowsOf(numbers: ReadonlySet<number>): readonly number[] {
     const rows: number[] = [];

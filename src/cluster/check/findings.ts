@@ -1,3 +1,4 @@
+import * as l10n from '@vscode/l10n';
 import type { FieldId } from '../../log/event/auditEvent';
 import { checkByCode, type CheckCode, type Severity } from './checks';
 
@@ -69,13 +70,15 @@ export class Findings {
 
   /**
    * Adds one finding per row, or a single one if the anomaly is widespread.
+   * @param one the sentence for a row
+   * @param all the sentence for all rows, in which `{0}` is their number
    * @param details `related` holds the row that each was compared with
    */
   addEach(
     code: CheckCode,
     rows: readonly number[],
-    one: (row: number, index: number) => string,
-    all: (count: number) => string,
+    one: string | ((row: number, index: number) => string),
+    all: string,
     details: { readonly field?: FieldId; readonly related?: readonly number[] } = {},
   ): void {
     const { field, related } = details;
@@ -86,10 +89,11 @@ export class Findings {
     const [first] = rows;
     if (first === undefined) return;
     if (isWidespread(rows.length, this.events)) {
-      this.add(code, first, all(rows.length), about(0));
+      this.add(code, first, l10n.t(all, rows.length), about(0));
       return;
     }
-    rows.forEach((row, index) => this.add(code, row, one(row, index), about(index)));
+    const sentence = typeof one === 'string' ? () => l10n.t(one) : one;
+    rows.forEach((row, index) => this.add(code, row, sentence(row, index), about(index)));
   }
 
   /** In text order. */

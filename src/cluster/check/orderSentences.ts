@@ -105,12 +105,8 @@ export function decrease(sequence: bigint, before: bigint): string {
   );
 }
 
-export function unordered(count: number): string {
-  return l10n.t(
-    'The events are not in the order of their numbers ({0} places). Exports do not promise an order; everything is still checked by number.',
-    count,
-  );
-}
+export const unordered =
+  'The events are not in the order of their numbers ({0} places). Exports do not promise an order; everything is still checked by number.';
 
 /** @param isOneHsm whether both events are known to come from one HSM */
 export function backwards(usecs: number, isOneHsm: boolean): string {
@@ -126,12 +122,8 @@ export function backwards(usecs: number, isOneHsm: boolean): string {
       );
 }
 
-export function oftenBackwards(count: number): string {
-  return l10n.t(
-    '{0} events are earlier than the one numbered before them. That is too many for individual edits: the log was merged or renumbered, or the clock was set often.',
-    count,
-  );
-}
+export const oftenBackwards =
+  '{0} events are earlier than the one numbered before them. That is too many for individual edits: the log was merged or renumbered, or the clock was set often.';
 
 export function rebootChange(from: bigint, to: bigint): string {
   return to - from === 1n
