@@ -7,30 +7,20 @@ const maxCauses = 8;
  */
 export function errorText(thrown: unknown): string {
   const parts: string[] = [];
-  for (
-    let error = thrown;
-    error !== undefined && parts.length < maxCauses;
-    error = causeOf(error)
-  ) {
+  for (let error = thrown; error !== undefined && parts.length < maxCauses;) {
     parts.push([stackOf(error), ...facts(error)].join('\n    '));
+    error = error instanceof Error ? error.cause : undefined;
   }
   return parts.join('\nCaused by: ');
-}
-
-function causeOf(error: unknown): unknown {
-  return error instanceof Error ? error.cause : undefined;
 }
 
 function stackOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const head = `${error.name}: ${error.message}`;
   const { stack = '' } = error;
+  const frames = stack.split('\n').filter((line) => /^\s+at /.test(line));
   // The stack starts with the name that the error had at construction.
-  return stack.startsWith(head) ? stack : [head, ...frames(stack)].join('\n');
-}
-
-function frames(stack: string): readonly string[] {
-  return stack.split('\n').filter((line) => /^\s+at /.test(line));
+  return stack.startsWith(head) ? stack : [head, ...frames].join('\n');
 }
 
 function facts(error: unknown): readonly string[] {

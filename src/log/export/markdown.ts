@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { LogEvent, UnparsedLine } from '../event/auditEvent';
+import type { LogEvent } from '../event/auditEvent';
 import { byCell, decodedCell, type EventContext } from './decodedCell';
 import { defaultColumns } from './decodedColumns';
 import { printable } from '../text/printable';
@@ -14,11 +14,12 @@ export function markdownText(event: LogEvent, context: EventContext): string {
   const { stream, who } = context;
   const meaning = decodedCell(event, 'meaning', context);
   const time = decodedCell(event, 'time', context);
+  const unlabelled = event.kind === 'audit' ? event.unparsed : [];
   const rows: (readonly [string, string])[] = [
     ...(stream === undefined ? [] : [[l10n.t('Log stream'), stream] as const]),
     ...(who?.name === undefined ? [] : [[l10n.t('By'), byCell(who)] as const]),
     ...event.fields.map(({ label, value }) => [label, value] as const),
-    ...unlabelled(event).map(({ text }) => [l10n.t('Without a label'), text] as const),
+    ...unlabelled.map(({ text }) => [l10n.t('Without a label'), text] as const),
   ];
   return [
     `**${escapeMarkdown(meaning)}**, ${escapeMarkdown(time)}`,
@@ -28,10 +29,6 @@ export function markdownText(event: LogEvent, context: EventContext): string {
     ...rows.map(([label, value]) => `| ${escapeMarkdown(label)} | ${escapeMarkdown(value)} |`),
     '',
   ].join('\n');
-}
-
-function unlabelled(event: LogEvent): readonly UnparsedLine[] {
-  return event.kind === 'audit' ? event.unparsed : [];
 }
 
 /**

@@ -111,6 +111,5 @@ async function changesIn(
 }
 
 function oldest(events: readonly TrailEvent[]): number | undefined {
-  const last = events.findLast(({ time }) => !Number.isNaN(time));
-  return last?.time;
+  return events.findLast(({ time }) => !Number.isNaN(time))?.time;
 }

@@ -4,6 +4,7 @@ import type { AuditLog } from '../../log/table/auditLog';
 import { describeField } from '../../cluster/describe/describeField';
 import { withSender } from '../../cluster/describe/describeWho';
 import type { Locale } from '../../log/time/moments';
+import { rangeOf } from './eventRange';
 import type { AuditDocuments } from './reading/auditDocuments';
 import { descriptionMarkdown } from './descriptionMarkdown';
 import type { LabelSource } from './reading/labelSource';
@@ -47,14 +48,9 @@ export class AuditHover implements vscode.HoverProvider {
     const descriptions = [...label, field.id === 'opcode' ? withSender(own, log, row) : own];
     return new vscode.Hover(
       descriptions.map((one) => descriptionMarkdown(one, document.uri)),
-      rangeOf(field.labelSpan, field.valueSpan),
+      rangeOf(field.labelSpan).union(rangeOf(field.valueSpan)),
     );
   }
-}
-
-/** From the start of one span to the end of another on the same line. */
-function rangeOf(from: Span, to: Span): vscode.Range {
-  return new vscode.Range(from.line, from.column, to.line, to.column + to.length);
 }
 
 function covers(from: Span, to: Span, offset: number): boolean {

@@ -5,6 +5,7 @@ import type {
   CertificateEvent,
   ResponseField,
   Span,
+  NumberField,
 } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { responseOutcome } from '../../log/event/outcome';
@@ -96,10 +97,7 @@ function* valueTokens(field: AuditField): Generator<Token> {
       }
       break;
     case 'number':
-      yield [
-        field.valueSpan,
-        field.number === 0n && isKey(field) ? 'cloudhsmNoKey' : numberType(field),
-      ];
+      yield [field.valueSpan, numberType(field)];
       break;
     case 'named':
       yield [field.nameSpan, nameType(field)];
@@ -128,12 +126,10 @@ function responseParts({ codeSpan, value, valueSpan }: ResponseField): readonly 
   return [codeSpan, after(codeSpan, gap, valueSpan)];
 }
 
-function isKey({ id }: AuditField): boolean {
-  return id === 'privateKey' || id === 'publicKey' || id === 'key';
-}
-
-function numberType({ number }: { readonly number: bigint | undefined }): ColourType {
-  return number === undefined ? 'cloudhsmText' : 'cloudhsmNumber';
+function numberType({ id, number }: NumberField): ColourType {
+  if (number === undefined) return 'cloudhsmText';
+  const isKey = id === 'privateKey' || id === 'publicKey' || id === 'key';
+  return isKey && number === 0n ? 'cloudhsmNoKey' : 'cloudhsmNumber';
 }
 
 function nameType({ id }: AuditField): ColourType {
@@ -160,10 +156,7 @@ function* certificateTokens({ fields }: CertificateEvent): Generator<Token> {
     if (id === 'opCode') yield [valueSpan, 'cloudhsmOpcode'];
     else if (id === 'response') {
       yield [valueSpan, value === '"OK"' ? 'cloudhsmSuccess' : 'cloudhsmFailure'];
-    } else yield [valueSpan, value === 'null' ? 'cloudhsmAside' : valueType(value)];
+    } else if (value === 'null') yield [valueSpan, 'cloudhsmAside'];
+    else yield [valueSpan, /^\d+$/.test(value) ? 'cloudhsmNumber' : 'cloudhsmText'];
   }
-}
-
-function valueType(value: string): ColourType {
-  return /^\d+$/.test(value) ? 'cloudhsmNumber' : 'cloudhsmText';
 }

@@ -85,10 +85,8 @@ async function acceptsPart({ logs }: EventList): Promise<boolean> {
   const missing = new Set(logs.flatMap((log) => log.missing ?? []));
   if (missing.size === 0) return true;
   const accept = vscode.l10n.t('Export What Is Shown');
-  return (
-    (await vscode.window.showWarningMessage(withoutLinks([...missing].join(' ')), accept)) ===
-    accept
-  );
+  const warning = withoutLinks([...missing].join(' '));
+  return (await vscode.window.showWarningMessage(warning, accept)) === accept;
 }
 
 /** The description is the file's extension. */
@@ -123,8 +121,5 @@ async function askForFormat(): Promise<Format | undefined> {
       format: 'raw',
     },
   ];
-  // When the palette closes, an explorer takes the focus back, sometimes after this has opened.
-  return pickItem(items, {
-    title: vscode.l10n.t('Export as'),
-  });
+  return pickItem(items, { title: vscode.l10n.t('Export as') });
 }

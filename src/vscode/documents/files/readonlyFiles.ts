@@ -16,6 +16,10 @@ export interface FileContent {
   readonly changed: number;
 }
 
+function refuse(uri: vscode.Uri): never {
+  throw vscode.FileSystemError.NoPermissions(uri);
+}
+
 /**
  * A read-only file system over generated texts. Unlike with a text content provider, tabs survive a
  * reload and can be saved, compared and searched, and growth reaches the editor as a small edit
@@ -68,21 +72,10 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
     return new vscode.Disposable(() => undefined);
   }
 
-  createDirectory(uri: vscode.Uri): never {
-    throw vscode.FileSystemError.NoPermissions(uri);
-  }
-
-  writeFile(uri: vscode.Uri): never {
-    throw vscode.FileSystemError.NoPermissions(uri);
-  }
-
-  delete(uri: vscode.Uri): never {
-    throw vscode.FileSystemError.NoPermissions(uri);
-  }
-
-  rename(uri: vscode.Uri): never {
-    throw vscode.FileSystemError.NoPermissions(uri);
-  }
+  readonly createDirectory = refuse;
+  readonly writeFile = refuse;
+  readonly delete = refuse;
+  readonly rename = refuse;
 
   dispose(): void {
     this.subscription?.dispose();

@@ -87,21 +87,13 @@ function symbol({ open: { uri, log }, subject, text }: Found): vscode.SymbolInfo
   const rows = rowsOf(log, subject);
   const row = originOf(log, subject)?.row ?? rows[0] ?? 0;
   const [place = opcodePlace(log, row)] = subjectPlaces(log, row, subject);
-  const words =
-    subject.kind === 'key' ? formatKeyDetail(rows.length) : formatUserDetail(rows.length);
+  const events =
+    rows.length === 1 ? vscode.l10n.t('1 event') : vscode.l10n.t('{0} events', rows.length);
   return new vscode.SymbolInformation(
     plainLabel(text),
     subject.kind === 'key' ? vscode.SymbolKind.Field : vscode.SymbolKind.Class,
     // VS Code appends the path, which names the cluster and stream.
-    words,
+    subject.kind === 'key' ? vscode.l10n.t('key, {0}', events) : vscode.l10n.t('user, {0}', events),
     new vscode.Location(uri, rangeOf(place)),
   );
-}
-
-function formatKeyDetail(events: number): string {
-  return events === 1 ? vscode.l10n.t('key, 1 event') : vscode.l10n.t('key, {0} events', events);
-}
-
-function formatUserDetail(events: number): string {
-  return events === 1 ? vscode.l10n.t('user, 1 event') : vscode.l10n.t('user, {0} events', events);
 }
