@@ -3,81 +3,38 @@ import type { DamagedPart } from './readResult';
 
 /** Damage at one place, after which reading resumes if possible. */
 const ofPart = {
-  cut: () =>
-    l10n.t(
-      'the file is cut off here. Everything before it was read. Fetch or copy the file again to get the rest.',
-    ),
-  json: () =>
-    l10n.t(
-      'this is not valid JSON. It was skipped up to the next record. Compare the file with its source.',
-    ),
-  csv: () =>
-    l10n.t(
-      'a quoted cell is not closed. It was read up to the next record. Export the file again, or close the quotes.',
-    ),
-  long: () =>
-    l10n.t(
-      'the text starting here is longer than any log event. It was read as far as possible. Check that the file is a CloudHSM audit log.',
-    ),
-  deep: () =>
-    l10n.t(
-      'arrays and objects are nested too deeply here. They were skipped. Check that the file is a CloudHSM audit log.',
-    ),
-  packed: () =>
-    l10n.t(
-      'the data of this record could not be unpacked. It was skipped. Fetch the record again.',
-    ),
-  bomb: () =>
-    l10n.t(
-      'the compressed data here unpacks to more than the limit. It was read up to there. If the file can be trusted, unpack it first.',
-    ),
-  gzip: () =>
-    l10n.t(
-      'the compressed data is damaged here. It was skipped up to the next part. Fetch or copy the file again.',
-    ),
-  checksum: () =>
-    l10n.t(
-      'the compressed data before this point does not match its checksum: it was changed or damaged. Its events are shown, but do not rely on them. Fetch or copy the file again.',
-    ),
-  letters: () =>
-    l10n.t(
-      'characters in a log stream name are lost from here on: they are not UTF-8, and “�” is shown there. Save the file as UTF-8 from where it was written.',
-    ),
+  cut: 'the file is cut off here. Everything before it was read. Fetch or copy the file again to get the rest.',
+  json: 'this is not valid JSON. It was skipped up to the next record. Compare the file with its source.',
+  csv: 'a quoted cell is not closed. It was read up to the next record. Export the file again, or close the quotes.',
+  long: 'the text starting here is longer than any log event. It was read as far as possible. Check that the file is a CloudHSM audit log.',
+  deep: 'arrays and objects are nested too deeply here. They were skipped. Check that the file is a CloudHSM audit log.',
+  packed: 'the data of this record could not be unpacked. It was skipped. Fetch the record again.',
+  bomb: 'the compressed data here unpacks to more than the limit. It was read up to there. If the file can be trusted, unpack it first.',
+  gzip: 'the compressed data is damaged here. It was skipped up to the next part. Fetch or copy the file again.',
+  checksum:
+    'the compressed data before this point does not match its checksum: it was changed or damaged. Its events are shown, but do not rely on them. Fetch or copy the file again.',
+  letters:
+    'characters in a log stream name are lost from here on: they are not UTF-8, and “�” is shown there. Save the file as UTF-8 from where it was written.',
 };
 
 /** Damage that applies to the whole file and so has no place. */
 const ofFile = {
-  archive: () =>
-    l10n.t(
-      'this file is in an unsupported compression format: only gzip is supported. Unpack it first.',
-    ),
-  tar: () => l10n.t('this file is a tar archive. Unpack it and read the files inside.'),
-  parquet: () =>
-    l10n.t(
-      'this file is a Parquet table, which is not supported. Save the result of a query on it as CSV.',
-    ),
-  azure: () =>
-    l10n.t(
-      'this is an Azure Cloud HSM log, which has the opcodes of AWS CloudHSM but different fields. It is not supported: query it in Azure Monitor.',
-    ),
-  workbook: () =>
-    l10n.t('this file is a spreadsheet workbook, which is not supported. Save its sheet as CSV.'),
-  output: () =>
-    l10n.t(
-      'this is what the AWS CLI prints with --output yaml or table, which is not supported. Fetch the events again with --output json or text.',
-    ),
-  python: () =>
-    l10n.t(
-      'this is a printed Python dictionary, which is not JSON. Write the events with json.dump.',
-    ),
-  table: () =>
-    l10n.t(
-      'this is a table of decoded events, which lacks some of their fields. Read the original log, or decode it with --format ndjson or csv.',
-    ),
-  lines: () =>
-    l10n.t(
-      'this is a CloudHSM audit log whose lines were sorted, cut off at the start or written with different characters or spacing, so they cannot be grouped into events. Get the log again as the HSM wrote it.',
-    ),
+  archive:
+    'this file is in an unsupported compression format: only gzip is supported. Unpack it first.',
+  tar: 'this file is a tar archive. Unpack it and read the files inside.',
+  parquet:
+    'this file is a Parquet table, which is not supported. Save the result of a query on it as CSV.',
+  azure:
+    'this is an Azure Cloud HSM log, which has the opcodes of AWS CloudHSM but different fields. It is not supported: query it in Azure Monitor.',
+  workbook: 'this file is a spreadsheet workbook, which is not supported. Save its sheet as CSV.',
+  output:
+    'this is what the AWS CLI prints with --output yaml or table, which is not supported. Fetch the events again with --output json or text.',
+  python:
+    'this is a printed Python dictionary, which is not JSON. Write the events with json.dump.',
+  table:
+    'this is a table of decoded events, which lacks some of their fields. Read the original log, or decode it with --format ndjson or csv.',
+  lines:
+    'this is a CloudHSM audit log whose lines were sorted, cut off at the start or written with different characters or spacing, so they cannot be grouped into events. Get the log again as the HSM wrote it.',
 };
 
 const messages = { ...ofPart, ...ofFile };
@@ -99,7 +56,7 @@ export function describeDamage(
   count = 1 + others.length,
 ): string {
   const where = formatPlace(part);
-  const sentences = messages[part.damage]();
+  const sentences = l10n.t(messages[part.damage]);
   if (where === undefined) return sentences;
   return [
     `${where}: ${sentences}`,
