@@ -69,19 +69,13 @@ export function repeated(count: number): string {
 
 /** @param isSure whether both events are known to come from the same HSM and boot */
 export function conflict(sequence: bigint, other: string | undefined, isSure: boolean): string {
-  const words = [
+  return l10n.t(
+    isSure
+      ? 'Another event ({0}) has this number, {1}, but different content. An HSM never reuses a number: one of them was changed.'
+      : 'Another event ({0}) has this number, {1}, but different content. Nothing here says which HSM wrote them: most likely they come from two HSMs. Check the log of each HSM by itself.',
     other === undefined ? l10n.t('without an opcode') : printable(other, 60),
     formatHex(sequence),
-  ] as const;
-  return isSure
-    ? l10n.t(
-        'Another event ({0}) has this number, {1}, but different content. An HSM never reuses a number: one of them was changed.',
-        ...words,
-      )
-    : l10n.t(
-        'Another event ({0}) has this number, {1}, but different content. Nothing here says which HSM wrote them: most likely they come from two HSMs. Check the log of each HSM by itself.',
-        ...words,
-      );
+  );
 }
 
 export function mixed(count: number): string {
@@ -111,45 +105,34 @@ export const unordered =
 /** @param isOneHsm whether both events are known to come from one HSM */
 export function backwards(usecs: number, isOneHsm: boolean): string {
   const earlier = formatDuration(BigInt(Math.round(usecs)));
-  return isOneHsm
-    ? l10n.t(
-        'This event is {0} earlier than the one numbered before it. The clock of the HSM was set back, or a time or a number was changed.',
-        earlier,
-      )
-    : l10n.t(
-        'This event is {0} earlier than the one numbered before it. They come from two HSMs, or the clock of the HSM was set back; only a log that names its HSM can show more.',
-        earlier,
-      );
+  return l10n.t(
+    isOneHsm
+      ? 'This event is {0} earlier than the one numbered before it. The clock of the HSM was set back, or a time or a number was changed.'
+      : 'This event is {0} earlier than the one numbered before it. They come from two HSMs, or the clock of the HSM was set back; only a log that names its HSM can show more.',
+    earlier,
+  );
 }
 
 export const oftenBackwards =
   '{0} events are earlier than the one numbered before them. That is too many for individual edits: the log was merged or renumbered, or the clock was set often.';
 
 export function rebootChange(from: bigint, to: bigint): string {
-  return to - from === 1n
-    ? l10n.t(
-        'The HSM restarted: its reboot counter goes from {0} to {1}, and its numbers begin again at 0x0. The log cannot show whether events were lost just before the restart.',
-        formatHex(from),
-        formatHex(to),
-      )
-    : l10n.t(
-        'The HSM restarted: its reboot counter goes from {0} to {1}, and its numbers begin again at 0x0. There are no events for the counters in between: the HSM may have restarted without writing any, or all their events are missing, as in part of a stream.',
-        formatHex(from),
-        formatHex(to),
-      );
+  return l10n.t(
+    to - from === 1n
+      ? 'The HSM restarted: its reboot counter goes from {0} to {1}, and its numbers begin again at 0x0. The log cannot show whether events were lost just before the restart.'
+      : 'The HSM restarted: its reboot counter goes from {0} to {1}, and its numbers begin again at 0x0. There are no events for the counters in between: the HSM may have restarted without writing any, or all their events are missing, as in part of a stream.',
+    formatHex(from),
+    formatHex(to),
+  );
 }
 
 /** @param isOneHsm whether the events are known to come from one HSM */
 export function rebootDecrease(from: bigint, to: bigint, isOneHsm: boolean): string {
-  return isOneHsm
-    ? l10n.t(
-        'Events of reboot counter {1} are earlier than events of {0}, but the counter of an HSM never goes down: a time or a counter was changed, or the clock of the HSM was set back.',
-        formatHex(from),
-        formatHex(to),
-      )
-    : l10n.t(
-        'Events of reboot counter {1} are earlier than events of {0}, but the counter of an HSM never goes down. Most likely they come from several HSMs: check the log of each by itself.',
-        formatHex(from),
-        formatHex(to),
-      );
+  return l10n.t(
+    isOneHsm
+      ? 'Events of reboot counter {1} are earlier than events of {0}, but the counter of an HSM never goes down: a time or a counter was changed, or the clock of the HSM was set back.'
+      : 'Events of reboot counter {1} are earlier than events of {0}, but the counter of an HSM never goes down. Most likely they come from several HSMs: check the log of each by itself.',
+    formatHex(from),
+    formatHex(to),
+  );
 }

@@ -185,17 +185,13 @@ export function refusedRows(table: EventTable): readonly number[] {
 
 export function clockSentence({ ms, logins }: ClockOffset): string {
   const amount = formatDuration(BigInt(Math.round(Math.abs(ms) / 1000)) * 1_000_000n);
-  return ms > 0
-    ? l10n.t(
-        'The client’s clock seems to be {0} ahead of the HSMs, judging by {1} failed logins in both logs.',
-        amount,
-        logins,
-      )
-    : l10n.t(
-        'The client’s clock seems to be {0} behind the HSMs, judging by {1} failed logins in both logs.',
-        amount,
-        logins,
-      );
+  return l10n.t(
+    ms > 0
+      ? 'The client’s clock seems to be {0} ahead of the HSMs, judging by {1} failed logins in both logs.'
+      : 'The client’s clock seems to be {0} behind the HSMs, judging by {1} failed logins in both logs.',
+    amount,
+    logins,
+  );
 }
 
 function utc(ms: number): string {
