@@ -7,19 +7,7 @@ import type { Vocabulary } from '../scan/vocabulary';
 import { atOnce } from '../slices';
 
 /** Scanners are pooled because creating one takes longer than indexing a small log. */
-class ScannerPool {
-  private readonly idle: Scanner[] = [];
-
-  acquire(): Scanner {
-    return this.idle.pop() ?? new Scanner(compiledScan());
-  }
-
-  release(scanner: Scanner): void {
-    if (this.idle.length < 2) this.idle.push(scanner);
-  }
-}
-
-const scanners = new ScannerPool();
+const idleScanners: Scanner[] = [];
 
 /** A series starts a new vocabulary at this size, long before the scanner runs out of numbers. */
 const maxWords = 2048;
@@ -66,7 +54,7 @@ export function* indexSteps(
     series = new LogSeries(),
   }: Partial<IndexFrom> = {},
 ): Generator<EventTable, EventTable, undefined> {
-  const scanner = scanners.acquire();
+  const scanner = idleScanners.pop() ?? new Scanner(compiledScan());
   try {
     series.prepare(scanner);
     const indexing = new Indexer(log, offset, length, scanner, line, (piece) => {
@@ -74,7 +62,7 @@ export function* indexSteps(
     });
     while (indexing.step()) yield table;
   } finally {
-    scanners.release(scanner);
+    if (idleScanners.length < 2) idleScanners.push(scanner);
   }
   return table;
 }
