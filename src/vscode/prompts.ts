@@ -54,3 +54,8 @@ export function createPick<Item extends vscode.QuickPickItem>(
   pick.ignoreFocusOut = true;
   return pick;
 }
+
+/** Asks in a modal dialog. False on Cancel or Escape. */
+export async function confirm(question: string, detail: string, yes: string): Promise<boolean> {
+  return (await vscode.window.showWarningMessage(question, { modal: true, detail }, yes)) === yes;
+}

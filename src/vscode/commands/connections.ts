@@ -19,7 +19,7 @@ import { withCancellableProgress } from './progress';
 import { pickConnectionRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
 import { sampleUri } from './views/explore';
-import { askText } from '../prompts';
+import { askText, confirm } from '../prompts';
 
 const steps = 3;
 
@@ -134,13 +134,12 @@ export const removeConnection: CommandFactory = (context) => async (node?: Conne
   // The menu above the tree passes whichever row has the focus, even the sample.
   const { name } = node?.aws ?? (await pickConnectionRow(context, title, false)) ?? {};
   if (name === undefined) return;
-  const remove = vscode.l10n.t('Remove');
-  const answer = await vscode.window.showWarningMessage(
-    withoutLinks(vscode.l10n.t('Remove the connection “{0}” from the sidebar?', name)),
-    { modal: true, detail: vscode.l10n.t('Nothing changes in AWS.') },
-    remove,
+  const question = withoutLinks(
+    vscode.l10n.t('Remove the connection “{0}” from the sidebar?', name),
   );
-  if (answer === remove) await context.connections.remove(name);
+  const detail = vscode.l10n.t('Nothing changes in AWS.');
+  if (await confirm(question, detail, vscode.l10n.t('Remove')))
+    await context.connections.remove(name);
 };
 
 /** Shows the bundled sample in the sidebar and the explorer, turning its setting on if needed. */

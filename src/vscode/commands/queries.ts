@@ -34,7 +34,7 @@ import { pickOrType } from './pickers/pickOrType';
 import { type ShowProgress, withCancellableProgress } from './progress';
 import { pickCluster } from './pickers/clusterPick';
 import { orWarn } from './errorReporting';
-import { pickItem } from '../prompts';
+import { confirm, pickItem } from '../prompts';
 
 /** The range of a new query, as text and in ms. */
 const firstRange = { typed: '7d', length: 7 * 86_400_000 };
@@ -153,23 +153,15 @@ async function mayScan(context: Context, query: RunnableQuery, title: string): P
   await loadSizes(context, query, title);
   const bytes = context.queries.estimate(query);
   if (bytes !== undefined && bytes < context.askAbove()) return true;
-  const run = vscode.l10n.t('Run');
-  const answer = await vscode.window.showWarningMessage(
-    vscode.l10n.t('Run this query?'),
-    {
-      modal: true,
-      detail:
-        bytes === undefined
-          ? unknownScanMessage()
-          : vscode.l10n.t(
-              'It {0} ({1}). A shorter range scans less.',
-              formatEstimate(bytes),
-              priceMessage(),
-            ),
-    },
-    run,
-  );
-  return answer === run;
+  const detail =
+    bytes === undefined
+      ? unknownScanMessage()
+      : vscode.l10n.t(
+          'It {0} ({1}). A shorter range scans less.',
+          formatEstimate(bytes),
+          priceMessage(),
+        );
+  return confirm(vscode.l10n.t('Run this query?'), detail, vscode.l10n.t('Run'));
 }
 
 function unknownScanMessage(): string {

@@ -7,7 +7,7 @@ import { canRegisterServers } from '../serverProvider';
 import { connectionOf } from '../sidebar/nodes';
 import type { CommandFactory, Context } from './context';
 import { askForLogs, type Chosen } from './views/explorerTarget';
-import { pickItem } from '../prompts';
+import { confirm, pickItem } from '../prompts';
 
 export const shareWithAssistants: CommandFactory = (context) => async (chosen?: Chosen) => {
   if (!vscode.workspace.isTrusted) {
@@ -79,13 +79,10 @@ async function isAgreed({ assistants }: Context): Promise<boolean> {
   const detail = vscode.l10n.t(
     'An assistant can then read findings, events, user names and key labels from these logs. What it reads is sent to the provider of the assistant. It cannot change anything, or read other logs.',
   );
-  const answer = await vscode.window.showWarningMessage(
-    vscode.l10n.t('Share these logs with AI assistants?'),
-    { modal: true, detail },
-    vscode.l10n.t('Share'),
-  );
-  if (answer !== undefined) await assistants.agree();
-  return answer !== undefined;
+  const question = vscode.l10n.t('Share these logs with AI assistants?');
+  const agrees = await confirm(question, detail, vscode.l10n.t('Share'));
+  if (agrees) await assistants.agree();
+  return agrees;
 }
 
 async function offerConfiguration({ assistants }: Context, logs: SharedLogs): Promise<void> {

@@ -14,7 +14,7 @@ import { openDocument } from '../../openTexts';
 import type { CommandFactory, Context } from '../context';
 import { folderOf } from '../export/exportTarget';
 import { defaultRulesFile, unusableRules, unwrittenRules, type TeamRules } from './teamRules';
-import { askForAnswer } from '../../prompts';
+import { askForAnswer, confirm } from '../../prompts';
 import { askForExceptions, type RulesEdit } from './exceptionQuestions';
 
 type Subject = Incident[] | ExceptionOffer | { readonly finding: DescribedFinding };
@@ -85,14 +85,10 @@ async function askForReviews(
 }
 
 async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
-  const reopen = vscode.l10n.t('Reopen');
-  const chosen = await vscode.window.showWarningMessage(
-    vscode.l10n.t('Reopen this incident and delete its review?'),
-    { modal: true, detail: incident.headline },
-    reopen,
-  );
+  const question = vscode.l10n.t('Reopen this incident and delete its review?');
+  if (!(await confirm(question, incident.headline, vscode.l10n.t('Reopen')))) return undefined;
   const ids = [incident.id, ...incident.formerIds];
-  return chosen === reopen ? (text) => withoutReviews(text, ids, incident.cluster) : undefined;
+  return (text) => withoutReviews(text, ids, incident.cluster);
 }
 
 /** For a window without a folder. */
