@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { clustersOf } from '../../answers/namedLog';
 import { reportOf } from '../../answers/questions/report';
-import type { Level } from '../../cluster/findings/rules/rule';
+import { levels, type Level } from '../../cluster/findings/rules/rule';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
 import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
@@ -46,13 +46,7 @@ export const audit: Command = {
     rules: rulesOption,
     'fail-on': {
       about: () => l10n.t('exit with 1 if a finding has this level or a higher one'),
-      choices: () => ({
-        informational: l10n.t('exit with 1 on any finding'),
-        low: l10n.t('exit with 1 on low or higher'),
-        medium: l10n.t('exit with 1 on medium or higher'),
-        high: l10n.t('exit with 1 on high or higher'),
-        critical: l10n.t('exit with 1 on critical only'),
-      }),
+      choices: () => Object.fromEntries(levels.map((one) => [one, l10n.t('{0} or higher', one)])),
     },
     baseline: {
       value: 'FILE',

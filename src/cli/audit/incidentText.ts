@@ -48,12 +48,11 @@ export function storyOf(incident: Incident, style: Style): readonly string[] {
     [clock(step.time), sentenceOf(step)],
     ...(step.why ? [['', styled(io, 'dim', step.why)]] : []),
   ]);
-  const frame = explanations.map(({ label, text }) => [`${label}:`, text]);
-  return [
-    ...aligned(rows, style),
-    ...remarks.map((remark) => wrapped(io, remark, '  ')),
-    ...aligned([...frame, [l10n.t('Incident:'), `${id}, ${size}.`]], style),
+  const frame = [
+    ...remarks.map((remark) => ['', remark]),
+    ...explanations.map(({ label, text }) => [`${label}:`, text]),
   ];
+  return aligned([...rows, ...frame, [l10n.t('Incident:'), `${id}, ${size}.`]], style);
 }
 
 export function sentenceOf({ sentence, sure }: IncidentStep): string {
