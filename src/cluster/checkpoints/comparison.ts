@@ -121,6 +121,7 @@ function* comparedDays(
   const old = blocksOf(reference).filter(({ from }) => from < expiry && name.rebootCounter);
   const isAhead = (block: Block): boolean =>
     old.some((one) => one.day < block.day - 1 && lastOf(one) > lastOf(block));
+  const end = blocksOf(reference).reduce((most, { to }) => Math.max(most, to), 0);
   let numbers: readonly Run[] | undefined;
   for (const day of [...days].sort((one, other) => one - other)) {
     const known = blocks.get(day) ?? [];
@@ -152,7 +153,9 @@ function* comparedDays(
     );
     const all = [...compared.ranges, ...ranges];
     all.sort((one, other) => (one.sequences?.[0] ?? 0) - (other.sequences?.[0] ?? 0));
-    yield { events, known, ranges: all, rest };
+    // Events that follow the whole reference are recorded even if their numbers have restarted.
+    const isNewer = compared.rest.every((row) => events.time(row) > end);
+    yield { events, known, ranges: all, rest: isNewer ? compared.rest : rest };
   }
 }
 
@@ -160,16 +163,16 @@ function daysOf({ days }: FiledBoot): readonly number[] {
   return [...days.keys()];
 }
 
-/** All the sequence numbers that the reference has of a boot. */
+/** All the sequence numbers that the reference has of a boot. None if they have restarted, and so name no event. */
 function numbersOf(reference: ReferenceBoot | undefined): readonly Run[] {
   if (reference === undefined) return [];
-  if ('blocks' in reference) return joinedRuns(reference.blocks.flatMap(({ runs }) => runs));
-  return joinedRuns(
-    daysOf(reference).flatMap((day) => {
-      const events = new DayEvents(reference.kind, day, [reference]);
-      return events.extent(events.rows).runs;
-    }),
-  );
+  const extentOf = (events: DayEvents) => events.extent(events.rows);
+  const extents =
+    'blocks' in reference
+      ? reference.blocks
+      : daysOf(reference).map((day) => extentOf(new DayEvents(reference.kind, day, [reference])));
+  const runs = extents.flatMap((one) => one.runs).sort(([one], [other]) => one - other);
+  return runs.some(([first], at) => first <= (runs[at - 1]?.[1] ?? -1)) ? [] : joinedRuns(runs);
 }
 
 /**

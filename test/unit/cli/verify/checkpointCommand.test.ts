@@ -182,6 +182,25 @@ describe('checkpoint', () => {
       }
     });
 
+    it('fails once if sequence numbers restart, and then covers the new events too', async () => {
+      const own = events.filter(({ stream }) => stream === hsmA);
+      const last = Math.ceil(own.at(-1)!.timestamp / 86_400_000);
+      const reused = (sequence: number, days: number): StoredEvent => {
+        const timestamp = (last + days) * 86_400_000;
+        const { message, ...event } = own[sequence]!;
+        return {
+          ...event,
+          timestamp,
+          message: message.replace(/usecs:\d+/, `usecs:${timestamp}000`),
+        };
+      };
+      const restarted = [...own, reused(0, 1), reused(1, 1)];
+      const { code, output } = await next(own, restarted);
+      const [later, ...ranges] = await verdicts(rawFiles([...restarted, reused(2, 2)]), output);
+      assert.deepEqual([code, later, ranges.length], [1, 0, 1]);
+      assert.equal((await verdicts(rawFiles(restarted.slice(0, -1)), output))[0], 1);
+    });
+
     it('gives a late event a block of its own', async () => {
       const { previous, output } = await next(without(5), events);
       const [first, late] = bootsIn(output)[0]!.blocks;
