@@ -174,13 +174,17 @@ export class LogSet {
   /** What an answer from the record lacks, and how the listings fit it. */
   *recordNotes(): Steps<readonly Note[]> {
     const record = yield* this.record();
+    const open = l10n.t('it has a page token or an unfinished query, and no file continues it.');
+    const lacksPage = (file?: string): Note => ({ code: 'next-page', file, sentence: open });
     const notes = this.logs.flatMap((log, number): Note | [] => {
       const file = log.fileName ?? log.name;
       if (isUntimed(log)) return { code: 'untimed', file, sentence: untimedMessage() };
-      if (log.hasNextPage !== true || isContinued(record, number)) return [];
-      const sentence = l10n.t('it ends in a token for the next page, and no file continues it.');
-      return { code: 'next-page', file, sentence };
+      return log.hasNextPage === true && !isContinued(record, number) ? lacksPage(file) : [];
     });
+    // CloudTrail answers with the newest events first.
+    for (const { file, hasNextPage, calls: own } of this.listings)
+      if (hasNextPage && !this.listings.some(({ calls }) => calls && own && calls.from < own.from))
+        notes.push(lacksPage(file));
     notes.push(...(yield* this.listingNotes()));
     if (!record.isMixed) return notes;
     const sentence = l10n.t(

@@ -26,6 +26,8 @@ export interface NamedLog {
   /** For a log that was fetched from AWS up to the present: when, Unix ms. */
   readonly readAt?: number | undefined;
   readonly expired?: RecordLog['expired'];
+  /** For a log stream without events: when each day with entries begins, Unix µs. */
+  readonly days?: readonly number[] | undefined;
   /** The file, pipe or log group that it was read from. */
   readonly input?: LogInput;
   /** For a log extracted from JSON or CSV: an event's offset there, in UTF-16 code units. */

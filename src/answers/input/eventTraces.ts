@@ -2,6 +2,7 @@
 import type { Fault } from '../../cluster/findings/activity/faults';
 import { dayOf } from '../../cluster/findings/series';
 import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
+import { hsmIdIn } from '../../log/event/hsmId';
 import type { StrayText } from '../../log/table/logPart';
 import { otherPlaces } from '../../log/table/otherText';
 import type { LogText } from '../../log/text/logText';
@@ -22,9 +23,15 @@ const anyTrace = new RegExp(traces.map(({ source }) => `(${source})`).join('|'),
 /** Notes may mention such parts here and there. An event has several within this many characters. */
 const maxApart = 300;
 
+/** A line of a script, a prompt or an alarm that asks for events. */
+const request = /^(?=.{0,400}$).*(?:aws logs \w+-|cloudhsm-logs \w+ .*--|filter.?pattern).*/gim;
+
+/** What is saved in place of events: the error of a download that stopped, or a pointer of Git LFS. */
+const standIn = /when calling the (?:\w+LogEvents|GetQueryResults|LookupEvents) op|^oid sha256:/m;
+
 function hasTraces(text: string): boolean {
   let last = { trace: 0, index: -Infinity };
-  for (const match of text.matchAll(anyTrace)) {
+  for (const match of text.replace(request, '').replaceAll('\0', '').matchAll(anyTrace)) {
     const [trace, { index }] = [match.lastIndexOf(match[0]), match];
     if (trace !== last.trace && index - last.index < maxApart) return true;
     last = { trace, index };
@@ -40,7 +47,7 @@ const base64 = /(?<![\w+/])(?=[\w+/]{0,40}[G-Z])(?:[\w+/]{1024}|(?:[\w+/]{60,80}
 
 /** Pictures, PDF, programs, certificates, and the metadata of macOS. */
 const otherFormats =
-  /^(?:.PNG|GIF8|.{2,6}(?:JFIF|Exif)|%PDF|.ELF|MZ|.{4}Bud1|.{8}Mac OS X|-----BEGIN (?!PGP MESSAGE))/s;
+  /^(?:.PNG|GIF8|.{2,6}(?:JFIF|Exif)|RIFF|%PDF|.ELF|MZ|.{4}Bud1|.{8}Mac OS X|Certificate:|-----BEGIN (?!PGP MESSAGE))/s;
 
 /** Whether text is really a kilobyte or more of encrypted or compressed bytes. */
 function isBinary(text: string): boolean {
@@ -54,7 +61,7 @@ export function mayHideEvents(text: LogText, from = 0, to = text.length): boolea
   const isOther = otherFormats.test(text.slice(from, Math.min(to, from + 32)));
   for (let at = from; at < to; at += sliceLength) {
     const slice = text.slice(at, Math.min(to, at + sliceLength + 1024));
-    if (hasTraces(slice)) return true;
+    if (hasTraces(slice) || standIn.test(slice)) return true;
     if (!isOther && (encodedEvents.test(slice) || base64.test(slice) || isBinary(slice)))
       return true;
   }
@@ -62,20 +69,21 @@ export function mayHideEvents(text: LogText, from = 0, to = text.length): boolea
 }
 
 /** Whether a part of a file without events could be a log all the same. */
-export function mayBeLog({ log, rest }: EventBatch): boolean {
-  return [log.content, ...rest.texts.map(({ text }) => text)].some((text) => mayHideEvents(text));
+export function mayBeLog({ log: { content }, rest: { texts } }: EventBatch): boolean {
+  const isOfHsm = texts.some(({ stream = '' }) => hsmIdIn(stream));
+  return isOfHsm || [content, ...texts.map(({ text }) => text)].some((text) => mayHideEvents(text));
 }
 
 /**
- * The text between events that could be an event. Only HSMs write to their log group, so there that is
- * all but client logs.
+ * The text between events that could be an event. Only HSMs write to their log streams, so there and in
+ * their exports that is all but client logs.
  */
 export function strayFaults(batch: EventBatch, isOfGroup: boolean): readonly Fault[] {
   const { log, rest, table, context } = batch;
   if (rest.places === 0) return [];
-  const isSuspect = (text: LogText, from = 0, to = text.length): boolean => {
+  const isSuspect = (text: LogText, stream = '', from = 0, to = text.length): boolean => {
     const head = text.slice(from, Math.min(to, from + 1024));
-    const isRecord = isOfGroup || /^\{\s*"/.test(head);
+    const isRecord = isOfGroup || hsmIdIn(stream) ? head !== '' : /^\{\s*"/.test(head);
     return (isRecord || mayHideEvents(text, from, to)) && !looksLikeClientLog(head);
   };
   const places = [...otherPlaces(log)].filter((place) => place !== undefined);
@@ -83,9 +91,9 @@ export function strayFaults(batch: EventBatch, isOfGroup: boolean): readonly Fau
   const isTakenOut = places.length < rest.places || rest.texts[0]?.stream !== undefined;
   const unseen = isTakenOut && rest.places > rest.texts.length ? [{ before: table.length }] : [];
   const suspects: readonly Pick<StrayText, 'before' | 'stream' | 'time'>[] = isTakenOut
-    ? [...rest.texts.filter(({ text }) => isSuspect(text)), ...unseen]
+    ? [...rest.texts.filter(({ text, stream }) => isSuspect(text, stream)), ...unseen]
     : places
-        .filter(({ start, end }) => isSuspect(log.content, start, end))
+        .filter(({ start, end }) => isSuspect(log.content, '', start, end))
         .map(({ row }) => ({ before: row }));
   const faults = new Map<string, Fault>();
   for (const { before, stream, time: own } of suspects) {

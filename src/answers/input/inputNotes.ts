@@ -335,9 +335,10 @@ export class InputNotes {
     this.addNote({ code, file, sentence });
   }
 
-  private addNote(note: Note): void {
+  /** @param isOfSet whether it is from `LogSet.recordNotes`, whose faults an audit finds by itself */
+  addNote(note: Note, isOfSet = false): void {
     const fault = faultOf(note);
-    if (fault !== undefined) this.faults.push(fault);
+    if (fault !== undefined && !isOfSet) this.faults.push(fault);
     this.all.push(note);
     this.onNote?.(note);
   }

@@ -72,13 +72,14 @@ export function* verdictOf(
 }
 
 /** The faults that were found in reading some logs. The replay adds those of single events. */
-function* faultsOf(set: LogSet): Steps<readonly Fault[]> {
+export function* faultsOf(set: LogSet): Steps<readonly Fault[]> {
   const lists = new Set(set.logs.map(({ input }) => input?.faults ?? []));
   // The editor indexes documents and log streams itself.
-  const strays = set.logs.flatMap(({ input, log, name: stream, fileName: file, arn }) => {
+  const strays = set.logs.flatMap(({ input, log, name: stream, fileName: file, arn, days }) => {
     if (input !== undefined) return [];
     const part = rawPart(log, new TextBytes(log.content), log.content.length, { record: 0 });
-    return strayFaults(new EventBatch(part, { stream, file }), arn !== undefined);
+    const found = strayFaults(new EventBatch(part, { stream, file }), arn !== undefined);
+    return found.flatMap((one) => days?.map((time) => ({ ...one, time })) ?? one);
   });
   const noted = (yield* set.recordNotes()).flatMap((note) => faultOf(note) ?? []);
   return [...lists, strays, noted, maskedValues(set), yield* differingCopiesOf(set)].flat();

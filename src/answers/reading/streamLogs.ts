@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { day, dayOf, distinct } from '../../cluster/findings/series';
 import { partitionPoint } from '../../log/ordering/binarySearch';
 import { inSlices, hostSlicing } from '../../log/slices';
 import { AuditLog } from '../../log/table/auditLog';
@@ -86,12 +87,10 @@ export class StreamLogs {
       const logs: ReadLog[] = [];
       for (const { name, text } of texts) {
         const before = indexed.logs[logs.length]?.log;
-        logs.push({
-          origin: name,
-          name,
-          ...(this.arn !== undefined && { arn: this.arn }),
-          log: await inSlices(AuditLog.inSteps(text, before), hostSlicing),
-        });
+        const log = await inSlices(AuditLog.inSteps(text, before), hostSlicing);
+        const entries = log.length > 0 ? undefined : this.streams.get(name)?.events;
+        const days = entries && distinct(entries.map((one) => dayOf(one.timestamp * 1000) * day));
+        logs.push({ origin: name, name, arn: this.arn, log, days });
       }
       if (logs.some(({ log }, at) => log !== indexed.logs[at]?.log))
         this.indexed = { logs, edition, clients: await this.clientLogs(logs) };

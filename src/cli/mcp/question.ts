@@ -1,7 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSet } from '../../answers/logSet';
 import { faultOf, noteKinds, noteText } from '../../answers/note';
+import { faultsOf } from '../../answers/questions/audit';
 import { whyNoEvents } from '../../answers/questions/events';
+import { eventFaults } from '../../cluster/findings/activity/eventFaults';
+import { formatFaults } from '../../cluster/findings/detect/faultWords';
 import { missingEvents } from '../../cluster/record/tables/hsms';
 import { parseSearch } from '../../log/search/parseSearch';
 import type { Search } from '../../log/search/search';
@@ -53,8 +56,10 @@ function* coverageOf({ set, notes, client, time }: Reading): Steps<Omit<Answer, 
   const { refusal, times, logs } = set;
   const record = refusal === undefined ? yield* set.record() : undefined;
   const all = [...notes, ...(record === undefined ? [] : yield* set.recordNotes())];
+  const faults = record ? [...(yield* faultsOf(set)), ...(yield* eventFaults(record))] : [];
   const remarks = [
     refusal,
+    faults.length > 0 && l10n.t('The logs were read only in part: {0}.', formatFaults(faults)),
     record?.gaps.some(({ isBeginning }) => isBeginning) &&
       l10n.t('The logs begin after the cluster was created, so earlier events are not covered.'),
     !client.isEmpty && l10n.t('Lines of client logs are only in the answer of overview.'),
@@ -68,7 +73,8 @@ function* coverageOf({ set, notes, client, time }: Reading): Steps<Omit<Answer, 
       to: iso(times.last),
       events: logs.reduce((sum, { log }) => sum + log.length, 0) - (yield* set.repeats()),
       missingEvents: isCounted ? String(missingEvents(record.gaps)) : null,
-      isFullyRead: all.every((note) => noteKinds[note.code].exitCode === 0 && !faultOf(note)),
+      isFullyRead:
+        faults.length === 0 && all.every((one) => !noteKinds[one.code].exitCode && !faultOf(one)),
       readAt: new Date(time).toISOString(),
     },
     notes: [...all.map(noteText), ...remarks.filter((remark) => typeof remark === 'string')],

@@ -1,7 +1,7 @@
 /** The three groups of open incidents, in the words of every front end. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
-import type { FaultKind } from './activity/faults';
+import type { Fault, FaultKind } from './activity/faults';
 import { joinSentences } from './phrases';
 import { groups, type Group } from './rules/rule';
 import { day } from './series';
@@ -37,19 +37,15 @@ export function inGroups<Item extends { readonly group: Group }>(
   });
 }
 
-const hidingFailures: readonly FaultKind[] = [
-  'no-result',
-  'no-name',
-  'masked',
-  'unknown-opcodes',
-  'next-page',
-];
+/** These have no time, but affect the latest events too. */
+const lasting: readonly FaultKind[] = ['masked', 'unknown-opcodes', 'next-page'];
 
 function atEnd({ failing, facts, isPart }: Verdict, clock: (usecs: number) => string): string {
   const whole = facts.end < facts.record.last ? l10n.t('the period') : l10n.t('the audit log');
   const end = `${isPart ? l10n.t('the loaded part') : whole}, ${clock(facts.end)}`;
-  const faults = facts.faultsSince(facts.end - day);
-  if (failing === undefined && faults.some(({ kind }) => hidingFailures.includes(kind)))
+  const hides = ({ kind, time }: Fault): boolean =>
+    time === undefined ? lasting.includes(kind) : kind !== 'renumbered';
+  if (failing === undefined && facts.faultsSince(facts.end - day).some(hides))
     return l10n.t('Unknown, because some of the latest events could not be audited.');
   if (failing === undefined) return l10n.t('Nothing is failing at the end of {0}.', end);
   const { review, exception, headline } = failing;

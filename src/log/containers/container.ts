@@ -54,6 +54,7 @@ export type ContainerNote =
       readonly place: NotePlace | undefined;
       readonly bytes: number;
       readonly text: string;
+      readonly stream?: string;
     }
   /** Total whitespace and brackets between events. */
   | { readonly kind: 'blank'; readonly bytes: number }

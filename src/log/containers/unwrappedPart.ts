@@ -57,7 +57,8 @@ export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeri
   const placeOf = placesOf(texts, places, clusters, events[0]?.record ?? 0);
   const rowAfter = (offset: number): number =>
     lastNotAbove(log.length, (row) => placeOf(row).offset ?? -1, offset) + 1;
-  const strayTexts = others.foreign.map(({ place, text }) => ({
+  const strayTexts = others.foreign.map(({ place, text, ...origin }) => ({
+    ...origin,
     before: place === undefined ? log.length : rowAfter(place.offset),
     line: place?.line,
     text: text.trim(),

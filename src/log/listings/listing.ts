@@ -91,6 +91,7 @@ export interface Listing {
   readonly problems: readonly string[];
   /** Whether some of its keys or users could not be read. */
   readonly isCut?: true;
+  readonly hasNextPage?: true;
   /** The code of the notes on its problems, if they must not pass: an audit relies on CloudTrail. */
   readonly fault?: 'damaged' | 'partial-calls';
   /** Whether it also holds lines or failures of a client. */

@@ -50,6 +50,7 @@ export function readTrailListing(text: string, endsEarly = false): Listing | und
     isClientLog,
     looksLikeClientLog: isClientLog,
     ...(problems.length > 0 && { fault: isCut ? 'damaged' : 'partial-calls' }),
+    ...(/"NextToken":\s*"[^"]+"\s*\}\s*$/.test(text.slice(-4096)) && { hasNextPage: true }),
     ...(text.includes(kmsEventSource) && {
       keyStoreCalls: events.flatMap(({ keyStore }) => keyStore ?? []),
     }),

@@ -1,4 +1,4 @@
-import type { Dirent } from 'node:fs';
+import { type Dirent, existsSync } from 'node:fs';
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import * as path from 'node:path';
 import { parseTree, type ParseError } from 'jsonc-parser';
@@ -59,6 +59,8 @@ async function* filesOf(given: string, seen: Set<string>): AsyncGenerator<string
   for (const entry of entries) {
     if (besides.includes(entry.name)) continue;
     const file = path.join(given, entry.name);
+    // Emacs marks a file that is being edited with a link that leads nowhere.
+    if (entry.name.startsWith('.#') && !existsSync(file)) continue;
     if (entry.isDirectory() || entry.isSymbolicLink()) yield* filesOf(file, seen);
     else if (entry.isFile() && !(await isRulesFile(file))) yield file;
   }

@@ -145,7 +145,7 @@ const maxFetched = 200;
 
 function missingNote(
   missing: readonly MissingEvents[],
-  { events, logs, record, state: { canFetch, unread = [] }, clock }: Explored,
+  { events, logs, record, verdict, state: { canFetch, unread = [] }, clock }: Explored,
 ): Note {
   const count = missing.reduce((sum, one) => sum + one.count, 0);
   if (count === 0) {
@@ -153,6 +153,7 @@ function missingNote(
       return warning(l10n.t('Not everything could be read'));
     if (record?.gaps.some(({ isBeginning, isGuessed }) => !isBeginning && isGuessed) === true)
       return excerptNote();
+    if (verdict?.facts.faults.length) return warning(l10n.t('Not everything could be audited'));
     // Certificate storage events have no sequence numbers.
     if (events.kinds.all.every(({ facts }) => facts.isCertificate))
       return remark(l10n.t('Missing events cannot be counted'));

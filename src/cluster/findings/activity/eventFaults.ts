@@ -15,9 +15,10 @@ import type { Fault } from './faults';
 
 type Defect = Pick<Fault, 'kind' | 'label'>;
 
-/** An HSM records its clock by itself, and no HSM writes certificate events. */
-function isCommand({ isCertificate, logType, commandType }: ShapeFacts): boolean {
-  return !isCertificate && logType !== 'TIME_INFO_LOG' && commandType !== 'TIME_INFO_CMD';
+/** An HSM records its clock by itself, if the opcode agrees. No HSM writes certificate events. */
+function isCommand({ isCertificate, logType, commandType, opcode = '' }: ShapeFacts): boolean {
+  const isClock = logType === 'TIME_INFO_LOG' || commandType === 'TIME_INFO_CMD';
+  return !isCertificate && !(isClock && /\w/.test(opcode) && verbOf(opcode) === undefined);
 }
 
 /** What keeps the rules from judging the events of a shape. */
@@ -67,9 +68,8 @@ export function* eventFaults(record: ClusterRecord): Steps<readonly Fault[]> {
       for (let at = 0, row = first; hasAny && at < rows; at++, row++) {
         const shape = piece.vocabulary.shape(piece.shapes[at] ?? 0);
         const isUntimed = Number.isNaN(piece.times[at]) && defects.has(shape);
-        const defect = defects.get(shape) ?? (isUntimed ? untimed : undefined);
-        if (defect === undefined || (isUntimed && row === 0 && isCutHarmless(log, record)))
-          continue;
+        if (isUntimed ? row === 0 && isCutHarmless(log, record) : !defects.get(shape)) continue;
+        const defect = defects.get(shape) ?? { kind: 'no-time', label: 'Time' };
         const timed = table.timedRow(row);
         const time = record.timeOf(placeOf(number, timed < 0 ? row + 1 : timed));
         const { opcode } = shape.facts;
@@ -87,8 +87,6 @@ export function* eventFaults(record: ClusterRecord): Steps<readonly Fault[]> {
   for (const hsm of hsmsWithoutKnownOpcodes(record)) add({ kind: 'unknown-opcodes', hsm });
   return [...faults.values()];
 }
-
-const untimed: Defect = { kind: 'no-time', label: 'Time' };
 
 /** Whether a log's cut first event hides nothing: its HSM has no earlier event, or another log spans it. */
 function isCutHarmless(log: RecordLog, { hsms, logs }: ClusterRecord): boolean {

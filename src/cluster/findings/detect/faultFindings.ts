@@ -1,6 +1,6 @@
 /** Turns the faults in the data into findings: one for each kind and HSM. */
 import * as l10n from '@vscode/l10n';
-import { hsmIdIn } from '../../../log/event/hsmId';
+import { hsmIdIn, isGuessedName } from '../../../log/event/hsmId';
 import { groupedBy } from '../../../log/maps';
 import type { AuditContext } from '../activity/auditContext';
 import type { Fault } from '../activity/faults';
@@ -19,16 +19,17 @@ export function faultFindings(
   context: AuditContext,
   exceptionOf: (finding: Finding, row: FactRow) => Exception | undefined,
 ): readonly Finding[] {
-  const { faults, end, to } = context.facts;
+  const { facts } = context;
   const rule = context.rule('not-audited');
   if (rule === undefined) return [];
-  const rows = faults.filter(({ time = -Infinity }) => time < to).map((one) => rowOf(one, end));
+  const rows = facts.faults.flatMap((one) => ((one.time ?? 0) < facts.to ? rowOf(one, facts) : []));
   const groups = groupedBy(rows.sort(byTime), ({ fault }) => `${fault.kind} ${hsmOf(fault) ?? ''}`);
   return [...groups].flatMap(([key, all]) => {
-    const { kind } = all[0].fault;
+    const { kind, hsm = '' } = all[0].fault;
     const files = distinct(all.map(({ fault }) => (hsmOf(fault) ? undefined : fileOf(fault))));
+    const isGuess = kind === 'mixed-hsms' || (kind === 'renumbered' && isGuessedName(hsm));
     const finding: Finding<FaultRow> = {
-      ...gradeOf(rule, [kind === 'mixed-hsms' && 'excerpt']),
+      ...gradeOf(rule, [isGuess && 'excerpt']),
       fault: kind,
       rows: all,
       joins: 'none',
@@ -50,12 +51,14 @@ function fileOf({ hsm, file = hsm }: Fault): string | undefined {
   return file && nameInPath(file);
 }
 
-function rowOf(fault: Fault, end: number): FaultRow {
+function rowOf(fault: Fault, { first, end }: AuditContext['facts']): FaultRow {
   const { kind, opcode, label, event, time = end } = fault;
   const hsm = hsmOf(fault);
   const values = { kind, opcode, label, hsm, file: fault.file && fileOf(fault) };
   const [events, involved] = [distinct([event]), { hsms: distinct([hsm]) }];
-  return { fault, time, event, events, involved, value: (name) => values[name], sure: 'recorded' };
+  const row = { fault, time, event, events, involved, sure: 'recorded' } as const;
+  // Once all that a review has seen has expired, its count covers nothing else.
+  return { ...row, since: Math.min(fault.time ?? 0, first), value: (name) => values[name] };
 }
 
 /** A review or a baseline counts the days with faults, so that one that keeps growing is new once a day. */

@@ -54,7 +54,8 @@ const words: Readonly<Record<FaultKind, Words>> = {
   'damaged-file': ['part of the file cannot be read', 'Fetch or copy the file again.'],
   'unknown-file': [
     'no event can be read, but it may be a log',
-    'Unpack or convert the file if it is a log. Otherwise move it out of the folder.',
+    'Unpack, convert or fetch the file again if it is a log. Otherwise move it out of the folder.',
+    'A document or archive that is kept with the logs.',
   ],
   'next-page': [
     'the next page of events is missing',
@@ -99,17 +100,15 @@ export function describeFaults(faults: readonly Fault[]): Wording {
     advice === undefined
       ? l10n.t('{0} of {1} could not be audited: {2}', eventsOf(faults), where, l10n.t(cause))
       : l10n.t('{0} could not be fully audited: {1}', log, l10n.t(cause));
-  const [opcodes, labels] = [
-    distinct(faults.map(({ opcode }) => opcode)).filter((one) => one !== ''),
-    distinct(faults.map(({ label }) => label)),
-  ];
+  const opcodes = distinct(faults.map(({ opcode }) => opcode)).filter((one) => one !== '');
+  const labels = distinct(faults.map(({ label }) => label));
   // Several files may each have a reason of their own, which the notes on the input give.
   const [{ file, sentence: detail } = {}] = faults.length === 1 ? faults : [];
   const sentence = joinSentences(
     detail === undefined ? `${headline}.` : file !== undefined && `${where}:`,
     detail && printable(detail, 1024),
     opcodes.length > 0 && l10n.t('Opcode: {0}.', formatNames(opcodes)),
-    labels.length > 0 && l10n.t('Line: {0}.', labels.join(', ')),
+    labels.length > 0 && l10n.t('Affected line: {0}.', labels.join(', ')),
   );
   const guidance = { advice: advice && l10n.t(advice), innocent: innocent && l10n.t(innocent) };
   return { headline, sentence, guidance };

@@ -18,9 +18,9 @@ export type JsonPiece =
 const streamed = /"(?:events|results)"\s*:\s*\[/y;
 const streamedCut = /"(?:events|results)"\s*(?::\s*)?$/y;
 
-/** The token of `filter-log-events` and of the AWS CLI. `get-log-events` always has two with other names. */
-const tokenKey = /^"[nN]extToken"$/;
-const tokenMember = /"[nN]extToken"\s*:\s*"[^"]/;
+/** A token for the next page, or an unfinished query. `get-log-events` always has two tokens with other names. */
+const tokenMember =
+  /"(?:next_?token"\s*:\s*"[^"]|status"\s*:\s*"(?:Running|Failed|Cancelled|Timeout)")/i;
 
 /**
  * Where to resume after damage: the start of a log event, record, row or bare message. A match and
@@ -58,8 +58,8 @@ export class JsonCutter {
   private readonly enclosing: ('list' | 'answer')[] = [];
   /** Whether the last token in a response was a colon. */
   private afterColon = false;
-  /** Whether the last key in a response was that of a page token. */
-  private isAtToken = false;
+  /** The last key in a response. */
+  private key = '';
   /** After damage, brackets may be unbalanced. */
   private damaged = false;
   /** Whether members have appeared outside any object. */
@@ -190,8 +190,8 @@ export class JsonCutter {
     if (end === undefined && !ended) return undefined;
     this.afterColon = false;
     if (typeof end === 'number') {
-      if (isValue && this.isAtToken && text[at] === '"' && end - at > 2) this.onPage?.(true);
-      this.isAtToken = !isValue && tokenKey.test(text.slice(at, end));
+      if (!isValue) this.key = text.slice(at, end);
+      else if (tokenMember.test(`${this.key}:${text.slice(at, at + 16)}`)) this.onPage?.(true);
       // Only tokens and streams belong here, so an event must have lost its envelope.
       if (end - at > minEventLength && ofEvent.test(text.slice(at, end))) {
         this.emit({ kind: 'value', start: at, end });

@@ -15,6 +15,7 @@ export interface ForeignText {
   readonly place: NotePlace | undefined;
   /** The start of the text. Untrusted. */
   readonly text: string;
+  readonly stream?: string;
 }
 
 export interface DamagedPart {
@@ -110,12 +111,13 @@ export class ReadResult implements ContainerSink {
     };
   }
 
-  private foreignText({ place, text, bytes }: ForeignText & { readonly bytes: number }): void {
+  private foreignText({ place, text, bytes, stream }: ForeignText & { bytes: number }): void {
     this.foreignBytes += bytes;
     // Ignore a blank table row, but do report a record with an empty message.
     if (bytes > 0 && withSpaces(text).trim() === '') return;
     this.foreignCount++;
-    if (this.foreign.length < maxPlaces) this.foreign.push({ place, text });
+    if (this.foreign.length < maxPlaces)
+      this.foreign.push({ place, text, ...(stream && { stream }) });
   }
 
   private damagedPart({ place, damage }: Pick<DamagedPart, 'place' | 'damage'>): void {

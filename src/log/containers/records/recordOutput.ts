@@ -49,7 +49,7 @@ export class RecordOutput {
         const own = withDefault(origin, readPrefix(text, skipBlanks(text, start, end)));
         this.event(kind, text.slice(contentStart(text, start, end), end), place, own);
       } else if (/[^\s[\],-]/.test(text.slice(start, end))) {
-        this.foreign(text.slice(start, end).trim(), undefined, place);
+        this.foreign(text.slice(start, end).trim(), undefined, place, origin.stream);
       }
     }
     if (text === '') this.foreign('', 0, place);
@@ -74,7 +74,7 @@ export class RecordOutput {
   }
 
   /** @param bytes size in the file; defaults to the text's UTF-8 length */
-  foreign(text: string, bytes: number | undefined, place: SourcePlace | undefined): void {
+  foreign(text: string, bytes: number | undefined, place?: SourcePlace, stream?: string): void {
     this.markEmitted(place);
     // An invalid byte re-encodes as three, so cap the size.
     const most = place?.length ?? Infinity;
@@ -83,6 +83,7 @@ export class RecordOutput {
       place,
       bytes: bytes ?? Math.min(utf8Length(text), most),
       text: text.slice(0, strayLength),
+      ...(stream !== undefined && { stream }),
     });
   }
 

@@ -14,6 +14,11 @@ describe('text without a readable event', () => {
     'encrypted bytes': noise.toString(),
     'encrypted bytes in a single-byte encoding': noise.toString('latin1'),
     'a long block of base64': wrapped,
+    'an event in UTF-32': 'Opcode : CN_WRAP_KEY\nKey Handle : 7'.replace(/./gs, '$&\0\0\0'),
+    'the error of a download':
+      'An error occurred (ThrottlingException) when calling the FilterLogEvents operation',
+    'a pointer of Git LFS': `version 1\noid sha256:${hashes[0]!.toString('hex')}\nsize 12345\n`,
+    'an event below the command that fetched it': '$ aws logs get-log-events\nseq=7 op=CN_WRAP_KEY',
   };
   const harmless = {
     'a note that names a command': 'Look for opcode: CN_WRAP_KEY in March.',
@@ -21,6 +26,11 @@ describe('text without a readable event', () => {
     'a list of checksums': hashes.map((hash) => `${hash.toString('hex')}\n`).join(''),
     'a signature': noise.toString('base64', 0, 512),
     'a certificate': `-----BEGIN CERTIFICATE-----\n${wrapped}`,
+    'the command that fetched a log':
+      '$ aws logs filter-log-events --start-time 1772438400000 --filter-pattern CN_LOGIN',
+    'the pattern of an alarm': 'FilterPattern: "Opcode : CN_LOGIN" "HSM Error"',
+    'a certificate with its text': `Certificate:\n  Data:\n-----BEGIN CERTIFICATE-----\n${wrapped}`,
+    'a picture in WebP': `RIFF0000WEBP${noise.toString()}`,
     'a picture': `\ufffdPNG${noise.toString()}`,
   };
 

@@ -189,6 +189,14 @@ describe('the server for assistants', () => {
     assert.match(untrusted.notes.join('\n'), /No event matches[^]*gone\.log[^]*earlier events/);
   });
 
+  it('does not call logs fully read if an event has lost its result', async () => {
+    const text = logins(5, 6, 7).replace(/^Response.*\n/m, '');
+    const assistant = await start([folderWith({ 'hsm-aaaaaaaaaaa.log': text })]);
+    const { covers, untrusted } = await assistant.page('events');
+    assert.equal(covers?.isFullyRead, false);
+    assert.match(untrusted.notes.join('\n'), /in 1 event, the result cannot be read/);
+  });
+
   it('reads its files again only when they change', async () => {
     const folder = folderWith({ 'hsm-aaaaaaaaaaa.log': logins(0, 1) });
     let now = 0;

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { nodeDisk } from '../../../../src/answers/input/disk';
+import type { Io } from '../../../../src/cli/io';
+import { readListing } from '../../../../src/log/listings/readListing';
 import { tooLarge } from '../../../../src/sources/files/listingFile';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
@@ -42,6 +44,10 @@ const invocationOf = async (files: Files, ...words: string[]) => {
   const { exitCode, properties } = run!.invocations[0] as Record<string, unknown>;
   assert.equal(exitCode, code);
   return [code, properties];
+};
+const faultIn = async (files: Files, io?: Partial<Io>): Promise<string | undefined> => {
+  const { output } = await runCommand(['audit', 'logs', '--format', 'sarif'], files, io);
+  return /"fault": "(.*)"/.exec(output)?.[1];
 };
 
 describe('input that could hide a command', () => {
@@ -114,6 +120,66 @@ describe('input that could hide a command', () => {
       assert.match(excused.output, /known exceptions: 1\./);
     });
 
+  it('includes a clock event that has lost its opcode, which a baseline then closes', async () => {
+    const files = changed(
+      /^Command Type[^]*/m,
+      'Command Type(hex) : TIME_INFO_CMD (0xeee2)',
+      login(3),
+    );
+    assert.deepEqual(await invocationOf(files), [2, { onlyDataFaults: true }]);
+    const { output: baseline } = await audit(files, '--format', 'sarif');
+    assert.equal((await audit({ ...files, baseline }, '--baseline', 'baseline')).code, 0);
+  });
+
+  it('includes any message of an HSM’s stream in an export, and an unfinished query', async () => {
+    const records = own.map(({ text: message }) => ({ logStreamName: hsmA, message }));
+    const note = { logStreamName: hsmA, message: 'wrapped key 7' };
+    const results = own.map(({ text: value }) => [{ field: '@message', value }]);
+    for (const [file, answer, kind] of [
+      [`${hsmA}.log`, { events: [...records, note] }, 'stray-text'],
+      ['more.json', { events: [note] }, 'unknown-file'],
+      [`${hsmA}.log`, { results, status: 'Running' }, 'next-page'],
+      [`${hsmA}.log`, { results, status: 'Complete' }, undefined],
+    ] as const)
+      assert.equal(await faultIn({ ...logs(), [`logs/${file}`]: JSON.stringify(answer) }), kind);
+  });
+
+  it('includes a page of CloudTrail, unless another file has older events', async () => {
+    const page = (day: number, NextToken?: string): string => {
+      const call = { eventVersion: '1.08', eventSource: 'cloudhsm.amazonaws.com' };
+      const event = { ...call, eventName: 'DescribeClusters', eventTime: dateOf(login(day)) };
+      return JSON.stringify({ Events: [{ CloudTrailEvent: JSON.stringify(event) }], NextToken });
+    };
+    const faultWith = (pages: Record<string, string>) =>
+      faultIn(
+        { ...logs(), ...pages },
+        {
+          identify: (file) => ({ id: file, isPipe: false }),
+          readListing: (file) => readListing(pages[file] ?? ''),
+        },
+      );
+    const first = { 'logs/1.json': page(5, 'eyJu') };
+    assert.equal(await faultWith(first), 'next-page');
+    assert.equal(await faultWith({ ...first, 'logs/2.json': page(3) }), undefined);
+  });
+
+  it('is only a minor change if numbers repeat on an HSM that is guessed', async () => {
+    const twin = login(3).text.replace('CN_LOGIN (0xd)', 'CN_LOGOUT (0xe)');
+    const texts = cluster.hsms.flatMap(({ events }) => events.map(({ text }) => text));
+    const text = [...texts, twin]
+      .sort()
+      .join('\n\n')
+      .replace(/(?<=^Reboot counter\s*: ).*/gm, '0x1');
+    const { code, output } = await audit({ 'logs/all.log': text });
+    assert.deepEqual([code, headlinesOf(output)], [1, []]);
+    assert.equal(await faultIn({ 'logs/all.log': text }), 'renumbered');
+  });
+
+  it('gives no all-clear if it is among the latest events', async () => {
+    assert.doesNotMatch((await audit(noCommand(login(7, true)))).output, /Nothing is failing/);
+    assert.match((await audit(noCommand(login(3)))).output, /Nothing is failing/);
+  });
+
   it('includes a list above the limit', async () => {
     const listing = tooLarge('{"error_code":0,"data":{"matched_keys":[');
     const { code, output } = await runCommand(
@@ -183,6 +249,21 @@ describe('a fault that was reported before', () => {
       assert.equal(await codeOf({ ...before, 'logs/secret': systemError('EACCES') }), 2);
     });
   }
+
+  it('is new despite its review if that text has expired, and more has come', async () => {
+    const stray = (day: number, firstDay: number): Files =>
+      logs((text, event) => {
+        if (firstDay > 0 && event.usecs < login(firstDay).usecs) return '';
+        return event === login(day) ? `${text}\n\nop=CN_WRAP_KEY seq=0x99` : text;
+      });
+    const { output } = await audit(stray(1, 0), '--format', 'sarif');
+    const [, incident] = /"incident": "(not-audited.*)"/.exec(output) ?? assert.fail();
+    const [through, covers] = [`${dateOf(login(2)).slice(0, 19)}Z`, { hsms: 1, missing: 1 }];
+    const rules = JSON.stringify({ reviews: [{ incident, through, covers, reason: 'Read' }] });
+    const codeOf = async (files: Files): Promise<number> =>
+      (await audit({ ...files, rules }, '--rules', 'rules')).code;
+    assert.deepEqual([await codeOf(stray(1, 1)), await codeOf(stray(5, 3))], [0, 1]);
+  });
 
   it('still exits with 2 without either, at any level, in any period, and with the rule off', async () => {
     const files = { ...before, off: '{ "levels": { "not-audited": "off" } }' };

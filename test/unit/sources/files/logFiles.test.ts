@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { logFiles } from '../../../../src/sources/files/logFiles';
+import { skipOnWindows } from '../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 
 describe('the files that paths name', () => {
@@ -39,6 +40,19 @@ describe('a folder with a link to its parent', () => {
     await writeFile(log, '');
     await symlink(scratch.path, path.join(scratch.path, 'again'), 'junction');
     assert.deepEqual(await named(scratch.path), [log]);
+    await scratch.remove();
+  });
+});
+
+describe('a folder with links that lead nowhere', () => {
+  it('yields them, so that they are reported, except the lock of Emacs', async function () {
+    skipOnWindows(this, 'links');
+    const scratch = await temporaryFolder('links');
+    const [lock = '', link = ''] = ['.#a.log', 'a.log'].map((name) =>
+      path.join(scratch.path, name),
+    );
+    for (const file of [lock, link]) await symlink('me@host.7', file);
+    assert.deepEqual(await named(scratch.path), [link]);
     await scratch.remove();
   });
 });

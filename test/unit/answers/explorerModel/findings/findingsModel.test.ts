@@ -257,6 +257,14 @@ describe('the Findings view', () => {
     );
   });
 
+  it('does not say that none is missing if a page is', () => {
+    const coverageOf = (own: readonly NamedLog[]): string =>
+      JSON.stringify(explore('{}', undefined, own).overview.coverage);
+    assert.match(coverageOf(logs), /None missing/);
+    const paged = logs.map((log) => ({ ...log, hasNextPage: true }));
+    assert.match(coverageOf(paged), /Not everything could be audited/);
+  });
+
   it('says that certificate events alone were not tested', () => {
     const model = emptyExplorer(smallCluster());
     atOnce(
