@@ -1,5 +1,6 @@
 import type { Interrupts } from './interrupts';
 import type { Io } from './io';
+import { wrapped } from './terminalText';
 import { nodeDisk } from '../answers/input/disk';
 
 /** A shorter command shows no progress. */
@@ -35,7 +36,8 @@ export function processIo(
     },
     complain(text) {
       status('');
-      stderr.write(text);
+      const terminal = stderr.isTTY ? { width: columnsOf(stderr) } : {};
+      stderr.write(text.replace(/.+/g, (line) => wrapped(terminal, line, '', 2)));
     },
     ask:
       stderr.isTTY && streams.stdin.isTTY

@@ -29,3 +29,13 @@ export function wrapped(
   const lines = [head + first, ...others.map((line) => ' '.repeat(indent) + line.trimStart())];
   return lines.map((line) => line.trimEnd()).join('\n');
 }
+
+/** On a terminal, drops the first folders of a path that would not fit beside `taken` other columns. */
+export function fittedPath(
+  { width = Infinity }: Pick<Io, 'width'>,
+  path: string,
+  taken: number,
+): string {
+  const tails = Array.from(path.matchAll(/[/\\]/g), ({ index }) => `…${path.slice(index)}`);
+  return [path, ...tails].find((one) => taken + textWidth(one) <= width) ?? tails.at(-1) ?? path;
+}

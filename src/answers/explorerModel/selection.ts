@@ -6,7 +6,7 @@ import type { Explored } from './explored';
 import { facetFields, facetOf, withValues } from './overview/facets';
 import { EventMarks } from './columns/eventMarks';
 import { fingerprintOf, foundEvents } from './columns/foundEvents';
-import { isEmptySearch, type Search, searchedIncident } from '../../log/search/search';
+import { isEmptySearch, noSearch, type Search, searchedIncident } from '../../log/search/search';
 import { allTimes } from '../../log/search/searchTimes';
 import type { Facet } from './shown';
 import { type KindCounts, countsOf, countFound } from './columns/valueCounts';
@@ -28,8 +28,6 @@ export interface Selection {
   /** What narrows the Findings view. A search for one incident does not, so that the list stays whole. */
   readonly ofFindings: Pick<Selection, 'search' | 'found' | 'clientRows'>;
 }
-
-const noSearch: Search = { text: '', terms: [], time: allTimes, faults: [] };
 
 /**
  * Runs a search. Searches that match the same events share their folds and counts.

@@ -21,10 +21,11 @@ const reportStarts = [
   /^\{\s*"\$schema":\s*"[^"]*sarif[^]{0,200}"name":\s*"cloudhsm-logs"/,
 ];
 
-/** How `life` begins its JSON and CSV, whose rows could be taken for events. */
+/** How `life` begins its output, whose rows could be taken for events or for a client's errors. */
 const historyStarts = [
   /^\{\s*"v":\s*\d+,\s*"(?:user|key)":\s*".*",\s*"lives":/,
   /^table,(?:role|kind,origin),made,madeBy,/,
+  /^(?:User|Key) .{1,300}: .*(?:this log|(?:created|imported) on \d).*\.\r?\n(?:\r?\n|Key )/,
 ];
 
 /** How our other output begins. It may quote parts of events, but has no whole one. */
@@ -32,6 +33,7 @@ const outputStarts = [
   /^(?:cloudhsm-logs \d|From \d{4}-|(?:Already r|R)eviewed [\w-]+-[\da-f]{4,8}: |At \d{4}-|(?:User|Key)s? \(\d| *events +bytes +Files)/,
   /^.{1,500}(?:Events +Commands|: (?:error|warning|note): .* \[[\w-]+\])\r?\n/,
   /^\{\s*"v":\s*\d/,
+  /^Events(?: {4}| \()\d/,
 ];
 
 /** @throws SkippedFile if this is the beginning of one of our own reports */

@@ -1,7 +1,8 @@
 import { getOrAdd } from '../../log/maps';
 import type { CheckOptions } from '../../cluster/check/findings';
 import { DistinctEvents, writerOf } from '../../log/ordering/distinctEvents';
-import type { Search } from '../../log/search/search';
+import { noSearch, type Search, within } from '../../log/search/search';
+import type { SearchedTime } from '../../log/search/searchTimes';
 import { atOnce } from '../../log/slices';
 import { LogSeries } from '../../log/table/indexLog';
 import type { LogTimes } from '../../log/time/timeInput';
@@ -12,7 +13,7 @@ import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
 import type { RunAtOnce } from '../input/whoLogs';
 import { LogSet } from '../logSet';
-import { CheckedStream, type PlacedFinding, type ReportedRows } from './checkedStream';
+import { CheckedStream, type PlacedFinding, type ReportedFindings } from './checkedStream';
 import type { CheckCode } from '../../cluster/check/checks';
 
 export interface CheckRequest extends CheckOptions {
@@ -20,6 +21,8 @@ export interface CheckRequest extends CheckOptions {
   readonly stream?: string | undefined;
   /** Limits the findings to matching events. Its times may be relative to those of the logs. */
   readonly where?: (times: LogTimes) => Search | undefined;
+  /** Limits the findings to those that reach into this time. */
+  readonly period?: SearchedTime | undefined;
   readonly onBatch?: (batch: Batch) => void;
   readonly onChecked?: (events: number, all: number) => void;
   readonly run?: RunAtOnce;
@@ -29,7 +32,7 @@ export interface Checked {
   readonly findings: readonly PlacedFinding[];
   /** Without duplicates. */
   readonly events: number;
-  /** With a search: 0 if it matches no event. */
+  /** With a search or a period: 0 if it matches no event. */
   readonly matches?: number;
 }
 
@@ -37,7 +40,7 @@ export interface Checked {
 export async function checkOf(
   files: readonly LogFile[],
   notes: InputNotes,
-  { stream: given, where, onBatch, onChecked, run = atOnce, ...options }: CheckRequest = {},
+  { stream: given, where, period, onBatch, onChecked, run = atOnce, ...options }: CheckRequest = {},
 ): Promise<Checked> {
   const streams = new Map<string, CheckedStream>();
   const streamOf = (stream: string | undefined, file: string): CheckedStream => {
@@ -62,7 +65,8 @@ export async function checkOf(
   }
   const search = where?.(times);
   let matches = 0;
-  const isReported = search && reportedRows(search, (count) => (matches += count));
+  const isReported =
+    (search ?? period) && reportedFindings(search, period, (count) => (matches += count));
   const series = new LogSeries();
   const { events } = notes;
   let checked = 0;
@@ -80,7 +84,7 @@ export async function checkOf(
   const findings = withArchiveAsOne(found, check);
   spill.close();
   notes.repeated(distinct.repeats);
-  return { findings, events: events - distinct.repeats, ...(search && { matches }) };
+  return { findings, events: events - distinct.repeats, ...(isReported && { matches }) };
 }
 
 /** More files that begin late than a cluster can have HSMs are parts of its logs. */
@@ -135,13 +139,23 @@ function addToStreams(
   });
 }
 
-/** Selects a stream's rows by a search. */
-function reportedRows(search: Search, onMatches: (count: number) => void): ReportedRows {
+/** A gap is found at the event after it, so a finding lasts from the event that it was compared with. */
+function reportedFindings(
+  search: Search | undefined,
+  period: SearchedTime | undefined,
+  onMatches: (count: number) => void,
+): ReportedFindings {
   return (log, name) => {
-    const rows = new Set(
-      atOnce(new LogSet([{ log, name }]).found({ search, duplicates: 'keep' }))[0],
-    );
-    onMatches(rows.size);
-    return rows;
+    const found = (wanted: Search): Uint32Array | undefined =>
+      atOnce(new LogSet([{ log, name }]).found({ search: wanted, duplicates: 'keep' }))[0];
+    const rows = search && new Set(found(search));
+    onMatches((period ? found(within(search ?? noSearch, period))?.length : rows?.size) ?? 0);
+    return ({ row, related = row }) => {
+      // A finding without a time may belong to any period.
+      const times = [log.table.time(row), log.table.time(related)];
+      const isOutside =
+        period && (Math.max(...times) < period.from || Math.min(...times) >= period.to);
+      return isOutside !== true && rows?.has(row) !== false;
+    };
   };
 }

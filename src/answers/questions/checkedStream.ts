@@ -19,7 +19,10 @@ export interface PlacedFinding {
   readonly sequence: bigint | undefined;
 }
 
-export type ReportedRows = (log: AuditLog, stream: string | undefined) => ReadonlySet<number>;
+export type ReportedFindings = (
+  log: AuditLog,
+  stream: string | undefined,
+) => (finding: CheckFinding) => boolean;
 
 /** Watching the check of a shorter stream would take longer than the check. */
 const fewEvents = 10_000;
@@ -64,11 +67,11 @@ export class CheckedStream {
     return this.pieces.reduce((sum, { batch, rows }) => sum + (rows ?? batch).length, 0);
   }
 
-  /** @param reported selects the rows whose findings are reported; defaults to all */
+  /** @param reported selects the findings that are reported; defaults to all */
   check(
     options: CheckOptions,
     series: LogSeries,
-    reported?: ReportedRows,
+    reported?: ReportedFindings,
   ): readonly PlacedFinding[] {
     const spill = new TextSpill();
     try {
@@ -81,15 +84,14 @@ export class CheckedStream {
   private findingsOf(
     { log, originOf: origin }: PlacedLog,
     options: CheckOptions,
-    reported: ReportedRows | undefined,
+    reported: ReportedFindings | undefined,
   ): readonly PlacedFinding[] {
     const own: CheckOptions = { ...options, oneStream: this.isKnown ? 'known' : 'assumed' };
     const found =
       log.length < fewEvents
         ? checkLog(log, own)
         : this.run(checkSteps(log, own), l10n.t('Checking the events'));
-    const rows = reported?.(log, this.name);
-    const told = rows === undefined ? found : found.filter(({ row }) => rows.has(row));
+    const told = reported === undefined ? found : found.filter(reported(log, this.name));
     const findings = told.map((finding) => ({
       finding,
       origin: origin(finding.row),

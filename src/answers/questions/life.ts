@@ -16,6 +16,7 @@ import type { LazyTable, RecordRow, RecordTable } from '../../cluster/report/rec
 import { gapColumns, gapsTitle } from '../../cluster/report/stateTables';
 import { OutcomeCode } from '../../log/event/outcome';
 import { lazyList } from '../../log/lazyList';
+import type { SearchedTime } from '../../log/search/searchTimes';
 import type { Steps } from '../../log/slices';
 import type { LogSet } from '../logSet';
 import { isLifeOf, lastSeen } from '../../cluster/names/listedLives';
@@ -46,8 +47,15 @@ export interface History {
   readonly gaps: RecordTable;
 }
 
-/** @throws HumanError if the logs are not those of one cluster */
-export function* historyOf(set: LogSet, subject: HistorySubject): Steps<History> {
+/**
+ * @param period limits the events, but not the lives
+ * @throws HumanError if the logs are not those of one cluster
+ */
+export function* historyOf(
+  set: LogSet,
+  subject: HistorySubject,
+  period?: SearchedTime,
+): Steps<History> {
   const record = yield* set.record();
   const { names } = record;
   const hasListings = names.listings.length > 0;
@@ -95,7 +103,10 @@ export function* historyOf(set: LogSet, subject: HistorySubject): Steps<History>
         ...columns('by', 'sure', 'user', 'keys', 'on', 'rebootCounter', 'sequence'),
         ...(hasListings && { labels: label }),
       },
-      rows: lazyList(events, (event) => eventRow(record, event)),
+      rows: lazyList(
+        period ? events.filter(({ time }) => time >= period.from && time < period.to) : events,
+        (event) => eventRow(record, event),
+      ),
     },
     gaps: {
       name: 'gaps',

@@ -4,21 +4,22 @@ import { formatInteger } from '../../log/text/quantities';
 import { systemClock } from '../../sources/clock';
 import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
-import { fileStreamOption, reportFormatOption, sampleOption, validateFiles } from '../inputOptions';
-import { namedLogs } from '../../answers/input/logFile';
+import { reportFormatOption, validateFiles } from '../inputOptions';
 import { tell, writeAll, type Io } from '../io';
 import { formatEventProgress, Progress, readingProgress, watched, watching } from '../progress';
 import { whereInLogs, whereOption } from '../where/whereOption';
 import { reportJson, reportSarif, reportText } from './reports';
 import { checkOf } from '../../answers/questions/check';
 import { shapesOf } from '../../answers/questions/shapes';
-import { readCluster } from '../record/readCluster';
 import { version } from '../version';
-import { listedAtOption, namesAhead } from '../listings';
+import { namesAhead } from '../listings';
+import { clusterLogs, clusterOperands, clusterOptions, readCluster } from '../record/readCluster';
+import { givenPeriod, periodOptions } from '../where/periodOptions';
+import { validateTimeRange } from '../cloudwatch/timeOption';
 
 export const check: Command = {
   name: 'check',
-  operands: 'FILE…',
+  operands: clusterOperands,
   options: {
     format: reportFormatOption(() => ({ sarif: l10n.t('SARIF 2.1.0, for code scanning') })),
     partial: { about: () => l10n.t('the files are part of a stream and need not begin at 0x0') },
@@ -29,15 +30,14 @@ export const check: Command = {
       about: () => l10n.t('describe the format of the events, without names, for a bug report'),
     },
     where: whereOption,
-    stream: fileStreamOption,
-    'listed-at': listedAtOption,
-    sample: sampleOption,
+    ...periodOptions,
+    ...clusterOptions,
   },
   example: '--sample',
   summary: () => l10n.t('check for missing, duplicate, truncated and out-of-order events'),
   about: () =>
     l10n.t(
-      'Checks the integrity of audit logs: missing, duplicate and truncated events, order, times, restarts and opcodes. All files of a log stream are checked together. With --shapes, FILE can also be a log group.',
+      'Checks the integrity of audit logs: missing, duplicate and truncated events, order, times, restarts and opcodes. All files of a log stream are checked together. --since and --until choose the findings; all events are checked.',
     ),
   exits: () => [
     l10n.t('no errors or warnings were found'),
@@ -46,10 +46,12 @@ export const check: Command = {
   ],
   isGate: () => true,
   validate(words) {
-    const other = ['format', 'where'].find((name) => words.values[name] !== undefined);
+    const other = ['format', 'where', 'since', 'until'].find(
+      (name) => words.values[name] !== undefined,
+    );
     return words.values.shapes === true && other !== undefined
       ? l10n.t('--shapes describes whole logs as text, so it does not go with --{0}.', other)
-      : validateFiles(words);
+      : (validateTimeRange(words) ?? validateFiles(words));
   },
   async run(words, io) {
     if (words.values.shapes === true) return printShapes(words, io);
@@ -59,12 +61,13 @@ export const check: Command = {
     };
     const complaints = new InputProblems(io);
     const stream = stringValue(words, 'stream');
-    const given = await namedLogs(words.words, io, stream, complaints);
+    const given = await clusterLogs(words, io, complaints);
     const { files: logs, names } = await namesAhead(given, words, io, complaints);
     const checking = new Progress(io, systemClock, formatEventProgress);
     const { findings, events, matches } = await checkOf(logs, complaints, {
       ...options,
       stream,
+      period: givenPeriod(words, io),
       ...(words.values.where !== undefined && {
         where: (times) => whereInLogs(words, times, names, io),
       }),

@@ -3,12 +3,13 @@ import { checkByCode, checks, checkTitle, type Severity } from '../../cluster/ch
 import { type EventOrigin, sourceObject } from '../../log/export/exportedEvent';
 import { jsonString } from '../../log/export/jsonText';
 import { formatHex } from '../../log/text/exactNumber';
-import { formatInteger } from '../../log/text/quantities';
+import { countedOrNone } from '../../log/text/quantities';
 import { printable } from '../../log/text/printable';
 import { styled } from '../colours';
 import type { FileResult } from '../../answers/input/inputNotes';
 import { shownName } from '../../answers/note';
 import type { Io } from '../io';
+import { wrapped } from '../terminalText';
 import { fingerprinter, sarifParts, type SarifLevel } from '../sarif/sarifLog';
 import type { PlacedFinding } from '../../answers/questions/checkedStream';
 import type { Checked } from '../../answers/questions/check';
@@ -16,7 +17,7 @@ import type { Checked } from '../../answers/questions/check';
 export function* reportText(
   { findings, events }: Checked,
   files: readonly FileResult[],
-  io: Pick<Io, 'hasColours'>,
+  io: Pick<Io, 'hasColours' | 'width'>,
 ): Iterable<string> {
   const words: Readonly<Record<Severity, string>> = {
     error: styled(io, 'red', l10n.t('error')),
@@ -28,7 +29,13 @@ export function* reportText(
     const severity = words[finding.severity];
     const check = checkByCode(finding.code);
     const title = check === undefined ? finding.code : checkTitle(check);
-    yield `${place(origin)}${number}: ${severity}: ${title} [${finding.code}]\n    ${finding.sentence}\n`;
+    const head = wrapped(
+      io,
+      `${place(origin)}${number}: ${severity}: ${title} [${finding.code}]`,
+      '',
+      2,
+    );
+    yield `${head}\n${wrapped(io, finding.sentence, '    ')}\n`;
   }
   yield verdictText({ findings, events }, files);
 }
@@ -48,16 +55,28 @@ function verdictText({ findings, events }: Checked, files: readonly FileResult[]
   const unread = files.filter((file) => file.unread.length > 0).length;
   return [
     l10n.t(
-      'Events checked: {0}. Errors: {1}, warnings: {2}, notes: {3}.',
-      formatInteger(events),
-      count('error'),
-      count('warning'),
-      count('information'),
+      'Checked {0}: {1}, {2}, {3}.',
+      countedOrNone(events, 'no events', '1 event', '{0} events'),
+      countedOrNone(count('error'), 'no errors', '1 error', '{0} errors'),
+      countedOrNone(count('warning'), 'no warnings', '1 warning', '{0} warnings'),
+      countedOrNone(count('information'), 'no notes', '1 note', '{0} notes'),
     ),
-    ...(places > 0 ? [l10n.t('Places with text outside events: {0}.', places)] : []),
-    ...(unread > 0 ? [l10n.t('Files not read completely: {0}.', unread)] : []),
-    '',
-  ].join('\n');
+    countedOrNone(
+      places,
+      '',
+      'Text in 1 place is not an event.',
+      'Text in {0} places is not an event.',
+    ),
+    countedOrNone(
+      unread,
+      '',
+      '1 file could not be read completely.',
+      '{0} files could not be read completely.',
+    ),
+  ]
+    .filter((line) => line !== '')
+    .map((line) => `${line}\n`)
+    .join('');
 }
 
 /** Streams the findings as one JSON object. */

@@ -4,7 +4,7 @@ import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { columns } from '../../cluster/report/columns';
 import { cellText, type RecordRow, type RecordTable } from '../../cluster/report/recordTable';
 import { printable } from '../../log/text/printable';
-import { formatInteger } from '../../log/text/quantities';
+import { countedOrNone, formatInteger } from '../../log/text/quantities';
 import { AuditLinks } from '../../cluster/clientLinks/auditLinks';
 import { ClientMentions } from '../../log/client/links/clientMentions';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
@@ -22,7 +22,8 @@ import { styled } from '../colours';
 import type { InputProblems } from '../inputProblems';
 import type { LogFile } from '../../answers/input/logFile';
 import type { Io } from '../io';
-import { formatMoment } from '../record/moments';
+import { formatMoment, formatSecond } from '../record/moments';
+import { wrapped } from '../terminalText';
 import type { ClientBatch } from '../../answers/input/clientBatch';
 
 class ClientLog {
@@ -118,13 +119,20 @@ export class ClientReport {
   }
 
   /** Messages and remedies are too long for columns, so each row is a paragraph. */
-  text(io: Pick<Io, 'hasColours'>, isLocal: boolean): string {
+  text(io: Pick<Io, 'hasColours' | 'width'>, isLocal: boolean): string {
     const others = [...this.files.values()].reduce((sum, log) => sum + log.failures.otherErrors, 0);
-    const note = others === 0 ? '' : `  ${otherErrorsSentence(others)}\n`;
+    const note = others === 0 ? '' : `${wrapped(io, otherErrorsSentence(others), '  ')}\n`;
+    const none = countedOrNone(
+      this.lines,
+      'No line of the client is selected.',
+      'No failure was found in 1 line of the client.',
+      'No failure was found in {0} lines of the client.',
+    );
     return this.withLinks(this.failures(isLocal))
+      .filter(({ name, rows }) => name === 'client' || rows.length > 0)
       .map(
         ({ name, title, rows }) =>
-          `${styled(io, 'bold', `${title} (${rows.length})`)}\n${rows.map((row) => paragraph(row, isLocal)).join('')}${name === 'client' ? note : ''}`,
+          `${rows.length === 0 ? none : styled(io, 'bold', `${title} (${rows.length})`)}\n${rows.map((row) => paragraph(row, io, isLocal)).join('')}${name === 'client' ? note : ''}`,
       )
       .join('\n');
   }
@@ -183,10 +191,10 @@ function adviceLines(failure: ClientFailure): readonly string[] {
   return [...sentences, ...[...relatedFacts(failure), ...facts].map((pair) => pair.join(': '))];
 }
 
-function paragraph(row: RecordRow, isLocal: boolean): string {
+function paragraph(row: RecordRow, io: Pick<Io, 'width'>, isLocal: boolean): string {
   const text = (key: string): string => printable(cellText(row[key], 'plain') ?? '', 1024);
   const times = [...new Set([row.first, row.last])].flatMap((time) =>
-    typeof time === 'number' ? formatMoment(time, isLocal) : [],
+    typeof time === 'number' ? formatSecond(time, isLocal) : [],
   );
   const where = [
     `${text('file')}:${text('line')}`,
@@ -195,5 +203,8 @@ function paragraph(row: RecordRow, isLocal: boolean): string {
   ];
   const advice = [row.advice].flat().map((one) => cellText(one, 'plain'));
   const lines = [text('what'), where.filter(Boolean).join(', '), ...advice];
-  return `  ${lines.filter(Boolean).join('\n    ')}\n`;
+  return lines
+    .filter(Boolean)
+    .map((line = '', at) => `${wrapped(io, line, at === 0 ? '  ' : '    ', 6)}\n`)
+    .join('');
 }

@@ -1,6 +1,7 @@
 import { getOrAdd } from '../../log/maps';
 import { parseSearch } from '../../log/search/parseSearch';
-import { needsLabels, type Search } from '../../log/search/search';
+import { needsLabels, type Search, within } from '../../log/search/search';
+import type { SearchedTime } from '../../log/search/searchTimes';
 import { type LogTimes, parseMoment } from '../../log/time/timeInput';
 import { stringValue, type CommandArgs } from '../command';
 import type { InputProblems } from '../inputProblems';
@@ -28,6 +29,7 @@ export class ClientsAt {
   constructor(
     private readonly words: CommandArgs,
     private readonly now: number,
+    private readonly period: SearchedTime | undefined,
   ) {
     const one = this.selection(undefined);
     const longAgo = Date.UTC(2001, 0) * 1000;
@@ -85,7 +87,10 @@ export class ClientsAt {
     const at = stringValue(this.words, 'at');
     const until = (at === undefined ? undefined : parseMoment(at, this.now, log)) ?? Infinity;
     const clock = clockOfLogs(log, this.now * 1000);
-    const { terms, time } = parseSearch(stringValue(this.words, 'where') ?? '', clock);
+    const { terms, time } = within(
+      parseSearch(stringValue(this.words, 'where') ?? '', clock),
+      this.period,
+    );
     return { terms, time: { ...time, to: Math.min(time.to, until + 1) } };
   }
 }

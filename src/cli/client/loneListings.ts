@@ -11,7 +11,7 @@ import type { NamedListing } from '../../log/listings/listing';
 import { roleOfCliName } from '../../log/reference/userTypes';
 import type { InputProblems } from '../inputProblems';
 import { type Io, tell } from '../io';
-import { tableText } from '../record/moments';
+import { tableTexts } from '../record/moments';
 import type { ClientReport } from './clientReport';
 
 /** The formats for programs have no place for listings without an audit log. */
@@ -47,9 +47,10 @@ export function loneListingsText(
     ).filter(([key, { version }]) => version === 2 || ['name', 'role', 'handle'].includes(key));
     return { name, title, rows, columns: { ...Object.fromEntries(listed), ...columns('file') } };
   };
-  const tables = [table('users', l10n.t('Users'), users), table('keys', l10n.t('Keys'), keys)]
-    .filter(({ rows }) => rows.length > 0)
-    .map((one) => tableText(forReading(one), io, isLocal));
+  const tables = [table('users', l10n.t('Users'), users), table('keys', l10n.t('Keys'), keys)];
   const isSilent = client.isSilentBut(listings.map(({ file }) => file));
-  return [...tables, ...(isSilent ? [] : [client.text(io, isLocal)])].join('\n');
+  return [
+    ...tableTexts(tables.map(forReading), io, isLocal),
+    ...(isSilent ? [] : [client.text(io, isLocal)]),
+  ].join('\n');
 }

@@ -38,6 +38,7 @@ export const search: Command = {
     until: untilOption,
     ...fetchedOptions,
     'exit-code': exitCodeOption,
+    sample: { about: () => l10n.t('not for this command: use “decode --sample --where”') },
     ...connectionOptions,
   },
   example: 'cluster-production2 --user admin --since 2026-03-01',
@@ -52,6 +53,11 @@ export const search: Command = {
     l10n.t('the arguments are invalid'),
   ],
   validate: (words) =>
+    (words.values.sample === true
+      ? l10n.t(
+          'the sample is not in CloudWatch. Search it with “cloudhsm-logs decode --sample --where is:failed”.',
+        )
+      : undefined) ??
     validateGroups(words) ??
     validateSearch(words) ??
     validateTimeRange(words) ??

@@ -9,7 +9,9 @@ import { watched } from '../progress';
 import { clusterOperands, clusterOptions, readLogSet } from '../record/readCluster';
 import { parseWhere, whereInLogs, whereOption } from '../where/whereOption';
 import { countCsv, countJson, countTable } from './countFormats';
-import { needsLabels } from '../../log/search/search';
+import { givenPeriod, periodOptions } from '../where/periodOptions';
+import { validateTimeRange } from '../cloudwatch/timeOption';
+import { needsLabels, noSearch, within } from '../../log/search/search';
 import { joinedNames } from '../listings';
 
 const fields = (): Readonly<Record<CountField, string>> => ({
@@ -49,6 +51,7 @@ export const count: Command = {
       }),
     },
     where: whereOption,
+    ...periodOptions,
     format: {
       choices: () => ({
         table: l10n.t('a table, with bars on a terminal (the default)'),
@@ -72,7 +75,7 @@ export const count: Command = {
   validate: (words) =>
     words.values.by === undefined && words.values.per === undefined
       ? l10n.t('specify --by FIELD, such as --by who,what')
-      : validateFiles(words),
+      : (validateTimeRange(words) ?? validateFiles(words)),
   async run(words, io) {
     const complaints = new InputProblems(io);
     const set = await readLogSet(words, io, complaints);
@@ -82,7 +85,8 @@ export const count: Command = {
       const asked = parseWhere(words, Date.now());
       const needsNames = by.includes('key') || (asked !== undefined && needsLabels(asked));
       const names = needsNames ? joinedNames(set, io, complaints) : undefined;
-      const where = whereInLogs(words, set.times, names, io);
+      const [search, period] = [whereInLogs(words, set.times, names, io), givenPeriod(words, io)];
+      const where = period === undefined ? search : within(search ?? noSearch, period);
       const rows = watched(countOf(set, { by, per, where }), l10n.t('Counting the events'), io);
       const format = stringValue(words, 'format');
       const counted = { by, per, rows, hasLabels: names !== undefined && by.includes('key') };

@@ -4,7 +4,7 @@ import { csvCell } from '../../log/export/csv';
 import { jsonString } from '../../log/export/jsonText';
 import { printable } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
-import { padToWidth, textWidth } from '../../log/text/textWidth';
+import { cutToWidth, padToWidth, textWidth } from '../../log/text/textWidth';
 import { isoMicroseconds } from '../../log/time/moments';
 import { styled } from '../colours';
 import type { Io } from '../io';
@@ -95,15 +95,22 @@ export function* countTable(
   const widths = head.map((title, column) =>
     cells.reduce((most, row) => Math.max(most, textWidth(row[column] ?? '')), textWidth(title)),
   );
+  const free = (): number => (io.width ?? 80) - widths.reduce((sum, width) => sum + width + 2, 0);
+  // The widest texts give way to the numbers and one character of the bar.
+  for (let excess = io.width === undefined ? 0 : 1 - free(); excess > 0; excess--) {
+    const widest = Math.max(...widths.slice(0, texts.length));
+    widths[widths.indexOf(widest)] = Math.max(1, widest - 1);
+  }
   const line = (row: readonly string[]): string =>
     row
       .map((cell, column) => {
         const width = widths[column] ?? 0;
-        return column < texts.length ? padToWidth(cell, width) : cell.padStart(width);
+        return column < texts.length
+          ? padToWidth(cutToWidth(cell, width), width)
+          : cell.padStart(width);
       })
       .join('  ');
-  const free = (io.width ?? 80) - widths.reduce((sum, width) => sum + width + 2, 0);
-  const room = Math.max(1, Math.min(longestBar, free));
+  const room = Math.max(1, Math.min(longestBar, free()));
   const most = rows.reduce((largest, { events }) => Math.max(largest, events), 0);
   yield `${styled(io, 'bold', line(head))}\n`;
   for (const [at, { events }] of rows.entries())

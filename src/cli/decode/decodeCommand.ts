@@ -3,16 +3,10 @@ import { systemClock } from '../../sources/clock';
 import { ClientClocks } from '../client/clientClocks';
 import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
-import {
-  fileStreamOption,
-  validateFiles,
-  sampleOption,
-  exitCodeOption,
-  matchExitCode,
-} from '../inputOptions';
+import { validateFiles, exitCodeOption, matchExitCode } from '../inputOptions';
 import type { EventRun } from '../../answers/input/timeOrder';
 import type { EventBatch, Batch } from '../../answers/input/eventBatch';
-import { namedLogs, type LogFile } from '../../answers/input/logFile';
+import type { LogFile } from '../../answers/input/logFile';
 import { mergedEvents } from '../../answers/input/mergedEvents';
 import type { Io } from '../io';
 import { whoFiles } from '../../answers/input/whoLogs';
@@ -22,11 +16,14 @@ import { formatEventProgress, Progress, readingProgress, watching } from '../pro
 import type { Format } from './format';
 import { FormattedOutput } from './formattedOutput';
 import { eventFormat, eventLimit, validatePrintOptions, printOptions } from './printOptions';
-import { listedAtOption, namesAhead } from '../listings';
+import { namesAhead } from '../listings';
+import { clusterLogs, clusterOperands, clusterOptions } from '../record/readCluster';
+import { periodOptions } from '../where/periodOptions';
+import { validateTimeRange } from '../cloudwatch/timeOption';
 
 export const decode: Command = {
   name: 'decode',
-  operands: 'FILE…',
+  operands: clusterOperands,
   options: {
     format: {
       choices: () => ({
@@ -36,10 +33,9 @@ export const decode: Command = {
       }),
     },
     where: whereOption,
+    ...periodOptions,
     ...printOptions,
-    stream: fileStreamOption,
-    'listed-at': listedAtOption,
-    sample: sampleOption,
+    ...clusterOptions,
     'exit-code': exitCodeOption,
   },
   example: '--sample --where "failed user:admin"',
@@ -53,12 +49,11 @@ export const decode: Command = {
     l10n.t('a file has no audit events'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) => validatePrintOptions(words) ?? validateFiles(words),
+  validate: (words) =>
+    validatePrintOptions(words) ?? validateTimeRange(words) ?? validateFiles(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
-    const given = await namedLogs(words.words, io, stringValue(words, 'stream'), complaints, true, {
-      isStreamed: true,
-    });
+    const given = await clusterLogs(words, io, complaints, true, true);
     const format = eventFormat(stringValue(words, 'format'), words, io, given.length > 1);
     const ahead = await namesAhead(given, words, io, complaints, format.showsLabels);
     const { files: named, names } = ahead;

@@ -20,7 +20,7 @@ import { styled } from '../colours';
 import { clientCell, clientMessage, isClientError } from '../client/clientRow';
 import type { PlacedClientLine } from '../../answers/input/clientBatch';
 import type { Batch } from '../../answers/input/eventBatch';
-import type { Io } from '../io';
+import { type Io, tell } from '../io';
 import { localClock } from '../localClock';
 import type { Format } from './format';
 import type { LabelAt } from '../../log/listings/keyLabel';
@@ -36,6 +36,19 @@ const usual: Partial<Record<EventColumn, number>> = {
   by: 27,
   sequence: 8,
 };
+
+/** If not all columns fit, the last ones are left out. */
+const byUse: readonly EventColumn[] = [
+  'time',
+  'outcome',
+  'meaning',
+  'by',
+  'subject',
+  'hsm',
+  'opcode',
+  'response',
+  'sequence',
+];
 
 /** A local time is longer than one in UTC. */
 const localTimeWidth = 32;
@@ -77,7 +90,7 @@ export class TableFormat implements Format {
   isUnique?: NonNullable<Format['isUnique']>;
 
   constructor(
-    private readonly io: Pick<Io, 'width' | 'hasColours'>,
+    private readonly io: Partial<Pick<Io, 'width' | 'hasColours' | 'complain'>>,
     private readonly choice: TableOptions = {},
   ) {
     this.columns = choice.columns ?? defaultColumns;
@@ -107,6 +120,7 @@ export class TableFormat implements Format {
     this.widths = this.measured(batch, from, to);
     if (this.widths.reduce((sum, width) => sum + width + gap.length, -gap.length) > this.room) {
       this.isNarrow = true;
+      this.columns = byUse;
       this.widths = this.measured(batch, from, to);
       let left = this.room;
       const count = this.widths.findIndex((width) => {
@@ -114,8 +128,14 @@ export class TableFormat implements Format {
         left -= width + gap.length;
         return !fits;
       });
-      // The last columns matter least.
-      if (count > 0) this.columns = this.columns.slice(0, count);
+      if (count > 0) {
+        this.columns = byUse.slice(0, count);
+        const hidden = byUse.slice(count).map(columnTitle).join(', ');
+        tell(
+          { complain: (text) => this.io.complain?.(text) },
+          l10n.t('Not shown: {0}. Use --columns, or pipe to “less -S”.', hidden),
+        );
+      }
     }
     return this.titles();
   }
@@ -231,7 +251,8 @@ export class TableFormat implements Format {
         0,
       );
       const { [column]: expected = found } = usual;
-      return this.isNarrow ? Math.min(found, expected) : Math.max(found, expected);
+      if (!this.isNarrow) return Math.max(found, expected);
+      return column === 'time' || column === 'by' ? Math.min(found, expected) : expected;
     });
   }
 
@@ -246,7 +267,12 @@ export class TableFormat implements Format {
     const { who, stream = this.choice.isMerged === true ? origin.source?.file : undefined } =
       origin;
     return this.columns.map((column) => {
-      const shown = tableCell(event, column, { stream, who, labelAt: this.labelAt });
+      const context = { stream, who, labelAt: this.labelAt };
+      const shown = tableCell(event, column, context);
+      // All that is known of an unknown command is its name.
+      const opcode =
+        column === 'meaning' && this.isNarrow ? tableCell(event, 'opcode', context) : '';
+      if (opcode.endsWith(' (unknown)')) return opcode;
       if (column === 'by' && this.isNarrow && who?.sure === 'inferred') {
         return `${byCell({ ...who, sure: 'recorded' })}?`;
       }

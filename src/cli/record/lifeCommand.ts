@@ -9,8 +9,17 @@ import { InputProblems } from '../inputProblems';
 import { validateFiles } from '../inputOptions';
 import { validateLocal } from '../localClock';
 import { historyOf, type HistorySubject, keySubject } from '../../answers/questions/life';
-import { formatMoment, tableText } from './moments';
+import { formatMoment, formatSecond, tableTexts } from './moments';
 import { readCluster, recordOptions, clusterOperands } from './readCluster';
+import { joinSentences } from '../../cluster/findings/phrases';
+import { Clock } from '../../answers/explorerModel/clock';
+import { storyOf } from '../../answers/explorerModel/story';
+import { readRulesFile, rulesOption } from '../audit/rulesOption';
+import { validateTimeRange } from '../cloudwatch/timeOption';
+import { watched } from '../progress';
+import { wrapped } from '../terminalText';
+import { givenPeriod } from '../where/periodOptions';
+import { storyText } from './storyText';
 import { tell } from '../io';
 import { withLabelledHandles } from '../../cluster/names/namedTables';
 
@@ -32,40 +41,56 @@ export const life: Command = {
       selects: true,
       about: () => l10n.t('the user name; includes everything the user did'),
     },
+    all: {
+      about: () => l10n.t('list every event in a table, with its opcode and sequence number'),
+    },
+    rules: rulesOption,
     ...recordOptions,
   },
   example: '--sample --key release-signing',
   summary: () => l10n.t('show the history of a key or user'),
   about: () =>
     l10n.t(
-      'Finds every event about a key or user in the audit logs of all HSMs of a cluster, with who did it. A command recorded by several HSMs is shown once.',
+      'Tells what happened to a key or user, and who did it, from the audit logs of all HSMs of a cluster. Repeats are folded into one line, and open incidents are marked.',
     ),
   exits: () => [
     l10n.t('all files were read'),
     l10n.t('a file has no audit events, or no event involves the key or user'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) => validateSubject(words) ?? validateLocal(words) ?? validateFiles(words),
+  validate: (words) =>
+    validateSubject(words) ??
+    validateLocal(words) ??
+    validateTimeRange(words) ??
+    validateFiles(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
+    const given = await readRulesFile(stringValue(words, 'rules'), io);
+    if (given === undefined) return exitCodes.failed;
     const cluster = await readCluster(words, io, complaints);
     if (cluster === undefined) return exitCodes.failed;
     const { set, record } = cluster;
     const subject = subjectOf(words);
-    const history = atOnce(historyOf(set, subject));
+    const period = givenPeriod(words, io);
+    const history = atOnce(historyOf(set, subject, period));
     const { version, note, lives, gaps } = history;
-    const events = { ...history.events, rows: allItems(history.events.rows) };
+    const tables = () => [lives, { ...history.events, rows: allItems(history.events.rows) }, gaps];
     const [member, name] = askedFor(subject);
     if (history.isUnknownLabel) throw new UnknownLabel(note);
     if (note !== undefined) tell(io, note);
-    if (events.rows.length === 0) {
-      tell(io, l10n.t('no event involves {0}.', quoted(name)));
+    if (history.events.rows.length === 0) {
+      tell(
+        io,
+        period
+          ? l10n.t('no event of that time involves {0}.', quoted(name))
+          : l10n.t('no event involves {0}.', quoted(name)),
+      );
       complaints.raise(exitCodes.found);
     }
     const format = stringValue(words, 'format');
     const isLocal = words.values.local === true;
     if (format === 'csv') {
-      const all = [lives, events, gaps];
+      const all = tables();
       await io.write(
         tablesCsv(
           all,
@@ -73,13 +98,25 @@ export const life: Command = {
         ),
       );
     } else if (format === 'json') {
-      await io.write(tablesJson({ v: version, [member]: name }, [lives, events, gaps]));
+      await io.write(tablesJson({ v: version, [member]: name }, tables()));
     } else {
-      const tables = gaps.rows.length > 0 ? [lives, events, gaps] : [lives, events];
-      const parts = tables.map((table) => tableText(withLabelledHandles(table), io, isLocal));
-      if (Number.isFinite(record.first)) {
-        parts.push(`${logSpanMessage(record, (usecs) => formatMoment(usecs, isLocal))}\n`);
+      const parts: string[] = [];
+      if (words.values.all === true) {
+        parts.push(...tableTexts(tables().map(withLabelledHandles), io, isLocal, formatMoment));
+      } else {
+        const zone = isLocal ? Intl.DateTimeFormat().resolvedOptions().timeZone : undefined;
+        // Without a present day, every date has its year.
+        const clock = new Clock({ now: () => 0, locale: 'en-GB', zone });
+        const steps = storyOf(set, subject, { rules: given.rules, clock, period });
+        parts.push(...storyText(watched(steps, l10n.t('Applying the rules'), io), io, isLocal));
+        if (gaps.rows.some(({ after }) => after !== null))
+          parts.push(...tableTexts([gaps], io, isLocal));
       }
+      const span = joinSentences(
+        logSpanMessage(record, (usecs) => formatSecond(usecs, isLocal)),
+        gaps.rows.some(({ after }) => after === null) && l10n.t('Earlier events are not in it.'),
+      );
+      if (Number.isFinite(record.first)) parts.push(`${wrapped(io, span)}\n`);
       await io.write(parts.join('\n'));
     }
     complaints.reportIrregularities();

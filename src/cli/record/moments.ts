@@ -6,9 +6,10 @@ import { parseMoment } from '../../log/time/timeInput';
 import { type CommandArgs, type Option, stringValue } from '../command';
 import { localClock } from '../localClock';
 import { alignedTable } from '../../cluster/report/alignedTable';
-import type { RecordTable } from '../../cluster/report/recordTable';
+import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
 import { styled } from '../colours';
 import type { Io } from '../io';
+import { fittedPath, wrapped } from '../terminalText';
 
 export function momentOption(about: () => string): Option {
   return { value: 'TIME', about };
@@ -37,14 +38,30 @@ export function formatMoment(usecs: number, isLocal = false): string {
   return local ?? isoMicroseconds(usecs) ?? String(usecs);
 }
 
-export function tableText(
-  table: RecordTable,
+/** Like `formatMoment`, to the second. */
+export function formatSecond(usecs: number, isLocal = false): string {
+  return formatMoment(usecs, isLocal).replace(/\.\d+/, '');
+}
+
+/** The room that a path leaves for other columns. */
+const besideFile = 80;
+
+/** The tables that have rows, fitted to the terminal. */
+export function tableTexts(
+  tables: readonly RecordTable[],
   io: Pick<Io, 'hasColours' | 'width'>,
   isLocal: boolean,
-): string {
-  return alignedTable(table, {
-    time: (usecs) => formatMoment(usecs, isLocal),
+  format = formatSecond,
+): readonly string[] {
+  const style = {
+    time: (usecs: number) => format(usecs, isLocal),
     room: io.width,
-    heading: (title) => styled(io, 'bold', title),
-  });
+    heading: (title: string) => styled(io, 'bold', title),
+    note: (text: string) => wrapped(io, styled(io, 'dim', text), '  '),
+  };
+  const fitted = (row: RecordRow): RecordRow =>
+    typeof row.file === 'string' ? { ...row, file: fittedPath(io, row.file, besideFile) } : row;
+  return tables
+    .filter(({ rows }) => rows.length > 0)
+    .map((table) => alignedTable({ ...table, rows: table.rows.map(fitted) }, style));
 }

@@ -17,6 +17,7 @@ import type { NamedLog } from '../../answers/namedLog';
 import { whyNoRecord } from '../../answers/questions/audit';
 import { readLog } from '../../answers/input/readLog';
 import { TextSpill } from '../../sources/files/textSpill';
+import { periodOptions } from '../where/periodOptions';
 import { atOnce } from '../../log/slices';
 
 export const clusterOperands = 'FILE…|GROUP';
@@ -39,20 +40,22 @@ export const clusterOptions: Readonly<Record<string, Option>> = {
 /**
  * Resolves operands to a cluster's logs. A log group is read from its first event.
  * @param hasClients whether to read client logs too
+ * @param isStreamed whether a pipe's lines are printed as they arrive
  */
-async function clusterLogs(
+export async function clusterLogs(
   words: CommandArgs,
   io: Io,
   complaints: InputProblems,
   hasClients = false,
+  isStreamed = false,
 ): Promise<readonly LogFile[]> {
   const groups = [...new Set(words.words.filter((word) => isGroup(word, io)))];
   const files = words.words.filter((word) => !isGroup(word, io));
-  if (words.values.sample === true) files.push(trailFile);
   return [
     ...groups.map((group) => groupLog(group, words, io, hasClients)),
     ...(await namedLogs(files, io, stringValue(words, 'stream'), complaints, hasClients, {
       hasOthers: groups.length > 0,
+      isStreamed,
     })),
   ];
 }
@@ -63,6 +66,7 @@ export const recordOptions: Readonly<Record<string, Option>> = {
     csv: l10n.t('comma-separated values with a header, for spreadsheets'),
   })),
   local: localOption,
+  ...periodOptions,
   ...clusterOptions,
 };
 
@@ -80,7 +84,8 @@ export async function readLogSet(
   complaints: InputProblems,
   { onBatch, hasClients }: Reading = {},
 ): Promise<LogSet> {
-  const files = await clusterLogs(words, io, complaints, hasClients);
+  const operands = words.values.sample === true ? [...words.words, trailFile] : words.words;
+  const files = await clusterLogs({ ...words, words: operands }, io, complaints, hasClients);
   const progress = await readingProgress(io, files);
   const spill = new TextSpill();
   const logs: NamedLog[] = [];

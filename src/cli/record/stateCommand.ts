@@ -9,9 +9,9 @@ import {
 import { atOnce } from '../../log/slices';
 import { csvKeys, type RecordTable, tablesCsv, tablesJson } from '../../cluster/report/recordTable';
 import { changeTables, stateTables } from '../../cluster/report/stateTables';
-import { stateHead } from '../../cluster/report/stateText';
+import { changesOverview, stateHead } from '../../cluster/report/stateText';
 import { parseMoment } from '../../log/time/timeInput';
-import { stringValue, type Command, exitCodes } from '../command';
+import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
 import { ClientsAt } from '../client/clientsAt';
 import { loneListingsText, noteLoneListings } from '../client/loneListings';
 import { InputProblems } from '../inputProblems';
@@ -19,10 +19,13 @@ import { validateFiles } from '../inputOptions';
 import { validateLocal } from '../localClock';
 import { FoundInRecord } from '../../answers/questions/foundInRecord';
 import { tellIfNothingMatches, whereOption, whereInLogs } from '../where/whereOption';
-import { validateMoments, momentOption, formatMoment, tableText } from './moments';
+import { validateMoments, momentOption, formatMoment, formatSecond, tableTexts } from './moments';
 import { readCluster, recordOptions, clusterOperands } from './readCluster';
 import { changesBetween } from '../../cluster/record/stateChanges';
 import { tell } from '../io';
+import { validateTimeRange } from '../cloudwatch/timeOption';
+import { wrapped } from '../terminalText';
+import { givenPeriod } from '../where/periodOptions';
 
 export const state: Command = {
   name: 'state',
@@ -36,6 +39,10 @@ export const state: Command = {
     compare: momentOption(() => l10n.t('show what changed between this time and --at')),
     where: whereOption,
     ...recordOptions,
+    since: momentOption(() =>
+      l10n.t('after the whole state, also show what changed since this time'),
+    ),
+    until: momentOption(() => l10n.t('instead of --at: just before this time')),
   },
   example: '--sample --at 2026-04-01',
   summary: () => l10n.t('list the users, keys, logins and HSMs of a cluster at a time'),
@@ -49,11 +56,16 @@ export const state: Command = {
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   validate: (words) =>
-    validateMoments(words, ['at', 'compare']) ?? validateLocal(words) ?? validateFiles(words),
+    validateOneTime(words) ??
+    validateTimeRange(words) ??
+    validateMoments(words, ['at', 'compare']) ??
+    validateLocal(words) ??
+    validateFiles(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
     const now = Date.now();
-    const clients = new ClientsAt(words, now);
+    const period = givenPeriod(words, io);
+    const clients = new ClientsAt(words, now, period);
     const cluster = await readCluster(words, io, complaints, {
       hasClients: true,
       onBatch(file, batch) {
@@ -68,22 +80,37 @@ export const state: Command = {
       const text = stringValue(words, name);
       return text === undefined ? undefined : parseMoment(text, now, log ?? clients.times);
     };
-    const at = moment('at') ?? log?.last ?? now * 1000;
+    const until = words.values.until === undefined ? undefined : period && period.to - 1;
+    const at = moment('at') ?? until ?? log?.last ?? now * 1000;
     const other = moment('compare');
     const format = stringValue(words, 'format') ?? 'text';
     const isLocal = words.values.local === true;
     if (log !== undefined && Math.min(at, other ?? at) < log.first) {
       const sentence = l10n.t(
         'the log begins at {0}: nothing is known of the time before.',
-        formatMoment(log.first, isLocal),
+        formatSecond(log.first, isLocal),
       );
       tell(io, sentence);
       complaints.raise(exitCodes.found);
     }
     const search = whereInLogs(words, record, record.names, io);
-    const time = (usecs: number): string => formatMoment(usecs, isLocal);
+    const time = (usecs: number): string => formatSecond(usecs, isLocal);
     const texts = (tables: readonly RecordTable[]): readonly string[] =>
-      tables.map((table) => tableText(table, io, isLocal));
+      tableTexts(tables, io, isLocal);
+    const prose = (text: string): string => text.replace(/.+/g, (line) => wrapped(io, line));
+    const changesOf = (from: number, to: number) => {
+      const plain = changeTables(changesBetween(record, from, to));
+      const { listings, labelAt } = record.names;
+      const all = listings.length === 0 ? plain : withKeyLabels(plain, labelAt);
+      const tables = search === undefined ? all : new FoundInRecord(set, record, search).in(all);
+      const head = `${l10n.t('From {0} to {1}', time(from), time(to))}: ${changesOverview(tables)}\n`;
+      return {
+        plain,
+        tables,
+        v: all === plain ? 1 : 2,
+        text: () => [prose(head), ...texts(tables.map(withLabelledHandles))],
+      };
+    };
     /** @param times the first members in JSON */
     const print = (
       times: object,
@@ -105,6 +132,12 @@ export const state: Command = {
       const ofClients = client.isEmpty ? [] : client.tables;
       const { loneListings } = complaints;
       const isClientOnly = log === undefined && !client.isEmpty;
+      const since =
+        words.values.since === undefined || log === undefined
+          ? undefined
+          : period && Math.min(period.from, at);
+      if (since !== undefined && format !== 'text')
+        tell(io, l10n.t('this is the whole state. For the changes since a time, use --compare.'));
       await print(
         { v: version, at: formatMoment(at) },
         [...tables.map((table) => inSchema(table, version)), ...ofClients],
@@ -113,10 +146,11 @@ export const state: Command = {
             ? [loneListingsText(loneListings, client, io, isLocal)]
             : [
                 // Without audit events or --at, the time of the state is only that of this command.
-                ...(isClientOnly && words.values.at === undefined
+                ...(isClientOnly && (words.values.at ?? until) === undefined
                   ? []
-                  : [stateHead(found, log, time)]),
+                  : [prose(stateHead(found, log, time, isClientOnly ? undefined : tables))]),
                 ...(isClientOnly ? [] : texts(tables.map(withInferences))),
+                ...(since === undefined ? [] : changesOf(since, at).text()),
                 ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
               ],
         csvKeys([...stateTables(found), ...ofClients]),
@@ -124,18 +158,11 @@ export const state: Command = {
     } else {
       const [from, to] = [Math.min(at, other), Math.max(at, other)];
       tellIfNothingMatches(set, search, io);
-      const plain = changeTables(changesBetween(record, from, to));
-      const { listings, labelAt } = record.names;
-      const all = listings.length === 0 ? plain : withKeyLabels(plain, labelAt);
-      const tables = search === undefined ? all : new FoundInRecord(set, record, search).in(all);
-      const head = { v: all === plain ? 1 : 2, from: formatMoment(from), to: formatMoment(to) };
+      const { plain, tables, v, text } = changesOf(from, to);
       await print(
-        head,
+        { v, from: formatMoment(from), to: formatMoment(to) },
         tables,
-        () => [
-          `${l10n.t('From {0} to {1}', time(from), time(to))}\n`,
-          ...texts(tables.map(withLabelledHandles)),
-        ],
+        text,
         csvKeys(plain),
       );
     }
@@ -145,3 +172,12 @@ export const state: Command = {
     return complaints.exitCode;
   },
 };
+
+function validateOneTime({
+  values: { at, until, since, compare },
+}: CommandArgs): string | undefined {
+  if (at !== undefined && until !== undefined) return l10n.t('use either --at or --until');
+  return since !== undefined && compare !== undefined
+    ? l10n.t('use either --compare or --since')
+    : undefined;
+}

@@ -1,15 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
-import {
-  exitCodeOption,
-  fileStreamOption,
-  matchExitCode,
-  reportFormatOption,
-  sampleOption,
-  validateFiles,
-} from '../inputOptions';
-import { namedLogs } from '../../answers/input/logFile';
+import { exitCodeOption, matchExitCode, reportFormatOption, validateFiles } from '../inputOptions';
 import { writeAll } from '../io';
 import { validateLocal, localOption } from '../localClock';
 import { readingProgress } from '../progress';
@@ -19,18 +11,20 @@ import { summaryOf } from '../../answers/questions/summary';
 import { summaryJson, summaryText } from './summaryText';
 import { ClientReport } from '../client/clientReport';
 import { loneListingsText, noteLoneListings } from '../client/loneListings';
-import { listedAtOption, namesAhead } from '../listings';
+import { namesAhead } from '../listings';
+import { clusterLogs, clusterOperands, clusterOptions } from '../record/readCluster';
+import { periodOptions } from '../where/periodOptions';
+import { validateTimeRange } from '../cloudwatch/timeOption';
 
 export const summary: Command = {
   name: 'summary',
-  operands: 'FILE…',
+  operands: clusterOperands,
   options: {
     format: reportFormatOption(),
     where: whereOption,
+    ...periodOptions,
     local: localOption,
-    stream: fileStreamOption,
-    'listed-at': listedAtOption,
-    sample: sampleOption,
+    ...clusterOptions,
     'exit-code': exitCodeOption,
   },
   example: '--sample',
@@ -45,10 +39,10 @@ export const summary: Command = {
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   isGate: (words) => words.values['exit-code'] === true,
-  validate: (words) => validateLocal(words) ?? validateFiles(words),
+  validate: (words) => validateLocal(words) ?? validateTimeRange(words) ?? validateFiles(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
-    const files = await namedLogs(words.words, io, stringValue(words, 'stream'), complaints, true);
+    const files = await clusterLogs(words, io, complaints, true);
     const named = await namesAhead(files, words, io, complaints);
     const where = await SearchedFiles.of(words, named, io);
     const logs = (where ?? named).files;

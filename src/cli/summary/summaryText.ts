@@ -8,7 +8,8 @@ import { styled } from '../colours';
 import { shownName } from '../../answers/note';
 import type { Io } from '../io';
 import { tableJson } from '../../cluster/report/recordTable';
-import { localClock } from '../localClock';
+import { formatSecond } from '../record/moments';
+import { fittedPath, wrapped } from '../terminalText';
 import {
   byFrequency,
   type Count,
@@ -17,10 +18,13 @@ import {
 } from '../../answers/questions/summary';
 import type { ClientReport } from '../client/clientReport';
 
+/** The counts before the name of a file of some gigabytes. */
+const numbersWidth = 28;
+
 export function* summaryText(
   summary: LogSummary,
   client: ClientReport,
-  io: Pick<Io, 'hasColours'>,
+  io: Pick<Io, 'hasColours' | 'width'>,
   isLocal: boolean,
 ): Iterable<string> {
   const { events, failures, certificates, withoutTime, withoutResult } = summary;
@@ -29,41 +33,50 @@ export function* summaryText(
     yield client.text(io, isLocal);
     return;
   }
+  const [[opcode, worst] = []] = [...summary.opcodes].sort(
+    ([, one], [, other]) => other.failures - one.failures,
+  );
+  const most =
+    failures > 1 && opcode !== undefined && worst
+      ? `  ${l10n.t('({0} of them {1})', number(worst.failures), printable(opcode))}`
+      : '';
+  const remarks = [
+    [
+      summary.repeats,
+      summary.repeats === 1 ? l10n.t('duplicate left out') : l10n.t('duplicates left out'),
+    ],
+    [certificates, l10n.t('from certificate storage')],
+    [withoutResult, l10n.t('without a logged result')],
+    [withoutTime, l10n.t('without a time')],
+  ] as const;
+  const counts = remarks.flatMap(([count, what]) => (count > 0 ? `${number(count)} ${what}` : []));
   const failed = l10n.t('Failures  {0}', number(failures));
+  const lines = [
+    l10n.t('Events    {0}', number(events)) + (counts.length > 0 ? `  (${counts.join(', ')})` : ''),
+    (failures > 0 ? styled(io, 'red', failed) : failed) + most,
+    ...timeLines(summary, isLocal),
+  ];
+  yield `${lines.map((line) => wrapped(io, line, '', 10)).join('\n')}\n`;
   yield* table(
+    io,
     l10n.t('Files'),
     [l10n.t('events'), l10n.t('bytes')],
     summary.files.map((file) => ({
       numbers: [file.events, file.read.bytes],
-      name: [shownName(file.read.file), ...besides(file)].join(' '),
+      name: [fittedPath(io, shownName(file.read.file), numbersWidth), ...besides(file)].join(' '),
     })),
   );
-  const lines = [
-    '',
-    l10n.t('Events    {0}', number(events)),
-    failures > 0 ? styled(io, 'red', failed) : failed,
-    ...(summary.repeats > 0 ? [l10n.t('Duplicates left out  {0}', number(summary.repeats))] : []),
-    ...(certificates > 0 ? [l10n.t('Of certificate storage  {0}', number(certificates))] : []),
-    ...(withoutResult > 0
-      ? [l10n.t('Without a result  {0}  (success or failure not logged)', number(withoutResult))]
-      : []),
-    ...(withoutTime > 0 ? [l10n.t('Without a time  {0}', number(withoutTime))] : []),
-    ...timeLines(summary, isLocal ? localClock : isoMicroseconds),
-  ];
-  yield `${lines.join('\n')}\n`;
   const unknown = l10n.t('(not named)');
   function* section(
     title: string,
     counts: ReadonlyMap<string | undefined, Count>,
     name: Name,
   ): Iterable<string> {
-    if (counts.size === 0) return;
     const rows = byFrequency(counts).map(([key, { events, failures }]) => ({
       numbers: [events, failures],
       name: key === undefined ? unknown : name(key),
     }));
-    yield '\n';
-    yield* table(title, [l10n.t('events'), l10n.t('failed')], rows);
+    yield* table(io, title, [l10n.t('events'), l10n.t('failed')], rows);
   }
   yield* section(l10n.t('Streams'), streamsOf(summary), (stream) => printable(stream));
   yield* section(l10n.t('Opcodes'), summary.opcodes, (opcode) => {
@@ -101,12 +114,10 @@ function besides({ read: { places, skipped, unread }, unclear }: FileSummary): r
   ];
 }
 
-function timeLines(
-  { first, last }: LogSummary,
-  words: (usecs: number) => string | undefined,
-): readonly string[] {
-  const [from, to] = [words(first), words(last)];
-  if (from === undefined || to === undefined) return [];
+function timeLines({ first, last }: LogSummary, isLocal: boolean): readonly string[] {
+  if ([first, last].some((time) => isoMicroseconds(time) === undefined)) return [];
+  const [from, to] = [formatSecond(first, isLocal), formatSecond(last, isLocal)];
+  if (first === last) return [l10n.t('Time      {0}', from)];
   return [
     l10n.t('First     {0}', from),
     l10n.t('Last      {0}  ({1} later)', to, formatDuration(BigInt(last) - BigInt(first))),
@@ -115,10 +126,12 @@ function timeLines(
 
 /** Right-aligned numbers, followed by a name. */
 function* table(
+  io: Pick<Io, 'hasColours' | 'width'>,
   title: string,
   heads: readonly string[],
   rows: readonly { readonly numbers: readonly number[]; readonly name: string }[],
 ): Iterable<string> {
+  if (rows.length === 0) return;
   const widths = heads.map((head, column) =>
     Math.max(
       head.length,
@@ -126,9 +139,13 @@ function* table(
     ),
   );
   const line = (row: readonly string[], name: string): string =>
-    `${row.map((cell, column) => cell.padStart(widths[column] ?? 0)).join('  ')}  ${name}\n`;
-  yield line(heads, title);
-  for (const { numbers, name } of rows) yield line(numbers.map(number), name);
+    wrapped(
+      io,
+      name,
+      `${row.map((cell, column) => cell.padStart(widths[column] ?? 0)).join('  ')}  `,
+    );
+  yield `\n${styled(io, 'bold', line(heads, title))}\n`;
+  for (const { numbers, name } of rows) yield `${line(numbers.map(number), name)}\n`;
 }
 
 /** Streams the summary as one line of JSON. All counts are event counts, unless named otherwise. */

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { matchingRows } from '../../log/search/matchingRows';
 import { NothingFound } from '../../log/search/nothingFound';
 import { parseSearch } from '../../log/search/parseSearch';
-import type { Search } from '../../log/search/search';
+import { type Search, within } from '../../log/search/search';
 import { clockOfNow, type SearchClock } from '../../log/search/searchTimes';
 import type { SearchedLog } from '../../log/search/termPredicates';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
@@ -15,10 +15,11 @@ import { tell, type Io } from '../io';
 import { whoFiles } from '../../answers/input/whoLogs';
 import { asksForNames, SearchedNames } from '../../answers/input/searchedNames';
 import { checkedSearch, clockOfLogs } from './whereOption';
+import { givenPeriod } from './periodOptions';
 import { watching } from '../progress';
 import type { NamedFiles } from '../listings';
 
-/** The events and client lines that `--where` selects. */
+/** The events and client lines that `--where`, `--since` and `--until` select. */
 export class SearchedFiles {
   /** The filtered files. */
   readonly files: readonly LogFile[];
@@ -45,17 +46,18 @@ export class SearchedFiles {
   }
 
   /**
-   * Parses `--where` and prints notes about it. Undefined without that option.
+   * Parses those options and prints notes about them. Undefined without any.
    * @param showsWho whether the output includes who sent each command
    */
   static async of(
     words: CommandArgs,
     { files: named, names: keyNames }: NamedFiles,
-    io: Pick<Io, 'complain' | 'status'>,
+    io: Pick<Io, 'complain' | 'status' | 'now'>,
     showsWho = false,
   ): Promise<SearchedFiles | undefined> {
-    const text = stringValue(words, 'where');
-    if (text === undefined) return undefined;
+    const text = stringValue(words, 'where') ?? '';
+    const period = givenPeriod(words, io);
+    if (text === '' && period === undefined) return undefined;
     const now = Date.now() * 1000;
     let search = parseSearch(text, clockOfNow(now));
     const isRelative = hasRelativeTimes(text, search, now);
@@ -70,7 +72,7 @@ export class SearchedFiles {
       search = parseSearch(text, clock);
       tell(io, l10n.t('Time: {0}.', formatIsoRange(searchedRange(search.time))));
     }
-    search = checkedSearch(search, keyNames, io);
+    search = within(checkedSearch(search, keyNames, io), period);
     // A time term that is invalid for this log is dropped, which would match everything.
     if (search.faults.some(({ isLeftOut }) => isLeftOut)) {
       search = { ...search, time: { from: Infinity, to: -Infinity } };

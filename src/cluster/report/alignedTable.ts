@@ -10,9 +10,20 @@ const widest = 60;
 const gap = '  ';
 
 /** A row would mislead without these: a failure would look like a success, or a guess like a fact. */
-const essential = new Set(['success', 'by', 'made', 'madeBy', 'deleted', 'deletedBy', 'sure']);
+const essential = new Set([
+  'success',
+  'by',
+  'made',
+  'madeBy',
+  'deleted',
+  'deletedBy',
+  'sure',
+  'locked',
+  'ended',
+  'applied',
+]);
 /** A column is not cut to less than this. */
-const narrowest = 16;
+const narrowest = 12;
 
 interface Column {
   readonly key: string;
@@ -26,6 +37,8 @@ interface TableStyle {
   /** Formats Unix µs. */
   readonly time: (usecs: number) => string;
   readonly heading?: (title: string) => string;
+  /** Lays out the sentence that names the columns that were left out. */
+  readonly note?: (text: string) => string;
   /** The width of the terminal. Times lose their fraction, and then columns are left out, until the table fits. */
   readonly room?: number | undefined;
   /** Rows of another table to share column widths with, so that the two diff cleanly. */
@@ -35,7 +48,13 @@ interface TableStyle {
 /** Renders a titled plain-text table. An empty table is just its title. */
 export function alignedTable(
   { title, columns, rows }: RecordTable,
-  { time, heading = (text) => text, room = Infinity, alignWith = [] }: TableStyle,
+  {
+    time,
+    heading = (text) => text,
+    note = (text) => text,
+    room = Infinity,
+    alignWith = [],
+  }: TableStyle,
 ): string {
   const head = heading(`${title} (${rows.length})`);
   if (rows.length === 0) return `${head}\n`;
@@ -45,7 +64,12 @@ export function alignedTable(
     all = columnsOf(columns, measured, (usecs) => time(usecs).replace(/\.\d+/, ''));
   const shown = fitting(all, room);
   const line = (cellOf: (column: Column) => string | undefined): string => {
-    const cells = shown.map((column) => gap + padToWidth(cellOf(column) ?? '', column.width));
+    const cells = shown.map((column) => {
+      const cell = cellOf(column) ?? '';
+      return (
+        gap + padToWidth(room < Infinity ? cutToWidth(cell, column.width) : cell, column.width)
+      );
+    });
     return `${cells.join('').trimEnd()}\n`;
   };
   const lines = rows.map((_, row) => line(({ cells }) => cells[row]));
@@ -53,7 +77,9 @@ export function alignedTable(
     .filter((column) => !shown.some(({ key }) => key === column.key))
     .map((column) => column.title);
   if (hidden.length > 0)
-    lines.push(`${gap}${l10n.t('Not shown (pipe to less -S): {0}', hidden.join(', '))}\n`);
+    lines.push(
+      `${note(l10n.t('Not shown: {0}. Pipe to “less -S” to see all columns.', hidden.join(', ')))}\n`,
+    );
   return `${head}\n${line((column) => column.title)}${lines.join('')}`;
 }
 
@@ -80,22 +106,25 @@ function widthOf(columns: readonly Column[]): number {
   return columns.reduce((sum, { width }) => sum + gap.length + width, 0);
 }
 
-/** Leaves out empty columns, then others from the right, and at last cuts the widest text. The first two stay. */
+/**
+ * Leaves out empty columns, then others from the right, but not the first two. Then it cuts the widest
+ * texts, and at last gives up essential columns too.
+ */
 function fitting(all: readonly Column[], room: number): readonly Column[] {
   const isEmpty = ({ cells }: Column): boolean => cells.every((cell) => cell === '-');
   const expendable = all
-    .slice(2)
-    .filter((column) => isEmpty(column) || !essential.has(column.key))
+    .filter((column, at) => isEmpty(column) || (at > 1 && !essential.has(column.key)))
     .sort((one, other) => Number(isEmpty(one)) - Number(isEmpty(other)));
   let shown = all;
-  while (widthOf(shown) > room && expendable.length > 0) {
+  while (widthOf(shown) > room && shown.length > 1) {
+    const [cut] = shown
+      .filter(({ isTime }) => !isTime)
+      .sort((one, other) => other.width - one.width);
     const next = expendable.pop();
-    shown = shown.filter((column) => column !== next);
+    shown =
+      next === undefined && cut !== undefined && cut.width > narrowest
+        ? shown.with(shown.indexOf(cut), { ...cut, width: cut.width - 1 })
+        : shown.filter((column) => column !== (next ?? shown.at(-1)));
   }
-  const excess = widthOf(shown) - room;
-  const [cut] = shown.filter(({ isTime }) => !isTime).sort((one, other) => other.width - one.width);
-  if (excess <= 0 || cut === undefined || cut.width <= narrowest) return shown;
-  const width = Math.max(narrowest, cut.width - excess);
-  const cells = cut.cells.map((cell) => cutToWidth(cell, width));
-  return shown.with(shown.indexOf(cut), { ...cut, width, cells });
+  return shown;
 }

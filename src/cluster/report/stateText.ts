@@ -3,6 +3,7 @@ import { isGuessedName } from '../../log/event/hsmId';
 import { formatNames } from '../findings/phrases';
 import type { Inventory } from '../names/inventory';
 import { inventoryTables, withInferences } from '../names/namedTables';
+import { countedOrNone } from '../../log/text/quantities';
 import { formatUtc } from '../../log/time/moments';
 import type { LogTimes } from '../../log/time/timeInput';
 import { alignedTable } from './alignedTable';
@@ -12,13 +13,46 @@ export function logSpanMessage({ first, last }: LogTimes, time: (usecs: number) 
   return l10n.t('The log goes from {0} to {1}.', time(first), time(last));
 }
 
-/** The header of a cluster state: its time and any caveats. */
+/** `6 users, 1 key, no open logins` */
+function stateOverview(tables: readonly RecordTable[]): string {
+  const rowsOf = (name: string) => tables.find((table) => table.name === name)?.rows ?? [];
+  const locked = rowsOf('users').flatMap(({ name, locked }) =>
+    locked === true ? (name as string) : [],
+  );
+  const counts = [
+    countedOrNone(rowsOf('users').length, 'no users', '1 user', '{0} users'),
+    countedOrNone(rowsOf('keys').length, 'no keys', '1 key', '{0} keys'),
+    countedOrNone(
+      rowsOf('hsms').filter(({ ended }) => ended === null).length,
+      'no HSMs',
+      '1 HSM',
+      '{0} HSMs',
+    ),
+    countedOrNone(rowsOf('logins').length, 'no open logins', '1 open login', '{0} open logins'),
+  ];
+  return `${counts.join(', ')}.${locked.length > 0 ? ` ${l10n.t('Locked: {0}.', formatNames(locked))}` : ''}`;
+}
+
+/** `3 changes.` */
+export function changesOverview(tables: readonly RecordTable[]): string {
+  const count = tables.reduce(
+    (sum, { name, rows }) => sum + (name === 'gaps' ? 0 : rows.length),
+    0,
+  );
+  return `${countedOrNone(count, 'no changes', '1 change', '{0} changes')}.`;
+}
+
+/**
+ * The header of a cluster state: its time and any caveats.
+ * @param tables what the first line counts
+ */
 export function stateHead(
   { at, gaps, hsms, keys, logins }: Inventory,
   log: LogTimes | undefined,
   time: (usecs: number) => string,
+  tables?: readonly RecordTable[],
 ): string {
-  const lines = [l10n.t('At {0}', time(at))];
+  const lines = [l10n.t('At {0}', time(at)) + (tables ? `: ${stateOverview(tables)}` : '')];
   if (log !== undefined) lines.push(logSpanMessage(log, time));
   if (gaps.some(({ after }) => after === null)) {
     lines.push(

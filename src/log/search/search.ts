@@ -1,6 +1,6 @@
 import type { Outcome } from '../event/outcome';
 import type { SearchField } from './searchFields';
-import type { SearchedTime } from './searchTimes';
+import { allTimes, type SearchedTime } from './searchTimes';
 import type { TypedValue } from './searchTokens';
 import type { EventTable } from '../table/eventTable';
 import type { LabelledKey } from '../listings/keyLabel';
@@ -108,4 +108,12 @@ export function withoutTime({ terms, text }: Search): string {
 /** Combines searches with AND. */
 export function allOf(...searches: readonly string[]): string {
   return [...new Set(searches)].filter((text) => text !== '').join(' ');
+}
+
+export const noSearch: Search = { text: '', terms: [], time: allTimes, faults: [] };
+
+/** Limits a search to a period. */
+export function within(search: Search, { from, to }: SearchedTime = allTimes): Search {
+  const { time } = search;
+  return { ...search, time: { from: Math.max(from, time.from), to: Math.min(to, time.to) } };
 }

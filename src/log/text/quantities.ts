@@ -63,3 +63,8 @@ function formatRate(value: number): string {
   }
   return `${formatDecimal(rate, step === 0 ? 0 : 1)} ${units[step] ?? ''}`;
 }
+
+/** Translates one of three forms: `no keys`, `1 key`, `{0} keys`. */
+export function countedOrNone(count: number, none: string, one: string, many: string): string {
+  return l10n.t([none, one][count] ?? many, formatInteger(count));
+}

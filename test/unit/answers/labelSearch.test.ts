@@ -157,7 +157,10 @@ describe('labels beside handles', () => {
     const model = explorer();
     const banner = (search: string) =>
       textOf(atOnce(model.search(search)).findings[0]?.words ?? []);
-    assert.match(banner('key:tls-root'), /^Key tls-root 7: created on .* by bob, exported on/);
+    assert.match(
+      banner('key:tls-root'),
+      /^Key tls-root 7: AES-256 key of bob, created on .* by bob, exported on/,
+    );
     assert.match(banner('key:twin'), /not unique/);
     const filter = atOnce(model.search('key:tls-leaf')).facets.at(-1)?.values.slice(0, 3);
     assert.deepEqual(

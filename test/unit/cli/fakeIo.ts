@@ -87,8 +87,16 @@ export async function runCommand(
 }
 
 /** Runs a command over files on the disk. */
-export function runOnDisk(words: readonly string[], now?: () => number): Promise<Outcome> {
-  return outcomeOf(words, { ...processIo(process, { take: () => () => undefined }), now });
+export function runOnDisk(
+  words: readonly string[],
+  now?: () => number,
+  around: Partial<Io> = {},
+): Promise<Outcome> {
+  return outcomeOf(words, {
+    ...processIo(process, { take: () => () => undefined }),
+    now,
+    ...around,
+  });
 }
 
 async function outcomeOf(

@@ -100,7 +100,7 @@ describe('the command as a process', () => {
     assert.equal(stdout.trim().split('\n').length, 2);
     const merged = await shell(`decode --format ndjson /dev/stdin '${file}'`);
     assert.equal(merged.stdout.trim().split('\n').length, 4);
-    assert.match((await shell('summary /dev/stdin')).stdout, /\nEvents +2\n/);
+    assert.match((await shell('summary /dev/stdin')).stdout, /^Events +2 /);
   });
 
   it('says of a folder that may not be listed what to do, and reads the others', async function () {

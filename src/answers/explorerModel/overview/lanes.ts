@@ -155,7 +155,7 @@ export function* lifeLanes(
 
 /** Table notes for what happened to a key without an event of its own. */
 export function keyNotes(
-  { record, events, logs, clock }: Explored,
+  { record, events, logs, clock }: Pick<Explored, 'record' | 'events' | 'logs' | 'clock'>,
   search: Search,
 ): readonly InsertedLine[] {
   const { key, only } = subjectOf(search) ?? {};

@@ -23,8 +23,14 @@ export type Subject =
   | { readonly key: ExactNumber; readonly only?: LabelledKey; readonly user?: never }
   | { readonly user: string; readonly key?: never; readonly only?: never };
 
-export function subjectOf({ terms }: Search): Subject | undefined {
-  const subjects = terms.flatMap(({ wanted, isNot }): (Subject | undefined)[] => {
+export function subjectOf(search: Search): Subject | undefined {
+  const subjects = subjectsOf(search);
+  return subjects.length === 1 ? subjects[0] : undefined;
+}
+
+/** A name with a wildcard is undefined. */
+export function subjectsOf({ terms }: Search): readonly (Subject | undefined)[] {
+  return terms.flatMap(({ wanted, isNot }): (Subject | undefined)[] => {
     if (isNot) return [];
     if (wanted.kind === 'user')
       return wanted.values.map((value) => (hasWildcard(value) ? undefined : { user: value.text }));
@@ -34,7 +40,6 @@ export function subjectOf({ terms }: Search): Subject | undefined {
       ...(wanted.labelled ?? []).map((only) => ({ key: only.handle, only })),
     ];
   });
-  return subjects.length === 1 ? subjects[0] : undefined;
 }
 
 /** Up to this many exports are listed by date. */
@@ -44,7 +49,7 @@ const maxNamed = 2;
 export function subjectFinding(
   subject: Subject,
   record: ClusterRecord,
-  explored: Explored,
+  explored: Pick<Explored, 'events' | 'clock' | 'names'>,
 ): Banner | undefined {
   const { events, clock } = explored;
   const keys = livesOfKey(explored, subject.key ?? 0, subject.only).slice(-1);
@@ -52,7 +57,8 @@ export function subjectFinding(
   if (life === undefined) return undefined;
   const exports =
     subject.key === undefined ? [] : exportsOf(subject.key, life, events, subject.only?.to);
-  const sentences = [madeWords(life, clock)];
+  const { type, owner } = (keys[0] && explored.names?.keyOf(keys[0])) ?? {};
+  const sentences: Words[] = [[...typeWords(type, owner), ...madeWords(life, clock)]];
   if (exports.length > 0) {
     const when = exports.slice(0, maxNamed).map((time) => clock.date(time));
     const text =
@@ -101,6 +107,16 @@ function exportsOf(
     )
     .map((place) => events.timeAt(place))
     .filter((time) => !(time >= end));
+}
+
+/** What a key list says of a key. */
+function typeWords(type: string | undefined, owner: string | undefined): Words {
+  if (type === undefined) return [];
+  const text =
+    owner === undefined
+      ? l10n.t('{0} key', printable(type, 64))
+      : l10n.t('{0} key of {1}', printable(type, 64), printable(owner, 64));
+  return [{ text: `${text}, ` }];
 }
 
 function madeWords({ made, madeBy, role, origin }: SubjectLife, clock: Clock): Words {

@@ -36,7 +36,7 @@ export class EventFolds {
   }
 
   static *of(
-    { events, clock }: Explored,
+    { events, clock }: Pick<Explored, 'events' | 'clock'>,
     found: EventMarks,
     { order, alone }: FoldOptions,
   ): Steps<EventFolds> {

@@ -25,7 +25,7 @@ const onKeys: ReadonlySet<Command> = new Set<Command>([
 ]);
 
 /** Routine work is what a crypto user does successfully and without lasting effect. */
-function isRoutine({ facts, command }: EventKind, isOnSessionKey: boolean): boolean {
+export function isRoutine({ facts, command }: EventKind, isOnSessionKey: boolean): boolean {
   if (facts.ended !== OutcomeCode.success) return false;
   if (onKeys.has(command)) return isOnSessionKey;
   const isOfUser = facts.userType === undefined || facts.userType === 'CN_CRYPTO_USER';

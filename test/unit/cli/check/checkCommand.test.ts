@@ -345,7 +345,7 @@ describe('the check of what was not all read', () => {
       };
       const { output, complaints, code } = await runCommand(['check', file], {}, { openRaw });
       assert.match(complaints, /^cloudhsm-logs: \S+gone\.log: the file was deleted or replaced /);
-      assert.match(output, /Files not read completely: 1\.\n$/);
+      assert.match(output, /1 file could not be read completely\.\n$/);
       assert.equal(code, 2);
     });
   }
@@ -384,7 +384,7 @@ describe('the check of what was not all read', () => {
   it('ends with 1 where text is no event, and says so in the verdict', async () => {
     const text = `${event(0)}Timx: lost\n\n${event(1)}`;
     const { output, code } = await runCommand(['check', 'a.log'], { 'a.log': text });
-    assert.match(output, /notes: 0\.\nPlaces with text outside events: 1\.\n$/);
+    assert.match(output, /no notes\.\nText in 1 place is not an event\.\n$/);
     assert.equal(code, 1);
   });
 

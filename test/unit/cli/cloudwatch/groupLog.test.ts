@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { commands } from '../../../../src/cli/commands';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
@@ -61,6 +63,34 @@ describe('the record of a cluster in CloudWatch', () => {
       assert.deepEqual(await run([...words, cluster]), expected);
       assert.deepEqual(await run([...words, group]), expected);
     }
+  });
+
+  it('is decoded, summarised and checked like its files @slow', async () => {
+    const since = [
+      '--since',
+      new Date(Number((hsms[0]?.events[40]?.usecs ?? 0n) / 1000n)).toISOString(),
+    ];
+    for (const [words, part] of [
+      [['decode', '--columns', 'time,opcode,by', ...since], /[^]+/],
+      [['summary', ...since], /^Events[^]*?\n\n/],
+      [['check'], /^Checked .*/m],
+    ] as const) {
+      const [ofFiles, ofGroup] = [
+        await run([...words, ...Object.keys(files)], files),
+        await run([...words, cluster]),
+      ];
+      assert.match(ofFiles.output, part);
+      assert.deepEqual(
+        [ofGroup.code, part.exec(ofGroup.output)?.[0]],
+        [ofFiles.code, part.exec(ofFiles.output)?.[0]],
+      );
+    }
+  });
+
+  it('names the command that searches the sample', () => {
+    const asked = parseCommandLine(['search', '--sample'], commands);
+    assert.ok(asked.kind === 'mistake');
+    assert.match(asked.message, /cloudhsm-logs decode --sample --where/);
   });
 
   it('can be that of one HSM alone', async () => {

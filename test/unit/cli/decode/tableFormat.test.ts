@@ -22,12 +22,15 @@ describe('the table on a terminal', () => {
   const titles = defaultColumns.map(columnTitle);
 
   for (const width of [40, 80, 120, 160, 200, 300]) {
-    it(`has no line that is longer than ${width} columns, and the first of its columns`, async () => {
+    it(`has no line that is longer than ${width} columns, and names the columns that it lacks`, async () => {
       const [header = '', ...events] = await lines({ isTerminal: true, width });
       const shown = header.split(/ {2,}/);
       // A narrow table marks inferred names with ? and explains that in the header.
       const plain = shown.map((title) => title.replace(' (? inferred)', ''));
-      assert.deepEqual(plain, titles.slice(0, shown.length));
+      const { complaints } = await runCommand(['decode', 'a'], { a: log }, { width });
+      const [, hidden] = /Not shown: (.*?)\. /.exec(complaints) ?? [];
+      assert.deepEqual([...plain, ...(hidden?.split(', ') ?? [])].sort(), titles.toSorted());
+      if (width >= 80) assert.match(events[1] ?? '', / User login /);
       for (const line of [header, ...events]) assert.ok(textWidth(line) <= width, line);
       assert.match(events[1] ?? '', /^2026-03-12T03:12:02(\.140812)?Z {2}FAILED 163/);
       if (width >= 80) assert.ok(shown.length >= 4);
@@ -38,18 +41,24 @@ describe('the table on a terminal', () => {
   it('fits for state and life too, which name the columns that they leave out @slow', async () => {
     const files = { a: login(1, 'payments_app') + login(2, 'payments_app', failure) };
     const [state = '', life = ''] = await Promise.all(
-      [['state'], ['life', '--user', 'payments_app']].map(
+      [['state'], ['life', '--user', 'payments_app', '--all']].map(
         async (words) => (await runCommand([...words, 'a'], files, { width: 80 })).output,
       ),
     );
-    for (const line of (state + life).split('\n')) {
-      if (!line.includes('Not shown')) assert.ok(line.length <= 80, line);
-    }
+    for (const line of (state + life).split('\n')) assert.ok(line.length <= 80, line);
     assert.match(
       life,
-      /03:12:02Z +CN_LOGIN +false +payments_app +recorded\n +Not shown .*Sequence\n/,
+      /03:12:02Z +CN_LOGIN +false +payments_app +recorded\n +Not shown: .*Sequence\./,
     );
     assert.doesNotMatch((await runCommand(['state', 'a'], files)).output, /Not shown/);
+  });
+
+  it('shows the name of an unknown command in place of its meaning', async () => {
+    const a = log.replace('CN_LOGIN (0xd)', 'CN_NEW_THING (0x777)');
+    assert.match(
+      (await runCommand(['decode', 'a'], { a }, { width: 80 })).output,
+      / CN_NEW_THING /,
+    );
   });
 
   it('is whole in a pipe, and where columns are chosen', async () => {

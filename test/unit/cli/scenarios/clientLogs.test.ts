@@ -256,8 +256,8 @@ describe('logs of the client', () => {
     it(`line up with audit events that follow at a width of ${width}`, async () => {
       const [head = '', first = '', second = ''] = await table('--local', ...names);
       assert.equal(first.indexOf('info'), head.indexOf('Outcome'));
-      assert.equal(first.indexOf('client:'), head.indexOf('Opcode'));
-      assert.equal(second.indexOf('CN_LOGIN'), head.indexOf('Opcode'));
+      assert.equal(first.indexOf('client:'), head.search(/Opcode|Meaning/));
+      assert.equal(second.search(/CN_LOGIN|User login/), head.search(/Opcode|Meaning/));
     });
   }
 

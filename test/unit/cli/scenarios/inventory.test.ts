@@ -21,7 +21,7 @@ describe('what the log suggests about users and keys', () => {
   it('is marked as inferred in the text of state', async () => {
     const text = await printed('state');
     assert.match(text, /Locked\n {2}bob .* yes \(inferred\)\n/);
-    assert.match(text, /Last export +Owner +Extractable\n.*:02\.0+Z +bob \(inferred\) +yes \(inf/);
+    assert.match(text, /Last export +Owner +Extractable\n.*:02Z +bob \(inferred\) +yes \(inf/);
   });
 
   it('is in neither the JSON nor the CSV of state', async () => {

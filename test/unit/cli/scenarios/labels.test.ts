@@ -34,7 +34,7 @@ describe('labels on the command line', () => {
 
   it('give the history of every key with a label, and say so', async () => {
     const { output, complaints } = await run('life', '--key', 'twin');
-    assert.match(output, /^ +twin 9 [^]*^ +twin 10 [^]*GENERATE_KEY.* twin 9 /m);
+    assert.match(output, /^Key twin 9: .*\nKey twin 10: [^]*Created key twin 9 /);
     assert.match(complaints, /not unique/);
   });
 

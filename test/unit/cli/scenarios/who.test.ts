@@ -128,8 +128,8 @@ describe('who did it, on the command line', () => {
       isTerminal: true,
       width: 100,
     });
-    assert.match(output, /^Time \(UTC\) +Outcome +Opcode +By \(\? inferred\)/);
-    assert.match(output, / CN_DELETE_USER +security_officer\? /);
+    assert.match(output, /^Time \(UTC\) +Outcome +Meaning +By \(\? inferred\)/);
+    assert.match(output, / Delete user +security_officer\? /);
   });
 
   it('is told of what comes through a pipe by what came before @slow', async () => {

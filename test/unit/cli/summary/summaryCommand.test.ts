@@ -206,7 +206,7 @@ describe('the summary of logs', () => {
       .join('')
       .replace(/Response.*\n/g, '');
     const { output } = await runCommand(['summary', 'a.log'], { 'a.log': text });
-    const [, count = ''] = /^Without a result {2}(\d+)/m.exec(output) ?? [];
+    const [, count = ''] = /(\d+) without a logged result/.exec(output) ?? [];
     assert.equal(Number(count), text.match(/^Opcode/gm)?.length);
   });
 

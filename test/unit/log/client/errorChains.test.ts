@@ -147,7 +147,7 @@ describe('an error that no table has', () => {
     ];
     const log = [healthy, ...others].join('\n');
     const { output } = await runCommand(['summary', 'a.log'], { 'a.log': log });
-    assert.match(output, /Failures of the client.* \(0\)\n +Other errors.*: 3\./);
+    assert.match(output, /No failure was found in 8 lines of the client\.\n +Other errors.*: 3\./);
   });
 
   it('does not make a client log of prose, audit events or another application’s log', () => {

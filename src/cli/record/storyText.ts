@@ -1,0 +1,81 @@
+import * as l10n from '@vscode/l10n';
+import { type Line, textOf } from '../../answers/explorerModel/shown';
+import type { Story } from '../../answers/explorerModel/story';
+import type { StoryLine } from '../../answers/explorerModel/storyLines';
+import { formatInteger } from '../../log/text/quantities';
+import { padToWidth, textWidth } from '../../log/text/textWidth';
+import { formatUtc } from '../../log/time/moments';
+import { shortId } from '../audit/incidentOption';
+import { styled } from '../colours';
+import type { Io } from '../io';
+import { localClock } from '../localClock';
+import { wrapped } from '../terminalText';
+
+/** A longer name shifts its own line only. */
+const widestName = 20;
+
+/** Keeps two words on one line while the text is wrapped. */
+const noBreak = '\u00a0';
+
+/** The paragraphs of a story. Every line has its date, so that grep can pick any of them. */
+export function storyText(
+  story: Story,
+  io: Pick<Io, 'hasColours' | 'width'>,
+  isLocal: boolean,
+): readonly string[] {
+  const { about, lines } = story;
+  const names = lines.map(({ line }) => senderOf(line));
+  const width = names.reduce(
+    (most, name) => Math.max(most, Math.min(textWidth(name), widestName)),
+    0,
+  );
+  const dateOf = (time: number): string =>
+    (isLocal ? localClock(time)?.slice(0, 19).replace('T', ' ') : formatUtc(time)) ?? '';
+  const texts = lines.map((one, at) => {
+    const { time, line, incident } = one;
+    const date = line.kind === 'event' && line.time === '' ? '-' : dateOf(time);
+    const head = `${date.padEnd(19)}  ${padToWidth(names[at] ?? '', width)}  `;
+    const level = incident && `[${incident.level}${noBreak}${shortId(incident.id, story)}]`;
+    const text = sentenceOf(one, dateOf, io) + (level ? `  ${styled(io, 'magenta', level)}` : '');
+    const indent = Math.min(23 + width, (io.width ?? 0) >> 1);
+    return `${wrapped(io, text, head, indent).replaceAll(noBreak, ' ')}\n`;
+  });
+  const legend = [
+    isLocal ? l10n.t('Times are local.') : l10n.t('Times are UTC.'),
+    names.some((name) => name.endsWith('*'))
+      ? l10n.t('* marks a user who is inferred from the login.')
+      : [],
+    l10n.t('--all lists every event.'),
+    lines.some(({ incident }) => incident)
+      ? l10n.t('“cloudhsm-logs audit --incident ID” opens an incident.')
+      : [],
+  ];
+  const head = about.map((words) => `${wrapped(io, styled(io, 'bold', textOf(words)))}\n`);
+  const foot = lines.length === 0 ? '' : `${wrapped(io, legend.flat().join(' '))}\n`;
+  return [head.join(''), texts.join(''), foot].filter((text) => text !== '');
+}
+
+function senderOf(line: Line): string {
+  if (line.kind !== 'event') return '';
+  return (
+    line.who.map(({ text, look }) => (look === 'inferred' ? `${text}*` : text)).join('') || '-'
+  );
+}
+
+function sentenceOf(
+  { line, recurs }: StoryLine,
+  dateOf: (usecs: number) => string,
+  io: Pick<Io, 'hasColours'>,
+): string {
+  if (line.kind !== 'event') return styled(io, 'dim', textOf(line.words));
+  const { what, repeated, isFailed } = line;
+  const often = recurs
+    ? l10n.t(
+        '{0}× until {1}',
+        formatInteger(recurs.actions),
+        dateOf(recurs.until).replace(' ', noBreak),
+      )
+    : repeated && `${repeated.times} ${repeated.words}`.trimEnd();
+  const text = textOf(what) + (often === undefined ? '' : ` · ${often}`);
+  return isFailed ? styled(io, 'red', text) : text;
+}

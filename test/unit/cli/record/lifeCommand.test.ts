@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { runOnDisk } from '../fakeIo';
+
+const life = async (...words: readonly string[]): Promise<string> =>
+  (await runOnDisk(['life', '--sample', ...words])).output;
+
+describe('the story of a key or user @slow', () => {
+  let scratch: TemporaryFolder;
+  before(async () => (scratch = await temporaryFolder('stories')));
+  after(() => scratch.remove());
+
+  it('says what a key is, then tells its events and marks the incident', async () => {
+    const output = await life('--key', 'release-signing');
+    assert.match(output, /^Key release-signing 262155: EC private key of signing_app, created on /);
+    assert.match(
+      output,
+      /^2026-04-16 23:44:45 {2}signing_app\* {2}Exported key release-signing 262155 · wrapping key 524400 {2}\[high [\da-f]{4}\]$/m,
+    );
+    assert.doesNotMatch(output, /CN_/);
+  });
+
+  it('does not mark an incident that was reviewed', async () => {
+    const [, id = ''] = /\[high (\w+)\]/.exec(await life('--key', '262155')) ?? [];
+    const rules = path.join(scratch.path, 'rules.json');
+    writeFileSync(rules, '{}');
+    await runOnDisk([
+      'review',
+      '--sample',
+      '--incident',
+      id,
+      '--reason',
+      'Planned',
+      '--rules',
+      rules,
+    ]);
+    assert.match(await life('--key', '262155', '--rules', rules), /wrapping key 524400$/m);
+  });
+
+  it('folds daily work without losing an export, and never folds that of a persistent key', async () => {
+    const story = await life('--user', 'payments_app');
+    const all = await life('--user', 'payments_app', '--all');
+    assert.ok(story.split('\n').length * 4 < all.split('\n').length);
+    const exports = Array.from(story.matchAll(/ Exported .*?(?:(\d+)× until.*)?$/gm), ([, times]) =>
+      Number(times ?? 1),
+    );
+    assert.equal(
+      exports.reduce((sum, times) => sum + times),
+      all.match(/CN_WRAP_KEY/g)?.length,
+    );
+    assert.match(story, /10:26:03 .* Exported key 262152 .*\[high \w+\]$/m);
+  });
+
+  it('says so if the log only has attempts to use a name', async () => {
+    assert.match(
+      await life('--user', 'root'),
+      /^User root: this log does not show that it existed\.\n\n.* Login failed/,
+    );
+  });
+});

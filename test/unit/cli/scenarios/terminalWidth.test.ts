@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import { cpSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { textWidth } from '../../../../src/log/text/textWidth';
+import { sampleLogFolder } from '../../../../src/sources/sample/sampleFiles';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { runOnDisk } from '../fakeIo';
+
+const commands = [
+  ['life', '--user', 'payments_app'],
+  ['life', '--user', 'root'],
+  ['life', '--key', '262155'],
+  ['life', '--key', '262155', '--all'],
+  ['state'],
+  ['state', '--compare', '2026-04-01'],
+  ['summary'],
+  ['count', '--by', 'who,opcode,response,hsm'],
+];
+
+describe('the text of the commands @slow', () => {
+  let scratch: TemporaryFolder;
+  before(async () => (scratch = await temporaryFolder('stories')));
+  after(() => scratch.remove());
+
+  for (const words of [...commands, ['decode']]) {
+    it(`fits a narrow terminal for ${words.join(' ')}`, async () => {
+      const { output } = await runOnDisk([...words, '--sample'], undefined, {
+        isTerminal: true,
+        width: 60,
+        hasColours: true,
+      });
+      const lines = stripVTControlCharacters(output).split('\n');
+      assert.ok(lines.length > 5);
+      assert.deepEqual(
+        lines.filter((line) => textWidth(line) > 60),
+        [],
+      );
+    });
+  }
+
+  it('begins with an overview, to the second and without empty sections', async () => {
+    const state = (await runOnDisk(['state', '--sample'])).output;
+    const summary = (await runOnDisk(['summary', '--sample'])).output;
+    assert.match(
+      state,
+      /^At \S+: 6 users, 6 keys, 2 HSMs, no open logins\. Locked: payments_app\.\n/,
+    );
+    assert.match(summary, /^Events {4}900 .*\nFailures {2}81 {2}\(80 of them CN_LOGIN\)\nFirst /);
+    assert.doesNotMatch(state + summary, /\(0\)|:\d\d\.\d/);
+  });
+
+  it('is not taken for a damaged log if it is saved beside the logs', async () => {
+    const folder = path.join(scratch.path, 'saved');
+    cpSync(sampleLogFolder, folder, { recursive: true });
+    for (const [at, words] of commands.entries())
+      writeFileSync(
+        path.join(folder, `${at}.txt`),
+        (await runOnDisk([...words, '--sample'])).output,
+      );
+    const { code, complaints } = await runOnDisk(['state', folder]);
+    assert.equal(code, 0);
+    assert.match(complaints, /0\.txt: skipped: it is the history of a key or user/);
+  });
+});

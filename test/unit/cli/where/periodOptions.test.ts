@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { commands } from '../../../../src/cli/commands';
+import { runCommand, runOnDisk } from '../fakeIo';
+
+const period = ['--since', '2026-04-16T23:44:40Z', '--until', '2026-04-17'];
+const sample = async (...words: readonly string[]): Promise<string> =>
+  (await runOnDisk([...words, '--sample'])).output;
+
+const login = (minute: number, sequence: number): string =>
+  `Time: 03/12/26 03:0${minute}:00.000000, usecs:${1773284400 + minute * 60}000000\nSequence No : 0x${sequence}\nReboot counter : 0x1\nCommand Type(hex) : CN_MGMT_CMD (0x0)\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : 0:HSM Return: SUCCESS\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : bob\nUser Type : CN_CRYPTO_USER (1)\n\n`;
+
+describe('--since and --until', () => {
+  const files = {
+    'hsm-aaaaaaaaaaa.log': login(0, 0) + login(1, 1) + login(2, 2) + login(8, 5) + login(9, 6),
+  };
+  const run = (from: number, to: number, ...words: readonly string[]) =>
+    runCommand(
+      [
+        ...words,
+        '--since',
+        `2026-03-12T03:0${from}Z`,
+        '--until',
+        `2026-03-12T03:0${to}Z`,
+        ...Object.keys(files),
+      ],
+      files,
+    );
+
+  it('include the start and exclude the end', async () => {
+    assert.equal((await run(1, 8, 'decode', '--format=ndjson')).output.match(/\n/g)?.length, 2);
+    assert.match((await run(1, 8, 'summary')).output, /^Events {4}2\n/);
+    assert.match((await run(1, 8, 'count', '--by=user', '--format=csv')).output, /^bob,2,2\r$/m);
+    assert.match((await run(1, 8, 'life', '--user=bob', '--all')).output, /^Events \(2\)/m);
+  });
+
+  it('narrow --where further', async () => {
+    const { output } = await run(1, 9, 'summary', '--where', 'since:2026-03-12T03:02Z');
+    assert.match(output, /^Events {4}2\n/);
+  });
+
+  it('make no gap for check, and hide none that reaches into their time', async () => {
+    assert.equal((await run(1, 2, 'check')).code, 0);
+    for (const [from, to] of [
+      [1, 4],
+      [4, 5],
+      [7, 9],
+    ] as const) {
+      const { code, output } = await run(from, to, 'check');
+      assert.equal(code, 1);
+      assert.match(output, /\[sequence-gap\]/);
+    }
+  });
+
+  it('keep what earlier events show in a story @slow', async () => {
+    const output = await sample('life', '--key', '262155', ...period);
+    assert.match(
+      output,
+      /^Key .* created on 3 March 2026 by signing_app.*\n\n.* signing_app\* +Exported key .*\n\n/,
+    );
+  });
+
+  it('give the whole state at the end, and then the changes @slow', async () => {
+    const [whole, cut] = [
+      await sample('state', '--until', '2026-04-17'),
+      await sample('state', ...period),
+    ];
+    assert.match(whole, /^At 2026-04-16T23:59:59Z: 6 users, 6 keys, 2 HSMs, /);
+    assert.equal(cut.slice(0, whole.length), whole);
+    assert.match(cut.slice(whole.length), /^\nFrom 2026-04-16T23:44:40Z to .* changes?\.\n/);
+  });
+
+  it('are refused if they are no times, or say what another option says', () => {
+    const mistakeIn = (line: string): string => {
+      const asked = parseCommandLine([...line.split(' '), 'a'], commands);
+      return asked.kind === 'mistake' ? asked.message : '';
+    };
+    for (const command of ['decode', 'summary', 'check', 'count --by=hsm', 'state', 'life --key=1'])
+      assert.match(mistakeIn(`${command} --since soon`), /--since "soon" is not a time/);
+    assert.match(mistakeIn('state --at 1d --until 2d'), /use either --at or --until/);
+  });
+});
