@@ -87,7 +87,7 @@ export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inven
       }),
     );
   });
-  const lockouts = lockoutsAt(facts, at);
+  const lockouts = lockoutsAt(facts, new Map(state.users.map(({ name }) => [name, at])));
   const users = state.users.map((user): InventoryUser => {
     const listed = names.user(user.name, at);
     const lockout = lockouts.get(user.name) ?? null;

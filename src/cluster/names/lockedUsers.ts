@@ -3,9 +3,10 @@ import type { RecordFacts } from '../findings/activity/recordFacts';
 import { Lockouts, lockoutThreshold } from '../record/lockouts';
 import type { Place, TimedEvent } from '../record/recordLog';
 
-/** The users who are most likely locked at a time, each with the time of the lockout. Unix µs. */
-export function lockoutsAt(facts: RecordFacts, at: number): ReadonlyMap<string, number> {
-  const runs = facts.refusedLogins.sinceLastLogin(at).flatMap(({ user, attempts, nextLogin }) => {
+/** The users who are most likely locked at the time given for them, each with the time of the lockout. Unix µs. */
+export function lockoutsAt(facts: RecordFacts, times: ReadonlyMap<string, number>) {
+  const runs = [...times].flatMap(([user, at]) => {
+    const { attempts, nextLogin } = facts.refusedLogins.sinceLastLogin(user, at);
     const { made, passwords = [], ended } = facts.userAt(user, at) ?? {};
     const resets = [made, ...passwords, ended].flatMap((change) => change?.time ?? []);
     const since = resets.findLast((time) => time <= at) ?? -Infinity;

@@ -49,6 +49,13 @@ export function formatRate(times: Float64Array): string {
     : l10n.t('about {0} {1}', formatInteger(count), period);
 }
 
+/** Adds the commands that the rate of a routine leaves out, unless they vanish in its rounding. */
+export function formatRoutineRate({ times, count }: Activity, total: number): string {
+  const [rate, apart] = [formatRate(times), total - count];
+  if (apart <= (daysOf(times, leastDays) < leastDays ? 0 : count / 20)) return rate;
+  return l10n.t('{0}, plus {1} in incidents', rate, formatInteger(apart));
+}
+
 /** The rate of an activity before a time, without incidents. If too little is left, the count of all its acts. */
 export function formatUsualRate(
   activity: Activity,

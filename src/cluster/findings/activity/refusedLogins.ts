@@ -24,13 +24,6 @@ export interface Failures {
   readonly events: readonly Place[];
 }
 
-interface Run {
-  readonly user: string;
-  readonly attempts: readonly TimedEvent[];
-  /** Infinity if the log has none. */
-  readonly nextLogin: number;
-}
-
 export const noFailures: Failures = { count: () => 0, first: undefined, events: [] };
 
 /** The refused logins of each user name, in time order. Each is counted once across all HSMs. */
@@ -60,42 +53,40 @@ export class RefusedLogins {
   /** A user's refusals in an inclusive time range, Unix µs, as indexes [from, to) of all of them. */
   during(user: string | undefined, start: number, end: number) {
     const all = this.byUser.get(user ?? '') ?? [];
-    const indexAt = (limit: number): number =>
-      partitionPoint(all.length, (at) => (all[at]?.time ?? 0) < limit);
-    return { all, from: indexAt(start), to: indexAt(end + 1) };
+    return { all, from: indexAt(all, start), to: indexAt(all, end + 1) };
   }
 
   /** A user's wrong passwords before a login, since the previous one or the account's creation. Unix µs. */
   before(user: string, login: number, created: () => number): Failures {
     const attempts = this.attempts.get(user);
     if (attempts === undefined) return noFailures;
-    const timeAt = (index: number): number => attempts[index]?.time ?? 0;
-    const firstFrom = (time: number): number =>
-      partitionPoint(attempts.length, (index) => timeAt(index) < time);
     const since = Math.max(this.loginBefore(user, login), created());
-    const [from, to] = [firstFrom(since + 1), firstFrom(login + 1)];
+    const [from, to] = [indexAt(attempts, since + 1), indexAt(attempts, login + 1)];
     if (from >= to) return noFailures;
     return {
-      count: (within = Infinity) => to - Math.max(from, firstFrom(login - within)),
-      first: timeAt(from),
+      count: (within = Infinity) => to - Math.max(from, indexAt(attempts, login - within)),
+      first: attempts[from]?.time,
       events: attempts.slice(Math.max(from, to - maxEvents), to).map(({ place }) => place),
     };
   }
 
-  /** Each user's wrong passwords between their last login and a time, inclusive. Times are Unix µs. */
-  sinceLastLogin(at: number): readonly Run[] {
-    return Array.from(this.attempts, ([user, all]) => {
-      const since = this.loginBefore(user, at + 1);
-      const logins = this.logins.get(user)?.values();
-      const attempts = all.filter(({ time }) => time > since && time <= at);
-      return { user, attempts, nextLogin: logins?.find((time) => time > at) ?? Infinity };
-    });
+  /** A user's wrong passwords between its last login and a time, inclusive, and its next login. Unix µs. */
+  sinceLastLogin(user: string, at: number) {
+    const since = this.loginBefore(user, at + 1);
+    const logins = this.logins.get(user)?.values();
+    const attempts =
+      this.attempts.get(user)?.filter(({ time }) => time > since && time <= at) ?? [];
+    return { attempts, nextLogin: logins?.find((time) => time > at) ?? Infinity };
   }
 
   private loginBefore(user: string, login: number): number {
     const times = this.logins.get(user)?.values() ?? new Float64Array();
     return times[firstAtLeast(times, login) - 1] ?? -Infinity;
   }
+}
+
+function indexAt(events: readonly TimedEvent[], time: number): number {
+  return partitionPoint(events.length, (at) => (events[at]?.time ?? 0) < time);
 }
 
 /** The events of a list by user name, and their number. */

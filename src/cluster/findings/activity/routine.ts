@@ -1,7 +1,7 @@
 import type { Act } from './activity';
 import { doerOf, formatActivity } from './activityWords';
 import type { AuditContext } from './auditContext';
-import { formatUsualRate } from './rates';
+import { formatRoutineRate } from './rates';
 import { formatDoer } from './wording';
 
 /** Regular work that is not counted as a finding. It is listed so that someone can sign it off. */
@@ -53,7 +53,7 @@ export function routineOf(context: AuditContext): readonly Routine[] {
         who: formatDoer(doerOf(activity), true),
         laterWho: formatDoer(doerOf(activity)),
         what: formatActivity(activity),
-        howOften: formatUsualRate(activity, context),
+        howOften: formatRoutineRate(context.shownOf(activity), activity.count),
       };
       const events = places.values();
       const isOf = (name: string | undefined): boolean =>

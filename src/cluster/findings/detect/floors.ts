@@ -149,15 +149,19 @@ function* strangeNames(
     if (names.size < limit) return;
     for (const one of all.slice(Math.max(start, taken), (taken = at + 1))) sprayed.push(one);
   });
-  // A slow spray that was found by its surge goes on in these refusals.
-  const slow = sprays.flatMap(({ question, rows }) =>
-    question === 'more' ? rows.filter((row) => row instanceof Refusal) : [],
-  );
-  const runs = runsOf([...slow, ...sprayed].sort(byTime), sprayWindow).filter((rows) =>
-    rows.some(isUntold),
+  // A slow spray that was found by its surge goes on in these refusals, or in the next surge.
+  const surges = sprays.flatMap(({ question, rows }) => (question === 'more' ? [rows] : []));
+  const slow = surges.flat().filter((row) => row instanceof Refusal);
+  const starts = new Set(surges.map(([first]) => first));
+  const partsOf = (rows: readonly Refusal[]) => rows.filter((row) => starts.has(row));
+  const isCutUp = (rows: readonly Refusal[]): boolean =>
+    partsOf(rows).length > 1 && runsOf(rows, thresholds.spreeWindow).length === 1;
+  const runs = runsOf([...slow, ...sprayed].sort(byTime), sprayWindow).filter(
+    (rows) => rows.some(isUntold) || isCutUp(rows),
   );
   return runs.map((rows) => ({
     rows,
+    aliases: partsOf(rows).map(({ time }) => ({ rule: 'password-spray', time })),
     question: 'more',
     measure: { unit: 'users', measured: distinct(rows.map(({ user }) => user)).length, limit },
     describe: (own) => describeSpray(own, facts),

@@ -9,8 +9,8 @@ import { ActionRow, actionsIn } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import { actsOf, hasActs, isState, laterRowsOf, type Finding } from '../detect/finding';
 import { formatNames } from '../phrases';
-import type { Covers } from '../rules/rule';
-import { byTime, distinct, lengthOf, shortestSpan, timesOf } from '../series';
+import { isRule, type Covers } from '../rules/rule';
+import { byTime, distinct, lengthOf, runsOf, shortestSpan, timesOf } from '../series';
 
 export interface Seen {
   /** The end of the time that was seen, Unix µs, exclusive. */
@@ -167,12 +167,8 @@ export function newsSince(
       context.isRegular(timesOf([...allRows, ...laterRows].filter(isSeen).sort(byTime)));
     const isExport = (rule.amountsTo ?? actsOf(finding)[0]?.verb) === 'export';
     const spare = noMarks();
-    const ignored = wasRoutine && {
-      hsms: spare.hsms,
-      ...((!isExport || keepsItsPace([...allRows, ...laterRows], through, context)) && {
-        keys: spare.keys,
-      }),
-    };
+    const isAsBefore = !isExport || keepsItsPace(finding, { ...seen, through }, context);
+    const ignored = wasRoutine && { hsms: spare.hsms, ...(isAsBefore && { keys: spare.keys }) };
     for (const row of laterRows) {
       mark(isSeen(row) ? before : { ...after, ...ignored }, finding, row, true, context);
       count(row, 'missing', isSeen(row));
@@ -198,8 +194,13 @@ export function newsSince(
       ? l10n.t('further keys')
       : formatKeys(handles.map((handle) => ({ handle, label: undefined })));
   };
-  // A slow spray has further names every night, so only the number of its refusals is news.
-  const isSpray = findings.every((one) => one.question === 'more' && isOfRefusals(one));
+  // A slow spray has further names every night. Only their number is news, unless it goes on as before.
+  const isSpray =
+    seen.isBaseline === true &&
+    findings.every((one) => one.question === 'more' && isRule(one.rule, 'password-spray'));
+  const isSteady = (one: Finding): boolean =>
+    runsOf(allRowsOf(one), context.thresholds.spreeWindow).length === 1 &&
+    keepsItsPace(one, seen, context);
   const refusals = covers?.refusals ?? seenSums.refusals;
   const moreRefusals = sums.refusals - refusals;
   // Take the smaller count, so that gaps that have expired cannot hide new ones.
@@ -212,7 +213,7 @@ export function newsSince(
       l10n.t('wrapping with {0}', nameKeys(further('wrappingKeys'))),
     lockouts.length > 0
       ? l10n.t('another lockout of {0}', formatUsers(distinct(lockouts), false))
-      : !(isSpray && seen.isBaseline === true) &&
+      : !isSpray &&
         phrase(
           'users',
           (names) =>
@@ -229,6 +230,7 @@ export function newsSince(
           : l10n.t('{0} more missing events', formatInteger(missing))),
     missing <= 0 && phrase('hsms', formatNames, (more) => l10n.t('further HSMs ({0})', more)),
     refusals > 0 &&
+      !(isSpray && findings.every(isSteady)) &&
       sums.refusals >= context.thresholds.reopenFactor * refusals &&
       (moreRefusals === 1
         ? l10n.t('1 more refusal')
@@ -237,24 +239,26 @@ export function newsSince(
   ].filter((one) => one !== false);
 }
 
-/**
- * Whether a routine was seen to export key after key, and has not reached `burstFactor` times that rate since.
- * @param through the end of what was seen, Unix µs
- */
-function keepsItsPace(rows: readonly FactRow[], through: number, context: AuditContext): boolean {
+/** Whether a habit's exports or refusals were seen to have a rate, and stay below `burstFactor` times that. */
+function keepsItsPace(habit: Finding, { through, isBaseline }: Seen, context: AuditContext) {
   const { burstFactor, routineSpan } = context.thresholds;
-  const exports = actionsIn(rows).filter((row) => !row.isOnKeyOfLogin);
-  const seen = exports.filter(({ time }) => time < through);
-  const { length: keys } = furtherKeys(seen);
-  const { length: occasions } = context.occasionsOf(seen);
-  if (keys < manyKeys || occasions < 2) return false;
-  // A window holds at least one occasion, so that a monthly batch is not taken for a faster rate.
-  const pause = lengthOf(seen) / (occasions - 1);
-  const window = Math.max(routineSpan, pause);
-  const limit = Math.ceil((burstFactor * keys * window) / (occasions * pause));
-  return (
-    shortestSpan(Float64Array.from(timesOf(furtherKeys(exports).slice(keys))), limit) >= window
-  );
+  const all = [...allRowsOf(habit), ...laterRowsOf(habit)];
+  const exports = actionsIn(all).filter((row) => !row.isOnKeyOfLogin);
+  const [rows, counted] = isOfRefusals(habit) ? [all, all] : [exports, furtherKeys(exports)];
+  const holdsSince = (end: number): boolean | undefined => {
+    const seen = rows.filter(({ time }) => time < end);
+    const { length: count } = counted.filter(({ time }) => time < end);
+    const occasions = isOfRefusals(habit) ? count : context.occasionsOf(seen).length;
+    if (count < manyKeys || occasions < 2) return undefined;
+    // A window holds at least one occasion, so that a monthly batch is not taken for a faster rate.
+    const pause = lengthOf(seen) / (occasions - 1);
+    const window = Math.max(routineSpan, pause);
+    const limit = Math.ceil((burstFactor * count * window) / (occasions * pause));
+    return shortestSpan(Float64Array.from(timesOf(counted.slice(count))), limit) >= window;
+  };
+  // A baseline is renewed every night, and one night is too short to show a rate.
+  if (isBaseline === true && holdsSince(through - routineSpan) === false) return false;
+  return holdsSince(through) === true;
 }
 
 /**

@@ -1,6 +1,7 @@
 import { addTo } from '../../../log/maps';
 import { atOnce, type Steps } from '../../../log/slices';
-import { actionsIn } from '../activity/tables/actionTable';
+import { idOf } from '../activity/keyWords';
+import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import { actsOf, involvedIn, isState, timeOf, type Finding } from '../detect/finding';
 import { isSerious, type Thresholds } from '../rules/rule';
 import { distinct, endOf, visitInSteps } from '../series';
@@ -8,6 +9,7 @@ import { distinct, endOf, visitInSteps } from '../series';
 /**
  * How close a link must be. Each kind includes those before it.
  * - `named`, for a headline: a login or a cause in common, or a change to the account or key that the other uses.
+ *   A new crypto user is the cause of nothing that it does, and a handle that comes back is another key.
  * - `related`, for an incident: a user or key of a serious finding, or an HSM and what went wrong on it.
  * - `near`, which reviews up to version 0.3.0 went by: any user or key, or an HSM and anything on it.
  */
@@ -32,6 +34,7 @@ export function* linkFindings(
   const waiting = new Map<string, { readonly index: number; readonly until: number }[]>();
   const firstObserved = new Map<string, number>();
   const causes = new Set(distinct(findings.map(({ causedBy }) => causedBy)));
+  const [isNamed, isNear] = [closeness === 'named', closeness === 'near'];
   const link = (finding: Finding, index: number): void => {
     const { anchor, joins, cause, causedBy, began, rows, activity, question } = finding;
     const time = timeOf(finding);
@@ -63,24 +66,27 @@ export function* linkFindings(
     };
     const { logins, users, keys, hsms } = involvedIn(finding);
     for (const { event } of logins) share(`login ${event}`, Infinity);
-    const [isNear, hasFailed] = [closeness === 'near', activity?.verb === 'fail'];
+    const hasFailed = activity?.verb === 'fail';
     const acts = actsOf(finding);
     const changes = isNear || hasFailed ? [] : actionsIn(rows).filter(({ verb }) => verb);
     if (cause !== undefined) share(`cause ${cause.key}`, cause.until + pause);
     for (const event of [causedBy, ...[...acts, ...changes].map((act) => act.event)])
       if (event !== undefined && causes.has(event)) share(`command ${event}`, Infinity);
     const accounts = distinct(changes.map(({ user }) => user));
-    const changed = changes.flatMap(({ verb, handles }) => (verb === 'export' ? [] : handles));
+    const edits = changes.filter(({ verb }) => verb !== 'export');
+    const changed = isNamed ? livesOf(edits) : edits.flatMap(({ handles }) => handles);
     const senders = accounts.length > 0 ? changes.map(({ by }) => by) : users;
-    for (const one of subjectsOf(accounts, changed))
-      share(`changed ${one}`, last + pause, `used ${one}`);
+    const opened = changes.flatMap((one) => (isNamed && one.isOnUserOfLogin ? [] : one.user));
+    for (const one of subjectsOf(accounts, changed)) join(`used ${one}`);
+    for (const one of subjectsOf(opened, changed))
+      addTo(waiting, `changed ${one}`, { index, until: last + pause });
     // A change while refusals go on explains the login that ends them. One amid commands explains none.
-    for (const one of isNear ? [] : subjectsOf(senders, keys))
+    for (const one of isNear ? [] : subjectsOf(senders, isNamed ? livesOf(actionsIn(rows)) : keys))
       share(`used ${one}`, acts.length > 0 ? time : last, `changed ${one}`);
 
     // What lasts for hours would collect whatever else its sender happens to do meanwhile.
     const [isMain, isLong] = [isNear || isSerious(finding.level), last - time > pause];
-    if (closeness === 'named' || (isLong && !isMain)) return;
+    if (isNamed || (isLong && !isMain)) return;
     const own = isLong && accounts.length > 0 ? accounts : users;
     for (const one of subjectsOf(own, keys)) meet(one, isMain);
     if (typeof activity?.subject === 'symbol') meet(activity.subject.toString(), isMain);
@@ -101,6 +107,10 @@ export function areLinked(pair: readonly Finding[], thresholds: Thresholds): boo
 
 export function byStart(one: Finding, other: Finding): number {
   return timeOf(one) - timeOf(other);
+}
+
+function livesOf(rows: readonly ActionRow[]): string[] {
+  return distinct(rows.flatMap((one) => [...one.labelledKeys, one.labelledWrappingKey])).map(idOf);
 }
 
 function subjectsOf(users: readonly (string | undefined)[], keys: readonly string[]): string[] {

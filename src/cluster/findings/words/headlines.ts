@@ -1,9 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
+import { lockoutsAt } from '../../names/lockedUsers';
 import { formatUsers } from '../activity/actionWords';
-import { ActionRow, actionsIn } from '../activity/tables/actionTable';
-import { actsOf, harmOf, involvedIn, isNotable, type Finding } from '../detect/finding';
-import { isOfRefusals } from '../incidents/coverage';
+import type { RecordFacts } from '../activity/recordFacts';
+import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
+import { Refusal } from '../detect/events/refusals';
+import { actsOf, harmOf, isNotable, type Finding } from '../detect/finding';
 import { formatName, formatTimes } from '../phrases';
 import { isSerious } from '../rules/rule';
 import { ruleText } from '../rules/ruleWords';
@@ -26,8 +28,6 @@ export function headlineOf(
 ): string {
   const [lead] = topics;
   if (lead === undefined) return '';
-  const lockout = repeats === 1 && lockoutOf(lead, topics);
-  if (typeof lockout === 'string') return lockout;
   const isPeer = ({ level }: DescribedFinding): boolean =>
     repeats > 1 ? isSerious(level) : level === lead.level;
   const alike = topics.filter((one) => isAlike(one, lead) && isPeer(one));
@@ -51,22 +51,25 @@ export function headlineOf(
 }
 
 /** If a change to several accounts locked most of them out, or ended that: the refusals, and their cause. */
-function lockoutOf(lead: DescribedFinding, topics: readonly DescribedFinding[]): string | false {
-  const accounts = new Set(actsOf(lead.plain).map(({ user }) => user));
-  const rows = topics
-    .flatMap(({ plain }) => (isNotable(plain) && isOfRefusals(plain) ? plain.rows : []))
-    .filter((row) => !(row instanceof ActionRow) && accounts.has(row.involved.users?.[0] ?? ''));
-  const { users } = involvedIn({ rows });
-  if (users.length < 2 || !isMost(users.length, accounts.size)) return false;
-  const refused = l10n.t(
-    '{0} were refused {1}',
-    formatUsers(users, true),
-    formatTimes(rows.length),
-  );
-  const isCause = ({ plain }: DescribedFinding): boolean =>
-    actsOf(plain).some(({ user, time }) => user === users[0] && time <= startOf(rows));
-  const { laterWho, did } = topics.filter(isCause).sort(byTime).at(-1)?.wording ?? {};
-  return did !== undefined && l10n.t('{0}, after {1}', refused, `${laterWho ?? ''} ${did}`);
+export function lockoutOf(topics: readonly DescribedFinding[], facts: RecordFacts) {
+  const all = topics.map(({ plain }) => plain);
+  const changes = all[0]?.rows[0] instanceof Refusal ? all : all.slice(0, 1);
+  const accounts = new Set(changes.flatMap(actsOf).map(({ user }) => user));
+  const refusals = all.flatMap(({ rows }) => rows.filter((row) => row instanceof Refusal));
+  const own = refusals.filter(({ user }) => accounts.has(user)).sort(byTime);
+  const locked = lockoutsAt(facts, new Map(own.map(({ user, time }) => [user, time])));
+  const isLocked = isMost(locked.size, accounts.size);
+  const isOutage = all.some((one) => isNotable(one) && one.rows[0] instanceof Refusal);
+  const rows = own.filter(({ user }) => (isLocked ? locked.has(user) : isOutage));
+  const users = distinct(rows.map(({ user }) => user));
+  if (users.length < 2 || !isMost(users.length, accounts.size)) return undefined;
+  const form = isLocked ? '{0} were refused {1} and probably locked out' : '{0} were refused {1}';
+  const refused = l10n.t(form, formatUsers(users, true), formatTimes(rows.length));
+  const isCause = ({ user, time, verb }: ActionRow): boolean =>
+    user === users[0] && time <= startOf(rows) && verb !== 'createUser';
+  const causes = topics.filter(({ plain }) => actsOf(plain).some(isCause));
+  const { laterWho, did } = causes.sort(byTime).at(-1)?.wording ?? {};
+  return did && l10n.t('{0}, after {1}', refused, `${laterWho ?? ''} ${did}`);
 }
 
 /** One built-in rule may cover several things, such as creating an admin and resetting its password. */
@@ -106,13 +109,12 @@ function companionOf(
   const harm = candidates.filter(({ time, plain }) => time > main.time && harmOf(plain) > 0);
   const own = before.filter((one) => one.users.some((user) => users.has(user)));
   const tried = distinct([...harm, ...own, ...before, ...candidates]).slice(0, maxTried);
-  return tried.find(({ plain }) => areLinked(main.plain, plain));
+  return tried.flatMap((one) => partsOf(main, one)).find((one) => areLinked(main.plain, one.plain));
 }
 
 /** Joins two headlines, without repeating who acted or that a password was changed. */
-function joinHeadlines(main: DescribedFinding, companion: DescribedFinding | undefined): string {
-  if (companion === undefined) return main.headline;
-  const other = partBefore(main, companion) ?? companion;
+function joinHeadlines(main: DescribedFinding, other: DescribedFinding | undefined): string {
+  if (other === undefined) return main.headline;
   const { headline, who, laterWho = '', asCause } = other.wording;
   const isSameUser =
     who === main.wording.who && other.users.some((user) => formatName(user) === who);
@@ -129,16 +131,16 @@ function joinHeadlines(main: DescribedFinding, companion: DescribedFinding | und
     : l10n.t('{0}, then {1}', first, clause);
 }
 
-/** The commands that led up to a finding, such as its own user's reset. Undefined if most came later. */
-function partBefore(
-  main: DescribedFinding,
-  { plain, count }: DescribedFinding,
-): DescribedFinding | undefined {
+/** What a headline may name of a topic: what led up to the main one, such as its user's reset, or the rest. */
+function partsOf(main: DescribedFinding, topic: DescribedFinding): DescribedFinding[] {
+  const { plain, count } = topic;
   const rows = actsOf(plain).filter(({ time }) => time <= main.time);
   const own = rows.filter(({ user }) => user !== undefined && main.users.includes(user));
   const isLater = own.length === 0 && isMost(count - rows.length, count);
-  if (plain.isCircumstantial === true || isLater) return undefined;
-  return new DescribedFinding({ ...plain, rows: own.length > 0 ? own : rows });
+  if (plain.isCircumstantial === true || isLater) return [topic];
+  return [own.length > 0 ? own : rows, actsOf(plain).slice(rows.length)].flatMap((part) =>
+    part[0] && part[0].event !== main.event ? new DescribedFinding({ ...plain, rows: part }) : [],
+  );
 }
 
 function didBeside({ wording }: DescribedFinding, { plain }: DescribedFinding): string | undefined {

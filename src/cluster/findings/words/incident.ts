@@ -11,7 +11,7 @@ import { byLevel, type Group, type Level, type Review } from '../rules/rule';
 import { byTime, distinct, once } from '../series';
 import { adviceOn } from './advice';
 import type { DescribedFinding } from './describedFinding';
-import { headlineOf } from './headlines';
+import { headlineOf, lockoutOf } from './headlines';
 import { storyOf } from './story';
 import { topicsOf } from './topics';
 
@@ -71,7 +71,9 @@ export class Incident implements ReviewState {
   get headline(): string {
     const { length } = distinct(this.findings.map(({ plain }) => plain.occasion));
     const topics = this.topics().map(({ merged }) => merged);
-    return headlineOf(topics, (...pair) => areLinked(pair, this.context.thresholds), length);
+    const { facts, thresholds } = this.context;
+    const lockout = length === 1 ? lockoutOf(topics, facts) : undefined;
+    return lockout ?? headlineOf(topics, (...pair) => areLinked(pair, thresholds), length);
   }
 
   /** In time order. If there are very many findings, only the most serious have a step. */

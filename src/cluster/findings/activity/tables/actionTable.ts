@@ -50,6 +50,13 @@ export class ActionRow implements FactRow<Columns> {
     return this.facts.record.fieldsOf(this.event).createdType === 'CN_CRYPTO_OFFICER';
   }
 
+  /** Whether its login created its target, a crypto user. Such an account opens no key that existed. */
+  get isOnUserOfLogin(): boolean {
+    const { made } = this.facts.userAt(this.user ?? '', this.time) ?? {};
+    const making = made && new ActionRow(this.facts, made.event, made.time);
+    return making?.createsAdmin === false && making.login?.event === this.login?.event;
+  }
+
   get isActivation(): boolean {
     return this.facts.userAt(this.user ?? '', this.time)?.activated?.event === this.event;
   }

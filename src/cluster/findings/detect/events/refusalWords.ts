@@ -56,6 +56,7 @@ export function describeRefusals(rows: readonly Refusal[], facts: RecordFacts): 
 export function describeLogin(
   login: LoginRow,
   refusals: readonly Refusal[],
+  hasLoginsBetween: boolean,
   facts: RecordFacts,
 ): Wording {
   const { time, event } = login;
@@ -64,8 +65,9 @@ export function describeLogin(
   const tried = distinct([refusals[0], ...refusals.slice(1 - maxEvents)]).map((one) => one.event);
   const pause = formatLength(time - (refusals.at(-1)?.time ?? time));
   const sure = 'recorded';
+  const when = hasLoginsBetween ? l10n.t('between and after') : l10n.t('after');
   return {
-    ...describeClause(user, l10n.t('logged in after {0} refusals', count)),
+    ...describeClause(user, l10n.t('logged in {0} {1} refusals', when, count)),
     asCause: l10n.t('{0} refused logins', count),
     sentence: l10n.t(
       '{0} was refused {1} in {2}, and logged in {3} later.',

@@ -231,7 +231,7 @@ function guesses(
       repeatKey: user,
       // People mistype, so each further refusal raises the level.
       lowered: [refusals.length === least && 'few', refusals.length === least + 1 && 'several'],
-      describe: () => describeLogin(login, refusals, facts),
+      describe: () => describeLogin(login, refusals, between > 0, facts),
       why: () =>
         joinSentences(
           formatAbsence(refusals, facts),

@@ -146,8 +146,8 @@ describe('the wrong passwords before a login', () => {
     const { facts, logins } = played();
     const { first } = logins;
     const open = (time: number) =>
-      facts.refusedLogins
-        .sinceLastLogin(time)
+      [...facts.refusedLogins.byUser.keys()]
+        .map((user) => facts.refusedLogins.sinceLastLogin(user, time))
         .map(({ attempts, nextLogin }) => [attempts.length, nextLogin]);
     assert.deepEqual([first - 1, first, facts.end].flatMap(open), [
       [2, first],

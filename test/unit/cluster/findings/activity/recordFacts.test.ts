@@ -172,13 +172,13 @@ describe('the wrong passwords of a user', () => {
       [60, 90].map((at) => facts.failuresBefore({ user: 'bob', time: second(at) }).first),
       [second(60), undefined],
     );
-    assert.deepEqual(facts.refusedLogins.sinceLastLogin(second(60))[0]?.attempts, []);
+    assert.deepEqual(facts.refusedLogins.sinceLastLogin('bob', second(60)).attempts, []);
   });
 
   it('count from the moment of each attempt', () => {
     const { refusedLogins } = factsOf(['60 a 1.1 LOGIN bob !163']);
     assert.deepEqual(
-      [59, 60].map((at) => refusedLogins.sinceLastLogin(second(at))[0]?.attempts.length),
+      [59, 60].map((at) => refusedLogins.sinceLastLogin('bob', second(at)).attempts.length),
       [0, 1],
     );
   });

@@ -96,6 +96,14 @@ describe('the floor for exports of older keys', () => {
     assert.match(late.incidents[0]?.advice ?? '', /replace the 8 keys/);
   });
 
+  it('fails a night at four times the rate, though no night has much', () => {
+    const cluster = play((own) => {
+      steal(own, 10, 4);
+      steal(own, 9, 1, 200);
+    });
+    assert.ok(failingNights(cluster, 9) > 0);
+  });
+
   it('gives way to an exception, and to a level in the rules file', () => {
     const { events } = play((cluster) => steal(cluster, 8, 4));
     const exception = {
@@ -217,7 +225,7 @@ describe('the floor for refused names', () => {
       assert.ok(!alarms(judge(happens)).includes('medium password-spray'));
   });
 
-  it('keeps its incident on every day, and fails a night only when the refusals have doubled @slow', () => {
+  it('keeps its incident on every day, and fails no further night @slow', () => {
     const cluster = play(spray(40 * 8, 3));
     const ids = times(
       38,
@@ -225,7 +233,29 @@ describe('the floor for refused names', () => {
     );
     assert.deepEqual(ids, Array<unknown>(38).fill(ids[0]));
     assert.deepEqual(alarms(verdictOn(cluster.events)), ['medium password-spray']);
-    assert.equal(failingNights(cluster, 24), 1);
+    assert.equal(failingNights(cluster, 37), 0);
+  });
+
+  /** Sprays further names at each pace: how many, and the hours between them. */
+  const sprays = (...paces: (readonly [number, number])[]): SimulatedCluster =>
+    play((cluster) => {
+      cluster.pass(16 * aDay);
+      for (const [round, [count, hours]] of paces.entries())
+        times(count, (at) => {
+          guess(cluster, `name${round}_${at}`, 1);
+          cluster.pass(hours * anHour);
+        });
+    });
+
+  it('is one incident while it is still a surge', () => {
+    const cluster = sprays([10 * 8, 3]);
+    assert.deepEqual(alarms(verdictOn(cluster.events)), ['medium password-spray']);
+    assert.equal(failingNights(cluster, 7), 0);
+  });
+
+  it('fails a night if it gets much faster, or begins again', () => {
+    assert.ok(failingNights(sprays([20, 24], [5 * 8, 3]), 5) > 0);
+    assert.ok(failingNights(sprays([16, 6], [1, 240], [24, 6]), 6) > 0);
   });
 
   it('is closed by a review until a further name is refused', () => {

@@ -9,7 +9,16 @@ import { gate, openIncidents, type Verdict } from '../../../../../src/cluster/fi
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { projectRoot } from '../../../../host/projectPaths';
 import { coincidence, failingJob } from '../scenarios/repeatedWork';
-import { aDay, anHour, guess, judge, times, visit } from '../scenarios/scenario';
+import {
+  aDay,
+  anHour,
+  command,
+  guess,
+  judge,
+  times,
+  visit,
+  type Scenario,
+} from '../scenarios/scenario';
 
 const headlines = (verdict: Verdict): readonly string[] =>
   openIncidents(verdict).map(({ headline }) => headline);
@@ -64,6 +73,41 @@ describe('things that happen in the same hour', () => {
     ]);
   });
 
+  it('are not one headline just because the first created the crypto user who did the second', () => {
+    for (const isReset of [false, true]) {
+      const verdict = judge((cluster) => {
+        visit(cluster, 'security_officer', (client) => {
+          client.createUser('ana');
+          if (isReset) client.changePassword('ana');
+        });
+        visit(cluster, 'ana', (client) => client.exportKey(7, 77));
+      });
+      assert.deepEqual(headlines(verdict), ['ana exported key 7']);
+    }
+  });
+
+  it('are not one headline just because two keys had one handle', () => {
+    const { incidents } = judge((cluster) => {
+      const key = visit(cluster, 'signing_app', (client) => client.makeTokenKey());
+      cluster.pass(2 * aDay);
+      visit(cluster, 'signing_app', (client) => client.deleteKey(key));
+      command(cluster, { name: 'CN_GENERATE_KEY', code: 0x17 }, key);
+      visit(cluster, 'payments_app', (client) => client.exportKey(key, 77));
+    });
+    assert.match(incidents[0]?.headline ?? '', /^payments_app exported key \d+$/);
+  });
+
+  it('are joined only by the commands that share the login', () => {
+    const verdict = judge((cluster) => {
+      visit(cluster, 'security_officer', (client) => client.createUser('ana'));
+      guess(cluster, 'security_officer', 5);
+      visit(cluster, 'security_officer', (client) => client.createUser('bob'));
+    });
+    assert.deepEqual(headlines(verdict), [
+      'security_officer logged in after 5 refusals, then created bob',
+    ]);
+  });
+
   it('are not one headline just because an account was deleted between two of the commands', () => {
     const verdict = judge((cluster) => {
       for (const [at, user] of ['signing_app', 'archive_app'].entries()) {
@@ -103,8 +147,36 @@ describe('users who are locked out by new passwords', () => {
       cluster.pass(aDay);
     });
     assert.deepEqual(headlines(verdict), [
-      '3 users were refused 36 times, after security_officer reset the passwords of 3 users',
+      '3 users were refused 36 times and probably locked out, after security_officer reset the passwords of 3 users',
     ]);
+  });
+
+  /** The headline after each user was refused a number of times, and then whatever follows. */
+  const headlineAfter = (count: number, then: Scenario): string | undefined =>
+    headlines(
+      judge((cluster) => {
+        reset(cluster, 'security_officer');
+        for (const user of users) guess(cluster, user, count);
+        then(cluster);
+      }),
+    )[0];
+
+  it('lead it if they still are, and if the repair came within minutes', () => {
+    const repair: Scenario = (cluster) => {
+      reset(cluster, 'security_officer');
+      for (const user of users) visit(cluster, user);
+    };
+    for (const then of [repair, () => undefined])
+      assert.match(
+        headlineAfter(6, then) ?? '',
+        /^3 users were refused 18 times and probably locked out, after/,
+      );
+  });
+
+  it('are not called so after four wrong passwords, or if they log in without a reset', () => {
+    const logIn: Scenario = (cluster) => users.forEach((user) => visit(cluster, user));
+    for (const headline of [headlineAfter(4, () => undefined), headlineAfter(6, logIn)])
+      assert.doesNotMatch(headline ?? 'locked', /locked/);
   });
 });
 

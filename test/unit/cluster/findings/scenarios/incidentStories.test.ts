@@ -79,6 +79,7 @@ describe('the steps of an incident', () => {
       }),
     );
     assert.match(reasons(incident), /It also logged in once between them\./);
+    assert.equal(incident.headline, 'payments_app logged in between and after 14 refusals');
   });
 
   it('each have their own reason', () => {
@@ -275,7 +276,7 @@ describe('the routine of a verdict', () => {
       });
     });
     const { count, howOften } = routine.find(({ verb }) => verb === 'export') ?? assert.fail();
-    assert.deepEqual([count, howOften], [6, 'about once a week']);
+    assert.deepEqual([count, howOften], [6, 'about once a week, plus 40 in incidents']);
     assert.deepEqual(
       incidents.map(({ headline }) => headline),
       ['payments_app exported 40 keys'],
