@@ -103,7 +103,7 @@ describe('routine work', () => {
     assert.deepEqual(verdictOn(events, {}, { from: daysAgo(2) }).findings, []);
     const early = verdictOn(events, {}, { to: daysAgo(6.5) });
     assert.deepEqual(alarms(early), Array<string>(3).fill('high key-exported'));
-    assert.match(early.notes.join(), /nothing on persistent keys counts as routine/);
+    assert.match(early.notes.join(), /no work on persistent keys counts as routine/);
   });
 
   it('continues when its unnamed sender logs in under a name', () => {
