@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import { shownName } from '../../answers/note';
 import { withReview } from '../../cluster/findings/incidents/reviews';
@@ -43,7 +42,7 @@ export const review: Command = {
     const [file = '', reason = '', by] = ['rules', 'reason', 'by'].map((name) =>
       stringValue(words, name)?.trim(),
     );
-    const given = await readRulesFile(existsSync(file) ? file : undefined, io);
+    const given = await readRulesFile(io.identify?.(file)?.size ? file : undefined, io);
     if (given === undefined) return exitCodes.failed;
     const complaints = new InputProblems(io);
     const audited = await auditCluster(words, io, complaints, given.rules);

@@ -56,6 +56,16 @@ describe('review @slow', () => {
     assert.match(text(), /^\/\/ Ours\n[^]*\/\/ none yet/);
   });
 
+  it('fills an empty file, and its saved output is not taken for a log', async () => {
+    fs.writeFileSync(rules, '');
+    const { output } = await review('--incident', '00d8');
+    assert.ok(text().includes(theft));
+    // A headline may quote what looks like part of an event.
+    fs.writeFileSync(path.join(folder.path, 'review.txt'), `${output}Opcode : CN_LOGIN (0xd)\n`);
+    const audit = await runOnDisk(['audit', '--sample', folder.path]);
+    assert.doesNotMatch(audit.output, /not-audited/);
+  });
+
   it('writes nothing if one id is unknown, or a log cannot be read', async () => {
     for (const words of [['00d8,ffff'], ['00d8', path.join(folder.path, 'missing.log')]]) {
       const { code, output, complaints } = await review('--incident', ...words);
