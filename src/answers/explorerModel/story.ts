@@ -1,27 +1,31 @@
 import * as l10n from '@vscode/l10n';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
+import { byTime } from '../../cluster/findings/series';
 import type { Incident } from '../../cluster/findings/words/incident';
 import { noSearch, type Search, type TermCondition, within } from '../../log/search/search';
 import type { SearchedTime } from '../../log/search/searchTimes';
 import type { Steps } from '../../log/slices';
 import { printable } from '../../log/text/printable';
-import { LogSet } from '../logSet';
+import type { LogSet } from '../logSet';
 import { verdictOf } from '../questions/audit';
 import type { HistorySubject } from '../questions/life';
 import type { Clock } from './clock';
 import { EventActions } from './columns/eventActions';
 import { EventColumns } from './columns/eventColumns';
+import { EventMarks } from './columns/eventMarks';
 import { foundEvents } from './columns/foundEvents';
 import { exploredLog } from './exploredLog';
+import { incidentEvents } from './overview/incidentEvents';
 import { IncidentMarks } from './overview/incidentMarks';
 import { keyNotes } from './overview/lanes';
 import { locateIncidents } from './overview/openIncidents';
 import { type Subject, subjectFinding, subjectsOf } from './overview/subjectFinding';
 import type { Words } from './shown';
 import { EventFolds } from './table/eventFolds';
+import type { LineContext } from './table/eventLines';
 import { type StoryLine, storyLines } from './storyLines';
 
-/** What the explorer shows for a key or user. */
+/** What the explorer shows for a key, a user or an incident. */
 export interface Story {
   /** What it is; a sentence for each key that has the label. */
   readonly about: readonly Words[];
@@ -36,36 +40,66 @@ export interface Story {
  * @throws HumanError if the logs are not those of one cluster
  */
 export function* storyOf(
-  all: LogSet,
+  set: LogSet,
   subject: HistorySubject,
   { rules, clock, period }: { rules: RuleSet; clock: Clock; period: SearchedTime | undefined },
 ): Steps<Story> {
-  const { logs: replayed } = yield* all.record();
-  const timed = all.logs.filter(({ log }, at) => log.length === replayed[at]?.table.length);
-  const set = timed.length === all.logs.length ? all : new LogSet(timed);
-  const record = yield* set.record();
-  const [logs, events] = [set.logs.map(exploredLog), new EventColumns()];
-  yield* events.read(logs);
-  const actions = new EventActions(events);
-  yield* actions.explain(record);
-  const explored = { logs, events, record, names: record.names, clock };
+  const explored = yield* exploredOf(set, clock);
+  const { logs, events, record } = explored;
   const verdict = yield* verdictOf(set, rules);
   const { incidents } = yield* locateIncidents(verdict, explored);
   const incidentMarks = yield* IncidentMarks.of(incidents, events.length);
   const terms = [{ wanted: conditionOf(subject), isNot: false, from: 0, to: 0 }];
   const search: Search = within(yield* set.withLabels({ ...noSearch, terms }), period);
-  const [order, { locked }] = ['oldest' as const, actions.lockouts];
-  const found = yield* foundEvents(search, logs, events);
-  const folds = yield* EventFolds.of(explored, found, { order, alone: locked });
-  const context = { ...explored, folds, order, locked, incidentMarks, columns: [], missing: [] };
+  const lines = yield* linesOf(explored, yield* foundEvents(search, logs, events), incidentMarks);
   const notes = keyNotes(explored, search).map(({ time, line }) => ({ time, line: line() }));
   return {
     about: subjectsOf(search).flatMap((one) =>
       one ? [subjectFinding(one, record, explored)?.words ?? unknownWords(one)] : [],
     ),
-    lines: [...storyLines(context), ...notes].sort((one, other) => one.time - other.time),
+    lines: [...lines, ...notes].sort(byTime),
     incidents: verdict.incidents,
   };
+}
+
+/** The events of each incident, as the explorer shows them. The incidents must come from this set. */
+export function* incidentStories(
+  set: LogSet,
+  incidents: readonly Incident[],
+  clock: Clock,
+): Steps<readonly Story[]> {
+  const explored = yield* exploredOf(set, clock);
+  const stories: Story[] = [];
+  for (const incident of incidents) {
+    const found = new EventMarks(0, explored.events.length);
+    found.keepPlaces((yield* incidentEvents(incident, explored)).events, false);
+    const lines = yield* linesOf(explored, found, new IncidentMarks());
+    stories.push({ about: [], lines: lines.toSorted(byTime), incidents });
+  }
+  return stories;
+}
+
+function* exploredOf(set: LogSet, clock: Clock) {
+  const record = yield* set.record();
+  // The record has an empty table for a log without times.
+  const logs = set.logs
+    .map(exploredLog)
+    .map((log, at) => ({ ...log, table: record.logs[at]?.table ?? log.table }));
+  const events = new EventColumns();
+  yield* events.read(logs);
+  const actions = new EventActions(events);
+  yield* actions.explain(record);
+  return { logs, events, record, names: record.names, clock, locked: actions.lockouts.locked };
+}
+
+function* linesOf(
+  explored: Pick<LineContext, 'logs' | 'names' | 'clock' | 'locked'> & { events: EventColumns },
+  found: EventMarks,
+  incidentMarks: IncidentMarks,
+): Steps<readonly StoryLine[]> {
+  const order = 'oldest';
+  const folds = yield* EventFolds.of(explored, found, { order, alone: explored.locked });
+  return storyLines({ ...explored, folds, order, incidentMarks, columns: [], missing: [] });
 }
 
 function unknownWords({ key, user }: Subject): Words {

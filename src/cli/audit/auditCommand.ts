@@ -118,10 +118,9 @@ export const audit: Command = {
         await writeAll(io, findingsSarif(verdict, baseline, set, run, io));
       } else {
         const style = styleOf(io, words.values.local === true);
-        const told = named.flatMap((one) => incidentBlocks(one, style));
         await io.write(
-          told.length > 0
-            ? joinBlocks([headOf(verdict, style), ...told])
+          named.length > 0
+            ? joinBlocks([headOf(verdict, style), ...incidentBlocks(named, set, style)])
             : findingsText(news, verdict, style, io.isTerminal && words.values.all !== true),
         );
       }

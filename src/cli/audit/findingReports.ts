@@ -85,14 +85,16 @@ export function joinBlocks(blocks: readonly Lines[]): string {
 }
 
 /** What was audited, and what limits the verdict. A saved audit is recognised by its first line. */
-export function headOf({ from, to, facts, notes }: Verdict, { io, clock, zone }: Style): Lines {
+export function headOf({ from, to, facts, notes }: Verdict, { io, clock, isLocal }: Style): Lines {
   const { record } = facts;
   const [begin, end] = [Math.max(from, record.first), Math.min(to, record.last)];
   const isWhole = !record.isMixed && missingEvents(facts.gapsBetween(begin, end)) === 0n;
   const cluster = record.ids().filter((id) => id.startsWith('cluster-'));
   const period = l10n.t('From {0} to {1}', clock(begin), clock(end));
   // Scripts read the first line of a pipe, which therefore has only the period.
-  const title = io.isTerminal ? [period + zone, ...cluster].join(' · ') : period;
+  const title = io.isTerminal
+    ? [isLocal ? period : `${period} UTC`, ...cluster].join(' · ')
+    : period;
   const lines = [title, ...(isWhole ? [] : [missingTotal(facts)])];
   return [...lines, ...notes].map((line) => wrapped(io, line));
 }

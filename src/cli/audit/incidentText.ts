@@ -1,5 +1,7 @@
-/** One incident as text: its title, its story, and why it has its level. */
+/** One incident as text: its title, its story, why it has its level, and its events. */
 import * as l10n from '@vscode/l10n';
+import { incidentStories } from '../../answers/explorerModel/story';
+import type { LogSet } from '../../answers/logSet';
 import type { IncidentStep } from '../../cluster/findings/activity/wording';
 import { joinSentences } from '../../cluster/findings/phrases';
 import { formatLowering } from '../../cluster/findings/rules/levels';
@@ -14,20 +16,21 @@ import { formatUtc } from '../../log/time/moments';
 import { styled } from '../colours';
 import type { Io } from '../io';
 import { localClock } from '../localClock';
+import { watched } from '../progress';
+import { storyClock, storyText } from '../record/storyText';
 import { wrapped } from '../terminalText';
 
 export interface Style {
-  readonly io: Pick<Io, 'hasColours' | 'width' | 'isTerminal'>;
+  readonly io: Io;
   /** Formats Unix µs. */
   readonly clock: (usecs: number) => string;
-  /** Follows a time that does not show its zone. */
-  readonly zone: string;
+  readonly isLocal: boolean;
 }
 
-export function styleOf(io: Style['io'], isLocal: boolean): Style {
+export function styleOf(io: Io, isLocal: boolean): Style {
   const clock = (usecs: number): string =>
     (isLocal ? localClock(usecs, 0)?.replace('.', '') : undefined) ?? formatUtc(usecs);
-  return { io, clock, zone: isLocal ? '' : ' UTC' };
+  return { io, clock, isLocal };
 }
 
 /** The line that scripts and mail filters look for: `high: HEADLINE [RULES]`. */
@@ -59,15 +62,23 @@ export function sentenceOf({ sentence, sure }: IncidentStep): string {
   return sure === 'inferred' ? l10n.t('{0} (inferred)', sentence) : sentence;
 }
 
-/** Its story, then the level and the rule of each finding. The first gives the incident its level. */
-export function incidentBlocks(incident: Incident, style: Style): readonly (readonly string[])[] {
-  const { level, findings } = incident;
-  const rows = findings.map((one) => [formatLevel(one.level), one.rule.id, levelReason(one)]);
-  const why = styled(style.io, 'bold', l10n.t('Why it is {0}', formatLevel(level)));
-  return [
-    [titleOf(incident, style), ...storyOf(incident, style)],
-    [why, ...distinct(aligned(rows, style))],
-  ];
+/** For each incident: its story, the level and the rule of each finding, and its events. */
+export function incidentBlocks(incidents: readonly Incident[], set: LogSet, style: Style) {
+  const { io, isLocal } = style;
+  const steps = incidentStories(set, incidents, storyClock(isLocal));
+  const stories = watched(steps, l10n.t('Finding the events'), io);
+  const none = l10n.t('No event in the audit logs belongs to this incident.');
+  return incidents.flatMap((incident, at) => {
+    const { level, findings } = incident;
+    const rows = findings.map((one) => [formatLevel(one.level), one.rule.id, levelReason(one)]);
+    const why = l10n.t('Why it is {0}', formatLevel(level));
+    const events = stories[at] ? storyText(stories[at], io, isLocal) : [];
+    return [
+      [titleOf(incident, style), ...storyOf(incident, style)],
+      [styled(io, 'bold', why), ...distinct(aligned(rows, style))],
+      [styled(io, 'bold', l10n.t('Events')), events.join('\n').trimEnd() || none],
+    ];
+  });
 }
 
 function levelReason({ rule, level, isOngoing, plain }: DescribedFinding): string {

@@ -12,14 +12,13 @@ import { historyOf, type HistorySubject, keySubject } from '../../answers/questi
 import { formatMoment, formatSecond, tableTexts } from './moments';
 import { readCluster, recordOptions, clusterOperands } from './readCluster';
 import { joinSentences } from '../../cluster/findings/phrases';
-import { Clock } from '../../answers/explorerModel/clock';
 import { storyOf } from '../../answers/explorerModel/story';
 import { readRulesFile, rulesOption } from '../audit/rulesOption';
 import { validateTimeRange } from '../cloudwatch/timeOption';
 import { watched } from '../progress';
 import { wrapped } from '../terminalText';
 import { givenPeriod } from '../where/periodOptions';
-import { storyText } from './storyText';
+import { storyClock, storyText } from './storyText';
 import { tell } from '../io';
 import { withLabelledHandles } from '../../cluster/names/namedTables';
 
@@ -104,9 +103,7 @@ export const life: Command = {
       if (words.values.all === true) {
         parts.push(...tableTexts(tables().map(withLabelledHandles), io, isLocal, formatMoment));
       } else {
-        const zone = isLocal ? Intl.DateTimeFormat().resolvedOptions().timeZone : undefined;
-        // Without a present day, every date has its year.
-        const clock = new Clock({ now: () => 0, locale: 'en-GB', zone });
+        const clock = storyClock(isLocal);
         const steps = storyOf(set, subject, { rules: given.rules, clock, period });
         parts.push(...storyText(watched(steps, l10n.t('Applying the rules'), io), io, isLocal));
         if (gaps.rows.some(({ after }) => after !== null))

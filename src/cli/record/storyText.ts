@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { Clock } from '../../answers/explorerModel/clock';
 import { type Line, textOf } from '../../answers/explorerModel/shown';
 import type { Story } from '../../answers/explorerModel/story';
 import type { StoryLine } from '../../answers/explorerModel/storyLines';
@@ -16,6 +17,12 @@ const widestName = 20;
 
 /** Keeps two words on one line while the text is wrapped. */
 const noBreak = '\u00a0';
+
+export function storyClock(isLocal: boolean): Clock {
+  const zone = isLocal ? Intl.DateTimeFormat().resolvedOptions().timeZone : undefined;
+  // Without a present day, every date has its year.
+  return new Clock({ now: () => 0, locale: 'en-GB', zone });
+}
 
 /** The paragraphs of a story. Every line has its date, so that grep can pick any of them. */
 export function storyText(
@@ -45,7 +52,7 @@ export function storyText(
     names.some((name) => name.endsWith('*'))
       ? l10n.t('* marks a user who is inferred from the login.')
       : [],
-    l10n.t('--all lists every event.'),
+    about.length > 0 ? l10n.t('--all lists every event.') : [],
     lines.some(({ incident }) => incident)
       ? l10n.t('“cloudhsm-logs audit --incident ID” opens an incident.')
       : [],

@@ -33,12 +33,31 @@ describe('the text of an audit @slow', () => {
     assert.deepEqual(wordsOf(await sample(80, '--all')), wordsOf(text));
   });
 
-  it('opens one incident, with the reasons for its level', async () => {
+  it('opens one incident, with the reasons for its level and its events', async () => {
     const text = await sample(undefined, '--incident', '00d8');
     assert.deepEqual(text.match(/(?<=Incident: +)\S+/g), ['20260416-234109-00d8,']);
     assert.match(text, /^ {2}What to do: +Find out whether/m);
     assert.match(text, /^Why it is high\n {2}high +key-exported /m);
     assert.match(text, /^ {2}low +unusual-login .* usual level is medium\. There is too little/m);
+    assert.match(text, /^Events\n[^]*23:44:45 +signing_app\* +Exported key .*262155.*524400$/m);
+  });
+
+  it('folds the events of an incident, and says if it has none', async () => {
+    const text = await sample(undefined, '--incident', 'dfe1,9eca');
+    assert.match(text, /Login failed.* 67× until 18:39:56[^]*^Events\nNo event in the audit/m);
+  });
+
+  it('shows the same events if a file without times comes first', async () => {
+    const [log = ''] = tellStory(1).map(({ events }) =>
+      events.map((one) => one.message).join('\n\n'),
+    );
+    const files = { 'a.log': log.slice(0, 5000).replace(/^Time.*\n/gm, ''), 'b.log': log };
+    const events = async (...names: string[]) =>
+      (await runCommand(['audit', '--incident', '00d8', ...names], files)).output.split(
+        '\nEvents\n',
+      )[1];
+    assert.match((await events('b.log')) ?? '', /Exported key/);
+    assert.equal(await events('a.log', 'b.log'), await events('b.log'));
   });
 });
 
