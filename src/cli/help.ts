@@ -6,7 +6,7 @@ import { wrapped } from './terminalText';
 const page = { width: 80 };
 
 /** A longer term has its description on the next line. */
-const maxTerm = 25;
+const maxTerm = 22;
 
 type Row = readonly [term: string, meaning: string];
 
