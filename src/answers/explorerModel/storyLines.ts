@@ -12,13 +12,14 @@ export interface StoryLine {
   readonly time: number;
   readonly line: Line;
   readonly incident?: Incident | undefined;
-  /** For everyday work that spans several of the explorer's lines: how often, and until when. */
+  /** For what spans several of the explorer's lines: how often, and until when. */
   readonly recurs?: { readonly actions: number; readonly until: number };
 }
 
 /**
  * The explorer's lines, oldest first. Those end at midnight and at every pause, which leaves thousands
- * for an application. So everyday work that keeps coming back is told once, and again after each new incident.
+ * for an application. So everyday work and failures that keep coming back are told
+ * once, and again after each new incident.
  */
 export function storyLines(context: LineContext): readonly StoryLine[] {
   const { folds, incidentMarks } = context;
@@ -33,11 +34,11 @@ export function storyLines(context: LineContext): readonly StoryLine[] {
     if (!told.has(incident)) open.clear();
     told.add(incident);
     const isOnSessionKey = named.isSessionKey[columns.keys[face] ?? 0] === 1;
-    const isEveryday =
-      mixed !== undefined || isRoutine(kind, false) || (isOnSessionKey && !line.isFailed);
+    const mayFold =
+      mixed !== undefined || isRoutine(kind, false) || isOnSessionKey || line.isFailed;
     const what = isOnSessionKey ? withoutKey(line.what) : line.what;
     const key = JSON.stringify([kind.who, textOf(what), incident?.id]);
-    const group = isEveryday && kind.isTimed ? getOrAdd(open, key, () => []) : [];
+    const group = mayFold && kind.isTimed ? getOrAdd(open, key, () => []) : [];
     if (group.length === 0) groups.push(group);
     group.push({ time: folds.timeOf(fold), line, incident, what, recurs: { actions, until } });
   }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
-import { runOnDisk } from '../fakeIo';
+import { runCommand, runOnDisk } from '../fakeIo';
 
 const life = async (...words: readonly string[]): Promise<string> =>
   (await runOnDisk(['life', '--sample', ...words])).output;
@@ -51,6 +51,14 @@ describe('the story of a key or user @slow', () => {
       all.match(/CN_WRAP_KEY/g)?.length,
     );
     assert.match(story, /10:26:03 .* Exported key 262152 .*\[high \w+\]$/m);
+  });
+
+  it('tells a failure that comes back every day once', async () => {
+    const refusal = (day: number): string =>
+      `Time: 03/1${day}/26 03:00:00.000000, usecs:${1773111600 + day * 86_400}000000\nSequence No : 0x${day}\nReboot counter : 0x1\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : 163:HSM Error: RET_USER_LOGIN_FAILURE\nUser Name : bob\nUser Type : CN_CRYPTO_USER (1)\n\n`;
+    const a = [0, 1, 2, 3].map(refusal).join('');
+    const { output } = await runCommand(['life', '--user', 'bob', 'a'], { a });
+    assert.match(output, /Login failed · wrong password · 4× until 2026-03-13 03:00:00/);
   });
 
   it('says so if the log only has attempts to use a name', async () => {
