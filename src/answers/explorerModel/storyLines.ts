@@ -1,7 +1,10 @@
 import type { Incident } from '../../cluster/findings/words/incident';
+import { OutcomeCode } from '../../log/event/outcome';
+import type { EventKind } from './columns/eventKinds';
+import { whatHappenedIn } from './table/sentences';
 import { getOrAdd } from '../../log/maps';
-import { type EventLine, type Line, textOf, type Words } from './shown';
-import { foldLine, type LineContext } from './table/eventLines';
+import { type Line, textOf, type Words } from './shown';
+import { foldLine, type LineContext, whoWords } from './table/eventLines';
 import { isRoutine } from './table/folding';
 
 /** Fewer lines read better in their order. */
@@ -16,6 +19,16 @@ export interface StoryLine {
   readonly recurs?: { readonly actions: number; readonly until: number };
 }
 
+/** Folds that say the same. `kind` is one whose sender is inferred, if any is. */
+interface Repeats {
+  readonly members: number[];
+  readonly what: Words;
+  readonly incident: Incident | undefined;
+  kind: EventKind;
+  actions: number;
+  until: number;
+}
+
 /**
  * The explorer's lines, oldest first. Those end at midnight and at every pause, which leaves thousands
  * for an application. So everyday work and failures that keep coming back are told
@@ -24,34 +37,42 @@ export interface StoryLine {
 export function storyLines(context: LineContext): readonly StoryLine[] {
   const { folds, incidentMarks } = context;
   const { columns, named } = folds.events;
-  const groups: (Required<StoryLine> & { line: EventLine; what: Words })[][] = [];
-  const open = new Map<string, (typeof groups)[number]>();
+  const groups: Repeats[] = [];
+  const open = new Map<string, Repeats>();
   const told = new Set<Incident | undefined>([undefined]);
   for (let fold = 0; fold < folds.length; fold++) {
-    const { face, kind, mixed, actions, to: until } = folds.summaryOf(fold);
-    const line = foldLine(context, fold, false);
+    const events = folds.summaryOf(fold);
+    const { face, kind, mixed } = events;
     const { incident } = incidentMarks.inFold(folds, fold) ?? {};
     if (!told.has(incident)) open.clear();
     told.add(incident);
     const isOnSessionKey = named.isSessionKey[columns.keys[face] ?? 0] === 1;
-    const mayFold =
-      mixed !== undefined || isRoutine(kind, false) || isOnSessionKey || line.isFailed;
-    const what = isOnSessionKey ? withoutKey(line.what) : line.what;
+    const isFailed = kind.facts.ended === OutcomeCode.failure;
+    const mayFold = mixed !== undefined || isRoutine(kind, false) || isOnSessionKey || isFailed;
+    const words = whatHappenedIn(context, events);
+    const what = isOnSessionKey ? withoutKey(words) : words;
     const key = JSON.stringify([kind.who, textOf(what), incident?.id]);
-    const group = mayFold && kind.isTimed ? getOrAdd(open, key, () => []) : [];
-    if (group.length === 0) groups.push(group);
-    group.push({ time: folds.timeOf(fold), line, incident, what, recurs: { actions, until } });
+    const fresh: Repeats = { members: [], what, kind, incident, actions: 0, until: -Infinity };
+    const isApart =
+      !kind.isTimed ||
+      (isFailed &&
+        folds.shown.subarray(...folds.eventsOf(fold)).some((place) => context.locked.has(place)));
+    const group = mayFold && !isApart ? getOrAdd(open, key, () => fresh) : fresh;
+    if (group === fresh) groups.push(group);
+    group.members.push(fold);
+    group.actions += events.actions;
+    if (events.to > group.until) group.until = events.to;
+    if (kind.isInferred) group.kind = kind;
   }
-  return groups.flatMap((group): readonly StoryLine[] => {
-    const [first] = group;
-    if (first === undefined || group.length < minRepeats)
-      return group.map(({ time, line, incident }) => ({ time, line, incident }));
-    const actions = group.reduce((sum, { recurs }) => sum + recurs.actions, 0);
-    const until = group.reduce((last, { recurs }) => Math.max(last, recurs.until), first.time);
-    const { who } = (group.find(({ line }) => line.who[0]?.look === 'inferred') ?? first).line;
-    return [
-      { ...first, line: { ...first.line, who, what: first.what }, recurs: { actions, until } },
-    ];
+  return groups.flatMap(({ members, what, kind, incident, ...recurs }): readonly StoryLine[] => {
+    const lineOf = (fold: number) => ({
+      time: folds.timeOf(fold),
+      line: foldLine(context, fold, false),
+      incident,
+    });
+    if (members.length < minRepeats) return members.map(lineOf);
+    const first = lineOf(members[0] ?? 0);
+    return [{ ...first, line: { ...first.line, who: whoWords(kind), what }, recurs }];
   });
 }
 
