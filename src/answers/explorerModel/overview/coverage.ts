@@ -153,7 +153,8 @@ function missingNote(
       return warning(l10n.t('Not everything could be read'));
     if (record?.gaps.some(({ isBeginning, isGuessed }) => !isBeginning && isGuessed) === true)
       return excerptNote();
-    if (verdict?.facts.faults.length) return warning(l10n.t('Not everything could be audited'));
+    if (verdict?.facts.faults.some(({ kind }) => kind !== 'copied-group'))
+      return warning(l10n.t('Not everything could be audited'));
     // Certificate storage events have no sequence numbers.
     if (events.kinds.all.every(({ facts }) => facts.isCertificate))
       return remark(l10n.t('Missing events cannot be counted'));
