@@ -72,10 +72,9 @@ export class RefusedLogins {
 
   /** A user's wrong passwords between its last login and a time, inclusive, and its next login. Unix µs. */
   sinceLastLogin(user: string, at: number) {
-    const since = this.loginBefore(user, at + 1);
+    const [since, all] = [this.loginBefore(user, at + 1), this.attempts.get(user) ?? []];
     const logins = this.logins.get(user)?.values();
-    const attempts =
-      this.attempts.get(user)?.filter(({ time }) => time > since && time <= at) ?? [];
+    const attempts = all.filter(({ time }) => time > since && time <= at);
     return { attempts, nextLogin: logins?.find((time) => time > at) ?? Infinity };
   }
 

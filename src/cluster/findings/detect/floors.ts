@@ -156,10 +156,9 @@ function* strangeNames(
   const partsOf = (rows: readonly Refusal[]) => rows.filter((row) => starts.has(row));
   const isCutUp = (rows: readonly Refusal[]): boolean =>
     partsOf(rows).length > 1 && runsOf(rows, thresholds.spreeWindow).length === 1;
-  const runs = runsOf([...slow, ...sprayed].sort(byTime), sprayWindow).filter(
-    (rows) => rows.some(isUntold) || isCutUp(rows),
-  );
-  return runs.map((rows) => ({
+  const runs = runsOf([...slow, ...sprayed].sort(byTime), sprayWindow);
+  const lasting = runs.filter((rows) => rows.some(isUntold) || isCutUp(rows));
+  return lasting.map((rows) => ({
     rows,
     aliases: partsOf(rows).map(({ time }) => ({ rule: 'password-spray', time })),
     question: 'more',

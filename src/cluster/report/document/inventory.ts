@@ -179,6 +179,8 @@ function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
   );
   const rankOf = ({ handle }: InventoryKey): number => ranks.get(handle) ?? open.length;
   const byLabel = (one: string, other: string): number => (one < other ? -1 : Number(one > other));
+  // Once no HSM is left, the state is that of the last one's final moment.
+  const held = state.at < verdict.facts.end ? { on: [], notOn: [] } : {};
   const keys = state.keys.toSorted(
     (one, other) =>
       rankOf(one) - rankOf(other) ||
@@ -196,7 +198,7 @@ function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
     const run = runs.at(-1);
     if (run?.last === handle - 1n) run.last = handle;
     else if (run !== undefined && runs.length < maxRuns) runs.push({ first: handle, last: handle });
-    else rows.push({ ...key, runs: [{ first: handle, last: handle }] });
+    else rows.push({ ...key, ...held, runs: [{ first: handle, last: handle }] });
     before = facts;
   }
   return rows;

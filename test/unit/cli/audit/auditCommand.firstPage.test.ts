@@ -7,6 +7,7 @@ import { commands } from '../../../../src/cli/commands';
 import { logFiles } from '../../../fixtures/cluster/clusterStory';
 import { projectRoot } from '../../../host/projectPaths';
 import { play, visit } from '../../cluster/findings/scenarios/scenario';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { runCommand } from '../fakeIo';
 
 type Logs = Readonly<Record<string, string>>;
@@ -264,6 +265,12 @@ describe('the first page of a report on the sample', () => {
       await page({ [oldest]: first.join('') + ended }),
       /The cluster’s last HSM had 2 users and 0 persistent keys when it was deleted:/,
     );
+  });
+
+  it('does not say that a key is stored on the last HSM once that is deleted', async () => {
+    const lines = ['0 a 0.1 INIT_TOKEN', '1 a 1.1 LOGIN ann', '2 a 1.1 GENERATE_KEY 7'];
+    const [text = ''] = scriptedTexts([...lines, '9 a 0.1 END_MARKER_OPCODE']).values();
+    assert.match(await report({ [oldest]: text }), /^\| 7 .*\| No HSM left \|$/m);
   });
 
   it('lists fewer incidents beside a long verdict, to keep room for the signature', async () => {
