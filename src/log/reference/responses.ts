@@ -2,6 +2,9 @@ import type { Fact } from './fact';
 import { indexBy, table } from './table';
 import { userGuide, interpreted } from './userGuide';
 
+/** Where the response was seen: in an audit log, or only in the output of a client tool or library. */
+export type SeenIn = 'audit log' | 'client';
+
 /** A response of an HSM. `name` is its text as printed after `HSM Return:` or `HSM Error:`. */
 export interface HsmResponse extends Fact {
   /** Decimal in audit logs, hexadecimal in client tools. Undefined if no source gives it. */
@@ -14,6 +17,7 @@ export interface HsmResponse extends Fact {
   readonly whatToDo?: string;
   /** For a failed login that is no guess of a password: what the HSM objected to. */
   readonly login?: 'no such user' | 'already logged in';
+  readonly seenIn: readonly SeenIn[];
 }
 
 const userCheck =
@@ -34,12 +38,14 @@ const fromClient = 'This code comes from the client, not from an HSM.';
 const clientDocs = { source: 'aws-client-docs', confidence: 'documented' } as const;
 
 const yoltScripts = {
+  seenIn: ['client'],
   link: 'https://github.com/Yolt-group/aws-cloudhsm-scripts',
   source: 'public-code',
   confidence: 'observed',
 } as const;
 
 const alibabaGuide = {
+  seenIn: ['client'],
   provenance: 'No report of these words from AWS CloudHSM was found.',
   source: 'alibaba-client',
   confidence: 'vendor',
@@ -53,6 +59,7 @@ export const throttled: HsmResponse = {
   usualCause: 'The load is higher than the cluster’s HSMs can serve.',
   whatToDo:
     'Retry with backoff, as recent SDKs do (on hsm2m.medium, fully from 5.16.2); if it persists, add HSMs.',
+  seenIn: ['client'],
   link: userGuide('troubleshoot-hsm-throttling'),
   ...clientDocs,
 };
@@ -62,6 +69,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     name: 'SUCCESS',
     code: 0n,
     meaning: 'The command succeeded.',
+    seenIn: ['audit log', 'client'],
     ...interpreted,
   },
   {
@@ -72,6 +80,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     usualCause: 'The signature was made with other data, another key or another mechanism.',
     whatToDo:
       'If the signature should be valid, verify it with the data, key and mechanism that made it.',
+    seenIn: ['client'],
     link: userGuide('key_mgmt_util-verify'),
     ...clientDocs,
   },
@@ -83,6 +92,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     usualCause: 'Clients hold too many sessions open.',
     whatToDo:
       'Find the clients with the most connections, and make them close or reuse their sessions.',
+    seenIn: ['client'],
     link: 'https://github.com/ThalesGroup/crypto11',
     source: 'public-code',
     confidence: 'observed',
@@ -96,6 +106,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     provenance: 'AWS documents 157 for an unknown user name; captured logs show 206.',
     usualCause: 'The user name is wrong, or the user does not exist on this HSM.',
     whatToDo: userCheck,
+    seenIn: ['audit log'],
     ...interpreted,
   },
   {
@@ -109,6 +120,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
       'A person mistyped the password, or an application still has an old one. If only one HSM refuses it, the user may be missing there.',
     whatToDo:
       'Correct the password at the client. Five wrong passwords (20 in clusters created before February 2018) lock the user until an admin runs “user change-password”.',
+    seenIn: ['audit log'],
     ...interpreted,
   },
   {
@@ -119,6 +131,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     usualCause:
       'The key was deleted, its session has ended, it is not on this HSM, or the handle is wrong.',
     whatToDo: 'Look the key up with “key list” and compare its handle or key reference.',
+    seenIn: ['client'],
     link: userGuide('key_mgmt_util-deleteKey'),
     ...clientDocs,
   },
@@ -130,6 +143,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     usualCause:
       'The algorithm, the key size or an attribute is not allowed in the cluster’s mode, such as FIPS.',
     whatToDo: 'Use an algorithm and a key size that the mode of the cluster allows.',
+    seenIn: ['client'],
     link: userGuide('key_mgmt_util-genECCKeyPair'),
     ...clientDocs,
   },
@@ -142,6 +156,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     usualCause:
       'The user does not own the key. Users with whom it is shared can use it, but not delete, export, share or change it.',
     whatToDo: 'Run the command as the key’s owner, whom “key list --verbose” or getKeyInfo shows.',
+    seenIn: ['client'],
     link: userGuide('key_mgmt_util-Error2String'),
     ...clientDocs,
   },
@@ -155,6 +170,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     usualCause:
       'The user name is wrong, the user has another role, or the user does not exist on this HSM.',
     whatToDo: userCheck,
+    seenIn: ['audit log', 'client'],
     source: 'third-party-capture',
     confidence: 'observed',
   },
@@ -166,6 +182,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     usualCause: 'Someone other than a crypto user tried to log in to key_mgmt_util.',
     whatToDo:
       'Log in as a crypto user (CU) to work with keys, and as an admin (CO) to manage users.',
+    seenIn: ['client'],
     link: userGuide('key_mgmt_util-Error2String'),
     ...clientDocs,
   },
@@ -178,6 +195,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     usualCause: 'An HSM is down or being replaced, or the network path to it is closed.',
     whatToDo:
       'Check the state of the HSMs and the network path to them. Then check whether the command reached every HSM.',
+    seenIn: ['client'],
     link: userGuide('key_mgmt_util-genECCKeyPair'),
     ...clientDocs,
   },
@@ -190,6 +208,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     usualCause: 'The fault is probably temporary.',
     provenance: 'No source names a cause; the AWS sample treats it as transient.',
     whatToDo: 'Wait a little, then repeat the command.',
+    seenIn: ['client'],
     link: 'https://github.com/aws-samples/aws-cloudhsm-jce-examples',
     source: 'aws-client-sample',
     confidence: 'documented',
@@ -202,6 +221,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     note: fromClient,
     usualCause: 'The client daemon is not running.',
     whatToDo: 'Start the client daemon (cloudhsm-client), then repeat the command.',
+    seenIn: ['client'],
     link: userGuide('troubleshooting-lost-connection'),
     source: 'client-log-reports',
     confidence: 'observed',
@@ -212,6 +232,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     meaning: 'The command needs a quorum, and the quorum was not reached.',
     usualCause: 'The user has no approved token for the command, or has used it already.',
     whatToDo: 'Request a token, have it signed by enough approvers, then repeat the command.',
+    seenIn: ['client'],
     link: userGuide('quorum-authentication-crypto-officers'),
     ...clientDocs,
   },
@@ -256,6 +277,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     provenance: "AWS's SIEM sample filters it out as noise.",
     usualCause: 'A client logged in again without logging out.',
     whatToDo: 'This is harmless as long as the client works.',
+    seenIn: ['audit log'],
     source: 'aws-siem-sample',
     confidence: 'inferred',
   },
@@ -267,6 +289,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     provenance: "AWS's SIEM sample filters it out as noise.",
     usualCause: 'A client switched users without logging out.',
     whatToDo: 'If the client fails, make it log out before it logs in as another user.',
+    seenIn: ['audit log'],
     source: 'aws-siem-sample',
     confidence: 'inferred',
   },
@@ -277,6 +300,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     provenance: "AWS's SIEM sample shows it for CN_TOMBSTONE_OBJECT.",
     usualCause: 'The key was already deleted, or the handle is wrong.',
     whatToDo: 'Search the cluster’s logs for an earlier deletion of this handle.',
+    seenIn: ['audit log'],
     source: 'aws-siem-sample',
     confidence: 'inferred',
   },

@@ -71,6 +71,11 @@ describe('the responses', () => {
   it('should take an unknown user for the same trouble under both of its numbers', () => {
     assert.equal(responseByCode(157n)?.whatToDo, responseByCode(206n)?.whatToDo);
   });
+
+  it('should say where each was seen', () => {
+    for (const { name, seenIn } of responses) assert.ok(seenIn.length > 0, name);
+    assert.deepEqual(responseByCode(0x30000085n)?.seenIn, ['client']);
+  });
 });
 
 describe('the events of certificate storage', () => {
