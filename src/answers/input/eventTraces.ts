@@ -3,6 +3,7 @@ import type { Fault } from '../../cluster/findings/activity/faults';
 import { dayOf } from '../../cluster/findings/series';
 import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
 import { hsmIdIn } from '../../log/event/hsmId';
+import { callCell } from '../../log/listings/otherOutput';
 import type { StrayText } from '../../log/table/logPart';
 import { otherPlaces } from '../../log/table/otherText';
 import type { LogText } from '../../log/text/logText';
@@ -61,7 +62,7 @@ export function mayHideEvents(text: LogText, from = 0, to = text.length): boolea
   const isOther = otherFormats.test(text.slice(from, Math.min(to, from + 32)));
   for (let at = from; at < to; at += sliceLength) {
     const slice = text.slice(at, Math.min(to, at + sliceLength + 1024));
-    if (hasTraces(slice) || standIn.test(slice)) return true;
+    if (hasTraces(slice) || standIn.test(slice) || callCell.test(slice)) return true;
     if (!isOther && (encodedEvents.test(slice) || base64.test(slice) || isBinary(slice)))
       return true;
   }

@@ -42,6 +42,8 @@ export function skipReport(head: Uint8Array): void {
   if (reportStarts.some((start) => start.test(text)))
     throw new SkippedFile(l10n.t('it is an audit report, not a log.'));
   if (text.startsWith('b0VIM')) throw new SkippedFile(l10n.t('it is a swap file of Vim.'));
+  if (text.startsWith('PK') && new TextDecoder().decode(head).includes('word/document.xml'))
+    throw new SkippedFile(l10n.t('it is a Word document.'));
   if (historyStarts.some((start) => start.test(text)))
     throw new SkippedFile(l10n.t('it is the history of a key or user, not a log.'));
 }

@@ -24,7 +24,7 @@ const commands: readonly (readonly [string, RegExp])[] = [
 const successfulAnswer =
   /^\s*\{\s*"error_code":\s*0,\s*"data":(?![^]*"(?:error_code|inconsistent)")/;
 /** A call of CloudHSM in a cell: all that a query may leave of CloudTrail's records. */
-const callCell = new RegExp(`[\\t",|] *(?:${clusterCallNames.join('|')}) *[\\t",|\\r\\n]`);
+export const callCell = new RegExp(`[\\t",|] *(?:${clusterCallNames.join('|')}) *[\\t",|\\r\\n]`);
 /** A header with just one of the two titles. */
 const keyHeader =
   /^(?:[\w "-]{0,32}[,;\t]){0,9}"?(?:key[-_ ]?)?(?:handle|reference|label)"?(?:[,;\t]|\r?\n)/i;

@@ -8,8 +8,11 @@ const alwaysBeside = ['events.ndjson', 'manifest.json', 'README.txt', 'SHA256SUM
 /** Includes the optional files. */
 const besidesEvidence = [...alwaysBeside, 'events.csv', 'report.html', 'checkpoint.json'];
 
-/** What a folder has in which Git keeps a repository. */
-const ofGit = ['HEAD', 'objects', 'refs'];
+/** The entries that show a folder to be Git's repository, or a stream in our cache. */
+const stores = [
+  ['HEAD', 'objects', 'refs'],
+  ['stream.json', 'used'],
+];
 
 /** The top-level members of schemas/rules-1.schema.json. */
 const rulesMembers: ReadonlySet<unknown> = new Set([
@@ -25,7 +28,7 @@ const maxRulesBytes = 1 << 18;
 
 /**
  * Expands a path to its files, recursively and sorted by name. From an evidence export, only the
- * logs are taken. Rules files and Git's own folder are left out. An empty or unreadable folder is yielded
+ * logs are taken. Rules files, Git's folder and our cache are left out. An empty or unreadable folder is yielded
  * itself, so that reading it reports the error.
  * @param beside all paths given, since a shell expands `FOLDER/*` to every file of an evidence
  * export
@@ -52,7 +55,7 @@ async function* filesOf(given: string, seen: Set<string>): AsyncGenerator<string
   }
   const real = await realpath(given).catch(() => given);
   const names = entries.map(({ name }) => name);
-  if (seen.has(real) || ofGit.every((name) => names.includes(name))) return;
+  if (seen.has(real) || stores.some((store) => store.every((name) => names.includes(name)))) return;
   seen.add(real);
   entries.sort((one, other) => (one.name < other.name ? -1 : 1));
   const besides = (await isEvidence(given, entries)) ? besidesEvidence : [];

@@ -11,6 +11,7 @@ describe('text without a readable event', () => {
     'fields in another syntax': '<opcode>26</opcode><sessionHandle>7</sessionHandle>',
     'a command with a time': '2026-03-02 08:00:00 alice cn_wrap_key 7',
     'an event in base64': Buffer.from('Time: 03/02/26').toString('base64'),
+    'a table of calls to CloudHSM': 'name,count\n"DeleteHsm",1\n',
     'encrypted bytes': noise.toString(),
     'encrypted bytes in a single-byte encoding': noise.toString('latin1'),
     'a long block of base64': wrapped,

@@ -190,6 +190,8 @@ describe('an audit of a folder @slow', () => {
       { '.DS_Store': Buffer.concat([Buffer.from('\0\0\0\x01Bud1'), noise]) },
       { [`._${hsm}.log`]: Buffer.concat([Buffer.from('\0\x05\x16\x07\0\x02\0\0Mac OS X'), noise]) },
       { '.gitkeep': '', '.git/HEAD': 'ref', '.git/objects/a': noise, '.git/refs/a': '' },
+      { '.cache/a/stream.json': '{}', '.cache/a/used': '', '.cache/a/1.text': noise },
+      { 'notes.docx': Buffer.concat([Buffer.from('PK\x03\x04word/document.xml'), noise]) },
       { 'aws-logs-write-test': 'Permission Check Successful' },
       { 'rules.json': '{ "levels": { "key-exported": "critical" } }' },
       { 'trail.json': '{"Records":[]}' },
