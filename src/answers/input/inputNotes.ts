@@ -250,7 +250,7 @@ export class InputNotes {
       this.files.delete(file);
       const other = this.otherOutputs.get(file);
       if (error.mayBeLog) {
-        this.add('unknown-file', file, l10n.t('it may be a log, but {0}', error.message));
+        this.add('unknown-file', file, other ?? l10n.t('it may be a log, but {0}', error.message));
         return;
       }
       const records = other === undefined ? error.records : { skipped: 0, ofOtherGroups: 0 };

@@ -34,6 +34,7 @@ describe('the files of the sample', () => {
     const required: Readonly<Record<string, readonly string[]>> = {
       life: ['--user', 'admin'],
       count: ['--by', 'who'],
+      review: ['--incident', '00d8', '--reason', 'Planned', '--rules', 'rules.json'],
       verify: ['--against', 'checkpoint.json'],
     };
     for (const { name } of commands.filter(({ operands }) => operands?.includes('FILE'))) {
