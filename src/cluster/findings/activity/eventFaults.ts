@@ -3,7 +3,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { hsmIdIn } from '../../../log/event/hsmId';
 import { getOrAdd } from '../../../log/maps';
 import { opcodeByCode } from '../../../log/reference/opcodes';
-import { Bare, Has, type ShapeFacts } from '../../../log/scan/shape';
+import { Bare, Has, type Shape, type ShapeFacts } from '../../../log/scan/shape';
 import type { Steps } from '../../../log/slices';
 import { tallyOf } from '../../../log/table/pieceTally';
 import type { ClusterRecord } from '../../record/clusterRecord';
@@ -57,14 +57,17 @@ export function* eventFaults(record: ClusterRecord): Steps<readonly Fault[]> {
     const key = [kind, label, hsm, opcode, dayOf(time)].join('\n');
     getOrAdd(faults, key, () => ({ ...fault, count: 0 })).count++;
   };
+  /** Has the shapes of all commands. */
+  const defects = new Map<Shape, Defect | undefined>();
   for (const [number, log] of record.logs.entries()) {
     const { table } = log;
     let first = 0;
     for (const { piece, rows } of table.parts()) {
       const { kinds, times } = tallyOf(piece, rows);
-      const commands = kinds.filter(({ shape }) => isCommand(shape.facts));
-      const defects = new Map(commands.map(({ shape }) => [shape, defectOf(shape.facts)]));
-      const hasAny = times.withoutTime > 0 || [...defects.values()].some(Boolean);
+      for (const { shape } of kinds)
+        if (!defects.has(shape) && isCommand(shape.facts))
+          defects.set(shape, defectOf(shape.facts));
+      const hasAny = times.withoutTime > 0 || kinds.some(({ shape }) => defects.get(shape));
       for (let at = 0, row = first; hasAny && at < rows; at++, row++) {
         const shape = piece.vocabulary.shape(piece.shapes[at] ?? 0);
         const isUntimed = Number.isNaN(piece.times[at]) && defects.has(shape);

@@ -2,7 +2,8 @@
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../log/maps';
 import { partitionPoint } from '../../../log/ordering/binarySearch';
-import type { Place } from '../../record/recordLog';
+import { streamsOf } from '../../../log/table/pieceTally';
+import { logOf, type Place } from '../../record/recordLog';
 import { formatName } from '../phrases';
 import { hour } from '../series';
 import type { RecordFacts } from './recordFacts';
@@ -14,7 +15,13 @@ export function severalClustersNotes(facts: RecordFacts): readonly string[] {
   const { record, events } = facts;
   if (record.isMixed || record.hsms.length < 2 || record.logs.every(({ cluster }) => cluster))
     return [];
-  const logins = groupedBy(events.ofCommand('login'), (event) => facts.hsmOf(event));
+  // Most logs have one HSM, which saves looking up that of each login.
+  const only = record.logs.map(({ table, name, streamOf }) => {
+    const [stream = name, ...others] = streamsOf(table);
+    return streamOf === undefined && others.length === 0 ? stream : undefined;
+  });
+  const hsmOf = (event: Place): string => only[logOf(event)] ?? facts.hsmOf(event);
+  const logins = groupedBy(events.ofCommand('login'), hsmOf);
   const between = (hsm: string, from: number, to: number): readonly Place[] => {
     const own = logins.get(hsm) ?? [];
     const indexAt = (time: number): number =>
