@@ -12,15 +12,21 @@ export const sampleOption: Option = {
   about: () => l10n.t('read the logs of the bundled sample cluster'),
 };
 
-/** The `--format` of a command that prints a report. */
-export function reportFormatOption(more?: () => Readonly<Record<string, string>>): Option {
-  return {
-    choices: () => ({
-      text: l10n.t('readable text (the default)'),
-      json: l10n.t('one JSON object, for programs'),
-      ...more?.(),
-    }),
-  };
+const formats = {
+  text: () => l10n.t('readable text'),
+  table: () => l10n.t('aligned columns'),
+  raw: () => l10n.t('each event as stored'),
+  json: () => l10n.t('one JSON object, for programs'),
+  ndjson: () => l10n.t('one JSON object per line, for programs'),
+  csv: () => l10n.t('comma-separated values, for spreadsheets'),
+  html: () => l10n.t('one printable HTML file'),
+  md: () => l10n.t('Markdown'),
+  sarif: () => l10n.t('SARIF 2.1.0, for code scanning'),
+};
+
+/** A command's `--format`. Unless `about` is added to it, the help names the first as the default. */
+export function formatOption(...names: readonly (keyof typeof formats)[]): Option {
+  return { choices: () => Object.fromEntries(names.map((name) => [name, formats[name]()])) };
 }
 
 /** Validates the file operands. */

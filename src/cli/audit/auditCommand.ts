@@ -4,6 +4,7 @@ import { reportOf } from '../../answers/questions/report';
 import { levels, type Level } from '../../cluster/findings/rules/rule';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
 import { stringValue, type Command, exitCodes } from '../command';
+import { formatOption } from '../inputOptions';
 import { InputProblems } from '../inputProblems';
 import { writeAll } from '../io';
 import { validateLocal, localOption } from '../localClock';
@@ -32,15 +33,8 @@ export const audit: Command = {
     ),
     all: { about: () => l10n.t('show everything on a terminal, as in a pipe') },
     format: {
+      ...formatOption('text', 'html', 'md', 'json', 'csv', 'sarif'),
       about: () => l10n.t('default: text; html, md, json and csv write the full report'),
-      choices: () => ({
-        text: l10n.t('the findings as text (the default)'),
-        html: l10n.t('the report as one printable HTML file'),
-        md: l10n.t('the report in Markdown'),
-        json: l10n.t('the report as one JSON object, for programs'),
-        csv: l10n.t('the tables of the report, for spreadsheets'),
-        sarif: l10n.t('the findings in SARIF 2.1.0, for code scanning'),
-      }),
     },
     where: whereOption,
     rules: rulesOption,

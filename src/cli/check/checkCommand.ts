@@ -4,7 +4,7 @@ import { formatInteger } from '../../log/text/quantities';
 import { systemClock } from '../../sources/clock';
 import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
-import { reportFormatOption, validateFiles } from '../inputOptions';
+import { formatOption, validateFiles } from '../inputOptions';
 import { tell, writeAll, type Io } from '../io';
 import { formatEventProgress, Progress, readingProgress, watched, watching } from '../progress';
 import { whereInLogs, whereOption } from '../where/whereOption';
@@ -21,7 +21,7 @@ export const check: Command = {
   name: 'check',
   operands: clusterOperands,
   options: {
-    format: reportFormatOption(() => ({ sarif: l10n.t('SARIF 2.1.0, for code scanning') })),
+    format: formatOption('text', 'json', 'sarif'),
     partial: { about: () => l10n.t('the files are part of a stream and need not begin at 0x0') },
     filtered: {
       about: () => l10n.t('the files are the result of a filter or a query: gaps are expected'),

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { printableLines } from '../../log/text/printable';
 import { ClientBatch } from '../../answers/input/clientBatch';
 import { type CommandArgs, type Option, stringValue } from '../command';
+import { formatOption } from '../inputOptions';
 import type { Format } from '../decode/format';
 import { FormattedOutput } from '../decode/formattedOutput';
 import { eventFormat, eventLimit, printOptions } from '../decode/printOptions';
@@ -14,13 +15,8 @@ import { watching } from '../progress';
 
 export const fetchedOptions: Readonly<Record<string, Option>> = {
   format: {
+    ...formatOption('raw', 'table', 'ndjson', 'csv'),
     about: () => l10n.t('default: table on a terminal, raw in a pipe'),
-    choices: () => ({
-      raw: l10n.t('each event as stored (the default in a pipe)'),
-      table: l10n.t('one decoded event per line (the default on a terminal)'),
-      ndjson: l10n.t('one JSON object per line, a stable format for programs'),
-      csv: l10n.t('comma-separated values with a header, for spreadsheets'),
-    }),
   },
   ...printOptions,
 };

@@ -19,7 +19,7 @@ import {
   scannedMessage,
 } from '../../sources/insights/queryCost';
 import { type Command, type CommandArgs, stringValue, type Option } from '../command';
-import { exitCodeOption } from '../inputOptions';
+import { formatOption, exitCodeOption } from '../inputOptions';
 import { tell, type Io } from '../io';
 import { validateLocal, localOption, localClock } from '../localClock';
 import { type CommandResult, untilInterrupted } from './eventRequest';
@@ -90,13 +90,7 @@ export const query: Command = {
     },
     since: sinceOption(() => l10n.t('1d; key-history: the start of the log')),
     until: untilOption,
-    format: {
-      choices: () => ({
-        table: l10n.t('aligned columns (the default)'),
-        ndjson: l10n.t('one JSON object per row, all values as strings'),
-        csv: l10n.t('comma-separated values with a header, for spreadsheets'),
-      }),
-    },
+    format: formatOption('table', 'ndjson', 'csv'),
     local: localOption,
     'exit-code': exitCodeOption,
     ...connectionOptions,

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { countFields, countOf, type CountField, periods } from '../../answers/questions/count';
 import { quoted } from '../../log/text/printable';
 import { type Command, type CommandArgs, stringValue } from '../command';
-import { validateFiles } from '../inputOptions';
+import { formatOption, validateFiles } from '../inputOptions';
 import { InputProblems } from '../inputProblems';
 import { tell, writeAll } from '../io';
 import { watched } from '../progress';
@@ -52,13 +52,7 @@ export const count: Command = {
     },
     where: whereOption,
     ...periodOptions,
-    format: {
-      choices: () => ({
-        table: l10n.t('a table, with bars on a terminal (the default)'),
-        csv: l10n.t('comma-separated values with a header, for spreadsheets'),
-        json: l10n.t('one JSON object, for programs'),
-      }),
-    },
+    format: formatOption('table', 'csv', 'json'),
     ...clusterOptions,
   },
   example: '--sample --by who --per month',

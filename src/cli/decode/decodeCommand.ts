@@ -3,7 +3,7 @@ import { systemClock } from '../../sources/clock';
 import { ClientClocks } from '../client/clientClocks';
 import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
-import { validateFiles, exitCodeOption, matchExitCode } from '../inputOptions';
+import { formatOption, validateFiles, exitCodeOption, matchExitCode } from '../inputOptions';
 import type { EventRun } from '../../answers/input/timeOrder';
 import type { EventBatch, Batch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
@@ -25,13 +25,7 @@ export const decode: Command = {
   name: 'decode',
   operands: clusterOperands,
   options: {
-    format: {
-      choices: () => ({
-        table: l10n.t('one event per line (the default)'),
-        ndjson: l10n.t('one JSON object per line, a stable format for programs'),
-        csv: l10n.t('comma-separated values with a header, for spreadsheets'),
-      }),
-    },
+    format: formatOption('table', 'ndjson', 'csv'),
     where: whereOption,
     ...periodOptions,
     ...printOptions,

@@ -10,7 +10,7 @@ import { localOption } from '../localClock';
 import { readingProgress, watched } from '../progress';
 import { cacheOption, connectionOptions, refetchOption } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
-import { reportFormatOption, sampleOption } from '../inputOptions';
+import { formatOption, sampleOption } from '../inputOptions';
 import type { LogSet } from '../../answers/logSet';
 import { listedAtOption, listedSet } from '../listings';
 import type { NamedLog } from '../../answers/namedLog';
@@ -62,9 +62,7 @@ export async function clusterLogs(
 
 /** The options of every command that prints the record of a cluster. */
 export const recordOptions: Readonly<Record<string, Option>> = {
-  format: reportFormatOption(() => ({
-    csv: l10n.t('comma-separated values with a header, for spreadsheets'),
-  })),
+  format: formatOption('text', 'json', 'csv'),
   local: localOption,
   ...periodOptions,
   ...clusterOptions,

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
-import { exitCodeOption, matchExitCode, reportFormatOption, validateFiles } from '../inputOptions';
+import { exitCodeOption, matchExitCode, formatOption, validateFiles } from '../inputOptions';
 import { writeAll } from '../io';
 import { validateLocal, localOption } from '../localClock';
 import { readingProgress } from '../progress';
@@ -20,7 +20,7 @@ export const summary: Command = {
   name: 'summary',
   operands: clusterOperands,
   options: {
-    format: reportFormatOption(),
+    format: formatOption('text', 'json'),
     where: whereOption,
     ...periodOptions,
     local: localOption,

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { reportFormatOption } from '../inputOptions';
+import { formatOption } from '../inputOptions';
 import { assertApart, assertNotItself, referenceOf } from '../../answers/questions/references';
 import { verificationOf } from '../../answers/questions/verify';
 import { styled } from '../colours';
@@ -30,7 +30,7 @@ export const verify: Command = {
       value: 'TIME',
       about: () => l10n.t('start comparing on this day (UTC): 7d, 2026-03-12'),
     },
-    format: reportFormatOption(),
+    format: formatOption('text', 'json'),
     ...comparedOptions,
   },
   example: '--sample --against checkpoint.json',

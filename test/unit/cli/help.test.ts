@@ -34,8 +34,26 @@ describe('the help', () => {
       for (const [name, { choices, value, about }] of Object.entries(command.options)) {
         if (choices === undefined || value !== undefined) continue;
         assert.ok(commandHelp(command).includes(`--${name} ${Object.keys(choices()).join('|')}`));
-        if (about === undefined) assert.match(Object.values(choices())[0] ?? '', /\(the default\)/);
+        if (about === undefined && name !== 'format')
+          assert.match(Object.values(choices())[0] ?? '', /\(the default\)/);
       }
+    }
+  });
+
+  it('names the format that a command prints by default @slow', async () => {
+    for (const line of [
+      'decode',
+      'summary',
+      'count --by=hsm',
+      'check',
+      'state',
+      'life --key=262155',
+    ]) {
+      const words = [...line.split(' '), '--sample'];
+      const command = commands.find(({ name }) => name === words[0]) ?? assert.fail(line);
+      const [, format] = /--format \S+\s+default: (\w+)/.exec(commandHelp(command)) ?? [];
+      const named = await runOnDisk([...words, `--format=${format}`]);
+      assert.equal(named.output, (await runOnDisk(words)).output, line);
     }
   });
 });
