@@ -32,12 +32,23 @@ describe('editing a file', () => {
     assert.deepEqual(state(), ['old', 'a.json']);
   });
 
-  it('refuses a second edit at the same time, and finishes the first', () => {
-    editFile(file, () => {
-      assert.throws(() => editFile(file, () => 'second'), /another command is writing it/);
-      return 'first';
-    });
-    assert.deepEqual(state(), ['first', 'a.json']);
+  it('waits for another edit, and takes over the lock of one that was killed', () => {
+    for (const age of [4.9, 3600, -3600]) {
+      fs.writeFileSync(`${file}.lock`, 'half');
+      const seconds = Date.now() / 1000 - age;
+      fs.utimesSync(`${file}.lock`, seconds, seconds);
+      editFile(file, (text) => `${text}!`);
+    }
+    assert.deepEqual(state(), ['old!!!', 'a.json']);
+  });
+
+  it('does not overwrite what somebody saved in the meantime', () => {
+    const change = (): string => {
+      fs.writeFileSync(file, 'saved');
+      return 'new';
+    };
+    assert.throws(() => editFile(file, change), /changed it at the same time/);
+    assert.deepEqual(state(), ['saved', 'a.json']);
   });
 
   it('says why it cannot write', () => {
