@@ -4,8 +4,9 @@ import type { Description } from '../log/reference/description';
 import { printable, quoted } from '../log/text/printable';
 import { readErrorMessage } from '../sources/files/readErrors';
 import { type Command, exitCodes } from './command';
-import type { Io } from './io';
+import { type Io, tell } from './io';
 import { formatMoment } from './record/moments';
+import { wrappedText } from './terminalText';
 import { pastedPieces } from '../answers/input/clientFiles';
 
 export const explain: Command = {
@@ -39,13 +40,14 @@ export const explain: Command = {
           ? await explainLog(await pastedPieces(io, '-', notes), iso)
           : await explainWords(words, iso);
     } catch (error) {
-      complain(io, readErrorMessage(error, '-'));
+      tell(io, `explain: ${readErrorMessage(error, '-')}`);
       return exitCodes.failed;
     }
     const { descriptions, note, unknownCodes, isExplained } = explained;
     const paragraphs = descriptions.map(descriptionText);
-    await io.write([...paragraphs, ...(note === undefined ? [] : [`${note}\n`])].join('\n'));
-    for (const sentence of [...notes, ...complaints(explained, words, io)]) complain(io, sentence);
+    if (note !== undefined) paragraphs.push(`${note}\n`);
+    await io.write(wrappedText(io, paragraphs.join('\n')));
+    tell(io, ...[...notes, ...complaints(explained, words, io)].map((one) => `explain: ${one}`));
     if (notes.length > 0) return exitCodes.failed;
     return isExplained && unknownCodes.length === 0 ? exitCodes.done : exitCodes.found;
   },
@@ -74,10 +76,6 @@ function complaints(
           quoted(file),
         ),
   ];
-}
-
-function complain(io: Io, sentence: string): void {
-  io.complain(`cloudhsm-logs: explain: ${sentence}\n`);
 }
 
 function descriptionText({ title, sentences, facts, link, citations = [] }: Description): string {

@@ -3,6 +3,9 @@ import { textWidth } from '../log/text/textWidth';
 import { wrappedLines } from '../log/text/wrappedLines';
 import type { Io } from './io';
 
+/** A space at which `wrapped` does not break. It prints a plain one. */
+export const noBreak = '\u00a0';
+
 /** The columns that a line takes, which may have colours. */
 function shownWidth(line: string): number {
   return textWidth(stripVTControlCharacters(line));
@@ -10,7 +13,7 @@ function shownWidth(line: string): number {
 
 /**
  * Wraps a paragraph to the terminal's width. In a pipe it stays one line, for grep. A word is never
- * broken, so that an id or a path can be copied.
+ * broken, nor a quoted command that fits on a line, so that they can be copied.
  * @param head begins the first line, and is not wrapped
  * @param indent the column at which further lines start; by default, below the text
  * @returns lines without a final line break
@@ -21,13 +24,21 @@ export function wrapped(
   head = '',
   indent = shownWidth(head),
 ): string {
-  if (width === undefined) return head + text;
-  const [first = ''] = wrappedLines(text, (line) => shownWidth(head + line) <= width);
-  const rest = text.slice(first.length).trimStart();
+  if (width === undefined) return head + text.replaceAll(noBreak, ' ');
+  const bound = text.replace(/“[^“”]*”\S*/g, (quote) =>
+    indent + shownWidth(quote) <= width ? quote.replaceAll(' ', noBreak) : quote,
+  );
+  const [first = ''] = wrappedLines(bound, (line) => shownWidth(head + line) <= width);
+  const rest = bound.slice(first.length).trimStart();
   const others =
     rest === '' ? [] : wrappedLines(rest, (line) => indent + shownWidth(line) <= width);
   const lines = [head + first, ...others.map((line) => ' '.repeat(indent) + line.trimStart())];
-  return lines.map((line) => line.trimEnd()).join('\n');
+  return lines.map((line) => line.replaceAll(noBreak, ' ').trimEnd()).join('\n');
+}
+
+/** Wraps each line of a text, and continues it `hang` columns to the right of its start. */
+export function wrappedText(io: Pick<Io, 'width'>, text: string, hang = 0): string {
+  return text.replace(/.+/g, (line) => wrapped(io, line, '', line.search(/\S|$/) + hang));
 }
 
 /** On a terminal, drops the first folders of a path that would not fit beside `taken` other columns. */

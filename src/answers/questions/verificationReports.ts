@@ -19,6 +19,8 @@ import { printable } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
 import { isoMicroseconds, isoTime } from '../../log/time/moments';
 
+const bootColumn = 2;
+
 /** schemas/verify-1.schema.json */
 export function* verificationJson(
   { result, cluster, saved, since, expiry, events, ranges }: Verification,
@@ -66,11 +68,15 @@ function rangeJson({ verdict, reason, boot, day, sequences, events, differences 
   });
 }
 
-/** @param alarm colours the lines that tell of a change */
+/**
+ * @param alarm colours the lines that tell of a change
+ * @param room the width of the terminal
+ */
 export function* verificationText(
   verification: Verification,
   name: string,
   alarm = (line: string): string => line,
+  room = Infinity,
 ): Iterable<string> {
   const hasChanged = verification.result === 'changed';
   const sentence = resultSentence(verification, name);
@@ -89,6 +95,7 @@ export function* verificationText(
   const widths = titles.map((title, column) =>
     rows.reduce((most, cells) => Math.max(most, cells[column]?.length ?? 0), title.length),
   );
+  const hidden = widths.reduce((sum, width) => sum + width + 2, -2) > room ? bootColumn : -1;
   const aligned = (cells: readonly string[]): string =>
     cells
       .map((cell, column) =>
@@ -96,6 +103,7 @@ export function* verificationText(
           ? cell.padStart(widths[column] ?? 0)
           : cell.padEnd(widths[column] ?? 0),
       )
+      .filter((_, column) => column !== hidden)
       .join('  ');
   yield `${aligned(titles)}\n`;
   for (const [at, { first, differences, events }] of lines.entries()) {
@@ -105,6 +113,7 @@ export function* verificationText(
     if (differences.length > 0 && events > differences.length)
       yield `  ${l10n.t('and {0} more', formatInteger(events - differences.length))}\n`;
   }
+  if (hidden >= 0) yield `${l10n.t('Not shown: Boot. Pipe to “less -S” to see all columns.')}\n`;
   yield `\n${[...conclusion(verification), result].join('\n')}\n`;
 }
 

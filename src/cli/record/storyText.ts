@@ -10,13 +10,13 @@ import { shortId } from '../audit/incidentOption';
 import { styled } from '../colours';
 import type { Io } from '../io';
 import { localClock } from '../localClock';
-import { wrapped } from '../terminalText';
+import { noBreak, wrapped } from '../terminalText';
 
 /** A longer name shifts its own line only. */
 const widestName = 20;
 
-/** Keeps two words on one line while the text is wrapped. */
-const noBreak = '\u00a0';
+/** The columns that a sentence keeps on a narrow terminal. */
+const narrowestText = 30;
 
 export function storyClock(isLocal: boolean): Clock {
   const zone = isLocal ? Intl.DateTimeFormat().resolvedOptions().timeZone : undefined;
@@ -44,8 +44,8 @@ export function storyText(
     const head = `${date.padEnd(19)}  ${padToWidth(names[at] ?? '', width)}  `;
     const level = incident && `[${incident.level}${noBreak}${shortId(incident.id, story)}]`;
     const text = sentenceOf(one, dateOf, io) + (level ? `  ${styled(io, 'magenta', level)}` : '');
-    const indent = Math.min(23 + width, (io.width ?? 0) >> 1);
-    return `${wrapped(io, text, head, indent).replaceAll(noBreak, ' ')}\n`;
+    const indent = Math.min(23 + width, Math.max(2, (io.width ?? 0) - narrowestText));
+    return `${wrapped(io, text, head, indent)}\n`;
   });
   const legend = [
     isLocal ? l10n.t('Times are local.') : l10n.t('Times are UTC.'),

@@ -7,6 +7,7 @@ import { type Command, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import { writeAll } from '../io';
 import { readingProgress, watching } from '../progress';
+import { wrappedText } from '../terminalText';
 import { comparedLogs, comparedOptions, failure, sinceOf, validateInputs } from './comparedLogs';
 import { verificationJson, verificationText } from '../../answers/questions/verificationReports';
 
@@ -70,11 +71,14 @@ export const verify: Command = {
         ofCopy.end(false);
         complaints.end(false);
       });
+      const alarm = (line: string): string => styled(io, 'red', line);
       await writeAll(
         io,
         stringValue(words, 'format') === 'json'
           ? verificationJson(verification, name, [...ofCopy.all, ...complaints.all])
-          : verificationText(verification, name, (line) => styled(io, 'red', line)),
+          : Array.from(verificationText(verification, name, alarm, io.width), (text) =>
+              wrappedText(io, text, 2),
+            ),
       );
       return exitCodeOf[verification.result];
     } catch (error) {

@@ -23,7 +23,9 @@ const essential = new Set([
   'applied',
 ]);
 /** A column is not cut to less than this. */
-const narrowest = 12;
+const narrowest = 11;
+/** The first column names the row, so it is cut only when it is this much wider than any other. */
+const nameLead = 20;
 
 interface Column {
   readonly key: string;
@@ -115,14 +117,15 @@ function fitting(all: readonly Column[], room: number): readonly Column[] {
   const expendable = all
     .filter((column, at) => isEmpty(column) || (at > 1 && !essential.has(column.key)))
     .sort((one, other) => Number(isEmpty(one)) - Number(isEmpty(other)));
+  const spareOf = ({ key, width }: Column): number => width - (key === all[0]?.key ? nameLead : 0);
   let shown = all;
   while (widthOf(shown) > room && shown.length > 1) {
     const [cut] = shown
-      .filter(({ isTime }) => !isTime)
-      .sort((one, other) => other.width - one.width);
+      .filter(({ isTime, width }) => !isTime && width > narrowest)
+      .sort((one, other) => spareOf(other) - spareOf(one));
     const next = expendable.pop();
     shown =
-      next === undefined && cut !== undefined && cut.width > narrowest
+      next === undefined && cut !== undefined
         ? shown.with(shown.indexOf(cut), { ...cut, width: cut.width - 1 })
         : shown.filter((column) => column !== (next ?? shown.at(-1)));
   }

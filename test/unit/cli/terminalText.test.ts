@@ -25,6 +25,11 @@ describe('wrapped', () => {
     );
   });
 
+  it('keeps a quoted command whole, if it fits on a line', () => {
+    assert.equal(wrapped({ width: 15 }, 'Pipe to “less -S”.'), 'Pipe to\n“less -S”.');
+    assert.equal(wrapped({ width: 8 }, 'Use “less -S -R”.'), 'Use\n“less -S\n-R”.');
+  });
+
   it('never breaks a word', () => {
     assert.equal(wrapped({ width: 8 }, 'see /a/long/path now'), 'see\n/a/long/path\nnow');
   });

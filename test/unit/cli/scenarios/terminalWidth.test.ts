@@ -39,6 +39,27 @@ describe('the text of the commands @slow', () => {
     });
   }
 
+  it('cuts other cells before the name of a row', async () => {
+    const { output } = await runOnDisk(['state', '--sample'], undefined, {
+      isTerminal: true,
+      width: 80,
+    });
+    assert.match(output, /^ {2}security_officer {2}admin /m);
+  });
+
+  it('fits a narrow terminal for explain and verify', async () => {
+    const checkpoint = path.join(scratch.path, 'checkpoint.json');
+    writeFileSync(checkpoint, (await runOnDisk(['checkpoint', '--sample'])).output);
+    const verify = ['verify', '--sample', '--against', checkpoint];
+    for (const words of [['explain', '163', 'key-exported'], verify]) {
+      const { output } = await runOnDisk(words, undefined, { isTerminal: true, width: 74 });
+      const wide = output.split('\n').filter((line) => line.length > 74 && /\S /.test(line));
+      assert.deepEqual(wide, []);
+      assert.equal(output.includes('Not shown: Boot.'), words === verify);
+    }
+    assert.match((await runOnDisk(verify)).output, /^Verdict +HSM +Boot /);
+  });
+
   it('begins with an overview, to the second and without empty sections', async () => {
     const state = (await runOnDisk(['state', '--sample'])).output;
     const summary = (await runOnDisk(['summary', '--sample'])).output;
