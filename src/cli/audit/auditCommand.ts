@@ -6,8 +6,8 @@ import { reportFormats, type ReportFormat } from '../../cluster/report/reportWri
 import { stringValue, type Command, exitCodes } from '../command';
 import { formatOption } from '../inputOptions';
 import { InputProblems } from '../inputProblems';
-import { writeAll } from '../io';
-import { validateLocal, localOption } from '../localClock';
+import { tell, writeAll } from '../io';
+import { localOption } from '../localClock';
 import { watching } from '../progress';
 import { clusterOperands } from '../record/readCluster';
 import type { Outcome } from '../sarif/sarifLog';
@@ -75,7 +75,6 @@ export const audit: Command = {
           '--where selects findings for --format text and sarif; a report always covers its whole period',
         )
       : undefined) ??
-    validateLocal(words) ??
     validateInputs(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
@@ -93,17 +92,16 @@ export const audit: Command = {
     try {
       const news = newsOf(verdict, baseline, clustersOf(set.logs));
       const least = stringValue(words, 'fail-on') as Level | undefined;
+      if (least !== undefined && named.length > 0)
+        tell(io, l10n.t('--fail-on counts all incidents, not only those of --incident.'));
       complaints.raise(checkpointExitCode(checkpoint, verdict, least !== undefined, io));
       const hasBaseline = baseline !== undefined;
       outcome = outcomeOf({ news, hasBaseline, least, safety }, complaints, io);
       const format = stringValue(words, 'format') ?? 'text';
       await set.assertUnchanged();
       if (isReport(format)) {
-        const nameOf = (log: number): string | null => {
-          const { input } = set.logs[log] ?? {};
-          return input?.isFile === true ? input.name : null;
-        };
-        const paths = set.logs.map((_, log) => nameOf(log));
+        const paths = set.logs.map(({ input }) => (input?.isFile === true ? input.name : null));
+        const nameOf = (log: number): string | null => paths[log] ?? null;
         const { rulesFile } = given;
         const options = { verdict, checkpoint, format, nameOf, paths, rulesFile, version };
         await writeAll(io, reportOf(set, options, watching(io)));

@@ -4,13 +4,12 @@ import { clustersOf } from '../../answers/namedLog';
 import { noteText } from '../../answers/note';
 import { safetyOf, verdictOf } from '../../answers/questions/audit';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
-import { sinceOption, untilOption, validateTimeRange } from '../cloudwatch/timeOption';
+import { sinceOption, untilOption } from '../cloudwatch/timeOption';
 import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
-import { validateFiles } from '../inputOptions';
 import type { InputProblems } from '../inputProblems';
 import { type Io, tell } from '../io';
 import { watched, watching } from '../progress';
-import { clusterOptions, readCluster } from '../record/readCluster';
+import { clusterOptions, readCluster, validateReading } from '../record/readCluster';
 import { tellIfNothingMatches, whereInLogs } from '../where/whereOption';
 import { baselineRefusal } from './alerts';
 import { checkpointOption, readCheckpointOption } from './checkpointOption';
@@ -27,7 +26,7 @@ export const auditInputs: Readonly<Record<string, Option>> = {
 };
 
 export function validateInputs(words: CommandArgs): string | undefined {
-  return validatePeriod(words) ?? validateTimeRange(words) ?? validateFiles(words);
+  return validatePeriod(words) ?? validateReading(words);
 }
 
 /** Reads the logs and applies the rules. Where that fails, it prints why and returns the exit code. */

@@ -4,7 +4,7 @@ import { formatInteger } from '../../log/text/quantities';
 import { systemClock } from '../../sources/clock';
 import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
-import { formatOption, validateFiles } from '../inputOptions';
+import { formatOption } from '../inputOptions';
 import { tell, writeAll, type Io } from '../io';
 import { formatEventProgress, Progress, readingProgress, watched, watching } from '../progress';
 import { whereInLogs, whereOption } from '../where/whereOption';
@@ -13,9 +13,14 @@ import { checkOf } from '../../answers/questions/check';
 import { shapesOf } from '../../answers/questions/shapes';
 import { version } from '../version';
 import { namesAhead } from '../listings';
-import { clusterLogs, clusterOperands, clusterOptions, readCluster } from '../record/readCluster';
+import {
+  clusterLogs,
+  clusterOperands,
+  clusterOptions,
+  readCluster,
+  validateReading,
+} from '../record/readCluster';
 import { givenPeriod, periodOptions } from '../where/periodOptions';
-import { validateTimeRange } from '../cloudwatch/timeOption';
 
 export const check: Command = {
   name: 'check',
@@ -41,7 +46,7 @@ export const check: Command = {
     ),
   exits: () => [
     l10n.t('no errors or warnings were found'),
-    l10n.t('errors, warnings or text outside events were found, or a file has no audit events'),
+    l10n.t('errors, warnings or stray text were found, or a file or period has no events'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   isGate: () => true,
@@ -51,7 +56,7 @@ export const check: Command = {
     );
     return words.values.shapes === true && other !== undefined
       ? l10n.t('--shapes describes whole logs as text, so it does not go with --{0}.', other)
-      : (validateTimeRange(words) ?? validateFiles(words));
+      : validateReading(words);
   },
   async run(words, io) {
     if (words.values.shapes === true) return printShapes(words, io);
@@ -64,7 +69,7 @@ export const check: Command = {
     const given = await clusterLogs(words, io, complaints);
     const { files: logs, names } = await namesAhead(given, words, io, complaints);
     const checking = new Progress(io, systemClock, formatEventProgress);
-    const { findings, events, matches } = await checkOf(logs, complaints, {
+    const checked = await checkOf(logs, complaints, {
       ...options,
       stream,
       period: givenPeriod(words, io),
@@ -75,14 +80,17 @@ export const check: Command = {
       onChecked: (done, all) => checking.reached(done, done / all),
       run: watching(io),
     });
-    if (matches === 0 && events > 0) tell(io, l10n.t('No event matches.'));
+    const { findings, events, matches } = checked;
+    if (matches === 0 && events > 0) {
+      const isEmptyPeriod = words.values.where === undefined;
+      tell(io, l10n.t(isEmptyPeriod ? 'there are no events in this period.' : 'No event matches.'));
+      if (isEmptyPeriod) complaints.raise(exitCodes.found);
+    }
     const files = complaints.fileResults;
     const format = stringValue(words, 'format');
     const report = format === 'json' ? reportJson : reportText;
     const parts =
-      format === 'sarif'
-        ? reportSarif(findings, files, io)
-        : report({ findings, events }, files, io);
+      format === 'sarif' ? reportSarif(findings, files, io) : report(checked, files, io);
     await writeAll(io, withProgress(parts, findings.length, io));
     // Stray text may be an event damaged beyond recognition.
     const hasOther = files.some(({ places }) => places > 0);

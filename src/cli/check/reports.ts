@@ -15,7 +15,7 @@ import type { PlacedFinding } from '../../answers/questions/checkedStream';
 import type { Checked } from '../../answers/questions/check';
 
 export function* reportText(
-  { findings, events }: Checked,
+  checked: Checked,
   files: readonly FileResult[],
   io: Pick<Io, 'hasColours' | 'width'>,
 ): Iterable<string> {
@@ -24,7 +24,7 @@ export function* reportText(
     warning: styled(io, 'magenta', l10n.t('warning')),
     information: l10n.t('note'),
   };
-  for (const { finding, origin, sequence } of findings) {
+  for (const { finding, origin, sequence } of checked.findings) {
     const number = sequence === undefined ? '' : ` (${formatHex(sequence)})`;
     const severity = words[finding.severity];
     const check = checkByCode(finding.code);
@@ -37,7 +37,7 @@ export function* reportText(
     );
     yield `${head}\n${wrapped(io, finding.sentence, '    ')}\n`;
   }
-  yield verdictText({ findings, events }, files);
+  yield verdictText(checked, files);
 }
 
 /** `a.log:31`, which editors and terminals turn into a link. */
@@ -48,14 +48,16 @@ function place({ source, stream }: EventOrigin): string {
   return `${shownName(source.file)}:${at}`;
 }
 
-function verdictText({ findings, events }: Checked, files: readonly FileResult[]): string {
+function verdictText({ findings, events, matches }: Checked, files: readonly FileResult[]): string {
   const count = (severity: Severity): number =>
     findings.filter(({ finding }) => finding.severity === severity).length;
   const places = files.reduce((sum, file) => sum + file.places, 0);
   const unread = files.filter((file) => file.unread.length > 0).length;
   return [
     l10n.t(
-      'Checked {0}: {1}, {2}, {3}.',
+      matches === undefined
+        ? 'Checked {0}: {1}, {2}, {3}.'
+        : 'Checked {0}. In the selection: {1}, {2}, {3}.',
       countedOrNone(events, 'no events', '1 event', '{0} events'),
       countedOrNone(count('error'), 'no errors', '1 error', '{0} errors'),
       countedOrNone(count('warning'), 'no warnings', '1 warning', '{0} warnings'),

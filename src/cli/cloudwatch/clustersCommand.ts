@@ -4,11 +4,12 @@ import { printable, quoted } from '../../log/text/printable';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import type { Command } from '../command';
 import { connectionOf, connectionOptions } from './connectionOptions';
-import { listExits, listFormatOption, printListing } from './listing';
+import { formatOption } from '../inputOptions';
+import { listExits, printListing } from './listing';
 
 export const clusters: Command = {
   name: 'clusters',
-  options: { format: listFormatOption, ...connectionOptions },
+  options: { format: formatOption('text', 'json'), ...connectionOptions },
   example: '--region us-east-1',
   summary: () => l10n.t('list the log groups of your clusters'),
   about: () =>

@@ -1,15 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSource } from '../../sources/logSource';
-import { type CommandArgs, type Option, stringValue, exitCodes } from '../command';
+import { type CommandArgs, stringValue, exitCodes } from '../command';
 import { tell, type Io } from '../io';
 import { complain, sourceOf } from './connectionOptions';
-
-export const listFormatOption: Option = {
-  choices: () => ({
-    text: l10n.t('one per line (the default)'),
-    json: l10n.t('one JSON object, for programs'),
-  }),
-};
 
 export function listExits(): readonly [string, string, string] {
   return [

@@ -5,13 +5,14 @@ import type { Command } from '../command';
 import { localClock, validateLocal, localOption } from '../localClock';
 import { connectionOptions } from './connectionOptions';
 import { clusterOf, validateGroups } from './groupOperands';
-import { listExits, listFormatOption, printListing } from './listing';
+import { formatOption } from '../inputOptions';
+import { listExits, printListing } from './listing';
 
 export const streams: Command = {
   name: 'streams',
   operands: 'GROUP',
   options: {
-    format: listFormatOption,
+    format: formatOption('text', 'json'),
     local: localOption,
     ...connectionOptions,
   },

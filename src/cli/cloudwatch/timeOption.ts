@@ -41,23 +41,28 @@ export const untilOption: Option = {
   about: () => l10n.t('the end time, exclusive'),
 };
 
+/** Validates options that take a time. */
+export function validateTimes(
+  words: CommandArgs,
+  names: readonly string[],
+  parse = parseTimeOption,
+): string | undefined {
+  for (const name of names) {
+    const text = stringValue(words, name);
+    if (text === undefined || parse(text, Date.now()) !== undefined) continue;
+    const doubt = ambiguousTimeMessage(text);
+    const sentence =
+      '--{0} {1} is not a time. Use 2h, 3d, 2026-03-12, 2026-03-12T03:12:07Z or seconds since 1970.';
+    return doubt === undefined ? l10n.t(sentence, name, quoted(text)) : `--${name}: ${doubt}`;
+  }
+  return undefined;
+}
+
 /** Validates `--since` and `--until`. */
 export function validateTimeRange(words: CommandArgs): string | undefined {
-  const now = Date.now();
-  for (const name of ['since', 'until']) {
-    const text = stringValue(words, name);
-    if (text !== undefined && parseTimeOption(text, now) === undefined) {
-      const doubt = ambiguousTimeMessage(text);
-      return doubt === undefined
-        ? l10n.t(
-            '--{0} {1} is not a time. Use 2h, 3d, 2026-03-12T03:12:07Z or seconds since 1970.',
-            name,
-            quoted(text),
-          )
-        : `--${name}: ${doubt}`;
-    }
-  }
-  const { from, to } = timeRangeOf(words, now);
+  const mistake = validateTimes(words, ['since', 'until']);
+  if (mistake !== undefined) return mistake;
+  const { from, to } = timeRangeOf(words, Date.now());
   return from < to ? undefined : l10n.t('--since has to be before --until');
 }
 

@@ -2,15 +2,19 @@ import * as l10n from '@vscode/l10n';
 import { countFields, countOf, type CountField, periods } from '../../answers/questions/count';
 import { quoted } from '../../log/text/printable';
 import { type Command, type CommandArgs, stringValue } from '../command';
-import { formatOption, validateFiles } from '../inputOptions';
+import { formatOption } from '../inputOptions';
 import { InputProblems } from '../inputProblems';
 import { tell, writeAll } from '../io';
 import { watched } from '../progress';
-import { clusterOperands, clusterOptions, readLogSet } from '../record/readCluster';
+import {
+  clusterOperands,
+  clusterOptions,
+  readLogSet,
+  validateReading,
+} from '../record/readCluster';
 import { parseWhere, whereInLogs, whereOption } from '../where/whereOption';
 import { countCsv, countJson, countTable } from './countFormats';
 import { givenPeriod, periodOptions } from '../where/periodOptions';
-import { validateTimeRange } from '../cloudwatch/timeOption';
 import { needsLabels, noSearch, within } from '../../log/search/search';
 import { joinedNames } from '../listings';
 
@@ -43,12 +47,7 @@ export const count: Command = {
     },
     per: {
       about: () => l10n.t('count each period separately, in UTC; weeks begin on Monday'),
-      choices: () => ({
-        hour: l10n.t('count each hour separately'),
-        day: l10n.t('count each day separately, in UTC'),
-        week: l10n.t('count each week separately, from Monday'),
-        month: l10n.t('count each month separately'),
-      }),
+      choices: () => Object.fromEntries(periods.map((one) => [one, l10n.t('count per {0}', one)])),
     },
     where: whereOption,
     ...periodOptions,
@@ -69,7 +68,7 @@ export const count: Command = {
   validate: (words) =>
     words.values.by === undefined && words.values.per === undefined
       ? l10n.t('specify --by FIELD, such as --by who,what')
-      : (validateTimeRange(words) ?? validateFiles(words)),
+      : validateReading(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
     const set = await readLogSet(words, io, complaints);

@@ -3,7 +3,7 @@ import { systemClock } from '../../sources/clock';
 import { ClientClocks } from '../client/clientClocks';
 import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
-import { formatOption, validateFiles, exitCodeOption, matchExitCode } from '../inputOptions';
+import { formatOption, exitCodeOption, matchExitCode } from '../inputOptions';
 import type { EventRun } from '../../answers/input/timeOrder';
 import type { EventBatch, Batch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
@@ -17,9 +17,13 @@ import type { Format } from './format';
 import { FormattedOutput } from './formattedOutput';
 import { eventFormat, eventLimit, validatePrintOptions, printOptions } from './printOptions';
 import { namesAhead } from '../listings';
-import { clusterLogs, clusterOperands, clusterOptions } from '../record/readCluster';
+import {
+  clusterLogs,
+  clusterOperands,
+  clusterOptions,
+  validateReading,
+} from '../record/readCluster';
 import { periodOptions } from '../where/periodOptions';
-import { validateTimeRange } from '../cloudwatch/timeOption';
 
 export const decode: Command = {
   name: 'decode',
@@ -43,8 +47,7 @@ export const decode: Command = {
     l10n.t('a file has no audit events'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) =>
-    validatePrintOptions(words) ?? validateTimeRange(words) ?? validateFiles(words),
+  validate: (words) => validatePrintOptions(words) ?? validateReading(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
     const given = await clusterLogs(words, io, complaints, true, true);

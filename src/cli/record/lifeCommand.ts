@@ -6,15 +6,12 @@ import { atOnce } from '../../log/slices';
 import { quoted } from '../../log/text/printable';
 import { stringValue, type Command, type CommandArgs, exitCodes, UnknownLabel } from '../command';
 import { InputProblems } from '../inputProblems';
-import { validateFiles } from '../inputOptions';
-import { validateLocal } from '../localClock';
 import { historyOf, type HistorySubject, keySubject } from '../../answers/questions/life';
 import { formatMoment, formatSecond, tableTexts } from './moments';
-import { readCluster, recordOptions, clusterOperands } from './readCluster';
+import { readCluster, recordOptions, clusterOperands, validateReading } from './readCluster';
 import { joinSentences } from '../../cluster/findings/phrases';
 import { storyOf } from '../../answers/explorerModel/story';
 import { readRulesFile, rulesOption } from '../audit/rulesOption';
-import { validateTimeRange } from '../cloudwatch/timeOption';
 import { watched } from '../progress';
 import { wrapped } from '../terminalText';
 import { givenPeriod } from '../where/periodOptions';
@@ -57,11 +54,7 @@ export const life: Command = {
     l10n.t('a file has no audit events, or no event involves the key or user'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) =>
-    validateSubject(words) ??
-    validateLocal(words) ??
-    validateTimeRange(words) ??
-    validateFiles(words),
+  validate: (words) => validateSubject(words) ?? validateReading(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
     const given = await readRulesFile(stringValue(words, 'rules'), io);
@@ -78,24 +71,16 @@ export const life: Command = {
     if (history.isUnknownLabel) throw new UnknownLabel(note);
     if (note !== undefined) tell(io, note);
     if (history.events.rows.length === 0) {
-      tell(
-        io,
-        period
-          ? l10n.t('no event of that time involves {0}.', quoted(name))
-          : l10n.t('no event involves {0}.', quoted(name)),
-      );
+      const none = period ? 'no event in this period involves {0}.' : 'no event involves {0}.';
+      tell(io, l10n.t(none, quoted(name)));
       complaints.raise(exitCodes.found);
     }
     const format = stringValue(words, 'format');
     const isLocal = words.values.local === true;
     if (format === 'csv') {
       const all = tables();
-      await io.write(
-        tablesCsv(
-          all,
-          csvKeys(all).filter((key) => !labelColumns.includes(key)),
-        ),
-      );
+      const first = csvKeys(all).filter((key) => !labelColumns.includes(key));
+      await io.write(tablesCsv(all, first));
     } else if (format === 'json') {
       await io.write(tablesJson({ v: version, [member]: name }, tables()));
     } else {

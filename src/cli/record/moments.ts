@@ -1,9 +1,5 @@
-import * as l10n from '@vscode/l10n';
 import { isoMicroseconds } from '../../log/time/moments';
-import { quoted } from '../../log/text/printable';
-import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
-import { parseMoment } from '../../log/time/timeInput';
-import { type CommandArgs, type Option, stringValue } from '../command';
+import type { Option } from '../command';
 import { localClock } from '../localClock';
 import { alignedTable } from '../../cluster/report/alignedTable';
 import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
@@ -13,23 +9,6 @@ import { fittedPath, wrapped } from '../terminalText';
 
 export function momentOption(about: () => string): Option {
   return { value: 'TIME', about };
-}
-
-/** Validates options that take a time. */
-export function validateMoments(words: CommandArgs, names: readonly string[]): string | undefined {
-  for (const name of names) {
-    const text = stringValue(words, name);
-    if (text === undefined || parseMoment(text, Date.now()) !== undefined) continue;
-    const doubt = ambiguousTimeMessage(text);
-    return doubt === undefined
-      ? l10n.t(
-          '--{0} {1} is not a time. Use 2026-03-12, 2026-03-12T03:12:07Z, 3d or seconds since 1970.',
-          name,
-          quoted(text),
-        )
-      : `--${name}: ${doubt}`;
-  }
-  return undefined;
 }
 
 /** Formats Unix µs as UTC or local time. */

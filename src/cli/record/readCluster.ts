@@ -6,11 +6,12 @@ import type { InputProblems } from '../inputProblems';
 import type { Batch } from '../../answers/input/eventBatch';
 import { type LogFile, namedLogs } from '../../answers/input/logFile';
 import { tell, type Io } from '../io';
-import { localOption } from '../localClock';
+import { localOption, validateLocal } from '../localClock';
 import { readingProgress, watched } from '../progress';
 import { cacheOption, connectionOptions, refetchOption } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
-import { formatOption, sampleOption } from '../inputOptions';
+import { formatOption, sampleOption, validateFiles } from '../inputOptions';
+import { validateTimeRange } from '../cloudwatch/timeOption';
 import type { LogSet } from '../../answers/logSet';
 import { listedAtOption, listedSet } from '../listings';
 import type { NamedLog } from '../../answers/namedLog';
@@ -58,6 +59,11 @@ export async function clusterLogs(
       isStreamed,
     })),
   ];
+}
+
+/** Validates what all commands that read events share: the times, `--local` and the inputs. */
+export function validateReading(words: CommandArgs): string | undefined {
+  return validateLocal(words) ?? validateTimeRange(words) ?? validateFiles(words);
 }
 
 /** The options of every command that prints the record of a cluster. */

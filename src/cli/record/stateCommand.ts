@@ -15,16 +15,14 @@ import { stringValue, type Command, type CommandArgs, exitCodes } from '../comma
 import { ClientsAt } from '../client/clientsAt';
 import { loneListingsText, noteLoneListings } from '../client/loneListings';
 import { InputProblems } from '../inputProblems';
-import { validateFiles } from '../inputOptions';
-import { validateLocal } from '../localClock';
 import { FoundInRecord } from '../../answers/questions/foundInRecord';
 import { tellIfNothingMatches, whereOption, whereInLogs } from '../where/whereOption';
-import { validateMoments, momentOption, formatMoment, formatSecond, tableTexts } from './moments';
-import { readCluster, recordOptions, clusterOperands } from './readCluster';
+import { momentOption, formatMoment, formatSecond, tableTexts } from './moments';
+import { readCluster, recordOptions, clusterOperands, validateReading } from './readCluster';
 import { changesBetween } from '../../cluster/record/stateChanges';
 import { tell } from '../io';
-import { validateTimeRange } from '../cloudwatch/timeOption';
-import { wrapped } from '../terminalText';
+import { validateTimes } from '../cloudwatch/timeOption';
+import { wrappedText } from '../terminalText';
 import { givenPeriod } from '../where/periodOptions';
 
 export const state: Command = {
@@ -57,10 +55,8 @@ export const state: Command = {
   ],
   validate: (words) =>
     validateOneTime(words) ??
-    validateTimeRange(words) ??
-    validateMoments(words, ['at', 'compare']) ??
-    validateLocal(words) ??
-    validateFiles(words),
+    validateTimes(words, ['at', 'compare'], parseMoment) ??
+    validateReading(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
     const now = Date.now();
@@ -85,7 +81,11 @@ export const state: Command = {
     const other = moment('compare');
     const format = stringValue(words, 'format') ?? 'text';
     const isLocal = words.values.local === true;
-    if (log !== undefined && Math.min(at, other ?? at) < log.first) {
+    const hasSince = words.values.since !== undefined && log !== undefined;
+    if (hasSince && format !== 'text')
+      tell(io, l10n.t('this is the whole state. For the changes since a time, use --compare.'));
+    const since = hasSince && format === 'text' ? period?.from : undefined;
+    if (log !== undefined && Math.min(at, other ?? since ?? at) < log.first) {
       const sentence = l10n.t(
         'the log begins at {0}: nothing is known of the time before.',
         formatSecond(log.first, isLocal),
@@ -95,9 +95,7 @@ export const state: Command = {
     }
     const search = whereInLogs(words, record, record.names, io);
     const time = (usecs: number): string => formatSecond(usecs, isLocal);
-    const texts = (tables: readonly RecordTable[]): readonly string[] =>
-      tableTexts(tables, io, isLocal);
-    const prose = (text: string): string => text.replace(/.+/g, (line) => wrapped(io, line));
+    const texts = (tables: readonly RecordTable[]) => tableTexts(tables, io, isLocal);
     const changesOf = (from: number, to: number) => {
       const plain = changeTables(changesBetween(record, from, to));
       const { listings, labelAt } = record.names;
@@ -108,7 +106,7 @@ export const state: Command = {
         plain,
         tables,
         v: all === plain ? 1 : 2,
-        text: () => [prose(head), ...texts(tables.map(withLabelledHandles))],
+        text: () => [wrappedText(io, head), ...texts(tables.map(withLabelledHandles))],
       };
     };
     /** @param times the first members in JSON */
@@ -132,12 +130,10 @@ export const state: Command = {
       const ofClients = client.isEmpty ? [] : client.tables;
       const { loneListings } = complaints;
       const isClientOnly = log === undefined && !client.isEmpty;
-      const since =
-        words.values.since === undefined || log === undefined
-          ? undefined
-          : period && Math.min(period.from, at);
-      if (since !== undefined && format !== 'text')
-        tell(io, l10n.t('this is the whole state. For the changes since a time, use --compare.'));
+      const head = () => stateHead(found, log, time, isClientOnly ? undefined : tables);
+      const isLate = since !== undefined && since > record.last;
+      const unknown = 'the log ends at {0}: nothing is known of the time after.';
+      if (isLate) tell(io, l10n.t(unknown, time(record.last)));
       await print(
         { v: version, at: formatMoment(at) },
         [...tables.map((table) => inSchema(table, version)), ...ofClients],
@@ -148,9 +144,9 @@ export const state: Command = {
                 // Without audit events or --at, the time of the state is only that of this command.
                 ...(isClientOnly && (words.values.at ?? until) === undefined
                   ? []
-                  : [prose(stateHead(found, log, time, isClientOnly ? undefined : tables))]),
+                  : [wrappedText(io, head())]),
                 ...(isClientOnly ? [] : texts(tables.map(withInferences))),
-                ...(since === undefined ? [] : changesOf(since, at).text()),
+                ...(since === undefined || isLate ? [] : changesOf(Math.min(since, at), at).text()),
                 ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
               ],
         csvKeys([...stateTables(found), ...ofClients]),

@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { stringValue, type Command, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
-import { exitCodeOption, matchExitCode, formatOption, validateFiles } from '../inputOptions';
+import { exitCodeOption, matchExitCode, formatOption } from '../inputOptions';
 import { writeAll } from '../io';
-import { validateLocal, localOption } from '../localClock';
+import { localOption } from '../localClock';
 import { readingProgress } from '../progress';
 import { SearchedFiles } from '../where/searchedFiles';
 import { whereOption } from '../where/whereOption';
@@ -12,9 +12,13 @@ import { summaryJson, summaryText } from './summaryText';
 import { ClientReport } from '../client/clientReport';
 import { loneListingsText, noteLoneListings } from '../client/loneListings';
 import { namesAhead } from '../listings';
-import { clusterLogs, clusterOperands, clusterOptions } from '../record/readCluster';
+import {
+  clusterLogs,
+  clusterOperands,
+  clusterOptions,
+  validateReading,
+} from '../record/readCluster';
 import { periodOptions } from '../where/periodOptions';
-import { validateTimeRange } from '../cloudwatch/timeOption';
 
 export const summary: Command = {
   name: 'summary',
@@ -39,7 +43,7 @@ export const summary: Command = {
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   isGate: (words) => words.values['exit-code'] === true,
-  validate: (words) => validateLocal(words) ?? validateTimeRange(words) ?? validateFiles(words),
+  validate: validateReading,
   async run(words, io) {
     const complaints = new InputProblems(io);
     const files = await clusterLogs(words, io, complaints, true);

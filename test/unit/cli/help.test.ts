@@ -10,6 +10,7 @@ import { eagerRates } from '../../fixtures/eagerRates';
 import { fillWithRecipes, readingTime } from '../../fixtures/manualScenes';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
+import { runOnDisk } from './fakeIo';
 
 const firstExamples = usage(commands)
   .split('\n')

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { tellStory } from '../../../fixtures/sample/story';
 import { nodeDisk } from '../../../../src/answers/input/disk';
-import { runCommand } from '../fakeIo';
+import { runCommand, runOnDisk } from '../fakeIo';
 
 describe('the text of an audit @slow', () => {
   /** Without a width, the output is a pipe. */
@@ -123,5 +123,12 @@ describe('the three groups of an audit @slow', () => {
         await audit(words, baseline),
         /^Happening now\n {2}Not listed, but unresolved at the end of the audit log, .*: payments_app /m,
       );
+  });
+
+  it('says that --fail-on counts more than the incident that is shown', async () => {
+    const words = ['audit', '--sample', '--incident', '7a3b', '--fail-on', 'high'];
+    const { code, complaints } = await runOnDisk(words);
+    assert.equal(code, 1);
+    assert.match(complaints, /--fail-on counts all incidents/);
   });
 });

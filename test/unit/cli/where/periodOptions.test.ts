@@ -52,6 +52,32 @@ describe('--since and --until', () => {
     }
   });
 
+  it('do not let check call the whole log clean', async () => {
+    const { output } = await run(1, 2, 'check');
+    assert.equal(output, 'Checked 5 events. In the selection: no errors, no warnings, no notes.\n');
+  });
+
+  it('fail check for a time without events, as they fail audit', async () => {
+    for (const option of ['--since=2026-03-13', '--until=2026-03-12']) {
+      const { code, complaints } = await runCommand(
+        ['check', option, ...Object.keys(files)],
+        files,
+      );
+      assert.equal(code, 1);
+      assert.match(complaints, /there are no events in this period/);
+    }
+  });
+
+  it('tell state that changes outside the log are unknown', async () => {
+    const since = (day: string) =>
+      runCommand(['state', '--since', day, ...Object.keys(files)], files);
+    const [early, late] = [await since('2026-03-01'), await since('2026-03-13')];
+    assert.match(early.complaints, /the log begins at .*: nothing is known of the time before/);
+    assert.match(late.complaints, /the log ends at .*: nothing is known of the time after/);
+    assert.doesNotMatch(late.output, /no changes/);
+    assert.deepEqual([early.code, late.code], [1, 0]);
+  });
+
   it('keep what earlier events show in a story @slow', async () => {
     const output = await sample('life', '--key', '262155', ...period);
     assert.match(
