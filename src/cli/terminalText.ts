@@ -38,7 +38,9 @@ export function wrapped(
 
 /** Wraps each line of a text, and continues it `hang` columns to the right of its start. */
 export function wrappedText(io: Pick<Io, 'width'>, text: string, hang = 0): string {
-  return text.replace(/.+/g, (line) => wrapped(io, line, '', line.search(/\S|$/) + hang));
+  return text.replace(/( *)(.+)/g, (_, head: string, line: string) =>
+    wrapped(io, line, head, head.length + hang),
+  );
 }
 
 /** On a terminal, drops the first folders of a path that would not fit beside `taken` other columns. */

@@ -14,7 +14,6 @@ import { noBreak, wrapped } from '../terminalText';
 
 /** A longer name shifts its own line only. */
 const widestName = 20;
-
 /** The columns that a sentence keeps on a narrow terminal. */
 const narrowestText = 30;
 

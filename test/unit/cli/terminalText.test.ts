@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { styled } from '../../../src/cli/colours';
-import { wrapped } from '../../../src/cli/terminalText';
+import { wrapped, wrappedText } from '../../../src/cli/terminalText';
 
 describe('wrapped', () => {
   const text = 'one two three four five';
@@ -28,6 +28,13 @@ describe('wrapped', () => {
   it('keeps a quoted command whole, if it fits on a line', () => {
     assert.equal(wrapped({ width: 15 }, 'Pipe to “less -S”.'), 'Pipe to\n“less -S”.');
     assert.equal(wrapped({ width: 8 }, 'Use “less -S -R”.'), 'Use\n“less -S\n-R”.');
+  });
+
+  it('keeps the indent of each line of a text, even before a long word', () => {
+    assert.equal(
+      wrappedText({ width: 8 }, '  /a/long/path\n  one two'),
+      '  /a/long/path\n  one\n  two',
+    );
   });
 
   it('never breaks a word', () => {
