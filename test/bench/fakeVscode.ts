@@ -37,6 +37,11 @@ class Range {
     readonly endLine: number,
     readonly endCharacter: number,
   ) {}
+
+  /** Only for a range that ends later. */
+  union({ endLine, endCharacter }: Range): Range {
+    return new Range(this.startLine, this.startCharacter, endLine, endCharacter);
+  }
 }
 
 class Hover {
