@@ -1,5 +1,7 @@
 import * as l10n from '@vscode/l10n';
+import { alignedTable } from '../../cluster/report/alignedTable';
 import { quoted } from '../../log/text/printable';
+import { textWidth } from '../../log/text/textWidth';
 import { systemClock } from '../../sources/clock';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
@@ -33,6 +35,7 @@ import {
   timeRangeOf,
   untilOption,
 } from './timeOption';
+import { wrapped } from '../terminalText';
 import { tableLines, resultNdjson, resultCsv } from '../../sources/insights/tableText';
 import { text } from 'node:stream/consumers';
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
@@ -131,7 +134,7 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
     return { isWhole: true, hasMatch: true };
   }
   const table = await tableOf(insights, asked, signal, retryReporter(io));
-  await io.write(tableText(table, stringValue(words, 'format'), words.values.local === true));
+  await io.write(tableText(table, stringValue(words, 'format'), words.values.local === true, io));
   tell(io, ...clockNotes(words, insights, back), ...notes(table, asked));
   return { isWhole: table.unread.length === 0, hasMatch: table.rows.length > 0 };
 }
@@ -246,17 +249,33 @@ const insightsTime = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}$/;
  * Renders a query result.
  * @param isLocal whether the table format shows local time
  */
-function tableText(table: InsightsTable, format: string | undefined, isLocal: boolean): string {
+function tableText(
+  table: InsightsTable,
+  format: string | undefined,
+  isLocal: boolean,
+  io: Io,
+): string {
   switch (format) {
     case 'ndjson':
       return resultNdjson(table);
     case 'csv':
       return resultCsv(table);
     default:
-      return table.columns.length === 0
-        ? ''
-        : `${[...tableLines(isLocal ? localTable(table) : table)].join('\n')}\n`;
+      return table.columns.length === 0 ? '' : fitted(isLocal ? localTable(table) : table, io);
   }
+}
+
+function fitted(table: Pick<InsightsTable, 'columns' | 'rows'>, io: Io): string {
+  const lines = [...tableLines(table)];
+  const { width: room = Infinity } = io;
+  if (lines.every((line) => textWidth(line) <= room)) return `${lines.join('\n')}\n`;
+  const columns = Object.fromEntries(table.columns.map((title, at) => [at, { title }]));
+  const rows = table.rows.map((cells) => Object.fromEntries(cells.entries()));
+  const note = (text: string): string => wrapped(io, text);
+  return alignedTable(
+    { name: 'rows', title: l10n.t('Rows'), columns, rows },
+    { time: String, room, note },
+  );
 }
 
 function localTable({ columns, rows }: InsightsTable): Pick<InsightsTable, 'columns' | 'rows'> {

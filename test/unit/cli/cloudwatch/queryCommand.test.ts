@@ -89,6 +89,14 @@ describe('the command that asks Logs Insights', () => {
     );
   });
 
+  it('fits its table to a narrow terminal, and names the columns that it leaves out', async () => {
+    await serve();
+    const words = ['cluster-a', groups[1], '--query', 'failed-logins', ...range];
+    const { output } = await query(words, {}, { isTerminal: true, width: 80 });
+    assert.ok(Math.max(...output.split('\n').map(({ length }) => length)) <= 80, output);
+    assert.match(output, /^ +ann +2 [^]*bob\\u001b[^]*Not shown: lastResponse\./m);
+  });
+
   it('says that the cost is not known where the service does not say what was scanned', async () => {
     await serve({ insights: { hasStatistics: false } });
     const { code, complaints } = await query([...groups, '--query', 'failed-logins', ...range]);
