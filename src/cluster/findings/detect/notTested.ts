@@ -104,11 +104,9 @@ export function notesOn(context: AuditContext): readonly string[] {
   const unnamed = context.history.activities
     .filter(({ isUnnamed }) => isUnnamed)
     .reduce((sum, one) => sum + one.between(facts.from, Infinity), 0);
-  if (unnamed > 0)
-    note(
-      'Commands on keys and users whose sender has no name in the log: {0}.',
-      formatInteger(unnamed),
-    );
+  if (unnamed === 1) note('The log does not show who sent 1 command on a key or user.');
+  if (unnamed > 1)
+    note('The log does not show who sent {0} commands on keys and users.', formatInteger(unnamed));
   if (context.isTooShort && !facts.isPart) {
     note(
       'The log covers {1}. Learning what is routine needs {0}, so no work on persistent keys counts as routine.',

@@ -198,7 +198,7 @@ describe('input that could hide a command', () => {
     const text = String(renumbered[`logs/${hsmA}.log`]).split('\n\n').toSpliced(-4, 1).join('\n\n');
     const { output } = await audit({ ...renumbered, [`logs/${hsmA}.log`]: text });
     assert.match(output, new RegExp(`1 event is missing from the log of ${hsmA}`));
-    assert.doesNotMatch(output, /sender has no name|hsm-restarted/);
+    assert.doesNotMatch(output, /does not show who sent|hsm-restarted/);
   });
 
   it('is not hidden by a search, which cannot match it', async () => {

@@ -233,7 +233,7 @@ describe('the notes on a log group', () => {
       newKey(4 * aDay, 10),
     ];
     assert.deepEqual(notes(script, { from: second(aDay) }), [
-      'Commands on keys and users whose sender has no name in the log: 2.',
+      'The log does not show who sent 2 commands on keys and users.',
     ]);
   });
 

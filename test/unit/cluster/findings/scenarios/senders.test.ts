@@ -43,7 +43,7 @@ describe('senders who logged in before the log', () => {
     const { user, who } = routine.find(({ verb }) => verb === 'export')!;
     assert.equal(user, undefined);
     assert.match(who, /^User id \d+$/);
-    assert.match(notes.join(), /whose sender has no name in the log: 42\./);
+    assert.match(notes.join(), /does not show who sent 42 commands/);
   });
 
   it('are not described as starting their work at the start of the log', () => {
