@@ -154,7 +154,9 @@ describe('the command line and the editor', () => {
       const cellsOf = (text: string): readonly string[] =>
         text
           .slice(text.indexOf('Users ('))
-          .replace(/T(\d\d:\d\d:\d\d)\.\d+Z/g, ' $1')
+          .replace(/T(\d\d:\d\d:\d\d)Z/g, ' $1')
+          // The editor keeps its empty tables, so that two times can be compared.
+          .replace(/^[A-Z][a-z ]+ \(0\)$/gm, '')
           .trim()
           .split(/\s+/);
       assert.deepEqual(
