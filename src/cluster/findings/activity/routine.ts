@@ -46,14 +46,15 @@ export function routineOf(context: AuditContext): readonly Routine[] {
   return context.routines
     .toSorted((one, other) => objectOrder.indexOf(one.object) - objectOrder.indexOf(other.object))
     .flatMap((activity) => {
-      const { user, verb, object, count, first, last, perDay, places } = context.shownOf(activity);
+      const shown = context.shownOf(activity);
+      const { user, verb, object, count, first, last, perDay, places } = shown;
       // Incidents may leave too little of it to be a routine.
       if (count < activity.count && perDay.length < 2) return [];
       const words = {
         who: formatDoer(doerOf(activity), true),
         laterWho: formatDoer(doerOf(activity)),
         what: formatActivity(activity),
-        howOften: formatRoutineRate(context.shownOf(activity), activity.count),
+        howOften: formatRoutineRate(shown, activity.count),
       };
       const events = places.values();
       const isOf = (name: string | undefined): boolean =>
