@@ -13,7 +13,7 @@ import { missingTotal } from '../../cluster/report/periodFacts';
 import { shortHash } from '../../cluster/report/report';
 import { groupedBy } from '../../log/maps';
 import { formatList } from '../../log/text/lists';
-import { formatInteger } from '../../log/text/quantities';
+import { countedOrNone, formatInteger } from '../../log/text/quantities';
 import { styled } from '../colours';
 import { wrapped } from '../terminalText';
 import { version } from '../version';
@@ -128,16 +128,14 @@ function lister(verdict: Verdict, idOf: (one: Incident) => string, style: Style)
 }
 
 function leftOut({ incidents, changes, routine, notTested }: Verdict): Lines {
-  const parts = (
-    [
-      [incidents.filter(({ review }) => review), '1 reviewed incident', '{0} reviewed incidents'],
-      [changes, '1 minor change', '{0} minor changes'],
-      [routine, '1 routine', '{0} routines'],
-      [notTested.filter(({ cause }) => cause === 'log'), '1 untested rule', '{0} untested rules'],
-    ] as const
-  ).flatMap(([{ length }, one, many]) =>
-    length === 0 ? [] : l10n.t(length === 1 ? one : many, formatInteger(length)),
-  );
+  const reviewed = incidents.filter(({ review }) => review);
+  const untested = notTested.filter(({ cause }) => cause === 'log');
+  const parts = [
+    countedOrNone(reviewed.length, '', '1 reviewed incident', '{0} reviewed incidents'),
+    countedOrNone(changes.length, '', '1 minor change', '{0} minor changes'),
+    countedOrNone(routine.length, '', '1 routine', '{0} routines'),
+    countedOrNone(untested.length, '', '1 untested rule', '{0} untested rules'),
+  ].filter((part) => part !== '');
   return parts.length === 0 ? [] : [l10n.t('Use --all to see {0}.', formatList(parts))];
 }
 

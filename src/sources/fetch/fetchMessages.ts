@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { eventCount } from '../../log/text/quantities';
 import { groupedBy } from '../../log/maps';
 import { printable } from '../../log/text/printable';
 import type { ReadingPace } from '../logSource';
@@ -45,8 +46,7 @@ export function formatFetchProgress(
   seconds: number,
   pace: ReadingPace | undefined,
 ): string {
-  const count =
-    events === 1 ? l10n.t('1 event') : l10n.t('{0} events', events.toLocaleString('en-US'));
+  const count = eventCount(events);
   if (pace === undefined) return count;
   const rate = (pages / Math.max(1, seconds)).toFixed(1);
   const { operation, region } = pace;

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { hsmIdIn } from '../../../log/event/hsmId';
 import { printable } from '../../../log/text/printable';
-import { formatInteger } from '../../../log/text/quantities';
+import { eventCount } from '../../../log/text/quantities';
 import type { Fault, FaultKind } from '../activity/faults';
 import type { Wording } from '../activity/wording';
 import { formatNames, formatSome, joinSentences } from '../phrases';
@@ -71,7 +71,7 @@ export function nameInPath(path: string): string {
   return /[^/\\]*(?=[/\\]*$)/.exec(path.slice(-1024))?.[0] ?? path;
 }
 
-/** The cause of the first fault as a clause, and how many other kinds there are. */
+/** The cause of the first fault as a clause, and whether there are other kinds. */
 export function formatFaults(faults: readonly Fault[]): string {
   const [first = 'damaged-file', ...others] = distinct(faults.map(({ kind }) => kind));
   const [cause, advice] = words[first];
@@ -82,8 +82,7 @@ export function formatFaults(faults: readonly Fault[]): string {
 }
 
 function eventsOf(faults: readonly Fault[]): string {
-  const count = faults.reduce((sum, { count: own = 1 }) => sum + own, 0);
-  return count === 1 ? l10n.t('1 event') : l10n.t('{0} events', formatInteger(count));
+  return eventCount(faults.reduce((sum, { count = 1 }) => sum + count, 0));
 }
 
 function placesOf(faults: readonly Fault[]): string {

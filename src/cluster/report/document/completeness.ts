@@ -1,7 +1,7 @@
 /** The first page's timeline of the HSMs' logs. */
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
-import { formatInteger } from '../../../log/text/quantities';
+import { counted, eventCount, formatInteger } from '../../../log/text/quantities';
 import { differs } from '../../checkpoints/checkpointTest';
 import { rangeRuns } from '../../checkpoints/ranges';
 import { formatAssumptions } from '../../findings/detect/assumptions/assumptions';
@@ -10,7 +10,7 @@ import { type Hsm, missingEvents } from '../../record/tables/hsms';
 import { hsmsOf } from '../periodFacts';
 import type { Section, Stretch, Text, Timeline } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { column, counted, eventCount, hsmName, note } from './wording';
+import { column, hsmName, note } from './wording';
 
 /** So many fit on the page beside all else. */
 const maxHsms = 5;

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
-import { formatInteger } from '../../../log/text/quantities';
+import { counted, formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
 import { formatLength, formatNames, joinSentences } from '../../findings/phrases';
 import { isSerious, isUrgent } from '../../findings/rules/rule';
@@ -16,7 +16,7 @@ import { incidentLines } from './incidents';
 import { keyCount } from './inventory';
 import { daysWithoutLog, isOneOfSeveral, isPartlyRead, logSentences } from './logSentence';
 import { rulesTurnedOff, testedRules } from './rules';
-import { counted, muted } from './wording';
+import { muted } from './wording';
 
 /** Printed heights, in rem. The verdict, the incidents and the HSMs share `page`. */
 const heights = { page: 47, paragraph: 0.4, verdictLine: 1.45, row: 0.4, line: 1.38 };

@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { openIncidents } from '../../findings/verdict';
 import { formatList } from '../../../log/text/lists';
-import { formatInteger } from '../../../log/text/quantities';
+import { counted, formatInteger } from '../../../log/text/quantities';
 import { formatNames } from '../../findings/phrases';
 import { dayOf } from '../../findings/series';
 import type { InventoryKey, InventoryUser } from '../../names/inventory';
@@ -19,7 +19,7 @@ import { userRole } from '../periodFacts';
 import type { Block, Column, Inline, Section, Text } from './document';
 import type { DocumentFacts } from './documentFacts';
 import { isPartlyRead } from './logSentence';
-import { column, counted, heading, muted, note, tableOf } from './wording';
+import { column, heading, muted, note, tableOf } from './wording';
 
 /** In rows. Further ones are in an appendix. */
 const maxUsers = 60;

@@ -1,5 +1,6 @@
 /** The sentences of the first page that say how far the log can be trusted. */
 import * as l10n from '@vscode/l10n';
+import { counted, eventCount } from '../../../log/text/quantities';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { agedName, differs, isTooNew, lackedEvents } from '../../checkpoints/checkpointTest';
@@ -11,7 +12,7 @@ import { day, distinct } from '../../findings/series';
 import { missingEvents } from '../../record/tables/hsms';
 import type { Text } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { counted, eventCount, hsmName } from './wording';
+import { hsmName } from './wording';
 
 /** The lead of a sentence, and the rest without its full stop. A fault unless it is marked sound. */
 type Claim = readonly [lead: string, clause: string, isSound?: boolean];

@@ -53,15 +53,6 @@ function partsOf(time: number): { day: number; month: string; year: number } {
   return { day: date.getUTCDate(), month, year: date.getUTCFullYear() };
 }
 
-/** Translates one of two forms. `{0}` is the count, and `more` follows it. */
-export function counted(count: number, one: string, many: string, ...more: string[]): string {
-  return l10n.t(count === 1 ? one : many, formatInteger(count), ...more);
-}
-
-export function eventCount(count: number): string {
-  return counted(count, '1 event', '{0} events');
-}
-
 /** An HSM that is known only by its file is named after that, without the folders. */
 export function hsmName(name: string): string {
   return name.slice(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
