@@ -5,7 +5,7 @@ export type Steps<Result> = Generator<undefined, Result, undefined>;
  * How a front end runs steps: the command line at once, the editor in slices.
  * @param task for a progress display, such as `Replaying the events`
  */
-export type Run = <Result>(steps: Steps<Result>, task: string) => Result | Promise<Result>;
+export type StepRunner = <Result>(steps: Steps<Result>, task: string) => Result | Promise<Result>;
 
 /** How a long computation shares the thread with everything else. */
 export interface Slicing {

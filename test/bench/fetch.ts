@@ -119,7 +119,7 @@ while :; do
 done`;
 
 /** Readers are compared by rate, because slow ones read less. */
-interface Reading {
+interface Throughput {
   readonly what: string;
   readonly events: number;
   readonly bytes: number;
@@ -153,11 +153,11 @@ function awsOnce(command: readonly string[], { url }: Served): number {
   return Number(process.hrtime.bigint() - start) / 1e6;
 }
 
-function rateOf({ events: count, ms }: Reading): number {
+function rateOf({ events: count, ms }: Throughput): number {
   return count / ms;
 }
 
-function speedWords({ bytes, events, ms }: Reading): string {
+function speedWords({ bytes, events, ms }: Throughput): string {
   const seconds = ms / 1000;
   return `${timeWords(ms)} (${countWords(events / seconds)} events/s, ${(bytes / 1e6 / seconds).toFixed(1)} MB/s)`;
 }
@@ -184,9 +184,11 @@ async function fetchBench(): Promise<void> {
     const requestMs = median(pages.request.map((run) => run.ms));
     const small = readOnce('parallel', fewer, fewerEvents);
     const ms = median(runs.parallel.map((run) => run.ms));
-    const ours: Reading = { what: 'Fetch into the spool', events, bytes: served.bytes, ms };
+    const ours: Throughput = { what: 'Fetch into the spool', events, bytes: served.bytes, ms };
     const serialMs = median(runs.serial.map((run) => run.ms));
-    const others: Reading[] = [{ ...ours, what: 'a serial reader on the same SDK', ms: serialMs }];
+    const others: Throughput[] = [
+      { ...ours, what: 'a serial reader on the same SDK', ms: serialMs },
+    ];
     const isInstalled = hasAws();
     for (const [index, { what, command }] of isInstalled ? awsReaders.entries() : []) {
       const from = index === 0 ? fewer : loop;

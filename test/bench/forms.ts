@@ -54,9 +54,9 @@ const cli =
   bundles === undefined ? path.join(sources, 'cli/main.js') : path.join(bundles, 'cli.js');
 
 /** Works on a folder of logs and returns the processor time, in ms. */
-type Subject = (folder: string) => number;
+type TimedTask = (folder: string) => number;
 
-function command(words: readonly string[]): Subject {
+function command(words: readonly string[]): TimedTask {
   // `check` and `audit` exit with 1 if they have findings.
   const script = '{ "$@" > /dev/null || [ $? = 1 ]; } && times';
   return (folder) => {
@@ -78,7 +78,7 @@ function verify(folder: string): number {
 }
 
 /** Includes reading and indexing the logs. */
-function inEditor(work: (logs: readonly NamedLog[]) => unknown): Subject {
+function inEditor(work: (logs: readonly NamedLog[]) => unknown): TimedTask {
   return (folder) => {
     const before = process.cpuUsage();
     work(
@@ -91,7 +91,7 @@ function inEditor(work: (logs: readonly NamedLog[]) => unknown): Subject {
   };
 }
 
-function exported(format: Exports.ExportFormat): Subject {
+function exported(format: Exports.ExportFormat): TimedTask {
   const file = path.join(sources, 'vscode/documents/export/exportedEvents.js');
   const { exportSteps } = loadWithFakeVscode(file) as typeof Exports;
   return inEditor((logs) => {
@@ -107,23 +107,23 @@ const asText = inEditor((logs) =>
   atOnce(decodedSteps({ logs, columns: defaultColumns, maxCharacters: Infinity })),
 );
 
-/** Writes the cluster in each form, and returns a table row for each chosen subject. */
+/** Writes the cluster in each form, and returns a table row for each chosen task. */
 function rowsOf(
   scratch: string,
   size: number,
-  all: Readonly<Record<string, Subject>>,
+  all: Readonly<Record<string, TimedTask>>,
 ): readonly (readonly string[])[] {
-  const subjects = Object.entries(all).filter(
+  const tasks = Object.entries(all).filter(
     ([what]) => chosen.length === 0 || chosen.some((start) => what.startsWith(start)),
   );
-  if (subjects.length === 0) return [];
+  if (tasks.length === 0) return [];
   const folders = Object.values(forms).map((form) => {
     const folder = path.join(mkdtempSync(path.join(scratch, 'form-')), 'cluster');
     writeBusyCluster(folder, size, form);
     return folder;
   });
-  return subjects.map(([what, subject]) => {
-    const runs = Object.fromEntries(folders.map((own) => [own, () => subject(own)]));
+  return tasks.map(([what, task]) => {
+    const runs = Object.fromEntries(folders.map((own) => [own, () => task(own)]));
     const [spaces = NaN, ...others] = Object.values(mediansInTurn(runs, rounds));
     const isMet = others.every((ms) => ms <= maxRatio * spaces);
     return [

@@ -1,6 +1,6 @@
 import { OutcomeCode } from '../../log/event/outcome';
 import { rowsOf, originOf, originKinds } from '../../cluster/subjects/subjectRows';
-import { type Subject, subjectOfKind } from '../../cluster/subjects/subject';
+import { type EventSubject, subjectOfKind } from '../../cluster/subjects/eventSubject';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
 import { exactOf } from '../../log/text/exactNumber';
@@ -49,7 +49,7 @@ export class ShownEvents {
   }
 
   /** The key, user or session in an event. If it prints no user, falls back to the sender. */
-  subject({ log, row }: ShownEvent, kind: Subject['kind']): Subject | undefined {
+  subject({ log, row }: ShownEvent, kind: EventSubject['kind']): EventSubject | undefined {
     const of = this.logs[log];
     const printed = of && subjectOfKind(of, row, kind);
     if (printed !== undefined || kind !== 'user') return printed;
@@ -58,7 +58,7 @@ export class ShownEvents {
   }
 
   /** The event that created a subject, even if it is hidden. */
-  origin(subject: Subject, { log: own, row }: ShownEvent): ShownEvent | undefined {
+  origin(subject: EventSubject, { log: own, row }: ShownEvent): ShownEvent | undefined {
     const asOf = this.logs[own]?.table.time(row);
     const origins = this.logs.flatMap((one, log) => {
       const origin =
@@ -95,7 +95,7 @@ export class ShownEvents {
   }
 
   /** A predicate for events about a subject. A session matches only within the given log. */
-  about(subject: Subject, log: number): RowPredicate {
+  about(subject: EventSubject, log: number): RowPredicate {
     const rows = this.logs.map((one, index) =>
       subject.kind === 'session' && index !== log ? undefined : new Set(rowsOf(one, subject)),
     );

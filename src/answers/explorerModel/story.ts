@@ -19,7 +19,7 @@ import { incidentEvents } from './overview/incidentEvents';
 import { IncidentMarks } from './overview/incidentMarks';
 import { keyNotes } from './overview/lanes';
 import { locateIncidents } from './overview/openIncidents';
-import { type Subject, subjectFinding, subjectsOf } from './overview/subjectFinding';
+import { type SearchSubject, subjectFinding, subjectsOf } from './overview/subjectFinding';
 import type { Words } from './shown';
 import { EventFolds } from './table/eventFolds';
 import type { LineContext } from './table/eventLines';
@@ -102,7 +102,7 @@ function* linesOf(
   return storyLines({ ...explored, folds, order, incidentMarks, columns: [], missing: [] });
 }
 
-function unknownWords({ key, user }: Subject): Words {
+function unknownWords({ key, user }: SearchSubject): Words {
   const text =
     user === undefined
       ? l10n.t('Key {0}: this log does not show that it existed.', String(key))

@@ -5,7 +5,7 @@ import { type Checkpoint, timesOf } from '../../cluster/checkpoints/checkpoint';
 import { record, type Recorded } from '../../cluster/checkpoints/comparison';
 import { FiledEvents } from '../../cluster/checkpoints/filedEvents';
 import { clusterIn } from '../../log/containers/streamNames';
-import { atOnce, type Run, type Steps } from '../../log/slices';
+import { atOnce, type StepRunner, type Steps } from '../../log/slices';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
@@ -24,7 +24,7 @@ export interface CheckpointRequest {
   /** Days before the UTC day of this time are carried forward without a look at them. Unix ms. */
   readonly since?: number | undefined;
   readonly onBatch?: (batch: Batch) => void;
-  readonly run?: Run;
+  readonly run?: StepRunner;
 }
 
 export interface NewCheckpoint extends Pick<Recorded, 'ranges' | 'conflicts'> {

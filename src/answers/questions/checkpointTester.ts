@@ -1,5 +1,5 @@
 import type { CheckpointTest } from '../../cluster/checkpoints/checkpointTest';
-import type { Run } from '../../log/slices';
+import type { StepRunner } from '../../log/slices';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
@@ -39,7 +39,7 @@ export class CheckpointTester {
   }
 
   /** @throws ChangedFile */
-  async result(notes: InputNotes, run: Run, now: number): Promise<CheckpointTest> {
+  async result(notes: InputNotes, run: StepRunner, now: number): Promise<CheckpointTest> {
     const { name, saved } = this;
     const { made } = saved.checkpoint;
     const about = { name, sha256: saved.sha256, made, age: now - made };

@@ -1,6 +1,6 @@
 import type { Checkpoint } from '../../cluster/checkpoints/checkpoint';
 import type { CheckpointTest } from '../../cluster/checkpoints/checkpointTest';
-import type { Run } from '../../log/slices';
+import type { StepRunner } from '../../log/slices';
 import { TextSpill } from '../../sources/files/textSpill';
 import type { InputNotes } from '../input/inputNotes';
 import { checkpointOfFiled } from './checkpoint';
@@ -14,7 +14,7 @@ interface RenewalRequest {
   readonly saved: SavedCheckpoint;
   /** Unix ms. */
   readonly now: number;
-  readonly run: Run;
+  readonly run: StepRunner;
 }
 
 export interface Renewal {

@@ -3,7 +3,7 @@ import { logOf, rowOf } from '../../cluster/record/recordLog';
 import { hsmOf } from '../../cluster/record/replay/startEvents';
 import type { ReportFile, ReportRequest } from '../../cluster/report/report';
 import { reportWriter, type ReportFormat } from '../../cluster/report/reportWriter';
-import type { Run, Steps } from '../../log/slices';
+import type { StepRunner, Steps } from '../../log/slices';
 import type { LogSet } from '../logSet';
 import { placeIn } from '../namedLog';
 import { eventCountsOf, filesOf, subjectOf } from './reportInputs';
@@ -33,7 +33,7 @@ const eventsPerPiece = 4096;
 export async function* reportOf(
   set: LogSet,
   { format, nameOf, paths = [], files, ...request }: ReportOptions,
-  run: Run,
+  run: StepRunner,
 ): AsyncGenerator<string, void, undefined> {
   const record = await run(set.record(), l10n.t('Replaying the events'));
   const task = l10n.t('Preparing the report');

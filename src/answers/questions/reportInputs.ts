@@ -7,7 +7,7 @@ import type { RecordLog } from '../../cluster/record/recordLog';
 import { hsmOf } from '../../cluster/record/replay/startEvents';
 import type { ReportFile, ReportSubject } from '../../cluster/report/report';
 import { inBatches } from '../../log/batches';
-import type { Run, Steps } from '../../log/slices';
+import type { StepRunner, Steps } from '../../log/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import { tallyOf, streamsOf } from '../../log/table/pieceTally';
 import { parseLogGroupArn } from '../../sources/cloudwatch/arn';
@@ -34,7 +34,7 @@ function folderOf(paths: readonly (string | null)[]): string | undefined {
 export async function filesOf(
   { logs }: LogSet,
   nameOf: (log: number) => string | null,
-  run: Run,
+  run: StepRunner,
 ): Promise<readonly ReportFile[]> {
   const files: ReportFile[] = [];
   for (const [number, named] of logs.entries()) {

@@ -8,7 +8,7 @@ import {
 import { compare } from '../../cluster/checkpoints/comparison';
 import type { Range, Verdict } from '../../cluster/checkpoints/ranges';
 import { hsmIdIn } from '../../log/event/hsmId';
-import { atOnce, type Run } from '../../log/slices';
+import { atOnce, type StepRunner } from '../../log/slices';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import { settleMs } from '../../sources/spool/streamSpool';
@@ -30,7 +30,7 @@ export interface VerifyRequest {
   /** Compares from the start of the UTC day of this time. Unix ms. */
   readonly since?: number | undefined;
   readonly onBatch?: (batch: Batch) => void;
-  readonly run?: Run;
+  readonly run?: StepRunner;
 }
 
 export interface Verification extends GroupExpiry {

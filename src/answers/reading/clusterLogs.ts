@@ -88,7 +88,7 @@ export interface ClusterLogsHost {
 }
 
 /** One call of `read`. */
-interface Run {
+interface ReadRequest {
   readonly streams: readonly LogStream[];
   readonly onRead: ReadListener;
   readonly signal: AbortSignal;
@@ -180,18 +180,18 @@ export class ClusterLogs implements ReadableLogs {
   async read(search: Search, onRead: ReadListener, signal: AbortSignal): Promise<void> {
     this.isGapEmpty = false;
     try {
-      const run = { streams: await this.listStreams(search, signal), onRead, signal };
-      if (this.isStale) await this.readNewest(run);
+      const request = { streams: await this.listStreams(search, signal), onRead, signal };
+      if (this.isStale) await this.readNewest(request);
       for (const { hsm, ...range } of [...this.gaps]) {
-        const streams = run.streams.filter(({ name }) => name === hsm);
-        const read = await this.fetch({ range, again: range }, { ...run, streams });
+        const streams = request.streams.filter(({ name }) => name === hsm);
+        const read = await this.fetch({ range, again: range }, { ...request, streams });
         this.gaps.shift();
         const added = this.take(read);
         this.isGapEmpty ||= added === 0 && read.every(({ failure }) => failure === undefined);
         throwFailure(read);
       }
-      await this.readBack(search, run);
-      await this.searchUnread(search, run);
+      await this.readBack(search, request);
+      await this.searchUnread(search, request);
     } finally {
       await this.publish(onRead);
     }
@@ -316,9 +316,9 @@ export class ClusterLogs implements ReadableLogs {
     }
   }
 
-  private async readNewest(run: Run): Promise<void> {
+  private async readNewest(request: ReadRequest): Promise<void> {
     const range = { from: (this.readAt ?? 0) - lateMs, to: endOfTime };
-    if ((await this.readRange(range, run)) === undefined) {
+    if ((await this.readRange(range, request)) === undefined) {
       this.covered = this.covered.flatMap((part) => uncovered(part, [range]));
       this.allowance += this.logs.charactersIn(allTime);
       this.readAt = undefined;
@@ -327,20 +327,20 @@ export class ClusterLogs implements ReadableLogs {
   }
 
   /** Reads in steps that adapt to the density of the log. */
-  private async readBack(search: Search, run: Run): Promise<void> {
-    let newest = run.streams.reduce(
+  private async readBack(search: Search, request: ReadRequest): Promise<void> {
+    let newest = request.streams.reduce(
       (last, { lastEventTime }) => Math.max(last, lastEventTime ?? this.host.clock.now()),
       0,
     );
     let step = firstStep;
     for (let part = this.nextPart(search); part !== undefined; part = this.nextPart(search)) {
       const from = Math.max(part.from, Math.min(part.to, newest) - step);
-      const characters = await this.readRange({ from, to: part.to }, run);
+      const characters = await this.readRange({ from, to: part.to }, request);
       if (characters !== undefined) {
         step = Math.ceil(
           step * Math.min(growth, Math.min(this.allowance, defaultAllowance) / 2 / characters),
         );
-        await this.publish(run.onRead);
+        await this.publish(request.onRead);
       } else if (step > 1) {
         step = Math.ceil(step / 8);
         newest = Math.max(newest, this.host.clock.now());
@@ -352,9 +352,9 @@ export class ClusterLogs implements ReadableLogs {
   }
 
   /** @returns the number of new characters; undefined if the range is too large for one step */
-  private async readRange(range: TimeRange, run: Run): Promise<number | undefined> {
+  private async readRange(range: TimeRange, request: ReadRequest): Promise<number | undefined> {
     const begun = this.host.clock.now();
-    const read = await this.fetch({ range }, run);
+    const read = await this.fetch({ range }, request);
     if (read.some(({ isTooLong }) => isTooLong)) return undefined;
     const characters = this.take(read);
     const unread = read.flatMap((one) => one.unread);
@@ -373,7 +373,7 @@ export class ClusterLogs implements ReadableLogs {
 
   private async fetch(
     asked: Pick<RangeReadOptions, 'range' | 'again'>,
-    { streams, onRead, signal }: Run,
+    { streams, onRead, signal }: ReadRequest,
   ): Promise<readonly StreamRead[]> {
     const { clock, read } = this.host;
     const source = this.host.source();
@@ -401,7 +401,10 @@ export class ClusterLogs implements ReadableLogs {
     return all;
   }
 
-  private async searchUnread(search: Search, { streams, onRead, signal }: Run): Promise<void> {
+  private async searchUnread(
+    search: Search,
+    { streams, onRead, signal }: ReadRequest,
+  ): Promise<void> {
     const parts = this.partsToSearch(search);
     if (parts.length === 0) return;
     const { cluster, source, clock } = this.host;

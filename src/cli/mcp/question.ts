@@ -13,9 +13,9 @@ import { isoMicroseconds } from '../../log/time/moments';
 import { HumanError } from '../../sources/humanError';
 import { clockOfLogs } from '../where/whereOption';
 import type { Answer } from './pages';
-import type { Reading, ServedLogs } from './servedLogs';
+import type { LogSnapshot, ServedLogs } from './servedLogs';
 
-export interface Question extends Reading {
+export interface Question extends LogSnapshot {
   readonly search: Search | undefined;
 }
 
@@ -38,21 +38,21 @@ export function ask(
   where: string | undefined,
   find: (question: Question) => Found | Promise<Found>,
 ): Promise<Answer> {
-  return logs.read(async (reading) => {
-    const { set } = reading;
+  return logs.read(async (snapshot) => {
+    const { set } = snapshot;
     const parsed = where === undefined ? undefined : parseSearch(where, clockOfLogs(set.times));
     const search = parsed && atOnce(set.withLabels(parsed));
     const faults = search?.faults.map(({ sentence }) => sentence) ?? [];
     if (faults.length > 0)
       throw new HumanError([l10n.t('The search is not understood.'), ...faults].join('\n'));
-    const { lists, notes = [] } = await find({ ...reading, search });
+    const { lists, notes = [] } = await find({ ...snapshot, search });
     const why = search && atOnce(whyNoEvents(set, search));
-    const { covers, notes: onInput } = atOnce(coverageOf(reading));
+    const { covers, notes: onInput } = atOnce(coverageOf(snapshot));
     return { covers, lists, notes: [why ?? [], search?.notes ?? [], notes, onInput].flat() };
   });
 }
 
-function* coverageOf({ set, notes, client, time }: Reading): Steps<Omit<Answer, 'lists'>> {
+function* coverageOf({ set, notes, client, time }: LogSnapshot): Steps<Omit<Answer, 'lists'>> {
   const { refusal, times, logs } = set;
   const record = refusal === undefined ? yield* set.record() : undefined;
   const all = [...notes, ...(record === undefined ? [] : yield* set.recordNotes())];

@@ -20,7 +20,7 @@ const groupAgeMs = 60_000;
 const patienceMs = 25_000;
 
 /** The logs as they were at one time. */
-export interface Reading {
+export interface LogSnapshot {
   readonly set: LogSet;
   /**
    * For a log group, the first call asks CloudTrail.
@@ -37,10 +37,10 @@ export interface Reading {
 
 /** The logs that the server was started on. They are read on demand, and again when they change. */
 export class ServedLogs {
-  private last: Reading | undefined;
+  private last: LogSnapshot | undefined;
   /** When the latest reading ended, Unix ms. */
   private ended = 0;
-  private refreshing: Promise<Reading> | undefined;
+  private refreshing: Promise<LogSnapshot> | undefined;
   /** What the latest reading has printed on standard error. */
   private said: string[] = [];
   private readonly io: Io;
@@ -70,7 +70,7 @@ export class ServedLogs {
    * Passes the logs as they are now to `answer`.
    * @throws HumanError if nothing can be read, or not yet. The reading then goes on.
    */
-  async read<Answer>(answer: (reading: Reading) => Promise<Answer>): Promise<Answer> {
+  async read<Answer>(answer: (snapshot: LogSnapshot) => Promise<Answer>): Promise<Answer> {
     this.refreshing ??= this.refreshed().finally(() => (this.refreshing = undefined));
     const answered = new AbortController();
     const tooLong = this.clock.sleep(patienceMs, answered.signal).then(() => {
@@ -79,7 +79,7 @@ export class ServedLogs {
     return Promise.race([this.refreshing.then(answer), tooLong]).finally(() => answered.abort());
   }
 
-  private async refreshed(): Promise<Reading> {
+  private async refreshed(): Promise<LogSnapshot> {
     const { words, io, last } = this;
     const [time, version] = [this.clock.now(), await this.fileVersions()];
     const hasGroup = words.words.some((word) => isGroup(word, io));

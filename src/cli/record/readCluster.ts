@@ -74,7 +74,7 @@ export const recordOptions: Readonly<Record<string, Option>> = {
   ...clusterOptions,
 };
 
-interface Reading {
+interface LogSetOptions {
   /** Receives every batch. */
   readonly onBatch?: (file: LogFile, batch: Batch) => void;
   /** Whether client logs are read too. */
@@ -86,7 +86,7 @@ export async function readLogSet(
   words: CommandArgs,
   io: Io,
   complaints: InputProblems,
-  { onBatch, hasClients }: Reading = {},
+  { onBatch, hasClients }: LogSetOptions = {},
 ): Promise<LogSet> {
   const operands = words.values.sample === true ? [...words.words, trailFile] : words.words;
   const files = await clusterLogs({ ...words, words: operands }, io, complaints, hasClients);

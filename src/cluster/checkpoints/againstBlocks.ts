@@ -1,5 +1,5 @@
 import { isMasked } from '../../log/text/masking';
-import type { Block, Run } from './checkpoint';
+import type { Block, SequenceRun } from './checkpoint';
 import type { DayEvents, Rows } from './dayEvents';
 import { type ComparedDay, type DayContext, type DayRange, rangeOf } from './ranges';
 
@@ -12,7 +12,8 @@ export function againstBlocks(
   const isCovered = new Set<number>();
   let rest = found.rows;
   const ranges = blocks.flatMap((block) => {
-    const keys: readonly Run[] = block.runs.length > 0 ? block.runs : [[block.from, block.to]];
+    const keys: readonly SequenceRun[] =
+      block.runs.length > 0 ? block.runs : [[block.from, block.to]];
     const [only] = keys;
     const within =
       only !== undefined && keys.length === 1
@@ -67,7 +68,7 @@ function goneRuns(
   block: Block,
   found: DayEvents,
   rows: Rows,
-): readonly { readonly run: Run; readonly after: number }[] {
+): readonly { readonly run: SequenceRun; readonly after: number }[] {
   const gone = [];
   let [at, after] = [0, block.from];
   for (const [first, last] of block.runs) {

@@ -21,14 +21,14 @@ export interface BootName {
 }
 
 /** Consecutive sequence numbers, both ends included. */
-export type Run = readonly [first: number, last: number];
+export type SequenceRun = readonly [first: number, last: number];
 
 /** Some events of one boot and day. */
 export interface Extent {
   /** UTC days since 1970. */
   readonly day: number;
   /** Their sequence numbers, ascending; empty unless the boot is `numbered`. */
-  readonly runs: readonly Run[];
+  readonly runs: readonly SequenceRun[];
   /** The earliest and the latest time, in Unix µs. */
   readonly from: number;
   readonly to: number;
@@ -80,7 +80,7 @@ export function byBoot(one: BootName, other: BootName): number {
 }
 
 /** Joins runs that overlap or touch. */
-export function joinedRuns(runs: readonly Run[]): readonly Run[] {
+export function joinedRuns(runs: readonly SequenceRun[]): readonly SequenceRun[] {
   const joined: [number, number][] = [];
   for (const [first, last] of runs.toSorted(([one], [other]) => one - other)) {
     const before = joined.at(-1);
@@ -90,7 +90,7 @@ export function joinedRuns(runs: readonly Run[]): readonly Run[] {
   return joined;
 }
 
-export function isInRuns(runs: readonly Run[], number: number): boolean {
+export function isInRuns(runs: readonly SequenceRun[], number: number): boolean {
   const run = runs[partitionPoint(runs.length, (at) => (runs[at]?.[1] ?? 0) < number)];
   return run !== undefined && run[0] <= number;
 }

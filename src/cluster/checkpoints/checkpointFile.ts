@@ -12,7 +12,7 @@ import {
   bootKinds,
   type Checkpoint,
   formatDay,
-  type Run,
+  type SequenceRun,
   usecsPerDay,
 } from './checkpoint';
 import type { Expiry } from './retention';
@@ -136,8 +136,8 @@ function blockOf(block: Members, isNumbered: boolean): Block {
   return { day, runs, from, to, events, sha256: block.text('sha256', hash) };
 }
 
-function runsOf(block: Members): readonly Run[] {
-  const runs: Run[] = [];
+function runsOf(block: Members): readonly SequenceRun[] {
+  const runs: SequenceRun[] = [];
   let first = block.sequence('first');
   for (const gap of block.value('gaps') === undefined ? [] : block.list('gaps')) {
     const [start, end] = [gap.sequence('first'), gap.sequence('last')];

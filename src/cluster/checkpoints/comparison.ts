@@ -10,7 +10,7 @@ import {
   type BootName,
   isInRuns,
   joinedRuns,
-  type Run,
+  type SequenceRun,
   usecsPerDay,
 } from './checkpoint';
 import { DayEvents, type Rows } from './dayEvents';
@@ -122,7 +122,7 @@ function* comparedDays(
   const isAhead = (block: Block): boolean =>
     old.some((one) => one.day < block.day - 1 && lastOf(one) > lastOf(block));
   const end = blocksOf(reference).reduce((most, { to }) => Math.max(most, to), 0);
-  let numbers: readonly Run[] | undefined;
+  let numbers: readonly SequenceRun[] | undefined;
   for (const day of [...days].sort((one, other) => one - other)) {
     const known = blocks.get(day) ?? [];
     const copy = new DayEvents(name.kind, day, copies);
@@ -164,7 +164,7 @@ function daysOf({ days }: FiledBoot): readonly number[] {
 }
 
 /** All the sequence numbers that the reference has of a boot. None if they have restarted, and so name no event. */
-function numbersOf(reference: ReferenceBoot | undefined): readonly Run[] {
+function numbersOf(reference: ReferenceBoot | undefined): readonly SequenceRun[] {
   if (reference === undefined) return [];
   const extentOf = (events: DayEvents) => events.extent(events.rows);
   const extents =
@@ -183,7 +183,7 @@ function numbersOf(reference: ReferenceBoot | undefined): readonly Run[] {
 function beyondReference(
   events: DayEvents,
   rows: Rows,
-  numbers: readonly Run[],
+  numbers: readonly SequenceRun[],
   showsEvents: boolean,
   coveredUntil: number,
 ): ComparedDay {

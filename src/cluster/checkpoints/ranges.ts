@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { eventWithoutSecrets } from '../../log/event/decodeEvent';
 import type { BlockHasher } from './canonicalForm';
-import type { BootName, Extent, Run } from './checkpoint';
+import type { BootName, Extent, SequenceRun } from './checkpoint';
 import type { DayEvents, Rows } from './dayEvents';
 
 export const verdicts = ['same', 'changed', 'missing', 'added', 'expired', 'not-compared'] as const;
@@ -34,7 +34,7 @@ export interface DayRange {
   /** UTC days since 1970. */
   readonly day: number;
   /** The lowest and the highest sequence number. */
-  readonly sequences: Run | undefined;
+  readonly sequences: SequenceRun | undefined;
   readonly events: number;
   /** Of added events: how many are so old that the checkpoint should have them. */
   readonly earlier?: number;

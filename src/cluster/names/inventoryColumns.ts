@@ -7,7 +7,7 @@ import { formatName, formatNames } from '../findings/phrases';
 import type { InventoryKey, InventoryUser } from './inventory';
 
 /** A cell as people read it. */
-export interface Reading {
+export interface InventoryCell {
   /** What sorts it and what rules test; null if there is none. */
   readonly value: string | number | boolean | null;
   /** Printable. Missing for what is unknown, and for a time, which each view writes in its own way. */
@@ -25,9 +25,9 @@ export interface InventoryColumn<Row> {
   /** Tables for people leave it out, mostly because another column tells it. */
   readonly isDetail?: boolean;
   /** What the log suggests, where that is more than the row's own value says. */
-  infer?(row: Row): Reading | undefined;
+  infer?(row: Row): InventoryCell | undefined;
   /** Words for a value that does not speak for itself. */
-  word?(row: Row): Reading | undefined;
+  word?(row: Row): InventoryCell | undefined;
 }
 
 /** Each key is a member of the row. Their order is that of JSON and CSV. */
@@ -99,7 +99,11 @@ function creationColumns() {
 }
 
 /** The cell of a row in one of its columns. */
-export function readingOf<Row>(columns: InventoryColumns<Row>, key: keyof Row, row: Row): Reading {
+export function inventoryCell<Row>(
+  columns: InventoryColumns<Row>,
+  key: keyof Row,
+  row: Row,
+): InventoryCell {
   const column = columns[key];
   const told = column?.infer?.(row) ?? column?.word?.(row);
   if (told !== undefined) return told;
@@ -113,51 +117,51 @@ export function readingOf<Row>(columns: InventoryColumns<Row>, key: keyof Row, r
   return names[0] === undefined ? quiet(null, '–') : { value: names[0], text: formatNames(names) };
 }
 
-function term(value: string | null): Reading | undefined {
+function term(value: string | null): InventoryCell | undefined {
   return value === null ? undefined : plain(capitalised(termName(value)));
 }
 
-function plain(value: string): Reading {
+function plain(value: string): InventoryCell {
   return { value, text: printable(value, 64) };
 }
 
-function quiet(value: Reading['value'], text: string, why?: string): Reading {
+function quiet(value: InventoryCell['value'], text: string, why?: string): InventoryCell {
   return { value, text, look: 'quiet', ...(why !== undefined && { why }) };
 }
 
-function named(name: string | null, isInferred = false): Reading | undefined {
+function named(name: string | null, isInferred = false): InventoryCell | undefined {
   if (name === null) return undefined;
   return { value: name, text: formatName(name), ...(isInferred && { look: 'inferred' }) };
 }
 
-function label({ label: value, labelInferred }: InventoryKey): Reading | undefined {
+function label({ label: value, labelInferred }: InventoryKey): InventoryCell | undefined {
   if (value === null) return undefined;
   return { value, text: shownLabel(labelInferred ? inferredLabel(value) : value) };
 }
 
-function origin({ origin: value }: InventoryKey): Reading | undefined {
+function origin({ origin: value }: InventoryKey): InventoryCell | undefined {
   if (value === null) return undefined;
   if (value === 'generated') return quiet(value, l10n.t('Generated'));
   return quiet(value, value === 'imported' ? l10n.t('Imported') : l10n.t('Derived'));
 }
 
-function ownerByCreation({ inferredOwner }: InventoryKey): Reading | undefined {
+function ownerByCreation({ inferredOwner }: InventoryKey): InventoryCell | undefined {
   const owner = named(inferredOwner, true);
   return owner && { ...owner, why: l10n.t('The user who creates a key owns it.') };
 }
 
-function extractableByExport(key: InventoryKey): Reading | undefined {
+function extractableByExport(key: InventoryKey): InventoryCell | undefined {
   if (key.extractable !== null || key.lastExport === null || key.isExportUnsure) return undefined;
   return { value: true, text: l10n.t('Yes'), look: 'inferred', why: l10n.t('It was exported.') };
 }
 
-function onceExtractable(key: InventoryKey): Reading | undefined {
+function onceExtractable(key: InventoryKey): InventoryCell | undefined {
   const wasExported = key.lastExport !== null && !key.isExportUnsure;
   if (key.neverExtractable !== null || (key.extractable !== true && !wasExported)) return undefined;
   return { value: false, text: l10n.t('No'), look: 'inferred' };
 }
 
-function noExport(key: InventoryKey): Reading | undefined {
+function noExport(key: InventoryKey): InventoryCell | undefined {
   const { lastExport, isExportUnsure, isFullyLogged } = key;
   const why = l10n.t('An export names this key and another, and only one of them left.');
   if (isExportUnsure) return { value: lastExport, text: l10n.t('Possibly'), look: 'warning', why };
@@ -165,7 +169,7 @@ function noExport(key: InventoryKey): Reading | undefined {
   return quiet(null, isFullyLogged ? l10n.t('Never') : l10n.t('Not in log'));
 }
 
-function lockByPasswords({ locked, lockedOut }: InventoryUser): Reading | undefined {
+function lockByPasswords({ locked, lockedOut }: InventoryUser): InventoryCell | undefined {
   if (locked === true || lockedOut === null) return undefined;
   const why = l10n.t(
     'Five wrong passwords in a row on one HSM are assumed to lock a user. It may take six.',
@@ -174,7 +178,7 @@ function lockByPasswords({ locked, lockedOut }: InventoryUser): Reading | undefi
 }
 
 /** On how many HSMs it is. The log shows absence only for what it saw created. */
-function spread({ on, notOn, isMissing, coverage }: Held): Reading | undefined {
+function spread({ on, notOn, isMissing, coverage }: Held): InventoryCell | undefined {
   const total = on.length + (notOn?.length ?? 0);
   const text = total === 1 ? l10n.t('1 HSM') : l10n.t('{0} of {1} HSMs', on.length, total);
   if (isMissing && notOn !== null) {

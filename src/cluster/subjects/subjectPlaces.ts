@@ -10,7 +10,7 @@ import {
   type FieldLine,
 } from '../../log/text/fieldLine';
 import { LinePlaces } from '../../log/text/linePlaces';
-import type { Subject } from './subject';
+import type { EventSubject } from './eventSubject';
 import { parseDecimal, parseHex } from '../../log/text/values';
 
 /**
@@ -48,7 +48,7 @@ function plainOpcode(event: string): FieldLine | undefined {
 }
 
 /** The spans of all values that name a subject. Six times faster than decoding the event. */
-export function subjectPlaces(log: AuditLog, row: number, subject: Subject): readonly Span[] {
+export function subjectPlaces(log: AuditLog, row: number, subject: EventSubject): readonly Span[] {
   if (log.table.kind(row) === Kind.certificate) {
     const event = log.event(row);
     if (event.kind !== 'certificate' || subject.kind !== 'key') return [];
@@ -75,13 +75,13 @@ export function firstLine(log: AuditLog, row: number): Span {
   return places.span(0, text[end - 1] === '\r' ? end - 1 : end);
 }
 
-const fieldsOf: Readonly<Record<Subject['kind'], readonly FieldId[]>> = {
+const fieldsOf: Readonly<Record<EventSubject['kind'], readonly FieldId[]>> = {
   key: ['privateKey', 'publicKey', 'key'],
   user: ['userName', 'targetUserName'],
   session: ['sessionHandle'],
 };
 
-function names(subject: Subject, value: string): boolean {
+function names(subject: EventSubject, value: string): boolean {
   switch (subject.kind) {
     case 'key':
       return parseDecimal(value) === subject.handle;

@@ -4,14 +4,14 @@ import type { AuditLog } from '../../log/table/auditLog';
 import { opcodeByName } from '../../log/reference/opcodes';
 import { opcodesWith } from '../record/commands';
 import { loginOfSession, sessionOf } from './relations';
-import type { Subject } from './subject';
+import type { EventSubject } from './eventSubject';
 import { partitionPoint } from '../../log/ordering/binarySearch';
 
 /**
  * The events about a subject, in log order. A session's events are inferred; if that fails, returns
  * only the event itself.
  */
-export function rowsOf(log: AuditLog, subject: Subject): readonly number[] {
+export function rowsOf(log: AuditLog, subject: EventSubject): readonly number[] {
   switch (subject.kind) {
     case 'key':
       return Array.from(log.lookups.onKey(subject.handle));
@@ -49,7 +49,11 @@ export interface Origin {
  * @param asOf Unix µs. A deleted name or handle can be reused, so the last creation up to this time
  * wins. Falls back to the first.
  */
-export function originOf(log: AuditLog, subject: Subject, asOf = -Infinity): Origin | undefined {
+export function originOf(
+  log: AuditLog,
+  subject: EventSubject,
+  asOf = -Infinity,
+): Origin | undefined {
   const creation = (
     kind: OriginKind,
     rows: Uint32Array,

@@ -31,14 +31,14 @@ export interface FetchTarget {
 }
 
 /** A stream being fetched. */
-export interface Reading extends FetchTarget {
+export interface StreamFetch extends FetchTarget {
   readonly gaps: Gap[];
   failure: HumanError | undefined;
 }
 
 /** A reader at one end of a gap, with one request in flight. */
 export interface Lane {
-  readonly reading: Reading;
+  readonly fetch: StreamFetch;
   gap: Gap;
   readonly side: GapSide;
   writer: SegmentWriter | undefined;
@@ -49,7 +49,7 @@ export interface Lane {
 /** Tracks the gaps of all streams and assigns lanes to them. Does no I/O. */
 export class LanePlan {
   private readonly lanes = new Set<Lane>();
-  private readonly readings: Reading[] = [];
+  private readonly fetches: StreamFetch[] = [];
   /** The largest page so far, in characters. Used to estimate later pages. */
   private pageSize = 1;
 
@@ -57,16 +57,16 @@ export class LanePlan {
 
   add(into: FetchTarget, parts: readonly TimeRange[]): void {
     const gaps = into.topUps?.map(gapOfTopUp) ?? parts.map(gapOf);
-    this.readings.push({ ...into, gaps, failure: undefined });
+    this.fetches.push({ ...into, gaps, failure: undefined });
   }
 
-  readingInto(spool: StreamSpool): Reading | undefined {
-    return this.readings.find((reading) => reading.spool === spool);
+  fetchInto(spool: StreamSpool): StreamFetch | undefined {
+    return this.fetches.find((fetch) => fetch.spool === spool);
   }
 
   /** The first failure of any stream. */
   get failure(): HumanError | undefined {
-    return this.readings.find(({ failure }) => failure !== undefined)?.failure;
+    return this.fetches.find(({ failure }) => failure !== undefined)?.failure;
   }
 
   /** An estimate, or undefined if there is none yet. */
@@ -88,12 +88,12 @@ export class LanePlan {
   nextLane(): Lane | undefined {
     const open = this.openGaps().sort((one, other) => other.gap.to - one.gap.to);
     for (const side of ['high', 'low'] as const) {
-      for (const { reading, gap } of open) {
+      for (const { fetch, gap } of open) {
         if (gap[side].active) continue;
         const other = side === 'high' ? gap.low : gap.high;
         if (other.active && (isMoment(gap) || this.isNearlyRead(gap))) continue;
-        if (other.active && !other.hasRead && reading.topUps !== undefined) continue;
-        return this.laneAt(reading, gap, side);
+        if (other.active && !other.hasRead && fetch.topUps !== undefined) continue;
+        return this.laneAt(fetch, gap, side);
       }
     }
     return this.splitLargest(open);
@@ -106,11 +106,11 @@ export class LanePlan {
   }
 
   /** Records a lane's page and returns what it covers. */
-  take({ reading, gap, side }: Lane, page: EventPage): CoveredRange {
+  take({ fetch, gap, side }: Lane, page: EventPage): CoveredRange {
     const characters = page.events.reduce((sum, { message }) => sum + message.length, 0);
     this.pageSize = Math.max(this.pageSize, characters);
     const taken = takePage(gap, side, page);
-    if (isClosed(gap)) reading.gaps.splice(reading.gaps.indexOf(gap), 1);
+    if (isClosed(gap)) fetch.gaps.splice(fetch.gaps.indexOf(gap), 1);
     if (taken.range.from < taken.range.to && page.events.length > 0) {
       const density = expectedDensity(gap[side].density, densityOf(page, characters));
       Object.assign(gap[side], { density, hasRead: true });
@@ -124,22 +124,22 @@ export class LanePlan {
     this.lanes.delete(lane);
   }
 
-  private laneAt(reading: Reading, gap: Gap, side: GapSide): Lane {
-    const lane = { reading, gap, side, writer: undefined, askedAt: this.clock.now() };
+  private laneAt(fetch: StreamFetch, gap: Gap, side: GapSide): Lane {
+    const lane = { fetch, gap, side, writer: undefined, askedAt: this.clock.now() };
     gap[side].active = true;
     this.lanes.add(lane);
     return lane;
   }
 
   private openGaps() {
-    return this.readings.flatMap((reading) =>
-      reading.failure === undefined ? reading.gaps.map((gap) => ({ reading, gap })) : [],
+    return this.fetches.flatMap((fetch) =>
+      fetch.failure === undefined ? fetch.gaps.map((gap) => ({ fetch, gap })) : [],
     );
   }
 
-  private splitLargest(open: readonly { reading: Reading; gap: Gap }[]): Lane | undefined {
+  private splitLargest(open: readonly { fetch: StreamFetch; gap: Gap }[]): Lane | undefined {
     let most = minPagesToSplit;
-    let largest: { reading: Reading; gap: Gap } | undefined;
+    let largest: { fetch: StreamFetch; gap: Gap } | undefined;
     for (const candidate of open) {
       const { low, high } = candidate.gap;
       if (!low.hasRead || !high.hasRead) continue;
@@ -149,14 +149,14 @@ export class LanePlan {
       largest = candidate;
     }
     if (largest === undefined) return undefined;
-    const { reading, gap } = largest;
+    const { fetch, gap } = largest;
     const newer = splitGap(gap, this.pageSize);
     if (newer === undefined) return undefined;
-    reading.gaps.push(newer);
+    fetch.gaps.push(newer);
     for (const lane of this.lanes) {
       if (lane.gap === gap && lane.side === 'high') lane.gap = newer;
     }
-    return this.laneAt(reading, gap, 'high');
+    return this.laneAt(fetch, gap, 'high');
   }
 
   /** Whether one more page is likely to close the gap. */

@@ -118,7 +118,7 @@ export class RangeFetch {
   get unread(): readonly Unread[] {
     const gone = this.isComplete ? evictedError() : undefined;
     return this.options.streams.flatMap(({ stream, spool }) => {
-      const reason = this.plan.readingInto(spool)?.failure ?? this.fatal ?? gone;
+      const reason = this.plan.fetchInto(spool)?.failure ?? this.fatal ?? gone;
       return this.missing(spool).map((range) => ({ stream, range, reason }));
     });
   }
@@ -161,7 +161,7 @@ export class RangeFetch {
       if (lane === undefined) return;
       this.drive(lane)
         .catch((error: unknown) => {
-          lane.reading.failure ??= asHumanError(error);
+          lane.fetch.failure ??= asHumanError(error);
         })
         .finally(() => {
           this.plan.release(lane);
@@ -191,11 +191,11 @@ export class RangeFetch {
     const retries = new Retries(clock, random, onTrouble);
     let from: string | undefined;
     let range = laneRange(lane);
-    while (!this.isOver() && !isClosed(lane.gap) && lane.reading.failure === undefined) {
+    while (!this.isOver() && !isClosed(lane.gap) && lane.fetch.failure === undefined) {
       try {
         const direction = lane.side === 'low' ? 'newer' : 'older';
         lane.askedAt = clock.now();
-        const pages = source.read(lane.reading.stream, { direction, range, signal, from });
+        const pages = source.read(lane.fetch.stream, { direction, range, signal, from });
         await eachPage(pages, async (page) => {
           retries.succeeded();
           from = page.next;
@@ -221,7 +221,7 @@ export class RangeFetch {
     if (isClosed(lane.gap)) return;
     const taken = this.plan.take(lane, page);
     this.fill();
-    if (lane.reading.onExpired === undefined) await this.write(lane, taken);
+    if (lane.fetch.onExpired === undefined) await this.write(lane, taken);
     else for await (const part of withExpired(lane, taken)) await this.write(lane, part);
     this.events += taken.events.length;
     this.characters += taken.events.reduce((sum, { message }) => sum + message.length, 0);
@@ -232,7 +232,7 @@ export class RangeFetch {
     await this.writing(() => {
       // The response has updated the clock skew.
       const { clockAhead = 0 } = this.options.source;
-      lane.writer ??= lane.reading.spool.writer(lane.askedAt + clockAhead);
+      lane.writer ??= lane.fetch.spool.writer(lane.askedAt + clockAhead);
       return lane.writer.add(inOrder(events), range);
     });
     if ((lane.writer?.bytes ?? 0) >= segmentBytes) await this.writing(() => this.commit(lane));
@@ -241,7 +241,7 @@ export class RangeFetch {
   private async commit(lane: Lane): Promise<void> {
     const { writer } = lane;
     if (writer === undefined) return;
-    this.uncounted += await lane.reading.spool.commit(writer);
+    this.uncounted += await lane.fetch.spool.commit(writer);
     this.written.add(writer.id);
     lane.writer = undefined;
     if (this.uncounted < 4 * segmentBytes) return;
@@ -272,7 +272,7 @@ export class RangeFetch {
  * lane's direction.
  */
 async function* withExpired(
-  { reading: { spool, onExpired }, side }: Lane,
+  { fetch: { spool, onExpired }, side }: Lane,
   page: CoveredRange,
 ): AsyncGenerator<CoveredRange> {
   const times = new Set(page.events.map(({ timestamp }) => timestamp));

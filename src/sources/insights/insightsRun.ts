@@ -62,7 +62,7 @@ export async function* runInsights(
   // Events can be dated in the future. Use the local clock until the skew is known.
   const latest = context.clock.now() + (source.clockAhead ?? 0) + maxFutureMs;
   const range = { from: query.range.from, to: Math.min(query.range.to, latest) };
-  const run = new Run(source, { ...query, range, text: asked.textFor(range) }, context);
+  const run = new RunningQuery(source, { ...query, range, text: asked.textFor(range) }, context);
   let reason: string | undefined;
   try {
     if (range.from < range.to) yield* run.toCompletion();
@@ -90,7 +90,7 @@ const nothing: Pick<ResultPage, 'rows' | 'state' | 'statistics'> = {
   statistics: { recordsMatched: 0, recordsScanned: 0, bytesScanned: 0 },
 };
 
-class Run {
+class RunningQuery {
   /** The result so far. */
   found = nothing;
   private readonly retries: Retries;

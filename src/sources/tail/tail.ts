@@ -51,7 +51,7 @@ export interface TailState {
   readonly isSampled: boolean;
 }
 
-interface Reading extends StreamReading {
+interface TailReadOptions extends StreamReading {
   /** `unconfirmed`: only streams for which the session may have missed events. */
   readonly which?: 'all' | 'unconfirmed';
   /** The session to drain between pages. */
@@ -251,7 +251,7 @@ class Tail {
    * Drains the session after each page. With `ordersBacklog`, each round of the first read is one
    * sorted batch.
    */
-  private async *read({ which = 'all', session, ...how }: Reading = {}): AsyncGenerator<
+  private async *read({ which = 'all', session, ...how }: TailReadOptions = {}): AsyncGenerator<
     readonly TailedEvent[]
   > {
     const { ordersBacklog = false, source, signal } = this.options;

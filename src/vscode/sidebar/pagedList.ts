@@ -1,7 +1,7 @@
 import type { ListPage } from '../../sources/logSource';
 
 /** One pass through the pages. A reset starts a new one. */
-interface Run<Item> {
+interface Pagination<Item> {
   readonly abort: AbortController;
   readonly items: Item[];
   readonly keys: Set<string>;
@@ -13,7 +13,7 @@ interface Run<Item> {
 
 /** A list that fetches pages on demand. */
 export class PagedList<Item> {
-  private run = newRun<Item>();
+  private pagination = newPagination<Item>();
 
   /**
    * @param fetch iterates lazily from the first page
@@ -25,66 +25,66 @@ export class PagedList<Item> {
   ) {}
 
   get loaded(): readonly Item[] {
-    return this.run.items;
+    return this.pagination.items;
   }
 
   get hasMore(): boolean {
-    return this.run.state === 'partial';
+    return this.pagination.state === 'partial';
   }
 
   /** The error of the last fetch. Earlier items are kept. */
   get error(): unknown {
-    return this.run.failure;
+    return this.pagination.failure;
   }
 
   get isStopped(): boolean {
-    return this.run.abort.signal.aborted;
+    return this.pagination.abort.signal.aborted;
   }
 
   /** Fetches the first non-empty page, once. If reset meanwhile, waits for the new first page. */
   async begin(): Promise<void> {
-    while (this.run.state === 'new' && !this.isStopped) await this.more();
+    while (this.pagination.state === 'new' && !this.isStopped) await this.more();
   }
 
   /** Fetches the next page; a call during a fetch waits for that one. Failures go to `error`. */
   async more(): Promise<void> {
-    const { run } = this;
-    if (run.state === 'complete' || run.state === 'failed' || this.isStopped) return;
-    run.pending ??= this.next(run).finally(() => (run.pending = undefined));
-    await run.pending;
+    const { pagination } = this;
+    if (pagination.state === 'complete' || pagination.state === 'failed' || this.isStopped) return;
+    pagination.pending ??= this.next(pagination).finally(() => (pagination.pending = undefined));
+    await pagination.pending;
   }
 
   /** Clears the list, so that the next `begin` refetches. */
   reset(): void {
-    this.run.abort.abort();
-    this.run = newRun();
+    this.pagination.abort.abort();
+    this.pagination = newPagination();
   }
 
   /** Aborts a pending fetch and prevents new ones. */
   stop(): void {
-    this.run.abort.abort();
+    this.pagination.abort.abort();
   }
 
-  private async next(run: Run<Item>): Promise<void> {
-    const { signal } = run.abort;
+  private async next(pagination: Pagination<Item>): Promise<void> {
+    const { signal } = pagination.abort;
     try {
-      run.pages ??= this.fetch(signal)[Symbol.asyncIterator]();
-      const before = run.items.length;
+      pagination.pages ??= this.fetch(signal)[Symbol.asyncIterator]();
+      const before = pagination.items.length;
       do {
-        const page = await run.pages.next();
+        const page = await pagination.pages.next();
         if (signal.aborted) return;
-        if (page.done !== true) this.add(run, page.value.items);
-        run.state = page.done !== true && page.value.hasMore ? 'partial' : 'complete';
-      } while (run.state === 'partial' && run.items.length === before);
+        if (page.done !== true) this.add(pagination, page.value.items);
+        pagination.state = page.done !== true && page.value.hasMore ? 'partial' : 'complete';
+      } while (pagination.state === 'partial' && pagination.items.length === before);
     } catch (error) {
       if (signal.aborted) return;
       // A generator that threw is finished, so only a reset can retry.
-      run.failure = error;
-      run.state = 'failed';
+      pagination.failure = error;
+      pagination.state = 'failed';
     }
   }
 
-  private add({ items, keys }: Run<Item>, page: readonly Item[]): void {
+  private add({ items, keys }: Pagination<Item>, page: readonly Item[]): void {
     for (const item of page) {
       const key = this.keyOf(item);
       if (keys.has(key)) continue;
@@ -94,7 +94,7 @@ export class PagedList<Item> {
   }
 }
 
-function newRun<Item>(): Run<Item> {
+function newPagination<Item>(): Pagination<Item> {
   return {
     abort: new AbortController(),
     items: [],

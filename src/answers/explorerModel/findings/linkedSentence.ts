@@ -19,7 +19,7 @@ const beforeNoun = /\b(?:the|an?|shared) $/i;
 /** How much of a word's context is read, in characters. */
 const contextLength = 400;
 
-interface Subject {
+interface LinkedName {
   readonly field: 'hsm' | 'key' | 'user';
   readonly name: string;
 }
@@ -29,7 +29,7 @@ interface Subject {
  * text stays as `audit` prints it.
  */
 export function linker({ users, keys, hsms }: Pick<DescribedFinding, 'users' | 'keys' | 'hsms'>) {
-  const named = new Map<string, Subject>([
+  const named = new Map<string, LinkedName>([
     ...hsms.map((name) => [formatName(name), { field: 'hsm', name }] as const),
     ...keys.map((name) => [name, { field: 'key', name }] as const),
     ...users.map((name) => [formatName(name), { field: 'user', name }] as const),
@@ -39,11 +39,11 @@ export function linker({ users, keys, hsms }: Pick<DescribedFinding, 'users' | '
     let rest = sentence;
     // From the end, so that a key takes its label even if a user has the same name.
     for (const { 0: word, index } of [...sentence.matchAll(namePattern)].reverse()) {
-      const [subject, end] = [named.get(word), index + word.length];
-      const start = subject && end <= rest.length ? startOf(subject, sentence, index) : undefined;
-      if (subject === undefined || start === undefined) continue;
-      const isSender = isInferred && start === 0 && subject.field === 'user';
-      const link = { text: rest.slice(start, end), term: termOf(subject.field, subject.name) };
+      const [linked, end] = [named.get(word), index + word.length];
+      const start = linked && end <= rest.length ? startOf(linked, sentence, index) : undefined;
+      if (linked === undefined || start === undefined) continue;
+      const isSender = isInferred && start === 0 && linked.field === 'user';
+      const link = { text: rest.slice(start, end), term: termOf(linked.field, linked.name) };
       parts.push({ text: rest.slice(end) }, isSender ? { ...link, look: 'inferred' } : link);
       rest = rest.slice(0, start);
     }
@@ -52,7 +52,7 @@ export function linker({ users, keys, hsms }: Pick<DescribedFinding, 'users' | '
 }
 
 /** Where the link for the word at `index` begins; undefined if the word only looks like the name. */
-function startOf({ field, name }: Subject, sentence: string, index: number): number | undefined {
+function startOf({ field, name }: LinkedName, sentence: string, index: number): number | undefined {
   const before = sentence.slice(Math.max(0, index - contextLength), index);
   if (field !== 'key') return beforeNoun.test(before) ? undefined : index;
   const phrase = beforeHandle.exec(before);

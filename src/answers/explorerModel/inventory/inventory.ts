@@ -8,8 +8,8 @@ import type { DescribedFinding } from '../../../cluster/findings/words/described
 import type { Inventory as State } from '../../../cluster/names/inventory';
 import {
   type InventoryColumns,
-  type Reading,
-  readingOf,
+  type InventoryCell,
+  inventoryCell,
 } from '../../../cluster/names/inventoryColumns';
 import { addTo } from '../../../log/maps';
 import type { Clock } from '../clock';
@@ -27,7 +27,7 @@ export interface InventoryFacts {
 }
 
 /** What a search can find an item by. Untrusted. */
-export interface Subject {
+export interface Searchable {
   /** The term that finds its events. */
   readonly term: string;
   /** For words: all its text, in lower case. */
@@ -46,7 +46,7 @@ export interface Involvement {
   readonly finding: DescribedFinding;
 }
 
-export interface Item extends Subject {
+export interface Item extends Searchable {
   readonly involvement: Involvement | undefined;
 }
 
@@ -62,7 +62,7 @@ export interface Group extends Omit<ShownGroup, 'title' | 'summary' | 'items' | 
   describe(members: readonly Member[]): Pick<ShownGroup, 'title' | 'search'> & { summary?: string };
 }
 
-export interface Member extends Subject {
+export interface Member extends Searchable {
   readonly count: number;
   words(): Words;
 }
@@ -81,7 +81,7 @@ export function quiet(text: string): Part {
   return { text, look: 'quiet' };
 }
 
-function cellOf({ value, text, look, why }: Reading, time: (usecs: number) => Cell): Cell {
+function cellOf({ value, text, look, why }: InventoryCell, time: (usecs: number) => Cell): Cell {
   if (text === undefined)
     return value === null ? { words: [quiet(l10n.t('Unknown'))] } : time(Number(value));
   return {
@@ -129,7 +129,7 @@ export interface Layout<Own> extends Omit<ShownColumn, 'id' | 'title'> {
   /** Whether a row without a value gets a dash, not “Unknown”. */
   readonly hasDash?: boolean;
   /** What this view adds to a cell. */
-  more?(item: Own, reading: Reading): Partial<Cell> | false;
+  more?(item: Own, content: InventoryCell): Partial<Cell> | false;
 }
 
 /** Returns a function that lays out one of the columns of users or keys, or leaves it out. */
@@ -142,7 +142,7 @@ export function columnMaker<Row, Own extends { readonly state: Row }>(
     ? l10n.t('The log never created it.')
     : l10n.t('It is older than the loaded events, or its creation is in a gap.');
   return (key, layout) => {
-    const read = ({ state }: Own): Reading => readingOf(all, key, state);
+    const read = ({ state }: Own): InventoryCell => inventoryCell(all, key, state);
     if (layout.isOptional === true && items.every((item) => read(item).text === undefined))
       return false;
     const time = (usecs: number): Cell => ({
@@ -150,12 +150,12 @@ export function columnMaker<Row, Own extends { readonly state: Row }>(
       title: clock.full(usecs),
     });
     const cell = (item: Own): Cell => {
-      const reading = read(item);
-      const isEmpty = reading.value === null;
+      const content = read(item);
+      const isEmpty = content.value === null;
       return {
-        ...(isEmpty && layout.hasDash === true ? none : cellOf(reading, time)),
+        ...(isEmpty && layout.hasDash === true ? none : cellOf(content, time)),
         ...(isEmpty && key === 'made' && { title: whyNotMade }),
-        ...layout.more?.(item, reading),
+        ...layout.more?.(item, content),
       };
     };
     const title = all[key]?.title ?? key;

@@ -16,7 +16,7 @@ import { searchAction } from '../overview/emptyState';
 import type { Note } from '../shown';
 import { type Group, type Inventory, type InventoryFacts, type Item, quiet } from './inventory';
 import { limitNotes, ListingAction, type ListingNotes, listingNotes } from './inventoryNotes';
-import { asksForEvents, eventTest, nameTest, type SubjectTest } from './inventorySearch';
+import { asksForEvents, eventTest, nameTest, type ItemTest } from './inventorySearch';
 import { keyInventory } from './keyInventory';
 import type {
   InventoryKind,
@@ -64,7 +64,7 @@ export class InventoryModel {
   private readonly state = new Cached<NamedState>();
   private readonly activity = new Cached<Pick<InventoryFacts, 'facts' | 'history' | 'state'>>();
   private readonly built = new Cached<Built>();
-  private readonly ofEvents = new Cached<SubjectTest>();
+  private readonly ofEvents = new Cached<ItemTest>();
   private sorted:
     | { readonly from: Built; readonly by: string; readonly items: readonly Item[] }
     | undefined;
@@ -161,7 +161,7 @@ export class InventoryModel {
     const { items = [], columns = [], groups = [] } = built?.inventory ?? {};
     const isNamed = nameTest(search);
     const isInEvents = asksForEvents(search) ? this.ofEvents.value : undefined;
-    const test: SubjectTest = (subject) => isNamed(subject) && isInEvents?.(subject) !== false;
+    const test: ItemTest = (item) => isNamed(item) && isInEvents?.(item) !== false;
     const found = built === undefined ? [] : this.inOrder(built, sorting).filter(test);
     const shownGroups = groups.flatMap((group) => shownGroup(group, test, facts));
     const waiting = remark(l10n.t('Reading the logs…'));
@@ -254,7 +254,7 @@ function withHeadings(items: readonly Item[], kind: InventoryKind): readonly (It
   return [first, ...items.slice(0, others), second, ...items.slice(others)];
 }
 
-function shownGroup(group: Group, test: SubjectTest, { clock }: Explored): readonly ShownGroup[] {
+function shownGroup(group: Group, test: ItemTest, { clock }: Explored): readonly ShownGroup[] {
   const members = group.members.filter(test);
   if (members.length === 0) return [];
   const items = members.slice(0, maxMembers).map((member) => member.words());

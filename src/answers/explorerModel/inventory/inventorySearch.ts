@@ -11,17 +11,17 @@ import {
 import type { Steps } from '../../../log/slices';
 import type { EventMarks } from '../columns/eventMarks';
 import type { Explored } from '../explored';
-import type { Subject } from './inventory';
+import type { Searchable } from './inventory';
 
-export type SubjectTest = (subject: Subject) => boolean;
+export type ItemTest = (item: Searchable) => boolean;
 
 /** Tests the terms that name something. They also find what is in no event. */
-export function nameTest({ terms }: Search): SubjectTest {
+export function nameTest({ terms }: Search): ItemTest {
   const tests = terms.flatMap(({ isNot, wanted }) => {
     const test = conditionTest(wanted);
-    return test === undefined ? [] : (subject: Subject) => test(subject) !== isNot;
+    return test === undefined ? [] : (item: Searchable) => test(item) !== isNot;
   });
-  return (subject) => tests.every((test) => test(subject));
+  return (item) => tests.every((test) => test(item));
 }
 
 /** Whether a search has terms that only events can match, such as `is:failed`. */
@@ -29,7 +29,7 @@ export function asksForEvents({ terms }: Search): boolean {
   return terms.some(({ wanted }) => conditionTest(wanted) === undefined);
 }
 
-function conditionTest(wanted: TermCondition): SubjectTest | undefined {
+function conditionTest(wanted: TermCondition): ItemTest | undefined {
   switch (wanted.kind) {
     case 'word': {
       const test = fragmentTest(wordValue(wanted.word));
@@ -66,7 +66,7 @@ export function* eventTest(
   { events, logs }: Explored,
   found: EventMarks,
   by: 'users' | 'keys',
-): Steps<SubjectTest> {
+): Steps<ItemTest> {
   const { kinds, keys } = events.columns;
   const column = by === 'users' ? kinds : keys;
   const seen = new Set<number>();

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { formatName } from '../../../cluster/findings/phrases';
 import { eachInSteps, visitInSteps } from '../../../cluster/findings/series';
 import { type InventoryKey, isLasting } from '../../../cluster/names/inventory';
-import { keyColumns, readingOf } from '../../../cluster/names/inventoryColumns';
+import { keyColumns, inventoryCell } from '../../../cluster/names/inventoryColumns';
 import { creationOf } from '../../../cluster/record/clusterState';
 import { exists } from '../../../cluster/record/tables/presence';
 import { shownLabel } from '../../../log/listings/keyLabel';
@@ -70,7 +70,7 @@ function shownColumns(
     width: 184,
     grow: hasLabels ? 4 : 1,
     order: ({ state }) => (hasLabels ? state.label : Number(state.handle)),
-    cell: ({ state }) => nameCell(state, readingOf(all, 'label', state).text, hasLabels),
+    cell: ({ state }) => nameCell(state, inventoryCell(all, 'label', state).text, hasLabels),
   };
   return [
     name,

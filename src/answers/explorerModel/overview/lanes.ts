@@ -19,7 +19,7 @@ import { EventMarks } from '../columns/eventMarks';
 import type { Explored } from '../explored';
 import { spanSeveralClusters } from '../exploredLog';
 import { keyWords, whatHappened } from '../table/sentences';
-import { type Subject, isExport, subjectOf } from './subjectFinding';
+import { type SearchSubject, isExport, subjectOf } from './subjectFinding';
 import type { InsertedLine } from '../table/tableLines';
 import { livesOfKey } from '../columns/keyLabels';
 
@@ -100,7 +100,7 @@ function labelOf(kind: EventKind): string | undefined {
  */
 export function* lifeLanes(
   record: ClusterRecord,
-  subject: Subject,
+  subject: SearchSubject,
   { folds: { events }, found, counts }: Selection,
   span: { readonly from: number; readonly to: number },
   { clock, names }: Explored,

@@ -18,19 +18,19 @@ import { labelOfLife, livesOfKey } from '../columns/keyLabels';
 import type { Explored } from '../explored';
 
 /** The single key or user that a search is about. */
-export type Subject =
+export type SearchSubject =
   /** `only` if a label has chosen one life of the handle. */
   | { readonly key: ExactNumber; readonly only?: LabelledKey; readonly user?: never }
   | { readonly user: string; readonly key?: never; readonly only?: never };
 
-export function subjectOf(search: Search): Subject | undefined {
+export function subjectOf(search: Search): SearchSubject | undefined {
   const subjects = subjectsOf(search);
   return subjects.length === 1 ? subjects[0] : undefined;
 }
 
 /** A name with a wildcard is undefined. */
-export function subjectsOf({ terms }: Search): readonly (Subject | undefined)[] {
-  return terms.flatMap(({ wanted, isNot }): (Subject | undefined)[] => {
+export function subjectsOf({ terms }: Search): readonly (SearchSubject | undefined)[] {
+  return terms.flatMap(({ wanted, isNot }): (SearchSubject | undefined)[] => {
     if (isNot) return [];
     if (wanted.kind === 'user')
       return wanted.values.map((value) => (hasWildcard(value) ? undefined : { user: value.text }));
@@ -47,7 +47,7 @@ const maxNamed = 2;
 
 /** Summarizes the life of a key or user; undefined if the record does not have it. */
 export function subjectFinding(
-  subject: Subject,
+  subject: SearchSubject,
   record: ClusterRecord,
   explored: Pick<Explored, 'events' | 'clock' | 'names'>,
 ): Banner | undefined {

@@ -44,7 +44,7 @@ export interface Family {
   readonly isShortLived: boolean;
 }
 
-export type Subject = Sender | Family;
+export type ActivitySubject = Sender | Family;
 
 /** How many acts are sampled to find the kind of their keys. */
 const maxSample = 64;
@@ -71,14 +71,17 @@ export class Activity implements Act {
 
   constructor(
     private readonly facts: RecordFacts,
-    readonly subject: Subject,
+    readonly subject: ActivitySubject,
     { verb, object, detail }: Act,
   ) {
     [this.verb, this.object, this.detail] = [verb, object, detail];
   }
 
   /** Merges activities of one kind into one activity of the given subject. */
-  static *merged(parts: readonly [Activity, ...Activity[]], subject: Subject): Steps<Activity> {
+  static *merged(
+    parts: readonly [Activity, ...Activity[]],
+    subject: ActivitySubject,
+  ): Steps<Activity> {
     const [first] = parts;
     if (parts.length === 1 && first.subject === subject) return first;
     const joined = new Activity(first.facts, subject, first);

@@ -9,7 +9,7 @@ import {
   type Thresholds,
 } from '../rules/rule';
 import { day, dayOf, daysOf, endOf, runsOf, startOf, type Timed } from '../series';
-import type { Activity, Family, Subject } from './activity';
+import type { Activity, Family, ActivitySubject } from './activity';
 import type { History } from './history';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
@@ -39,18 +39,18 @@ export class AuditContext {
   readonly history: History;
   readonly thresholds: Thresholds;
   readonly families: readonly Family[];
-  private readonly bySubject: ReadonlyMap<Subject, readonly Activity[]>;
+  private readonly bySubject: ReadonlyMap<ActivitySubject, readonly Activity[]>;
   private readonly byKind: ReadonlyMap<string, readonly Activity[]>;
   private readonly rules: ReadonlyMap<string, Rule>;
   /** The end of the cluster's set-up, Unix µs; -Infinity if the log does not show it. */
   private readonly setUpEnd: number;
   private readonly usual = new Map<Activity, Activity>();
-  private reported: ReadonlyMap<Subject, readonly ReportedActs[]> = new Map();
+  private reported: ReadonlyMap<ActivitySubject, readonly ReportedActs[]> = new Map();
   /**
    * For each subject, the periods to leave out of its usual work: from a login just before a finding to
    * the end of that finding's first occasion.
    */
-  private readonly visits = new Map<Subject, Timed[]>();
+  private readonly visits = new Map<ActivitySubject, Timed[]>();
 
   /**
    * @param activities those of every subject and kind, logins and failures included
@@ -90,11 +90,11 @@ export class AuditContext {
     return this.facts.shared(compute, this);
   }
 
-  subjectOf(sender: Subject): Subject {
+  subjectOf(sender: ActivitySubject): ActivitySubject {
     return typeof sender === 'string' ? (this.input.families.get(sender) ?? sender) : sender;
   }
 
-  activitiesOf(subject: Subject): readonly Activity[] {
+  activitiesOf(subject: ActivitySubject): readonly Activity[] {
     return this.bySubject.get(subject) ?? [];
   }
 
@@ -104,7 +104,7 @@ export class AuditContext {
   }
 
   /** The activities of a subject, without its failures. */
-  workOf(subject: Subject): readonly Activity[] {
+  workOf(subject: ActivitySubject): readonly Activity[] {
     return this.activitiesOf(subject).filter(({ verb }) => verb !== 'fail');
   }
 
@@ -165,7 +165,7 @@ export class AuditContext {
   }
 
   /** On how many days a subject had been at work before a time, going by its most regular activity. */
-  pastOf(subject: Subject, time: number, most = Infinity): number {
+  pastOf(subject: ActivitySubject, time: number, most = Infinity): number {
     const days = this.workOf(subject).map((own) =>
       daysOf(own.times.subarray(0, own.indexAt(time)), most),
     );

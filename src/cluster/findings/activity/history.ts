@@ -8,7 +8,7 @@ import type { EventReader } from '../../record/replay/eventReader';
 import { NumberList } from '../../record/tables/columns';
 import { Unsuccessful } from '../../record/tables/eventLists';
 import { eachInSteps } from '../series';
-import { Activity, type Act, type ObjectClass, type Subject } from './activity';
+import { Activity, type Act, type ObjectClass, type ActivitySubject } from './activity';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
 import { copiesOfUnseenHsms } from './unseenHsms';
@@ -118,7 +118,7 @@ type ActOf = (event: EventReader, place: Place) => Act | undefined;
 function* bySender(places: Float64Array, actOf: ActOf, facts: RecordFacts): Steps<Activity[]> {
   const activities: Activity[] = [];
   const activityOf = memoized((act: Act) =>
-    memoized((sender: Subject) => {
+    memoized((sender: ActivitySubject) => {
       const activity = new Activity(facts, sender, act);
       activities.push(activity);
       return activity;

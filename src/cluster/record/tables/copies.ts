@@ -16,7 +16,7 @@ function includes(chain: HsmChain | undefined, hsm: number): boolean {
 
 /** A command that other HSMs may still record. */
 interface Action {
-  readonly subject: Subject;
+  readonly target: CommandTarget;
   /** The sender, if known. */
   readonly by: string | undefined;
   readonly event: Place;
@@ -24,7 +24,7 @@ interface Action {
   readonly time: number;
   /** The HSMs that have recorded it. */
   hsms: HsmChain;
-  /** The previous action on the same subject, and the length of that chain. */
+  /** The previous action on the same target, and the length of that chain. */
   readonly before: Action | undefined;
   readonly depth: number;
 }
@@ -40,7 +40,7 @@ interface HsmEvent {
 const maxAtOnce = 64;
 
 /** The target of a command, compared by value. */
-type Subject = string | ExactNumber | undefined;
+type CommandTarget = string | ExactNumber | undefined;
 
 /**
  * How far apart two HSMs may record one command, in either order, in µs. It allows for an error in
@@ -56,23 +56,23 @@ const maxRemembered = 32;
 class Recent {
   /** Usually the only pending action, so the maps stay empty. */
   private newest: Action | undefined;
-  private others = new Map<Subject, Action>();
+  private others = new Map<CommandTarget, Action>();
   /** What `others` held before `renewed`. Dropping a whole map is cheaper than deleting its entries. */
-  private older = new Map<Subject, Action>();
+  private older = new Map<CommandTarget, Action>();
   private renewed = -Infinity;
 
   constructor(private readonly longest: number) {}
 
-  private lastOn(subject: Subject): Action | undefined {
+  private lastOn(target: CommandTarget): Action | undefined {
     const { newest, others } = this;
-    if (newest !== undefined && newest.subject === subject) return newest;
-    return others.get(subject) ?? this.older.get(subject);
+    if (newest !== undefined && newest.target === target) return newest;
+    return others.get(target) ?? this.older.get(target);
   }
 
-  find(subject: Subject, event: HsmEvent, by: string | undefined): Action | undefined {
+  find(target: CommandTarget, event: HsmEvent, by: string | undefined): Action | undefined {
     const { start } = event;
     const time = event.time - start.ahead;
-    let action = this.lastOn(subject);
+    let action = this.lastOn(target);
     for (; action !== undefined && time - action.time <= this.longest; action = action.before) {
       const maySame = by === undefined || action.by === undefined || action.by === by;
       if (maySame && !includes(action.hsms, start.hsmNumber)) return action;
@@ -80,19 +80,19 @@ class Recent {
     return undefined;
   }
 
-  add(subject: Subject, event: HsmEvent, by: string | undefined): void {
+  add(target: CommandTarget, event: HsmEvent, by: string | undefined): void {
     const { start, place } = event;
     const time = event.time - start.ahead;
     const { newest, others, longest } = this;
-    const last = this.lastOn(subject);
+    const last = this.lastOn(target);
     const isInTime = last !== undefined && time - last.time <= longest;
     const before = isInTime && last.depth < maxAtOnce ? last : undefined;
     const depth = before === undefined ? 0 : before.depth + 1;
-    if (newest !== undefined && time - newest.time <= longest) others.set(newest.subject, newest);
+    if (newest !== undefined && time - newest.time <= longest) others.set(newest.target, newest);
     const hsms = { hsm: start.hsmNumber, others: undefined };
-    this.newest = { subject, by, event: place, time, hsms, before, depth };
+    this.newest = { target, by, event: place, time, hsms, before, depth };
     if (others.size > maxRemembered && time - this.renewed > longest)
-      [this.older, this.others, this.renewed] = [others, new Map<Subject, Action>(), time];
+      [this.older, this.others, this.renewed] = [others, new Map<CommandTarget, Action>(), time];
   }
 }
 
@@ -119,13 +119,13 @@ export class Copies {
   }
 
   /**
-   * Records an event and returns its original, if any: the same command on the same subject,
+   * Records an event and returns its original, if any: the same command on the same target,
    * shortly before on another HSM.
    * @param by the sender, if known; commands from different users never match
    */
   fold(
     command: string,
-    subject: Subject,
+    target: CommandTarget,
     event: HsmEvent,
     by: string | undefined,
     hasFailed: boolean,
@@ -135,18 +135,18 @@ export class Copies {
       const delay = hasFailed ? Math.min(failureDelay + this.clockError, copyDelay) : copyDelay;
       this.commands.set(command, (recent = new Recent(delay)));
     }
-    return this.folded(recent, subject, event, by);
+    return this.folded(recent, target, event, by);
   }
 
   private folded(
     recent: Recent,
-    subject: Subject,
+    target: CommandTarget,
     event: HsmEvent,
     by: string | undefined,
   ): Action | undefined {
-    const original = recent.find(subject, event, by);
+    const original = recent.find(target, event, by);
     if (original === undefined) {
-      recent.add(subject, event, by);
+      recent.add(target, event, by);
       return undefined;
     }
     original.hsms = { hsm: event.start.hsmNumber, others: original.hsms };

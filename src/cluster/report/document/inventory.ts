@@ -9,8 +9,8 @@ import type { InventoryKey, InventoryUser } from '../../names/inventory';
 import {
   keyColumns,
   type KeyColumn,
-  type Reading,
-  readingOf,
+  type InventoryCell,
+  inventoryCell,
   type UserColumn,
   userColumns,
 } from '../../names/inventoryColumns';
@@ -82,7 +82,10 @@ function knownTable<Item>(
 }
 
 /** Undefined if it is unknown. */
-function textOf({ value, text, look }: Reading, { calendar }: DocumentFacts): Inline | undefined {
+function textOf(
+  { value, text, look }: InventoryCell,
+  { calendar }: DocumentFacts,
+): Inline | undefined {
   if (text === undefined) return value === null ? undefined : calendar.day(Number(value));
   if (look === 'inferred') return { kind: 'inferred', text };
   return value === null ? muted(text) : text;
@@ -92,7 +95,8 @@ function userTable(known: DocumentFacts, users: readonly InventoryUser[]): reado
   const { facts } = known;
   const access = new Map(known.access.map((one) => [one.user, one]));
   const all = userColumns();
-  const cell = (key: UserColumn, user: InventoryUser) => textOf(readingOf(all, key, user), known);
+  const cell = (key: UserColumn, user: InventoryUser) =>
+    textOf(inventoryCell(all, key, user), known);
   const field = (key: UserColumn, form?: Column['form']): Field<InventoryUser> => [
     column(all[key].title, form),
     (user) => cell(key, user),
@@ -216,7 +220,7 @@ function keyParts(known: DocumentFacts): Record<'shown' | 'further', readonly Ke
 
 function keyTable(known: DocumentFacts, keys: readonly KeyRow[]): readonly Block[] {
   const all = keyColumns();
-  const cell = (key: KeyColumn, row: InventoryKey) => textOf(readingOf(all, key, row), known);
+  const cell = (key: KeyColumn, row: InventoryKey) => textOf(inventoryCell(all, key, row), known);
   const field = (key: KeyColumn, form?: Column['form']): Field<KeyRow> => [
     column(all[key].title, form),
     (row) => cell(key, row),

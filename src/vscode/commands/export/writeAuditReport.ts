@@ -4,7 +4,7 @@ import { verdictOf } from '../../../answers/questions/audit';
 import { checkpointOfSet } from '../../../answers/questions/checkpoint';
 import { reportBytes, type ReportOptions } from '../../../answers/questions/report';
 import { allTimes } from '../../../log/search/searchTimes';
-import { hostSlicing, inSlices, type Run } from '../../../log/slices';
+import { hostSlicing, inSlices, type StepRunner } from '../../../log/slices';
 import { clusterUri } from '../../documents/explorerAddress';
 import { isStoredFile, writeFileAtomically } from '../../documents/files/atomicFiles';
 import type { CommandFactory, Context } from '../context';
@@ -49,7 +49,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Cho
   const [html, next, { incidents }] = await withCancellableProgress(
     vscode.l10n.t('Writing the report'),
     async (signal) => {
-      const run: Run = (steps) => inSlices(steps, hostSlicing, signal);
+      const run: StepRunner = (steps) => inSlices(steps, hostSlicing, signal);
       const safety = await shownSafety(context, sources, set, signal);
       const options: ReportOptions = {
         verdict: await run(verdictOf(set, rules, { ...period, checkpoint, safety }), ''),

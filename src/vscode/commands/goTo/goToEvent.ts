@@ -6,7 +6,7 @@ import {
 } from '../../../answers/decoded/shownEvents';
 import { searchOfTime } from '../../../log/search/searchText';
 import { allOf, withoutTime } from '../../../log/search/search';
-import { type Subject, subjectAt } from '../../../cluster/subjects/subject';
+import { type EventSubject, subjectAt } from '../../../cluster/subjects/eventSubject';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { isoMicroseconds } from '../../../log/time/moments';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
@@ -17,7 +17,7 @@ import type { CommandFactory } from '../context';
 import { formatHex } from '../../../log/text/exactNumber';
 import { askText } from '../../prompts';
 
-type Kind = Subject['kind'];
+type Kind = EventSubject['kind'];
 
 export const goToNextFailure = failure('next');
 export const goToPreviousFailure = failure('previous');
@@ -48,7 +48,7 @@ function related(kind: Kind, direction: 'next' | 'previous'): CommandFactory {
   return (context) => {
     // An event can name two keys. Keep following the same one unless the cursor picks another.
     let last:
-      | { readonly log: AuditLog; readonly row: number; readonly subject: Subject }
+      | { readonly log: AuditLog; readonly row: number; readonly subject: EventSubject }
       | undefined;
     return async () => {
       requireSelection(context);

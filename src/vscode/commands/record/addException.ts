@@ -17,7 +17,7 @@ import { defaultRulesFile, unusableRules, unwrittenRules, type TeamRules } from 
 import { askForAnswer, confirm } from '../../prompts';
 import { askForExceptions, type RulesEdit } from './exceptionQuestions';
 
-type Subject = Incident[] | ExceptionOffer | { readonly finding: DescribedFinding };
+type RulesEditRequest = Incident[] | ExceptionOffer | { readonly finding: DescribedFinding };
 
 const reviewerKey = 'reviewer';
 
@@ -25,9 +25,9 @@ const reviewerKey = 'reviewer';
  * Edits the rules file: reviews open incidents, reopens a closed one, or adds exceptions.
  * @returns whether it did
  */
-export const addException: CommandFactory = (context) => async (subject?: Subject) => {
+export const addException: CommandFactory = (context) => async (request?: RulesEditRequest) => {
   const { teamRules } = context;
-  if (subject === undefined) {
+  if (request === undefined) {
     throw new HumanError(vscode.l10n.t('Select a finding in Problems and use its quick fix.'));
   }
   if (teamRules.uri === undefined && !vscode.workspace.isTrusted) {
@@ -38,15 +38,15 @@ export const addException: CommandFactory = (context) => async (subject?: Subjec
     );
   }
   await teamRules.read(); // a broken file is reported before anything is typed
-  const edit = await (Array.isArray(subject)
-    ? askForReviews(context, subject)
-    : askForExceptions(context, 'finding' in subject ? offerOf(subject.finding) : subject));
+  const edit = await (Array.isArray(request)
+    ? askForReviews(context, request)
+    : askForExceptions(context, 'finding' in request ? offerOf(request.finding) : request));
   if (edit === undefined) return false;
   const uri = teamRules.uri ?? (await askForFile(teamRules));
   if (uri === undefined) return false;
   try {
     // The editor keeps unsaved changes, and shows an exception from Problems, which may need narrowing.
-    if (!('finding' in subject) && openDocument(uri)?.isDirty !== true)
+    if (!('finding' in request) && openDocument(uri)?.isDirty !== true)
       await teamRules.edit(uri, edit);
     else await editFile(uri, edit);
     return true;

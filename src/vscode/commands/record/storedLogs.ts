@@ -11,7 +11,7 @@ import {
   type Copy,
   type SavedCheckpoint,
 } from '../../../answers/questions/references';
-import { hostSlicing, inSlices, type Run } from '../../../log/slices';
+import { hostSlicing, inSlices, type StepRunner } from '../../../log/slices';
 import { HumanError } from '../../../sources/humanError';
 import { baseName } from '../../documents/files/tabName';
 import type { Context } from '../context';
@@ -23,7 +23,7 @@ interface Comparison<Reference, Result> {
   compare(
     logs: readonly ExpiringLog[],
     notes: InputNotes,
-    request: { readonly against: Reference; readonly run: Run },
+    request: { readonly against: Reference; readonly run: StepRunner },
   ): Promise<Result>;
 }
 
@@ -54,7 +54,7 @@ export async function compareStored<Reference extends SavedCheckpoint | Copy, Re
     assertApart(against, paths, logs);
     assertNotItself(against, logs, disk);
     try {
-      const run: Run = (steps) => inSlices(steps, hostSlicing, signal);
+      const run: StepRunner = (steps) => inSlices(steps, hostSlicing, signal);
       return await comparison.compare(logs, notes, { against, run });
     } finally {
       ofCopy.end(false);

@@ -8,7 +8,7 @@ import { formatHex } from '../../../log/text/exactNumber';
 import { type AuditOptions, verdictOf } from '../../../answers/questions/audit';
 import { reportBytes, type ReportOptions } from '../../../answers/questions/report';
 import type { SearchedTime } from '../../../log/search/searchTimes';
-import type { Run, Steps } from '../../../log/slices';
+import type { StepRunner, Steps } from '../../../log/slices';
 import { type LogSet, unreadOf } from '../../../answers/logSet';
 
 type SourceFacts = Pick<EvidenceSource, 'complete' | 'excerpt' | 'range'>;
@@ -69,7 +69,7 @@ export async function reportOn(
   set: LogSet,
   sources: readonly EvidenceSource[],
   { rules, safety, period, ...options }: EvidenceReport,
-  run: Run,
+  run: StepRunner,
 ): Promise<Uint8Array> {
   const files = [...new Set(sources)].map((source) => {
     const { file, events, bytes, sha256, missing } = source;

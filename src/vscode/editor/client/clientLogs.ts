@@ -12,7 +12,7 @@ export interface ClientLog {
   readonly secrets: readonly number[];
 }
 
-interface Reading {
+interface CachedClientLog {
   readonly version: number;
   readonly log: Promise<ClientLog | undefined>;
 }
@@ -25,15 +25,15 @@ const linesPerStep = 512;
 
 /** Analyses open client logs once per version, in slices so that typing is not blocked. */
 export class ClientLogs {
-  private readonly readings = new WeakMap<vscode.TextDocument, Reading>();
+  private readonly cache = new WeakMap<vscode.TextDocument, CachedClientLog>();
 
   /** @returns undefined if the document is edited or closed meanwhile */
   read(document: vscode.TextDocument): Promise<ClientLog | undefined> {
     const { version } = document;
-    const known = this.readings.get(document);
+    const known = this.cache.get(document);
     if (known?.version === version) return known.log;
     const log = inSlices(readingSteps(document), hostSlicing);
-    this.readings.set(document, { version, log });
+    this.cache.set(document, { version, log });
     return log;
   }
 }

@@ -3,7 +3,7 @@ import type { DecodedView } from '../../../answers/decoded/decodedView';
 import type { ShownEvent } from '../../../answers/namedLog';
 import { ShownEvents } from '../../../answers/decoded/shownEvents';
 import { logOf, rowOf } from '../../../cluster/record/recordLog';
-import type { Subject } from '../../../cluster/subjects/subject';
+import type { EventSubject } from '../../../cluster/subjects/eventSubject';
 import { eventRange } from '../eventRange';
 import { notice } from '../statusBar/notice';
 import type { DecodedLookup } from './decodedHover';
@@ -92,7 +92,7 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     const events = ShownEvents.ofView(view);
     const column = cellAt(view.columns, document, position)?.column;
     const name = view.parts.records?.by(event.log, event.row).name;
-    let subject: Subject | undefined;
+    let subject: EventSubject | undefined;
     if (column === 'by') subject = name === undefined ? undefined : { kind: 'user', name };
     else if (column === 'session') subject = events.subject(event, 'session');
     else subject = events.subject(event, 'key') ?? events.subject(event, 'user');

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { unknownSessionMessage } from '../../../cluster/describe/describeHandle';
 import { sessionOf } from '../../../cluster/subjects/relations';
-import { subjectAt } from '../../../cluster/subjects/subject';
+import { subjectAt } from '../../../cluster/subjects/eventSubject';
 import { opcodePlace, subjectPlaces } from '../../../cluster/subjects/subjectPlaces';
 import { originKinds, originOf } from '../../../cluster/subjects/subjectRows';
 import type { ViewedLogs } from '../decoded/decodedViews';

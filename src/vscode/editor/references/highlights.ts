@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { subjectAt } from '../../../cluster/subjects/subject';
+import { subjectAt } from '../../../cluster/subjects/eventSubject';
 import { subjectPlaces } from '../../../cluster/subjects/subjectPlaces';
 import { rowsOf, nearestRows } from '../../../cluster/subjects/subjectRows';
 import type { AuditDocuments } from '../reading/auditDocuments';

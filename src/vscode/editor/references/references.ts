@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { subjectAt } from '../../../cluster/subjects/subject';
+import { subjectAt } from '../../../cluster/subjects/eventSubject';
 import { unknownSessionMessage } from '../../../cluster/describe/describeHandle';
 import { sessionOf } from '../../../cluster/subjects/relations';
 import { opcodePlace } from '../../../cluster/subjects/subjectPlaces';

@@ -105,7 +105,7 @@ function rowsFrom(from: number, to: number): readonly number[] {
   return rows;
 }
 
-interface Run {
+interface RowRun {
   readonly from: number;
   readonly to: number;
   readonly value: number | undefined;
@@ -116,8 +116,8 @@ export function* runs(
   from: number,
   to: number,
   valueOf: (row: number) => number | undefined,
-): Steps<readonly Run[]> {
-  const found: Run[] = [];
+): Steps<readonly RowRun[]> {
+  const found: RowRun[] = [];
   let start = from;
   let current: number | undefined;
   for (let row = from; row < to; row++) {

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { opcodePlace, subjectPlaces } from '../../../cluster/subjects/subjectPlaces';
 import { originOf, rowsOf } from '../../../cluster/subjects/subjectRows';
-import type { Subject } from '../../../cluster/subjects/subject';
+import type { EventSubject } from '../../../cluster/subjects/eventSubject';
 import type { ViewedLogs, ViewedLog } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOf } from '../eventRange';
@@ -47,7 +47,7 @@ function reportOmitted(count: number, unread: number): void {
 /** A key or user and its label. */
 interface Found {
   readonly open: ViewedLog;
-  readonly subject: Subject;
+  readonly subject: EventSubject;
   readonly text: string;
 }
 

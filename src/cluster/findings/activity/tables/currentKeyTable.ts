@@ -4,7 +4,7 @@ import { exactOf, type ExactNumber } from '../../../../log/text/exactNumber';
 import { capitalised } from '../../../../log/text/printable';
 import type { NamedKey } from '../../../names/clusterNames';
 import { inventoryAtEnd, isLasting, type InventoryKey } from '../../../names/inventory';
-import { keyColumns, readingOf } from '../../../names/inventoryColumns';
+import { keyColumns, inventoryCell } from '../../../names/inventoryColumns';
 import { endsEarly, firstSeen } from '../../../names/listedLives';
 import type { Place } from '../../../record/recordLog';
 import { formatLength } from '../../phrases';
@@ -85,7 +85,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
       case 'label':
         return key.label ?? (this.hasEmptyLabel ? '' : undefined);
       default:
-        return readingOf(table.shown, column, key).value ?? undefined;
+        return inventoryCell(table.shown, column, key).value ?? undefined;
     }
   }
 
@@ -145,7 +145,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
     const facts = (['type', 'owner', 'extractable', 'neverExtractable'] as const)
       .filter((column) => mentioned.includes(column))
       .map((column) =>
-        l10n.t('{0}: {1}.', shown[column].title, readingOf(shown, column, key).text ?? ''),
+        l10n.t('{0}: {1}.', shown[column].title, inventoryCell(shown, column, key).text ?? ''),
       );
     return [
       age.least === age.most

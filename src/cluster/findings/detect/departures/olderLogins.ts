@@ -1,5 +1,5 @@
 import type { Steps } from '../../../../log/slices';
-import type { Subject } from '../../activity/activity';
+import type { ActivitySubject } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import { eachInSteps } from '../../series';
 
@@ -11,9 +11,11 @@ export interface OlderLogins {
   readonly left: number;
 }
 
-export function* olderLogins(context: AuditContext): Steps<ReadonlyMap<Subject, OlderLogins>> {
+export function* olderLogins(
+  context: AuditContext,
+): Steps<ReadonlyMap<ActivitySubject, OlderLogins>> {
   const { record, to } = context.facts;
-  const all = new Map<Subject, OlderLogins>();
+  const all = new Map<ActivitySubject, OlderLogins>();
   yield* eachInSteps(record.logins.length, (at) => {
     const { user, since, known, left = Infinity } = record.logins.at(at);
     if (since !== undefined || left >= to) return;

@@ -3,7 +3,7 @@ import { median } from '../../../../log/ordering/median';
 import type { Steps } from '../../../../log/slices';
 import type { Place } from '../../../record/recordLog';
 import { Unsuccessful } from '../../../record/tables/eventLists';
-import type { Activity, Subject } from '../../activity/activity';
+import type { Activity, ActivitySubject } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import { ActionRow } from '../../activity/tables/actionTable';
 import { day, dayOf, endOf, isMost, startOf, week } from '../../series';
@@ -77,7 +77,7 @@ export function isHandover(
     .workOf(subject)
     .filter((one) => one.between(from - span, from) > stopRuns)
     .filter((one) => one.between(from + occasionPause, to - occasionPause) === 0);
-  const takesOver = (successor: Subject, old: Activity): boolean => {
+  const takesOver = (successor: ActivitySubject, old: Activity): boolean => {
     const taken = context.activitiesOf(successor).find(({ kind }) => kind === old.kind);
     // The two may overlap for a while.
     if (taken?.between(from - span / 2, from - span / 4) !== 0) return false;
@@ -119,7 +119,7 @@ export function mayBeHoliday(
     usualIn(inside) >= stopCount / 2 && isAtPace(outside);
   if (isEdge(from + 1, before) || isEdge(to - reach, after)) return false;
   const weeks = Math.ceil((to - from) / week) * week;
-  const [away, atWork] = [new Set<Subject>(), new Set<Subject>()];
+  const [away, atWork] = [new Set<ActivitySubject>(), new Set<ActivitySubject>()];
   for (const other of context.routines.filter((one) => one.subject !== activity.subject)) {
     const [usual = 0, now = 0, later = 0] = [-weeks, 0, weeks].map((shift) =>
       other.between(from + shift, to + shift),

@@ -2,7 +2,7 @@
 import {
   Activity,
   type Act,
-  type Subject,
+  type ActivitySubject,
 } from '../../../../../src/cluster/findings/activity/activity';
 import { hour } from '../../../../../src/cluster/findings/series';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
@@ -58,7 +58,7 @@ export function dailyJobs(
 
 /** Acts a second apart: for each batch, so many acts so many days after the start of the log. */
 export function batches(
-  subject: Subject,
+  subject: ActivitySubject,
   act: Act,
   ...all: readonly (readonly [days: number, count: number])[]
 ): Activity {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Act, Subject } from '../../../../../src/cluster/findings/activity/activity';
+import type { Act, ActivitySubject } from '../../../../../src/cluster/findings/activity/activity';
 import type { AuditContext } from '../../../../../src/cluster/findings/activity/auditContext';
 import type {
   FactRow,
@@ -63,7 +63,7 @@ function played(
 /** A context in which all accounts are one family. */
 function asFamily(context: AuditContext): AuditContext {
   const family = { label: 'ci_*', isShortLived: true };
-  const subjectOf = (sender: Subject): Subject => sender && family;
+  const subjectOf = (sender: ActivitySubject): ActivitySubject => sender && family;
   return Object.assign(Object.create(context) as AuditContext, { subjectOf });
 }
 

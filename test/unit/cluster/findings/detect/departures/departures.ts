@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {
   Activity,
   type Act,
-  type Subject,
+  type ActivitySubject,
 } from '../../../../../../src/cluster/findings/activity/activity';
 import { AuditContext } from '../../../../../../src/cluster/findings/activity/auditContext';
 import { RecordFacts } from '../../../../../../src/cluster/findings/activity/recordFacts';
@@ -80,7 +80,7 @@ export function steadily(from: number, to: number, minutes = 60): number[] {
 
 /** Work on session keys at some hours, counted as by `onHour`. */
 export function workAt(
-  subject: Subject,
+  subject: ActivitySubject,
   hours: readonly number[],
   verb: Act['verb'] = 'create',
 ): Activity {

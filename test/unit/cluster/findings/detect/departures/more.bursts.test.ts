@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
-import type { Act, Subject } from '../../../../../../src/cluster/findings/activity/activity';
+import type {
+  Act,
+  ActivitySubject,
+} from '../../../../../../src/cluster/findings/activity/activity';
 import { bursts, sprees } from '../../../../../../src/cluster/findings/detect/departures/more';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
@@ -234,7 +237,7 @@ describe('a burst after earlier work', () => {
 describe('a spree', () => {
   /** Ten occasions of two acts, two hours apart. */
   const spreeOn = (days: number): Batches => times(10, (index) => [days + index / 12, 2]);
-  const spreesOf = (all: Batches, act = onKeys('export'), subject: Subject = user) =>
+  const spreesOf = (all: Batches, act = onKeys('export'), subject: ActivitySubject = user) =>
     worded(sprees, contextWith([batches(subject, act, ...all)]));
 
   it('has all acts of its occasions, and counts the occasions', () => {

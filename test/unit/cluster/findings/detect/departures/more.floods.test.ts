@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type {
   Act,
   Activity,
-  Subject,
+  ActivitySubject,
 } from '../../../../../../src/cluster/findings/activity/activity';
 import { floods } from '../../../../../../src/cluster/findings/detect/departures/more';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
@@ -125,7 +125,9 @@ describe('the finding for a surge', () => {
   outcomes(
     'merges with that of another account only if both export persistent keys',
     (act: Act) => {
-      const work = [user, 'signing_app'].map((name: Subject) => batches(name, act, ...after(20)));
+      const work = [user, 'signing_app'].map((name: ActivitySubject) =>
+        batches(name, act, ...after(20)),
+      );
       return new Set(found(...work).map(({ mergeKey }) => mergeKey)).size;
     },
     [

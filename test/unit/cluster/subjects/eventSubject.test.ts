@@ -2,7 +2,11 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Span } from '../../../../src/log/event/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { subjectAt, subjectOfKind, type Subject } from '../../../../src/cluster/subjects/subject';
+import {
+  subjectAt,
+  subjectOfKind,
+  type EventSubject,
+} from '../../../../src/cluster/subjects/eventSubject';
 import { opcodePlace, subjectPlaces } from '../../../../src/cluster/subjects/subjectPlaces';
 import { originOf, rowsOf } from '../../../../src/cluster/subjects/subjectRows';
 import { auditLogs } from '../../../fixtures/auditLogs';
@@ -65,7 +69,7 @@ describe('what events are about', () => {
         const log = AuditLog.of(text);
         for (let row = 0; row < log.length; row++) {
           for (const kind of ['key', 'user', 'session'] as const) {
-            const subject: Subject | undefined = subjectOfKind(log, row, kind);
+            const subject: EventSubject | undefined = subjectOfKind(log, row, kind);
             if (subject === undefined) continue;
             assert.ok(rowsOf(log, subject).includes(row));
             const places = subjectPlaces(log, row, subject);
@@ -97,7 +101,7 @@ describe('what events are about', () => {
 });
 
 describe('where a subject comes from', () => {
-  const key: Subject = { kind: 'key', handle: 7n };
+  const key: EventSubject = { kind: 'key', handle: 7n };
 
   it('is, for a key, the event that made it, not a failed try before', () => {
     const log = logOf(
@@ -123,7 +127,7 @@ describe('where a subject comes from', () => {
   });
 
   it('is, for a user, the creation, or else the first event that names the user', () => {
-    const user: Subject = { kind: 'user', name: 'eve' };
+    const user: EventSubject = { kind: 'user', name: 'eve' };
     const login: Written = { opcode: 'CN_LOGIN', user: 'eve' };
     assert.equal(originOf(logOf(login, { opcode: 'CN_CREATE_USER', user: 'eve' }), user)?.row, 1);
     assert.deepEqual(originOf(logOf({ opcode: 'CN_LOGIN', user: 'bob' }, login), user), {
@@ -143,7 +147,7 @@ describe('where a subject comes from', () => {
   it('is, where it was made several times, the last time before, in whatever order the log is', () => {
     const creation = (later: number): Written => ({ opcode: 'CN_CREATE_USER', user: 'eve', later });
     const times = [0, 10, 20];
-    const user: Subject = { kind: 'user', name: 'eve' };
+    const user: EventSubject = { kind: 'user', name: 'eve' };
     for (const order of [times, times.toReversed()]) {
       const log = logOf(...order.map(creation));
       const found = [0, 9, 10, 15, 99].map((seconds) => {
@@ -163,7 +167,7 @@ describe('where a subject comes from', () => {
       { opcode: 'CN_LOGIN', session: '0x7014000', user: 'bob' },
       { opcode: 'CN_WRAP_KEY', session: '0x7014001', key: '7' },
     );
-    const session = (row: number): Subject => ({ kind: 'session', handle: 0x7014001n, row });
+    const session = (row: number): EventSubject => ({ kind: 'session', handle: 0x7014001n, row });
     assert.equal(originOf(log, session(1))?.row, 0);
     assert.deepEqual(rowsOf(log, session(1)), [0, 1, 3]);
     assert.equal(originOf(log, session(5))?.row, 4);

@@ -2,7 +2,7 @@ import type { LogEvent, Span } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 
 /** A key, user or session that events refer to. */
-export type Subject =
+export type EventSubject =
   | { readonly kind: 'key'; readonly handle: bigint }
   | { readonly kind: 'user'; readonly name: string }
   /** Handles are reused, so a session is identified by one of its events. */
@@ -10,7 +10,7 @@ export type Subject =
 
 /** An occurrence of a subject in the text. */
 export interface PrintedSubject {
-  readonly subject: Subject;
+  readonly subject: EventSubject;
   /** The value only, without its label. */
   readonly span: Span;
 }
@@ -25,13 +25,13 @@ export function subjectAt(log: AuditLog, offset: number): PrintedSubject | undef
 }
 
 /** An event's first subject of a kind, for when the cursor is not on such a field. */
-export function subjectOfKind<Kind extends Subject['kind']>(
+export function subjectOfKind<Kind extends EventSubject['kind']>(
   log: AuditLog,
   row: number,
   kind: Kind,
-): Extract<Subject, { kind: Kind }> | undefined {
+): Extract<EventSubject, { kind: Kind }> | undefined {
   const found = subjectsOf(log.event(row), row).find(({ subject }) => subject.kind === kind);
-  return found?.subject as Extract<Subject, { kind: Kind }> | undefined;
+  return found?.subject as Extract<EventSubject, { kind: Kind }> | undefined;
 }
 
 function subjectsOf(
@@ -42,7 +42,7 @@ function subjectsOf(
     const { objectHandle } = event;
     const field = event.fields.find(({ id }) => id === 'objectHandle');
     if (field === undefined || !isHandle(objectHandle)) return [];
-    const subject: Subject = { kind: 'key', handle: objectHandle };
+    const subject: EventSubject = { kind: 'key', handle: objectHandle };
     return [{ subject, span: field.valueSpan, labelOffset: field.labelSpan.offset }];
   }
   return event.fields.flatMap((field) => {
