@@ -28,7 +28,7 @@ export type ReplayScope = 'all' | 'senders';
 /**
  * Replays events in time order into the record's tables, and continues when the logs grow.
  *
- * It follows these pages of the AWS CloudHSM User Guide; docs/findings.md has what they leave open.
+ * It follows these pages of the AWS CloudHSM User Guide; docs/assumptions.md has what they leave open.
  * - `interpreting-audit-logs`: every HSM records a login, but as a rule only the one that runs the
  *   client's commands records the logout. Sequence numbers start at 0 and have no gaps.
  * - `cloudhsm-audit-log-reference`: CN_CLOSE_SESSION ends one session. We take it to end the login

@@ -8,7 +8,7 @@ import { runOnDisk } from '../fakeIo';
 
 describe('a rules file among logs', () => {
   const [, example = ''] =
-    /```json\s([^]*?)```/.exec(readFileSync('docs/findings.md', 'utf8')) ?? [];
+    /```json\s([^]*?)```/.exec(readFileSync('docs/rules-file.md', 'utf8')) ?? [];
   const rulesFiles = [
     example,
     JSON.stringify(JSON.parse(example)),

@@ -164,7 +164,7 @@ export function* assumptionsOf(context: AuditContext): Steps<readonly Assumption
   return all;
 }
 
-/** The number of further assumptions, which docs/findings.md lists under “What the replay assumes”. */
+/** The number of further assumptions, which docs/assumptions.md lists under “What no log can test”. */
 const untestable = 12;
 
 /** What the log says about all assumptions. */

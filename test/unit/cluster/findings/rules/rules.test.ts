@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { detectors } from '../../../../../src/cluster/findings/detect/registry';
 import { loweringNames } from '../../../../../src/cluster/findings/rules/levels';
+import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { bundledRules, bundledThresholds } from '../../../../../src/cluster/findings/rules/rule';
 import { silentRules, type Verdict } from '../../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
@@ -385,7 +386,9 @@ describe('the built-in rules', () => {
   });
 
   it('have at most 25 thresholds in the manual, and accept all 72 @slow', () => {
-    const manual = readFileSync(path.join(projectRoot, 'docs/findings.md'), 'utf8');
+    const manual = ['docs/findings.md', 'docs/rules-file.md']
+      .map((page) => readFileSync(path.join(projectRoot, page), 'utf8'))
+      .join('');
     const all = Object.entries(bundledThresholds);
     const offered = all.filter(([, { status }]) => status === 'offered');
     assert.deepEqual(
@@ -399,6 +402,16 @@ describe('the built-in rules', () => {
     assert.deepEqual(judge(() => undefined, { thresholds }).notes.slice(0, 1), [
       'These thresholds no longer have an effect: habitDays, weekendDays, weekendHours, differingLogins, clockLogins.',
     ]);
+  });
+
+  it('accept every example of a rules file in the manual', () => {
+    const manual = readFileSync(path.join(projectRoot, 'docs/rules-file.md'), 'utf8');
+    const examples = Array.from(manual.matchAll(/```json\s([^]*?)```/g), ([, text = '']) => text);
+    assert.notEqual(examples.length, 0);
+    for (const text of examples) {
+      assert.deepEqual(schemaFaults('rules', text), [], text);
+      assert.doesNotThrow(() => readRules(text), text);
+    }
   });
 
   it('are in the manual, with the reasons for a lower level', () => {

@@ -134,8 +134,8 @@ describe('the summary of the assumptions', () => {
   );
 
   it('counts as many untestable ones as the manual lists', () => {
-    const [, section = ''] = readFileSync('docs/findings.md', 'utf8').split(
-      '## What the replay assumes',
+    const [, section = ''] = readFileSync('docs/assumptions.md', 'utf8').split(
+      '## What no log can test',
     );
     const rows = section.split('\n## ')[0]!.match(/^\|/gm)!.length - 2;
     assert.match(formatAssumptions([]), new RegExp(`the other ${rows}[.]`));
