@@ -1,4 +1,5 @@
-// npm run generate: writes the rules' ids, thresholds and columns into the rules' schema and the settings.
+// npm run generate: writes the rules' ids, thresholds and columns into the rules' schema and the settings,
+// and the labels of fields into the grammar.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

@@ -120,18 +120,7 @@ function describeValue(
     case 'userType':
     case 'targetUserType':
       return describeUserType(field as NamedField, event);
-    case 'rebootCounter':
-    case 'numberOfUsers':
-    case 'versionNo':
-    case 'userId':
-    case 'propagationDelay':
-    case 'mechanism':
-    case 'targetUserName':
-    case 'targetUserId':
-    case 'mfaEnabled':
-    case 'operation':
-    case 'userIds':
-    case 'unknown':
+    default:
       return undefined;
   }
 }

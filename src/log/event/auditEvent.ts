@@ -3,6 +3,7 @@
  * (labelled lines) and certificate storage events (JSON objects). Values are not interpreted here;
  * see `cluster/describe/`.
  */
+import type { Label } from '../text/labels';
 
 /** A text range. Zero-based and in UTF-16 code units, as in VS Code. */
 export interface Span {
@@ -119,36 +120,19 @@ export interface CertificateEvent {
 
 export type LogEvent = AuditEvent | CertificateEvent;
 
-/** The field type for each id. */
-interface FieldForms {
+interface FieldOfForm {
   readonly time: TimeField;
-  readonly versionNo: TextField;
-  readonly sequence: NumberField;
-  readonly rebootCounter: NumberField;
-  readonly commandType: NamedField;
-  readonly opcode: NamedField;
-  readonly userId: TextField;
-  readonly sessionHandle: NumberField;
+  readonly hex: NumberField;
+  readonly decimal: NumberField;
+  readonly named: NamedField;
   readonly response: ResponseField;
-  readonly logType: NamedField;
-  readonly privateKey: NumberField;
-  readonly publicKey: NumberField;
-  readonly key: NumberField;
-  readonly localTime: TimeField;
-  readonly hostTime: TimeField;
-  readonly propagationDelay: TextField;
-  readonly userName: TextField;
-  readonly userType: NamedField;
-  readonly mechanism: TextField;
-  readonly targetUserName: TextField;
-  readonly targetUserType: NamedField;
-  readonly targetUserId: TextField;
-  readonly mfaEnabled: TextField;
-  readonly operation: NamedField;
-  readonly numberOfUsers: NumberField;
-  readonly userIds: TextField;
-  readonly unknown: TextField;
+  readonly text: TextField;
 }
+
+/** The field type for each id. */
+type FieldForms = { readonly [Row in Label as Row['id']]: FieldOfForm[Row['form']] } & {
+  readonly unknown: TextField;
+};
 
 /** The first field with this id. */
 export function fieldOf<Id extends FieldId>(event: AuditEvent, id: Id): FieldForms[Id] | undefined {

@@ -67,6 +67,7 @@ export function writeLabels(memory: ScanMemory): void {
   const { labelSlots, labelRecords, certificateKeys } = exports;
   labels.forEach(({ text, id }, index) => {
     if (id === 'time') return; // Parsed separately. Its index, 0, means "no label".
+    if (text.length < 6) return; // Too short to hash, so its events take the slow path.
     const record = labelRecords.value + 64 * index;
     writeHead(bytes, text, record);
     if (text.length > 16) writeText(bytes, text.slice(-16), record + 32);

@@ -1,23 +1,18 @@
-import type { FieldId } from '../event/auditEvent';
 import { blankClass, withAscii } from './blanks';
 
 /** How the value of a label is read. */
 export type ValueForm = 'time' | 'hex' | 'decimal' | 'named' | 'response' | 'text';
 
-export interface Label {
-  readonly text: string;
-  readonly id: Exclude<FieldId, 'unknown'>;
-  readonly form: ValueForm;
-}
+export type Label = (typeof labels)[number];
 
 /**
  * Every label seen in an audit log, of both generations of the format. They are case-sensitive: the
- * firmware prints `Sequence No` and `local time`.
+ * firmware prints `Sequence No` and `local time`. `npm run generate` copies them to the grammar.
  *
  * Sources: AWS CloudHSM user guide, "Interpreting HSM audit logs" (first generation); the CloudHSM
  * loader of aws-samples/siem-on-amazon-opensearch-service (second generation).
  */
-export const labels: readonly Label[] = [
+export const labels = [
   { text: 'Time', id: 'time', form: 'time' },
   { text: 'Version No', id: 'versionNo', form: 'text' },
   { text: 'Sequence No', id: 'sequence', form: 'hex' },
@@ -44,7 +39,7 @@ export const labels: readonly Label[] = [
   { text: 'Operation', id: 'operation', form: 'named' },
   { text: 'Number of Users', id: 'numberOfUsers', form: 'decimal' },
   { text: 'UserIDs', id: 'userIds', form: 'text' },
-];
+] as const satisfies readonly { text: string; id: string; form: ValueForm }[];
 
 const byText: ReadonlyMap<string, Label> = new Map(labels.map((label) => [label.text, label]));
 

@@ -168,7 +168,7 @@ describe('the walkthrough', () => {
   });
 });
 
-describe('what is generated from the rules', () => {
+describe('what is generated from the rules and the labels', () => {
   for (const part of generatedParts()) {
     it(`is up to date in ${part.file}, at ${part.at.join('.')}`, () => {
       assert.deepEqual(writtenPart(part), part.value, 'Run `npm run generate`.');

@@ -1,21 +1,13 @@
 import * as assert from 'node:assert/strict';
 import { certificateFieldFacts, fieldFacts } from '../../../../src/log/reference/fields';
-
-/** Every label seen in an audit log. */
-const labels = [
-  ...['Time', 'Version No', 'Sequence No', 'Reboot counter', 'Command Type(hex)', 'Opcode'],
-  ...['User id', 'Session Handle', 'Response', 'Log type', 'Priv/Secret Key Handle'],
-  ...['Public Key Handle', 'Key Handle', 'local time', 'host time', 'propagation delay'],
-  ...['User Name', 'User Type', 'Mechanism', 'Target User Name', 'Target User Type'],
-  ...['Target User id', 'Mfa enabled', 'Operation', 'Number of Users', 'UserIDs'],
-];
+import { labels } from '../../../../src/log/text/labels';
 
 describe('the fields', () => {
   it('should cover every label, as it is printed, and unknown ones', () => {
     const { unknown, ...known } = fieldFacts;
     assert.deepEqual(
-      Object.values(known).map(({ name }) => name),
-      labels,
+      Object.fromEntries(Object.entries(known).map(([id, { name }]) => [id, name])),
+      Object.fromEntries(labels.map(({ id, text }) => [id, text])),
     );
     assert.equal(unknown.title, 'Unknown field');
   });
