@@ -105,7 +105,7 @@ export const layerRules = [
     },
   ]),
   {
-    files: ['src/cluster/findings/**/*.ts'],
+    files: ['src/**/*.ts'],
     rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
   },
 ];

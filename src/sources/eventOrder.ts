@@ -1,4 +1,4 @@
-import type { StoredEvent } from './logSource';
+import type { StoredEvent } from './logGroup';
 
 const usecsPart = /usecs?[ \t]*:[ \t]*(\d{1,19})(?!\d)/;
 const sequencePart = /Sequence No[ \t]*:[ \t]*0x([0-9a-fA-F]{1,16})(?![0-9a-fA-F])/i;

@@ -1,4 +1,4 @@
-import type { StoredEvent } from './logSource';
+import type { StoredEvent } from './logGroup';
 
 /** Identifies a stored event within its stream, whose pages have no event ids. */
 export function eventKey({ timestamp, message }: StoredEvent): string {

@@ -1,6 +1,8 @@
 import type { NamedListing } from '../log/listings/listing';
 import type { HealthSource } from './clusterHealth/healthSource';
-import type { Cluster, EventPage, ListPage, LogSource, LogStream, ReadOptions } from './logSource';
+import type { EventPage, LogSource, ReadOptions } from './logSource';
+import type { ListPage } from './listPage';
+import type { Cluster, LogStream } from './logGroup';
 
 /** A source whose code is loaded on first use. */
 export class LazySource implements LogSource {

@@ -5,84 +5,12 @@ import type { EndpointOverride } from './connections/connection';
 import type { InsightsSource } from './insights/insightsSource';
 import type { TimeRange } from './timeRange';
 import { HumanError } from './humanError';
+import type { Cluster, GroupSettings, LogStream, StreamName, StoredEvent } from './logGroup';
+import { type ListPage, allItems } from './listPage';
 
 /**
  * The interface between log providers (CloudWatch, the sample, test fakes) and the layers above.
  */
-
-/** A cluster, identified by its log group. */
-export interface Cluster {
-  /** The full name: `/aws/cloudhsm/cluster-likphkxygsn`. */
-  readonly logGroup: string;
-  /** Display name: the log group without the connection's prefix. */
-  readonly name: string;
-  /** Partition-correct, without a trailing `:*`. */
-  readonly arn: string | undefined;
-  /** Omitted if unlimited or unknown. */
-  readonly retentionDays?: number;
-  /** The account-level policy that overrides the log group's own retention. Untrusted. */
-  readonly retentionPolicy?: string;
-  /** Compressed size, if known. */
-  readonly storedBytes?: number;
-}
-
-/** How a log group keeps its events. */
-export interface GroupSettings extends Pick<Cluster, 'retentionPolicy'> {
-  /** Undefined if events never expire. */
-  readonly retentionDays: number | undefined;
-  readonly hasDeletionProtection: boolean;
-}
-
-/** A log stream of a cluster: an HSM's audit log, or the cluster's certificate-storage log. */
-export interface LogStream {
-  readonly cluster: Cluster;
-  /** May contain any character except `:` and `*`. */
-  readonly name: string;
-  readonly kind: 'hsm' | 'certificates' | 'other';
-  readonly arn: string | undefined;
-  /** Unix ms. Can lag by up to an hour. Undefined for an empty stream. */
-  readonly lastEventTime: number | undefined;
-  /** Unix ms. Tells a stream from a deleted one of the same name. */
-  readonly creationTime?: number;
-  /** When the service last received an event, in Unix ms. Can lag by up to an hour. */
-  readonly lastIngestionTime?: number;
-}
-
-/** Identifies a stream. */
-export type StreamName = Pick<LogStream, 'cluster' | 'name'>;
-
-/** A page of a list of clusters or streams. May be empty. */
-export interface ListPage<Item> {
-  readonly items: readonly Item[];
-  /** Whether there is another page. Saves a request to find out. */
-  readonly hasMore: boolean;
-}
-
-/** Collects the items of all pages. */
-export async function allItems<Item>(pages: AsyncIterable<ListPage<Item>>): Promise<Item[]> {
-  const all: Item[] = [];
-  for await (const { items } of pages) all.push(...items);
-  return all;
-}
-
-/** Fetches no page after the one that has the item. */
-export async function firstItem<Item>(
-  pages: AsyncIterable<ListPage<Item>>,
-  isWanted: (item: Item) => boolean = () => true,
-): Promise<Item | undefined> {
-  for await (const { items } of pages) {
-    const found = items.find(isWanted);
-    if (found !== undefined) return found;
-  }
-  return undefined;
-}
-
-/** An event with its unmodified text. */
-export interface StoredEvent {
-  /** CloudWatch's timestamp, in Unix ms. The message has the exact time. */
-  readonly timestamp: number;
-  readonly message: string;
-}
 
 /** A page of events, oldest first. May be empty. */
 export interface EventPage {

@@ -3,7 +3,7 @@ import { sampleConnectionName } from '../sources/connections/connection';
 import type { Connections } from '../sources/connections/connections';
 import type { TeamRules } from './commands/record/teamRules';
 import { ConfigValue } from './configValue';
-import { sharedKey } from './serverProvider';
+import { sharedKey, type ServerLaunch } from './serverProvider';
 import { exists } from './documents/files/atomicFiles';
 
 const consentKey = 'cloudhsm.assistants.isAgreed';
@@ -13,14 +13,6 @@ export type SharedLogs = { readonly label: string } & (
   | { readonly paths: readonly string[] }
   | { readonly connection: string; readonly logGroup: string }
 );
-
-/** How to start `cloudhsm-logs mcp`. */
-export interface ServerLaunch {
-  readonly label: string;
-  readonly command: string;
-  readonly args: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
-}
 
 interface AssistantsHost {
   readonly extensionUri: vscode.Uri;

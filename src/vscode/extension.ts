@@ -25,7 +25,7 @@ import {
   trailLanguage,
 } from './editor/languages';
 import { watchLargeTabs } from './editor/largeTabs';
-import type { ExplorerDocument } from './explorer/explorerEditors';
+import type { ExplorerDocument } from './explorer/explorerSource';
 import { lazy, nextTurn } from './lazy';
 import { registerServers } from './serverProvider';
 import { LazyTree } from './sidebar/lazyTree';

@@ -1,8 +1,15 @@
 import * as vscode from 'vscode';
-import type { ServerLaunch } from './assistants';
 
 /** The id in package.json, and the key of the shared logs in the workspace state. */
 export const sharedKey = 'cloudhsm.assistants';
+
+/** How to start `cloudhsm-logs mcp`. */
+export interface ServerLaunch {
+  readonly label: string;
+  readonly command: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+}
 
 /** What VS Code 1.101 adds to the API. */
 interface ServerApi {

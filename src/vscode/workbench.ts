@@ -40,7 +40,7 @@ import { storageKey } from '../sources/connections/connection';
 import { Connections } from '../sources/connections/connections';
 import { openSavedText } from '../sources/files/savedText';
 import { LazySource } from '../sources/lazySource';
-import type { StreamName } from '../sources/logSource';
+import type { StreamName } from '../sources/logGroup';
 import { LogListings } from './documents/logListings';
 import { getOrAdd } from '../log/maps';
 

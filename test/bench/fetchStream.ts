@@ -1,4 +1,4 @@
-import type { StreamName } from '../../src/sources/logSource';
+import type { StreamName } from '../../src/sources/logGroup';
 
 export const streamOfBench: StreamName = {
   cluster: { logGroup: '/aws/cloudhsm/cluster-bench', name: 'cluster-bench', arn: undefined },

@@ -7,7 +7,8 @@ import {
   type ClusterFacts,
   type HealthSource,
 } from '../../src/sources/clusterHealth/healthSource';
-import type { Cluster, LogSource, StoredEvent } from '../../src/sources/logSource';
+import type { LogSource } from '../../src/sources/logSource';
+import type { Cluster, StoredEvent } from '../../src/sources/logGroup';
 import { listedItems } from '../fixtures/listedItems';
 import type { Endpoint } from './server';
 import type { StoredCluster, StoredTrailEvent, Surroundings } from './surroundings';

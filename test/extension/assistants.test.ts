@@ -1,10 +1,14 @@
 import * as assert from 'node:assert/strict';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import * as vscode from 'vscode';
-import { Assistants, type ServerLaunch } from '../../src/vscode/assistants';
+import { Assistants } from '../../src/vscode/assistants';
 import type { Context } from '../../src/vscode/commands/context';
 import { shareWithAssistants } from '../../src/vscode/commands/shareWithAssistants';
-import { canRegisterServers, registerServers } from '../../src/vscode/serverProvider';
+import {
+  canRegisterServers,
+  registerServers,
+  type ServerLaunch,
+} from '../../src/vscode/serverProvider';
 import { Assistant } from '../fixtures/assistant';
 import { hermeticAws } from '../host/hermeticAws';
 import { answer, stopAnswering } from './answers';

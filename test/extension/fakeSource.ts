@@ -1,10 +1,6 @@
-import type {
-  Cluster,
-  EventPage,
-  ListPage,
-  LogSource,
-  LogStream,
-} from '../../src/sources/logSource';
+import type { EventPage, LogSource } from '../../src/sources/logSource';
+import type { ListPage } from '../../src/sources/listPage';
+import type { Cluster, LogStream } from '../../src/sources/logGroup';
 
 /** A source in memory that says what it was asked for. */
 export class FakeSource implements LogSource {

@@ -1,7 +1,8 @@
 import type * as vscode from 'vscode';
 import { AuditLog } from '../../src/log/table/auditLog';
 import { streamUri } from '../../src/vscode/documents/streams/streamAddress';
-import type { LogSource, LogStream, StoredEvent } from '../../src/sources/logSource';
+import type { LogSource } from '../../src/sources/logSource';
+import type { LogStream, StoredEvent } from '../../src/sources/logGroup';
 import { listedItems } from '../fixtures/listedItems';
 
 /** A stream with everything that its source holds of it. */

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditLog } from '../../log/table/auditLog';
-import { firstOtherLine, otherTextStart, shownOtherText } from '../../log/table/otherText';
+import { firstOtherLine, shownOtherText } from '../../log/table/otherText';
+import { otherTextStart } from '../../log/text/filler';
 import { printable } from '../../log/text/printable';
 
 /** The prefix of a note: a line in a decoded view that is not an event. */

@@ -2,18 +2,29 @@ import { lastNotAbove } from '../../log/ordering/binarySearch';
 import type { EventColumn } from '../../log/export/decodedColumns';
 import type { Verdict } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
-import type { ExploredClients } from './client/clientSelection';
+import type { ExploredClients } from './client/exploredClients';
 import type { Clock } from './clock';
-import type { LoadProgress } from './overview/coverage';
 import type { EventColumns } from './columns/eventColumns';
 import type { ExploredLog } from './exploredLog';
 import type { MissingEvents } from './missingEvents';
 import type { IncidentMarks } from './overview/incidentMarks';
-import type { OpenIncident } from './overview/openIncidents';
+import type { LocatedIncidents } from './overview/openIncidents';
 import type { Overview } from './shown';
 import type { KindCounts } from './columns/valueCounts';
 import { isDate } from './zoneDays';
 import type { ClusterNames } from '../../cluster/names/clusterNames';
+import type { SearchedTime } from '../../log/search/searchTimes';
+
+/** Loading progress, supplied by the code that reads the logs. */
+export interface LoadProgress {
+  readonly isReading: boolean;
+  /** `Read up to 03:14:20`, or the progress so far. */
+  readonly readTo: string;
+  /** Whether missing events can be fetched. */
+  readonly canFetch: boolean;
+  /** Times that were not read, oldest first. Their events do not count as missing. */
+  readonly unread?: readonly SearchedTime[];
+}
 
 /** State that the tab supplies. */
 export interface ExplorerState extends LoadProgress {
@@ -23,7 +34,7 @@ export interface ExplorerState extends LoadProgress {
 }
 
 /** Everything known about the logs that does not depend on the search. */
-export interface Explored {
+export interface Explored extends LocatedIncidents {
   readonly logs: readonly ExploredLog[];
   readonly events: EventColumns;
   readonly clients: ExploredClients;
@@ -35,9 +46,6 @@ export interface Explored {
   readonly missing: readonly MissingEvents[];
   /** The latest verdict; undefined until the rules have been checked. The logs may have grown since. */
   readonly verdict: Verdict | undefined;
-  /** The incidents that no review has closed, and the others. */
-  readonly incidents: readonly OpenIncident[];
-  readonly reviewed: readonly OpenIncident[];
   readonly incidentMarks: IncidentMarks;
   readonly state: ExplorerState;
   readonly clock: Clock;

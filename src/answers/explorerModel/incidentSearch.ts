@@ -2,17 +2,12 @@ import * as l10n from '@vscode/l10n';
 import type { IncidentCondition, Search, SearchFault, Term } from '../../log/search/search';
 import { idOf, idOfRow } from './columns/eventIds';
 import type { Explored } from './explored';
-import type { OpenIncident } from './overview/openIncidents';
-
-/** The search term for the events of an incident, or for the lines of a client's failure. */
-export function incidentTerm(id: string): string {
-  return `incident:${id}`;
-}
+import type { OpenIncident, LocatedIncidents } from './overview/openIncidents';
 
 /** Finds an incident by its id, or else by one that it had before the log grew. */
 export function incidentWith(
   id: string | undefined,
-  { incidents, reviewed }: Pick<Explored, 'incidents' | 'reviewed'>,
+  { incidents, reviewed }: LocatedIncidents,
 ): OpenIncident | undefined {
   if (id === undefined) return undefined;
   const all = [...incidents, ...reviewed];

@@ -9,7 +9,6 @@ import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import type { Checksum } from '../namedLog';
 import type { Note } from '../note';
 import { ClientFiles } from './clientFiles';
-import type { InputNotes } from './inputNotes';
 import { DamagedFile, ListingPipe } from './inputErrors';
 import { pipedListing } from './pipedListing';
 import { isPlainList, type Listing } from '../../log/listings/listing';
@@ -66,6 +65,14 @@ export interface LogFile {
   readonly hsms?: () => Promise<readonly ListedHsm[] | undefined>;
 }
 
+/** Receives what the operands turn out to be. */
+interface OperandNotes {
+  again(file: string): void;
+  foundIn(folder: string, file: string): void;
+  listed(file: string, listing: Listing): void;
+  listedAlone(file: string, listing: Listing): void;
+}
+
 interface OtherInputs {
   /** For a caller that reads client logs by itself. */
   readonly showsClients?: boolean;
@@ -90,7 +97,7 @@ export async function namedLogs(
   words: readonly string[],
   disk: Disk,
   otherwise: string | undefined,
-  notes: Pick<InputNotes, 'again' | 'foundIn' | 'listed' | 'listedAlone'>,
+  notes: OperandNotes,
   hasClients = false,
   {
     showsClients = hasClients,

@@ -1,5 +1,5 @@
 import type { LogPart } from '../../log/table/logPart';
-import type { UnwrapOptions } from '../../log/containers/container';
+import type { UnwrapOptions } from '../../log/containers/unwrapper';
 import { unwrapperOf, wrappingContainer } from '../../log/containers/containers';
 import { readingNotes } from '../../log/containers/notes/readingNotes';
 import { ReadResult } from '../../log/containers/notes/readResult';

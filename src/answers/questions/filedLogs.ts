@@ -1,14 +1,9 @@
 import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
 import type { NewHash } from '../../cluster/checkpoints/canonicalForm';
-import type { Checkpoint } from '../../cluster/checkpoints/checkpoint';
+import type { Checkpoint, Expiry } from '../../cluster/checkpoints/checkpoint';
 import { firstTime } from '../../cluster/checkpoints/dayEvents';
-import {
-  type Expiry,
-  expiryOf,
-  type Retention,
-  shortening,
-} from '../../cluster/checkpoints/retention';
+import { expiryOf, type Retention, shortening } from '../../cluster/checkpoints/retention';
 import { printable } from '../../log/text/printable';
 import type { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';

@@ -12,7 +12,7 @@ import { printable } from '../../log/text/printable';
 import { formatUtc, isoTime } from '../../log/time/moments';
 import { retentionDaysOf, retentionPolicyOf } from '../../log/trail/retentionCall';
 import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
-import type { GroupSettings } from '../../sources/logSource';
+import type { GroupSettings } from '../../sources/logGroup';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
 /** With less, events can expire between two monthly verifications. */

@@ -15,14 +15,8 @@ import {
 import type { Clock } from '../../sources/clock';
 import type { RangeReadOptions, RangeRead } from '../../sources/fetch/rangeReader';
 import { HumanError } from '../../sources/humanError';
-import {
-  type Cluster,
-  type LogSource,
-  type LogStream,
-  type StoredEvent,
-  streamsSince,
-  mayHaveEventsSince,
-} from '../../sources/logSource';
+import { type LogSource, streamsSince, mayHaveEventsSince } from '../../sources/logSource';
+import type { Cluster, LogStream, StoredEvent } from '../../sources/logGroup';
 import { searchableRange, type SearchProgress, searchLogs } from '../../sources/search/logSearch';
 import { LivePolicy } from '../../sources/tail/livePolicy';
 import { tail } from '../../sources/tail/tail';

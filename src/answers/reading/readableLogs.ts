@@ -4,7 +4,7 @@ import type { Search } from '../../log/search/search';
 import type { SearchedTime } from '../../log/search/searchTimes';
 import type { AuditLog } from '../../log/table/auditLog';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
-import type { ClientInput } from '../explorerModel/client/clientSelection';
+import type { ClientInput } from '../explorerModel/client/exploredClients';
 import type { Note, Action } from '../explorerModel/shown';
 
 /** A log and its origin: a stream name, or the URI of a file or document. */

@@ -9,7 +9,7 @@ import { eventTexts, lineTimestamps, compareEvents, inOrder } from '../../source
 import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
 import { HumanError } from '../../sources/humanError';
 import { withoutKnown } from '../../sources/knownEvents';
-import type { StoredEvent } from '../../sources/logSource';
+import type { StoredEvent } from '../../sources/logGroup';
 import type { TimeRange } from '../../sources/timeRange';
 import { type ReadLogs, type ReadLog, isClientText } from './readableLogs';
 

@@ -13,12 +13,8 @@ import {
 import { isEndpoint, isRegion } from '../../sources/connections/connectionCheck';
 import type { AwsConnection } from '../../sources/connections/connection';
 import { HumanError } from '../../sources/humanError';
-import {
-  type Cluster,
-  type LogSource,
-  type StreamName,
-  streamsSince,
-} from '../../sources/logSource';
+import { type LogSource, streamsSince } from '../../sources/logSource';
+import type { Cluster, StreamName } from '../../sources/logGroup';
 import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
 import { tell, type Io } from '../io';
 import { explainMissingChunk } from '../missingChunk';

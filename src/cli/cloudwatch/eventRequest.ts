@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';
-import type { Cluster, LogSource } from '../../sources/logSource';
+import type { LogSource } from '../../sources/logSource';
+import type { Cluster } from '../../sources/logGroup';
 import type { TimeRange } from '../../sources/timeRange';
 import { type CommandArgs, type Option, exitCodes } from '../command';
 import { matchExitCode } from '../inputOptions';

@@ -5,7 +5,7 @@ import { ClientReader } from '../../log/client/indexing/clientReader';
 import { LineMatchers } from '../../log/client/indexing/lineMatcher';
 import { lineTimestamps } from '../../sources/eventOrder';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import type { StreamName } from '../../sources/logSource';
+import type { StreamName } from '../../sources/logGroup';
 import { ClientBatch } from '../../answers/input/clientBatch';
 
 interface ClientStream {

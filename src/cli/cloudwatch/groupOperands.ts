@@ -3,7 +3,7 @@ import { quoted } from '../../log/text/printable';
 import { type LogGroupArn, parseLogGroupArn } from '../../sources/cloudwatch/arn';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { isLogGroupPrefix, isRegion } from '../../sources/connections/connectionCheck';
-import type { Cluster } from '../../sources/logSource';
+import type { Cluster } from '../../sources/logGroup';
 import { type CommandArgs, stringValue } from '../command';
 
 /** Resolves a log group name, a log group ARN or a cluster id. */

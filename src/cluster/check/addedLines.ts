@@ -4,7 +4,7 @@ import type { OpcodeCategory } from '../../log/reference/opcode';
 import { opcodeByName } from '../../log/reference/opcodes';
 import { Has } from '../../log/scan/shape';
 import type { AuditLog } from '../../log/table/auditLog';
-import { isOtherText } from '../../log/table/otherText';
+import { isOtherText } from '../../log/text/filler';
 import { Part, type EventKind, type EventKinds } from './eventKinds';
 import type { LineGroups } from './lineGroups';
 import { optionalLines, type AddedLine } from './optionalLines';

@@ -1,6 +1,5 @@
 /** What a checkpoint holds. `checkpointFile.ts` reads and writes it. */
 import { partitionPoint } from '../../log/ordering/binarySearch';
-import type { Expiry } from './retention';
 
 export const usecsPerDay = 86_400_000_000;
 
@@ -42,6 +41,14 @@ export interface Block extends Extent {
 export interface Boot extends BootName {
   /** By day. An event belongs to the first block that covers it. */
   readonly blocks: readonly Block[];
+}
+
+/** What a checkpoint remembers, since CloudWatch tells only the present period. */
+export interface Expiry {
+  /** The retention period; Infinity if events never expire. */
+  readonly days: number;
+  /** Earlier events may have expired, under this period or an earlier one. Unix ms, or -Infinity. */
+  readonly before: number;
 }
 
 export interface Checkpoint {

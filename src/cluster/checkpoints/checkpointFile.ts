@@ -14,8 +14,8 @@ import {
   formatDay,
   type SequenceRun,
   usecsPerDay,
+  type Expiry,
 } from './checkpoint';
-import type { Expiry } from './retention';
 
 const format = 'cloudhsm-checkpoint/1';
 

@@ -1,7 +1,7 @@
 /** What the retention of a log group, now and at its checkpoint, says about absent events. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
-import type { Checkpoint } from './checkpoint';
+import type { Checkpoint, Expiry } from './checkpoint';
 
 const msPerDay = 86_400_000;
 /** Expired events linger this long. Source: CloudWatch Logs API Reference, PutRetentionPolicy. */
@@ -14,12 +14,6 @@ export interface Retention {
   readonly days: number;
   /** When it was read, Unix ms. */
   readonly at: number;
-}
-
-/** What a checkpoint remembers, since CloudWatch tells only the present period. */
-export interface Expiry extends Pick<Retention, 'days'> {
-  /** Earlier events may have expired, under this period or an earlier one. Unix ms, or -Infinity. */
-  readonly before: number;
 }
 
 /**

@@ -16,7 +16,7 @@ import {
 } from '../../log/listings/listing';
 import { addTo, groupedBy } from '../../log/maps';
 import type { ExactNumber } from '../../log/text/exactNumber';
-import type { ClusterRecord } from '../record/clusterRecord';
+import type { LoggedCluster } from './loggedCluster';
 import type { KeyLife } from '../record/tables/keys';
 import type { UserLife } from '../record/tables/users';
 import { ClusterCalls } from './clusterCalls';
@@ -63,7 +63,7 @@ export class ClusterNames {
   private knownNotes: readonly ListingNote[] | undefined;
 
   constructor(
-    private readonly record: ClusterRecord,
+    private readonly record: LoggedCluster,
     listings: readonly NamedListing[],
   ) {
     this.lives = groupedBy(listings.length === 0 ? [] : record.users, ({ name }) => userKey(name));

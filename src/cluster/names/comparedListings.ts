@@ -2,7 +2,7 @@ import { getOrAdd, groupedBy } from '../../log/maps';
 import { isSameUser, userKey } from '../../log/event/who';
 import type { KeyPage, ListedKey, ListingTime, NamedListing } from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
-import type { ClusterRecord } from '../record/clusterRecord';
+import type { LoggedCluster } from './loggedCluster';
 import type { KeyLife } from '../record/tables/keys';
 import { areForeignUsers } from './foreignUsers';
 import { type ComparedKey, compareKey, creatorOf, livingKeys } from './listedLives';
@@ -46,7 +46,7 @@ interface PageRun extends Omit<KeyPage, 'keys'> {
 }
 
 export function compareListings(
-  record: ClusterRecord,
+  record: LoggedCluster,
   listings: readonly NamedListing[],
 ): readonly ComparedListing[] {
   const end: ListingTime = { from: record.last, at: record.last, source: 'assumed' };
@@ -107,7 +107,7 @@ export function compareListings(
 
 /** The keys of each list, by the `userKey` of their owner. */
 function keysByOwner(
-  record: ClusterRecord,
+  record: LoggedCluster,
   runs: readonly PageRun[],
   living: readonly KeyLife[],
 ): readonly ReadonlyMap<string, readonly ListedKey[]>[] {
@@ -145,7 +145,7 @@ function pageRuns(listings: readonly NamedListing[]): readonly PageRun[] {
 
 /** A crypto user sees the keys that they own, those shared with them, and all public keys. */
 function ownersOf(
-  record: ClusterRecord,
+  record: LoggedCluster,
   { keys, user }: PageRun,
   living: readonly KeyLife[],
 ): readonly string[] {
@@ -166,7 +166,7 @@ function ownersOf(
 
 /** For a list without owners: the user who created all its keys, if it has most of that user's. */
 function mainCreator(
-  record: ClusterRecord,
+  record: LoggedCluster,
   keys: PageRun['keys'],
   living: readonly KeyLife[],
 ): readonly string[] {

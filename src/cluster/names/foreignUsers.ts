@@ -2,14 +2,14 @@
 import * as l10n from '@vscode/l10n';
 import { userKey } from '../../log/event/who';
 import type { ListedUser, ListingTime } from '../../log/listings/listing';
-import type { ClusterRecord } from '../record/clusterRecord';
+import type { LoggedCluster } from './loggedCluster';
 
 /** Most clusters have these, so they tie a list to none. */
 const usualNames: ReadonlySet<string> = new Set(['admin', 'app_user', 'kmsuser']);
 
 /** Whether the list and the log each have users of their own, and none in common. */
 export function areForeignUsers(
-  record: ClusterRecord,
+  record: LoggedCluster,
   listed: readonly ListedUser[],
   { from, at }: ListingTime,
 ): boolean {

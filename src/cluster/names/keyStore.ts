@@ -7,7 +7,7 @@ import {
 } from '../../log/listings/listing';
 import { formatInteger } from '../../log/text/quantities';
 import type { KeyStoreCall } from '../../log/trail/keyStoreCall';
-import type { ClusterRecord } from '../record/clusterRecord';
+import type { LoggedCluster } from './loggedCluster';
 import type { KeyLife } from '../record/tables/keys';
 import type { ComparedListing } from './comparedListings';
 import { keyStorePairs } from './keyStorePairs';
@@ -25,7 +25,7 @@ export class KeyStore {
   /** By the ARN of the KMS key. */
   readonly keys: ReadonlyMap<string, KeyLife>;
 
-  constructor(record: ClusterRecord, trails: readonly NamedListing[]) {
+  constructor(record: LoggedCluster, trails: readonly NamedListing[]) {
     const all = trails.flatMap(({ keyStoreCalls = [] }) => keyStoreCalls);
     const once = new Map(all.map((call) => [`${call.name} ${call.arn}`, call]));
     this.isAmbiguous = new Set(all.map(({ cluster }) => cluster)).size > 1;

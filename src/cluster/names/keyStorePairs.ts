@@ -3,7 +3,7 @@ import { userKey } from '../../log/event/who';
 import { groupedBy } from '../../log/maps';
 import { partitionPoint } from '../../log/ordering/binarySearch';
 import type { KeyStoreCall } from '../../log/trail/keyStoreCall';
-import type { ClusterRecord } from '../record/clusterRecord';
+import type { LoggedCluster } from './loggedCluster';
 import type { KeyLife } from '../record/tables/keys';
 import type { Change } from '../record/tables/presence';
 import { creatorOf, firstSeen } from './listedLives';
@@ -22,7 +22,7 @@ export function isKmsUser(name: string | undefined): boolean {
   return name !== undefined && userKey(name) === 'kmsuser';
 }
 
-export function hasKmsUser({ users }: ClusterRecord): boolean {
+export function hasKmsUser({ users }: LoggedCluster): boolean {
   return users.some(({ name }) => isKmsUser(name));
 }
 
@@ -31,7 +31,7 @@ export function hasKmsUser({ users }: ClusterRecord): boolean {
  * @param calls of one cluster, in time order, each once
  */
 export function keyStorePairs(
-  record: ClusterRecord,
+  record: LoggedCluster,
   calls: readonly KeyStoreCall[],
 ): readonly KeyStorePair[] {
   const direct = calls.flatMap((call) => byHandle(record, call) ?? []);
@@ -54,7 +54,7 @@ export function keyStorePairs(
   });
 }
 
-function byHandle(record: ClusterRecord, call: KeyStoreCall): KeyStorePair | undefined {
+function byHandle(record: LoggedCluster, call: KeyStoreCall): KeyStorePair | undefined {
   if (call.handle === undefined) return undefined;
   const latest = call.time + second + maxDelay;
   const life = record.keys.withHandleAt(call.handle, latest);
@@ -66,7 +66,7 @@ function byHandle(record: ClusterRecord, call: KeyStoreCall): KeyStorePair | und
 
 /** Pairs a call and an event of `kmsuser` if each is the other's only candidate. An unknown sender is a rival. */
 function byTime(
-  record: ClusterRecord,
+  record: LoggedCluster,
   calls: readonly KeyStoreCall[],
   changeOf: (life: KeyLife) => Change | undefined,
 ): readonly KeyStorePair[] {

@@ -3,8 +3,8 @@ import type { LabelledKey } from '../../log/listings/keyLabel';
 import type { KeyFacts, ListedKey, ListingTime } from '../../log/listings/listing';
 import { lastNotAbove } from '../../log/ordering/binarySearch';
 import { day } from '../findings/series';
-import type { ClusterRecord } from '../record/clusterRecord';
-import { creationOf } from '../record/clusterState';
+import type { LoggedCluster } from './loggedCluster';
+import { creationOf } from '../record/actors';
 import type { KeyLife } from '../record/tables/keys';
 import { exists } from '../record/tables/presence';
 
@@ -29,7 +29,7 @@ export function firstSeen({ marks }: KeyLife): number {
 }
 
 /** Finds the life of a handle that a listing means. */
-export function compareKey(record: ClusterRecord, key: ListedKey, time: ListingTime): ComparedKey {
+export function compareKey(record: LoggedCluster, key: ListedKey, time: ListingTime): ComparedKey {
   const { handle, source, facts } = key;
   const lives = record.keys.withHandle(handle);
   const startOf = (index: number): number =>
@@ -73,7 +73,7 @@ export function compareKey(record: ClusterRecord, key: ListedKey, time: ListingT
 }
 
 /** A key belongs to its creator for life. One that was copied in has no creator in this log. */
-function hasOtherOwner(record: ClusterRecord, life: KeyLife, { owner }: KeyFacts): boolean {
+function hasOtherOwner(record: LoggedCluster, life: KeyLife, { owner }: KeyFacts): boolean {
   if (owner === undefined || (life.origin !== 'generated' && life.origin !== 'imported'))
     return false;
   const creator = creatorOf(record, life);
@@ -81,19 +81,19 @@ function hasOtherOwner(record: ClusterRecord, life: KeyLife, { owner }: KeyFacts
 }
 
 /** A cluster is backed up at least every 24 hours, so a log that ends earlier was saved before the listing. */
-export function endsEarly({ last }: ClusterRecord, { from }: ListingTime): boolean {
+export function endsEarly({ last }: LoggedCluster, { from }: ListingTime): boolean {
   return last < from - day;
 }
 
 /** The keys that the log has at a time, except session keys, which no other client can list. */
-export function livingKeys(record: ClusterRecord, at: number): readonly KeyLife[] {
+export function livingKeys(record: LoggedCluster, at: number): readonly KeyLife[] {
   return record.keys
     .candidatesAt(at)
     .filter((key) => key.kind !== 'session' && exists(key, record.hsms, at));
 }
 
 /** The user who created a key, and so owns it. */
-export function creatorOf(record: ClusterRecord, life: KeyLife | undefined): string | undefined {
+export function creatorOf(record: LoggedCluster, life: KeyLife | undefined): string | undefined {
   return creationOf(record, life?.made).madeBy ?? undefined;
 }
 

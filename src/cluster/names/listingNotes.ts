@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtc } from '../../log/time/moments';
 import { formatNames, formatSome } from '../findings/phrases';
-import type { ClusterRecord } from '../record/clusterRecord';
+import type { LoggedCluster } from './loggedCluster';
 import type { ComparedListing, KeyList } from './comparedListings';
 import { foreignUsersMessage } from './foreignUsers';
 import { isKmsUser } from './keyStorePairs';
@@ -30,7 +30,7 @@ export function listCommand(total = 0): string {
 }
 
 export function listingNotes(
-  record: ClusterRecord,
+  record: LoggedCluster,
   listings: readonly ComparedListing[],
 ): readonly ListingNote[] {
   return listings.flatMap((listing) => {
@@ -140,7 +140,7 @@ function partialMessages({
 
 /** Names the users whose keys no listing of the same time has. */
 function otherOwnersMessages(
-  record: ClusterRecord,
+  record: LoggedCluster,
   { lists, unlisted, time, isApplied }: ComparedListing,
   all: readonly ComparedListing[],
 ): readonly string[] {

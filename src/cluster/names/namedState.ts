@@ -3,13 +3,8 @@ import type { ListingTime } from '../../log/listings/listing';
 import { lastNotAbove } from '../../log/ordering/binarySearch';
 import { roleOfCliName } from '../../log/reference/userTypes';
 import type { ClusterRecord } from '../record/clusterRecord';
-import {
-  type ClusterState,
-  creationOf,
-  type KeyState,
-  stateAt,
-  type UserState,
-} from '../record/clusterState';
+import { type ClusterState, type KeyState, stateAt, type UserState } from '../record/clusterState';
+import { creationOf } from '../record/actors';
 import type { NumberList } from '../record/tables/columns';
 import type { NamedKey, NamedUser } from './clusterNames';
 import type { ComparedListing } from './comparedListings';

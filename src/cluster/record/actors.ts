@@ -4,7 +4,9 @@ import { getOrAdd } from '../../log/maps';
 import type { ConnectionSession, LoginStart } from './tables/connections';
 import type { EventReader } from './replay/eventReader';
 import { none, unlessNaN, Timeline } from './tables/columns';
-import type { Place } from './recordLog';
+import { type Place, logOf, rowOf } from './recordLog';
+import type { Certainty } from '../../log/event/who';
+import type { Change } from './tables/presence';
 
 /**
  * Why the sender is unknown: the service sent the command, there is no login, a gap follows the
@@ -21,6 +23,11 @@ export type Actor =
       readonly login: Place | undefined;
     }
   | { readonly name: undefined; readonly sure: 'unknown'; readonly why: WhyUnknown };
+
+/** Tells who sent the command of an event. */
+export interface ActorSource {
+  by(log: number, row: number, needsLogin?: boolean): Actor;
+}
 
 /** Placeholders printed instead of a user id. */
 const noId = /^(?:\?*|-+|unknown|none|null)$/i;
@@ -165,4 +172,17 @@ export class UserIds {
     );
     return then.length === 1 ? then[0]?.name : undefined;
   }
+}
+
+/** @param isFirst true for the user that initialisation creates, which has no creator */
+export function creationOf(
+  record: ActorSource,
+  made: Change | undefined,
+  isFirst = false,
+): { readonly made: number | null; readonly madeBy: string | null; readonly sure: Certainty } {
+  if (made === undefined) return { made: null, madeBy: null, sure: 'unknown' };
+  if (isFirst) return { made: made.time, madeBy: null, sure: 'inferred' };
+  const by = record.by(logOf(made.event), rowOf(made.event), false);
+  const sure = made.isCopy === true || by.sure === 'inferred' ? 'inferred' : 'recorded';
+  return { made: made.time, madeBy: by.name ?? null, sure };
 }

@@ -5,7 +5,7 @@ import { ClusterNames } from '../names/clusterNames';
 import { actorOf, hsmLoginOf, traceOf, type Actor } from './actors';
 import type { Gap, Hsm } from './tables/hsms';
 import type { ConnectionSession } from './tables/connections';
-import type { ReplayStart } from './tables/recordTables';
+import type { ReplayStart } from './replay/replayEvent';
 import type { EventLists } from './tables/eventLists';
 import { KeyLives } from './tables/keyLives';
 import type { HsmLogin } from './tables/loginColumns';

@@ -3,9 +3,10 @@ import type { Certainty } from '../../log/event/who';
 import type { ClusterRecord } from './clusterRecord';
 import type { Gap, Hsm } from './tables/hsms';
 import type { KeyLife } from './tables/keys';
-import { hsmsHolding, lastMomentWithHsm, type Change } from './tables/presence';
-import { logOf, rowOf, type Place } from './recordLog';
+import { hsmsHolding, lastMomentWithHsm } from './tables/presence';
+import type { Place } from './recordLog';
 import type { UserLife } from './tables/users';
+import { creationOf } from './actors';
 
 /*
  * The state of a cluster at one moment. Unknown values are null, times are Unix µs, names are
@@ -157,19 +158,6 @@ function keyState(record: ClusterRecord, key: KeyLife, at: number): readonly Key
 
 function namesOf(hsms: readonly Hsm[]): readonly string[] {
   return hsms.map(({ name }) => name);
-}
-
-/** @param isFirst true for the user that initialisation creates, which has no creator */
-export function creationOf(
-  record: ClusterRecord,
-  made: Change | undefined,
-  isFirst = false,
-): { readonly made: number | null; readonly madeBy: string | null; readonly sure: Certainty } {
-  if (made === undefined) return { made: null, madeBy: null, sure: 'unknown' };
-  if (isFirst) return { made: made.time, madeBy: null, sure: 'inferred' };
-  const by = record.by(logOf(made.event), rowOf(made.event), false);
-  const sure = made.isCopy === true || by.sure === 'inferred' ? 'inferred' : 'recorded';
-  return { made: made.time, madeBy: by.name ?? null, sure };
 }
 
 function hsmState(record: ClusterRecord, hsm: Hsm, at: number): HsmState {

@@ -5,7 +5,8 @@ import type { ClusterRecord } from './clusterRecord';
 import { namedKeysOf } from './commands';
 import { placeOf, type Place } from './recordLog';
 import { hsmOf } from './replay/startEvents';
-import { creationOf, roleOf } from './clusterState';
+import { roleOf } from './clusterState';
+import { creationOf } from './actors';
 import type { KeyLife, KeyOrigin } from './tables/keys';
 import { hsmsHolding, type Life } from './tables/presence';
 

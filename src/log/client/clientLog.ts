@@ -1,37 +1,6 @@
 import type { ClientFailure } from './clientFailures';
-import type { ClientLine } from './lines/clientLine';
 import type { ClientMentions } from './links/clientMentions';
-import type { LinePattern } from './indexing/linePattern';
-
-/** Indexed lines: one row for each record or application line, in file order. Text is read on demand. */
-export interface ClientRows {
-  readonly length: number;
-  /**
-   * By row, an index into `samples`. Rows of one kind have the same level, outcome and explanation. Unless the kind is
-   * mixed they also have the same HSM address, key and codes, and explained messages differ only in other numbers.
-   */
-  readonly kinds: Uint32Array;
-  /**
-   * One line per kind. In a whole log it is the first, with address and key removed if the kind is
-   * mixed.
-   */
-  readonly samples: readonly ClientLine[];
-  /**
-   * Whether rows of this kind differ in address, key or codes, so that `line` is needed. This
-   * bounds the kinds of a log with a million keys.
-   */
-  isMixed(kind: number): boolean;
-  /** The pattern that the row matched, if any. */
-  pattern(row: number): LinePattern | undefined;
-  /** @throws HumanError if the file was replaced or truncated since indexing; so does `text` */
-  line(row: number): ClientLine;
-  /** As printed, but without colours and passwords. */
-  text(row: number): string;
-  /** A number for `isSameSource`. */
-  source(row: number): number;
-  /** In the file, from 1. */
-  lineNumber(row: number): number;
-}
+import type { ClientRows } from './clientRows';
 
 /** The rows of mixed kinds that name a key, or an address, and what each names. */
 export type MixedValues = Readonly<

@@ -11,7 +11,7 @@ import { hasWildcard, type TypedValue } from '../search/searchTokens';
 import type { TextTest } from '../text/wildcard';
 import { clientOutcome } from './lineRoles';
 import type { ClientLine } from './lines/clientLine';
-import type { ClientRows } from './clientLog';
+import type { ClientRows } from './clientRows';
 import { explanationOf } from './lines/describeClientLine';
 import { anyDigit, type LinePattern } from './indexing/linePattern';
 import { exactOf } from '../text/exactNumber';

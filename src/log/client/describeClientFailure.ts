@@ -8,7 +8,7 @@ import { isBareAnswer } from './lineRoles';
 import { answerText } from './lines/cliAnswers';
 import type { ClientLine } from './lines/clientLine';
 import { ownText } from './lines/errorForms';
-import { afterTime } from './lines/lineTimes';
+import { afterTime } from './lines/headerTime';
 import type { ClientFact } from './reference/clientMessage';
 import { messageStart } from './reference/messages';
 import {

@@ -1,5 +1,5 @@
 /** Finds the line that says why another one failed. */
-import type { ClientRows } from './clientLog';
+import type { ClientRows } from './clientRows';
 import { isGuess, isReturn, roleOf } from './lineRoles';
 import type { ClientLine } from './lines/clientLine';
 import { decodeClientLines } from './lines/decodeClientLine';

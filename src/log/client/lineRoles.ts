@@ -9,7 +9,7 @@ import {
   reportsFailure,
 } from './lines/describeClientLine';
 import { formOfLine, isError, isToolOutput, namesHsm, ownText } from './lines/errorForms';
-import { afterTime } from './lines/lineTimes';
+import { afterTime } from './lines/headerTime';
 
 /** What a line reports, and the key under which that is counted. */
 export interface Role {

@@ -1,11 +1,6 @@
 import { awsCliText, mayGetColumns } from './text/awsCliText';
-import type {
-  Container,
-  ContainerSink,
-  ReaderOptions,
-  UnwrapOptions,
-  Unwrapper,
-} from './container';
+import type { Container } from './container';
+import type { ContainerSink, ReaderOptions, UnwrapOptions, Unwrapper } from './unwrapper';
 import { colouredTexts } from './lines/colouredText';
 import { ContainerHead } from './containerHead';
 import { csvTable } from './csv/csvTable';

@@ -5,10 +5,9 @@ import { EventTable } from '../table/eventTable';
 import type { LogSeries } from '../table/indexLog';
 import { JoinedTexts } from '../table/joinedLog';
 import type { EventPlace, LogPart } from '../table/logPart';
-import type { EventRecord } from './container';
 import type { Unwrapped } from './notes/readResult';
 import { utf8Length } from './records/byteText';
-import { placeIn } from './records/eventRun';
+import { placeIn, type EventRecord } from './records/eventRun';
 
 /** A value that applies from text `firsts[n]` on. */
 class NameRuns {

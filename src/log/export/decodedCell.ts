@@ -16,7 +16,7 @@ import type { EventColumn } from './decodedColumns';
 import { isoMicroseconds } from '../time/moments';
 import { outcomeOf, type Outcome } from '../event/outcome';
 import { printable, quoted } from '../text/printable';
-import { isOtherText } from '../table/otherText';
+import { isOtherText } from '../text/filler';
 import { certificateOperationByName } from '../reference/certificateEvents';
 import { opcodeByName } from '../reference/opcodes';
 import { userTypeByName } from '../reference/userTypes';

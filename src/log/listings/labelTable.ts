@@ -2,9 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { csvRows, type Separator, separators as ofCsv } from '../containers/csv/csvRecord';
 import { wholeNumber } from '../containers/fields/spreadsheetValues';
-import type { ExactNumber } from '../text/exactNumber';
+import { type ExactNumber, handleIn } from '../text/exactNumber';
 import { printable } from '../text/printable';
-import { handleIn } from './listedMembers';
 import { type ListedKey, type Listing, noListing } from './listing';
 
 /** A space stands for any run of blanks and bars, as in a script's output or in Markdown. */

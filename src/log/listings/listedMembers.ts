@@ -3,19 +3,12 @@
  * Source: AWS CloudHSM User Guide, cloudhsm_cli-key-list and cloudhsm_cli-user-list.
  */
 import { type Members, membersOf } from '../containers/json/parsedJson';
-import { type ExactNumber, exactOf } from '../text/exactNumber';
+import { handleIn } from '../text/exactNumber';
 import type { KeyFacts, ListedKey, KeySource, ListedUser } from './listing';
 
 const inconsistent = 'inconsistent';
 const keyMembers = new Set(['key-reference', 'key-info', 'attributes']);
 const userMembers = new Set(['username', 'role', 'locked', 'mfa', 'quorum', 'cluster-coverage']);
-
-/** Parses a key reference or a handle, in hexadecimal with `0x` or in decimal. */
-export function handleIn(text: string): ExactNumber | undefined {
-  if (!/^(?:0x[\da-f]{1,16}|\d{1,20})$/i.test(text)) return undefined;
-  const number = Number(text);
-  return Number.isSafeInteger(number) ? number : exactOf(BigInt(text));
-}
 
 /** @param unknown receives the names of members that the CLI is not known to print */
 export function listedKey(

@@ -11,7 +11,7 @@ import {
 } from '../event/outcome';
 import { timeFault, type TimeFault } from '../event/timeFault';
 import type { Segment } from '../text/segments';
-import { firstWord } from '../table/otherText';
+import { firstWord } from '../text/filler';
 import { userTypeDisagrees } from '../reference/userTypes';
 import { Bare, Has, otherRole, type Detail } from './shape';
 import { parseNumber, parseHex, parseNamed, parseResponse, parseTime } from '../text/values';

@@ -62,6 +62,11 @@ export function withTerm(search: string, term: string, state: TermState): string
   return kept.join(' ');
 }
 
+/** The search term for the events of an incident, or for the lines of a client's failure. */
+export function incidentTerm(id: string): string {
+  return `incident:${id}`;
+}
+
 export function stateOf(search: string, term: string): TermState {
   const [asked] = searchTokens(term);
   if (asked === undefined) return 'none';

@@ -16,3 +16,10 @@ export function formatHex(number: ExactNumber | undefined): string | undefined;
 export function formatHex(number: ExactNumber | undefined): string | undefined {
   return number === undefined ? undefined : `0x${number.toString(16)}`;
 }
+
+/** Parses a key reference or a handle, in hexadecimal with `0x` or in decimal. */
+export function handleIn(text: string): ExactNumber | undefined {
+  if (!/^(?:0x[\da-f]{1,16}|\d{1,20})$/i.test(text)) return undefined;
+  const number = Number(text);
+  return Number.isSafeInteger(number) ? number : exactOf(BigInt(text));
+}

@@ -4,8 +4,7 @@
  */
 import { type Members, textsAt } from '../containers/json/parsedJson';
 import { kmsKeyId } from '../listings/keyLabel';
-import { handleIn } from '../listings/listedMembers';
-import type { ExactNumber } from '../text/exactNumber';
+import { type ExactNumber, handleIn } from '../text/exactNumber';
 
 export const kmsEventSource = 'kms.amazonaws.com';
 export const keyStoreCallNames = ['CreateKey', 'DeleteKey'] as const;

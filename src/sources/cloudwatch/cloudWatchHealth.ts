@@ -14,9 +14,10 @@ import {
   type ClusterAlarm,
   type TrailOptions,
   type TrailPage,
+  type AlarmTime,
 } from '../clusterHealth/healthSource';
-import { type Cluster, type ListPage, firstItem } from '../logSource';
-import type { AlarmTime } from '../clusterHealth/alarms';
+import { type ListPage, firstItem } from '../listPage';
+import type { Cluster } from '../logGroup';
 import { accountOf } from './arn';
 import { awsCauseOf } from './errors/awsErrorKind';
 import { type ClustersApi, openClustersApi, clusterFacts } from './health/clustersApi';

@@ -1,22 +1,19 @@
 import { systemClock } from '../clock';
 import type { AwsConnection, EndpointOverride } from '../connections/connection';
 import {
-  type Cluster,
   type EventPage,
   type FoundPage,
-  type GroupSettings,
-  type ListPage,
   type LiveOptions,
   type LiveUpdate,
   type LogSource,
-  type LogStream,
   newestFirstSince,
   type ReadingPace,
   type ReadOptions,
   type SearchOptions,
-  type StreamName,
   mayHaveEventsSince,
 } from '../logSource';
+import type { ListPage } from '../listPage';
+import type { Cluster, GroupSettings, LogStream, StreamName } from '../logGroup';
 import { endOfTime } from '../timeRange';
 import { accountOf, type LogGroupArn } from './arn';
 import type { HealthSource } from '../clusterHealth/healthSource';

@@ -4,7 +4,7 @@ import { getOrAdd } from '../../log/maps';
 import { printable } from '../../log/text/printable';
 import type { AwsConnection } from '../connections/connection';
 import { HumanError } from '../humanError';
-import { credentialChain } from './calls/clientSettings';
+import { credentialChain } from './calls/credentialChain';
 import { profileInUse, profileKey } from './profiles';
 
 /**

@@ -1,12 +1,6 @@
 import type { Metric } from '../../log/reference/metrics';
 import { joined, type TimeRange } from '../timeRange';
-import type { ClusterAlarm, MetricSeries } from './healthSource';
-
-/** A period in the ALARM state, in Unix ms. */
-export interface AlarmTime extends TimeRange {
-  /** The alarm's name. */
-  readonly alarm: string;
-}
+import type { ClusterAlarm, MetricSeries, AlarmTime } from './healthSource';
 
 export interface AlarmChange {
   /** Unix ms. */

@@ -7,13 +7,8 @@ import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
 import { trailRecords } from '../../log/trail/trailRecords';
 import { awsCauseOf } from '../cloudwatch/errors/awsErrorKind';
 import { HumanError } from '../humanError';
-import {
-  type Cluster,
-  type GroupSettings,
-  type LogSource,
-  type LogStream,
-  streamsSince,
-} from '../logSource';
+import { type LogSource, streamsSince } from '../logSource';
+import type { Cluster, GroupSettings, LogStream } from '../logGroup';
 import { clusterId, type HealthSource, trailDays } from './healthSource';
 
 /** An answer, or as much of it as there is. */

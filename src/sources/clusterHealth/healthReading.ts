@@ -17,7 +17,7 @@ import {
   type ClusterAlarm,
   type MetricSeries,
 } from './healthSource';
-import type { Cluster } from '../logSource';
+import type { Cluster } from '../logGroup';
 import { settled } from './settled';
 
 /**

@@ -1,6 +1,6 @@
 import type { MetricName, PublishedMetric } from '../../log/reference/metrics';
-import type { AlarmTime } from './alarms';
-import type { Cluster, ListPage } from '../logSource';
+import type { ListPage } from '../listPage';
+import type { Cluster } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 
 /**
@@ -57,6 +57,12 @@ export interface ClusterAlarm {
   /** An expression such as `MAX(METRICS()) - MIN(METRICS())`, or a composite alarm's rule. */
   readonly expression?: string;
   readonly statistic: string | undefined;
+}
+
+/** A period in the ALARM state, in Unix ms. */
+export interface AlarmTime extends TimeRange {
+  /** The alarm's name. */
+  readonly alarm: string;
 }
 
 export interface HsmFacts {

@@ -7,7 +7,7 @@ import { isoTime } from '../../log/time/moments';
 import { accountOf } from '../cloudwatch/arn';
 import { sequenceOf } from '../eventOrder';
 import { HumanError } from '../humanError';
-import type { Cluster, LogStream, StoredEvent } from '../logSource';
+import type { Cluster, LogStream, StoredEvent } from '../logGroup';
 import { diskSpool, folderName } from '../spool/spool';
 import { nodeSpoolFiles } from '../spool/spoolFiles';
 import { StreamSpool } from '../spool/streamSpool';

@@ -1,4 +1,4 @@
-import type { StoredEvent } from '../logSource';
+import type { StoredEvent } from '../logGroup';
 
 /**
  * A page this large may be truncated: GetLogEvents returns at most 10,000 events or 1 MB (API

@@ -1,6 +1,6 @@
 import { MergeHeap } from '../../log/ordering/mergeHeap';
 import { compareEvents } from '../eventOrder';
-import type { StoredEvent, StreamName } from '../logSource';
+import type { StoredEvent, StreamName } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 import type { FetchTarget } from './lanePlan';
 import type { FetchProgress, RangeFetch } from './rangeFetch';

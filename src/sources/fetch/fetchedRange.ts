@@ -1,7 +1,8 @@
 import { systemClock } from '../clock';
 import { type StreamEvent, orderedFetch } from './eventMerge';
 import { RangeFetch, type FetchProgress, type Unread } from './rangeFetch';
-import type { LogSource, StreamName } from '../logSource';
+import type { LogSource } from '../logSource';
+import type { StreamName } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 import { rmSync } from 'node:fs';
 import { mkdtemp } from 'node:fs/promises';

@@ -1,4 +1,5 @@
-import type { EventPage, StoredEvent } from '../logSource';
+import type { EventPage } from '../logSource';
+import type { StoredEvent } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 
 /**

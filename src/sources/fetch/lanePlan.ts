@@ -1,6 +1,7 @@
 import type { Clock } from '../clock';
 import type { HumanError } from '../humanError';
-import type { EventPage, StoredEvent, StreamName } from '../logSource';
+import type { EventPage } from '../logSource';
+import type { StoredEvent, StreamName } from '../logGroup';
 import type { SegmentWriter } from '../spool/segmentWriter';
 import type { StreamSpool } from '../spool/streamSpool';
 import type { TimeRange } from '../timeRange';

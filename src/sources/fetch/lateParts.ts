@@ -1,5 +1,5 @@
 import { sequenceOf } from '../eventOrder';
-import type { LogStream } from '../logSource';
+import type { LogStream } from '../logGroup';
 import { settleMs, type StreamSpool } from '../spool/streamSpool';
 import { allTime, endOfTime, type TimeRange } from '../timeRange';
 import type { TopUp } from './gap';

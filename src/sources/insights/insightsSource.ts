@@ -1,5 +1,5 @@
 import { HumanError } from '../humanError';
-import type { Cluster, StoredEvent } from '../logSource';
+import type { Cluster, StoredEvent } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 import type { InsightsRow, QueryStatistics } from './insightsTable';
 

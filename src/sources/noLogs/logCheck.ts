@@ -5,14 +5,9 @@ import { newestStep, readStep, retentionStep, searchStep } from './readingSteps'
 import { clusterStep, groupStep, roleStep, streamStep } from './writingSteps';
 import { HumanError } from '../humanError';
 import { loggedRecently } from '../clusterHealth/healthSource';
-import {
-  type Cluster,
-  type LogSource,
-  type LogStream,
-  firstItem,
-  firstPage,
-  healthOf,
-} from '../logSource';
+import { type LogSource, firstPage, healthOf } from '../logSource';
+import { firstItem } from '../listPage';
+import type { Cluster, LogStream } from '../logGroup';
 
 /** Diagnoses missing logs, step by step from the cluster to its newest event. */
 

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { isInService, type ClusterFacts } from '../clusterHealth/healthSource';
 import type { HumanError } from '../humanError';
-import type { Cluster, LogStream, StreamName } from '../logSource';
+import type { Cluster, LogStream, StreamName } from '../logGroup';
 import { blockedStep, type Attempt, type StepResult, type Command } from './checkStep';
 import { formatUtc } from '../../log/time/moments';
 

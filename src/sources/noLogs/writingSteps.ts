@@ -5,7 +5,7 @@ import {
   serviceRoleName,
   type ClusterFacts,
 } from '../clusterHealth/healthSource';
-import type { Cluster, LogStream } from '../logSource';
+import type { Cluster, LogStream } from '../logGroup';
 import { blockedStep, type Attempt, type StepResult, type Command } from './checkStep';
 
 /**

@@ -8,7 +8,7 @@ import type { MetricName } from '../../log/reference/metrics';
 import { AuditLog } from '../../log/table/auditLog';
 import { listingIn } from '../files/listingFile';
 import { HumanError } from '../humanError';
-import type { StoredEvent } from '../logSource';
+import type { StoredEvent } from '../logGroup';
 
 export const clusterName = 'cluster-sampledemo2';
 export const sampleAccount = '123456789012';

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { metricNames, type MetricName, type PublishedMetric } from '../../log/reference/metrics';
-import { computedAlarmTimes, type AlarmTime } from '../clusterHealth/alarms';
+import { computedAlarmTimes } from '../clusterHealth/alarms';
 import {
   clusterId,
   serviceRoleName,
@@ -11,10 +11,12 @@ import {
   type TrailOptions,
   type TrailPage,
   type MetricSeries,
+  type AlarmTime,
 } from '../clusterHealth/healthSource';
 import { defaultLogGroupPrefix } from '../connections/connection';
 import { HumanError } from '../humanError';
-import type { Cluster, ListPage } from '../logSource';
+import type { ListPage } from '../listPage';
+import type { Cluster } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 import {
   clusterName,

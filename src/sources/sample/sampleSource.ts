@@ -2,15 +2,9 @@ import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../../log/listings/listing';
 import { defaultLogGroupPrefix } from '../connections/connection';
 import { HumanError } from '../humanError';
-import type {
-  Cluster,
-  EventPage,
-  ListPage,
-  LogSource,
-  LogStream,
-  ReadOptions,
-  StreamName,
-} from '../logSource';
+import type { EventPage, LogSource, ReadOptions } from '../logSource';
+import type { ListPage } from '../listPage';
+import type { Cluster, LogStream, StreamName } from '../logGroup';
 import { allTime } from '../timeRange';
 import { clusterName, readListings, readStreams, type SampleStream } from './sampleFiles';
 import { SampleHealth } from './sampleHealth';

@@ -4,14 +4,9 @@ import type { Clock } from '../clock';
 import { compareEvents } from '../eventOrder';
 import { type OnTrouble, Retries } from '../fetch/retries';
 import { HumanError } from '../humanError';
-import {
-  allItems,
-  type Cluster,
-  type FoundEvent,
-  type FoundPage,
-  type LogSource,
-  newestFirstSince,
-} from '../logSource';
+import { type FoundEvent, type FoundPage, type LogSource, newestFirstSince } from '../logSource';
+import { allItems } from '../listPage';
+import type { Cluster } from '../logGroup';
 import { endOfTime, evenParts, joined, maxFutureMs, overlap, type TimeRange } from '../timeRange';
 
 /**

@@ -1,4 +1,4 @@
-import type { StoredEvent } from '../logSource';
+import type { StoredEvent } from '../logGroup';
 import type { Spool } from '../spool/spool';
 import type { TimeRange } from '../timeRange';
 

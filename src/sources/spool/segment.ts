@@ -1,7 +1,7 @@
 import { createHash, type Hash } from 'node:crypto';
 import * as path from 'node:path';
 import { firstAtLeast } from '../../log/ordering/binarySearch';
-import type { StoredEvent } from '../logSource';
+import type { StoredEvent } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 import type { SpoolFiles } from './spoolFiles';
 

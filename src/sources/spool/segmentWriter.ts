@@ -1,5 +1,5 @@
 import * as path from 'node:path';
-import type { StoredEvent } from '../logSource';
+import type { StoredEvent } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 import {
   checksumOf,

@@ -1,5 +1,5 @@
 import * as path from 'node:path';
-import type { StoredEvent } from '../logSource';
+import type { StoredEvent } from '../logGroup';
 import { allTime, overlap, type TimeRange, uncovered } from '../timeRange';
 import {
   indexFileName,

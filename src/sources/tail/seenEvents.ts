@@ -1,5 +1,5 @@
 import { eventKey } from '../knownEvents';
-import type { StoredEvent } from '../logSource';
+import type { StoredEvent } from '../logGroup';
 
 /** How far back to look for late events, in ms. */
 export const maxDelay = 3_600_000;

@@ -5,13 +5,8 @@ import type { Clock } from '../clock';
 import { compareEvents } from '../eventOrder';
 import type { StreamEvent } from '../fetch/eventMerge';
 import { HumanError } from '../humanError';
-import {
-  type Cluster,
-  type LiveUpdate,
-  type LogSource,
-  streamsSince,
-  mayHaveEventsSince,
-} from '../logSource';
+import { type LiveUpdate, type LogSource, streamsSince, mayHaveEventsSince } from '../logSource';
+import type { Cluster } from '../logGroup';
 import { LiveSession } from './liveSession';
 import { type StreamReading, type TailedEvent, TailedStream } from './tailedStream';
 

@@ -2,7 +2,8 @@ import type { Clock } from '../clock';
 import { inOrder } from '../eventOrder';
 import { CatchingUp } from '../fetch/catchingUp';
 import type { StreamEvent } from '../fetch/eventMerge';
-import type { LogSource, StoredEvent, StreamName } from '../logSource';
+import type { LogSource } from '../logSource';
+import type { StoredEvent, StreamName } from '../logGroup';
 import { endOfTime } from '../timeRange';
 import { maxDelay, SeenEvents } from './seenEvents';
 

@@ -7,7 +7,8 @@ import { HumanError } from '../../sources/humanError';
 import type { Context } from './context';
 import { withErrorReporting } from './errorReporting';
 import { withCancellableProgress } from './progress';
-import { firstItem, firstPage } from '../../sources/logSource';
+import { firstPage } from '../../sources/logSource';
+import { firstItem } from '../../sources/listPage';
 
 type TryContext = Pick<Context, 'connections' | 'log' | 'sourceOf' | 'tree'>;
 

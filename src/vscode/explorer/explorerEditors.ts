@@ -5,22 +5,23 @@ import type { Search } from '../../log/search/search';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { printable } from '../../log/text/printable';
 import type { HoldRequest, HeldLogs } from '../documents/asText/decodedDocuments';
-import { type ExplorerAddress, explorerAddress, explorerUri } from '../documents/explorerAddress';
+import { explorerAddress, explorerUri } from '../documents/explorerAddress';
 import { mergedName } from '../documents/files/tabName';
 import type { KnownListings } from '../documents/knownListings';
 import { explorerScheme } from '../documents/schemes';
 import { HumanError } from '../../sources/humanError';
-import { openExplorerSource, type ExplorerSource, type ExplorerSourceHost } from './explorerSource';
-import { ExplorerTab, type TabHost, type TabRequest } from './explorerTab';
+import {
+  openExplorerSource,
+  type ExplorerSource,
+  type ExplorerSourceHost,
+  type ExplorerDocument,
+} from './explorerSource';
+import { ExplorerTab } from './explorerTab';
+import type { TabRequest } from './tabRequest';
+import type { TabHost } from './tabHost';
 import { type Audience, ReadAction } from '../../answers/reading/readableLogs';
 import { sameUri } from '../openTexts';
 import { showPage } from '../panelPage';
-
-/** The document behind one or more explorer tabs. */
-export interface ExplorerDocument extends vscode.CustomDocument {
-  readonly address: ExplorerAddress;
-  readonly explored: ExplorerSource;
-}
 
 export interface ExplorerHost extends ExplorerSourceHost, TabHost {
   readonly extensionUri: vscode.Uri;

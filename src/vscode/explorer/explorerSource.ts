@@ -43,6 +43,12 @@ export interface ExplorerSource {
   dispose(): void;
 }
 
+/** The document behind one or more explorer tabs. */
+export interface ExplorerDocument extends vscode.CustomDocument {
+  readonly address: ExplorerAddress;
+  readonly explored: ExplorerSource;
+}
+
 export interface ExplorerSourceHost {
   readonly sourceOf: FindSource;
   /** Reads ranges of streams through the disk cache. */

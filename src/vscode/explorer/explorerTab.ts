@@ -11,28 +11,17 @@ import { withFixedTimes } from '../../log/search/searchText';
 import type { Search } from '../../log/search/search';
 import { timeOfId } from '../../answers/explorerModel/columns/eventIds';
 import { searchAround } from '../../answers/explorerModel/surroundings';
-import type { ExplorerAddress } from '../documents/explorerAddress';
 import { sameUri } from '../openTexts';
-import type { RuleSet } from '../../cluster/findings/rules/rule';
-import type { AddedListings } from '../documents/addedListings';
-import type { ColumnSetting } from '../documents/asText/decodedDocuments';
 import type { SourceLog } from '../documents/asText/sourceLogs';
 import { ChangedFile } from '../../sources/files/fileBytes';
-import type {
-  FromPage,
-  PageCommand,
-  PageState,
-  RowItem,
-  ViewId,
-} from '../../webview/explorer/messages';
+import type { FromPage, PageCommand, PageState, RowItem } from '../../webview/explorer/messages';
 import { pageWords } from '../../webview/explorer/pageWords';
-import type { ExplorerDocument } from './explorerEditors';
-import { type LiveMode, LiveSwitch } from './liveSwitch';
+import type { ExplorerDocument } from './explorerSource';
+import { LiveSwitch } from './liveSwitch';
 import type { LogReading } from './logReading';
 import { ModelWork } from './modelWork';
 import { PageOutbox } from './pageOutbox';
 import { readingOverview } from './readingOverview';
-import type { SearchSetting } from './savedSearches';
 import { tableText } from './tableText';
 import { TabActions } from './tabActions';
 import { TabNotes } from './tabNotes';
@@ -40,46 +29,13 @@ import { TabSearches } from './tabSearches';
 import { TabTable } from './tabTable';
 import type { TabLink } from './tabView';
 import { TabViews } from './tabViews';
+import type { TabHost } from './tabHost';
+import type { TabRequest } from './tabRequest';
 
 /** The debounce delay between typing and a CloudWatch request, in ms. */
 const debounceMs = 500;
 /** Where the time zone that the user last chose is stored. */
 const zoneKey = 'explorer zone';
-
-export interface TabHost {
-  readonly globalState: vscode.Memento;
-  readonly columns: ColumnSetting;
-  readonly listings: AddedListings;
-  readonly rules: {
-    readonly current: () => Promise<RuleSet>;
-    readonly uri?: vscode.Uri | undefined;
-    /** Why the team's rules could not be used. */
-    readonly fault?: string | undefined;
-    readonly onDidChange: vscode.Event<unknown>;
-  };
-  readonly savedSearches: SearchSetting;
-  /** The link to a search and an event. */
-  readonly linkTo: (address: ExplorerAddress, search: string, event: string) => string;
-  /** Logs an error. */
-  readonly report: (error: unknown) => void;
-}
-
-/** What a command wants a tab to show. Omitted members leave the tab unchanged. */
-export interface TabRequest {
-  readonly search?: string | undefined;
-  /** Keeps the tab's search if it already shows the event. */
-  readonly mayKeepSearch?: boolean;
-  /** The id of the event to select. */
-  readonly event?: string | undefined;
-  /** Whether to fetch the event if it is older than what the search reads, and to say if it is gone. */
-  readonly isLinked?: boolean;
-  readonly live?: LiveMode;
-  /** An action id for `ReadableLogs.want`. */
-  readonly readAction?: string;
-  readonly focus?: PageCommand;
-  /** Defaults to Events if an `event` is given. */
-  readonly view?: ViewId;
-}
 
 /**
  * Passes messages between a tab's page and its model. The page holds no log: it receives only the

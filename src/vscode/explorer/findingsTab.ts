@@ -4,7 +4,7 @@ import type {
   ListLengths,
   ShownFindings,
 } from '../../answers/explorerModel/findings/shownFindings';
-import { incidentTerm } from '../../answers/explorerModel/incidentSearch';
+import { incidentTerm } from '../../log/search/searchTerms';
 import type { Verdict } from '../../cluster/findings/verdict';
 import {
   type ExceptionOffer,

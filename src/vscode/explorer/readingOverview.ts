@@ -3,7 +3,7 @@ import { explorerScheme } from '../documents/schemes';
 import type { Note, Overview } from '../../answers/explorerModel/shown';
 import type { Listing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
-import type { ExplorerDocument } from './explorerEditors';
+import type { ExplorerDocument } from './explorerSource';
 import { warning, remark } from '../../answers/reading/readableLogs';
 
 /**

@@ -4,7 +4,7 @@ import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { HumanError } from '../../sources/humanError';
 import type { FromPage, ToPage } from '../../webview/explorer/messages';
-import type { TabHost } from './explorerTab';
+import type { TabHost } from './tabHost';
 import type { PageOutbox } from './pageOutbox';
 import { SavedSearches } from './savedSearches';
 import { SearchHistory } from './searchHistory';

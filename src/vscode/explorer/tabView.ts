@@ -1,8 +1,9 @@
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import type { Steps } from '../../log/slices';
 import type { Badge, ToPage } from '../../webview/explorer/messages';
-import type { ExplorerDocument } from './explorerEditors';
-import type { TabHost, TabRequest } from './explorerTab';
+import type { ExplorerDocument } from './explorerSource';
+import type { TabRequest } from './tabRequest';
+import type { TabHost } from './tabHost';
 
 /** What a tab offers its parts. */
 export interface TabLink {

@@ -7,11 +7,12 @@ import {
   type Metric,
   rates,
 } from '../../log/reference/metrics';
-import { computedAlarmTimes, type AlarmTime } from '../../sources/clusterHealth/alarms';
+import { computedAlarmTimes } from '../../sources/clusterHealth/alarms';
 import type {
   ClusterMetrics,
   ClusterAlarm,
   MetricSeries,
+  AlarmTime,
 } from '../../sources/clusterHealth/healthSource';
 import type { TimeRange } from '../../sources/timeRange';
 import type { Chart, ChartSeries, HealthPage, Shade, Span } from '../../webview/health/messages';

@@ -15,11 +15,38 @@ import {
 import { pageWords } from '../../webview/health/pageWords';
 import { healthCsv, pngBytes } from './healthExport';
 import { healthPage, spanLength } from './healthPage';
-import type { ViewActions, ViewedCluster } from './healthViews';
 import { loadParts } from './pageLoading';
 import { loadEvents } from './timelineLoading';
-import { timelineEvents, type TimelineEvents } from './timelineEvents';
+import {
+  timelineEvents,
+  type TimelineEvents,
+  type EventPlace,
+  type EventSources,
+} from './timelineEvents';
 import { showPage } from '../panelPage';
+import type { Cluster } from '../../sources/logGroup';
+import type { TimeRange } from '../../sources/timeRange';
+
+/** The cluster that a view shows. */
+export interface ViewedCluster {
+  readonly connection: string;
+  readonly cluster: Cluster;
+}
+
+/** The actions that a view offers. */
+export interface ViewActions {
+  /** Opens an event in its document. */
+  event(of: ViewedCluster, place: EventPlace): Promise<void>;
+  /** Opens the decoded log and CloudTrail events of a time range. */
+  range(of: ViewedCluster, range: TimeRange, sources: EventSources): Promise<void>;
+  /** Prompts for a file and saves the export. */
+  save(of: ViewedCluster, exported: HealthExport): Promise<void>;
+}
+
+export interface HealthExport {
+  readonly extension: 'csv' | 'png';
+  readonly bytes: Uint8Array;
+}
 
 export interface HealthViewHost {
   readonly actions: ViewActions;

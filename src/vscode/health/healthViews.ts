@@ -1,29 +1,6 @@
 import type * as vscode from 'vscode';
-import type { Cluster, LogSource } from '../../sources/logSource';
-import { HealthView } from './healthView';
-import type { EventPlace, EventSources } from './timelineEvents';
-import type { TimeRange } from '../../sources/timeRange';
-
-/** The cluster that a view shows. */
-export interface ViewedCluster {
-  readonly connection: string;
-  readonly cluster: Cluster;
-}
-
-/** The actions that a view offers. */
-export interface ViewActions {
-  /** Opens an event in its document. */
-  event(of: ViewedCluster, place: EventPlace): Promise<void>;
-  /** Opens the decoded log and CloudTrail events of a time range. */
-  range(of: ViewedCluster, range: TimeRange, sources: EventSources): Promise<void>;
-  /** Prompts for a file and saves the export. */
-  save(of: ViewedCluster, exported: HealthExport): Promise<void>;
-}
-
-export interface HealthExport {
-  readonly extension: 'csv' | 'png';
-  readonly bytes: Uint8Array;
-}
+import type { LogSource } from '../../sources/logSource';
+import { HealthView, type ViewedCluster, type ViewActions } from './healthView';
 
 /** The open health views, one per cluster. */
 export class HealthViews {

@@ -1,14 +1,14 @@
 import * as l10n from '@vscode/l10n';
-import type { AlarmTime } from '../../sources/clusterHealth/alarms';
 import {
   isInService,
   type ClusterFacts,
   type ClusterMetrics,
   type HealthSource,
   type ClusterAlarm,
+  type AlarmTime,
 } from '../../sources/clusterHealth/healthSource';
 import { asHumanError } from '../../sources/humanError';
-import type { Cluster } from '../../sources/logSource';
+import type { Cluster } from '../../sources/logGroup';
 import type { TimeRange } from '../../sources/timeRange';
 import type { PageParts } from './healthPage';
 import { type Settled, settled } from '../../sources/clusterHealth/settled';

@@ -9,12 +9,9 @@ import {
   type TrailReading,
 } from '../../sources/clusterHealth/trailReading';
 import { asHumanError } from '../../sources/humanError';
-import {
-  allItems,
-  type Cluster,
-  type LogSource,
-  mayHaveEventsSince,
-} from '../../sources/logSource';
+import { type LogSource, mayHaveEventsSince } from '../../sources/logSource';
+import { allItems } from '../../sources/listPage';
+import type { Cluster } from '../../sources/logGroup';
 import type { TimeRange } from '../../sources/timeRange';
 import { type StartTimeout, soonOrLate } from './pageLoading';
 import type { StreamLog } from './timelineEvents';

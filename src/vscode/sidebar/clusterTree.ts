@@ -4,7 +4,8 @@ import { sampleConnectionName } from '../../sources/connections/connection';
 import type { Connections } from '../../sources/connections/connections';
 import { HumanError } from '../../sources/humanError';
 import { clusterId } from '../../sources/clusterHealth/healthSource';
-import type { Cluster, LogSource } from '../../sources/logSource';
+import type { LogSource } from '../../sources/logSource';
+import type { Cluster } from '../../sources/logGroup';
 import { BranchRows } from './branchRows';
 import type { Favourites } from './favourites';
 import {

@@ -4,7 +4,8 @@ import {
   type HealthSource,
 } from '../../sources/clusterHealth/healthSource';
 import { asHumanError, type HumanError } from '../../sources/humanError';
-import { allItems, type Cluster } from '../../sources/logSource';
+import { allItems } from '../../sources/listPage';
+import type { Cluster } from '../../sources/logGroup';
 
 /**
  * A connection's clusters according to the CloudHSM API, cached until reset. This needs a separate

@@ -1,6 +1,6 @@
 import { readHealth, type ClusterHealth } from '../../sources/clusterHealth/healthReading';
 import type { HealthSource } from '../../sources/clusterHealth/healthSource';
-import type { Cluster } from '../../sources/logSource';
+import type { Cluster } from '../../sources/logGroup';
 
 /** Older health is reloaded when its node is expanded. */
 const freshMs = 5 * 60 * 1000;

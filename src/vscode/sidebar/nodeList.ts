@@ -1,5 +1,5 @@
 import { getOrAdd } from '../../log/maps';
-import type { ListPage } from '../../sources/logSource';
+import type { ListPage } from '../../sources/listPage';
 import { PagedList } from './pagedList';
 
 interface ShownList<Item> {

@@ -1,6 +1,6 @@
 import type { AwsConnection, EndpointOverride } from '../../sources/connections/connection';
 import type { HumanError } from '../../sources/humanError';
-import type { Cluster, LogStream } from '../../sources/logSource';
+import type { Cluster, LogStream } from '../../sources/logGroup';
 import type {
   ClusterHealth,
   HsmReading,

@@ -1,4 +1,4 @@
-import type { ListPage } from '../../sources/logSource';
+import type { ListPage } from '../../sources/listPage';
 
 /** One pass through the pages. A reset starts a new one. */
 interface Pagination<Item> {

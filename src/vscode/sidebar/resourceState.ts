@@ -5,7 +5,7 @@ import {
   loggedRecently,
 } from '../../sources/clusterHealth/healthSource';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
-import type { Cluster } from '../../sources/logSource';
+import type { Cluster } from '../../sources/logGroup';
 import {
   type ClusterNode,
   type ConnectionNode,

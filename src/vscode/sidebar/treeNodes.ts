@@ -1,7 +1,9 @@
 import { getOrAdd } from '../../log/maps';
 import type { AwsConnection } from '../../sources/connections/connection';
 import type { ClusterFacts } from '../../sources/clusterHealth/healthSource';
-import type { Cluster, ListPage, LogSource, LogStream } from '../../sources/logSource';
+import type { LogSource } from '../../sources/logSource';
+import type { ListPage } from '../../sources/listPage';
+import type { Cluster, LogStream } from '../../sources/logGroup';
 import { ClusterFactsList } from './connectionDetails';
 import { unloggedCluster } from './resourceState';
 import type { Favourites } from './favourites';

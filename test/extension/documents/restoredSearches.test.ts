@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { clusterUri } from '../../../src/vscode/documents/explorerAddress';
 import { streamAddress } from '../../../src/vscode/documents/streams/streamAddress';
 import { systemClock } from '../../../src/sources/clock';
-import type { StoredEvent } from '../../../src/sources/logSource';
+import type { StoredEvent } from '../../../src/sources/logGroup';
 import type { Endpoint } from '../../endpoint/server';
 import { activeEditor, until, decodedUri } from '../openDocuments';
 import { type ReleasedSearch, searchUri } from '../releasedUris';

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { decodedAddress } from '../../../src/vscode/documents/asText/decodedAddress';
-import type { LogStream } from '../../../src/sources/logSource';
+import type { LogStream } from '../../../src/sources/logGroup';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { hoverAt } from '../editor/hovers';
 import { activated, activeEditor, closeEditors, showLine, until } from '../openDocuments';

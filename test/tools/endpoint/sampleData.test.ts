@@ -1,13 +1,8 @@
 import assert from 'node:assert/strict';
 import { GetLogEventsCommand, FilterLogEventsCommand } from '@aws-sdk/client-cloudwatch-logs';
-import type {
-  Cluster,
-  EventPage,
-  ListPage,
-  LogSource,
-  LogStream,
-  StoredEvent,
-} from '../../../src/sources/logSource';
+import type { EventPage, LogSource } from '../../../src/sources/logSource';
+import type { ListPage } from '../../../src/sources/listPage';
+import type { Cluster, LogStream, StoredEvent } from '../../../src/sources/logGroup';
 import { fillWithSample } from '../../endpoint/sampleData';
 import { startEndpointClient } from '../../endpoint/endpointClient';
 import { essence, seededEvents } from '../../endpoint/seededEvents';

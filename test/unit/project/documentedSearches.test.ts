@@ -9,7 +9,7 @@ import { clockOfNow } from '../../../src/log/search/searchTimes';
 import { atOnce } from '../../../src/log/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
-import { allItems } from '../../../src/sources/logSource';
+import { allItems } from '../../../src/sources/listPage';
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 const captured = (text: string, pattern: RegExp): readonly string[] =>

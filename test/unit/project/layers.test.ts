@@ -31,6 +31,7 @@ interface LintReport {
 async function refusalsOf(
   { layerRules }: LayerConfig,
   files: Readonly<Record<string, readonly string[]>>,
+  kind: 'import' | 'import type' = 'import',
 ): Promise<(file: string) => (string | undefined)[]> {
   const folder = await temporaryFolder('cloudhsm-layers');
   try {
@@ -41,7 +42,6 @@ async function refusalsOf(
     };
     writeFileSync(path.join(folder.path, '.oxlintrc.json'), JSON.stringify(config));
     for (const [file, modules] of Object.entries(files)) {
-      const kind = file.includes('findings') ? 'import type' : 'import';
       const imports = modules.map((name, line) => `${kind} { x as x${line} } from '${name}';\n`);
       mkdirSync(path.join(folder.path, path.dirname(file)), { recursive: true });
       writeFileSync(path.join(folder.path, file), `${imports.join('')}export const x = 0;\n`);
@@ -127,18 +127,19 @@ describe('the layer rule', () => {
     const fileOf = (stage: string): string => `src/cluster/findings/${stage}/file.ts`;
     const modules = [...stages.map((stage) => `../${stage}/x`), '../verdict', '../../../cli/x'];
     const files = stages.map((stage) => [fileOf(stage), ['../series', ...modules]] as const);
-    const refused = await refusalsOf(config, Object.fromEntries(files));
+    const refused = await refusalsOf(config, Object.fromEntries(files), 'import type');
     for (const [at, stage] of stages.entries())
       assert.deepEqual(refused(fileOf(stage)), modules.slice(at + 1), stage);
   });
 
-  it('refuses a circle of imports in the findings, even if it has only types @slow', async () => {
-    const [one, other] = [
-      'src/cluster/findings/detect/one.ts',
-      'src/cluster/findings/detect/other.ts',
-    ];
-    const refused = await refusalsOf(config, { [one]: ['./other'], [other]: ['./one'] });
-    assert.deepEqual([refused(one), refused(other)], [['./other'], ['./one']]);
+  it('refuses a circle of imports in any folder of src, even if it has only types @slow', async () => {
+    const folders = [...Object.keys(config.layers), 'vscode', 'cluster/findings/detect'];
+    const files = folders.flatMap((folder): [string, string[]][] => [
+      [`src/${folder}/one.ts`, ['./other']],
+      [`src/${folder}/other.ts`, ['./one']],
+    ]);
+    const refused = await refusalsOf(config, Object.fromEntries(files), 'import type');
+    for (const [file, modules] of files) assert.deepEqual(refused(file), modules, file);
   });
 
   it('keeps VS Code, Node and AWS out of the layers that run without them @slow', async () => {

@@ -2,13 +2,13 @@ import * as l10n from '@vscode/l10n';
 import { clockSentence } from '../../../cluster/clientLinks/auditLinks';
 import { failureFact, failureTitle } from '../../../log/client/describeClientFailure';
 import { isConnecting, unexplained } from '../../../log/client/lines/describeClientLine';
-import { withTerm } from '../../../log/search/searchTerms';
+import { withTerm, incidentTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
 import type { Clock } from '../clock';
 import { type Explored, timeEnds } from '../explored';
-import { incidentTerm } from '../incidentSearch';
 import type { Note } from '../shown';
-import type { FoundClientRows, ExploredClients } from './clientSelection';
+import type { FoundClientRows } from './clientSelection';
+import type { ExploredClients } from './exploredClients';
 import type { ClientTimeline } from './clientTimeline';
 import type { FailureGroup } from './failureGroups';
 

@@ -13,7 +13,7 @@ import { citedWords } from '../table/sentences';
 import { searchAround } from '../surroundings';
 import { errorRows, explainRow } from '../../../log/client/errorRows';
 import { clientOutcome } from '../../../log/client/lineRoles';
-import type { ExploredClients } from './clientSelection';
+import type { ExploredClients } from './exploredClients';
 import type { ClientRow } from './clientTimeline';
 
 /** A link to the events around a line covers this many µs on each side. */

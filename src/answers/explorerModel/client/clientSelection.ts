@@ -1,26 +1,12 @@
 import { inBatches } from '../../../log/batches';
 import type { Search } from '../../../log/search/search';
 import { outcomeWords } from '../../../log/search/searchText';
-import type { AuditLinks } from '../../../cluster/clientLinks/auditLinks';
 import { clientOutcome } from '../../../log/client/lineRoles';
-import { type ListedHsm, hsmAt } from '../../../log/client/links/hsmAddress';
+import { hsmAt } from '../../../log/client/links/hsmAddress';
 import type { CountedValues } from '../columns/valueCounts';
 import type { FacetField } from '../overview/facets';
-import type { NamedClientLog, ClientTimeline } from './clientTimeline';
-
-export interface ClientInput {
-  readonly clients?: readonly NamedClientLog[] | undefined;
-  /** The HSMs of the cluster with their addresses, if AWS was asked. */
-  readonly hsms?: readonly ListedHsm[] | undefined;
-}
-
-/** The client logs of an explorer, and what links them to the cluster. */
-export interface ExploredClients {
-  readonly rows: ClientTimeline;
-  readonly hsms: ClientInput['hsms'];
-  /** Undefined without audit events, and until they are replayed. */
-  readonly links: AuditLinks | undefined;
-}
+import type { ClientTimeline } from './clientTimeline';
+import type { ExploredClients } from './exploredClients';
 
 /** The client rows that a search finds. */
 export interface FoundClientRows {

@@ -1,11 +1,11 @@
 import { categoryOf } from '../../../log/event/category';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { outcomeWord } from '../../../log/search/searchText';
-import type { Explored } from '../explored';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
 import { EventMarks } from './eventMarks';
 import { inBatches } from '../../../log/batches';
+import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 
 export type CountedField = 'is' | 'by' | 'user' | 'what' | 'hsm' | 'opcode' | 'key';
 
@@ -37,9 +37,16 @@ export function* countKinds(events: EventColumns): Generator<undefined, KindCoun
   return { ...counts, failures: yield* failed.places() };
 }
 
+interface CountedEvents {
+  readonly events: EventColumns;
+  readonly counts: KindCounts;
+  /** Undefined until the replay has finished. */
+  readonly record: ClusterRecord | undefined;
+}
+
 /** Counts the matching events, or subtracts the others if those are fewer. */
 export function* countFound(
-  { events, counts: all, record }: Explored,
+  { events, counts: all, record }: CountedEvents,
   found: EventMarks,
 ): Generator<undefined, KindCounts, undefined> {
   // The replay changes the kinds of events, and `all` is only recounted at its end.

@@ -4,7 +4,7 @@ import { formatName } from '../../../cluster/findings/phrases';
 import { eachInSteps, visitInSteps } from '../../../cluster/findings/series';
 import { type InventoryKey, isLasting } from '../../../cluster/names/inventory';
 import { keyColumns, inventoryCell } from '../../../cluster/names/inventoryColumns';
-import { creationOf } from '../../../cluster/record/clusterState';
+import { creationOf } from '../../../cluster/record/actors';
 import { exists } from '../../../cluster/record/tables/presence';
 import { shownLabel } from '../../../log/listings/keyLabel';
 import { termOf } from '../../../log/search/searchTerms';

@@ -12,17 +12,6 @@ import type { Coverage, Note } from '../shown';
 import type { Explored } from '../explored';
 import type { Selection } from '../selection';
 
-/** Loading progress, supplied by the code that reads the logs. */
-export interface LoadProgress {
-  readonly isReading: boolean;
-  /** `Read up to 03:14:20`, or the progress so far. */
-  readonly readTo: string;
-  /** Whether missing events can be fetched. */
-  readonly canFetch: boolean;
-  /** Times that were not read, oldest first. Their events do not count as missing. */
-  readonly unread?: readonly SearchedTime[];
-}
-
 /** A date or a time of day that names no zone. */
 const timeWithoutZone =
   /\b(?:since|until):(?:today|yesterday|[\d-]{10}|(?:[\d-]{10}T)?\d+:[\d:.]+)(?!\S)/i;

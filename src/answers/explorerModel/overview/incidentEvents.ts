@@ -5,7 +5,13 @@ import { logOf, rowOf, type Place } from '../../../cluster/record/recordLog';
 import type { Steps } from '../../../log/slices';
 import type { EventColumns } from '../columns/eventColumns';
 import { placeOfRow } from '../columns/eventIds';
-import type { Explored } from '../explored';
+import type { ExploredLog } from '../exploredLog';
+
+/** The explorer's logs, and their events in time order. */
+export interface MergedLogs {
+  readonly logs: readonly ExploredLog[];
+  readonly events: EventColumns;
+}
 
 /** Where an incident is among the explorer's events. */
 export interface IncidentEvents {
@@ -22,7 +28,7 @@ const eventsPerStep = 1024;
 
 export function* incidentEvents(
   { steps, findings, time }: Incident,
-  { logs, events }: Pick<Explored, 'logs' | 'events'>,
+  { logs, events }: MergedLogs,
 ): Steps<IncidentEvents> {
   const { times } = events.columns;
   const placeOf = (event: Place | undefined): number | undefined =>

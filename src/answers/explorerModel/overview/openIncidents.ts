@@ -2,14 +2,12 @@ import * as l10n from '@vscode/l10n';
 import type { Incident } from '../../../cluster/findings/words/incident';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import type { Search } from '../../../log/search/search';
-import { stateOf, termOf } from '../../../log/search/searchTerms';
+import { stateOf, termOf, incidentTerm } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/slices';
 import type { Clock } from '../clock';
 import type { EventMarks } from '../columns/eventMarks';
-import type { Explored } from '../explored';
-import { incidentTerm } from '../incidentSearch';
 import { searchAround } from '../surroundings';
-import { incidentEvents, type IncidentEvents } from './incidentEvents';
+import { incidentEvents, type IncidentEvents, type MergedLogs } from './incidentEvents';
 
 /** An incident, located among the explorer's events. */
 export interface OpenIncident extends IncidentEvents {
@@ -20,11 +18,17 @@ export interface OpenIncident extends IncidentEvents {
   readonly search: string;
 }
 
+export interface LocatedIncidents {
+  /** The incidents that no review has closed, and the others. */
+  readonly incidents: readonly OpenIncident[];
+  readonly reviewed: readonly OpenIncident[];
+}
+
 /** Looks up the events of the incidents, once for all searches. Keeps the verdict's order. */
 export function* locateIncidents(
   { incidents }: Verdict,
-  explored: Pick<Explored, 'logs' | 'events'>,
-): Steps<Pick<Explored, 'incidents' | 'reviewed'>> {
+  explored: MergedLogs,
+): Steps<LocatedIncidents> {
   const all: OpenIncident[] = [];
   for (const incident of incidents) {
     const own = yield* incidentEvents(incident, explored);

@@ -1,12 +1,12 @@
 import { lastAtOrBefore, lastNotAbove } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
 import type { EventColumns } from '../columns/eventColumns';
-import type { Explored } from '../explored';
 import { Folding } from './folding';
 import { gatheredLines, type GatheredLines } from './gatheredLines';
 import { lineEvents, type LineEvents } from './lineEvents';
 import type { EventMarks } from '../columns/eventMarks';
 import { inBatches } from '../../../log/batches';
+import type { Clock } from '../clock';
 
 /** About a millisecond of work. */
 const eventsPerStep = 32_768;
@@ -36,7 +36,7 @@ export class EventFolds {
   }
 
   static *of(
-    { events, clock }: Pick<Explored, 'events' | 'clock'>,
+    { events, clock }: { readonly events: EventColumns; readonly clock: Clock },
     found: EventMarks,
     { order, alone }: FoldOptions,
   ): Steps<EventFolds> {

@@ -9,20 +9,15 @@ import type { Clock } from '../clock';
 import type { EventFolds } from './eventFolds';
 import { idOf } from '../columns/eventIds';
 import type { EventKind } from '../columns/eventKinds';
-import type { ExploredLog } from '../exploredLog';
 import type { LineEvents } from './lineEvents';
 import type { MissingEvents } from '../missingEvents';
 import { type IncidentMarks, toneOf } from '../overview/incidentMarks';
 import type { OpenIncident } from '../overview/openIncidents';
 import { searchAround } from '../surroundings';
-import { whatHappenedAt, whatHappenedIn, userPart } from './sentences';
+import { whatHappenedAt, whatHappenedIn, userPart, type SentenceContext } from './sentences';
 import { type EventLine, type Line, type Part, type Words, textOf } from '../shown';
-import type { ClusterNames } from '../../../cluster/names/clusterNames';
 
-export interface LineContext {
-  readonly logs: readonly ExploredLog[];
-  readonly names: ClusterNames | undefined;
-  readonly folds: EventFolds;
+export interface LineContext extends SentenceContext {
   readonly clock: Clock;
   readonly order: 'newest' | 'oldest';
   /** The places of the events that most likely locked a user. */

@@ -16,10 +16,11 @@ import { formatDuration } from '../../../log/time/moments';
 import type { Part, Words } from '../shown';
 import { knownResponse, operationOf } from '../../../log/search/shapeWords';
 import { termOf } from '../../../log/search/searchTerms';
-import type { LineContext } from './eventLines';
 import type { ClusterNames } from '../../../cluster/names/clusterNames';
 import { labelledHandle } from '../../../log/listings/keyLabel';
 import type { EventColumns } from '../columns/eventColumns';
+import type { ExploredLog } from '../exploredLog';
+import type { EventFolds } from './eventFolds';
 
 /**
  * `Changed the password of payments_app`, `Login failed · wrong password`. The wording comes from
@@ -76,12 +77,18 @@ const doneToSessionKey: Readonly<Record<string, string>> = {
   CN_DESTROY_OBJECT: 'Deleted session key {0}',
 };
 
+export interface SentenceContext {
+  readonly logs: readonly ExploredLog[];
+  readonly names: ClusterNames | undefined;
+  readonly folds: EventFolds;
+}
+
 /**
  * The sentence for the event at a place, with what the record knows of its key.
  * @param namesWrappingKey false for a line of several actions, which may have used different ones
  */
 export function whatHappenedAt(
-  { logs, names, folds }: LineContext,
+  { logs, names, folds }: SentenceContext,
   place: number,
   kind: EventKind,
   namesWrappingKey = true,
@@ -105,7 +112,7 @@ export function whatHappenedAt(
 }
 
 /** The sentence for a whole fold. */
-export function whatHappenedIn(context: LineContext, line: LineEvents): Words {
+export function whatHappenedIn(context: SentenceContext, line: LineEvents): Words {
   const { kind, commands, mixed } = line;
   if (mixed !== undefined) return [{ text: routineMessage(mixed) }];
   const words = whatHappenedAt(context, line.face, kind, line.actions === 1);

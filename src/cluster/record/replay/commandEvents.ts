@@ -9,7 +9,8 @@ import type { TokenHolder } from '../tables/approvals';
 import { none } from '../tables/columns';
 import { KeyIs } from '../tables/keyColumns';
 import type { Change } from '../tables/presence';
-import type { ReplayEvent, RecordTables } from '../tables/recordTables';
+import type { RecordTables } from '../tables/recordTables';
+import type { ReplayEvent } from './replayEvent';
 
 /** Only the text of this response is public, not its number. */
 const userExists = /already (?:created|exists)/i;

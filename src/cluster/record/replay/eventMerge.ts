@@ -3,7 +3,7 @@ import { EventReader } from './eventReader';
 import { placeOf, type RecordLog } from '../recordLog';
 import type { RowRuns } from './rowRuns';
 import { sequenceAfter } from './startEvents';
-import type { ReplayEvent, ReplayStart } from '../tables/recordTables';
+import type { ReplayEvent, ReplayStart } from './replayEvent';
 import type { UserNames } from '../tables/userNames';
 
 /** About a millisecond of work. */

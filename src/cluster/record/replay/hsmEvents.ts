@@ -1,7 +1,8 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import { copyDelay } from '../tables/copies';
 import type { HsmLife, Backup, Turn } from '../tables/hsms';
-import type { ReplayEvent, RecordTables, ReplayStart } from '../tables/recordTables';
+import type { RecordTables } from '../tables/recordTables';
+import type { ReplayEvent, ReplayStart } from './replayEvent';
 
 /** Only the latest HSMs are asked about a gap. A cluster has at most 28 at a time, but a file may name any number. */
 const maxWitnesses = 256;

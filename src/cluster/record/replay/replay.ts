@@ -10,7 +10,8 @@ import { reserveRows } from '../tables/columns';
 import type { RecordLog } from '../recordLog';
 import { SenderEvents } from './senderEvents';
 import { hsmOf, startEvents, startId, type StartEvents } from './startEvents';
-import { RecordTables, ReplayStart, type ReplayEvent } from '../tables/recordTables';
+import { RecordTables } from '../tables/recordTables';
+import { ReplayStart, type ReplayEvent } from './replayEvent';
 import { UnnamedHsms } from './unnamedHsms';
 
 /** How far new events may lag behind those already replayed, in µs. */

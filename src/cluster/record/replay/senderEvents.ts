@@ -4,7 +4,8 @@ import type { ExactNumber } from '../../../log/text/exactNumber';
 import { actorOf, printedId } from '../actors';
 import type { Command } from '../../../log/reference/opcode';
 import type { Connection } from '../tables/connections';
-import type { ReplayEvent, RecordTables } from '../tables/recordTables';
+import type { RecordTables } from '../tables/recordTables';
+import type { ReplayEvent } from './replayEvent';
 
 /** Commands that a client sends to every HSM. */
 const sentToAll: ReadonlySet<Command> = new Set([

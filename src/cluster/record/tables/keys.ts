@@ -8,7 +8,7 @@ import { KeyColumns, KeyIs } from './keyColumns';
 import { IntegerList, none, NumberList } from './columns';
 import type { Life } from './presence';
 import type { TimedEvent } from '../recordLog';
-import type { ReplayEvent } from './recordTables';
+import type { ReplayEvent } from '../replay/replayEvent';
 
 export type KeyOrigin = 'generated' | 'imported' | 'derived';
 

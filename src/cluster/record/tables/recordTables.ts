@@ -1,19 +1,18 @@
 import { connectionOf } from '../../../log/event/sessionHandle';
 import { UserIds } from '../actors';
 import { Approvals } from './approvals';
-import { LoginStart, type Connection } from './connections';
+import type { Connection } from './connections';
 import { Copies } from './copies';
-import type { EventReader } from '../replay/eventReader';
 import { EventLists } from './eventLists';
 import type { HsmLife, Gap } from './hsms';
 import { Keys } from './keys';
-import type { HsmLoginColumns } from './loginColumns';
 import { Logins } from './logins';
 import type { Change } from './presence';
 import type { Place } from '../recordLog';
 import { SessionLayout } from './sessionLayout';
 import { UserNames } from './userNames';
 import { Users } from './users';
+import type { ReplayEvent } from '../replay/replayEvent';
 
 /** The tables that the replay fills. */
 export class RecordTables {
@@ -52,40 +51,4 @@ export class RecordTables {
         ? undefined
         : this.logins.connection(start, connectionOf(session)));
   }
-}
-
-/** The state of one HSM start during the replay. */
-export class ReplayStart extends LoginStart {
-  /** Whether it is the latest start of its HSM so far. */
-  isCurrent = false;
-  /** The previous event, or NaN. */
-  before: Place = NaN;
-  /** The time of the last event that has one, Unix µs. */
-  time = NaN;
-  /** The number of events since the last one with a sequence number. */
-  unnumbered = 0;
-  /** The rest of the same boot, if its sequence numbers restart. */
-  renumbered: { readonly since: number; readonly start: ReplayStart } | undefined;
-
-  constructor(
-    readonly life: HsmLife,
-    readonly rebootCounter: bigint | undefined,
-    /** See `StartEvents.isOneHsm`. */
-    readonly isOneHsm: boolean,
-    hsmLogins: HsmLoginColumns,
-  ) {
-    super(life.name, hsmLogins);
-  }
-}
-
-/** The event that is being replayed. The object is reused for the next one. */
-export interface ReplayEvent {
-  readonly place: Place;
-  /** Unix µs; if missing or far ahead, the previous event's time. */
-  readonly time: number;
-  readonly printed: number;
-  /** Rounded above 2^53; if missing, slightly above the previous event's. */
-  readonly sequence: number;
-  readonly start: ReplayStart;
-  readonly fields: EventReader;
 }

@@ -1,7 +1,7 @@
 import type { ClientLine } from '../lines/clientLine';
 import { isError } from '../lines/errorForms';
 import { sourceKey, sourceName, sourceOf } from '../lines/lineSource';
-import type { ClientRows } from '../clientLog';
+import type { ClientRows } from '../clientRows';
 import type { LinePattern } from './linePattern';
 import type { PieceBytes } from './pieceBytes';
 import type { PieceColumns } from './pieceColumns';

@@ -1,6 +1,6 @@
 /** Tells an error by its form, whatever its words are, and whether it is about the HSM. */
 import { perSample, type ClientLine } from './clientLine';
-import { afterTime, hasOwnTime } from './lineTimes';
+import { afterTime, hasOwnTime } from './headerTime';
 
 /**
  * An error is `logged` with a level, begins an `exception`, or is `printed` without a level, as tools do.

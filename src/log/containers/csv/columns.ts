@@ -1,6 +1,6 @@
 import { eventOfFields, type RebuiltEvent } from '../fields/eventFields';
-import { mayNameOrigin, type RecordEntry } from '../fields/recordOrigin';
-import { fieldForName } from '../fields/fieldNames';
+import { mayNameOrigin } from '../fields/recordOrigin';
+import { fieldForName, type RecordEntry } from '../fields/fieldNames';
 import { isOwnName } from '../fields/ownNames';
 
 /** Names of the message column in Logs Insights, the console and Splunk. */

@@ -1,4 +1,4 @@
-import type { ContainerSink, ReaderOptions } from '../container';
+import type { ContainerSink, ReaderOptions } from '../unwrapper';
 import { originOf, type Origin } from '../fields/recordOrigin';
 import type { RecordTemplates } from '../records/recordTemplates';
 import type { ByteText } from '../records/byteText';

@@ -3,9 +3,9 @@ import { labels, type Label } from '../../text/labels';
 import { parsed } from '../json/parsedJson';
 import { withoutNulls } from './nullPlaceholders';
 import { eventText, type EventLine } from './eventLines';
-import { fieldForName, type FieldPart, type Value } from './fieldNames';
+import { fieldForName, type FieldPart, type Value, type RecordEntry } from './fieldNames';
 import { isOwnExport, isOwnMetadata, isOwnTable } from './ownNames';
-import { originOf, repeatsOrigin, type RecordEntry, type Origin } from './recordOrigin';
+import { originOf, repeatsOrigin, type Origin } from './recordOrigin';
 import { parseBoolean, wholeNumber } from './spreadsheetValues';
 import { valueText, restoreOmitted, parseIsoTime, utcTime } from './valueText';
 

@@ -1,5 +1,8 @@
 import { labels, type Label } from '../../text/labels';
 
+/** A JSON member or CSV cell. Nested members have dotted names; `null` becomes undefined. */
+export type RecordEntry = readonly [name: string, text: string | undefined];
+
 /** The part of a field's value that a column or member holds. */
 export type Part = 'value' | 'code' | 'text' | 'usecs' | 'success';
 

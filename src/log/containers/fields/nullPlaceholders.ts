@@ -1,6 +1,5 @@
 import type { Label } from '../../text/labels';
-import { fieldForName } from './fieldNames';
-import type { RecordEntry } from './recordOrigin';
+import { fieldForName, type RecordEntry } from './fieldNames';
 
 /** Null placeholders written by databases, data frames and reports. */
 const nullPlaceholder =

@@ -1,5 +1,4 @@
-import { plainName } from './fieldNames';
-import type { RecordEntry } from './recordOrigin';
+import { plainName, type RecordEntry } from './fieldNames';
 
 /** Column names unique to our CSV, in `plainName` form. */
 const ofTables: ReadonlySet<string> = new Set(['opcodecode', 'responsecode', 'responsetext']);

@@ -2,6 +2,7 @@ import { hsmIdIn } from '../../event/hsmId';
 import { terminalCodes } from '../../text/printable';
 import { isNullPlaceholder } from './nullPlaceholders';
 import { clusterIn } from '../streamNames';
+import type { RecordEntry } from './fieldNames';
 
 /** Where a container says its events come from. */
 export interface Origin {
@@ -10,9 +11,6 @@ export interface Origin {
   /** Other sources named, such as a host or file. All lines of one event share them. */
   readonly places?: string | undefined;
 }
-
-/** A JSON member or CSV cell. Nested members have dotted names; `null` becomes undefined. */
-export type RecordEntry = readonly [name: string, text: string | undefined];
 
 /**
  * Names for a log stream: `logStreamName`, `Log Stream`, `aws.cloudwatch.log_stream`,

@@ -1,4 +1,5 @@
-import { originOf, withDefault, type RecordEntry } from '../fields/recordOrigin';
+import { originOf, withDefault } from '../fields/recordOrigin';
+import type { RecordEntry } from '../fields/fieldNames';
 import { readForm, type Payload } from './jsonForms';
 import type { JsonValue } from './jsonValue';
 import { membersOf, flattenMembers } from './flattenMembers';

@@ -1,4 +1,4 @@
-import type { RecordEntry } from '../fields/recordOrigin';
+import type { RecordEntry } from '../fields/fieldNames';
 import type { JsonValue } from './jsonValue';
 
 /**

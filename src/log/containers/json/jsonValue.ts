@@ -1,6 +1,6 @@
 import { getNodePath, parseTree, type Node, type ParseError } from 'jsonc-parser';
 import type { ByteText } from '../records/byteText';
-import type { PlaceOf, SourcePlace } from '../container';
+import type { PlaceOf, SourcePlace } from '../sourcePlace';
 import { parsed } from './parsedJson';
 
 const noMembers: ReadonlyMap<string, JsonValue> = new Map();

@@ -1,5 +1,6 @@
 import { lastAtOrBefore } from '../../ordering/binarySearch';
-import type { Container, NotePlace } from '../container';
+import type { Container } from '../container';
+import type { NotePlace } from '../sourcePlace';
 import { withDefault, type Origin } from '../fields/recordOrigin';
 import { RecordReader } from '../records/recordReader';
 import { TextRecords } from '../text/textRecords';

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import type { DamagedPart } from './readResult';
+import type { NotePlace } from '../sourcePlace';
 
 /** Damage at one place, after which reading resumes if possible. */
 const ofPart = {
@@ -41,6 +41,13 @@ const messages = { ...ofPart, ...ofFile };
 
 /** Why input could not be read. */
 export type Damage = keyof typeof messages;
+
+export interface DamagedPart {
+  readonly place: NotePlace | undefined;
+  readonly damage: Damage;
+  /** Number of events read before it; set only if it has no place. */
+  readonly event?: number;
+}
 
 /** Places listed for each kind of damage; the rest are only counted. */
 const maxPlaces = 3;

@@ -1,6 +1,7 @@
 import { strayLength } from '../../table/logPart';
 import { ByteText, joined } from '../records/byteText';
-import type { ContainerNote, PlaceOf, SourcePlace } from '../container';
+import type { ContainerNote } from '../unwrapper';
+import type { PlaceOf, SourcePlace } from '../sourcePlace';
 
 /** UTF-8 needs at most three bytes per UTF-16 code unit. */
 const maxHeadLength = 3 * strayLength;

@@ -1,7 +1,8 @@
 import { withSpaces } from '../../text/blanks';
-import type { ContainerNote, ContainerSink, EventRecord, NotePlace } from '../container';
-import type { Damage } from './describeDamage';
-import type { EventRun, ReadEvents } from '../records/eventRun';
+import type { ContainerNote, ContainerSink } from '../unwrapper';
+import type { NotePlace } from '../sourcePlace';
+import type { Damage, DamagedPart } from './describeDamage';
+import type { EventRun, ReadEvents, EventRecord } from '../records/eventRun';
 import type { NonEvents } from '../../table/logPart';
 
 /** Places kept for each kind of note; the rest are only counted. */
@@ -16,13 +17,6 @@ export interface ForeignText {
   /** The start of the text. Untrusted. */
   readonly text: string;
   readonly stream?: string;
-}
-
-export interface DamagedPart {
-  readonly place: NotePlace | undefined;
-  readonly damage: Damage;
-  /** Number of events read before it; set only if it has no place. */
-  readonly event?: number;
 }
 
 /** What was read since the previous `take`. */

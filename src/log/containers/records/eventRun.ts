@@ -1,5 +1,23 @@
 import { blankLine, type TextRun } from '../../table/joinedLog';
-import type { EventRecord, SourcePlace } from '../container';
+import type { SourcePlace } from '../sourcePlace';
+
+/** One event, taken out of its container. */
+export interface EventRecord {
+  readonly kind: 'audit' | 'certificate';
+  /** The event's own text, as CloudWatch Logs stores it: without prefix, indentation or escapes. */
+  readonly message: string;
+  /** The log stream, if known: an HSM id, or the cluster id for certificate events. */
+  readonly stream: string | undefined;
+  /** `cluster-…`, if known. */
+  readonly cluster: string | undefined;
+  /**
+   * The event's place in the original; for JSON and CSV, the enclosing string with its quotes.
+   * Undefined in compressed or re-encoded containers.
+   */
+  readonly source: SourcePlace | undefined;
+  /** The number of the event in its file, from 0. */
+  readonly record: number;
+}
 
 /** Consecutive events in columns, without an object or a string for each. */
 export interface EventRun extends TextRun {

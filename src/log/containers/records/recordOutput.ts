@@ -1,7 +1,8 @@
 import { fromBase64 } from '../../text/base64';
 import { contentStart, skipBlanks } from '../../text/fieldLine';
 import { segments } from '../../text/segments';
-import type { ContainerSink, SourcePlace, ReaderOptions } from '../container';
+import type { ContainerSink, ReaderOptions } from '../unwrapper';
+import type { SourcePlace } from '../sourcePlace';
 import type { Damage } from '../notes/describeDamage';
 import { readPrefix } from '../text/linePrefix';
 import { withDefault, type Origin } from '../fields/recordOrigin';

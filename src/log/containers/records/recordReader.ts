@@ -1,5 +1,6 @@
 import { countLineEnds } from '../../text/linePlaces';
-import type { ContainerSink, ReaderOptions, SourcePlace, Unwrapper } from '../container';
+import type { ContainerSink, ReaderOptions, Unwrapper } from '../unwrapper';
+import type { SourcePlace } from '../sourcePlace';
 import type { Damage } from '../notes/describeDamage';
 import { ByteText, concatenated } from './byteText';
 import { RecordOutput } from './recordOutput';

@@ -4,9 +4,9 @@ import { Hole, numbered, textTemplate, type TemplatePart } from '../../print/tex
 import { blankLine, startsEvent } from '../../table/joinedLog';
 import { AsciiBytes } from '../../text/asciiBytes';
 import { countLineEnds } from '../../text/linePlaces';
-import type { ContainerSink, EventRecord, Unwrapper } from '../container';
+import type { ContainerSink, Unwrapper } from '../unwrapper';
 import { utf8Length } from './byteText';
-import type { RunOrigin } from './eventRun';
+import type { RunOrigin, EventRecord } from './eventRun';
 import type { RecordOutput } from './recordOutput';
 
 /** What all records that match one template share. */

@@ -1,5 +1,5 @@
 import { lineEnd, newFieldLine, readLine } from '../../text/fieldLine';
-import type { SourcePlace } from '../container';
+import type { SourcePlace } from '../sourcePlace';
 import type { Origin } from '../fields/recordOrigin';
 import type { RecordOutput } from './recordOutput';
 

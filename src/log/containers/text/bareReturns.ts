@@ -1,4 +1,4 @@
-import type { Unwrapper } from '../container';
+import type { Unwrapper } from '../unwrapper';
 import { ByteText, joined } from '../records/byteText';
 
 /** Bytes sampled to detect CR-only line endings. */

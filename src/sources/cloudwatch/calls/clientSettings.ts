@@ -1,7 +1,9 @@
-import type { Logger, MetadataBearer, MiddlewareStack } from '@smithy/types';
+import type { MetadataBearer, MiddlewareStack } from '@smithy/types';
 import type { MfaSessions } from '../mfaSessions';
 import type { ProxyChoice } from './proxyChoice';
 import type { ServiceConnection } from './serviceConnection';
+import { quietLogger } from './quietLogger';
+import { credentialChain } from './credentialChain';
 
 /** In ms. A page is at most 1 MB, so a healthy connection finishes long before. */
 const timeouts = {
@@ -10,14 +12,6 @@ const timeouts = {
   socketTimeout: 20_000,
   throwOnRequestTimeout: true,
 };
-
-const nothing = (): void => undefined;
-
-/**
- * The SDK's default logger makes a printable copy of every response and discards it. A logger
- * without `info` avoids that, saving an eighth of the processing time per page.
- */
-const quietLogger = { debug: nothing, warn: nothing, error: nothing } as unknown as Logger;
 
 /** Options shared by the clients of all connections. */
 export interface ClientOptions {
@@ -92,23 +86,6 @@ async function proxyAgents(choice: ProxyChoice | undefined) {
   const { ProxyAgent } = await import(/* webpackChunkName: "proxy" */ './proxyAgents.js');
   const agent = new ProxyAgent(choice);
   return { httpAgent: agent, httpsAgent: agent };
-}
-
-/** The SDK's default credential chain, which would otherwise bypass the proxy for SSO. */
-export async function credentialChain(
-  profile: string | undefined,
-  requestHandler: object,
-  mfaCodeProvider?: (device: string) => Promise<string>,
-) {
-  const { defaultProvider } = await import(
-    /* webpackChunkName: "aws-logs" */ '@aws-sdk/credential-provider-node'
-  );
-  return defaultProvider({
-    ...(profile !== undefined && { profile }),
-    ...(mfaCodeProvider && { mfaCodeProvider }),
-    clientConfig: { requestHandler },
-    logger: quietLogger,
-  });
 }
 
 /**

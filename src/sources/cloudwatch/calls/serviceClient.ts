@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { AwsConnection } from '../../connections/connection';
 import type { Retries } from '../../fetch/retries';
-import { allItems, type ListPage } from '../../logSource';
+import { allItems, type ListPage } from '../../listPage';
 import { awsErrorOf, isThrottling, type AwsCall } from '../errors/awsErrorKind';
 import { asksForSignIn, humanAwsError, isAbort } from '../errors/awsErrors';
 import { profileInUse, type ProfileInUse } from '../profiles';

@@ -1,11 +1,7 @@
 import type { AlarmType } from '@aws-sdk/client-cloudwatch';
-import {
-  alarmTimesFromHistory,
-  type AlarmChange,
-  type AlarmTime,
-} from '../../clusterHealth/alarms';
-import { clusterId, type ClusterAlarm } from '../../clusterHealth/healthSource';
-import type { Cluster } from '../../logSource';
+import { alarmTimesFromHistory, type AlarmChange } from '../../clusterHealth/alarms';
+import { clusterId, type ClusterAlarm, type AlarmTime } from '../../clusterHealth/healthSource';
+import type { Cluster } from '../../logGroup';
 import type { TimeRange } from '../../timeRange';
 import type { ServiceClient } from '../calls/serviceClient';
 import { awsCauseOf } from '../errors/awsErrorKind';

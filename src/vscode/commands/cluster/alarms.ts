@@ -12,7 +12,7 @@ import { accountOf } from '../../../sources/cloudwatch/arn';
 import { clusterId } from '../../../sources/clusterHealth/healthSource';
 import type { AwsConnection } from '../../../sources/connections/connection';
 import { HumanError } from '../../../sources/humanError';
-import type { Cluster } from '../../../sources/logSource';
+import type { Cluster } from '../../../sources/logGroup';
 import type { CommandFactory, Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import { pickClusterRow } from '../pickers/rowPick';

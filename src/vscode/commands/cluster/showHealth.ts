@@ -8,7 +8,7 @@ import { eventGone } from '../../documents/streams/fetchedLog';
 import { streamUri } from '../../documents/streams/streamAddress';
 import { trailUri } from '../../documents/cluster/trailAddress';
 import { writeFileAtomically } from '../../documents/files/atomicFiles';
-import type { HealthExport, ViewActions, ViewedCluster } from '../../health/healthViews';
+import type { HealthExport, ViewActions, ViewedCluster } from '../../health/healthView';
 import type { EventPlace, EventSources } from '../../health/timelineEvents';
 import { clusterId } from '../../../sources/clusterHealth/healthSource';
 import { HumanError } from '../../../sources/humanError';

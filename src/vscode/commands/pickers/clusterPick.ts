@@ -3,7 +3,8 @@ import { plainLabel } from '../../editor/plainLabel';
 import { unloggedAmong, unloggedCluster } from '../../sidebar/resourceState';
 import { sampleConnectionName } from '../../../sources/connections/connection';
 import { asHumanError, HumanError } from '../../../sources/humanError';
-import { allItems, type Cluster } from '../../../sources/logSource';
+import { allItems } from '../../../sources/listPage';
+import type { Cluster } from '../../../sources/logGroup';
 import type { Context } from '../context';
 import { createPick } from '../../prompts';
 

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
 import type { ClusterNode, ConnectionNode, StreamNode } from '../../sidebar/nodes';
 import { parentOf } from '../../sidebar/nodes';
-import { allItems } from '../../../sources/logSource';
+import { allItems } from '../../../sources/listPage';
 import type { Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import { clustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';

@@ -10,7 +10,7 @@ import type { DecodedAddress } from '../../documents/asText/decodedAddress';
 import { clusterUri } from '../../documents/explorerAddress';
 import { baseName } from '../../documents/files/tabName';
 import { clientLanguage, isAudit } from '../../editor/languages';
-import type { TabRequest } from '../../explorer/explorerTab';
+import type { TabRequest } from '../../explorer/tabRequest';
 import { ReadAction } from '../../../answers/reading/readableLogs';
 import { clientLineId } from '../../../answers/explorerModel/client/clientTimeline';
 import { idOfRow } from '../../../answers/explorerModel/columns/eventIds';
@@ -23,7 +23,7 @@ import { pickClusterRow, pickStreamRow } from '../pickers/rowPick';
 import { activeText, addressOf, askForLogs, type Chosen, explorerTarget } from './explorerTarget';
 import { openText } from './openAsText';
 import { textUris } from '../../openTexts';
-import { firstItem } from '../../../sources/logSource';
+import { firstItem } from '../../../sources/listPage';
 
 // Searches, filters, ranges, merges and tails are explorer states. Each command here sets one.
 

@@ -6,7 +6,7 @@ import { concatenated } from '../../../log/containers/records/byteText';
 import { type NamedLog, type ShownEvent, streamOfRow } from '../../../answers/namedLog';
 import type { SenderLookup } from '../../../cluster/record/senderLookup';
 import type { AuditLog } from '../../../log/table/auditLog';
-import type { ClientRows } from '../../../log/client/clientLog';
+import type { ClientRows } from '../../../log/client/clientRows';
 import { clientCsv } from '../../../log/client/lines/clientCsv';
 import { remedyFromAbove } from '../../../log/client/failureCauses';
 import { withRemedy } from '../../../log/client/lines/clientLine';

@@ -1,4 +1,5 @@
-import type { LogSource, StreamName } from '../../../sources/logSource';
+import type { LogSource } from '../../../sources/logSource';
+import type { StreamName } from '../../../sources/logGroup';
 import type { TimeRange } from '../../../sources/timeRange';
 import type { StreamAddress } from './streamAddress';
 import * as l10n from '@vscode/l10n';

@@ -2,7 +2,8 @@ import * as vscode from 'vscode';
 import { unprintable } from '../../../log/text/printable';
 import { formatTimeForFileName } from '../../../log/time/moments';
 import { endOfTime, type TimeRange } from '../../../sources/timeRange';
-import { type LogSource, firstItem } from '../../../sources/logSource';
+import type { LogSource } from '../../../sources/logSource';
+import { firstItem } from '../../../sources/listPage';
 import { streamScheme } from '../schemes';
 
 const extension = '.hsmaudit';

@@ -1,6 +1,6 @@
 import { inOrder, eventTexts } from '../../../sources/eventOrder';
 import { withoutKnown } from '../../../sources/knownEvents';
-import type { StoredEvent } from '../../../sources/logSource';
+import type { StoredEvent } from '../../../sources/logGroup';
 
 /** How far before the newest event to look for late ones, in ms. */
 const lookBack = 60_000;

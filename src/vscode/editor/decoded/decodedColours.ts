@@ -1,10 +1,9 @@
 import * as vscode from 'vscode';
 import { none } from '../../../log/export/decodedCell';
 import { isNoteLine } from '../../../answers/decoded/decodedNote';
-import type { DecodedLookup } from './decodedHover';
 import { colourLegend, isTooLarge, type ColourType } from '../viewportColours';
 import { cellsOf } from '../../../log/text/tableCells';
-import type { ShownCell } from './decodedViews';
+import type { ShownCell, DecodedLookup } from './decodedViews';
 
 /** Far more than any viewport shows. */
 const maxLines = 2000;

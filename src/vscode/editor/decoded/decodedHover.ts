@@ -11,11 +11,8 @@ import { describeField } from '../../../cluster/describe/describeField';
 import type { Locale } from '../../../log/time/moments';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 import { loginLine } from './decodedNavigation';
-import { cellAt } from './decodedViews';
+import { cellAt, type DecodedLookup } from './decodedViews';
 import { describeLabel } from '../../../cluster/describe/describeLabel';
-
-/** Returns the view behind a decoded document. */
-export type DecodedLookup = (uri: vscode.Uri) => DecodedView | undefined;
 
 /** Explains the cell under the mouse in a decoded view. */
 export class DecodedHover implements vscode.HoverProvider {

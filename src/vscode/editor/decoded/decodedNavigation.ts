@@ -6,8 +6,7 @@ import { logOf, rowOf } from '../../../cluster/record/recordLog';
 import type { EventSubject } from '../../../cluster/subjects/eventSubject';
 import { eventRange } from '../eventRange';
 import { notice } from '../statusBar/notice';
-import type { DecodedLookup } from './decodedHover';
-import { cellAt } from './decodedViews';
+import { cellAt, type DecodedLookup } from './decodedViews';
 
 /** The login that identifies an event's sender, unless it is the event itself. */
 function loginOf(view: DecodedView, { log, row }: ShownEvent): ShownEvent | undefined {

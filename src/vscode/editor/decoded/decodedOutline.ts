@@ -5,7 +5,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { inSlices, backgroundSlicing, type Steps } from '../../../log/slices';
 import { EventNames } from '../symbols/eventName';
 import { runs } from '../symbols/outlineGroups';
-import type { DecodedLookup } from './decodedHover';
+import type { DecodedLookup } from './decodedViews';
 
 /**
  * Larger views list only failures, up to this many, because VS Code copies every symbol to the

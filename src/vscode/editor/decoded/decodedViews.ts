@@ -2,6 +2,7 @@ import type * as vscode from 'vscode';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { DecodedColumn } from '../../../log/export/decodedColumns';
 import { cellInLine, type TableCell } from '../../../log/text/tableCells';
+import type { DecodedView } from '../../../answers/decoded/decodedView';
 
 export interface ViewedLog {
   readonly uri: vscode.Uri;
@@ -20,6 +21,9 @@ export interface ViewedLogs {
   /** Fires with a log's URI when it changes in a view, or when a view of it opens or closes. */
   readonly onDidChangeLog: vscode.Event<vscode.Uri>;
 }
+
+/** Returns the view behind a decoded document. */
+export type DecodedLookup = (uri: vscode.Uri) => DecodedView | undefined;
 
 export type ShownCell = TableCell<DecodedColumn>;
 

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { decodedLanguage } from '../languages';
-import type { DecodedLookup } from './decodedHover';
+import type { DecodedLookup } from './decodedViews';
 
 /**
  * Marks the failed events of a decoded view: a bar before the line and a mark in the scroll bar.

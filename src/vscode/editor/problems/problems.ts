@@ -1,12 +1,8 @@
 import * as vscode from 'vscode';
 import type { CheckOptions, CheckFinding } from '../../../cluster/check/findings';
 import type { AuditLog } from '../../../log/table/auditLog';
-import {
-  firstOtherLine,
-  firstWord,
-  otherTextSteps,
-  type OtherText,
-} from '../../../log/table/otherText';
+import { firstOtherLine, otherTextSteps, type OtherText } from '../../../log/table/otherText';
+import { firstWord } from '../../../log/text/filler';
 import { headLength, wrappingContainer } from '../../../log/containers/containers';
 import { checkSteps } from '../../../cluster/check/checkLog';
 import { checkByCode, type Severity } from '../../../cluster/check/checks';

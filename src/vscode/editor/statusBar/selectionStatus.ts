@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { formatDuration } from '../../../log/time/moments';
 import type { AuditDocuments } from '../reading/auditDocuments';
-import type { DecodedLookup } from '../decoded/decodedHover';
+import type { DecodedLookup } from '../decoded/decodedViews';
 import { auditLanguage } from '../languages';
 import { selectedLines, selectedRows } from '../selectedEvents';
 import { eventTally, type EventTally } from '../../../answers/decoded/eventTally';

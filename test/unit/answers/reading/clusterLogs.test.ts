@@ -23,12 +23,9 @@ import {
 } from '../../../../src/answers/reading/readableLogs';
 import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
 import { HumanError } from '../../../../src/sources/humanError';
-import type {
-  ListPage,
-  LogSource,
-  LogStream,
-  StoredEvent,
-} from '../../../../src/sources/logSource';
+import type { LogSource } from '../../../../src/sources/logSource';
+import type { ListPage } from '../../../../src/sources/listPage';
+import type { LogStream, StoredEvent } from '../../../../src/sources/logGroup';
 import { systemClock } from '../../../../src/sources/clock';
 import type { TailState } from '../../../../src/sources/tail/tail';
 import { searchedRange, allTime, endOfTime } from '../../../../src/sources/timeRange';

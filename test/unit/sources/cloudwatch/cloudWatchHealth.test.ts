@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { CloudWatchHealth } from '../../../../src/sources/cloudwatch/cloudWatchHealth';
 import type { AwsConnection } from '../../../../src/sources/connections/connection';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { Cluster } from '../../../../src/sources/logSource';
+import type { Cluster } from '../../../../src/sources/logGroup';
 import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
 import { startEndpoint } from '../../../endpoint/server';
 import { listedItems } from '../../../fixtures/listedItems';

@@ -4,7 +4,8 @@ import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchS
 import type { LogsApi } from '../../../../src/sources/cloudwatch/logsApi';
 import type { AwsConnection } from '../../../../src/sources/connections/connection';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { Cluster, ReadOptions } from '../../../../src/sources/logSource';
+import type { ReadOptions } from '../../../../src/sources/logSource';
+import type { Cluster } from '../../../../src/sources/logGroup';
 import { all } from '../pages';
 import { listedItems } from '../../../fixtures/listedItems';
 

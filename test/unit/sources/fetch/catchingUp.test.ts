@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { CatchingUp } from '../../../../src/sources/fetch/catchingUp';
-import type { StoredEvent } from '../../../../src/sources/logSource';
+import type { StoredEvent } from '../../../../src/sources/logGroup';
 
 const now = 1_750_000_000_000;
 const day = 86_400_000;

@@ -1,9 +1,5 @@
-import type {
-  EventPage,
-  LogSource,
-  ReadOptions,
-  StoredEvent,
-} from '../../../../src/sources/logSource';
+import type { EventPage, LogSource, ReadOptions } from '../../../../src/sources/logSource';
+import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { allTime } from '../../../../src/sources/timeRange';
 
 /** An in-memory stream, ordered as in CloudWatch: by time, then by arrival. */

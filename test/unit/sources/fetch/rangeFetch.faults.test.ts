@@ -8,7 +8,7 @@ import {
 import { RequestRates } from '../../../../src/sources/cloudwatch/calls/requestRates';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import { RangeFetch, type FetchOptions } from '../../../../src/sources/fetch/rangeFetch';
-import type { StoredEvent } from '../../../../src/sources/logSource';
+import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { parseIndexFileName } from '../../../../src/sources/spool/segment';
 import type { StreamSpool } from '../../../../src/sources/spool/streamSpool';
 import { allTime } from '../../../../src/sources/timeRange';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { RangeFetch, type FetchOptions } from '../../../../src/sources/fetch/rangeFetch';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { StoredEvent } from '../../../../src/sources/logSource';
+import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { nodeSpoolFiles } from '../../../../src/sources/spool/spoolFiles';
 import type { StreamSpool } from '../../../../src/sources/spool/streamSpool';
 import { allTime, type TimeRange } from '../../../../src/sources/timeRange';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
-import type { StoredEvent } from '../../../../src/sources/logSource';
+import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { endOfTime } from '../../../../src/sources/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from './memorySource';

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import type { Clock } from '../../../../src/sources/clock';
-import type { StoredEvent } from '../../../../src/sources/logSource';
+import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { Spool, type SpoolOptions } from '../../../../src/sources/spool/spool';
 import { nodeSpoolFiles } from '../../../../src/sources/spool/spoolFiles';
 import type { StreamSpool } from '../../../../src/sources/spool/streamSpool';

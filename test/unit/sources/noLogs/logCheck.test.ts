@@ -6,12 +6,8 @@ import type {
 import { HumanError } from '../../../../src/sources/humanError';
 import type { CheckStep } from '../../../../src/sources/noLogs/checkStep';
 import { checkLogs, verdict } from '../../../../src/sources/noLogs/logCheck';
-import type {
-  Cluster,
-  LogSource,
-  LogStream,
-  SearchOptions,
-} from '../../../../src/sources/logSource';
+import type { LogSource, SearchOptions } from '../../../../src/sources/logSource';
+import type { Cluster, LogStream } from '../../../../src/sources/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 
 const now = Date.UTC(2026, 2, 12);

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { Cluster, LogStream, ReadOptions } from '../../../../src/sources/logSource';
+import type { ReadOptions } from '../../../../src/sources/logSource';
+import type { Cluster, LogStream } from '../../../../src/sources/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { all } from '../pages';
 import { listedItems } from '../../../fixtures/listedItems';

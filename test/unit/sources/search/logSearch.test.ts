@@ -9,7 +9,8 @@ import {
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import { systemClock } from '../../../../src/sources/clock';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { Cluster, LogSource, StoredEvent } from '../../../../src/sources/logSource';
+import type { LogSource } from '../../../../src/sources/logSource';
+import type { Cluster, StoredEvent } from '../../../../src/sources/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { matching, type SearchQuery } from '../../../../src/log/cloudwatchSearch/searchQuery';
 import { endOfTime } from '../../../../src/sources/timeRange';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { appendFile, readdir, truncate, utimes, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { StoredEvent } from '../../../../src/sources/logSource';
+import type { StoredEvent } from '../../../../src/sources/logGroup';
 import type { Spool } from '../../../../src/sources/spool/spool';
 import { nodeSpoolFiles, type SpoolFiles } from '../../../../src/sources/spool/spoolFiles';
 import { settleMs, StreamSpool } from '../../../../src/sources/spool/streamSpool';

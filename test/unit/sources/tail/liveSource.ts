@@ -5,12 +5,10 @@ import type {
   LiveOptions,
   LiveUpdate,
   LogSource,
-  LogStream,
-  ListPage,
   ReadOptions,
-  StoredEvent,
-  StreamName,
 } from '../../../../src/sources/logSource';
+import type { ListPage } from '../../../../src/sources/listPage';
+import type { LogStream, StoredEvent, StreamName } from '../../../../src/sources/logGroup';
 import { MemorySource } from '../fetch/memorySource';
 
 export const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { liveForOneSession } from '../../../../src/sources/tail/livePolicy';
 import { tail, type TailState } from '../../../../src/sources/tail/tail';
-import type { StoredEvent } from '../../../../src/sources/logSource';
+import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { HumanError } from '../../../../src/sources/humanError';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { VirtualClock } from '../../../fixtures/virtualClock';

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { loadEvents } from '../../../../src/vscode/health/timelineLoading';
 import type { HealthSource } from '../../../../src/sources/clusterHealth/healthSource';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { Cluster, LogSource, LogStream } from '../../../../src/sources/logSource';
+import type { LogSource } from '../../../../src/sources/logSource';
+import type { Cluster, LogStream } from '../../../../src/sources/logGroup';
 import { endless, lastOf } from '../../../fixtures/lastOf';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 

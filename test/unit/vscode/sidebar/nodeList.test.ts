@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { NodeList } from '../../../../src/vscode/sidebar/nodeList';
-import type { ListPage } from '../../../../src/sources/logSource';
+import type { ListPage } from '../../../../src/sources/listPage';
 
 /** A list with two names per page that records the names looked up. */
 function listOf(

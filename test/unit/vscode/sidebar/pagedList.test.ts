@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { PagedList } from '../../../../src/vscode/sidebar/pagedList';
-import type { ListPage } from '../../../../src/sources/logSource';
+import type { ListPage } from '../../../../src/sources/listPage';
 
 /** A page request that the test resolves. */
 interface Asked {

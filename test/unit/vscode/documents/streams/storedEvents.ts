@@ -1,4 +1,5 @@
-import type { LogSource, StoredEvent } from '../../../../../src/sources/logSource';
+import type { LogSource } from '../../../../../src/sources/logSource';
+import type { StoredEvent } from '../../../../../src/sources/logGroup';
 import { MemorySource } from '../../../sources/fetch/memorySource';
 import { stream } from '../../../sources/fetch/scratchSpool';
 

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { StreamText } from '../../../../../src/vscode/documents/streams/streamText';
-import type { StoredEvent } from '../../../../../src/sources/logSource';
+import type { StoredEvent } from '../../../../../src/sources/logGroup';
 
 const minute = 60_000;
 

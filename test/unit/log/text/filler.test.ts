@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { isTimestampLine } from '../../../../src/log/table/otherText';
+import { isTimestampLine } from '../../../../src/log/text/filler';
 
 describe('a line with a time alone', () => {
   const times = [

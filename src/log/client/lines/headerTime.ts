@@ -1,0 +1,60 @@
+/** Finds the time in the header of a line, in the forms that loggers and runtimes print. */
+import { zoneHours } from '../../time/ambiguousTimes';
+
+const clock = String.raw`(?<hour>\d\d?):(?<minute>\d\d):(?<second>\d\d)(?:[.,](?<fraction>\d{1,9}))?`;
+/** `+0200`, PostgreSQL's `+02`, and `GMT+2`. */
+const offsets = String.raw`[+-]\d\d:?\d\d|[+-](?:0\d|1[0-4])(?![^\s\]])|(?<=UTC|GMT)[+-]\d\d?(?::\d\d)?\b`;
+const zoneName = ['UTC', 'GMT', ...Object.keys(zoneHours)].join('|');
+/** A name may be in brackets of its own. */
+const zone = String.raw`(?: ?(?:(?:UTC|GMT)(?=[+-])|[[(](?=(?:${zoneName})[\])]))?(?<zone>(?<! )Z|Z\b|${offsets}|(?:${zoneName})\b)(?:(?<=[[(]\w{3,4})[\])])?)?`;
+const iso = String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)[T ]${clock}${zone}`;
+const monthName = String.raw`(?<month>\p{L}{3,5})\.?`;
+
+/** What may precede the time: a level, a bracket, a weekday, a table's border, or the container's or log stream's name. */
+const prefix =
+  /(?:(?:\[[^\]:]{1,120}\]|(?:level=\w+|TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|SEVERE|[DIWEF],):?|(?:[\w.-]{1,64} +)?\||[A-Z][a-z]{2}(?= \d{4}-)|\/\S{1,256} \S{1,256}(?= \d))\s+){0,3}(?:\[|"|(?:time|ts|timestamp)="?)?/y;
+
+const forms = [
+  // Docker, Kubernetes, `aws logs tail`, Spring, logback, Python, Go, nginx
+  iso,
+  // Apache, and the default of `date`
+  String.raw`\p{L}{3} ${monthName} +(?<day>\d\d?) ${clock}${zone} (?<year>\d{4})`,
+  // java.util.logging
+  String.raw`${monthName} (?<day>\d\d?), (?<year>\d{4}) ${clock}(?: (?<half>[AP])M)?${zone}`,
+  // The journal and syslog
+  String.raw`${monthName} +(?<day>\d\d?) ${clock}`,
+  // Tomcat, HAProxy
+  String.raw`(?<day>\d\d)[-/ ]${monthName}[-/ ](?<year>\d{4})[ :]${clock}${zone}`,
+  // klog and glog
+  String.raw`[IWEF](?<month>\d\d)(?<day>\d\d) ${clock}`,
+  // The default of logback and Log4j
+  String.raw`${clock}${zone}(?=[\]\s])`,
+].map((form) => new RegExp(form, 'uy'));
+export const isoForm = new RegExp(`^${iso}$`);
+
+export function headerTime(text: string): RegExpExecArray | undefined {
+  prefix.lastIndex = 0;
+  prefix.test(text);
+  for (const form of forms) {
+    form.lastIndex = prefix.lastIndex;
+    const found = form.exec(text);
+    if (found !== null) return found;
+  }
+  return undefined;
+}
+
+/** What a header has after its time: a bracket, a runtime's stream, Ruby's process, or klog's thread and position. */
+const headerRest = /^["\]]?\s*(?:std\w{3} [FP] |(?:#\d+|\d+ \S{1,128}:\d+)\] )?/;
+
+/** A line from after the time in its header. */
+export function afterTime(text: string): string {
+  const header = headerTime(text);
+  if (header === undefined) return text;
+  return text.slice(header.index + header[0].length).replace(headerRest, '');
+}
+
+/** Whether a line begins with a time, unless it is that of a runtime or a build server, which print nanoseconds or nearly. */
+export function hasOwnTime(text: string): boolean {
+  const header = headerTime(text);
+  return header !== undefined && (header.groups?.fraction?.length ?? 0) < 7;
+}

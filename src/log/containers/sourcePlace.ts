@@ -1,0 +1,17 @@
+/** A place in the original file. */
+export interface SourcePlace {
+  /** In bytes, from 0. */
+  readonly offset: number;
+  /** In bytes. */
+  readonly length: number;
+  /** From 1. */
+  readonly line: number;
+}
+
+/** Maps a buffer range to its place in the file, if places apply. */
+export type PlaceOf = (start: number, end: number) => SourcePlace | undefined;
+
+/** The place of a note. Compressed data has no line numbers. */
+export interface NotePlace extends Omit<SourcePlace, 'line'> {
+  readonly line?: number | undefined;
+}

@@ -1,0 +1,70 @@
+import type { Damage } from './notes/describeDamage';
+import type { EventRun, EventRecord } from './records/eventRun';
+import type { NotePlace } from './sourcePlace';
+
+/** Reports input that is not an event. Nothing is skipped silently. */
+export type ContainerNote =
+  /**
+   * Text outside any event; `text` is its start. If the container escapes it, `place` covers the
+   * enclosing string and `bytes` counts the text itself.
+   */
+  | {
+      readonly kind: 'foreign';
+      readonly place: NotePlace | undefined;
+      readonly bytes: number;
+      readonly text: string;
+      readonly stream?: string;
+    }
+  /** Total whitespace and brackets between events. */
+  | { readonly kind: 'blank'; readonly bytes: number }
+  /** A control record, such as CONTROL_MESSAGE. */
+  | { readonly kind: 'skipped'; readonly place: NotePlace | undefined; readonly what: string }
+  /**
+   * An unreadable part; reading resumes after it if possible. `lost` counts the bytes that yielded
+   * neither an event nor foreign text.
+   */
+  | {
+      readonly kind: 'damaged';
+      readonly place: NotePlace | undefined;
+      readonly damage: Damage;
+      readonly lost?: number;
+    };
+
+/** Receives a container's events and notes. */
+export interface ContainerSink {
+  event(record: EventRecord): void;
+  /** A sink without this method receives the events of a run one by one. */
+  run?(run: EventRun): void;
+  note(note: ContainerNote): void;
+  /** Says whether the latest page of an API's answer has a token for another. */
+  page?(hasNext: boolean): void;
+}
+
+export interface UnwrapOptions {
+  /** Default stream and cluster, from the file name. */
+  readonly stream?: string | undefined;
+  readonly cluster?: string | undefined;
+  /** False inside a compressed or re-encoded container, where offsets are meaningless. */
+  readonly places?: boolean;
+  /** File offset of the first byte, after any byte order mark. */
+  readonly offset?: number;
+  /** Decompresses gzip inside a record. Throws a RangeError if the output exceeds the limit. */
+  readonly gunzip?: (bytes: Uint8Array) => Uint8Array;
+}
+
+/** The options of a reader, as completed by `unwrapperOf`. */
+export interface ReaderOptions extends UnwrapOptions {
+  /** The number of containers around this one. */
+  readonly depth: number;
+  /** Unwraps nested content of any form. */
+  readonly inside: (sink: ContainerSink, options: UnwrapOptions) => Unwrapper;
+}
+
+/**
+ * A streaming parser for a container. Chunk boundaries do not affect the result, and only one event
+ * or record is buffered at a time.
+ */
+export interface Unwrapper {
+  push(bytes: Uint8Array): void;
+  end(): void;
+}

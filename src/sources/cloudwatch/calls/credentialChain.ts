@@ -1,0 +1,18 @@
+import { quietLogger } from './quietLogger';
+
+/** The SDK's default credential chain, which would otherwise bypass the proxy for SSO. */
+export async function credentialChain(
+  profile: string | undefined,
+  requestHandler: object,
+  mfaCodeProvider?: (device: string) => Promise<string>,
+) {
+  const { defaultProvider } = await import(
+    /* webpackChunkName: "aws-logs" */ '@aws-sdk/credential-provider-node'
+  );
+  return defaultProvider({
+    ...(profile !== undefined && { profile }),
+    ...(mfaCodeProvider && { mfaCodeProvider }),
+    clientConfig: { requestHandler },
+    logger: quietLogger,
+  });
+}

@@ -1,0 +1,49 @@
+/** A cluster as CloudWatch Logs stores it: a log group, its streams and their events. */
+
+/** A cluster, identified by its log group. */
+export interface Cluster {
+  /** The full name: `/aws/cloudhsm/cluster-likphkxygsn`. */
+  readonly logGroup: string;
+  /** Display name: the log group without the connection's prefix. */
+  readonly name: string;
+  /** Partition-correct, without a trailing `:*`. */
+  readonly arn: string | undefined;
+  /** Omitted if unlimited or unknown. */
+  readonly retentionDays?: number;
+  /** The account-level policy that overrides the log group's own retention. Untrusted. */
+  readonly retentionPolicy?: string;
+  /** Compressed size, if known. */
+  readonly storedBytes?: number;
+}
+
+/** How a log group keeps its events. */
+export interface GroupSettings extends Pick<Cluster, 'retentionPolicy'> {
+  /** Undefined if events never expire. */
+  readonly retentionDays: number | undefined;
+  readonly hasDeletionProtection: boolean;
+}
+
+/** A log stream of a cluster: an HSM's audit log, or the cluster's certificate-storage log. */
+export interface LogStream {
+  readonly cluster: Cluster;
+  /** May contain any character except `:` and `*`. */
+  readonly name: string;
+  readonly kind: 'hsm' | 'certificates' | 'other';
+  readonly arn: string | undefined;
+  /** Unix ms. Can lag by up to an hour. Undefined for an empty stream. */
+  readonly lastEventTime: number | undefined;
+  /** Unix ms. Tells a stream from a deleted one of the same name. */
+  readonly creationTime?: number;
+  /** When the service last received an event, in Unix ms. Can lag by up to an hour. */
+  readonly lastIngestionTime?: number;
+}
+
+/** Identifies a stream. */
+export type StreamName = Pick<LogStream, 'cluster' | 'name'>;
+
+/** An event with its unmodified text. */
+export interface StoredEvent {
+  /** CloudWatch's timestamp, in Unix ms. The message has the exact time. */
+  readonly timestamp: number;
+  readonly message: string;
+}

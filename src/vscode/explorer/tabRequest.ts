@@ -1,0 +1,19 @@
+import type { PageCommand, ViewId } from '../../webview/explorer/messages';
+import type { LiveMode } from './liveSwitch';
+
+/** What a command wants a tab to show. Omitted members leave the tab unchanged. */
+export interface TabRequest {
+  readonly search?: string | undefined;
+  /** Keeps the tab's search if it already shows the event. */
+  readonly mayKeepSearch?: boolean;
+  /** The id of the event to select. */
+  readonly event?: string | undefined;
+  /** Whether to fetch the event if it is older than what the search reads, and to say if it is gone. */
+  readonly isLinked?: boolean;
+  readonly live?: LiveMode;
+  /** An action id for `ReadableLogs.want`. */
+  readonly readAction?: string;
+  readonly focus?: PageCommand;
+  /** Defaults to Events if an `event` is given. */
+  readonly view?: ViewId;
+}
