@@ -22,6 +22,9 @@ import type { MentionedKey } from './keyWords';
 import { Senders } from './senders';
 import { RefusedLogins, type Failures } from './refusedLogins';
 
+/** How long clients take to find an HSM that has joined or restarted, in µs. */
+export const reconnectTime = 600e6;
+
 const officerType = 'CN_CRYPTO_OFFICER';
 
 /** Gaps in the order of their ends. */
@@ -218,7 +221,7 @@ export class RecordFacts {
   }
 
   /** Whether an HSM joined or restarted shortly before a time, so that running clients log in to it. */
-  isJoinTime(time: number, within: number): boolean {
+  isJoinTime(time: number, within = reconnectTime): boolean {
     const isRecent = (began: number): boolean => time >= began && time - began < within;
     return this.record.hsms.some(
       ({ first, restarts }) =>

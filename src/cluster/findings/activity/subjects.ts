@@ -2,7 +2,7 @@
 import { groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import { thresholdsOf, type RuleSet } from '../rules/rule';
-import { day, longestPause } from '../series';
+import { day, hour, longestPause } from '../series';
 import { Activity } from './activity';
 import { AuditContext } from './auditContext';
 import { familiesOf } from './families';
@@ -10,6 +10,9 @@ import { readHistory, readOtherActivities } from './history';
 import type { RecordFacts } from './recordFacts';
 import { isOnOwnNewKeys } from './stakes';
 import type { ActionRow } from './tables/actionTable';
+
+/** A key that is destroyed this soon after a gap may be a session key from within it. */
+const sessionKeyLife = hour;
 
 /** @param readAt when a log group was read, Unix µs */
 export function* readContext(
@@ -120,11 +123,11 @@ function poolsOf(
  * Whether a key of unknown kind is plainly a session key whose creation is just outside the log: it
  * is destroyed as one, soon after a gap or the log's start.
  */
-function isStraySessionKey(row: ActionRow, { facts, thresholds }: AuditContext): boolean {
+function isStraySessionKey(row: ActionRow, { facts }: AuditContext): boolean {
   const { key } = row;
   if (key?.ended === undefined || row.keyKind !== undefined || key.made !== undefined) return false;
   const { time } = key.ended;
-  const since = time - thresholds.occasionPause;
+  const since = time - sessionKeyLife;
   if (time >= facts.to || (key.marks[0]?.time ?? time) < since) return false;
   return facts.first >= since || facts.gapsBetween(since, time, row.hsm).length > 0;
 }

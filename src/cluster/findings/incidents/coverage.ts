@@ -10,7 +10,10 @@ import type { FactRow } from '../activity/tables/factRow';
 import { actsOf, hasActs, isState, laterRowsOf, type Finding } from '../detect/finding';
 import { formatNames } from '../phrases';
 import { isRule, type Covers } from '../rules/rule';
-import { byTime, distinct, lengthOf, runsOf, shortestSpan, timesOf } from '../series';
+import { byTime, distinct, lengthOf, runsOf, shortestSpan, timesOf, week } from '../series';
+
+/** Work follows the week, so a rate is measured over at least this long. */
+const rateWindow = week;
 
 export interface Seen {
   /** The end of the time that was seen, Unix µs, exclusive. */
@@ -241,7 +244,7 @@ export function newsSince(
 
 /** Whether a habit's exports or refusals were seen to have a rate, and stay below `burstFactor` times that. */
 function keepsItsPace(habit: Finding, { through, isBaseline }: Seen, context: AuditContext) {
-  const { burstFactor, routineSpan } = context.thresholds;
+  const { burstFactor } = context.thresholds;
   const all = [...allRowsOf(habit), ...laterRowsOf(habit)];
   const exports = actionsIn(all).filter((row) => !row.isOnKeyOfLogin);
   const [rows, counted] = isOfRefusals(habit) ? [all, all] : [exports, furtherKeys(exports)];
@@ -252,12 +255,12 @@ function keepsItsPace(habit: Finding, { through, isBaseline }: Seen, context: Au
     if (count < manyKeys || occasions < 2) return undefined;
     // A window holds at least one occasion, so that a monthly batch is not taken for a faster rate.
     const pause = lengthOf(seen) / (occasions - 1);
-    const window = Math.max(routineSpan, pause);
+    const window = Math.max(rateWindow, pause);
     const limit = Math.ceil((burstFactor * count * window) / (occasions * pause));
     return shortestSpan(Float64Array.from(timesOf(counted.slice(count))), limit) >= window;
   };
   // A baseline is renewed every night, and one night is too short to show a rate.
-  if (isBaseline === true && holdsSince(through - routineSpan) === false) return false;
+  if (isBaseline === true && holdsSince(through - rateWindow) === false) return false;
   return holdsSince(through) === true;
 }
 
@@ -270,7 +273,8 @@ function endOfLegacyReview(
   through: number,
   { thresholds }: AuditContext,
 ): number {
-  let [end, longest] = [-Infinity, 0];
+  let end = -Infinity;
+  let longest = 0;
   for (const { time } of allRowsOf(finding)) {
     const limit = Math.max(thresholds.oneGoPause, thresholds.pauseFactor * longest);
     if (time >= through && time - Math.max(end, through - 1e6) > limit) break;

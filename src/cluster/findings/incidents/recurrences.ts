@@ -16,12 +16,14 @@ import { isRule } from '../rules/rule';
 import { distinct, visitInSteps } from '../series';
 import { marksOf } from './coverage';
 
+/** A recurrence of this size, and this many times the largest before, is an incident of its own. */
+const escalation = { size: 10, factor: 3 };
+
 /** Linked findings, in time order. An incident has one such part for each time that it happened. */
 export type Part = readonly [Finding, ...Finding[]];
 
 /** @param parts in time order */
 export function* recurrencesOf(parts: readonly Part[], context: AuditContext): Steps<Part[][]> {
-  const { burstFactor, burstKeys } = context.thresholds;
   const all: Part[][] = [];
   const known = new Map<string, { readonly parts: Part[]; peak: number }>();
   const add = (part: Part): unknown => {
@@ -33,7 +35,7 @@ export function* recurrencesOf(parts: readonly Part[], context: AuditContext): S
     const size = core.reduce((sum, one) => sum + (one.size ?? one.rows.length), 0);
     const kinds = distinct(core.map((one) => kindOf(one, context)));
     const same = getOrAdd(known, kinds.sort().join(), () => ({ parts: [], peak: size }));
-    if (size >= Math.max(burstKeys, burstFactor * same.peak)) return all.push([part]);
+    if (size >= Math.max(escalation.size, escalation.factor * same.peak)) return all.push([part]);
     same.peak = Math.max(same.peak, size);
     return same.parts.push(part) === 1 && all.push(same.parts);
   };

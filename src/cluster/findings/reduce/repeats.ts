@@ -10,6 +10,9 @@ import { gradeOf } from '../rules/levels';
 import { byTime, daysOf, once, startOf } from '../series';
 import type { ExceptionLookup } from './exceptions';
 
+/** A repeat of this many times the largest before keeps its level. */
+const largerFactor = 3;
+
 export function foldRepeats(
   findings: readonly Finding[],
   exceptionOf: ExceptionLookup,
@@ -41,7 +44,7 @@ export function foldRepeats(
 function foldHabit(findings: readonly Finding[], context: AuditContext): readonly Finding[] {
   const [first, ...later] = findings;
   if (first === undefined || first.rule.isLevelSet === true) return findings;
-  const { habitOccasions, burstFactor, alikeFactor } = context.thresholds;
+  const { habitOccasions, alikeFactor } = context.thresholds;
   const starts = findings.map(({ rows }) => startOf(rows));
   const isOften =
     starts.length > habitOccasions &&
@@ -60,7 +63,7 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
   const [kept, repeats] = [[] as Finding[], [] as Finding[]];
   let peak = sizeOf(first);
   for (const [at, finding] of later.entries()) {
-    const isLarger = sizeOf(finding) >= burstFactor * peak && !isUsualLater(finding, at);
+    const isLarger = sizeOf(finding) >= largerFactor * peak && !isUsualLater(finding, at);
     (finding.isOngoing === true || isLarger ? kept : repeats).push(finding);
     peak = Math.max(peak, sizeOf(finding));
   }

@@ -157,7 +157,7 @@ export interface Threshold {
   readonly status?: string;
 }
 
-/** Every number and duration that the detectors use. */
+/** The numbers and durations that a team can change. Use one only in the sense that it describes. */
 export const bundledThresholds: Readonly<Record<keyof typeof thresholds, Threshold>> = thresholds;
 
 /** Durations are in µs. */

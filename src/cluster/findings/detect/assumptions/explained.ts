@@ -5,14 +5,16 @@ import { isRule } from '../../rules/rule';
 import { distinct } from '../../series';
 import { involvedIn, type Finding } from '../finding';
 
+/** If only this many users send an unknown command, it is no trait of the HSMs, and stays a finding. */
+const fewSenders = 3;
+
 export type Test = (finding: Finding, context: AuditContext) => boolean;
 
 export const isSmallGap: Test = ({ rows }, { thresholds }) =>
   rows.every(({ amounts }) => (amounts?.missing ?? 0) <= thresholds.smallGap);
 
-/** If only a few users send an unknown command, it is not a trait of the HSMs, and stays a finding. */
 export const isWidelySent: Test = ({ activity }, context) =>
-  activity !== undefined && context.alike(activity).length > context.thresholds.habitOccasions;
+  activity !== undefined && context.alike(activity).length > fewSenders;
 
 /** HSMs can also differ in their users and logins, which key handles do not explain. */
 export const isOnKeys: Test = ({ rule, rows, measure }) => {

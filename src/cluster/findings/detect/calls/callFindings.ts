@@ -15,6 +15,9 @@ import type { Member, ObservationGroup, Observed } from '../observations';
 import { callRules, ruledCalls, uncountedHsms, type RuledCall } from './callRules';
 import { describeCalls } from './callWords';
 
+/** An occasion of more than this many times an identity's usual calls is not routine. */
+const manyCallsFactor = 3;
+
 export function observedCalls(facts: RecordFacts): readonly Observed[] {
   const { calls } = facts.record.names;
   if (calls === undefined) return [];
@@ -120,7 +123,7 @@ function judged(own: readonly RuledCall[], calls: ClusterCalls, context: AuditCo
   const wasRunning =
     isRoutine && startOf(dated) - Math.max(known, facts.first) <= 2 * longestPause(timesOf(dated));
   const sizes = occasions.map(({ length }) => length).sort((one, other) => one - other);
-  const limit = thresholds.surgeFactor * (sizes[sizes.length >> 1] ?? 0);
+  const limit = manyCallsFactor * (sizes[sizes.length >> 1] ?? 0);
   const [reported, usual]: [(readonly RuledCall[])[], RuledCall[][]] = [[], []];
   for (const [at, occasion] of occasions.entries()) {
     const report = (how: Partial<RuledCall>) =>

@@ -6,11 +6,16 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../phrases';
-import { dayOf, daysOf, eachInSteps, longestPause } from '../../series';
+import { dayOf, daysOf, eachInSteps, longestPause, week } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import type { Measure } from '../finding';
 import { adminLogins, isAdmin, isReconnection, loginsOfClients, UsualHours } from './offHours';
 import { olderLogins } from './olderLogins';
+
+/** A pause of this many times the longest before stands out, even with little history. */
+const clearFactor = 7;
+/** With little history, a pause must be this much longer than `retiredAfter`. */
+const thinPastMargin = week;
 
 export const returningAccounts: Detector<LoginRow> = {
   rules: ['unusual-login'],
@@ -46,12 +51,13 @@ function formatEarlierLogins({ usual = 0, days = 0 }: Measure): string {
 
 function* returnsOf(logins: Activity, context: AuditContext): Search<Detection<LoginRow>> {
   const { facts, thresholds } = context;
-  const { retiredAfter, unusedAfter, rhythmDays, pauseFactor, routineSpan } = thresholds;
+  const { retiredAfter, unusedAfter, rhythmDays, pauseFactor } = thresholds;
   const { times, user } = logins;
   const found: { readonly index: number; readonly measure: Measure }[] = [];
   const { left: older = -Infinity } =
     (yield* context.shared(olderLogins)).get(logins.subject) ?? {};
-  let [days, longest] = [0, 0];
+  let days = 0;
+  let longest = 0;
   /** An account that was still logged in, or at work, was not silent. */
   const silenceBefore = (at: number, time: number): number => {
     const made = facts.userAt(user ?? logins.loginOf(at).user, time)?.made?.time ?? -Infinity;
@@ -66,11 +72,10 @@ function* returnsOf(logins: Activity, context: AuditContext): Search<Detection<L
   yield* eachInSteps(times.length, (at) => {
     const time = times[at] ?? 0;
     const before = times[at - 1] ?? facts.first;
-    // With only a few days of history, the pause must be longer.
     const limit =
       days >= rhythmDays
         ? Math.max(retiredAfter, pauseFactor * longest)
-        : Math.max(retiredAfter + routineSpan, rhythmDays * longest);
+        : Math.max(retiredAfter + thinPastMargin, clearFactor * longest);
     const measured = time - before >= limit ? silenceBefore(at, time) : 0;
     if (measured >= limit && !isReconnection(logins, at, context))
       found.push({ index: at, measure: { unit: 'µs', measured, usual: longest, limit, days } });
@@ -81,7 +86,7 @@ function* returnsOf(logins: Activity, context: AuditContext): Search<Detection<L
     const login = logins.loginAt(index);
     if (login === undefined) continue;
     const { days: before = 0, usual = 0 } = measure;
-    const isClear = before >= rhythmDays && measure.measured >= rhythmDays * usual;
+    const isClear = before >= rhythmDays && measure.measured >= clearFactor * usual;
     const isThin = !isClear && (yield* isRareVisit(logins, index, measure, context));
     if (isThin && measure.measured < unusedAfter) continue;
     yield {

@@ -10,7 +10,7 @@ import { isOn, lastMark } from '../../../record/tables/presence';
 import { describeActions, sendersOf } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import type { RecordFacts } from '../../activity/recordFacts';
+import { reconnectTime, type RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
 import type { Involved } from '../../activity/tables/factRow';
 import { describeClause, type Wording } from '../../activity/wording';
@@ -190,13 +190,15 @@ function isAlreadyDone(
 function isServing(
   { first, ended = Infinity, turns }: Hsm,
   time: number,
-  { facts, thresholds }: AuditContext,
+  { facts }: AuditContext,
 ): boolean {
-  const { graceTime } = thresholds;
-  if (time >= ended - graceTime || time < first + (first - facts.first > graceTime ? graceTime : 0))
+  if (
+    time >= ended - reconnectTime ||
+    time < first + (first - facts.first > reconnectTime ? reconnectTime : 0)
+  )
     return false;
   return !turns.some(
     ({ what, before, time: at }) =>
-      what !== 'setback' && time >= (before?.time ?? at) - copyDelay && time < at + graceTime,
+      what !== 'setback' && time >= (before?.time ?? at) - copyDelay && time < at + reconnectTime,
   );
 }

@@ -22,6 +22,8 @@ import type { Detector } from '../detector';
 import { formatRefusers } from '../events/refusalWords';
 import { isStillGoing } from '../events/refusals';
 
+/** Routine failures are news at this many times their earlier peak. */
+const worseFactor = 3;
 /** An hourly job may start a little late, which must not split its failures. In µs. */
 const jitter = 60e6;
 
@@ -30,7 +32,7 @@ export const failing: Detector<ActionRow> = {
   needs: [],
   *find(context) {
     const { facts, thresholds } = context;
-    const { occasionPause, failedCommands, manyFailures, burstFactor } = thresholds;
+    const { occasionPause, failedCommands, manyFailures } = thresholds;
     for (const activity of context.activities) {
       if (activity.verb !== 'fail') continue;
       const isUsual = context.isRoutine(activity);
@@ -39,7 +41,7 @@ export const failing: Detector<ActionRow> = {
       for (const range of activity.runs(occasionPause + jitter)) {
         const measured = range.to - range.from;
         const limit =
-          isUsual && peak > 0 ? Math.max(manyFailures, burstFactor * peak) : failedCommands;
+          isUsual && peak > 0 ? Math.max(manyFailures, worseFactor * peak) : failedCommands;
         const isNew = measured >= limit && !(isOld && peak === 0);
         const measure = { unit: 'commands', measured, usual: peak, limit } as const;
         peak = Math.max(peak, measured);

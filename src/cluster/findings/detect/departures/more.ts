@@ -12,11 +12,14 @@ import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength, joinSentences } from '../../phrases';
 import type { RuleId } from '../../rules/rule';
 import { guidanceOf, type Guidance } from '../../rules/ruleWords';
-import { day, lengthOf, startOf } from '../../series';
+import { day, lengthOf, startOf, week } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import type { Measure } from '../finding';
 import { formatRarity } from './rarity';
 import { measureOf, surgesOf, type Surge, type SurgeLimits } from './surges';
+
+/** Bursts that are closer together than this belong to one migration. */
+const migrationPause = week;
 
 type More = Detection<ActionRow>;
 
@@ -87,7 +90,6 @@ export const bursts: Detector<ActionRow> = {
       burstUsers,
       burstFactor: factor,
       creationFactor,
-      routineSpan,
     } = context.thresholds;
     for (const activity of context.activities) {
       const { verb, object, times } = activity;
@@ -110,7 +112,7 @@ export const bursts: Detector<ActionRow> = {
           isOnKeys &&
           verb !== 'export' &&
           verb !== 'delete' &&
-          startOf(more.rows) - before < routineSpan;
+          startOf(more.rows) - before < migrationPause;
         before = startOf(more.rows);
         yield { ...more, lowered: [isSequel && 'repeat', isMild && 'harmless'] };
       }

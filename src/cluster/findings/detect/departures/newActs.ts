@@ -12,11 +12,18 @@ import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatTimes } from '../../phrases';
 import type { RuleId } from '../../rules/rule';
-import { day, daysOf, endOf, once, startOf } from '../../series';
+import { day, daysOf, endOf, once, startOf, week } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { isAlwaysReported } from '../events/changesOfControl';
 import { isStrange } from '../events/strangeCommands';
 import { formatRarity } from './rarity';
+
+/** Occasions of rare work that are closer together than this are one run. */
+const runPause = week;
+/** Work on this many keys is done in bulk, by a migration or an application. */
+const bulkKeys = 10;
+/** Copies of new keys are counted together across a pause this long, such as a weekend. */
+const copyPause = 3 * day;
 
 type NewAct = Detection<ActionRow>;
 
@@ -105,11 +112,11 @@ export const laterOccasions: Detector<ActionRow> = {
   rules,
   needs: ['whole log'],
   *find(context) {
-    const { occasionPause, routineSpan, toldOccasions, burstKeys } = context.thresholds;
+    const { occasionPause, toldOccasions } = context.thresholds;
     for (const [rule, activity] of workOf(context)) {
       const { verb, times } = activity;
       if (context.isRoutine(activity)) continue;
-      for (const run of activity.runs(routineSpan)) {
+      for (const run of activity.runs(runPause)) {
         const occasions = [...activity.runs(occasionPause, run)];
         // The rest of a long run is one finding. Stored reviews and baselines count it so.
         const [next] = occasions.splice(toldOccasions);
@@ -124,7 +131,7 @@ export const laterOccasions: Detector<ActionRow> = {
             !context.isSetUp(times[before.to - 1] ?? 0) &&
             (verb === 'delete'
               ? isOnOwnNewKeys(found.rows, context)
-              : verb === 'import' || (verb !== 'export' && before.to - before.from >= burstKeys));
+              : verb === 'import' || (verb !== 'export' && before.to - before.from >= bulkKeys));
           yield { ...found, lowered: [isSequel && 'repeat'] };
         }
       }
@@ -180,13 +187,9 @@ function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {
     .filter(({ verb }) => verb === 'create' || verb === 'import');
   // An application gets its persistent keys on its first day.
   const born = Math.min(...making.map((one) => one.first));
-  const from = copies.indexAt(born + thresholds.setUpPeriod);
-  const [first] = copies.runs(
-    thresholds.spreeWindow,
-    { from, to: copies.count },
-    thresholds.routineSpan,
-  );
-  if (first === undefined || first.to - first.from < thresholds.burstKeys) return undefined;
+  const from = copies.indexAt(born + day);
+  const [first] = copies.runs(copyPause, { from, to: copies.count }, thresholds.routineSpan);
+  if (first === undefined || first.to - first.from < bulkKeys) return undefined;
   const rows = copies.rows(first);
   const time = startOf(rows);
   const earlier = making.map((one) =>
@@ -199,7 +202,7 @@ function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {
   if (context.isEarly(time) && context.isRegular(copies.times.subarray(from))) return undefined;
   return {
     ...newAct('unusual-command', copies, first, context),
-    measure: { unit: 'keys', measured: rows.length, usual: 0, limit: thresholds.burstKeys, days },
+    measure: { unit: 'keys', measured: rows.length, usual: 0, limit: bulkKeys, days },
     why: () =>
       l10n.t(
         'On {0} earlier days, the new keys of {1} stayed on one HSM, as session keys do. These remain until they are deleted.',

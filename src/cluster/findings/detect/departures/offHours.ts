@@ -14,6 +14,9 @@ import { day, dayOf, distinct, eachInSteps, firstOfEach, hour, startOf, week } f
 import type { Detector } from '../detector';
 import type { Reasons } from '../finding';
 
+/** Logins in at most this many hours of the day follow a schedule. */
+const scheduledHours = 3;
+
 /** The UTC hour of the day. */
 function hourOf(time: number): number {
   return Math.floor((time - dayOf(time) * day) / hour);
@@ -65,12 +68,12 @@ export class UsualHours {
 
   /** A few logins at any time show no pattern. Many logins do, and so do office days or a schedule. */
   private get hasPattern(): boolean {
-    const { hourDays, hourCount, routineDays, alikeFactor } = this.thresholds;
+    const { hourDays, hourCount } = this.thresholds;
     return (
-      this.days >= alikeFactor * hourDays ||
+      this.days >= 2 * hourDays ||
       this.count >= hourCount ||
       !this.hasWeekend ||
-      this.hours.size <= routineDays
+      this.hours.size <= scheduledHours
     );
   }
 }
@@ -105,13 +108,9 @@ function* unusualOccasions(
 }
 
 /** Whether a login is that of a running client on an HSM that has just joined or restarted. */
-export function isReconnection(
-  logins: Activity,
-  index: number,
-  { facts, thresholds }: AuditContext,
-): boolean {
+export function isReconnection(logins: Activity, index: number, { facts }: AuditContext): boolean {
   const time = logins.times[index] ?? 0;
-  if (!facts.isJoinTime(time, thresholds.graceTime)) return false;
+  if (!facts.isJoinTime(time)) return false;
   return index === 0
     ? !facts.record.isFromStart
     : (logins.loginOf(index - 1).left ?? Infinity) > time;

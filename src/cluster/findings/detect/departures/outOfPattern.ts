@@ -12,9 +12,14 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import { keyRules, ruleOf } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength } from '../../phrases';
-import { dayOf, eachInSteps, startOf, timesOf } from '../../series';
+import { dayOf, eachInSteps, startOf, timesOf, week } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { newValuesOf, type NewValue } from './newValues';
+
+/** A wrapping key that is first used this soon after it was generated is a rotation. */
+const rotationAge = week;
+/** Fewer exports than this with another wrapping key may be a seldom used one. */
+const fewExports = 10;
 
 type Odd = Detection<ActionRow>;
 
@@ -99,13 +104,13 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
     // No one outside knows a key that was generated in an HSM, so it is a rotation. For exports of persistent
     // keys, the routine must also have changed its wrapping key before.
     const isRotation = isOnSessionKeys
-      ? values[first] === unnamed || isJustGenerated(first, thresholds.routineSpan)
+      ? values[first] === unnamed || isJustGenerated(first, rotationAge)
       : newValue.isAdopted && adopted++ > 0;
     const odd = usesOf(activity, newValue);
     // An application with several keys of its own uses some of them seldom.
     const isFew =
       isOnSessionKeys &&
-      odd.rows.length < thresholds.burstKeys &&
+      odd.rows.length < fewExports &&
       odd.rows.every(({ wrappingLife }) => wrappingLife?.origin !== 'imported');
     yield {
       ...odd,
@@ -167,7 +172,10 @@ function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
   const keys = yield* activity.keys();
   const measures = new Map<ActionRow, Odd['measure']>();
   const seen = new Set<number>();
-  let [oldest, aged, days, today] = [0, 0, 0, NaN];
+  let oldest = 0;
+  let aged = 0;
+  let days = 0;
+  let today = NaN;
   yield* eachInSteps(keys.length, (at) => {
     const [number = none, time = 0] = [keys[at], times[at]];
     const key = number === none ? undefined : facts.record.keys.at(number);

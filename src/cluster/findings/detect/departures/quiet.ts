@@ -7,7 +7,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import { formatLength, formatSome } from '../../phrases';
 import { day, distinct } from '../../series';
 import type { Finding } from '../finding';
-import { stopped } from './stopped';
+import { sameStop, stopped } from './stopped';
 
 /** Puts it into words, with a clock that formats Unix µs. */
 export type Quiet = (clock: (usecs: number) => string) => string;
@@ -33,7 +33,7 @@ export function* quietOf(
   const since = waiting.reduce((most, { last }) => Math.max(most, last), 0);
   const [length, who] = [formatLength(now - since), distinct(waiting.map(formatSubject))];
   const fact =
-    latest < since + context.thresholds.graceTime
+    latest < since + sameStop
       ? l10n.t('The cluster has been quiet for {0}', length)
       : l10n.t('Regular work of {0} has been missing for {1}', formatSome(who, String), length);
   const rest = '{0}, since {1}, which is much longer than usual. Late delivery could explain it.';

@@ -6,9 +6,14 @@ import { Unsuccessful } from '../../../record/tables/eventLists';
 import type { Activity, ActivitySubject } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import { ActionRow } from '../../activity/tables/actionTable';
-import { day, dayOf, endOf, isMost, startOf, week } from '../../series';
+import { day, dayOf, endOf, hour, isMost, startOf, week } from '../../series';
 import { silencesOf } from '../events/silentHsms';
 import { overdueAfter, usualWork, type Stretch } from './usualWork';
+
+/** How much time on either side of a handover is compared, and the acts that show work in it. */
+const handover = { span: week, acts: 3 };
+/** Work winds down within this time of a holiday, to less than its usual pace divided by `factor`. */
+const holidayEdge = { length: 4 * hour, factor: 3 };
 
 /** When the account that had the name at a time was deleted, Unix µs; Infinity if it was not. */
 export function deletionOf({ user }: Activity, time: number, { facts }: AuditContext): number {
@@ -71,11 +76,11 @@ export function isHandover(
   { from, to }: Stretch,
   context: AuditContext,
 ): boolean {
-  const { occasionPause, routineSpan, alikeFactor, stopRuns } = context.thresholds;
-  const span = Math.min(to - from, routineSpan);
+  const { occasionPause, alikeFactor } = context.thresholds;
+  const span = Math.min(to - from, handover.span);
   const work = context
     .workOf(subject)
-    .filter((one) => one.between(from - span, from) > stopRuns)
+    .filter((one) => one.between(from - span, from) >= handover.acts)
     .filter((one) => one.between(from + occasionPause, to - occasionPause) === 0);
   const takesOver = (successor: ActivitySubject, old: Activity): boolean => {
     const taken = context.activitiesOf(successor).find(({ kind }) => kind === old.kind);
@@ -99,7 +104,8 @@ export function mayBeHoliday(
   context: AuditContext,
 ): boolean {
   const { thresholds } = context;
-  const { stopCount, stopMargin, stopLength, unusualHours: reach, pauseFactor } = thresholds;
+  const { stopCount, stopMargin, stopLength } = thresholds;
+  const { length: reach, factor } = holidayEdge;
   const { times } = activity;
   const least = stopCount / stopMargin;
   const comparison = {
@@ -112,7 +118,7 @@ export function mayBeHoliday(
   const usualIn = (start: number): number =>
     usualWork(times, { from: start, to: start + reach }, comparison, thresholds)?.count ?? 0;
   const isAtPace = (start: number): boolean =>
-    pauseFactor * activity.between(start, start + reach) >= usualIn(start);
+    factor * activity.between(start, start + reach) >= usualIn(start);
   const [before, after] = [from + 1 - reach, to];
   if (to - from < reach || !rests(activity, context)) return false;
   const isEdge = (inside: number, outside: number): boolean =>

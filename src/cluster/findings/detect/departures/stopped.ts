@@ -8,7 +8,16 @@ import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatTimes, joinSentences } from '../../phrases';
-import { day, daysOf, distinct, eachInSteps, longestPause, shortestSpan } from '../../series';
+import {
+  day,
+  daysOf,
+  distinct,
+  eachInSteps,
+  hour,
+  longestPause,
+  shortestSpan,
+  week,
+} from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
 import { refusalSeries } from '../events/refusals';
@@ -21,6 +30,15 @@ import {
   unseenTimes,
 } from './quietTimes';
 import { overdueAfter, usualWork, type Stretch } from './usualWork';
+
+/** Connections or work that end this close together stopped at the same time, in µs. */
+export const sameStop = 600e6;
+/** An absence is unusual from this length, and this many times the longest before. */
+const unusualAbsence = { length: hour, factor: 5 };
+/** This soon after an HSM has joined, a login may only replace a connection whose end was not logged. */
+const rejoinTime = hour;
+/** Only this much of a silence is compared, since work repeats weekly. */
+const comparedLength = week;
 
 /** A pause that may be a silence. */
 interface Pause extends Stretch {
@@ -105,21 +123,17 @@ function describeAbsence(logins: Activity, pause: Pause, context: AuditContext):
 }
 
 /** Whether several connections ended as a silence began, and no crypto user was logged in or at work during it. */
-function areAllCutOff(
-  { from, to }: Stretch,
-  { facts, history, thresholds }: AuditContext,
-): boolean {
+function areAllCutOff({ from, to }: Stretch, { facts, history }: AuditContext): boolean {
   const { logins } = facts.record;
-  const { graceTime } = thresholds;
   let ended = 0;
   for (let at = 0; at < logins.length; at++) {
     const { userType, known, until = Infinity } = logins.at(at);
-    if (userType !== 'CN_CRYPTO_USER' || known > to - graceTime) continue;
-    if (until > from + graceTime) return false;
-    if (until > from - graceTime) ended++;
+    if (userType !== 'CN_CRYPTO_USER' || known > to - sameStop) continue;
+    if (until > from + sameStop) return false;
+    if (until > from - sameStop) ended++;
   }
   const isAtWork = (activity: Activity): boolean =>
-    activity.object.endsWith('keys') && activity.between(from + graceTime, to - graceTime) > 0;
+    activity.object.endsWith('keys') && activity.between(from + sameStop, to - sameStop) > 0;
   return ended > 1 && !history.activities.some(isAtWork);
 }
 
@@ -172,7 +186,7 @@ function silenceOf(
 
 function* silencesOf(activity: Activity, context: AuditContext): Search<Detection> {
   const { thresholds, horizon } = context;
-  const { stopLength, stopCount, stopMargin, stopRuns, ongoingLimit, overdueCount } = thresholds;
+  const { stopLength, stopCount, stopMargin, stopRuns, overdueCount } = thresholds;
   const { times } = activity;
   const missed = overdueAfter(activity, thresholds);
   const slack = missed / (2 * stopRuns + 1);
@@ -189,7 +203,7 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Detectio
     if (length < shortest) continue;
     // Trim both ends of the pause, because runs may start a little early or late.
     const margin = Math.min(Math.min(length, day) / stopCount, slack);
-    const compared = Math.min(length, Math.max(ongoingLimit, missed === Infinity ? 0 : missed));
+    const compared = Math.min(length, Math.max(comparedLength, missed === Infinity ? 0 : missed));
     const isMissed = length >= missed && !isFirstRest(activity, pause, slack);
     // The silence of a deleted account is reported only if it was active until its deletion.
     const isDeleted = deletionOf(activity, pause.from, context) <= pause.to;
@@ -273,22 +287,23 @@ function areBackupsOverdue(
 /** The times in which an account that is always logged in somewhere was not. */
 function* absencesOf(logins: Activity, context: AuditContext): Search<Detection> {
   const { facts, thresholds, horizon } = context;
-  const { occasionPause, longLoginFactor, pastDays } = thresholds;
   const { times } = logins;
   const pauses: (Pause & { readonly longest: number })[] = [];
   // It was certainly logged in up to `left`, and may have been up to `until`.
-  let [left, until, longest] = [-Infinity, -Infinity, 0];
+  let left = -Infinity;
+  let until = -Infinity;
+  let longest = 0;
   yield* eachInSteps(times.length, (index) => {
     if (longest >= thresholds.stopLength) return;
     const login = logins.loginOf(index);
     left = Math.max(left, login.left ?? login.known);
     until = Math.max(until, login.left ?? login.until ?? Infinity);
     const to = times[index + 1] ?? horizon;
-    const isLong = to - until >= Math.max(occasionPause, longLoginFactor * longest);
-    if (isLong && left === until && left - logins.first >= pastDays * day)
+    const isLong = to - until >= Math.max(unusualAbsence.length, unusualAbsence.factor * longest);
+    if (isLong && left === until && left - logins.first >= thresholds.pastDays * day)
       pauses.push({ from: left, to, index, longest });
     else if (!context.isSetUp(to))
-      longest = Math.max(longest, to - (facts.isJoinTime(to, occasionPause) ? until : left));
+      longest = Math.max(longest, to - (facts.isJoinTime(to, rejoinTime) ? until : left));
   });
   for (const pause of pauses) {
     const { from, to } = pause;

@@ -48,7 +48,9 @@ export function* surgesOf(
   /** The sizes of the windows, with those of earlier surges set to 0. */
   const past = sizes.slice();
   const surges: Surge[] = [];
-  let [peak, passed, done] = [0, 0, 0];
+  let peak = 0;
+  let passed = 0;
+  let done = 0;
   const visit = (at: number): number => {
     const start = Math.max(Math.min(at, firstAtLeast(times, timeAt(at) - window + 1)), done);
     for (; passed < start; passed++) peak = Math.max(peak, past[passed] ?? 0);
@@ -152,12 +154,17 @@ function trimmed(
   const usual = Math.min(Math.max(peak, 1), size / 2);
   /** Shorter pauses suggest the rate of the surge, and longer ones the usual rate. */
   const even = (window * Math.log(size / usual)) / (size - usual);
-  let [best, most, from, gain] = [whole, -Infinity, whole.from, 0];
+  let best = { range: whole, gain: -Infinity };
+  let from = whole.from;
+  let gain = 0;
   for (let at = whole.from + 1; at < whole.to; at++) {
     gain += even - ((times[at] ?? 0) - (times[at - 1] ?? 0));
-    if (gain < 0) [from, gain] = [at, 0];
-    else if (gain > most) [best, most] = [{ from, to: at + 1 }, gain];
+    if (gain < 0) {
+      from = at;
+      gain = 0;
+    } else if (gain > best.gain) best = { range: { from, to: at + 1 }, gain };
   }
+  const { range } = best;
   // If that would cut off too much, the surge came in batches, and is kept whole.
-  return best.to - best.from >= Math.max(least, size - 2 * usual) ? best : whole;
+  return range.to - range.from >= Math.max(least, size - 2 * usual) ? range : whole;
 }

@@ -4,6 +4,9 @@ import type { Activity } from '../../activity/activity';
 import type { Thresholds } from '../../rules/rule';
 import { day } from '../../series';
 
+/** Work that rests on most days shows what is usual once its weekday has this many samples. */
+const minWeeks = 3;
+
 /** A stretch of time, in Unix µs. */
 export interface Stretch {
   readonly from: number;
@@ -73,7 +76,7 @@ export function usualWork(
   const compared = [same, ...working].flat();
   const restsOften = weekdays.length - working.length > restDays;
   if (same.length < pastDays && !isUsual(compared)) return undefined;
-  if (restsOften ? same.length < restDays : compared.length < pastDays) return undefined;
+  if (restsOften ? same.length < minWeeks : compared.length < pastDays) return undefined;
   const typical = same.length > 0 ? same : compared;
   if (!(median(typical.map(({ moments }) => moments)) >= needed)) return undefined;
   return {
@@ -118,8 +121,8 @@ export function overdueAfter(activity: Activity, thresholds: Thresholds): number
     steady >= Math.max(scheduleRuns, pauses.length / 2) &&
     100 * (pauses.length - slips.length + 1) >= usualPercent * pauses.length;
   if (!isSchedule) return Infinity;
-  // A job that now and then misses a run must miss more.
+  // A job that now and then misses a run must miss twice as many.
   return slips.filter((pause) => pause > beat && pause <= overdue).length > 1
-    ? thresholds.alikeFactor * overdue
+    ? 2 * overdue
     : overdue;
 }

@@ -6,10 +6,15 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName, formatTimes, joinSentences } from '../../phrases';
-import { byTime, day, endOf, lengthOf } from '../../series';
+import { byTime, day, endOf, hour, lengthOf, week } from '../../series';
 import { formatCaller } from '../calls/callWords';
 import type { Detector } from '../detector';
 import { absence } from './missing';
+
+/** How long it takes to replace an HSM. The new one may restart in that time. */
+const replacementTime = hour;
+/** An HSM that was added for less than this is not missed. */
+const temporaryLife = week;
 
 export type TurnRow = FactRow & { readonly turn: Turn };
 
@@ -35,10 +40,10 @@ export const hsmTurns: Detector<TurnRow> = {
   isCircumstantial: true,
   *find(context) {
     const { facts, thresholds } = context;
-    const { occasionPause } = thresholds;
     for (const hsm of facts.record.hsms) {
       const isCut = !facts.isPart && facts.lacksBeginning(hsm);
-      const isJoining = ({ time }: Pick<Turn, 'time'>): boolean => time - hsm.first < occasionPause;
+      const isJoining = ({ time }: Pick<Turn, 'time'>): boolean =>
+        time - hsm.first < replacementTime;
       const name = formatName(hsm.name);
       const about = { joins: 'hsm', repeatKey: hsm.name } as const;
       for (const rows of context.occasionsOf(turnsOf(hsm, 'restart', facts)))
@@ -90,9 +95,11 @@ export const fewHsms: Detector<TurnRow> = {
   needs: ['whole log', 'named HSMs', 'two HSMs', 'all HSMs'],
   isCircumstantial: true,
   *find(context) {
-    const { facts, horizon, thresholds } = context;
+    const { facts, horizon } = context;
     const changes = changesOf(facts);
-    let [left, most, longest] = [0, 0, 0];
+    let left = 0;
+    let most = 0;
+    let longest = 0;
     for (const [at, { hsm, turn }] of changes.entries()) {
       left += turn === undefined ? 1 : -1;
       most = Math.max(most, left);
@@ -100,16 +107,14 @@ export const fewHsms: Detector<TurnRow> = {
       const next = changes[at + 1];
       const until = next?.time ?? horizon;
       const size = until - turn.time;
-      if (left === 1 && size < thresholds.occasionPause) continue;
-      // An HSM that was added for a few days is not missed.
+      if (left === 1 && size < replacementTime) continue;
       if (
         left > 1 &&
         (size < day ||
-          facts.membersAt(Math.max(facts.first + day, turn.time - thresholds.routineSpan)).length <=
-            left)
+          facts.membersAt(Math.max(facts.first + day, turn.time - temporaryLife)).length <= left)
       )
         continue;
-      const members = facts.membersAt(turn.time - thresholds.occasionPause);
+      const members = facts.membersAt(turn.time - replacementTime);
       const involved = { hsms: [...members, hsm].map(({ name }) => name) };
       const measure = { unit: 'HSMs', measured: left, usual: most } as const;
       yield {

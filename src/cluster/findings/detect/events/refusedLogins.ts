@@ -9,7 +9,7 @@ import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatTimes, joinSentences } from '../../phrases';
 import type { RuleId } from '../../rules/rule';
-import { byTime, endOf, lengthOf, runsOf, startOf } from '../../series';
+import { byTime, endOf, hour, lengthOf, runsOf, startOf } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { changeBefore, formerStarts, isOutage, linksOf } from './refusalCauses';
 import {
@@ -23,6 +23,11 @@ import {
   refusalGuidance,
 } from './refusalWords';
 import { refusalSeries, type Refusal, type Series } from './refusals';
+
+/** An application that is refused for longer than this has lost work. */
+const longOutage = hour;
+/** Only this much of a name's refusals can link it to a spray. */
+const sprayReach = hour;
 
 type Refusals = Detection<Refusal | LoginRow>;
 
@@ -102,13 +107,8 @@ function oldPasswords(
   context: AuditContext,
 ): readonly Detection<Refusal>[] {
   const { facts } = context;
-  const {
-    oldPasswordWindow,
-    refusalsBeforeLogin,
-    refusalsWithoutLogin,
-    manyFailures,
-    occasionPause,
-  } = context.thresholds;
+  const { oldPasswordWindow, refusalsBeforeLogin, refusalsWithoutLogin, manyFailures } =
+    context.thresholds;
   const outages: { readonly change: Change; readonly series: Series[] }[] = [];
   for (const [at, one] of all.entries()) {
     const outage = outages.at(-1);
@@ -131,9 +131,7 @@ function oldPasswords(
     // If only some clients still have the old password, the others log in between the refusals.
     const isDown = (context.history.logins.get(user)?.between(startOf(rows), last.last) ?? 0) === 0;
     const isLoss =
-      isLockedOut ||
-      rows.length >= manyFailures * (isDown ? 1 : 2) ||
-      lengthOf(rows) > occasionPause;
+      isLockedOut || rows.length >= manyFailures * (isDown ? 1 : 2) || lengthOf(rows) > longOutage;
     return {
       ...failingOf('old-password', rows, refusalsBeforeLogin, context, change),
       isOngoing,
@@ -158,7 +156,7 @@ function sprays(
   reported: Set<Series>,
   context: AuditContext,
 ): readonly Detection<Refusal>[] {
-  const { sprayNames, sprayPause, occasionPause } = context.thresholds;
+  const { sprayNames, sprayPause } = context.thresholds;
   if (context.rule('password-spray') === undefined) return [];
   // The continuous refusals of one client must not link unrelated typing mistakes into a spray.
   const spans = all
@@ -166,7 +164,7 @@ function sprays(
     .map((one) => ({
       one,
       time: one.time,
-      last: runsOf(one.rows, sprayPause, occasionPause)[0]?.at(-1)?.time,
+      last: runsOf(one.rows, sprayPause, sprayReach)[0]?.at(-1)?.time,
     }))
     .sort(byTime);
   return runsOf(spans, sprayPause).flatMap((run): Detection<Refusal> | [] => {

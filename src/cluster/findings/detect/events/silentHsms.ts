@@ -77,9 +77,7 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
         after === undefined ? loginTimes.length : firstAtLeast(loginTimes, last - copyDelay);
       if (to - from < thresholds.silenceLogins) return;
       // Running clients log in to an HSM that has just joined, and to no other.
-      const missed = loginTimes
-        .subarray(from, to)
-        .filter((login) => !facts.isJoinTime(login, thresholds.graceTime));
+      const missed = loginTimes.subarray(from, to).filter((login) => !facts.isJoinTime(login));
       const length = (missed.at(-1) ?? 0) - (missed[0] ?? 0);
       if (missed.length < thresholds.silenceLogins || length <= thresholds.silenceLength) return;
       if (facts.gapsBetween(time + 1, last - 1, hsm).length > 0) return;

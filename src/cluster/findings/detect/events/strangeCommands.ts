@@ -12,9 +12,14 @@ import { formatKeys } from '../../activity/keyWords';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import type { RuleId } from '../../rules/rule';
-import { day, daysOf, once } from '../../series';
+import { day, daysOf, hour, once, week } from '../../series';
 import { extractionTimes, isNear } from '../assumptions/measures';
 import type { Detection, Detector } from '../detector';
+
+/** Handles are given out again, so a key that is inserted later than this need not be the deleted one. */
+const repairWindow = week;
+/** An HSM that has been quiet for less than this may merely have had nothing to log. */
+const idleTime = hour;
 
 /** Whether one of the detectors in this file covers an activity. */
 export function isStrange({ verb, detail, isOfUnknownCommand }: Activity): boolean {
@@ -84,11 +89,11 @@ export const insertedKeys: Detector<ActionRow> = {
       for (const found of occasionsOf('key-inserted', foreign, context)) {
         const { rows, lowered = [] } = found;
         const isCopy = rows.every(({ time }) => explained.has(time));
-        // Handles are given out again, so another user's key, or a much later one, need not be the same.
+        // Another user's key need not be the same either.
         const isRepair = rows.every(
           ({ keyDeletion, time, by }) =>
             keyDeletion !== undefined &&
-            time - facts.record.timeOf(keyDeletion) < context.thresholds.routineSpan &&
+            time - facts.record.timeOf(keyDeletion) < repairWindow &&
             (by === undefined || by === facts.senders.of(keyDeletion)),
         );
         const causedBy = isRepair ? rows[0]?.keyDeletion : undefined;
@@ -132,13 +137,10 @@ function* unexplainedInsertions(context: AuditContext): Steps<readonly Activity[
  * Whether the other HSMs have logged since a command, or have merely had nothing to log. If one has long been
  * quiet, or lacks a later login, its log may end early.
  */
-function areOthersHeard(
-  { time, hsm: own }: ActionRow,
-  { facts, history, thresholds }: AuditContext,
-): boolean {
+function areOthersHeard({ time, hsm: own }: ActionRow, { facts, history }: AuditContext): boolean {
   const lastLogin = history.loginTimes.at(-1) ?? -Infinity;
   const isIdle = ({ last }: Hsm): boolean =>
-    facts.end - last < thresholds.silenceLength && lastLogin <= last + copyDelay;
+    facts.end - last < idleTime && lastLogin <= last + copyDelay;
   return facts
     .membersAt(time)
     .every((hsm) => hsm.name === own || facts.wroteAfter(hsm, time) || isIdle(hsm));

@@ -10,6 +10,7 @@ import { atOnce } from '../../../../../src/log/slices';
 import { recordLogs } from '../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { aDay, play, times, visit, type Scenario } from '../scenarios/scenario';
+import { unrelatedTunings } from './unrelatedThresholds';
 
 export const user = 'payments_app';
 
@@ -18,33 +19,44 @@ export interface Options {
   readonly isPart?: boolean;
 }
 
+function recordOf(happens: Scenario): ClusterRecord {
+  return new ClusterRecord(recordLogs(play(happens).events));
+}
+
 export function contextOf(
-  happens: Scenario,
+  given: Scenario | ClusterRecord,
   { rules = {}, isPart = false }: Options = {},
 ): AuditContext {
-  const record = new ClusterRecord(recordLogs(play(happens).events));
+  const record = given instanceof ClusterRecord ? given : recordOf(given);
   const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, isPart));
   return atOnce(readContext(facts, readRules(JSON.stringify(rules)), undefined));
 }
 
 export function detections(
   detector: Detector,
-  happens: Scenario,
+  given: Scenario | ClusterRecord,
   options?: Options,
 ): readonly Detection[] {
-  return [...detector.find(contextOf(happens, options))].filter((one) => one !== undefined);
+  return [...detector.find(contextOf(given, options))].filter((one) => one !== undefined);
 }
 
 /** The rule of each detection, its reasons for a lower level, and `ongoing` if it is. */
-export function detected(detector: Detector, happens: Scenario, options?: Options): string {
-  return detections(detector, happens, options)
+export function detected(
+  detector: Detector,
+  given: Scenario | ClusterRecord,
+  options?: Options,
+): string {
+  return detections(detector, given, options)
     .map(({ rule, lowered = [], isOngoing }) =>
       [rule, ...lowered, isOngoing && 'ongoing'].filter(Boolean).join(' '),
     )
     .join(', ');
 }
 
-/** Declares tests that play a scenario for each value of a table, and compare what one detector finds. */
+/**
+ * Declares tests that play a scenario for each value of a table, and compare what one detector finds.
+ * It must find the same when the thresholds of other rules are tuned.
+ */
 export function casesOf(detector: Detector) {
   return <Value>(
     title: string,
@@ -53,11 +65,16 @@ export function casesOf(detector: Detector) {
     options?: Options,
   ): void => {
     it(title, () => {
-      const found = table.map(([value]) => [
-        value,
-        detected(detector, (cluster) => happens(cluster, value), options),
-      ]);
-      assert.deepEqual(found, table);
+      const records = table.map(([value]) => recordOf((cluster) => happens(cluster, value)));
+      const foundWith = (own?: Options) =>
+        table.map(([value], at) => [value, detected(detector, records[at]!, own)]);
+      assert.deepEqual(foundWith(options), table);
+      for (const tuning of unrelatedTunings(detector)) {
+        const rules: { thresholds?: object } = options?.rules ?? {};
+        const thresholds = { ...rules.thresholds, ...tuning };
+        const found = foundWith({ ...options, rules: { ...rules, thresholds } });
+        assert.deepEqual({ tuning, found }, { tuning, found: table });
+      }
     });
   };
 }

@@ -28,13 +28,18 @@ function countOf(...steps: readonly Scenario[]): number {
   }).incidents.length;
 }
 
-describe('the same thing again', () => {
+describe('an incident that recurs', () => {
   it('is one incident with a count, and has a step for each time', () => {
     const [incident, ...others] = judge(failingJob).incidents;
     assert.deepEqual(
       [incident?.headline, incident?.steps.length, others],
       ['archive_app was refused 18 times in 24 hours, on 3 occasions', 3, []],
     );
+  });
+
+  it('stays one incident if bursts are tuned', () => {
+    const { incidents } = judge(failingJob, { thresholds: { burstKeys: 1, burstFactor: 1 } });
+    assert.equal(incidents.length, 1);
   });
 
   it('keeps the id of the first time, and ranks by the last', () => {
@@ -49,7 +54,7 @@ describe('the same thing again', () => {
     assert.deepEqual([incidents.length, incidents[0]?.id], [2, first?.id]);
   });
 
-  it('counts the earlier times beside one that still goes on', () => {
+  it('counts the earlier occurrences when the latest is ongoing', () => {
     const { incidents } = judge((cluster) => {
       failingJob(cluster, 2);
       guess(cluster, 'archive_app', 6);
@@ -60,7 +65,7 @@ describe('the same thing again', () => {
     );
   });
 
-  it('does not take in an occasion that is three times as large', () => {
+  it('does not include an occasion that is three times as large', () => {
     const tries = (count: number) => (cluster: SimulatedCluster) => guess(cluster, 'nobody', count);
     assert.deepEqual(
       [17, 18].map((count) => countOf(tries(6), tries(count))),
@@ -68,7 +73,7 @@ describe('the same thing again', () => {
     );
   });
 
-  it('does not take in the export of another key, or one under another wrapping key', () => {
+  it('does not include the export of another key, or one under another wrapping key', () => {
     const wrap = (key: number, wrapping: number) => (cluster: SimulatedCluster) =>
       exportKeys(cluster, [key], wrapping);
     assert.deepEqual(
@@ -77,7 +82,7 @@ describe('the same thing again', () => {
     );
   });
 
-  it('does not take in a second login after many wrong passwords', () => {
+  it('does not include a second login after many wrong passwords', () => {
     const guessed = (cluster: SimulatedCluster): void => {
       guess(cluster, 'signing_app', 6);
       visit(cluster, 'signing_app');
@@ -85,7 +90,7 @@ describe('the same thing again', () => {
     assert.equal(countOf(guessed, guessed), 2);
   });
 
-  it('stays apart if the rules file asks for each', () => {
+  it('stays separate if the rules file asks for every occurrence', () => {
     assert.equal(judge(failingJob, { levels: { 'refused-logins': 'high' } }).incidents.length, 3);
   });
 });

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { reasonsOf, type Finding } from '../../../../../src/cluster/findings/detect/finding';
 import { cutToPeriod } from '../../../../../src/cluster/findings/reduce/period';
 import { foldRepeats } from '../../../../../src/cluster/findings/reduce/repeats';
+import { contextOf } from '../detect/detected';
 import { at, finding, quietContext, summaries } from '../madeUpFindings';
 import { contextWith, setRule } from '../madeUpContext';
 
@@ -36,7 +37,13 @@ describe('a finding that keeps coming back', () => {
       assert.deepEqual(unlowered(fold([...onDays([0, 3]), ...onDays([7], more)])), [0, 3, 7]);
   });
 
-  it('is a habit of a family of accounts from the fourth time on, however short the time span', () => {
+  it('keeps its level at three times the earlier size, even if bursts are tuned', () => {
+    const findings = [...onDays([0, 3, 7], { size: 1 }), ...onDays([40], { size: 3 })];
+    const context = contextOf(() => undefined, { rules: { thresholds: { burstFactor: 50 } } });
+    assert.deepEqual(unlowered(fold(findings, context)), [0, 40]);
+  });
+
+  it('counts as a habit from the fourth time for a family of accounts, even within a week', () => {
     const family = { repeatKey: { label: 'ci_*', isShortLived: true } };
     assert.deepEqual(unlowered(fold(onDays([0, 1, 2], family))), [0, 1, 2]);
     assert.deepEqual(unlowered(fold(onDays([0, 1, 2, 3], family))), [0]);

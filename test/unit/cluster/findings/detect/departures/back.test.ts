@@ -137,7 +137,7 @@ describe('the silence of an account', () => {
     ],
   );
   cases(
-    'between two logins is shortened only by an older login that ended in between',
+    'is shortened by an older login only if that ended between the two logins',
     (cluster, endsBetween) => {
       const older = cluster.connect(cluster.hsms[0]).logIn(user);
       expire(cluster);

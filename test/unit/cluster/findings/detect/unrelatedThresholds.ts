@@ -1,0 +1,42 @@
+/** The thresholds of other rules, which a detector's numbers are easily mistaken for. */
+import { returningAccounts } from '../../../../../src/cluster/findings/detect/departures/back';
+import { failing } from '../../../../../src/cluster/findings/detect/departures/failing';
+import {
+  laterOccasions,
+  newCommands,
+} from '../../../../../src/cluster/findings/detect/departures/newActs';
+import { unusualHours } from '../../../../../src/cluster/findings/detect/departures/offHours';
+import { outOfPattern } from '../../../../../src/cluster/findings/detect/departures/outOfPattern';
+import { stopped } from '../../../../../src/cluster/findings/detect/departures/stopped';
+import type { Detector } from '../../../../../src/cluster/findings/detect/detector';
+import { fewHsms } from '../../../../../src/cluster/findings/detect/events/hsmChanges';
+import { silentHsms } from '../../../../../src/cluster/findings/detect/events/silentHsms';
+import { insertedKeys } from '../../../../../src/cluster/findings/detect/events/strangeCommands';
+import { bundledThresholds, type Thresholds } from '../../../../../src/cluster/findings/rules/rule';
+
+const unrelated = new Map<Detector, readonly (keyof Thresholds)[]>([
+  [unusualHours, ['routineDays', 'alikeFactor', 'graceTime']],
+  [returningAccounts, ['routineSpan', 'graceTime']],
+  [failing, ['burstFactor']],
+  [laterOccasions, ['burstKeys']],
+  [newCommands, ['burstKeys', 'spreeWindow']],
+  [outOfPattern, ['burstKeys']],
+  [stopped, ['unusualHours', 'longLoginFactor', 'graceTime']],
+  [silentHsms, ['graceTime']],
+  [fewHsms, ['occasionPause', 'routineSpan']],
+  [insertedKeys, ['silenceLength']],
+]);
+
+/** Those thresholds as a rules file writes them: all very low, and all very high. */
+export function unrelatedTunings(detector: Detector): readonly object[] {
+  const names = unrelated.get(detector);
+  if (names === undefined) return [];
+  const tuned = (count: number, length: string): object =>
+    Object.fromEntries(
+      names.map((name) => [
+        name,
+        typeof bundledThresholds[name].default === 'number' ? count : length,
+      ]),
+    );
+  return [tuned(1, '1s'), tuned(1000, '1000d')];
+}
