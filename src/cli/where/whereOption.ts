@@ -79,7 +79,7 @@ export const whereOption: Option = {
   value: 'SEARCH',
   about: () =>
     l10n.t(
-      'only events that match: words, "exact text", user:, by:, key:, is:failed, what:, hsm:, opcode:, response:, since:, until:; * matches any characters, - excludes',
+      'only events that match: words (in a user name, HSM, opcode or response), "exact text", user:, by:, key:, is:failed, what:, hsm:, opcode:, response:, since:, until:; * matches any characters, - excludes',
     ),
   prefixes: () =>
     Object.fromEntries(

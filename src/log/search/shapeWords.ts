@@ -9,7 +9,7 @@ import type { ShapeFacts } from '../scan/shape';
 
 /**
  * The searchable text of a shape: its printed values and their descriptions, in English and in the
- * user's language.
+ * user's language. A role has only its traditional name: `officer` finds it, `admin` does not.
  */
 export function shapeWords(facts: ShapeFacts): readonly string[] {
   const { commandType, opcode, logType, userType = '', responseText } = facts;
