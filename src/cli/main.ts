@@ -31,6 +31,7 @@ function endQuietly(): void {
 }
 
 // A closed pipe (`| head`) ends the command quietly; a full disk does not.
+// On Windows, only the next write reveals it.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (isClosedPipe(error)) {
     endQuietly();
