@@ -1,3 +1,4 @@
+/** The interface between log providers (CloudWatch, the sample, test fakes) and the layers above. */
 import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../log/listings/listing';
 import type { HealthSource } from './clusterHealth/healthSource';
@@ -7,10 +8,6 @@ import type { TimeRange } from './timeRange';
 import { HumanError } from './humanError';
 import type { Cluster, GroupSettings, LogStream, StreamName, StoredEvent } from './logGroup';
 import { type ListPage, allItems } from './listPage';
-
-/**
- * The interface between log providers (CloudWatch, the sample, test fakes) and the layers above.
- */
 
 /** A page of events, oldest first. May be empty. */
 export interface EventPage {

@@ -79,8 +79,11 @@ export async function* unlessEventless(
   read: () => AsyncIterable<Batch> | Iterable<Batch>,
 ): AsyncGenerator<Batch, void, undefined> {
   const records = { skipped: 0, ofOtherGroups: 0 };
-  let [isFirst, isLog, isClient] = [true, false, false];
-  let [isOwn, isSuspect] = [false, false];
+  let isFirst = true;
+  let isLog = false;
+  let isClient = false;
+  let isOwn = false;
+  let isSuspect = false;
   try {
     for await (const batch of read()) {
       isLog ||= hasWholeEvent(batch);

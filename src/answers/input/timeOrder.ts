@@ -64,7 +64,9 @@ export function* sortedRuns(batches: readonly Batch[]): Generator<readonly Event
   const times = new Float64Array(length);
   /** For each event, the nearest one at or before it that has a time. */
   const leaders = new Uint32Array(length);
-  let [event, time, leader] = [0, -Infinity, 0];
+  let event = 0;
+  let time = -Infinity;
+  let leader = 0;
   for (const batch of batches) {
     for (let row = 0; row < batch.length; row++, event++) {
       const its = batch.time(row);

@@ -159,7 +159,8 @@ const hourUsecs = 3_600_000_000;
 
 /** Maps a time to the start of its period in UTC. A week starts on Monday. */
 function periodStarts(per: Period | undefined): (usecs: number) => number | undefined {
-  let [hour, start] = [NaN, NaN];
+  let hour = NaN;
+  let start = NaN;
   return (usecs) => {
     if (per === undefined || Number.isNaN(usecs)) return undefined;
     if (Math.floor(usecs / hourUsecs) === hour) return start;

@@ -39,7 +39,8 @@ export async function* reportOf(
   const task = l10n.t('Preparing the report');
   const listed = files ?? (await filesOf(set, nameOf, run));
   const eventCounts = await run(eventCountsOf(set, record, request.verdict), task);
-  const [subject, rulesHash] = [subjectOf(set, paths), rulesHashOf(request.verdict)];
+  const subject = subjectOf(set, paths);
+  const rulesHash = rulesHashOf(request.verdict);
   const whole = { ...request, subject, rulesHash, files: listed, eventCounts };
   const writer = await run(reportWriter(whole, format), task);
   const { evidence } = writer;
@@ -48,7 +49,8 @@ export async function* reportOf(
   function* quote(from: number): Steps<string> {
     let text = '';
     for (const [at, place] of evidence.slice(from, from + eventsPerPiece).entries()) {
-      const [named, row] = [set.logs[logOf(place)], rowOf(place)];
+      const named = set.logs[logOf(place)];
+      const row = rowOf(place);
       const log = record.logs[logOf(place)];
       if (named === undefined || log === undefined) throw new RangeError(`no log ${logOf(place)}`);
       const time = log.table.time(row);

@@ -81,7 +81,8 @@ export class ServedLogs {
 
   private async refreshed(): Promise<LogSnapshot> {
     const { words, io, last } = this;
-    const [time, version] = [this.clock.now(), await this.fileVersions()];
+    const time = this.clock.now();
+    const version = await this.fileVersions();
     const hasGroup = words.words.some((word) => isGroup(word, io));
     const isRecent = time <= this.ended + groupAgeMs;
     if (last?.version === version && (isRecent || !hasGroup)) return last;

@@ -64,7 +64,10 @@ async function positionsIn(
     ])
     .sort((one, other) => other.at - one.at);
   const found = new Map<number, Position>();
-  let [offset, lines, column, open] = [0, 0, 1, 0];
+  let offset = 0;
+  let lines = 0;
+  let column = 1;
+  let open = 0;
   const pass = (bytes: Buffer): void => {
     const rest = bytes.subarray(bytes.lastIndexOf(lineFeed) + 1);
     if (open > 0) for (const byte of bytes) lines += Number(byte === lineFeed);

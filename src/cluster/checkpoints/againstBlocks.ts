@@ -70,7 +70,8 @@ function goneRuns(
   rows: Rows,
 ): readonly { readonly run: SequenceRun; readonly after: number }[] {
   const gone = [];
-  let [at, after] = [0, block.from];
+  let at = 0;
+  let after = block.from;
   for (const [first, last] of block.runs) {
     let next = first;
     for (; at < rows.length && found.key(rows[at] ?? 0) <= last; at++) {

@@ -124,7 +124,8 @@ function bootOf(boot: Members): Boot {
 }
 
 function blockOf(block: Members, isNumbered: boolean): Block {
-  const [from, to] = [block.time('from'), block.time('to')];
+  const from = block.time('from');
+  const to = block.time('to');
   const day = Math.floor(from / usecsPerDay);
   if (block.value('day') !== formatDay(day)) throw block.invalid('day');
   if (to < from || to >= (day + 1) * usecsPerDay) throw block.invalid('to');
@@ -140,7 +141,8 @@ function runsOf(block: Members): readonly SequenceRun[] {
   const runs: SequenceRun[] = [];
   let first = block.sequence('first');
   for (const gap of block.value('gaps') === undefined ? [] : block.list('gaps')) {
-    const [start, end] = [gap.sequence('first'), gap.sequence('last')];
+    const start = gap.sequence('first');
+    const end = gap.sequence('last');
     if (start <= first || end < start) throw block.invalid('gaps');
     runs.push([first, start - 1]);
     first = end + 1;

@@ -71,7 +71,8 @@ export class DayEvents {
   extent(rows: Rows): Extent {
     const runs: [number, number][] = [];
     let run: [number, number] | undefined;
-    let [from, to] = [Infinity, -Infinity];
+    let from = Infinity;
+    let to = -Infinity;
     for (const row of rows) {
       from = Math.min(from, this.time(row));
       to = Math.max(to, this.time(row));

@@ -43,7 +43,8 @@ export class FiledEvents {
    */
   add(table: EventTable, text: StoredText, otherwise: string | undefined): number {
     const rowsByDay = new Map<Chunk[], { readonly rows: number[]; readonly isNumbered: boolean }>();
-    let [row, untimed] = [0, 0];
+    let row = 0;
+    let untimed = 0;
     let last: { boot: FiledBoot; day: number; rows: number[] } | undefined;
     for (const { piece, rows } of table.parts()) {
       const boots: (FiledBoot | undefined)[] = [];

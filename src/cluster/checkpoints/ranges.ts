@@ -68,7 +68,8 @@ export function rangeOf(
   verdict: Verdict,
   reason?: Reason,
 ): DayRange {
-  const [first, last] = [runs[0], runs.at(-1)];
+  const first = runs[0];
+  const last = runs.at(-1);
   const sequences = first && last && ([first[0], last[1]] as const);
   return { verdict, ...(reason && { reason }), day, sequences, events };
 }

@@ -3,10 +3,8 @@ import type { ContainerSink, ReaderOptions, Unwrapper } from './unwrapper';
 
 /**
  * A container is whatever wraps a log's events: nothing, a tool's line prefix, a JSON response, a
- * table. It is detected by content, never by file name.
+ * table. It is detected by content, never by file name. Each has a detector and an unwrapper.
  */
-
-/** A form that logs come in: its detector and its unwrapper. */
 export interface Container {
   /** `raw` is the HSM's own format, which the index reads without unwrapping. */
   readonly name: string;

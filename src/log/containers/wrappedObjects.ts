@@ -65,7 +65,9 @@ export function unwrapObjects(given: string, wanted: Wanted, wrappings = 0): Con
 
   const parts: (Members | string)[] = [];
   const otherLines = new Set<number>();
-  let [line, takenLine, between] = [1, 0, ''];
+  let line = 1;
+  let takenLine = 0;
+  let between = '';
   for (const [at, { text, value }] of pieces.entries()) {
     const objects = found[at] ?? [];
     if (objects.length > 0 || (hasWrapped && value !== undefined)) {
@@ -181,7 +183,8 @@ function recordOf(value: object): Members | undefined {
   for (const [name, leaf] of entries) {
     // Splunk ends the name of a list with `{}`, and Logs Insights numbers its items.
     const [first = '', ...steps] = name.replaceAll('{}', '').split('.', maxDepth);
-    let [holder, key] = [record, first];
+    let holder = record;
+    let key = first;
     for (const step of steps) {
       if (!made.has(holder[key])) made.add((holder[key] = Object.create(null)));
       [holder, key] = [holder[key] as typeof record, step];

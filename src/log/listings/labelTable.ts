@@ -114,7 +114,10 @@ function plainNumber(cell: string): string {
 
 export function readLabelTable(text: string, header: Header, isCut: boolean): Listing {
   const keys: ListedKey[] = [];
-  let [row, bad, firstRow, firstCell] = [0, 0, 0, ''];
+  let row = 0;
+  let bad = 0;
+  let firstRow = 0;
+  let firstCell = '';
   for (const cells of rowsOf(text, header.separator)) {
     const { [header.handle]: cell = '', [header.label]: label = '' } = cells;
     if (++row <= header.row || isBlank([cell, label]) || handleTitle.test(cell)) continue;

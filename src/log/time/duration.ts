@@ -26,7 +26,8 @@ export function parseDuration(text: string): Duration | undefined {
   const iso = `${days.replace('M', 'mo')}${hours.replace('M', 'm')}`;
   const amounts = iso || text.replace(/^an? /i, '1 ');
   if (!/^(?:\d+(?:[.,]\d+)? ?[a-zμ]+(?: |, |$)?)+$/i.test(amounts)) return undefined;
-  let [months, usecs] = [0, 0];
+  let months = 0;
+  let usecs = 0;
   for (const [, amount = '', unit = ''] of amounts.matchAll(/([\d.,]+) ?([a-zμ]+)/gi)) {
     const [, length] = units.find(([name]) => name.test(unit)) ?? [];
     if (length === undefined) return undefined;

@@ -114,7 +114,8 @@ async function callsOn(
     name: string | undefined,
     into: TrailEvent[],
   ): Promise<string | undefined> => {
-    let [pages, oldest] = [0, Date.now()];
+    let pages = 0;
+    let oldest = Date.now();
     for await (const { records, hasMore } of health.trail({
       keepsTrying: true,
       ...(name && { name }),

@@ -179,7 +179,8 @@ export function laneRange({ gap: { from, to, within }, side }: Lane): TimeRange 
 
 /** Characters per ms. */
 function densityOf({ events }: EventPage, characters: number): number {
-  const [first = 0, last = first] = [events[0]?.timestamp, events.at(-1)?.timestamp];
+  const first = events[0]?.timestamp ?? 0;
+  const last = events.at(-1)?.timestamp ?? first;
   return characters / Math.max(1, last - first);
 }
 

@@ -38,7 +38,8 @@ export async function lateParts(
   const wanted = [...spool.wanted(allTime)];
   let position = 0;
   /** The time of the last event, and the last time before that. */
-  let [last, earlier] = [0, 0];
+  let last = 0;
+  let earlier = 0;
   let sequence: bigint | undefined;
   let lastMessage = '';
 

@@ -24,7 +24,9 @@ export async function* indexedChunks(
   let held: Uint8Array[] = [];
   let length = 0;
   let wanted = least;
-  let [offset, line, record] = [begin ?? 0, 0, 0];
+  let offset = begin ?? 0;
+  let line = 0;
+  let record = 0;
   const part = (content: Uint8Array): LogPart => {
     const bytes = new MemoryBytes(content);
     const size = content.length;

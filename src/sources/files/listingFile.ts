@@ -70,7 +70,8 @@ export function savedText(
   bytes: Buffer,
   limit = maxListingBytes,
 ): { text: string; isCut: boolean } {
-  let [isCut, maxOutputLength] = [false, limit];
+  let isCut = false;
+  let maxOutputLength = limit;
   const unpack = (packed: Buffer, isCompressed: boolean): string => {
     if (!isCompressed) return textOf(packed);
     const plain = gunzipSync(packed, { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength });

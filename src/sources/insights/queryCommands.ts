@@ -45,7 +45,8 @@ const expressionAt = /\/(?:[^/\\\n]|\\.)+\//y;
 /** Tokenizes a query. Every character belongs to a token. */
 function* pieces(query: string): Generator<Piece> {
   /** The last two significant tokens, in lowercase. */
-  let [last, beforeLast] = ['', ''];
+  let last = '';
+  let beforeLast = '';
   for (let at = 0; at < query.length;) {
     // Anywhere else, a slash means division.
     const isExpression = last === 'like' || last === '=~' || beforeLast === 'parse';

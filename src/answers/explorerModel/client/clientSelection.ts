@@ -39,10 +39,14 @@ export function* findClientRows(
     texts.length > 0 && byField.includes(1) ? yield* rows.matchingText(texts) : byField;
   const foundEver = new Uint8Array(rows.length);
   const byKind = (): Uint32Array => new Uint32Array(rows.samples.length);
-  const [counts, entries, leads, firsts] = [byKind(), byKind(), byKind(), byKind()];
+  const counts = byKind();
+  const entries = byKind();
+  const leads = byKind();
+  const firsts = byKind();
   // By lead: one bit once a failed row of it is counted, and one for any other.
   const counted = new Uint8Array(rows.length);
-  const [start, end] = [rows.placeAt(time.from), rows.placeAt(time.to)];
+  const start = rows.placeAt(time.from);
+  const end = rows.placeAt(time.to);
   yield* inBatches(0, rows.length, (from, to) => {
     for (let place = from; place < to; place++) {
       const row = rows.rows[place] ?? 0;
@@ -50,7 +54,8 @@ export function* findClientRows(
       foundEver[place] = 1;
       if (place < start || place >= end) continue;
       const kind = rows.kinds[place] ?? 0;
-      const [lead, bit] = [rows.leads[place] ?? 0, 1 << (rows.isFailed[kind] ?? 0)];
+      const lead = rows.leads[place] ?? 0;
+      const bit = 1 << (rows.isFailed[kind] ?? 0);
       counts[kind] = (counts[kind] ?? 0) + 1;
       if (((counted[lead] ?? 0) & bit) === 0) entries[kind] = (entries[kind] ?? 0) + 1;
       counted[lead] = (counted[lead] ?? 0) | bit;

@@ -277,21 +277,22 @@ export class EventColumns {
       merged.copy(added, same, count);
     } else {
       this.moves++;
-      let [one, other] = [same, 0];
+      let nextOld = same;
+      let nextNew = 0;
       /** The new places of the old events from `same` on, to keep their actions linked. */
       const places = new Uint32Array(length - same);
       for (let to = same; to < length + count; to++) {
         if (to % (eventsPerStep * 8) === 0) yield;
-        const isOld = other >= count || (one < length && isOldFirst(one, other));
+        const isOld = nextNew >= count || (nextOld < length && isOldFirst(nextOld, nextNew));
         if (isOld) {
-          const distance = old.rootDistance[one] ?? 0;
-          const root = one - distance;
-          merged.copyOne(old, one, to);
-          places[one - same] = to;
+          const distance = old.rootDistance[nextOld] ?? 0;
+          const root = nextOld - distance;
+          merged.copyOne(old, nextOld, to);
+          places[nextOld - same] = to;
           const moved = root < same ? root : (places[root - same] ?? to);
           if (distance !== 0 && to - moved <= 0xffff) merged.join(to, moved);
-          one++;
-        } else merged.copyOne(added, other++, to);
+          nextOld++;
+        } else merged.copyOne(added, nextNew++, to);
       }
     }
     this.columns = merged;

@@ -39,7 +39,8 @@ export function linker({ users, keys, hsms }: Pick<DescribedFinding, 'users' | '
     let rest = sentence;
     // From the end, so that a key takes its label even if a user has the same name.
     for (const { 0: word, index } of [...sentence.matchAll(namePattern)].reverse()) {
-      const [linked, end] = [named.get(word), index + word.length];
+      const linked = named.get(word);
+      const end = index + word.length;
       const start = linked && end <= rest.length ? startOf(linked, sentence, index) : undefined;
       if (linked === undefined || start === undefined) continue;
       const isSender = isInferred && start === 0 && linked.field === 'user';

@@ -250,8 +250,9 @@ function withHeadings(items: readonly Item[], kind: InventoryKind): readonly (It
   const others = items.findIndex(({ involvement }) => involvement === undefined);
   // A user's row names the incident itself.
   if (others <= 0 || kind === 'users') return items;
-  const [first, second] = [l10n.t('In incidents'), l10n.t('Other persistent keys')];
-  return [first, ...items.slice(0, others), second, ...items.slice(others)];
+  const inIncidents = l10n.t('In incidents');
+  const otherKeys = l10n.t('Other persistent keys');
+  return [inIncidents, ...items.slice(0, others), otherKeys, ...items.slice(others)];
 }
 
 function shownGroup(group: Group, test: ItemTest, { clock }: Explored): readonly ShownGroup[] {

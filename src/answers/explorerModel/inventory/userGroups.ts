@@ -61,7 +61,8 @@ function unknownNames({ facts, state, clock }: InventoryFacts): Group {
     isCompact: true,
     members: [...spans.keys()].sort((one, other) => other.count - one.count),
     describe: (members) => {
-      let [first, last] = [Infinity, -Infinity];
+      let first = Infinity;
+      let last = -Infinity;
       for (const times of members.map((one) => spans.get(one) ?? []))
         [first, last] = [Math.min(first, times[0] ?? first), Math.max(last, times.at(-1) ?? last)];
       return {

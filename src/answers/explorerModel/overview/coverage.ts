@@ -98,8 +98,10 @@ function formatCount(
   shown: number,
   shownClientRows: number,
 ): string {
-  const [all, { rows }] = [audit.length, clients];
-  const [events, lines] = [clock.share(shown, all), clock.share(shownClientRows, rows.length)];
+  const all = audit.length;
+  const { rows } = clients;
+  const events = clock.share(shown, all);
+  const lines = clock.share(shownClientRows, rows.length);
   const ofAudit = all === 1 ? l10n.t('{0} event', events) : l10n.t('{0} events', events);
   if (rows.length === 0) return ofAudit;
   const ofClients =

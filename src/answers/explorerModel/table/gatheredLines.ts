@@ -53,7 +53,10 @@ export function gatheredLines(
   const anchors = new Map<number, number>();
   // Lines before the first part and after the last one do not move.
   const firstLine = apart[0]?.line ?? 0;
-  let [lines, end, nextLine, nextEvent] = [firstLine, offset, firstLine, offset];
+  let lines = firstLine;
+  let end = offset;
+  let nextLine = firstLine;
+  let nextEvent = offset;
   const copy = (from: number, to: number): void => {
     if (from !== end) shown.set(before.subarray(from - offset, to - offset), end);
     end += to - from;

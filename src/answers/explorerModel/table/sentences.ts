@@ -96,7 +96,8 @@ export function whatHappenedAt(
   const { columns, named } = folds.events;
   const keys = columns.keys[place] ?? 0;
   const life = named.lifeOf(keys, columns.times[place] ?? 0);
-  const [table, row] = [logs[kind.log]?.table, columns.rows[place] ?? 0];
+  const table = logs[kind.log]?.table;
+  const row = columns.rows[place] ?? 0;
   const part = (key: ExactNumber): Part =>
     keyPart(key, names?.label(key, folds.events.timeAt(place)));
   const first = keyWords(folds.events, names, place);
@@ -104,7 +105,8 @@ export function whatHappenedAt(
   const subject = other ? filledWords(l10n.t('{0} or {1}'), first, part(other)) : first;
   const words = whatHappened(kind, subject, life, table?.detail(row, 'targetUserType'));
   if (table === undefined || !namesWrappingKey) return words;
-  const [wrapping, ids] = [wrappingKeyOf(table, row), table.detail(row, 'userIds')];
+  const wrapping = wrappingKeyOf(table, row);
+  const ids = table.detail(row, 'userIds');
   if (ids !== undefined)
     return [...words, ...about([{ text: l10n.t('user IDs {0}', printable(ids, 64)) }])];
   if (wrapping === undefined) return words;

@@ -81,7 +81,8 @@ function workingDayRate(
 ): number | undefined {
   // Day 2 of 1970 was a Saturday.
   const isWeekend = (one: number): boolean => (one + 5) % 7 < 2;
-  let [weekdays, onWeekends] = [0, 0];
+  let weekdays = 0;
+  let onWeekends = 0;
   for (let one = first; one <= last; one++) {
     if (!isWeekend(one)) weekdays++;
     else onWeekends += firstAtLeast(times, (one + 1) * day) - firstAtLeast(times, one * day);

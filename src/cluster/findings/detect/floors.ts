@@ -141,7 +141,8 @@ function* strangeNames(
   /** The names in the window that ends with a refusal, each with its latest refusal. */
   const names = new Map<string, Refusal>();
   const sprayed: Refusal[] = [];
-  let [start, taken] = [0, 0];
+  let start = 0;
+  let taken = 0;
   yield* visitInSteps(all, (row, at) => {
     names.set(row.user, row);
     for (let old = all[start]; old && row.time - old.time > sprayWindow; old = all[++start])

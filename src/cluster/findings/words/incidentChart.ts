@@ -126,10 +126,11 @@ function axisOf(
     width,
   });
   const hours = around(hour, isAboutHour ? 2 * hourlyPast : hourlyPast, hourlyPast / 2);
-  let [past, busy] = [0, 0];
-  for (let start = hours.from; start + hour <= own.from; start += hour, past++)
-    busy += Number(activity.between(start, start + hour) > 0);
-  const isBusy = isAboutHour ? busy >= leastBars : busy > past / 3;
+  let pastHours = 0;
+  let busyHours = 0;
+  for (let start = hours.from; start + hour <= own.from; start += hour, pastHours++)
+    busyHours += Number(activity.between(start, start + hour) > 0);
+  const isBusy = isAboutHour ? busyHours >= leastBars : busyHours > pastHours / 3;
   const fits = own.to - own.from <= hourlyPast && own.to - hours.from < maxBars * hour;
   if (fits && (isBusy || log.to - log.from <= 2 * hourlyPast)) return hours;
   const reach = maxBars * day;

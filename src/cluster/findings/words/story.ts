@@ -73,7 +73,8 @@ function isReturn({ plain }: DescribedFinding): boolean {
 function occasionsOf(topic: Topic): readonly Topic[] {
   if (topic.parts.length === 1) return [topic];
   const runs: DescribedFinding[][] = [];
-  let [end, login] = [-Infinity, undefined as Place | undefined];
+  let end = -Infinity;
+  let login: Place | undefined;
   for (const part of topic.parts.toSorted(byTime)) {
     const [act] = actsOf(part.plain);
     const own = act?.login;

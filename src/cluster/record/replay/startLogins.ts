@@ -73,7 +73,8 @@ export class StartLogins {
     const fields = this.eventOf(login);
     const { logs, firsts, ends } = this.rows;
     const connection = connectionOf(fields.session ?? 0);
-    let [run, { row }] = [this.runs.at(login), fields];
+    let run = this.runs.at(login);
+    let { row } = fields;
     for (let read = 1; read < maxLookAhead; read++) {
       if (++row >= ends.at(run)) row = firsts.at(++run);
       const table = run < logs.length ? this.logs[logs.at(run)]?.table : undefined;

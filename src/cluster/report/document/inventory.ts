@@ -226,7 +226,8 @@ function keyTable(known: DocumentFacts, keys: readonly KeyRow[]): readonly Block
     (row) => cell(key, row),
   ];
   const owners = (row: KeyRow): Text | undefined => {
-    const [owner, { sharedWith }] = [cell('owner', row), row];
+    const owner = cell('owner', row);
+    const { sharedWith } = row;
     if (owner === undefined || sharedWith === null || sharedWith.length === 0) return owner;
     return [owner, ' ', muted(l10n.t('shared with {0}', formatNames(sharedWith)))];
   };
@@ -267,7 +268,8 @@ function inAppendix(count: number): readonly Block[] {
 
 /** The users and keys for which their sections have no room. */
 export function furtherInventory(known: DocumentFacts): readonly Block[] {
-  const [users, keys] = [known.state.users.slice(maxUsers), keyParts(known).further];
+  const users = known.state.users.slice(maxUsers);
+  const keys = keyParts(known).further;
   return [
     ...(users.length === 0 ? [] : [heading(l10n.t('Further users')), ...userTable(known, users)]),
     ...(keys.length === 0 ? [] : [heading(l10n.t('Further keys')), ...keyTable(known, keys)]),

@@ -41,7 +41,8 @@ export async function compareStored<Reference extends SavedCheckpoint | Copy, Re
   const compared = async (signal: AbortSignal): Promise<Result> => {
     const disk = nodeDisk({ signal });
     const newNotes = (): InputNotes => new InputNotes(disk, (note) => tell(noteText(note)));
-    const [notes, ofCopy] = [newNotes(), newNotes()];
+    const notes = newNotes();
+    const ofCopy = newNotes();
     const against = await comparison.open(disk, ofCopy);
     const paths = files.map(({ fsPath }) => fsPath);
     const logs = [

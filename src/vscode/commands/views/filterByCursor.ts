@@ -85,7 +85,8 @@ export const filterByUser = filteringBy(
 
 /** The first and last time of `rows` in Unix µs; empty if any row has no time. */
 function timesOf(table: EventTable, rows: readonly number[]): readonly bigint[] {
-  let [first, last] = [Infinity, -Infinity];
+  let first = Infinity;
+  let last = -Infinity;
   for (const row of rows) {
     first = Math.min(first, table.time(row));
     last = Math.max(last, table.time(row));

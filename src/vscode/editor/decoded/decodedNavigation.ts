@@ -48,7 +48,8 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     if (target === undefined) return undefined;
     const line = exactLine(view, target);
     if (line !== undefined) return new vscode.Location(document.uri, new vscode.Position(line, 0));
-    const [named, source] = [view.logs[target.log], this.sourceOf(document.uri, target.log)];
+    const named = view.logs[target.log];
+    const source = this.sourceOf(document.uri, target.log);
     // Positions in an unwrapped or partly read log do not match its source.
     if (
       named === undefined ||

@@ -141,7 +141,8 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
   get sentence(): string {
     const { key, mentioned, age } = this;
     const { shown } = this.table;
-    const [name, least] = [capitalised(this.subject.name), formatAge(age.least)];
+    const name = capitalised(this.subject.name);
+    const least = formatAge(age.least);
     const facts = (['type', 'owner', 'extractable', 'neverExtractable'] as const)
       .filter((column) => mentioned.includes(column))
       .map((column) =>

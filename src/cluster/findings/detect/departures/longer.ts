@@ -20,7 +20,9 @@ export const longLogins: Detector<LoginRow> = {
     for (const logins of loginsOfClients(context)) {
       const { times } = logins;
       const found: Detection<LoginRow>[] = [];
-      let [longest, ended, lost] = [older.get(logins.subject)?.longest ?? 0, 0, 0];
+      let longest = older.get(logins.subject)?.longest ?? 0;
+      let ended = 0;
+      let lost = 0;
       yield* eachInSteps(times.length, (at) => {
         const time = times[at] ?? 0;
         const { left, until } = logins.loginOf(at);

@@ -82,11 +82,12 @@ export function* newValuesOf(
     !(needsRepeat && usualDays < 1);
   const workDays = activity.perDay.map((one) => dayOf(one.day));
   const daysBefore = (time: number): number => firstAtLeast(workDays, dayOf(time));
-  let [seen, today] = [0, NaN];
+  let novelDaysSoFar = 0;
+  let today = NaN;
   // A value that broke the pattern at the time stays a finding, however many new values follow.
   const kept = novel.filter(({ time }) => {
-    if (dayOf(time) !== today) [seen, today] = [seen + 1, dayOf(time)];
-    return hasPattern || seen * patternFactor <= daysBefore(time) - seen;
+    if (dayOf(time) !== today) [novelDaysSoFar, today] = [novelDaysSoFar + 1, dayOf(time)];
+    return hasPattern || novelDaysSoFar * patternFactor <= daysBefore(time) - novelDaysSoFar;
   });
   const acts = kept
     .flatMap((start) => start.indexes.map((index) => ({ index, time: times[index] ?? 0, start })))

@@ -173,7 +173,7 @@ function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
   const measures = new Map<ActionRow, Odd['measure']>();
   const seen = new Set<number>();
   let oldest = 0;
-  let aged = 0;
+  let agedKeys = 0;
   let days = 0;
   let today = NaN;
   yield* eachInSteps(keys.length, (at) => {
@@ -181,7 +181,7 @@ function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
     const key = number === none ? undefined : facts.record.keys.at(number);
     const age = key === undefined ? 0 : facts.ageOf(key, time);
     const isKnown =
-      aged >=
+      agedKeys >=
         thresholds.keyAgeKeys * (oldest < thresholds.newKeyAge ? 1 : thresholds.keyAgeFactor) &&
       days >= thresholds.routineDays;
     // A key that the routine has worked on before is simply growing older.
@@ -193,7 +193,7 @@ function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
     }
     oldest = Math.max(oldest, age);
     seen.add(number);
-    if (isNew && key?.made !== undefined) aged++;
+    if (isNew && key?.made !== undefined) agedKeys++;
     if (dayOf(time) !== today) [days, today] = [days + 1, dayOf(time)];
   });
   const odd = [...measures.keys()];

@@ -86,7 +86,8 @@ export function isHandover(
     const taken = context.activitiesOf(successor).find(({ kind }) => kind === old.kind);
     // The two may overlap for a while.
     if (taken?.between(from - span / 2, from - span / 4) !== 0) return false;
-    const [before, after] = [old.between(from - span, from), taken.between(from, from + span)];
+    const before = old.between(from - span, from);
+    const after = taken.between(from, from + span);
     const isPrompt = taken.between(from - span / 4, from + occasionPause) > 0;
     return isPrompt && alikeFactor * Math.min(before, after) >= Math.max(before, after);
   };
@@ -119,13 +120,15 @@ export function mayBeHoliday(
     usualWork(times, { from: start, to: start + reach }, comparison, thresholds)?.count ?? 0;
   const isAtPace = (start: number): boolean =>
     factor * activity.between(start, start + reach) >= usualIn(start);
-  const [before, after] = [from + 1 - reach, to];
+  const before = from + 1 - reach;
+  const after = to;
   if (to - from < reach || !rests(activity, context)) return false;
   const isEdge = (inside: number, outside: number): boolean =>
     usualIn(inside) >= stopCount / 2 && isAtPace(outside);
   if (isEdge(from + 1, before) || isEdge(to - reach, after)) return false;
   const weeks = Math.ceil((to - from) / week) * week;
-  const [away, atWork] = [new Set<ActivitySubject>(), new Set<ActivitySubject>()];
+  const away = new Set<ActivitySubject>();
+  const atWork = new Set<ActivitySubject>();
   for (const other of context.routines.filter((one) => one.subject !== activity.subject)) {
     const [usual = 0, now = 0, later = 0] = [-weeks, 0, weeks].map((shift) =>
       other.between(from + shift, to + shift),

@@ -49,11 +49,11 @@ export function* surgesOf(
   const past = sizes.slice();
   const surges: Surge[] = [];
   let peak = 0;
-  let passed = 0;
-  let done = 0;
+  let nextPast = 0;
+  let surgeEnd = 0;
   const visit = (at: number): number => {
-    const start = Math.max(Math.min(at, firstAtLeast(times, timeAt(at) - window + 1)), done);
-    for (; passed < start; passed++) peak = Math.max(peak, past[passed] ?? 0);
+    const start = Math.max(Math.min(at, firstAtLeast(times, timeAt(at) - window + 1)), surgeEnd);
+    for (; nextPast < start; nextPast++) peak = Math.max(peak, past[nextPast] ?? 0);
     const usual = Math.max(peak, timeAt(at) < pastFrom ? later() : 0);
     const limit = Math.max(least, factor * usual);
     if ((sizes[at] ?? 0) < limit || at + 1 - start < least) return at;
@@ -62,9 +62,9 @@ export function* surgesOf(
     let last = at;
     for (let next = at + 1; timeAt(next) <= Math.min(latest, timeAt(last) + window); next++)
       if ((sizes[next] ?? 0) >= limit) last = next;
-    done = last + 1;
-    const size = largest(sizes.subarray(at, done));
-    const range = trimmed(times, { from: start, to: done }, size, usual, window, least);
+    surgeEnd = last + 1;
+    const size = largest(sizes.subarray(at, surgeEnd));
+    const range = trimmed(times, { from: start, to: surgeEnd }, size, usual, window, least);
     const laterDays = laterDaysOf(times, sizes, range.from, after(last), size, context);
     if (laterDays === 0 && !setsPeak) past.fill(0, range.from, after(range.to - 1));
     // Acts that began less than a window earlier show no usual peak.
