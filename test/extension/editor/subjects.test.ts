@@ -70,7 +70,7 @@ describe('a key, user or session in an audit log', () => {
     return Promise.all(texts);
   }
 
-  it('leads from a key to the event that made it', async () => {
+  it('leads from a key to the event that created it', async () => {
     const at = place('990077', log.indexOf('CN_WRAP_KEY'));
     assert.deepEqual(await definition(at), ['CN_GENERATE_KEY', '990077']);
   });
@@ -89,7 +89,7 @@ describe('a key, user or session in an audit log', () => {
     assert.deepEqual(await references(place('Opcode')), []);
   });
 
-  it('has the events on it as references, each shown at its opcode', async () => {
+  it('lists its events as references, each at its opcode', async () => {
     assert.deepEqual(await references(place('990077')), [
       'CN_GENERATE_KEY (0x17)',
       'CN_WRAP_KEY (0x1a)',
@@ -105,7 +105,7 @@ describe('a key, user or session in an audit log', () => {
     ]);
   });
 
-  it('has references in every other open log of the cluster, but a session has none there', async () => {
+  it('has references in the cluster’s other open logs, unless it is a session', async () => {
     const other = auditText({
       opcode: { name: 'CN_DESTROY_OBJECT', code: 0x11 },
       sessionHandle: 0x7014008,
@@ -124,7 +124,7 @@ describe('a key, user or session in an audit log', () => {
     assert.equal((await references(place('990077'))).length, 3);
   });
 
-  it('has none in a log that is known to be of another cluster, and comes from where it was made', async () => {
+  it('finds references and definitions only in logs of the same cluster', async () => {
     const [one, other] = ['cluster-aaaaaaaaaaa', 'cluster-bbbbbbbbbbb'];
     const subject = { kind: 'keys', secret: 880_011, public: 0 } as const;
     const using = auditText({ opcode: { name: 'CN_WRAP_KEY', code: 0x1a }, details: subject });
@@ -155,7 +155,7 @@ describe('a key, user or session in an audit log', () => {
     assert.deepEqual(await places('vscode.executeDefinitionProvider', 'trudy'), [made]);
   });
 
-  it('is found in a log that is open decoded only, at its place in the text', async () => {
+  it('is found in a log that is only open as a decoded view, at its place in the raw text', async () => {
     const subject = { kind: 'keys', secret: 660_044, public: 0 } as const;
     const event = (name: string, code: number): string =>
       auditLog(auditText({ opcode: { name, code }, details: subject }));
@@ -191,7 +191,7 @@ describe('a key, user or session in an audit log', () => {
     assert.equal(text.getText(other?.range), 'CN_GENERATE_KEY (0x17)');
   });
 
-  it('is marked where it is printed again, and no other equal word is', async () => {
+  it('is highlighted wherever it recurs, but unrelated equal words are not', async () => {
     const marked = async (at: vscode.Position): Promise<readonly string[]> => {
       const highlights = await vscode.commands.executeCommand<
         vscode.DocumentHighlight[] | undefined
@@ -224,7 +224,7 @@ describe('a key, user or session in an audit log', () => {
     assert.ok((await found('99007')).includes('990077: key, 2 events'));
   });
 
-  describe('in tabs that nobody has looked at', () => {
+  describe('in tabs that have not been shown yet', () => {
     const subject = { kind: 'keys', secret: 770_033, public: 0 } as const;
     const text = auditLog(
       auditText({ opcode: { name: 'CN_WRAP_KEY', code: 0x1a }, details: subject }),
@@ -255,7 +255,7 @@ describe('a key, user or session in an audit log', () => {
       assert.ok(!isLoaded, 'the tab is loaded');
     }
 
-    it('is found in files, also in one that is known by its content only', async () => {
+    it('is found in files, including one that is recognised only by its content', async () => {
       const own = await opened(`${cluster}/own.hsmaudit`, text);
       await vscode.window.showTextDocument(own, { preview: false });
       await inBackground(await file(`${cluster}/unseen.log`, text));
@@ -271,7 +271,7 @@ describe('a key, user or session in an audit log', () => {
       );
     });
 
-    it('is not asked CloudWatch for, which is said', async () => {
+    it('is not fetched from CloudWatch, and a message says that the log was skipped', async () => {
       const own = await opened(`${cluster}/own.hsmaudit`, text);
       await vscode.window.showTextDocument(own, { preview: false });
       await inBackground(
@@ -289,7 +289,7 @@ describe('a key, user or session in an audit log', () => {
       await closeEditors();
     });
 
-    it('is listed before what fits less, where not all can be, which is said', async () => {
+    it('is listed ahead of weaker matches when the list is cut, and a message gives the total', async () => {
       const keys = [
         ...Array.from({ length: 600 }, (_, at) => 1_000_999_999 + at * 1_000_000),
         1999,

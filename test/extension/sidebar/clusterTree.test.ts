@@ -225,7 +225,8 @@ describe('the tree of clusters', () => {
   it('refreshes every connection from the button above it, whichever row has the focus', async () => {
     const sources = { prod: new FakeSource([['a']]), test: new FakeSource([['b']]) };
     const { tree, row, rows } = treeOf(sources);
-    const [prod, test] = [await row('prod'), await row('test')];
+    const prod = await row('prod');
+    const test = await row('test');
     for (const connection of [prod, test]) await rows(connection);
     await refresh({ tree, renewCredentials: () => undefined } as Context)(prod.node as never);
     assert.deepEqual(sources.test.asked, ['clusters 0', 'clusters 0']);
@@ -256,7 +257,8 @@ describe('the tree of clusters', () => {
   });
 
   it('says above everything which connection failed last, until that is well again', async () => {
-    const [prod, test] = [new FakeSource([['a']]), new FakeSource([['b']])];
+    const prod = new FakeSource([['a']]);
+    const test = new FakeSource([['b']]);
     const { tree, row, rows } = treeOf({ prod, test });
     const said: (string | undefined)[] = [];
     tree.message.onDidChange((sentence) => said.push(sentence));
@@ -265,7 +267,8 @@ describe('the tree of clusters', () => {
     for (const connection of failing) await rows(connection);
     await tree.refresh(failing[1]?.node);
     await rows(failing[1]);
-    const [first, second] = ['prod: The network is gone.', 'test: The network is gone.'];
+    const first = 'prod: The network is gone.';
+    const second = 'test: The network is gone.';
     assert.deepEqual(said, [first, second, first]);
   });
 

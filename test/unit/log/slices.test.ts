@@ -11,7 +11,7 @@ function* steps(clock: { ms: number }, count: number): Generator<undefined, numb
 }
 
 describe('a computation in slices', () => {
-  it('pauses before each slice, and gives its result', async () => {
+  it('pauses before each slice, and returns its result', async () => {
     const clock = { ms: 0 };
     const pauses: number[] = [];
     const pause = (): Promise<void> => {
@@ -35,7 +35,7 @@ describe('a computation in slices', () => {
     assert.equal(clock.ms, 15);
   });
 
-  it('gives back what it has borrowed when it is aborted', async () => {
+  it('runs its clean-up when it is aborted', async () => {
     let isBorrowed = false;
     function* borrowing(): Generator<undefined, void, undefined> {
       isBorrowed = true;
@@ -56,8 +56,8 @@ describe('a computation in slices', () => {
   });
 });
 
-describe('turns', () => {
-  it('are one for each pause, however many pause at once', async () => {
+describe('the queue of pauses', () => {
+  it('resumes one computation per turn, however many are waiting', async () => {
     const waiting: (() => void)[] = [];
     const { pause } = new PauseQueue((then) => waiting.push(then));
     const ended: number[] = [];
@@ -72,7 +72,7 @@ describe('turns', () => {
     assert.deepEqual(ended, [1, 2, 3]);
   });
 
-  it('come for those behind when none of the others waits', async () => {
+  it('resumes low-priority work only when nothing else is waiting', async () => {
     const waiting: (() => void)[] = [];
     const { pause, pauseLowPriority: pauseBehind } = new PauseQueue((then) => waiting.push(then));
     const ended: string[] = [];

@@ -50,7 +50,7 @@ const other = log(
 );
 
 describe('the events that an editor shows', () => {
-  it('are those of a log, as they stand', () => {
+  it('are a log’s events in file order', () => {
     const events = new ShownEvents([one]);
     assert.equal(events.neighbour(-1, 'next', hasFailed), 1);
     assert.equal(events.neighbour(1, 'next', hasFailed), 2);
@@ -60,7 +60,7 @@ describe('the events that an editor shows', () => {
     assert.equal(events.at(3), undefined);
   });
 
-  it('are without those that a filter hides', () => {
+  it('exclude those that a filter hides', () => {
     const events = view([one], { users: ['bob'] });
     assert.equal(events.neighbour(0, 'next', hasFailed), 1);
     assert.deepEqual(events.at(1), { log: 0, row: 2, of: one });
@@ -68,7 +68,7 @@ describe('the events that an editor shows', () => {
     assert.equal(events.ofSequence({ sequence: 1n, reboot: undefined }, 0), undefined);
   });
 
-  it('are those of all logs of a merged view, by time', () => {
+  it('come from all logs of a merged view, in time order', () => {
     const events = view([one, other]);
     const failures = [];
     for (let at: number | undefined = -1; at !== undefined;) {
@@ -83,13 +83,13 @@ describe('the events that an editor shows', () => {
     assert.equal(events.neighbour(0, 'next', ofBob), 2);
   });
 
-  it('are of one session in its own log alone', () => {
+  it('belong to a session only within its own log', () => {
     const events = view([one, other]);
     const session = events.about({ kind: 'session', handle: 0x7014006n, row: 0 }, 0);
     assert.equal(events.neighbour(1, 'next', session), 4);
   });
 
-  it('are found by sequence number, that of the HSM and the start at the cursor first', () => {
+  it('are found by sequence number, preferring the HSM and the boot at the cursor', () => {
     const events = view([one, other]);
     const asked = { sequence: 1n, reboot: undefined };
     assert.equal(events.ofSequence(asked, 0), 1);

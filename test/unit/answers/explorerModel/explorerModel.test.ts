@@ -141,7 +141,8 @@ describe('the explorer', () => {
 
   it('shows the same whether a search is typed or pasted @slow', () => {
     const cluster = clusterStory(3);
-    const [typed, pasted] = [exploredCluster(cluster), exploredCluster(cluster)];
+    const typed = exploredCluster(cluster);
+    const pasted = exploredCluster(cluster);
     const text = 'app -by:admin key:262145';
     for (let length = 1; length <= text.length; length++) {
       pasted.sort('newest'); // clears the selection cache
@@ -238,7 +239,8 @@ describe('the explorer', () => {
   });
 
   it('starts over when a file has been replaced @slow', () => {
-    const [old, cluster] = [clusterStory(7), clusterStory(8)];
+    const old = clusterStory(7);
+    const cluster = clusterStory(8);
     const model = exploredCluster(old);
     atOnce(model.setLogs(recordLogs(cluster.events).slice(0, 2)));
     atOnce(model.setLogs(recordLogs(cluster.events)));

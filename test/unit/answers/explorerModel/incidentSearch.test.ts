@@ -73,7 +73,7 @@ describe('the search for an incident', () => {
     assert.match(faults[0]?.sentence ?? '', /no such incident/);
   });
 
-  it('leaves anything but an id a word', () => {
+  it('treats a value that is not an id as a plain word', () => {
     const [term] = theft().parse('incident:4711').terms;
     assert.deepEqual(term?.wanted, { kind: 'word', word: 'incident:4711' });
   });

@@ -86,7 +86,7 @@ describe('the logs of a cluster in the explorer', () => {
     });
   }
 
-  it('passes on the lists of the sample with its logs', async () => {
+  it('include the sample’s lists of keys and users', async () => {
     const source = new SampleSource();
     const cluster = { ...stream.cluster, logGroup: `/aws/cloudhsm/${clusterName}` };
     let set = new LogSet([]);
@@ -111,7 +111,7 @@ describe('the logs of a cluster in the explorer', () => {
     return told.at(-1)!;
   }
 
-  it('are client logs in the log group of an application', async () => {
+  it('are read as client logs if the log group belongs to an application', async () => {
     const events = ['START RequestId: 1', clientRecord()].map((message, at) => ({
       ...stored[at]!,
       message,
@@ -134,7 +134,7 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(said(both), 'Addresses are not linked to HSMs. Access denied. []');
   });
 
-  it('are there with their newest events first, and at last as they are stored', async () => {
+  it('arrive newest first, and end up exactly as stored', async () => {
     const logs = logsOf(new OneHsm(stored));
     const told: ReadLogs[] = [];
     assert.equal(storedText(await read(logs, all, told)), eventTexts(stored));
@@ -143,7 +143,7 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(said(logs), '');
   });
 
-  it('say what is not read of a long log, and read on when asked', async () => {
+  it('say which part of a long log is unread, and read more on request', async () => {
     const logs = longLogs();
     let now = await read(logs);
     assert.match(said(logs), /^Not read: before 2026-04-\d\d \d\d:\d\d\. \[Read more\]$/);
@@ -154,7 +154,7 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(storedText(now), eventTexts(stored));
   });
 
-  it('read the rest when asked, whatever time is searched @slow', async () => {
+  it('read the rest on request, whatever time is searched @slow', async () => {
     const logs = longLogs();
     const search = searched('since:2026-04-17');
     await read(logs, search);
@@ -163,7 +163,7 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(storedText(await read(logs, search)), eventTexts(stored));
   });
 
-  it('read the time of a search, and what lies between is not called missing', async () => {
+  it('read the searched time, and do not report the unread time in between as missing', async () => {
     const logs = longLogs();
     await read(logs);
     const search = searched('since:2026-03-12T03:00Z until:2026-03-12T04:00Z');
@@ -202,7 +202,7 @@ describe('the logs of a cluster in the explorer', () => {
     });
   }
 
-  it('are read in shorter steps where one holds too much', async () => {
+  it('are read in shorter steps if one step has too many events', async () => {
     const logs = logsOf(new OneHsm(stored), {
       read: ({ range: { from, to } }) => {
         const events = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
@@ -217,7 +217,7 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(storedText(await read(logs)), eventTexts(stored));
   });
 
-  it('get the events of a gap that is fetched again, or say that CloudWatch lacks them too', async () => {
+  it('fill a gap that is fetched again, or say that CloudWatch lacks its events too', async () => {
     const source = new OneHsm(stored.filter((_, index) => index < 100 || index > 103));
     const logs = logsOf(source);
     const { edition } = await read(logs);
@@ -233,7 +233,7 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(said(logs), '');
   });
 
-  it('come from the disk without a connection, with the error', async () => {
+  it('come from the disk when offline, together with the error', async () => {
     const source = new OneHsm(stored);
     await read(logsOf(source));
     const { asked } = source;
@@ -244,7 +244,7 @@ describe('the logs of a cluster in the explorer', () => {
     assert.deepEqual([told.at(-1)!.readTo, source.asked], ['As fetched earlier', asked]);
   });
 
-  it('grow by what comes, each event once, and say that they poll', async () => {
+  it('add each new event once, and say that they are polling', async () => {
     const ahead = Date.now() - stored.at(-1)!.timestamp;
     const recent = stored.map((event) => ({ ...event, timestamp: event.timestamp + ahead }));
     const source = new OneHsm(recent.slice(0, -3));
@@ -252,7 +252,8 @@ describe('the logs of a cluster in the explorer', () => {
     const before = storedText(await read(logs));
     const stopping = new AbortController();
     source.add(recent.slice(-3));
-    let [text, notes] = ['', ''];
+    let text = '';
+    let notes = '';
     await logs.follow(
       { isAsked: () => true, isShown: () => true },
       (now) => {
@@ -266,7 +267,7 @@ describe('the logs of a cluster in the explorer', () => {
     assert.match(notes, /^Polling\. There is no Live Tail here/);
   });
 
-  it('are read up to the service’s present, which moves on while a tail brings nothing', async () => {
+  it('are read up to the service’s current time, which advances even while a tail is idle', async () => {
     const clockAhead = -3 * 86_400_000;
     const source = Object.assign(new OneHsm(stored), {
       clockAhead,

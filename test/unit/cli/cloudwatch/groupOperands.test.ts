@@ -10,7 +10,8 @@ import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand } from '../fakeIo';
 
 const group = '/aws/cloudhsm/cluster-a';
-const [own, other] = ['111122223333', '444455556666'];
+const own = '111122223333';
+const other = '444455556666';
 const arnOf = (region: string, account: string, name = group): string =>
   `arn:aws:logs:${region}:${account}:log-group:${name}`;
 const arn = arnOf('eu-west-1', own);
@@ -113,10 +114,8 @@ describe('a log group that is named by its ARN', () => {
 
   it('is checked by the service if log groups may not be listed @slow', async () => {
     const off = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
-    const [read, foreign] = [
-      await run('fetch', arn),
-      await run('fetch', arnOf('eu-west-1', other)),
-    ];
+    const read = await run('fetch', arn);
+    const foreign = await run('fetch', arnOf('eu-west-1', other));
     off();
     assert.deepEqual([read.code, foreign.code, foreign.output], [0, 1, '']);
   });

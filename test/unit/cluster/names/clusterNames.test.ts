@@ -35,7 +35,7 @@ function namesOf(files: Readonly<Record<string, string>>): ClusterNames {
 const said = ({ notes }: ClusterNames): string => notes.map(({ sentence }) => sentence).join('\n');
 
 describe('the names of a cluster', () => {
-  it('give each life of a handle the label of its own time', () => {
+  it('give each key that reuses a handle its own label', () => {
     const old = { 'a-2026-03-02': keyList([plainKey(7, 'old')]) };
     const texts = (names: ClusterNames) => [2, 2 * day].map((second) => names.text(7, at(second)));
     assert.deepEqual(texts(namesOf(old)), ['old 7', '7']);
@@ -79,7 +79,8 @@ describe('the names of a cluster', () => {
   });
 
   it('apply no label of a list whose owners are not those of the log', () => {
-    const [own, other] = [verboseKey(8, 'own', 'bob'), verboseKey(9, 'other', 'bob')];
+    const own = verboseKey(8, 'own', 'bob');
+    const other = verboseKey(9, 'other', 'bob');
     const foreign = namesOf({ a: keyList([own, other, verboseKey(7, 'x', 'billing')]) });
     assert.deepEqual(foreign.keysAt(at(9)), []);
     assert.match(said(foreign), /no label is applied: the owners/);
@@ -101,7 +102,7 @@ describe('the names of a cluster', () => {
     assert.match(said(other), /prompts name another cluster, cluster-aaaaaaaaaaa/);
   });
 
-  it('go by --cluster-id, which overrides the prompt', () => {
+  it('use --cluster-id, which overrides the prompt', () => {
     const prompt = 'bob@cluster-aaaaaaaaaaa >';
     const a = `${prompt} help\n${prompt} key list --cluster-id cluster-bbbbbbbbbbb\n${keyList([plainKey(8, 'x')])}${prompt}`;
     const labelIn = (cluster: string) =>
@@ -117,7 +118,7 @@ describe('the names of a cluster', () => {
     assert.deepEqual([names.label(8, at(9)), names.label(6, at(4))], ['kept', undefined]);
   });
 
-  it('choose by its owner between two keys that had a handle on the list’s day', () => {
+  it('use the owner to choose between two keys that had one handle on the list’s day', () => {
     const reused = scriptedRecord(
       '1 a 1.1 LOGIN bob',
       '2 a 1.1 GENERATE_KEY 7',
@@ -176,7 +177,7 @@ describe('the names of a cluster', () => {
     assert.equal(names.user('BOB', at(1))?.isLocked, true);
   });
 
-  it('go through the users and logins of the log no more often for a longer list', () => {
+  it('do not scan the log’s users and logins more often for a longer list', () => {
     const passes = (length: number): number => {
       const names = Array.from({ length }, (_, number) => `u${number}`);
       const logs = scriptedLogs(...names.map((name, one) => `${one} a ${one}.1 LOGIN ${name}`));

@@ -67,7 +67,7 @@ describe('the calls of AWS KMS', () => {
     it(`name no key if ${when}`, () => assert.deepEqual(paired(...calls), [undefined, undefined]));
   }
 
-  it('go by the handle where an older event has one', () => {
+  it('are matched by handle if an older event has one', () => {
     assert.deepEqual(
       paired(created(1, 201, { keyHandle: '9' }), created(2, 201, { keyHandle: '08' })),
       [9, 8],
@@ -84,7 +84,7 @@ describe('the calls of AWS KMS', () => {
     assert.deepEqual(paired(damaged, { ...created(2, 600), eventTime: 'never' }), [7, undefined]);
   });
 
-  it('are not to be replaced by a list that is made as kmsuser', () => {
+  it('never lead to advice to list the keys as kmsuser', () => {
     const keys = keyList([verboseKey(20, 'own', 'bob')]);
     const { notes } = new ClusterNames(record, namedListings({ keys }));
     assert.doesNotMatch(notes.map(({ sentence }) => sentence).join(), /kmsuser/);

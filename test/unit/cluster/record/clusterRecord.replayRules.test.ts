@@ -74,7 +74,8 @@ describe('the replay of a cluster', () => {
     const { cluster, hsms } = threeHsms();
     const one = cluster.connect(hsms[0]).logIn('payments_app');
     const other = cluster.connect(hsms[1]).logIn('signing_app');
-    const [first, second] = [one.makeSessionKey(), other.makeSessionKey()];
+    const first = one.makeSessionKey();
+    const second = other.makeSessionKey();
     one.deleteKey(first);
     other.exportKey(second, 77);
     other.deleteKey(second);
@@ -176,7 +177,8 @@ describe('the replay of a cluster', () => {
 });
 
 describe('a new HSM', () => {
-  const [hour, day] = [3600, 86_400];
+  const hour = 3600;
+  const day = 86_400;
   const join = (time: number, hsm: string): string => `${time} ${hsm} 0.1 RESTORE_BEGIN`;
   const leave = (time: number, hsm: string): string => `${time} ${hsm} 0.1 END_MARKER_OPCODE`;
   /** `c for a` for each HSM that replaced another. */

@@ -47,8 +47,8 @@ function logOf(...events: readonly Written[]): AuditLog {
 
 const failed = '163:HSM Error: RET_USER_LOGIN_FAILURE';
 
-describe('what events are about', () => {
-  it('is the key, user or session whose line the cursor is on, label included', () => {
+describe('the subject of an event', () => {
+  it('is the key, user or session in the field at the cursor, including its label', () => {
     const log = logOf({ opcode: 'CN_WRAP_KEY', session: '0x7014006', key: '262152', user: 'eve' });
     const at = (text: string) => subjectAt(log, log.text.indexOf(text) + 1)?.subject;
     assert.deepEqual(at('Priv/Secret'), { kind: 'key', handle: 262152n });
@@ -58,12 +58,12 @@ describe('what events are about', () => {
     assert.equal(at('Opcode'), undefined);
   });
 
-  it('is no key where the handle is 0', () => {
+  it('is not a key if the handle is 0', () => {
     const log = logOf({ opcode: 'CN_WRAP_KEY', key: '0' });
     assert.equal(subjectOfKind(log, 0, 'key'), undefined);
   });
 
-  it('is found again by its places in every event of its rows, as the decoder has them @slow', () => {
+  it('is located in each of its events at the decoder’s positions @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         const log = AuditLog.of(text);
@@ -86,7 +86,7 @@ describe('what events are about', () => {
     );
   });
 
-  it('has an opcode at the place that the decoder gives', () => {
+  it('has its opcode at the decoder’s position', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         const log = AuditLog.of(text);
@@ -100,10 +100,10 @@ describe('what events are about', () => {
   });
 });
 
-describe('where a subject comes from', () => {
+describe('the origin of a subject', () => {
   const key: EventSubject = { kind: 'key', handle: 7n };
 
-  it('is, for a key, the event that made it, not a failed try before', () => {
+  it('is the event that created a key, not an earlier failed attempt', () => {
     const log = logOf(
       { opcode: 'CN_GENERATE_KEY', key: '7', response: failed },
       { opcode: 'CN_WRAP_KEY', key: '7' },
@@ -112,7 +112,7 @@ describe('where a subject comes from', () => {
     assert.equal(originOf(log, key)?.row, 2);
   });
 
-  it('is, for a key that was imported, the import, and for a copied one the copy', () => {
+  it('is the import of an imported key, and the copy of a copied one', () => {
     const imported = logOf(
       { opcode: 'CN_WRAP_KEY', key: '7' },
       { opcode: 'CN_UNWRAP_KEY', key: '7' },
@@ -122,11 +122,11 @@ describe('where a subject comes from', () => {
     assert.deepEqual(originOf(copied, key), { kind: 'copied', row: 0 });
   });
 
-  it('is nowhere for a key that was there before the log', () => {
+  it('is unknown for a key that is older than the log', () => {
     assert.equal(originOf(logOf({ opcode: 'CN_WRAP_KEY', key: '7' }), key)?.row, undefined);
   });
 
-  it('is, for a user, the creation, or else the first event that names the user', () => {
+  it('is a user’s creation, or else the first event that names the user', () => {
     const user: EventSubject = { kind: 'user', name: 'eve' };
     const login: Written = { opcode: 'CN_LOGIN', user: 'eve' };
     assert.equal(originOf(logOf(login, { opcode: 'CN_CREATE_USER', user: 'eve' }), user)?.row, 1);
@@ -136,7 +136,7 @@ describe('where a subject comes from', () => {
     });
   });
 
-  it('is not, for a user, something that the user created', () => {
+  it('is never an event in which the user created something', () => {
     const log = logOf(
       { opcode: 'CN_CREATE_OBJECT', user: 'eve' },
       { opcode: 'CN_CREATE_USER', user: 'eve', target: 'bob' },
@@ -144,7 +144,7 @@ describe('where a subject comes from', () => {
     assert.equal(originOf(log, { kind: 'user', name: 'eve' })?.kind, 'named');
   });
 
-  it('is, where it was made several times, the last time before, in whatever order the log is', () => {
+  it('is the latest earlier creation if there are several, whatever the log’s order', () => {
     const creation = (later: number): Written => ({ opcode: 'CN_CREATE_USER', user: 'eve', later });
     const times = [0, 10, 20];
     const user: EventSubject = { kind: 'user', name: 'eve' };
@@ -158,7 +158,7 @@ describe('where a subject comes from', () => {
     }
   });
 
-  it('is, for a session, its login; and its events end where it ends', () => {
+  it('is a session’s login, and the session’s events stop when it ends', () => {
     const log = logOf(
       { opcode: 'CN_LOGIN', session: '0x7014000', user: 'eve' },
       { opcode: 'CN_WRAP_KEY', session: '0x7014001', key: '7' },

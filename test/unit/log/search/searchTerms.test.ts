@@ -9,7 +9,7 @@ import { partsOf } from '../../../../src/log/search/valueMatching';
 const names = fc.oneof(userNames, fc.constant('a*'), fc.string({ unit: 'binary', maxLength: 20 }));
 
 describe('a term of a search', () => {
-  it('finds its value as it is printed, whatever is in it, and shows all of it', () => {
+  it('matches any value literally, and contains no invisible characters', () => {
     fc.assert(
       fc.property(names, names, (name, other) => {
         const search = `${termOf('user', name)} ${termOf('text', `x${other}`)}`;
@@ -24,7 +24,7 @@ describe('a term of a search', () => {
     );
   });
 
-  it('is added, negated and removed, and the rest stays as it was typed', () => {
+  it('is added, negated and removed without changing the rest of the search', () => {
     const rest = 'wrong  "a b"';
     assert.equal(withTerm(rest, 'is:failed', 'only'), 'wrong "a b" is:failed');
     assert.equal(withTerm('is:failed x', 'is:failed', 'not'), 'x -is:failed');
@@ -40,7 +40,7 @@ describe('a term of a search', () => {
     );
   });
 
-  it('takes the place of others of its field, and leaves the others of a list', () => {
+  it('replaces other terms of its field, and is removed from a list without the other values', () => {
     assert.equal(withTerm('user:a x', 'user:b', 'only'), 'user:b x');
     assert.equal(withTerm('user:a,b x', 'user:b', 'only'), 'user:b x');
     assert.equal(withTerm('user:a,"b c" x', 'user:"b c"', 'none'), 'user:a x');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { isTimestampLine } from '../../../../src/log/text/filler';
 
-describe('a line with a time alone', () => {
+describe('a timestamp-only line', () => {
   const times = [
     '2026-03-12T03:12:07.140Z',
     '2026-03-12 03:12:07,140 +0100',

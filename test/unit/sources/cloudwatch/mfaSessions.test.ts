@@ -137,7 +137,8 @@ describe('a profile that asks for MFA', () => {
 
   it('is asked for one more code when AWS does not take the session any more, whatever used that', async () => {
     const mfa = sessions('123456');
-    const [first, other] = [source('us-east-1', mfa), source('eu-central-1', mfa)];
+    const first = source('us-east-1', mfa);
+    const other = source('eu-central-1', mfa);
     await listedItems(first.clusters());
     await listedItems(other.clusters());
     endpoint.faults.add({ kind: 'expiredToken' }, { next: 1 });

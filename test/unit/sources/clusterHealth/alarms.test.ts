@@ -20,7 +20,7 @@ const alarm: ClusterAlarm = {
 };
 
 describe('the times of an alarm', () => {
-  it('are told by its history, in whatever order the changes come', () => {
+  it('come from its history, whatever the order of the changes', () => {
     const changes = [
       { time: 150, from: 'OK', to: 'ALARM' },
       { time: 120, from: 'ALARM', to: 'OK' },
@@ -34,14 +34,14 @@ describe('the times of an alarm', () => {
     ]);
   });
 
-  it('are the whole range or nothing for an alarm that has not changed in it', () => {
+  it('cover the whole range or none of it if the alarm did not change', () => {
     assert.deepEqual(alarmTimesFromHistory(alarm, [], range), []);
     assert.deepEqual(alarmTimesFromHistory({ ...alarm, state: 'ALARM' }, [], range), [
       { alarm: 'a', ...range },
     ]);
   });
 
-  it('are computed from the points of all HSMs for an alarm on the cluster, as its statistic says', () => {
+  it('are computed from all HSMs for a cluster-wide alarm, using its statistic', () => {
     const series = [
       { hsm: 'hsm-a', times: [100, 110, 120], values: [9, 1, 1] },
       { hsm: 'hsm-b', times: [100, 110, 120], values: [1, 9, 1] },
@@ -62,7 +62,7 @@ describe('the times of an alarm', () => {
     ]);
   });
 
-  it('go on from the last change of an alarm that is on', () => {
+  it('run from the last change if the alarm is still on', () => {
     const on = { ...alarm, state: 'ALARM' as const, changed: 170 };
     assert.deepEqual(computedAlarmTimes(on, [], 10, range), [{ alarm: 'a', from: 170, to: 200 }]);
   });

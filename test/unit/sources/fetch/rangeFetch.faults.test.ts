@@ -105,7 +105,7 @@ describe('a fetch from an endpoint', () => {
     assert.deepEqual(kept, rest);
   }
 
-  it('gives what the paginators of the SDK give @slow', async () => {
+  it('returns the same events as the SDK’s paginators @slow', async () => {
     await serve(1500, { pageLimits: { events: 40 } });
     const client = new CloudWatchLogsClient({
       endpoint: endpoint.url,
@@ -128,7 +128,7 @@ describe('a fetch from an endpoint', () => {
     assert.deepEqual(await spooled(spool), filtered.map(essence));
   });
 
-  describe('loses nothing and doubles nothing', () => {
+  describe('neither loses nor duplicates events', () => {
     const faults: readonly [what: string, fault: Fault, scope: FaultScope][] = [
       ['when half of the requests are throttled', { kind: 'throttling' }, { probability: 0.5 }],
       ['when some end in an internal failure', { kind: 'internalFailure' }, { probability: 0.2 }],
@@ -163,7 +163,7 @@ describe('a fetch from an endpoint', () => {
       });
     }
 
-    it('when all of that comes together @slow', async () => {
+    it('when all these faults occur together @slow', async () => {
       await serve(600);
       for (const [, fault, scope] of faults) {
         if (scope.probability === undefined) continue;
@@ -177,7 +177,7 @@ describe('a fetch from an endpoint', () => {
     });
   });
 
-  it('serves two windows that read the same stream at once, and a third one from what they kept @slow', async () => {
+  it('serves two windows that read one stream at once, and a third from their cache @slow', async () => {
     await serve(600);
     endpoint.faults.add({ kind: 'throttling' }, { probability: 0.2 });
     const windows = [scratch.other(), scratch.other()];
@@ -209,7 +209,7 @@ describe('a fetch from an endpoint', () => {
       ['when credentials are revoked', 'unrecognizedClient', /does not accept the access key/],
       ['when a permission is taken away', 'accessDenied', /do not allow logs:GetLogEvents/],
     ] as const) {
-      it(`${what}, and fetches only that when it is right again @slow`, async () => {
+      it(`${what}, and fetches only the rest once the fault is gone @slow`, async () => {
         await serve(600);
         const off = endpoint.faults.add({ kind }, { after: 7 });
 
@@ -228,7 +228,7 @@ describe('a fetch from an endpoint', () => {
       });
     }
 
-    it('when the disk of the spool is full, and fetches only that when there is room again', async () => {
+    it('when the spool’s disk is full, and fetches only the rest once there is room', async () => {
       await serve(600);
       const bytes = held().reduce((sum, { message }) => sum + Buffer.byteLength(message), 0);
       const disk = fullAfter(bytes / 2);
@@ -251,7 +251,7 @@ describe('a fetch from an endpoint', () => {
       assert.ok(endpoint.requests.length < 20, `${endpoint.requests.length} requests`);
     });
 
-    it('when what is in use alone passes the limit of the spool, and says what to set', async () => {
+    it('when the streams in use exceed the spool’s limit, and names the setting', async () => {
       await serve(1200);
       let limit = 20_000;
       const window = scratch.other({ limit: () => limit });
@@ -292,7 +292,7 @@ describe('a fetch from an endpoint', () => {
     });
   });
 
-  it('takes in what arrives, late and out of order, before its time is read, and finds the rest the next time @slow', async () => {
+  it('includes late, unordered events that arrive before their time is read, and finds the rest next time @slow', async () => {
     let asked = 0;
     let arriving = true;
     /** When each late event arrived, by its text. Unix ms. */

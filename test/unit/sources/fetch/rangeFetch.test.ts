@@ -66,7 +66,7 @@ describe('fetching a time range', () => {
     return fetch;
   }
 
-  it('brings every event once, in order, whatever times they have and however pages come @slow', async () => {
+  it('returns every event once and in order, whatever the times and page sizes @slow', async () => {
     const times = fc.array(
       fc.oneof(
         fc.integer({ min: 0, max: 40 }), // many per millisecond
@@ -125,7 +125,7 @@ describe('fetching a time range', () => {
     assert.equal((await spooled(spool)).at(-1)?.message, 'event 999\n');
   });
 
-  it('asks for little more than the pages there are @slow', async () => {
+  it('makes few more requests than there are pages @slow', async () => {
     const source = new MemorySource(evenly(6000), 30);
 
     await toEnd(fetchOf(source));
@@ -134,10 +134,11 @@ describe('fetching a time range', () => {
     assert.ok(source.asked <= 210, `${source.asked} pages for 200`);
   });
 
-  describe('at a rate that holds it back', () => {
+  describe('under a rate limit', () => {
     /** Serves one page at a time and queues other requests. */
     function slowly(source: MemorySource): { most: number } {
-      let [asking, turn] = [0, Promise.resolve()];
+      let asking = 0;
+      let turn = Promise.resolve();
       const seen = { most: 0 };
       source.beforePage = async () => {
         seen.most = Math.max(seen.most, ++asking);
@@ -152,7 +153,7 @@ describe('fetching a time range', () => {
       return seen;
     }
 
-    it('has no more lanes than that has requests for, and hardly asks for a page in vain @slow', async () => {
+    it('opens no more lanes than the rate allows, and wastes few requests @slow', async () => {
       const source = new MemorySource(evenly(6000), 30);
       const seen = slowly(source);
       const window = scratch.other({ files: memoryFiles() });
@@ -165,7 +166,7 @@ describe('fetching a time range', () => {
       assert.ok(source.asked <= 203, `${source.asked} pages for 200`);
     });
 
-    it('reads all of several streams', async () => {
+    it('reads several streams completely', async () => {
       const names = ['hsm-a', 'hsm-b', 'hsm-c', 'hsm-d', 'hsm-e', 'hsm-f'];
       const source = new MemorySource(evenly(300), 20);
       slowly(source);
@@ -183,7 +184,7 @@ describe('fetching a time range', () => {
     });
   });
 
-  it('asks for little more where long silences lie between the events @slow', async () => {
+  it('makes few extra requests when there are long silences between events @slow', async () => {
     const times = Array.from(
       { length: 5000 },
       (_, index) => start + index * 10 + Math.floor(index / 170) * 36_000_000,
@@ -197,7 +198,7 @@ describe('fetching a time range', () => {
     assert.ok(source.asked <= 215, `${source.asked} pages for 200`);
   });
 
-  it('cuts again what turns out dense @slow', async () => {
+  it('splits a range again if it turns out to be dense @slow', async () => {
     const lonely = [start, start + 1_000_000_000];
     const dense = Array.from({ length: 5000 }, (_, index) => start + 700_000_000 + index);
     const source = new MemorySource(eventsAt([...lonely, ...dense]), 50);
@@ -216,7 +217,7 @@ describe('fetching a time range', () => {
     assert.equal((await spooled(spool)).length, 5002);
   });
 
-  it('reads several streams at once, and says of each what is missing', async () => {
+  it('reads several streams at once, and reports what is missing from each', async () => {
     const other = { ...stream, name: 'hsm-b' };
     const otherSpool = await scratch.spool.open(['other']);
     const source = new MemorySource(evenly(300), 20);
@@ -239,8 +240,8 @@ describe('fetching a time range', () => {
     );
   });
 
-  describe('again', () => {
-    it('asks for nothing where everything is settled', async () => {
+  describe('a second time', () => {
+    it('makes no request if everything is settled', async () => {
       const range = { from: start, to: start + 1_000_000 };
       const source = new MemorySource(evenly(500), 20);
       await toEnd(fetchOf(source, { range }));
@@ -252,7 +253,7 @@ describe('fetching a time range', () => {
       assert.deepEqual(fetch.unread, []);
     });
 
-    it('asks for what is new only, and finds what came late', async () => {
+    it('requests only new events, and finds late ones', async () => {
       const recent = now - 60_000;
       const source = new MemorySource([...evenly(500), { timestamp: recent, message: 'a' }], 20);
       await toEnd(fetchOf(source));
@@ -272,7 +273,7 @@ describe('fetching a time range', () => {
       assert.equal((await spooled(spool)).length, 503);
     });
 
-    it('reads only the missing parts after a cancel, which ended the requests at once', async () => {
+    it('stops its requests at once when cancelled, and then reads only the missing parts', async () => {
       const events = evenly(2000);
       const source = new MemorySource(events, 20);
       const stopping = new AbortController();
@@ -296,7 +297,7 @@ describe('fetching a time range', () => {
       assert.ok(source.asked <= (2000 - kept) / 20 + 20, `${source.asked} pages`);
     });
 
-    it('says that what is new is missing when it cannot be asked for', async () => {
+    it('reports new events as missing if they cannot be requested', async () => {
       await toEnd(fetchOf(new MemorySource(evenly(100), 20)));
       const readAt = clock.time;
       clock.time += 1000;
@@ -313,7 +314,7 @@ describe('fetching a time range', () => {
       );
     });
 
-    it('goes on where a window was closed, with what that window had written', async () => {
+    it('reuses what a closed window had fetched', async () => {
       const events = evenly(400);
       await toEnd(fetchOf(new MemorySource(events, 20)));
       const source = new MemorySource(events, 20);
@@ -336,7 +337,7 @@ describe('fetching a time range', () => {
   describe('that fails', () => {
     const passing = () => new HumanError('Busy.', 'retry', { nature: 'passing' });
 
-    it('tries again what may pass, with longer and longer pauses', async () => {
+    it('retries temporary failures with increasing pauses', async () => {
       const events = evenly(200);
       const source = new MemorySource(events, 20);
       source.beforePage = (asked) => {
@@ -350,7 +351,7 @@ describe('fetching a time range', () => {
       assert.ok(clock.sleeps.every((pause) => pause >= 250));
     });
 
-    it('gives up what does not pass, with the reason', async () => {
+    it('gives up on a lasting failure, and reports the reason', async () => {
       const source = new MemorySource(evenly(200), 20);
       source.beforePage = () => {
         throw passing();
@@ -369,7 +370,7 @@ describe('fetching a time range', () => {
       );
     });
 
-    it('finds its place by the time where the service forgot the page’s', async () => {
+    it('resumes by time if the service has forgotten the page token', async () => {
       const events = byTime([...evenly(300), ...evenly(300, 2000)]);
       const source = new MemorySource(events, 20);
       source.beforePage = (asked) => {
@@ -384,7 +385,7 @@ describe('fetching a time range', () => {
       assert.deepEqual(await spooled(spool), events);
     });
 
-    it('tries new credentials once, and keeps what came before', async () => {
+    it('tries new credentials once, and keeps the events fetched before', async () => {
       const events = evenly(400);
       const source = new MemorySource(events, 20);
       const expired = () => new HumanError('Sign in.', 'signIn', { nature: 'signIn' });
@@ -407,8 +408,8 @@ describe('fetching a time range', () => {
     });
   });
 
-  describe('on a disk', () => {
-    it('that gets full stops with a sentence, keeps what is written and says what is missing', async () => {
+  describe('when the disk fills up', () => {
+    it('stops with a message, keeps what was written and reports what is missing', async () => {
       const events = evenly(2000);
       const window = scratch.other({ files: fullAfter(6000) });
       const full = await window.open(['full']);
@@ -430,7 +431,7 @@ describe('fetching a time range', () => {
       assert.ok(source.asked < 90, 'the requests stop');
     });
 
-    it('that gets full gives up old streams first, whichever request found it so', async () => {
+    it('evicts old streams first, whichever request finds the disk full', async () => {
       const files = fullAfter(6000);
       let looks = 0;
       const window = scratch.other({

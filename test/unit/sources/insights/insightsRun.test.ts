@@ -55,7 +55,7 @@ const messages = ({ rows }: InsightsTable): readonly (string | undefined)[] =>
   rows.map(([, message]) => message);
 
 describe('a run of Logs Insights', () => {
-  it('gives the table once the query is done', async () => {
+  it('returns the table once the query is done', async () => {
     const source = new MemoryInsights(eventsAt([5, 7]));
     source.looks = 3;
     const { table, progress } = await ran(source);
@@ -82,7 +82,7 @@ describe('a run of Logs Insights', () => {
   const many = (count: number): readonly KnownEvent[] =>
     eventsAt(Array.from({ length: count }, (_, at) => at % 1000));
 
-  it('gives 25,000 rows, page by page, of a query that is asked and paid for once', async () => {
+  it('returns 25,000 rows, page by page, from a query that is run and paid for once', async () => {
     const source = new MemoryInsights(many(25_000));
     const { table, progress } = await ran(source);
 
@@ -93,7 +93,7 @@ describe('a run of Logs Insights', () => {
     assert.ok(progress.some(({ rows }) => rows === 20_000));
   });
 
-  it('says that there may be more where the rows are as many as the service gives @slow', async () => {
+  it('warns that there may be more rows if the service’s limit is reached @slow', async () => {
     for (const [maxOfService, count] of [
       [100_000, '100,000'],
       [10_000, '10,000'],
@@ -111,7 +111,7 @@ describe('a run of Logs Insights', () => {
     }
   });
 
-  it('gives as many rows as the text itself asks for, or the limit, and misses none', async () => {
+  it('reports no missing rows if the query or the caller set the limit', async () => {
     for (const asked of [{ text: 'fields @message | limit 10000' }, { limit: 10_000 }]) {
       const source = new MemoryInsights(many(20_000));
       source.maxRows = 10_000;
@@ -120,7 +120,7 @@ describe('a run of Logs Insights', () => {
     }
   });
 
-  it('of a range without an end ends where events can, by the clock of the service', async () => {
+  it('ends an open range at the latest possible event, by the service’s clock', async () => {
     const day = 86_400_000;
     for (const clockAhead of [day, 0, -day]) {
       const source = Object.assign(new MemoryInsights([]), { clockAhead });
@@ -129,7 +129,7 @@ describe('a run of Logs Insights', () => {
     }
   });
 
-  it('tries again what passes', async () => {
+  it('retries temporary failures', async () => {
     const source = new MemoryInsights(eventsAt([5]));
     const passing = (): HumanError => new HumanError('busy', 'retry', { nature: 'passing' });
     source.failures.start.push(passing(), passing());
@@ -145,7 +145,7 @@ describe('a run of Logs Insights', () => {
       new HumanError('Sign in.', 'signIn', { nature: 'signIn', terminal: 'aws sso login' });
     const times = (count: number): HumanError[] => Array.from({ length: count }, expired);
 
-    it('goes on with the same query once somebody has signed in', async () => {
+    it('continues the same query once the user has signed in', async () => {
       const source = new MemoryInsights(eventsAt([5, 7]));
       source.looks = 2;
       source.failures.results.push(...times(7));
@@ -157,7 +157,7 @@ describe('a run of Logs Insights', () => {
       assert.equal(progress.at(-1)?.trouble, undefined);
     });
 
-    it('ends where nobody does, or nobody is waited for', async () => {
+    it('fails if nobody signs in, or if it may not wait', async () => {
       for (const waited of [60_000, 0]) {
         const source = new MemoryInsights(eventsAt([5]));
         source.failures.results.push(...times(100));
@@ -182,7 +182,7 @@ describe('a run of Logs Insights', () => {
     });
   });
 
-  it('throws what keeps the query from being asked, and stops it', async () => {
+  it('throws the error that blocks the query, and stops the query', async () => {
     const source = new MemoryInsights(eventsAt([5]));
     source.failures.results.push(new HumanError('not allowed'));
     await assert.rejects(ran(source), { message: 'not allowed' });
@@ -202,7 +202,7 @@ describe('a run of Logs Insights', () => {
     });
   }
 
-  it('keeps what a query found that took too long, and says so', async () => {
+  it('keeps the results of a query that timed out, and says so', async () => {
     const source = new MemoryInsights(eventsAt([0, 1]));
     source.end = 'timeout';
     const { table } = await ran(source);
@@ -210,7 +210,7 @@ describe('a run of Logs Insights', () => {
     assert.match(table.unread[0]?.reason ?? '', /timed out after an hour/);
   });
 
-  it('that is stopped ends the query at the service, and keeps what has come and what it cost', async () => {
+  it('ends the query at the service when stopped, and keeps its rows and cost so far', async () => {
     const source = new MemoryInsights(eventsAt([5, 7]));
     source.looks = 1000;
     const stop = new AbortController();
@@ -222,14 +222,14 @@ describe('a run of Logs Insights', () => {
     assert.deepEqual(source.stopped, ['0']);
   });
 
-  it('does not know what a query scanned where the service does not say', async () => {
+  it('leaves the scanned size unknown if the service does not report it', async () => {
     const source = new MemoryInsights(eventsAt([5]));
     source.hasStatistics = false;
     const { table } = await ran(source);
     assert.deepEqual([table.rows.length, table.statistics], [1, undefined]);
   });
 
-  it('stops its queries when nobody asks for more', async () => {
+  it('stops its queries when the caller stops iterating', async () => {
     const source = new MemoryInsights(eventsAt([5]));
     source.looks = 1000;
     const clock = new EagerClock(start + 10_000);
@@ -240,7 +240,7 @@ describe('a run of Logs Insights', () => {
     assert.deepEqual(source.stopped, ['0']);
   });
 
-  it('shows a mistake at its place in the text as it was written', async () => {
+  it('reports a syntax error at its position in the original text', async () => {
     const source = new MemoryInsights([]);
     const text = '# all\nfields @message\n| filter ==';
     const sent =
@@ -255,21 +255,21 @@ describe('a run of Logs Insights', () => {
     });
   });
 
-  it('finds nothing where the log groups keep nothing', async () => {
+  it('returns no rows if the range is outside the log groups’ retention', async () => {
     const source = new MemoryInsights([]);
     source.failures.start.push(new OutsideRetentionError('too old'));
     const { table } = await ran(source);
     assert.deepEqual([table.rows, table.unread], [[], []]);
   });
 
-  it('asks nothing for a range that is empty or has not come yet', async () => {
+  it('makes no request for an empty or future range', async () => {
     const source = new MemoryInsights([]);
     const later = start + 86_400_000;
     const { table } = await ran(source, { range: { from: later, to: later + 1 } });
     assert.deepEqual([source.started, table.rows, table.unread], [[], [], []]);
   });
 
-  it('wants a command', async () => {
+  it('rejects an empty query', async () => {
     await assert.rejects(ran(new MemoryInsights([]), { text: ' # nothing\n' }), /query is empty/);
   });
 });

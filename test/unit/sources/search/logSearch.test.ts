@@ -164,7 +164,8 @@ describe('searching a cluster', () => {
 
   it('in a range finds what has its first moment, not its end', async () => {
     const times = stored.map(({ timestamp }) => timestamp).sort((one, other) => one - other);
-    const [from = 0, to = 0] = [times[20], times[60]];
+    const from = times[20] ?? 0;
+    const to = times[60] ?? 0;
     const { events } = await search({}, { range: { from, to } });
     const inside = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
     assert.deepEqual(texts(events), texts(inside));
@@ -216,7 +217,8 @@ describe('searching a cluster', () => {
 
   it('finds the same before 2024, of which CloudWatch gives no newest events first', async () => {
     const old = { logGroup: '/aws/cloudhsm/cluster-old', name: 'cluster-old', arn: undefined };
-    const [first, last] = [Date.UTC(2023, 11, 31), Date.UTC(2024, 0, 2)];
+    const first = Date.UTC(2023, 11, 31);
+    const last = Date.UTC(2024, 0, 2);
     const times = Array.from({ length: 200 }, (_, index) => first + index * 864_000);
     const events = times.map((timestamp, index) => ({ timestamp, message: `event ${index}` }));
     endpoint.store.seed(old.logGroup, 'hsm-a', events);

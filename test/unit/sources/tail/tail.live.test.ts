@@ -52,7 +52,7 @@ describe('a live tail', () => {
     return { sent: [[name, event(time, text)]] };
   };
 
-  it('gives what was there, then what is sent, of all streams and of new ones', async () => {
+  it('yields existing events, then live ones, from all streams including new ones', async () => {
     source.add('hsm-a', event(now - 1000, 'before'));
     source.sessions = [
       (second) => {
@@ -66,8 +66,9 @@ describe('a live tail', () => {
     assert.deepEqual([states.at(-1)?.way, source.begun], ['live', 1]);
   });
 
-  it('puts the events of an update in order, and gives each once that is sent twice', async () => {
-    const [one, two] = [event(now + 1, 'one'), event(now + 2, 'two')];
+  it('sorts the events of an update, and drops one that is sent twice', async () => {
+    const one = event(now + 1, 'one');
+    const two = event(now + 2, 'two');
     source.add('hsm-a');
     source.sessions = [
       (second) => {
@@ -80,7 +81,7 @@ describe('a live tail', () => {
     assert.deepEqual(await tailed(60_000), ['one', 'two']);
   });
 
-  it('gives what is there twice twice', async () => {
+  it('keeps two identical events if both are stored', async () => {
     source.add('hsm-a');
     source.sessions = [
       (second) => {
@@ -130,7 +131,7 @@ describe('a live tail', () => {
     });
   }
 
-  it('gives what is sent while it reads a stream that never has its last page', async () => {
+  it('yields live events while it reads a stream whose pages never end', async () => {
     const busy = busyStream(source, clock);
     source.sessions = [(second) => arriving('quiet', `quiet ${second}`)];
 
@@ -144,7 +145,7 @@ describe('a live tail', () => {
     assert.ok(busy.pages < 40, `${busy.pages} pages of the busy stream`);
   });
 
-  it('gives what was before first, then what came while that was read', async () => {
+  it('yields the backlog first, then the events that arrived while it was read', async () => {
     const old = (_: unknown, index: number): StoredEvent =>
       event(now - 59_000 + index * 190, `${index}`);
     source.add('hsm-a', ...Array.from({ length: 300 }, old));
@@ -160,7 +161,7 @@ describe('a live tail', () => {
     assert.deepEqual(texts.slice(300).sort(), live.sort());
   });
 
-  it('gives all of a backlog whose pages take longer to come than the time that they span @slow', async () => {
+  it('yields a whole backlog whose pages take longer to fetch than the time they span @slow', async () => {
     const old = (_: unknown, index: number): StoredEvent =>
       event(now - 590_000 + index, `${index}`);
     source.add('hsm-a', ...Array.from({ length: 1000 }, old));
@@ -172,7 +173,7 @@ describe('a live tail', () => {
     assert.equal(texts.length, 1000);
   });
 
-  it('gives what is sent however late it is, once', async () => {
+  it('yields a live event once, however late it is', async () => {
     source.add('hsm-a', event(now - 30_000, 'a'), event(now, 'b'));
     const since = now - 600_000;
     const late = event(now - 90_000, '90 s late');
@@ -186,7 +187,7 @@ describe('a live tail', () => {
     assert.deepEqual(await tailed(90_000, since), ['a', 'b', '90 s late']);
   });
 
-  it('gives what is sent twenty minutes late, also from before it began, and what came late in a gap', async () => {
+  it('yields events sent twenty minutes late, even from before its start or from a gap', async () => {
     source.add('hsm-a', event(now, 'a'));
     const minute = 60_000;
     source.sessions = [
@@ -201,7 +202,7 @@ describe('a live tail', () => {
     assert.deepEqual(await tailed(120_000), ['a', 'sent', 'in the gap']);
   });
 
-  it('gives what is sent late while it finds out what was there before', async () => {
+  it('yields a late event that is sent while it reads the backlog', async () => {
     source.add('hsm-a', event(now - 10 * 60_000, 'old'), event(now, 'a'));
     source.pageMs = 800;
     const late = now - 20 * 60_000;
@@ -210,7 +211,7 @@ describe('a live tail', () => {
     assert.deepEqual(await tailed(60_000), ['a', 'sent']);
   });
 
-  it('ends its session when it may not be live any more, polls without a gap, and begins another one', async () => {
+  it('polls without a gap while live tail is not allowed, and then starts a new session', async () => {
     source.add('hsm-a');
     source.sessions = [(second) => (second < 9 ? { sent: [] } : arriving('hsm-a', `${second}`))];
     const times = [12_000, 60_000].map((time) => now + time) as [number, number];
@@ -226,7 +227,7 @@ describe('a live tail', () => {
     assert.equal(source.begun, 2);
   });
 
-  it('gives what pages gave not again, however late it is sent', async () => {
+  it('does not repeat an event from a page, however late the session sends it', async () => {
     const old = event(now - 90_000, 'old');
     source.add('hsm-a', old, event(now, 'b'));
     source.sessions = [(second) => ({ sent: second === 2 ? [['hsm-a', old]] : [] })];
@@ -234,7 +235,7 @@ describe('a live tail', () => {
     assert.deepEqual(await tailed(30_000, now - 600_000), ['old', 'b']);
   });
 
-  it('says when the service samples, reads the others, and says when that is over', async () => {
+  it('reports when sampling starts and ends, and fetches the dropped events', async () => {
     source.add('hsm-a');
     source.sessions = [
       (second) => {
@@ -252,7 +253,7 @@ describe('a live tail', () => {
     );
   });
 
-  it('polls where there is no live tail, and says why', async () => {
+  it('polls if live tail is unavailable, and says why', async () => {
     source.add('hsm-a', event(now, 'a'));
     source.sessionErrors = [new HumanError('Not here.', undefined, { nature: 'unavailable' })];
 
@@ -264,7 +265,7 @@ describe('a live tail', () => {
     assert.ok(source.reads > 3);
   });
 
-  it('says only why the log cannot be read where it cannot be read either', async () => {
+  it('reports only the read error if neither live tail nor reading works', async () => {
     source.add('hsm-a');
     source.sessionErrors = [new HumanError('Not here.', undefined, { nature: 'unavailable' })];
     source.beforePage = () => {
@@ -275,7 +276,7 @@ describe('a live tail', () => {
     assert.deepEqual(states, []);
   });
 
-  it('where nobody can be seen to look, polls after three hours and begins no other session @slow', async () => {
+  it('switches to polling for good after three hours if it cannot tell that anyone is watching @slow', async () => {
     source.add('hsm-a');
     whyNotLive = liveForOneSession(clock);
     void clock.sleep(3.5 * hour).then(() => source.add('hsm-a', event(clock.now(), 'polled')));
@@ -289,7 +290,7 @@ describe('a live tail', () => {
     assert.equal(source.begun, 1);
   });
 
-  it('polls when the service refuses sessions again and again, but gives pages', async () => {
+  it('polls if the service keeps refusing sessions but still returns pages', async () => {
     source.add('hsm-a', event(now, 'a'));
     source.sessionErrors = Array<Error>(9).fill(passing('Too many sessions.'));
 
@@ -297,7 +298,7 @@ describe('a live tail', () => {
     assert.deepEqual([states.at(-1)?.reason, source.begun], ['Too many sessions.', 3]);
   });
 
-  it('stays live when a network loss is long', async () => {
+  it('stays live through a long network outage', async () => {
     source.add('hsm-a');
     const lost = () => clock.now() > now + 3000 && clock.now() < now + 300_000;
     source.beforePage = () => {
@@ -310,7 +311,7 @@ describe('a live tail', () => {
     assert.deepEqual([states.at(-1)?.way, states.at(-1)?.trouble], ['live', undefined]);
   });
 
-  it('waits for new credentials when they expire, and goes on', async () => {
+  it('waits for new credentials when they expire, and continues', async () => {
     const expired = new HumanError('Expired.', 'signIn', { nature: 'signIn' });
     source.add('hsm-a', event(now, 'a'));
     source.sessions = [(second) => (second < 3 ? { sent: [] } : expired)];
@@ -334,8 +335,8 @@ describe('a live tail', () => {
   });
 });
 
-describe('a tail by a clock that is wrong', () => {
-  it('begins now by the service where this clock is ahead of that', async () => {
+describe('a tail with a wrong local clock', () => {
+  it('starts at the service’s time if the local clock is ahead', async () => {
     const ahead = 1_200_000;
     const clock = new VirtualClock(now + ahead);
     const stopping = new AbortController();
@@ -360,7 +361,7 @@ describe('a tail by a clock that is wrong', () => {
     assert.equal(texts.length, 10, texts.join());
   });
 
-  it('gives a live event of a new stream once, though the next answer tells the time a little otherwise', async () => {
+  it('yields a new stream’s live event once, even if the clock offset then changes slightly', async () => {
     const ahead = 7_200_000;
     const clock = new VirtualClock(now + ahead);
     const stopping = new AbortController();
@@ -389,7 +390,7 @@ describe('a tail by a clock that is wrong', () => {
     assert.deepEqual(texts, ['live']);
   });
 
-  it('begins a named stream as far back as the first answer says, with one more request', async () => {
+  it('uses the clock offset of the first response to start a named stream, with one more request', async () => {
     const ahead = 7_200_000;
     const clock = new EagerClock(now + ahead);
     const stopping = new AbortController();

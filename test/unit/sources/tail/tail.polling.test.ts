@@ -46,7 +46,7 @@ describe('a tail by polling', () => {
     return texts;
   }
 
-  it('gives what is there since a time, then what comes, each once', async () => {
+  it('yields the events since a time, then new ones, each once', async () => {
     const source = new MemorySource([event(now - 9000, 'old'), event(now - 1000, 'a')], 2);
 
     const texts = await followed(source, (asked) => {
@@ -58,7 +58,7 @@ describe('a tail by polling', () => {
     assert.deepEqual(texts, ['a', 'b', 'b', 'c', 'd']);
   });
 
-  it('gives what is there of several streams in one order, also where a page of one fails', async () => {
+  it('merges the backlogs of several streams in order, even if a page fails', async () => {
     const source = new LiveSource(clock);
     source.sessionErrors = [new HumanError('Not here.', undefined, { nature: 'unavailable' })];
     for (const [index, time] of [4000, 3000, 2000, 1000].entries()) {
@@ -84,7 +84,7 @@ describe('a tail by polling', () => {
     assert.deepEqual(batches, [['0', '1', '2', '3'], ['last']]);
   });
 
-  it('finds what came late, within a minute', async () => {
+  it('finds a late event within a minute', async () => {
     const source = new MemorySource([event(now, 'a')], 10);
 
     const texts = await followed(source, (asked) => {
@@ -95,8 +95,9 @@ describe('a tail by polling', () => {
     assert.deepEqual(texts, ['a', 'late']);
   });
 
-  it('finds what comes up to an hour late, also from before it began, and says that it is late', async () => {
-    const [minute, from] = [60_000, now - 5000];
+  it('finds events up to an hour late, even from before its start, and marks them as late', async () => {
+    const minute = 60_000;
+    const from = now - 5000;
     const source = new MemorySource([event(now - 30 * minute, 'old'), event(now, 'a')], 10);
     source.beforePage = (asked) => {
       if (asked === 20) source.add([event(now - 20 * minute, 'late')]);
@@ -119,7 +120,7 @@ describe('a tail by polling', () => {
     ]);
   });
 
-  it('goes round the streams though one of them never has its last page', async () => {
+  it('keeps polling every stream even if one stream’s pages never end', async () => {
     const source = new LiveSource(clock);
     source.sessionErrors = [new HumanError('Not here.', undefined, { nature: 'unavailable' })];
     const busy = busyStream(source, clock);
@@ -139,7 +140,7 @@ describe('a tail by polling', () => {
     assert.ok(busy.pages < 120, `${busy.pages} pages of the busy stream in half a minute`);
   });
 
-  it('waits out what passes, says so, and fills the gap', async () => {
+  it('waits out a temporary failure, reports it, and fills the gap', async () => {
     const source = new MemorySource([event(now, 'a')], 10);
     const troubles: (string | undefined)[] = [undefined];
 
@@ -162,7 +163,7 @@ describe('a tail by polling', () => {
     assert.deepEqual(troubles, [undefined, 'No network.', undefined]);
   });
 
-  it('ends with what does not pass', async () => {
+  it('ends on a lasting failure', async () => {
     const source = new MemorySource([], 10);
 
     const ending = followed(source, () => {

@@ -32,7 +32,7 @@ function listOf() {
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe('a list that is fetched page by page', () => {
-  it('fetches its first page once, however many ask for it', async () => {
+  it('fetches its first page once, however many callers ask for it', async () => {
     const { list, asked } = listOf();
     const both = Promise.all([list.begin(), list.begin()]);
     asked[0]!.give(['a'], true);
@@ -43,7 +43,7 @@ describe('a list that is fetched page by page', () => {
     assert.equal(list.hasMore, true);
   });
 
-  it('shows an item that comes on two pages once, and goes on behind a page of such', async () => {
+  it('drops duplicate items, and skips a page that has only duplicates', async () => {
     const { list, asked } = listOf();
     const begun = list.begin();
     asked[0]!.give(['a', 'b'], true);
@@ -71,7 +71,7 @@ describe('a list that is fetched page by page', () => {
     assert.deepEqual(list.loaded, ['new']);
   });
 
-  it('asks for a page once although an older fetch ends in between', async () => {
+  it('requests a page only once, even if an older fetch ends in between', async () => {
     const { list, asked } = listOf();
     const old = list.begin();
     list.reset();
@@ -86,7 +86,7 @@ describe('a list that is fetched page by page', () => {
     assert.equal(asked.length, 2);
   });
 
-  it('tells nothing of a failure of a fetch that was given up', async () => {
+  it('ignores the failure of an abandoned fetch', async () => {
     const { list, asked } = listOf();
     const begun = list.begin();
     list.stop();
@@ -100,7 +100,7 @@ describe('a list that is fetched page by page', () => {
     assert.equal(list.isStopped, true);
   });
 
-  it('keeps what it has when a page fails, until a reset', async () => {
+  it('keeps its items when a page fails, until a reset', async () => {
     const { list, asked } = listOf();
     const begun = list.begin();
     asked[0]!.give(['a'], true);

@@ -330,7 +330,8 @@ describe('client lines in the explorer', () => {
     }
 
     it('leave out the lines of another container', () => {
-      const [error, frame] = ['red | java.io.IOException: no HSM', 'red | \tat a.B.c(B.java:1)'];
+      const error = 'red | java.io.IOException: no HSM';
+      const frame = 'red | \tat a.B.c(B.java:1)';
       const other = 'tan | \tat d.E.f(E.java:2)';
       const model = explored(new SimulatedCluster(1), [error, other, frame]);
       assert.deepEqual(shownTexts(model), [other, `${error}\n${frame}`]);

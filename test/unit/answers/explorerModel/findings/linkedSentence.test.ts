@@ -31,7 +31,7 @@ describe('the links in the sentence of a finding', () => {
     );
   });
 
-  it('dot only the sender of an inferred step', () => {
+  it('mark only the sender of an inferred step as inferred', () => {
     const dotted = (sentence: string) =>
       linked(sentence, true).flatMap(({ text, look }) => (look === 'inferred' ? text : []));
     assert.deepEqual(dotted('admin reset the password of app.'), ['admin']);

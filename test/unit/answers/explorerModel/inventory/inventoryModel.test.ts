@@ -85,7 +85,7 @@ describe('the Users and Keys views of the sample @slow', () => {
     });
   }
 
-  it('put those in incidents first, in any order that is chosen', () => {
+  it('list users and keys in incidents first, whatever the sort order', () => {
     const { lines, terms } = shownInventory(model, 'keys', '', { column: 'key', isDown: true });
     assert.deepEqual(
       lines.map((line) => (line.kind === 'row' ? line.incident?.level : line.text)),
@@ -145,7 +145,8 @@ describe('the Users and Keys views of the sample @slow', () => {
 describe('the Users and Keys views', () => {
   const cluster = smallCluster();
   const client = cluster.connect().logIn('payments_app');
-  const [whole, lost] = [client.makeTokenKey(), client.makeTokenKey()];
+  const whole = client.makeTokenKey();
+  const lost = client.makeTokenKey();
   client.leave();
   cluster.pass(60);
   cluster.connect().logIn('admin').leave();
@@ -155,7 +156,7 @@ describe('the Users and Keys views', () => {
     verboseKey(7, 'old-root', 'signing_app'),
   ]);
 
-  it('invite a list, and hide the columns that only a list fills', () => {
+  it('suggest adding a list, and hide the columns that only a list fills', () => {
     const model = listedExplorer(logs);
     const { shown, cells, said } = shownInventory(model, 'keys');
     assert.deepEqual(
@@ -284,7 +285,7 @@ describe('the Users and Keys views', () => {
     assert.deepEqual(marked({ keys }), [`In an incident (high): Root: key tls-root ${whole}`]);
   });
 
-  it('offer the rest of a cluster that is loaded in part, and claim no “Never”', () => {
+  it('offer to read the rest of a partly loaded cluster, and do not claim “Never”', () => {
     const model = listedExplorer(logs);
     model.setState({ ...model.facts.state, canFetch: true, unread: [{ from: 0, to: 1 }] });
     const { shown, rows } = shownInventory(model, 'keys');

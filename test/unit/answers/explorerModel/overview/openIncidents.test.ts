@@ -46,14 +46,14 @@ describe('the incidents in the explorer', () => {
     }));
   });
 
-  it('take one line, with the first of the audit, its date and a count of the others', () => {
+  it('take one line, which shows the audit’s first incident, its date and a count of the others', () => {
     const [top, ...rest] = audited();
     const { overview } = explore(logs);
     assert.equal(bannerOf(overview), `${top?.headline} and ${rest.length} more`);
     assert.equal(overview.findings[0]?.incident?.when, 'yesterday at 18:31, ongoing');
   });
 
-  it('each link to a search that shows every step, marked @slow', () => {
+  it('each link to a search that shows and marks every step @slow', () => {
     const model = explore(logs);
     for (const [index, { steps, headline }] of audited().entries()) {
       const overview = atOnce(model.search(model.facts.incidents[index]?.search ?? ''));
@@ -107,7 +107,7 @@ describe('the incidents in the explorer', () => {
     assert.equal(bannerOf(explore(logs, rules).overview), `${open[0]} and ${open.length - 1} more`);
   });
 
-  it('come with a warning if a rule of the team was not tested, or the logs are a part @slow', () => {
+  it('come with a warning if a team rule was not tested, or the logs are partly loaded @slow', () => {
     const rule = { id: 'idle', title: 'Idle', level: 'high', table: 'users' };
     const rules = JSON.stringify({ rules: [{ ...rule, where: { silence: { atLeast: '200d' } } }] });
     assert.doesNotMatch(notesOf(explore(logs).overview), /not tested|may be missing/);

@@ -29,7 +29,7 @@ describe("the explorer's rows", () => {
     );
   });
 
-  it('say what the lines of newer firmware add', () => {
+  it('show the extra fields of newer firmware', () => {
     assert.deepEqual(
       rows(
         '0 a 1.3 CHANGE_PSWD | Target User Name : admin | Target User Type : CN_CRYPTO_PRE_OFFICER (6)',

@@ -96,7 +96,7 @@ describe('the time of an application’s line', () => {
     });
   }
 
-  it('is that of its event if it was fetched, but a record keeps its own', () => {
+  it('is the fetched event’s time, unless the record has its own', () => {
     const log = atOnce(clientLogOf(`${morning}\n${exception}`, (line) => time + line));
     assert.deepEqual([log.line(0).time, log.line(1).time], [early, time + 2]);
   });
@@ -106,7 +106,7 @@ describe('the time of an application’s line', () => {
     assert.deepEqual(timesIn(`2026-05-04 16:30:00 ${exception}\n${record}`), [time]);
   });
 
-  it('is not in UTC for a word that begins with Z', () => {
+  it('does not take a word that begins with Z for UTC', () => {
     const record = clientRecord({ time: '2026-05-04T10:00:00.000+02:00' });
     assert.deepEqual(timesIn(`2026-05-04 16:30:00 Zeebe ${exception}\n${record}`), [time]);
   });
@@ -137,7 +137,7 @@ describe('the time of an application’s line', () => {
     assert.equal(datesBelow('')[1], '2024-02-29');
   });
 
-  it('is neither that of an SDK record above it nor one in its message', () => {
+  it('is not taken from an SDK record above it or from its message', () => {
     assert.deepEqual(timesIn(`${morning}\n${exception} at 2030-01-01 00:00:00`), [undefined]);
   });
 });

@@ -79,7 +79,7 @@ const records: Readonly<Record<string, object>> = {
   },
 };
 
-describe('where an event is from', () => {
+describe('the origin of an event', () => {
   for (const [tool, record] of Object.entries(records)) {
     it(`is known from a record of ${tool}, whatever the file is called`, () => {
       for (const indent of [0, 2]) {
@@ -139,17 +139,17 @@ describe('where an event is from', () => {
     );
   });
 
-  it('is not known where a database has written that it is not there', () => {
+  it('is unknown if a database wrote a null placeholder', () => {
     const [found] = readBytes(JSON.stringify({ message, logStream: 'NULL' })).records;
     assert.equal(found?.stream, undefined);
   });
 
-  it('is no stream that a container runtime calls so', () => {
+  it('ignores a container runtime’s “stream”, such as stdout', () => {
     const [found] = readBytes(JSON.stringify({ log: message, stream: 'stdout' })).records;
     assert.equal(found?.stream, undefined);
   });
 
-  it('is the HSM whose id stands among what a tool or a person has put around it', () => {
+  it('is the HSM whose id appears within a longer name', () => {
     for (const said of [
       `**${stream}**`,
       `\u001b[32m${stream}\u001b[0m`,
@@ -161,7 +161,7 @@ describe('where an event is from', () => {
     }
   });
 
-  it('may have a name with letters of any language, and says where they are lost', () => {
+  it('may have a non-ASCII name, and reports damage if its characters are lost', () => {
     const name = 'hsm-Zürich';
     for (const content of [
       JSON.stringify({ message, logStreamName: name }),

@@ -44,7 +44,8 @@ describe('events of which each line is a record', () => {
     const streams = ['hsm-abcdefghij2', 'hsm-zyxwvut7654'];
     const record = (at: number, line = ''): string =>
       JSON.stringify({ message: line, log_stream: streams[at] });
-    const [first, second] = [one.split('\n'), two.split('\n')];
+    const first = one.split('\n');
+    const second = two.split('\n');
     const content = Array.from({ length: Math.max(first.length, second.length) }, (_, at) => [
       ...(at < first.length ? [record(0, first[at])] : []),
       ...(at < second.length ? [record(1, second[at])] : []),

@@ -218,7 +218,8 @@ describe('a holiday', () => {
   const weeks = (ofDay: readonly number[], workDays = 5): number[] =>
     times(28, (day) => (day % 7 < workDays ? ofDay.map((one) => 24 * day + one) : [])).flat();
   const withBreaks = [...steadily(9, 9.5, 10), ...steadily(10, 13, 10), ...steadily(14, 17, 10)];
-  const [office, scheduled] = [weeks(withBreaks), weeks(steadily(9, 17, 10))];
+  const office = weeks(withBreaks);
+  const scheduled = weeks(steadily(9, 17, 10));
   const without = (hours: readonly number[], from = 0, to = 24): number[] =>
     hours.filter((one) => one < holiday + from || one >= holiday + to);
   /** Judges the pause that includes 11:30 on that day. */
@@ -276,7 +277,8 @@ describe('a holiday', () => {
   });
 
   it('is ruled out if more accounts are at work than away', () => {
-    const [atWork, away] = [colleague(office), colleague(without(office), 'archive_app')];
+    const atWork = colleague(office);
+    const away = colleague(without(office), 'archive_app');
     assert.equal(isHoliday(without(office), atWork), false);
     assert.equal(isHoliday(without(office), atWork, away), true);
     assert.equal(isHoliday(without(office), atWork, away, colleague(office, 'admin')), false);
