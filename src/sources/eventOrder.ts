@@ -32,7 +32,8 @@ function exactPlace(event: StoredEvent): ExactPlace {
  */
 export function compareEvents(one: StoredEvent, other: StoredEvent): number {
   if (one.timestamp !== other.timestamp) return one.timestamp - other.timestamp;
-  const [left, right] = [exactPlace(one), exactPlace(other)];
+  const left = exactPlace(one);
+  const right = exactPlace(other);
   return Math.sign(Number(left.usecs - right.usecs || left.sequence - right.sequence));
 }
 

@@ -27,7 +27,8 @@ export function fetchedBatch(entries: readonly PrintedEvent[]): EventBatch {
     const before = row;
     while (row < part.log.length && entryOf(row) === record) row++;
     if (row > before) continue;
-    const [text, time] = [message.trim(), (entries[record]?.event.timestamp ?? NaN) * 1000];
+    const text = message.trim();
+    const time = (entries[record]?.event.timestamp ?? NaN) * 1000;
     texts.push({ before, line: undefined, text: text.slice(0, strayLength), stream, time });
   }
   const bytes = texts.reduce((sum, { text }) => sum + Buffer.byteLength(text), 0);

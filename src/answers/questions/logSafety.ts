@@ -147,7 +147,8 @@ function deletion(call: TrailEvent): Observation {
 }
 
 function retentionChange(call: TrailEvent, settings: GroupSettings | undefined): Observation {
-  const [who, policy] = [formatSender(call.who), retentionPolicyOf(call)];
+  const who = formatSender(call.who);
+  const policy = retentionPolicyOf(call);
   const present = settings === undefined ? NaN : (settings.retentionDays ?? Infinity);
   const isDeletion = call.name === 'DeleteAccountPolicy';
   // Without the policy, the log group's own period applies, or that of another policy.

@@ -120,7 +120,8 @@ function unknownEvents(
   known: readonly StoredEvent[],
   events: readonly StoredEvent[],
 ): readonly StoredEvent[] {
-  const [from = Infinity, to = 0] = [events[0]?.timestamp, events.at(-1)?.timestamp];
+  const from = events[0]?.timestamp ?? Infinity;
+  const to = events.at(-1)?.timestamp ?? 0;
   const start = partitionPoint(known.length, (at) => (known[at]?.timestamp ?? 0) < from);
   const end = partitionPoint(known.length, (at) => (known[at]?.timestamp ?? 0) <= to);
   return withoutKnown(known.slice(start, end))(events);

@@ -125,7 +125,8 @@ function mayBeOlder(record: ClusterRecord, { time }: ComparedListing, at: number
 
 function listedKeyState(record: ClusterRecord, { handle, life }: NamedKey): KeyState {
   const { made, madeBy, sure } = creationOf(record, life?.made);
-  const [origin, event] = [life?.origin ?? null, life?.made?.event];
+  const origin = life?.origin ?? null;
+  const event = life?.made?.event;
   return { handle: String(handle), kind: null, origin, made, madeBy, on: [], sure, event };
 }
 

@@ -140,7 +140,8 @@ function textTest(log: ClientRows, wanted: string, fold: (text: string) => strin
 
 /** An address must match as a whole: 10.0.1.1 is not 10.0.1.10. */
 function addressTest(values: readonly TypedValue[], hsmAt: HsmAt | undefined): TextTest {
-  const [isAddress, isId] = [wholeNameTest(values), hsmTest(values)];
+  const isAddress = wholeNameTest(values);
+  const isId = hsmTest(values);
   return (address) => {
     const id = hsmAt?.(address);
     return isAddress(address) || (id !== undefined && isId(id));

@@ -34,7 +34,8 @@ export function failureTitle(failure: ClientFailure, iso?: IsoTime): string {
   const { first, connected, result } = failure;
   if (isConnecting(first.line)) {
     const hsm = printable(first.line.hsm ?? '');
-    const [since, count] = [clock(first, failure, iso), formatInteger(failure.count)];
+    const since = clock(first, failure, iso);
+    const count = formatInteger(failure.count);
     return connected === undefined
       ? l10n.t('{0}: connecting since {1}, {2} attempts', hsm, since, count)
       : l10n.t(

@@ -32,7 +32,8 @@ export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeri
     series,
   );
   const places = new Float64Array(3 * texts.count);
-  const [streams, clusters] = [new NameRuns(), new NameRuns()];
+  const streams = new NameRuns();
+  const clusters = new NameRuns();
   const name = (first: number, { stream, cluster }: Pick<EventRecord, 'stream' | 'cluster'>) => {
     streams.add(first, stream);
     if (cluster !== clusters.names.at(-1) || first === 0) clusters.add(first, detached(cluster));

@@ -212,7 +212,8 @@ export class CachedStreams {
 
 /** The time from an event to the next, if sequence numbers are missing between them. */
 async function lapseAfter(event: StoredEvent, spool: StreamSpool): Promise<TimeRange | undefined> {
-  const [from, sequence] = [event.timestamp, sequenceOf(event)];
+  const from = event.timestamp;
+  const sequence = sequenceOf(event);
   for await (const [next] of spool.events({ ...allTime, from: from + 1 })) {
     if (next === undefined) continue;
     const isNext = sequence === undefined || sequenceOf(next) === sequence + 1n;

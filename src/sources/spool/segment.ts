@@ -77,7 +77,8 @@ export async function isIntact(
   name: SegmentName,
 ): Promise<boolean> {
   const length = name.events * indexBytesPerEvent;
-  const [indexFile, textFile] = [indexFileName(name), textFileName(name)];
+  const indexFile = indexFileName(name);
+  const textFile = textFileName(name);
   if ((await files.size(path.join(folder, indexFile))) !== length + checksumBytes) return false;
   const index = await files.read(path.join(folder, indexFile), 0, length + checksumBytes);
   const text = newChecksum();

@@ -90,7 +90,8 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
       })),
       effectsOf: (rules, changed) =>
         ask(function* () {
-          const [before, effects] = [yield* model.verdictUnder(rules), [] as string[]];
+          const before = yield* model.verdictUnder(rules);
+          const effects: string[] = [];
           for (const one of changed) {
             const after = yield* model.verdictUnder(one);
             if (before && after) effects.push(formatEffect(before, after));

@@ -128,7 +128,8 @@ export class Keys {
     const { all, displaced } = this;
     if (displaced.size === 0) return false;
     const number = all.handles.numberOf(handle);
-    const [key, latest] = [displaced.get(number), this.latest.at(number)];
+    const key = displaced.get(number);
+    const latest = this.latest.at(number);
     if (key === undefined || all.is(latest, KeyIs.token)) return false;
     return this.isOwn(key, event) && !all.isFirstOn(latest, event.start.life);
   }

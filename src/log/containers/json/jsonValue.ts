@@ -121,7 +121,8 @@ export class JsonValue {
    * of two records, array elements, and members with numeric keys.
    */
   isBeside(other: JsonValue): boolean {
-    const [own, others] = [getNodePath(this.node), getNodePath(other.node)];
+    const own = getNodePath(this.node);
+    const others = getNodePath(other.node);
     const fork = own.findIndex((step, at) => step !== others[at]);
     if (!/\D/.test(String(own[fork] ?? ''))) return false;
     const [below, belowOther] = [own, others].map((path) =>

@@ -55,7 +55,8 @@ function* daySymbols({ eventCount, logs, parts }: DecodedView): Steps<vscode.Doc
       to - 1,
     );
     for (let entry = from; entry < to && left > 0; entry++) {
-      const [log, row] = [logOf(entry), order.rows[entry] ?? 0];
+      const log = logOf(entry);
+      const row = order.rows[entry] ?? 0;
       if (log === undefined || (isCut && log.table.ended(row) !== OutcomeCode.failure)) continue;
       day.children.push(
         symbol(log.names.name(row), log.names.subject(row), log.names.kind(row), entry),
