@@ -16,21 +16,24 @@ export type CommandLine =
 export function parseCommandLine(
   words: readonly string[],
   commands: readonly Command[],
+  width?: number,
 ): CommandLine {
   const [name, ...rest] = words;
   if (name === undefined || name === '--help' || name === '-h') {
-    return { kind: 'help', text: usage(commands) };
+    return { kind: 'help', text: usage(commands, width) };
   }
   if (name === '--version') return { kind: 'version' };
   const isHelp = name === 'help';
   const asked = isHelp ? rest[0] : name;
-  if (asked === undefined) return { kind: 'help', text: usage(commands) };
+  if (asked === undefined) return { kind: 'help', text: usage(commands, width) };
   const command = commands.find((one) => one.name === asked);
   if (command === undefined) {
     const hint = l10n.t('Run “cloudhsm-logs --help” for a list of commands.\n');
     return { kind: 'mistake', message: noCommand(asked, commands), usage: hint };
   }
-  return isHelp ? { kind: 'help', text: commandHelp(command) } : parseCommandArgs(command, rest);
+  return isHelp
+    ? { kind: 'help', text: commandHelp(command, width) }
+    : parseCommandArgs(command, rest, width);
 }
 
 function noCommand(name: string, commands: readonly Command[]): string {
@@ -58,7 +61,7 @@ function suggestion(typed: string, known: readonly string[]): string {
   return closest === undefined ? '' : `. ${l10n.t('Did you mean {0}?', quoted(closest.word))}`;
 }
 
-function parseCommandArgs(command: Command, args: readonly string[]): CommandLine {
+function parseCommandArgs(command: Command, args: readonly string[], width?: number): CommandLine {
   const known = { ...command.options, ...commonOptions };
   const spellings = Object.entries(known).flatMap(([name, { choices }]) => [
     `--${name}`,
@@ -101,7 +104,7 @@ function parseCommandArgs(command: Command, args: readonly string[]): CommandLin
         ) + hint(word);
       continue;
     }
-    if (token.name === 'help') return { kind: 'help', text: commandHelp(command) };
+    if (token.name === 'help') return { kind: 'help', text: commandHelp(command, width) };
     if (token.name === 'version') return { kind: 'version' };
     const option = Object.hasOwn(known, token.name) ? known[token.name] : undefined;
     if (option === undefined) {

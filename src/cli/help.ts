@@ -3,14 +3,16 @@ import { commonOptions } from './colours';
 import type { Command, Option } from './command';
 import { wrapped } from './terminalText';
 
-const page = { width: 80 };
+const maxWidth = 80;
 
 /** A longer term has its description on the next line. */
 const maxTerm = 22;
 
 type Row = readonly [term: string, meaning: string];
 
-export function usage(commands: readonly Command[]): string {
+/** @param room the width of the terminal */
+export function usage(commands: readonly Command[], room = maxWidth): string {
+  const width = Math.min(room, maxWidth);
   const tasks = [
     [l10n.t('Investigate:'), ['audit', 'review', 'life', 'state', 'explain']],
     [l10n.t('Read events:'), ['decode', 'summary', 'count']],
@@ -26,24 +28,25 @@ export function usage(commands: readonly Command[]): string {
     );
   return paragraphs([
     section(
+      width,
       l10n.t('Examples:'),
       [
         ['cloudhsm-logs audit --sample', l10n.t('what needs attention?')],
         ['cloudhsm-logs life --sample --key 262155', l10n.t('who touched this key?')],
         ['cloudhsm-logs decode --sample --where failed', l10n.t('which commands failed?')],
       ],
-      page.width,
+      width < maxWidth ? 0 : width,
     ),
-    l10n.t('usage: cloudhsm-logs COMMAND [OPTION…] FILE…|GROUP'),
+    wrapped({ width }, l10n.t('cloudhsm-logs COMMAND [OPTION…] FILE…|GROUP'), 'usage: '),
     wrapped(
-      page,
+      { width },
       l10n.t(
         'Reads AWS CloudHSM logs. FILE is a file, a folder, or - for standard input. GROUP is a CloudWatch log group or a cluster id. --sample reads a bundled cluster instead.',
       ),
     ),
-    ...tasks.map(([title, names]) => section(title, rowsOf(names))),
-    section(l10n.t('Set up:'), rowsOf(others)),
-    section(l10n.t('Options of every command:'), [
+    ...tasks.map(([title, names]) => section(width, title, rowsOf(names))),
+    section(width, l10n.t('Set up:'), rowsOf(others)),
+    section(width, l10n.t('Options of every command:'), [
       ...optionRows(commonOptions),
       ['--help', l10n.t('show an example and the options of a command')],
       ['--version', l10n.t('print the version')],
@@ -51,18 +54,20 @@ export function usage(commands: readonly Command[]): string {
   ]);
 }
 
-export function commandHelp(command: Command): string {
+export function commandHelp(command: Command, room = maxWidth): string {
+  const width = Math.min(room, maxWidth);
   const { name, operands = '', options, example } = command;
   const hasOptions = Object.keys(options).length > 0;
   const called = [name, ...(hasOptions ? [l10n.t('[OPTION…]')] : []), operands];
   const about = command.about().split('\n');
   return paragraphs([
-    `usage: cloudhsm-logs ${called.join(' ').trimEnd()}`,
+    wrapped({ width }, `cloudhsm-logs ${called.join(' ')}`, 'usage: '),
     // An indented line is a command, which must stay whole to be copied.
-    about.map((line) => (line.startsWith(' ') ? line : wrapped(page, line))).join('\n'),
+    about.map((line) => (line.startsWith(' ') ? line : wrapped({ width }, line))).join('\n'),
     `${l10n.t('Example:')}\n  cloudhsm-logs ${name} ${example}`,
-    section(l10n.t('Options:'), optionRows(options)),
+    section(width, l10n.t('Options:'), optionRows(options)),
     section(
+      width,
       l10n.t('Exit codes:'),
       command.exits().map((meaning, code) => [String(code), meaning]),
     ),
@@ -80,10 +85,11 @@ function optionRows(options: Readonly<Record<string, Option>>): readonly Row[] {
 }
 
 /** Lays out terms and descriptions in two columns. Empty without rows. */
-function section(title: string, rows: readonly Row[], longest = maxTerm): string {
+function section(width: number, title: string, rows: readonly Row[], longest = maxTerm): string {
   const column = Math.max(0, ...rows.map(([{ length }]) => (length > longest ? 0 : length)));
   const lines = rows.flatMap(([term, meaning]) => {
-    const line = (head: string): string => wrapped(page, meaning, `  ${head.padEnd(column)}  `);
+    const line = (head: string): string =>
+      wrapped({ width }, meaning, `  ${head.padEnd(column)}  `);
     return term.length > column ? [`  ${term}`, line('')] : line(term);
   });
   return rows.length === 0 ? '' : [title, ...lines].join('\n');

@@ -16,7 +16,7 @@ export async function runProgram(
   io: Io,
   onLoaded?: (isGate: boolean) => void,
 ): Promise<number> {
-  const typed = parseCommandLine(words, await commandsFor(words[0]));
+  const typed = parseCommandLine(words, await commandsFor(words[0]), io.width);
   const asked = await withPatternsExpanded(typed, io.platform);
   onLoaded?.(asked.kind === 'run' && asked.command.isGate?.(asked.words) === true);
   switch (asked.kind) {

@@ -37,7 +37,11 @@ describe('wrapped', () => {
     );
   });
 
-  it('never breaks a word', () => {
+  it('gives a word that is too long a line of its own, unbroken, so that it can be copied', () => {
+    assert.equal(
+      wrapped({ width: 12 }, 'id 20260417-183102-dfe1 is open', '- '),
+      '- id\n  20260417-183102-dfe1\n  is open',
+    );
     assert.equal(wrapped({ width: 8 }, 'see /a/long/path now'), 'see\n/a/long/path\nnow');
   });
 });
