@@ -7,7 +7,7 @@ import { quoted } from '../../log/text/printable';
 import { stringValue, type Command, type CommandArgs, exitCodes, UnknownLabel } from '../command';
 import { InputProblems } from '../inputProblems';
 import { historyOf, type HistorySubject, keySubject } from '../../answers/questions/life';
-import { formatMoment, formatSecond, tableTexts } from './moments';
+import { formatMoment, formatPlain, formatSecond, tableTexts } from './moments';
 import { readCluster, recordOptions, clusterOperands, validateReading } from './readCluster';
 import { joinSentences } from '../../cluster/findings/phrases';
 import { storyOf } from '../../answers/explorerModel/story';
@@ -85,17 +85,19 @@ export const life: Command = {
       await io.write(tablesJson({ v: version, [member]: name }, tables()));
     } else {
       const parts: string[] = [];
-      if (words.values.all === true) {
+      const isAll = words.values.all === true;
+      const time = isAll || history.events.rows.length === 0 ? formatSecond : formatPlain;
+      if (isAll) {
         parts.push(...tableTexts(tables().map(withLabelledHandles), io, isLocal, formatMoment));
       } else {
         const clock = storyClock(isLocal);
         const steps = storyOf(set, subject, { rules: given.rules, clock, period });
         parts.push(...storyText(watched(steps, l10n.t('Applying the rules'), io), io, isLocal));
         if (gaps.rows.some(({ after }) => after !== null))
-          parts.push(...tableTexts([gaps], io, isLocal));
+          parts.push(...tableTexts([gaps], io, isLocal, time));
       }
       const span = joinSentences(
-        logSpanMessage(record, (usecs) => formatSecond(usecs, isLocal)),
+        logSpanMessage(record, (usecs) => time(usecs, isLocal)),
         gaps.rows.some(({ after }) => after === null) && l10n.t('Earlier events are not in it.'),
       );
       if (Number.isFinite(record.first)) parts.push(`${wrapped(io, span)}\n`);

@@ -22,6 +22,11 @@ export function formatSecond(usecs: number, isLocal = false): string {
   return formatMoment(usecs, isLocal).replace(/\.\d+/, '');
 }
 
+/** As in a story, which names the zone once: `2026-03-12 03:12:07`. */
+export function formatPlain(usecs: number, isLocal = false): string {
+  return formatMoment(usecs, isLocal).slice(0, 19).replace('T', ' ');
+}
+
 /** The room that a path leaves for other columns. */
 const besideFile = 80;
 

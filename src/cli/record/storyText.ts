@@ -5,12 +5,11 @@ import type { Story } from '../../answers/explorerModel/story';
 import type { StoryLine } from '../../answers/explorerModel/storyLines';
 import { formatInteger } from '../../log/text/quantities';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
-import { formatUtc } from '../../log/time/moments';
 import { shortId } from '../audit/incidentOption';
 import { styled } from '../colours';
 import type { Io } from '../io';
-import { localClock } from '../localClock';
 import { noBreak, wrapped } from '../terminalText';
+import { formatPlain } from './moments';
 
 /** A longer name shifts its own line only. */
 const widestName = 20;
@@ -35,8 +34,7 @@ export function storyText(
     (most, name) => Math.max(most, Math.min(textWidth(name), widestName)),
     0,
   );
-  const dateOf = (time: number): string =>
-    (isLocal ? localClock(time)?.slice(0, 19).replace('T', ' ') : formatUtc(time)) ?? '';
+  const dateOf = (time: number): string => formatPlain(time, isLocal);
   const texts = lines.map((one, at) => {
     const { time, line, incident } = one;
     const date = line.kind === 'event' && line.time === '' ? '-' : dateOf(time);

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
+import { auditLog, loginOf } from '../../../extension/auditTexts';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand, runOnDisk } from '../fakeIo';
 
@@ -20,6 +21,22 @@ describe('the story of a key or user @slow', () => {
       /^2026-04-16 23:44:45 {2}signing_app\* {2}Exported key release-signing 262155 · wrapping key 524400 {2}\[high [\da-f]{4}\]$/m,
     );
     assert.doesNotMatch(output, /CN_/);
+  });
+
+  it('writes every time in one form, also those of gaps and of the whole log', async () => {
+    const log = auditLog(...[1, 2, 9].map((sequence) => loginOf('alice', { sequence })));
+    for (const words of [[], ['--local']]) {
+      const files = { 'hsm-a4tzqk7wnme.log': log };
+      const { output } = await runCommand(
+        ['life', ...Object.keys(files), '--user', 'alice', ...words],
+        files,
+      );
+      assert.match(
+        output,
+        /^Missing events[^]*\nThe log goes from [\d-]+ [\d:]+ to [\d-]+ [\d:]+\./m,
+      );
+      assert.doesNotMatch(output, /\dT\d/);
+    }
   });
 
   it('does not mark an incident that was reviewed', async () => {
