@@ -23,6 +23,8 @@ export interface CheckpointRequest {
   readonly previous?: SavedCheckpoint | undefined;
   /** Days before the UTC day of this time are carried forward without a look at them. Unix ms. */
   readonly since?: number | undefined;
+  /** Events from this time on are not added. Unix ms. */
+  readonly until?: number | undefined;
   readonly onBatch?: (batch: Batch) => void;
   readonly run?: StepRunner;
 }
@@ -59,7 +61,7 @@ export async function checkpointOf(
 export async function checkpointOfFiled(
   logs: FiledLogs,
   files: readonly ExpiringLog[],
-  { now, previous, since, run = atOnce }: CheckpointRequest,
+  { now, previous, since, until = Infinity, run = atOnce }: CheckpointRequest,
 ): Promise<NewCheckpoint> {
   const before = previous?.checkpoint;
   if (logs.hasUnread) {
@@ -67,20 +69,19 @@ export async function checkpointOfFiled(
       l10n.t('No checkpoint was written, because the logs could not be read completely.'),
     );
   }
-  if (logs.boots.length === 0 && before === undefined)
-    throw new HumanError(l10n.t('No checkpoint was written, because there are no events.'));
   assertOneCluster(before?.cluster, logs.cluster);
   const group = await groupExpiry(files, logs, before);
   const first = firstTime(logs.boots);
   const isSequel = group === undefined && before !== undefined && follows(first, before);
-  const { boots, ...recorded } = await run(
-    record(before?.boots ?? [], logs.boots, {
-      newHash,
-      since: since === undefined ? undefined : startOfDay(since) * 1000,
-      expiry: isSequel ? first + 1 : group?.expiry && group.expiry.before * 1000,
-    }),
-    l10n.t('Hashing the events'),
-  );
+  const steps = record(before?.boots ?? [], logs.boots, {
+    newHash,
+    since: since === undefined ? undefined : startOfDay(since) * 1000,
+    until: until * 1000,
+    expiry: isSequel ? first + 1 : group?.expiry && group.expiry.before * 1000,
+  });
+  const { boots, ...recorded } = await run(steps, l10n.t('Hashing the events'));
+  if (boots.length === 0 && before === undefined)
+    throw new HumanError(l10n.t('No checkpoint was written, because there are no events.'));
   const cluster = logs.cluster ?? before?.cluster;
   const expiry = group?.expiry ?? before?.expiry;
   return {

@@ -23,7 +23,7 @@ const bootColumn = 2;
 
 /** schemas/verify-1.schema.json */
 export function* verificationJson(
-  { result, cluster, saved, since, expiry, events, ranges }: Verification,
+  { result, cluster, saved, since, until, expiry, events, ranges }: Verification,
   name: string,
   notes: readonly Note[],
 ): Iterable<string> {
@@ -43,7 +43,7 @@ export function* verificationJson(
         ? { days: expiry.days, before: isoTime(expiry.before) }
         : undefined,
     events,
-    notes,
+    notes: [...notes, ...laterDays(until).map((sentence) => ({ code: 'skipped', sentence }))],
   });
   yield `${head.slice(0, -1)},"ranges":[`;
   for (const [at, range] of ranges.entries()) yield `${at > 0 ? ',' : ''}\n${rangeJson(range)}`;
@@ -53,7 +53,8 @@ export function* verificationJson(
 function rangeJson({ verdict, reason, boot, day, sequences, events, differences }: Range): string {
   return jsonString({
     verdict,
-    reason,
+    // The schema has no such reason. A note gives it.
+    reason: reason === 'after-until' ? undefined : reason,
     ...boot,
     day: formatDay(day),
     first: formatHex(sequences?.[0]),
@@ -145,7 +146,7 @@ function differenceLines({ sequence, time, reference, found }: Difference): read
 }
 
 function conclusion(verification: Verification): readonly string[] {
-  const { events, saved, since, expiry, shortened, ranges } = verification;
+  const { events, saved, since, until, expiry, shortened, ranges } = verification;
   const counts = verdicts
     .filter((verdict) => events[verdict] > 0)
     .map((verdict) => `${formatInteger(events[verdict])} ${verdictWord(verdict)}`);
@@ -156,6 +157,7 @@ function conclusion(verification: Verification): readonly string[] {
       l10n.t('A hash shows that a range has changed, not which of its events. A copy shows that.'),
     since !== undefined &&
       l10n.t('Days before {0} were not compared.', isoTime(since).slice(0, 10)),
+    ...laterDays(until),
     expiry !== undefined &&
       events.expired > 0 &&
       (expiry.days === Infinity ||
@@ -178,6 +180,11 @@ function conclusion(verification: Verification): readonly string[] {
   return sentences.filter((sentence) => typeof sentence === 'string');
 }
 
+function laterDays(until: number | undefined): readonly string[] {
+  const sentence = 'Days from {0} on were not compared. Changes to them would not be noticed.';
+  return until === undefined ? [] : [l10n.t(sentence, isoTime(until).slice(0, 10))];
+}
+
 function lacksOnlyOldest(ranges: readonly Range[]): boolean {
   const daysOf = (wanted: string): number[] =>
     ranges
@@ -187,13 +194,16 @@ function lacksOnlyOldest(ranges: readonly Range[]): boolean {
 }
 
 /** @param name of the reference */
-export function resultSentence({ result, saved }: Verification, name: string): string {
+export function resultSentence({ result, saved, until }: Verification, name: string): string {
   const reference =
     saved === undefined
       ? shownName(name)
       : l10n.t('the checkpoint of {0}', isoTime(saved.checkpoint.made).replace(/\.\d+/, ''));
   return {
-    unchanged: l10n.t('Verified against {0}. Keep it where log admins cannot edit it.', reference),
+    unchanged:
+      until === undefined
+        ? l10n.t('Verified against {0}. Keep it where log admins cannot edit it.', reference)
+        : l10n.t('Verified only before {0}, against {1}.', isoTime(until).slice(0, 10), reference),
     changed: l10n.t('Changed: the log differs from {0}.', reference),
     incomplete: l10n.t('Not verified: the log could not be fully compared with {0}.', reference),
   }[result];

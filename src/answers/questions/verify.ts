@@ -29,13 +29,15 @@ export interface VerifyRequest {
   readonly against: SavedCheckpoint | Copy;
   /** Compares from the start of the UTC day of this time. Unix ms. */
   readonly since?: number | undefined;
+  /** Compares up to this time, and the rest of a UTC day that has begun by then. Unix ms. */
+  readonly until?: number | undefined;
   readonly onBatch?: (batch: Batch) => void;
   readonly run?: StepRunner;
 }
 
 export interface Verification extends GroupExpiry {
   /**
-   * - `unchanged`: all that the reference holds is there, unless it has expired or is before `since`
+   * - `unchanged`: all that the reference holds is there, unless it has expired or was not asked for
    * - `changed`: events are changed or missing
    * - `incomplete`: input could not be read, or something or everything could not be compared
    */
@@ -45,13 +47,16 @@ export interface Verification extends GroupExpiry {
   readonly saved: SavedCheckpoint | undefined;
   /** The start of the first day that was compared, if one was asked for. Unix ms. */
   readonly since: number | undefined;
+  /** The end of the last such day. */
+  readonly until: number | undefined;
   readonly events: Readonly<Record<Verdict, number>>;
   readonly ranges: readonly Range[];
 }
 
+const msPerDay = usecsPerDay / 1000;
+
 /** The start of the UTC day. Both in Unix ms. */
 export function startOfDay(time: number): number {
-  const msPerDay = usecsPerDay / 1000;
   return Math.floor(time / msPerDay) * msPerDay;
 }
 
@@ -88,7 +93,7 @@ interface Sides {
 /** Like `verificationOf`, for sides that have been read. */
 export async function verificationOfFiled(
   { reference, logs, files }: Sides,
-  { against, since: asked, run = atOnce }: VerifyRequest,
+  { against, since: asked, until: end, run = atOnce }: VerifyRequest,
 ): Promise<Verification> {
   if (reference.boots.length === 0)
     throw new HumanError(l10n.t('Nothing was compared, because the reference has no events.'));
@@ -100,10 +105,12 @@ export async function verificationOfFiled(
   const saved = 'checkpoint' in against ? against : undefined;
   const { expiry, shortened } = (await groupExpiry(files, logs, saved?.checkpoint)) ?? {};
   const since = asked === undefined ? undefined : startOfDay(asked);
+  const until = end === undefined ? undefined : startOfDay(end - 1) + msPerDay;
   const ranges = await run(
     compare(reference.boots, logs.boots, {
       newHash,
       since: since === undefined ? undefined : since * 1000,
+      until: until === undefined ? undefined : until * 1000,
       expiry: expiry && expiry.before * 1000,
       coveredUntil: saved && coveredUntil(saved.checkpoint),
       hasUnread: logs.hasUnread,
@@ -115,13 +122,13 @@ export async function verificationOfFiled(
   const isOpen =
     events.same === 0 ||
     (copy?.untimed ?? 0) > 0 ||
-    ranges.some(({ verdict, reason }) => verdict === 'not-compared' && reason !== 'before-since');
+    ranges.some(({ reason }) => reason && reason !== 'before-since' && reason !== 'after-until');
   let result: Verification['result'] = isOpen ? 'incomplete' : 'unchanged';
   if (events.changed + events.missing > 0) result = 'changed';
   // Damage may look like a change.
   if (logs.hasUnread || copy?.hasUnread === true) result = 'incomplete';
   const cluster = logs.cluster ?? reference.cluster;
-  return { result, cluster, saved, since, expiry, shortened, events, ranges };
+  return { result, cluster, saved, since, until, expiry, shortened, events, ranges };
 }
 
 /**

@@ -1,14 +1,17 @@
 import * as l10n from '@vscode/l10n';
 import { checkpointOf, type NewCheckpoint } from '../../answers/questions/checkpoint';
 import { readCheckpoint } from '../../answers/questions/references';
-import { eventsByVerdict } from '../../answers/questions/verify';
+import { eventsByVerdict, startOfDay } from '../../answers/questions/verify';
 import { checkpointText } from '../../cluster/checkpoints/checkpointFile';
 import { formatInteger } from '../../log/text/quantities';
+import { formatIsoRange } from '../../sources/fetch/fetchMessages';
+import { untilOption } from '../cloudwatch/timeOption';
 import { type Command, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import { type Io, tell } from '../io';
 import { readingProgress, watching } from '../progress';
-import { comparedLogs, comparedOptions, failure, sinceOf, validateInputs } from './comparedLogs';
+import { momentOption } from '../record/moments';
+import { comparedLogs, comparedOptions, failure, limitsOf, validateInputs } from './comparedLogs';
 
 export const checkpoint: Command = {
   name: 'checkpoint',
@@ -19,10 +22,8 @@ export const checkpoint: Command = {
       about: () => l10n.t('the last checkpoint, whose hashes are carried forward'),
       selects: true,
     },
-    since: {
-      value: 'TIME',
-      about: () => l10n.t('with --previous, start reading on this day (UTC): 7d, 2026-03-12'),
-    },
+    since: momentOption(() => l10n.t('with --previous or --until, start on this day (UTC): 7d')),
+    until: untilOption,
     ...comparedOptions,
   },
   example: '--sample > checkpoint.json',
@@ -40,24 +41,27 @@ export const checkpoint: Command = {
   ],
   validate: (words) =>
     validateInputs(words, 'previous') ??
-    (words.values.since !== undefined && words.values.previous === undefined
-      ? l10n.t('--since needs --previous, which has the hashes of the earlier days')
+    (words.values.since !== undefined && (words.values.previous ?? words.values.until) === undefined
+      ? l10n.t('--since needs --previous, which has the hashes of the earlier days, or --until')
       : undefined),
   async run(words, io) {
     const complaints = new InputProblems(io);
     try {
       const file = stringValue(words, 'previous');
       const previous = file === undefined ? undefined : await readCheckpoint(file, io);
-      const since = sinceOf(words);
+      const { since, until } = limitsOf(words);
       const logs = await comparedLogs(words.words, words, io, complaints, since);
       const made = await checkpointOf(logs, complaints, {
         now: io.now?.() ?? Date.now(),
         previous,
         since,
+        until,
         onBatch: await readingProgress(io, logs),
         run: watching(io),
       }).finally(() => complaints.end(false));
       await io.write(checkpointText(made.checkpoint));
+      const added = until && formatIsoRange({ from: startOfDay(since ?? 0), to: until });
+      if (added) tell(io, l10n.t('Only events from {0} were added.', added));
       if (reportFaults(made, io)) complaints.raise(exitCodes.found);
       return Math.min(complaints.exitCode, exitCodes.found);
     } catch (error) {

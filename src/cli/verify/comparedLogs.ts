@@ -5,7 +5,7 @@ import { startOfDay } from '../../answers/questions/verify';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { complain, connectionOptions } from '../cloudwatch/connectionOptions';
 import { groupLog, isGroup } from '../cloudwatch/groupLog';
-import { parseTimeOption, validateTimeRange } from '../cloudwatch/timeOption';
+import { timeRangeOf, validateTimeRange } from '../cloudwatch/timeOption';
 import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
 import { fileStreamOption, sampleOption, validateFiles } from '../inputOptions';
 import type { InputProblems } from '../inputProblems';
@@ -27,10 +27,11 @@ export function validateInputs(words: CommandArgs, option: string): string | und
   );
 }
 
-/** `--since`, in Unix ms. */
-export function sinceOf(words: CommandArgs): number | undefined {
-  const time = stringValue(words, 'since');
-  return time === undefined ? undefined : parseTimeOption(time, Date.now());
+/** `--since` and `--until`, in Unix ms. */
+export function limitsOf(words: CommandArgs): Record<'since' | 'until', number | undefined> {
+  const { since, until } = words.values;
+  const { from, to } = timeRangeOf(words, Date.now());
+  return { since: since ? from : undefined, until: until ? to : undefined };
 }
 
 /** CloudWatch's timestamp of an event is not the HSM's own, so fetching starts this much earlier. */

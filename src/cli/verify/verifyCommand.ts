@@ -7,8 +7,9 @@ import { type Command, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import { writeAll } from '../io';
 import { readingProgress, watching } from '../progress';
+import { momentOption } from '../record/moments';
 import { wrappedText } from '../terminalText';
-import { comparedLogs, comparedOptions, failure, sinceOf, validateInputs } from './comparedLogs';
+import { comparedLogs, comparedOptions, failure, limitsOf, validateInputs } from './comparedLogs';
 import { verificationJson, verificationText } from '../../answers/questions/verificationReports';
 
 const exitCodeOf = {
@@ -27,10 +28,8 @@ export const verify: Command = {
         l10n.t('the reference: a checkpoint, a log, a folder of logs or evidence, or a log group'),
       selects: true,
     },
-    since: {
-      value: 'TIME',
-      about: () => l10n.t('start comparing on this day (UTC): 7d, 2026-03-12'),
-    },
+    since: momentOption(() => l10n.t('start comparing on this day (UTC): 7d, 2026-03-12')),
+    until: momentOption(() => l10n.t('compare only the days (UTC) that begin before this time')),
     format: formatOption('text', 'json'),
     ...comparedOptions,
   },
@@ -53,7 +52,7 @@ export const verify: Command = {
   async run(words, io) {
     const [complaints, ofCopy] = [new InputProblems(io), new InputProblems(io)];
     const name = stringValue(words, 'against') ?? '';
-    const since = sinceOf(words);
+    const { since, until } = limitsOf(words);
     try {
       const against = await referenceOf(name, io, ofCopy, () =>
         comparedLogs([name], words, io, ofCopy, since),
@@ -65,6 +64,7 @@ export const verify: Command = {
       const verification = await verificationOf(logs, complaints, {
         against,
         since,
+        until,
         onBatch: await readingProgress(io, [...copies, ...logs]),
         run: watching(io),
       }).finally(() => {

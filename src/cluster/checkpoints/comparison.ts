@@ -29,6 +29,8 @@ export interface ComparisonOptions {
   readonly newHash: NewHash;
   /** Days that end before this time are not compared. Unix µs. */
   readonly since?: number | undefined;
+  /** Days that begin at or after this time are not compared. Unix µs. */
+  readonly until?: number | undefined;
   /** Events before this time may have expired. Unix µs. */
   readonly expiry?: number | undefined;
   /** Until when the reference should have the events of a boot. Unix µs. */
@@ -66,11 +68,12 @@ export interface Recorded {
  * Adds blocks for the events that `previous` does not cover. Its own blocks stay as they are, so a
  * rewritten event is never hashed. Only the last day of a boot, which may have continued, becomes
  * one block again, and only if it is proved unchanged.
+ * Events from `until` on are not added, but still compared.
  */
 export function* record(
   previous: readonly Boot[],
   found: readonly FiledBoot[],
-  options: Pick<ComparisonOptions, 'newHash' | 'since' | 'expiry'>,
+  { until = Infinity, ...options }: Omit<ComparisonOptions, 'coveredUntil' | 'hasUnread'>,
 ): Steps<Recorded> {
   const hasher = new BlockHasher(options.newHash);
   const boots: Boot[] = [];
@@ -79,10 +82,12 @@ export function* record(
   for (const pair of bootPairs(previous, found)) {
     const lastDay = blocksOf(pair.reference).at(-1)?.day;
     const blocks: Block[] = [];
-    for (const { events, ranges, rest, known } of comparedDays(pair, hasher, options)) {
+    for (const { events, ranges, rest: added, known } of comparedDays(pair, hasher, options)) {
+      const rest = added.filter((row) => events.time(row) < until);
       const hasContinued =
         events.day === lastDay &&
         rest.length > 0 &&
+        rest.length === added.length &&
         ranges.every(({ verdict }) => verdict === 'same' || verdict === 'added');
       if (hasContinued) blocks.push(events.block(events.rows, hasher));
       else blocks.push(...known, ...(rest.length > 0 ? [events.block(rest, hasher)] : []));
@@ -105,7 +110,7 @@ function blocksOf(reference: ReferenceBoot | undefined): readonly Block[] {
 function* comparedDays(
   { name, reference, found, isUnsure }: BootPair,
   hasher: BlockHasher,
-  { since = -Infinity, expiry = -Infinity, hasUnread = false, coveredUntil }: ComparisonOptions,
+  { since = -Infinity, until, expiry = -Infinity, hasUnread, coveredUntil }: ComparisonOptions,
 ): Iterable<ComparedDay & { readonly events: DayEvents; readonly known: readonly Block[] }> {
   const reason = hasUnread ? 'unread' : isUnsure ? 'unnamed' : undefined;
   const context: DayContext = {
@@ -126,9 +131,11 @@ function* comparedDays(
   for (const day of [...days].sort((one, other) => one - other)) {
     const known = blocks.get(day) ?? [];
     const copy = new DayEvents(name.kind, day, copies);
-    if ((day + 1) * usecsPerDay <= since) {
+    const isLater = day * usecsPerDay >= (until ?? Infinity);
+    if (isLater || (day + 1) * usecsPerDay <= since) {
+      const why = isLater ? 'after-until' : 'before-since';
       const extents = copy.rows.length > 0 ? [copy.extent(copy.rows)] : known;
-      const ranges = extents.map((extent) => rangeOf(extent, 'not-compared', 'before-since'));
+      const ranges = extents.map((extent) => rangeOf(extent, 'not-compared', why));
       yield { events: new DayEvents(name.kind, day, []), known, ranges, rest: [] };
       continue;
     }

@@ -10,13 +10,14 @@ export type Verdict = (typeof verdicts)[number];
 
 /**
  * Why a range was not compared.
- * - `before-since`: it was not asked for
+ * - `before-since`, `after-until`: it was not asked for
  * - `partial-block`: other events of its block are gone, so the hash cannot be recomputed
  * - `unread`: it may be in input that could not be read
  * - `unnamed`: it may be in a log that does not name its HSM
  * - `masked`: it differs, but one side has values replaced by asterisks
  */
-export type Reason = 'before-since' | 'partial-block' | 'unread' | 'unnamed' | 'masked';
+export type Reason = Unasked | 'partial-block' | 'unread' | 'unnamed' | 'masked';
+type Unasked = 'before-since' | 'after-until';
 
 /** An event as each side has it, without passwords. Untrusted. */
 export interface Difference {
@@ -152,6 +153,7 @@ export function verdictWord(verdict: Verdict): string {
 export function reasonWords(reason: Reason): string {
   return {
     'before-since': l10n.t('before --since'),
+    'after-until': l10n.t('after --until'),
     'partial-block': l10n.t('their hash needs the whole day'),
     unread: l10n.t('some input could not be read'),
     unnamed: l10n.t('a log does not name its HSM: rename the file, or use --stream'),

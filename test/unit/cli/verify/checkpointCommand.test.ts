@@ -47,6 +47,56 @@ describe('checkpoint', () => {
       ]);
   });
 
+  describe('with --until', () => {
+    const timeOf = ({ message }: StoredEvent): number => Number(/usecs:(\d+)/.exec(message)?.[1]);
+    const own = events.filter(({ stream }) => stream === hsmA);
+    /** A whole second, just before an event. */
+    const before = (sequence: number): number => Math.floor(timeOf(own[sequence]!) / 1e6);
+    const upTo = (seconds: number) => own.filter((event) => timeOf(event) < seconds * 1e6);
+    const made = (some: readonly StoredEvent[], words: readonly string[], previous = '') => {
+      const files = rawFiles(some);
+      return runCommand(['checkpoint', ...Object.keys(files), ...words], { ...files, previous });
+    };
+
+    it('hashes the events before then, also within a day, and verifies the whole log', async () => {
+      const { code, output, complaints } = await made(own, ['--until', `${before(13)}`]);
+      assert.deepEqual(bootsIn(output), bootsIn(await checkpointOf(rawFiles(upTo(before(13))))));
+      assert.match(complaints, /Only events from the start to 2026-03-02T\S+ were added/);
+      const [verified, ...ranges] = await verdicts(rawFiles(own), output);
+      assert.deepEqual([code, verified], [0, 0]);
+      assert.ok(ranges.length > 0 && ranges.every((range) => `${range}`.startsWith('added')));
+      assert.equal((await verdicts(rawFiles(without(1)), output))[0], 1);
+    });
+
+    it('continues a day of the previous checkpoint only up to then', async () => {
+      const previous = await checkpointOf(rawFiles(own.slice(0, 2)));
+      const words = ['--previous', 'previous', '--until', `${before(13)}`];
+      const { output } = await made(own, words, previous);
+      const counts = bootsIn(output).flatMap(({ blocks }) => blocks.map((block) => block.events));
+      assert.deepEqual(counts, [2, upTo(before(13)).length - 2]);
+      assert.equal((await verdicts(rawFiles(own), output))[0], 0);
+    });
+
+    it('keeps and compares what the previous checkpoint has of a later time', async () => {
+      const previous = await checkpointOf(rawFiles(own));
+      const words = ['--previous', 'previous', '--until', '2026-03-03'];
+      const { code, output } = await made(own.slice(0, -1), words, previous);
+      assert.deepEqual([code, bootsIn(output)], [1, bootsIn(previous)]);
+    });
+
+    it('takes --since without a previous checkpoint', async () => {
+      const { output } = await made(own, ['--since', '2026-03-03', '--until', '+1d']);
+      const days = bootsIn(output).flatMap(({ blocks }) => blocks.map(({ day }) => day));
+      assert.deepEqual(days, ['2026-03-03']);
+      await assert.rejects(made(own, ['--since', '2026-03-03']), /mistake/);
+    });
+
+    it('writes nothing if no event is that early', async () => {
+      const { code, output } = await made(own, ['--until', '2026-03-02']);
+      assert.deepEqual([code, output], [2, '']);
+    });
+  });
+
   it('has the hash that the manual recomputes with awk and sha256sum', async function () {
     skipOnWindows(this, 'shell');
     if (spawnSync('sha256sum', { input: '' }).status !== 0)

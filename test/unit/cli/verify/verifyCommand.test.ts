@@ -126,6 +126,32 @@ describe('verify', () => {
     assert.ok(output.includes('\n\x1b[31mchanged ') && output.includes('\nsame '), output);
   });
 
+  it('compares the days that begin before --until, and says that it left out the others', async () => {
+    const late = events.findLast(({ stream }) => stream === hsmA)!;
+    const files = rawFiles(events.filter((event) => event !== late));
+    const day = new Date(late.timestamp).toISOString().slice(0, 10);
+    for (const against of [saved, events]) {
+      assert.equal((await verdicts(files, against, '--until', `${day}T00:00:01Z`))[0], 1);
+      const [code, ...ranges] = await verdicts(files, against, '--until', day);
+      assert.equal(code, 0);
+      assert.ok(ranges.some((one) => `${one}`.startsWith(`not-compared hsm-a ${day.slice(5)}`)));
+      const { output } = await runVerify(files, against, '--until', day);
+      assert.match(output, /^not compared +hsm-a.* after --until$/m);
+      assert.match(output, new RegExp(`\nVerified only before ${day}, against .*\n$`));
+      const json = await runVerify(files, against, '--until', day, '--format', 'json');
+      assert.match(json.output, new RegExp(`"Days from ${day} on were not compared`));
+      assert.equal((await verdicts(files, against, '--until', '2026-03-02'))[0], 2);
+    }
+  });
+
+  it('reports an event as missing that was moved past --until', async () => {
+    const moved = rawFiles(edited(hsmA, 0xd, /usecs:\d+/, `usecs:${Date.UTC(2026, 5)}000`));
+    for (const against of [saved, events]) {
+      const found = await verdicts(moved, against, '--until', '2026-03-03');
+      assert.ok(found[0] === 1 && found.includes('missing hsm-a 03-02 0xd 0xd'), found.join());
+    }
+  });
+
   it('compares whole days from --since on, and names the others', async () => {
     for (const against of [saved, events]) {
       const later = await verdicts(rawFiles(renamed), against, '--since', '2026-03-03T23:00Z');
