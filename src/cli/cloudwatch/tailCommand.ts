@@ -10,7 +10,7 @@ import { connectionOptions } from './connectionOptions';
 import { validateGroups } from './groupOperands';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, searchQuery, validateFilters, filterOptions } from './searchOptions';
-import { printRange, sinceOption, validateTimeRange, timeRangeOf } from './timeOption';
+import { printRange, sinceOption, validateTimeRange, timeRangeOf, untilOption } from './timeOption';
 
 /** The default lookback, in ms. */
 const defaultBack = 600_000;
@@ -22,6 +22,7 @@ export const tail: Command = {
     ...filterOptions,
     stream: streamsOption,
     since: sinceOption(() => '10m'),
+    until: untilOption,
     ...fetchedOptions,
     ...connectionOptions,
   },
@@ -29,10 +30,10 @@ export const tail: Command = {
   summary: () => l10n.t('print a cluster’s events as they arrive'),
   about: () =>
     l10n.t(
-      'Prints the events of a log group as they arrive, until interrupted. GROUP is a log group or a cluster id.\n\nUses Live Tail if the region, endpoint and permissions allow it, otherwise polls every two seconds, and says which. AWS charges for each minute of Live Tail, so it switches to polling after three hours. It catches up after an outage. Late events are printed on arrival and marked in the table; polling finds those up to an hour late.',
+      'Prints the events of a log group as they arrive, until interrupted or ten seconds after --until; “fetch” finds events that arrive later. GROUP is a log group or a cluster id.\n\nUses Live Tail if the region, endpoint and permissions allow it, otherwise polls every two seconds, and says which. AWS charges for each minute of Live Tail, so it switches to polling after three hours. It catches up after an outage. Late events are printed on arrival and marked in the table; polling finds those up to an hour late.',
     ),
   exits: () => [
-    l10n.t('it was interrupted, or reached --limit'),
+    l10n.t('it was interrupted, or reached --limit or --until'),
     l10n.t('the log can no longer be read'),
     l10n.t('the arguments are invalid'),
   ],
@@ -61,6 +62,7 @@ export const tail: Command = {
         streams,
         query: searchQuery(words),
         since: (now) => timeRangeOf(words, now, now - defaultBack).from,
+        until: (now) => timeRangeOf(words, now).to,
         ordersBacklog: true,
         clock: systemClock,
         signal: stopping.signal,

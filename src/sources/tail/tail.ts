@@ -7,6 +7,7 @@ import type { StreamEvent } from '../fetch/eventMerge';
 import { HumanError } from '../humanError';
 import { type LiveUpdate, type LogSource, streamsSince, mayHaveEventsSince } from '../logSource';
 import type { Cluster } from '../logGroup';
+import { endOfTime } from '../timeRange';
 import { LiveSession } from './liveSession';
 import { type StreamReading, type TailedEvent, TailedStream } from './tailedStream';
 
@@ -22,6 +23,8 @@ export interface TailOptions {
    * @param now when the tail started, by the service's clock
    */
   readonly since: (now: number) => number;
+  /** Likewise the end time, exclusive. By default there is none. */
+  readonly until?: (now: number) => number;
   readonly clock: Clock;
   readonly signal: AbortSignal;
   /** Whether to sort the backlog across streams, which means waiting for a page of each. */
@@ -58,12 +61,14 @@ const defaultInterval = 2000;
 const confirmEvery = 20_000;
 /** In ms. */
 const maxPause = 30_000;
+/** How long after the end time its last events may take to arrive, in ms. */
+const deliveryMs = 10_000;
 /** Failed session starts, while reads succeed, before switching to polling permanently. */
 const maxSessionFailures = 3;
 
 /**
- * Yields a cluster's events from a start time until the signal aborts, live if possible, otherwise
- * by polling.
+ * Yields a cluster's events from a start time until the end time has passed or the signal aborts,
+ * live if possible, otherwise by polling.
  *
  * Live events give low latency and pages give completeness: streams are read during a session too,
  * so one that breaks, ends or samples causes no gaps or duplicates. Each batch is sorted. Late
@@ -97,7 +102,12 @@ class Tail {
     const { signal } = this.options;
     while (!signal.aborted) {
       try {
-        if (this.whyNotLive === undefined) yield* this.live();
+        if (this.streams.hasEnded()) {
+          await this.streams.list(0);
+          yield* this.read({ lookBack: true });
+          // The first response may show that the service's clock is behind.
+          if (this.streams.hasEnded() && !this.streams.all.some((one) => one.isUnconfirmed)) return;
+        } else if (this.whyNotLive === undefined) yield* this.live();
         const reason = this.whyNotLive;
         if (reason !== undefined) yield* this.poll(reason);
         await this.pause();
@@ -174,7 +184,7 @@ class Tail {
     let confirmedAt = clock.now();
     for (let next = await session.next(); next !== undefined; next = await session.next()) {
       yield* this.taken([next]);
-      if (this.whyNotLive !== undefined) return;
+      if (this.whyNotLive !== undefined || this.streams.hasEnded()) return;
       if (clock.now() - confirmedAt < confirmEvery) continue;
       const which = this.wasSampled ? 'all' : 'unconfirmed';
       this.wasSampled = false;
@@ -223,8 +233,10 @@ class Tail {
   private freshLive({ events }: LiveUpdate): readonly TailedEvent[] {
     const { clock, source, streams } = this.options;
     const now = clock.now() + (source.clockAhead ?? 0);
+    const { end } = this.streams;
     const fresh = events
       .filter(({ streamName }) => streams?.includes(streamName) ?? true)
+      .filter(({ event }) => event.timestamp < end)
       .flatMap(({ streamName, event }) => this.streams.named(streamName).live(event, now) ?? [])
       .sort(compareStreamEvents);
     return this.wanted(fresh);
@@ -253,7 +265,7 @@ class Tail {
     if (which === 'all') await this.streams.list();
     let open = this.streams.all
       .filter(({ isUnconfirmed }) => which === 'all' || isUnconfirmed)
-      .map((stream) => stream.read(source, signal, how));
+      .map((stream) => stream.read(source, signal, { ...how, to: this.streams.end }));
     const isOneBatch = ordersBacklog && !this.hasRead;
     this.hasRead = true;
     let turn: TailedEvent[] = [];
@@ -340,10 +352,21 @@ class TailedStreams {
     return [...this.streams.values()];
   }
 
+  /** Unix ms. */
+  get end(): number {
+    const { until, source } = this.options;
+    return until?.(this.begun + (source.clockAhead ?? 0)) ?? endOfTime;
+  }
+
+  hasEnded(): boolean {
+    const { clock, source } = this.options;
+    return clock.now() + (source.clockAhead ?? 0) >= this.end + deliveryMs;
+  }
+
   /** Refreshes the list. After a transient failure, continues with the known streams. */
-  async list(): Promise<void> {
+  async list(maxAge = listEvery): Promise<void> {
     const { cluster, clock, signal, source, streams } = this.options;
-    if (clock.now() - this.listedAt < listEvery) return;
+    if (clock.now() - this.listedAt < maxAge) return;
     try {
       const names =
         streams ??

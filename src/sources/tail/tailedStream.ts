@@ -26,6 +26,8 @@ export interface StreamReading {
   readonly lookBack?: boolean;
   /** Ignores live events ahead of the read position, as the pages will include them. */
   readonly isFirst?: boolean;
+  /** The end time, exclusive, in Unix ms. */
+  readonly to?: number;
 }
 
 /** One stream of a tail. Emits each event once, whether it arrives live or in a page. */
@@ -62,26 +64,24 @@ export class TailedStream {
   read(
     source: LogSource,
     signal: AbortSignal,
-    { lookBack = false, isFirst = false }: StreamReading,
+    { lookBack = false, isFirst = false, to = endOfTime }: StreamReading,
   ): AsyncGenerator<readonly TailedEvent[]> {
     this.isBehind = isFirst;
-    return this.pages(source, signal, lookBack);
+    return this.pages(source, signal, lookBack, to);
   }
 
   private async *pages(
     source: LogSource,
     signal: AbortSignal,
     looksBack: boolean,
+    to: number,
   ): AsyncGenerator<readonly TailedEvent[]> {
     const { clock, seen, stream } = this;
     const begun = clock.now();
     // A session does not send late events that were ingested before it started.
     const isAll = this.isBehind || begun >= this.next.all;
     const isMinute = isAll || looksBack || begun >= this.next.minute;
-    const range = {
-      from: isMinute ? seen.horizon(isAll ? maxDelay : lastMinute) : seen.place,
-      to: endOfTime,
-    };
+    const range = { from: isMinute ? seen.horizon(isAll ? maxDelay : lastMinute) : seen.place, to };
     const catchingUp = new CatchingUp(() => clock.now());
     seen.beginReading();
     this.isUnconfirmed = false;
@@ -111,7 +111,7 @@ export class TailedStream {
         if (isMinute) this.next = { ...this.next, minute: begun + lookBackEvery };
       } else this.isUnconfirmed = true;
     }
-    if (isTooLate) yield* this.pages(source, signal, looksBack);
+    if (isTooLate) yield* this.pages(source, signal, looksBack, to);
     else if (!this.hasLearned) await this.learn(source, signal);
   }
 

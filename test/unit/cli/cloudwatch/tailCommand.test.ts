@@ -89,6 +89,29 @@ describe('the command that tails', () => {
     assert.match(complaints, /^cloudhsm-logs: Live Tail: .* AWS charges for each minute/m);
   });
 
+  for (const end of [
+    ['--until', '1m'],
+    ['--where', 'until:1m'],
+  ]) {
+    it(`ends by itself with ${end.join(' ')}, and prints nothing later`, async () => {
+      let isWritten = false;
+      const { lines } = await tailed(
+        [...end, '--format', 'raw'],
+        { 'never printed': nothing },
+        {
+          onRequest() {
+            if (!isWritten) write('bob', 5 * minute);
+            isWritten = true;
+          },
+        },
+      );
+      assert.deepEqual(
+        lines.filter((line) => line.startsWith('User Name')),
+        ['User Name : bob'],
+      );
+    });
+  }
+
   it('leaves other formats as they are', async () => {
     const { lines } = await tailed(
       ['--format', 'raw'],

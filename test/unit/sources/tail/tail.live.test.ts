@@ -3,6 +3,7 @@ import { liveForOneSession } from '../../../../src/sources/tail/livePolicy';
 import { tail, type TailState } from '../../../../src/sources/tail/tail';
 import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { HumanError } from '../../../../src/sources/humanError';
+import { endOfTime } from '../../../../src/sources/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { VirtualClock } from '../../../fixtures/virtualClock';
 import { MemorySource } from '../fetch/memorySource';
@@ -17,6 +18,7 @@ describe('a live tail', () => {
   let stopping: AbortController;
   const states: TailState[] = [];
   let whyNotLive: () => string | undefined;
+  let hasEndedItself: boolean;
   beforeEach(() => {
     whyNotLive = () => undefined;
     clock = new VirtualClock(now);
@@ -26,7 +28,11 @@ describe('a live tail', () => {
   });
 
   /** Collects the events of a tail that runs for `milliseconds`. */
-  async function tailed(milliseconds: number, since = now - 60_000): Promise<string[]> {
+  async function tailed(
+    milliseconds: number,
+    since = now - 60_000,
+    until = endOfTime,
+  ): Promise<string[]> {
     const texts: string[] = [];
     const { signal } = stopping;
     const watch = clock.sleep(milliseconds).then(() => stopping.abort());
@@ -35,6 +41,7 @@ describe('a live tail', () => {
       source,
       cluster,
       since: () => since,
+      until: () => until,
       clock,
       signal,
       onState,
@@ -42,6 +49,7 @@ describe('a live tail', () => {
     })) {
       texts.push(...events.map(({ event: { message } }) => message));
     }
+    hasEndedItself = !signal.aborted;
     await watch;
     return texts;
   }
@@ -64,6 +72,34 @@ describe('a live tail', () => {
 
     assert.deepEqual(await tailed(90_000), ['before', 'a', 'new']);
     assert.deepEqual([states.at(-1)?.way, source.begun], ['live', 1]);
+  });
+
+  it('ends after its end time, with the earlier events that were slow or never sent', async () => {
+    source.add('hsm-a', event(now - 1000, 'before'));
+    source.sessions = [
+      (second) => {
+        if (second === 5) return arriving('hsm-a', 'at the end');
+        if (second === 8) return arriving('hsm-a', 'slow', now + 4000);
+        if (second === 9) source.add('hsm-new', event(now + 4500, 'unsent'));
+        return { sent: [] };
+      },
+    ];
+
+    assert.deepEqual(await tailed(hour, now - 60_000, now + 5000), ['before', 'slow', 'unsent']);
+    assert.deepEqual([hasEndedItself, source.begun], [true, 1]);
+  });
+
+  it('reads all pages of a time that has passed, without a session', async () => {
+    const many = Array.from({ length: 450 }, (_, at) => event(now - hour + at, `${at}`));
+    source.add('hsm-a', ...many, event(now - 1000, 'later'));
+    source.pageMs = 500;
+
+    const texts = await tailed(hour, now - hour, now - 60_000);
+    assert.deepEqual(
+      texts,
+      many.map(({ message }) => message),
+    );
+    assert.deepEqual([hasEndedItself, source.begun], [true, 0]);
   });
 
   it('sorts the events of an update, and drops one that is sent twice', async () => {
