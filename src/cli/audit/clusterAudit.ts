@@ -4,12 +4,12 @@ import { clustersOf } from '../../answers/namedLog';
 import { noteText } from '../../answers/note';
 import { safetyOf, verdictOf } from '../../answers/questions/audit';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
-import { sinceOption, untilOption } from '../cloudwatch/timeOption';
 import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
 import type { InputProblems } from '../inputProblems';
 import { type Io, tell } from '../io';
 import { watched, watching } from '../progress';
 import { clusterOptions, readCluster, validateReading } from '../record/readCluster';
+import { periodOptions } from '../where/periodOptions';
 import { tellIfNothingMatches, whereInLogs } from '../where/whereOption';
 import { baselineRefusal } from './alerts';
 import { checkpointOption, readCheckpointOption } from './checkpointOption';
@@ -18,8 +18,7 @@ import type { Baseline } from './sarifBaseline';
 
 export const auditInputs: Readonly<Record<string, Option>> = {
   period: periodOption,
-  since: sinceOption(),
-  until: untilOption,
+  ...periodOptions,
   checkpoint: checkpointOption,
   'no-cloudtrail': { about: () => l10n.t('skip CloudTrail and the rules that need it') },
   ...clusterOptions,

@@ -3,18 +3,18 @@ import { rulesOption } from '../audit/rulesOption';
 import { explainMissingChunk } from '../missingChunk';
 import { complain } from '../cloudwatch/connectionOptions';
 import { type Command, exitCodes } from '../command';
-import { validateFiles } from '../inputOptions';
-import { clusterOptions } from '../record/readCluster';
+import { clusterOptions, validateReading } from '../record/readCluster';
+import { periodOptions } from '../where/periodOptions';
 
 export const mcp: Command = {
   name: 'mcp',
   operands: 'FILE…|GROUP…',
-  options: { rules: rulesOption, ...clusterOptions },
+  options: { rules: rulesOption, ...periodOptions, ...clusterOptions },
   example: '--sample',
   summary: () => l10n.t('answer an AI assistant’s questions about the logs'),
   about: () =>
     l10n.t(
-      'Serves the Model Context Protocol on standard input and output. An assistant starts this command, and can then read findings, events, counts, users and keys from the given logs, and nothing else. The answers are sent to the assistant’s provider.',
+      'Serves the Model Context Protocol on standard input and output. An assistant starts this command, and can then read findings, events, counts, users and keys from the given logs, and nothing else. The answers are sent to the assistant’s provider. --since and --until limit the answers. Earlier events still show what is routine and who was logged in.',
     ),
   exits: () => [
     l10n.t('the assistant closed the input'),
@@ -24,7 +24,7 @@ export const mcp: Command = {
   validate: (words) =>
     words.words.includes('-')
       ? l10n.t('standard input carries the questions, so save the log to a file first')
-      : validateFiles(words),
+      : validateReading(words),
   async run(words, io) {
     // Only a handler that is set at once keeps signals from ending the process before it tidies up.
     const stopping = new AbortController();

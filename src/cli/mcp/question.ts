@@ -10,7 +10,9 @@ import { parseSearch } from '../../log/search/parseSearch';
 import type { Search } from '../../log/search/search';
 import { atOnce, type Steps } from '../../log/slices';
 import { isoMicroseconds } from '../../log/time/moments';
+import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
+import { searchedRange } from '../../sources/timeRange';
 import { clockOfLogs } from '../where/whereOption';
 import type { Answer } from './pages';
 import type { LogSnapshot, ServedLogs } from './servedLogs';
@@ -52,7 +54,8 @@ export function ask(
   });
 }
 
-function* coverageOf({ set, notes, client, time }: LogSnapshot): Steps<Omit<Answer, 'lists'>> {
+function* coverageOf(snapshot: LogSnapshot): Steps<Omit<Answer, 'lists'>> {
+  const { set, period, notes, client, time } = snapshot;
   const { refusal, times, logs } = set;
   const record = refusal === undefined ? yield* set.record() : undefined;
   const all = [...notes, ...(record === undefined ? [] : yield* set.recordNotes())];
@@ -67,6 +70,9 @@ function* coverageOf({ set, notes, client, time }: LogSnapshot): Steps<Omit<Answ
   const isCounted = record?.isMixed === false && Number.isFinite(times.last);
   const iso = (usecs: number): string | null =>
     (Number.isFinite(usecs) ? isoMicroseconds(usecs) : undefined) ?? null;
+  const limit =
+    'Answers are limited to the time from {0}, though “covers” describes the whole log. Earlier events still show what is routine and who was logged in.';
+  const limits = period ? [l10n.t(limit, formatIsoRange(searchedRange(period)))] : [];
   return {
     covers: {
       from: iso(times.first),
@@ -77,6 +83,6 @@ function* coverageOf({ set, notes, client, time }: LogSnapshot): Steps<Omit<Answ
         faults.length === 0 && all.every((one) => !noteKinds[one.code].exitCode && !faultOf(one)),
       readAt: new Date(time).toISOString(),
     },
-    notes: [...all.map(noteText), ...remarks.filter((remark) => typeof remark === 'string')],
+    notes: [...limits, ...all.map(noteText), ...remarks.filter((one) => typeof one === 'string')],
   };
 }

@@ -3,6 +3,8 @@ import type { LogSet } from '../../answers/logSet';
 import { type Note, noteText } from '../../answers/note';
 import { safetyOf, verdictOf } from '../../answers/questions/audit';
 import type { Verdict } from '../../cluster/findings/verdict';
+import { noSearch, within } from '../../log/search/search';
+import type { SearchedTime } from '../../log/search/searchTimes';
 import { atOnce } from '../../log/slices';
 import type { Clock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
@@ -13,6 +15,7 @@ import { type CommandArgs, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import type { Io } from '../io';
 import { readLogSet } from '../record/readCluster';
+import { givenPeriod } from '../where/periodOptions';
 
 /** AWS does not say promptly that a log group has changed, so it is asked for new events this often. */
 const groupAgeMs = 60_000;
@@ -22,9 +25,11 @@ const patienceMs = 25_000;
 /** The logs as they were at one time. */
 export interface LogSnapshot {
   readonly set: LogSet;
+  /** `--since` and `--until`. Relative times count from this reading. */
+  readonly period: SearchedTime | undefined;
   /**
    * For a log group, the first call asks CloudTrail.
-   * @throws HumanError if the logs are not those of one cluster
+   * @throws HumanError if the logs are not those of one cluster, or lie outside the period
    */
   readonly verdict: () => Promise<Verdict>;
   readonly client: ClientReport;
@@ -93,10 +98,11 @@ export class ServedLogs {
     if (rules === undefined) throw this.failure(l10n.t('The rules file must be corrected.'));
     const notes = new InputProblems(io);
     const client = new ClientReport();
+    const period = givenPeriod(words, { complain: () => undefined, now: () => time });
     const set = await readLogSet(words, io, notes, {
       hasClients: true,
       onBatch({ name }, batch) {
-        if (batch.client !== undefined) client.add(name, batch);
+        if (batch.client !== undefined) client.add(name, batch.select(within(noSearch, period)));
       },
     });
     notes.reportIrregularities();
@@ -104,9 +110,15 @@ export class ServedLogs {
     if (notes.events === 0) throw this.failure(l10n.t('No events could be read.'));
     this.ended = this.clock.now();
     let judged: Promise<Verdict> | undefined;
-    const verdict = (): Promise<Verdict> =>
-      (judged ??= safetyOf(set).then((safety) => atOnce(verdictOf(set, rules, { safety }))));
-    return (this.last = { set, verdict, client, notes: notes.all, time, version });
+    const verdict = async (): Promise<Verdict> => {
+      if (period && !(set.times.first < period.to && set.times.last >= period.from))
+        throw new HumanError(l10n.t('There are no events in the period of --since and --until.'));
+      judged ??= safetyOf(set).then((safety) =>
+        atOnce(verdictOf(set, rules, { ...period, safety })),
+      );
+      return judged;
+    };
+    return (this.last = { set, period, verdict, client, notes: notes.all, time, version });
   }
 
   /** Differs whenever a file was added, removed or written. */

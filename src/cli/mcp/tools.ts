@@ -5,7 +5,9 @@ import { verdictWhere } from '../../answers/questions/audit';
 import { countFields, countOf, periods } from '../../answers/questions/count';
 import { eventsOf } from '../../answers/questions/events';
 import { opcodes } from '../../log/reference/opcodes';
+import { noSearch, within } from '../../log/search/search';
 import { searchFields } from '../../log/search/searchFields';
+import { allTimes } from '../../log/search/searchTimes';
 import { stateOf } from '../../answers/questions/state';
 import { historyOf, keySubject } from '../../answers/questions/life';
 import { openIncidents } from '../../cluster/findings/verdict';
@@ -86,7 +88,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       client: 'Each distinct failure in the client logs, with its remedy.',
     },
     answer: (_, logs) =>
-      ask(logs, undefined, async ({ set, verdict, client }) => {
+      ask(logs, undefined, async ({ set, period, verdict, client }) => {
         const failures = listsOf(client.isEmpty ? [] : [client.table]);
         if (set.refusal !== undefined || !Number.isFinite(set.times.last))
           return { lists: failures };
@@ -99,7 +101,8 @@ export const tools: Readonly<Record<string, Tool>> = {
           headline,
         }));
         const record = atOnce(set.record());
-        const { hsms } = listsOf(stateTables(stateAt(record, record.last)));
+        const end = Math.min(record.last, (period?.to ?? Infinity) - 1);
+        const { hsms } = listsOf(stateTables(stateAt(record, end)));
         const untested = l10n.t('Rules that were not tested: {0}. See findings.', notTested.length);
         return {
           lists: { ...(hsms && { hsms }), ...failures, incidents: headlines },
@@ -138,8 +141,8 @@ export const tools: Readonly<Record<string, Tool>> = {
         'One with copyOf is the same command, recorded by another HSM. With a key list, "labels" has the label of each key, or "".',
     },
     answer: (input, logs) =>
-      ask(logs, input.where, ({ set, search }) => {
-        return { lists: { events: atOnce(eventsOf(set, search)) } };
+      ask(logs, input.where, ({ set, period, search = noSearch }) => {
+        return { lists: { events: atOnce(eventsOf(set, within(search, period))) } };
       }),
   }),
   count: tool({
@@ -148,8 +151,8 @@ export const tools: Readonly<Record<string, Tool>> = {
     input: { by: z.array(z.enum(countFields)).optional(), per: z.enum(periods).optional(), where },
     lists: { rows: 'The fields, the start of the period in UTC, events and commands.' },
     answer: ({ by = [], per, where: text }, logs) =>
-      ask(logs, text, ({ set, search }) => {
-        const options = { by: [...new Set(by)], per, where: search };
+      ask(logs, text, ({ set, period, search = noSearch }) => {
+        const options = { by: [...new Set(by)], per, where: within(search, period) };
         const rows = atOnce(countOf(set, options));
         return { lists: { rows: lazyList(rows, (row) => membersOf(options, row)) } };
       }),
@@ -172,17 +175,20 @@ export const tools: Readonly<Record<string, Tool>> = {
       events: 'Named by their HSMs ("on"), reboot counter and sequence number.',
     },
     answer: ({ key, user }, logs) =>
-      ask(logs, undefined, ({ set }) => {
+      ask(logs, undefined, ({ set, period }) => {
         if ((key === undefined) === (user === undefined))
           throw new HumanError(l10n.t('Specify either a key, such as 262177, or a user.'));
         assertTimed(set);
         const subject = key === undefined ? { user: user ?? '' } : keySubject(String(key));
-        const { lives, events, gaps, note, isUnknownLabel } = atOnce(historyOf(set, subject));
+        const { lives, events, gaps, note, isUnknownLabel } = atOnce(
+          historyOf(set, subject, period),
+        );
         if (isUnknownLabel) throw new HumanError(note ?? '');
-        const none = l10n.t('No event involves {0}.', quoted(String(key ?? user)));
+        const none = period ? 'No event in this period involves {0}.' : 'No event involves {0}.';
+        const name = quoted(String(key ?? user));
         return {
           lists: listsOf([lives, gaps, events]),
-          notes: [note ?? [], events.rows.length > 0 ? [] : none].flat(),
+          notes: [note ?? [], events.rows.length > 0 ? [] : l10n.t(none, name)].flat(),
         };
       }),
   }),
@@ -207,14 +213,17 @@ export const tools: Readonly<Record<string, Tool>> = {
       listings: 'The outputs of "key list" and "user list" that were given.',
     },
     answer: (input, logs) =>
-      ask(logs, input.where, ({ set, search }) => {
+      ask(logs, input.where, ({ set, period: { to } = allTimes, search }) => {
         assertTimed(set);
         const record = atOnce(set.record());
-        const at = input.at === undefined ? record.last : parseMoment(input.at, Date.now(), record);
+        const end = to === Infinity ? record.last : to - 1;
+        const at = input.at === undefined ? end : parseMoment(input.at, Date.now(), record);
         if (at === undefined || !(at >= record.first))
           throw new HumanError(
             l10n.t('Specify a time within the log, such as {0}.', formatMoment(record.last)),
           );
+        if (at >= to)
+          throw new HumanError(l10n.t('Specify a time before {0} (--until).', formatMoment(to)));
         const { state, tables } = atOnce(stateOf(set, { at, where: search }));
         const notes = stateHead(state, undefined, formatMoment).trim().split('\n');
         if (at > record.last)

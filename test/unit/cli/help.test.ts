@@ -4,6 +4,7 @@ import { Readable } from 'node:stream';
 import { nodeDisk } from '../../../src/answers/input/disk';
 import { commands } from '../../../src/cli/commands';
 import { commandHelp, usage } from '../../../src/cli/help';
+import type { Io } from '../../../src/cli/io';
 import { runProgram } from '../../../src/cli/program';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { eagerRates } from '../../fixtures/eagerRates';
@@ -28,6 +29,38 @@ describe('the help', () => {
     assert.match(text, /^Check integrity:\n {2}check .*\n {2}checkpoint .*\n {2}verify .*\n\n/m);
     assert.match(text, /^Set up:\n {2}mcp .*\n {2}completion .*\n\n/m);
     for (const line of text.split('\n')) assert.ok(line.length <= 80, line);
+  });
+
+  it('fits a narrow terminal, except for commands, which stay whole to be copied', async () => {
+    const help = async (words: readonly string[], width: number): Promise<string> => {
+      let text = '';
+      const write = (more: string): Promise<void> => Promise.resolve(void (text += more));
+      await runProgram(words, { width, write } as Io);
+      return text;
+    };
+    const isCommand = (line: string): boolean =>
+      /^ {2}\S+ /.test(line) && line.includes('cloudhsm-logs ');
+    const asked = [[], ['help', 'audit'], ...commands.map(({ name }) => [name, '--help'])];
+    for (const words of asked) {
+      const wide = await help(words, 80);
+      assert.equal(await help(words, 120), wide);
+      for (const width of [50, 60, 79]) {
+        const text = await help(words, width);
+        assert.deepEqual(text.split(/\s+/), wide.split(/\s+/));
+        for (const line of text.split('\n'))
+          assert.ok(isCommand(line) ? wide.includes(line) : line.length <= width, line);
+      }
+    }
+  });
+
+  it('offers both ends of a period wherever events are read', () => {
+    const lacking = commands.filter(({ options }) => !('since' in options && 'until' in options));
+    assert.deepEqual(lacking.map(({ name }) => name).sort(), [
+      'clusters',
+      'completion',
+      'explain',
+      'streams',
+    ]);
   });
 
   it('lists the values of an option on one line, and names the right default', () => {

@@ -106,6 +106,65 @@ describe('the server for assistants', () => {
     assert.deepEqual((await assistant.lists('events', { where: newest?.event })).events, [newest]);
   });
 
+  it('answers for a period as the commands do, and says so @slow', async () => {
+    const words = ['--sample', '--since', '2026-03-09', '--until', '2026-03-21'];
+    const assistant = await start(words);
+    const json = async (...command: readonly string[]) => {
+      const { output } = await runOnDisk([...command, ...words, '--format', 'json']);
+      return JSON.parse(output) as Record<string, readonly Row[]>;
+    };
+    const same = (told: readonly Row[] = [], printed: readonly Row[] = [], member: string) => {
+      const [one, other] = [told, printed].map((rows) => rows.map((row) => row[member]));
+      assert.ok(printed.length > 0, member);
+      assert.deepEqual(one, other);
+    };
+    const [audit, state] = [await json('audit'), await json('state')];
+    const [overview, findings] = [
+      await assistant.lists('overview'),
+      await assistant.lists('findings'),
+    ];
+    same(overview.incidents, audit.incidents, 'id');
+    same(findings.incidents, audit.incidents, 'headline');
+    same(findings.routine, audit.routine, 'howOften');
+    assert.deepEqual(overview.hsms, state.hsms);
+    same((await assistant.lists('state')).keys, state.keys, 'handle');
+    assert.match(await assistant.error('state', { at: '2026-03-21' }), /before 2026-03-21/);
+
+    const { rows = [] } = await json('count', '--by', 'who');
+    assert.deepEqual((await assistant.lists('count', { by: ['who'] })).rows, rows);
+    const { totals } = await assistant.page('events', { where: 'since:2026-03-01' });
+    assert.equal(
+      totals.events,
+      rows.reduce((sum, { events }) => sum + Number(events), 0),
+    );
+    const history = await assistant.lists('history', { user: 'payments_app' });
+    assert.deepEqual(history.events, (await json('life', '--user', 'payments_app')).events);
+
+    for (const tool of ['overview', 'findings', 'events', 'count', 'state']) {
+      const { notes } = (await assistant.page(tool)).untrusted;
+      assert.match(notes.join(), /limited to the time from 2026-03-09T\S+ to 2026-03-21T/, tool);
+    }
+  });
+
+  it('gives no verdict on a period without events @slow', async () => {
+    const assistant = await start(['--sample', '--since', '2026-06-01']);
+    assert.match(await assistant.error('findings'), /no events in the period/);
+    assert.equal((await assistant.page('events')).totals.events, 0);
+  });
+
+  it('lists only the client failures of the period', async () => {
+    const line = (day: string): string =>
+      `2026-03-${day}T10:00:00.000Z ERROR [1] ThreadId(1) [cloudhsm_pkcs11::login] C_Login failed, returning 0x000000a0\n`;
+    const folder = folderWith({ 'cloudhsm-pkcs11.log': line('01') + line('05') + line('06') });
+    const { client = [] } = await (
+      await start([folder, '--since', '2026-03-02'])
+    ).lists('overview');
+    assert.deepEqual(
+      client.map(({ count }) => count),
+      [2],
+    );
+  });
+
   it('finds events by the label of their key, and gives the label beside the handle @slow', async () => {
     const assistant = await start(['--sample']);
     const where = 'key:release-signing opcode:CN_WRAP_KEY';
