@@ -74,7 +74,7 @@ describe('logs that are shared with assistants', () => {
     assert.deepEqual(launch?.args.slice(-2), ['--linked-accounts', 'cluster-sampledemo2']);
   });
 
-  it('are not registered in an editor that lacks the function for it', () => {
+  it('are not registered if the editor has no API for MCP servers', () => {
     const name = 'registerMcpServerDefinitionProvider';
     const own: unknown = Reflect.get(vscode.lm, name);
     Reflect.set(vscode.lm, name, undefined);

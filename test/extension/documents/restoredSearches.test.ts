@@ -10,7 +10,7 @@ import { type ReleasedSearch, searchUri } from '../releasedUris';
 import { sampleConnection as connection, useSampleEndpoint } from '../sampleEndpoint';
 import { messages, shownEvents, type StoredStream } from '../storedStreams';
 
-describe('a restored search that is not kept', () => {
+describe('a restored search whose results are not cached', () => {
   const sample = useSampleEndpoint({ pageLimits: { events: 60 } });
   let endpoint: Endpoint;
   let streams: readonly StoredStream[];
@@ -57,7 +57,7 @@ describe('a restored search that is not kept', () => {
     assert.equal(document.offsetAt(selection.active), text.indexOf(first));
   });
 
-  it('can be written as an alarm, in a document that nobody has saved', async () => {
+  it('can be written as an alarm in an untitled document', async () => {
     await vscode.window.showTextDocument(decodedUri(searchUri(found)));
     const running = vscode.commands.executeCommand('cloudhsm.writeSearchAlarm');
     await until('the alarm is written', async () => {
@@ -71,7 +71,7 @@ describe('a restored search that is not kept', () => {
     await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
   });
 
-  it('of an explorer can be written so too', async () => {
+  it('can also be written as an alarm from the explorer', async () => {
     const uri = clusterUri(connection, found.logGroup, 'failed opcode:login -user:app_user');
     await vscode.commands.executeCommand('vscode.openWith', uri, 'cloudhsm.explorer');
     await until('the alarm is written', async () => {
@@ -88,7 +88,7 @@ describe('a restored search that is not kept', () => {
     await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
   });
 
-  it('that cannot be searched is an error whose text is the sentence', async () => {
+  it('fails with a readable error if the search is denied', async () => {
     endpoint.faults.add({ kind: 'accessDenied' });
     const address = { ...found, range: { ...found.range, from: found.range.from + 1 } };
     await assert.rejects(

@@ -33,14 +33,14 @@ describe('a stream of the sample, opened by its address', () => {
   });
   afterEach(closeEditors);
 
-  it('has an address that reads as connection, log group and stream', () => {
+  it('has an address made of connection, log group and stream', () => {
     assert.match(
       uri.toString(),
       /^cloudhsm-log:\/sample\/aws\/cloudhsm\/cluster-\w+\/hsm-\w+\.hsmaudit$/,
     );
   });
 
-  it('is the text of its events, in the language of audit logs', async () => {
+  it('shows its newest events in the audit log language', async () => {
     for (const { uri: address, events } of streams) {
       const document = await vscode.workspace.openTextDocument(address('sample'));
       assert.equal(document.languageId, 'cloudhsm-audit');
@@ -69,7 +69,7 @@ describe('a stream of the sample, opened by its address', () => {
     assert.equal(size, before.length);
   });
 
-  it('grows at its start by each page of older events, until the stream is whole', async () => {
+  it('prepends each page of older events until the stream is complete', async () => {
     assert.ok(longest.events.length > page, 'the sample has no stream of two pages');
     const document = await vscode.workspace.openTextDocument(uri);
     const editor = await showLine(document, 20);
@@ -89,7 +89,7 @@ describe('a stream of the sample, opened by its address', () => {
     assert.equal(document.getText(), whole);
   });
 
-  it('opens decoded at the event where the cursor stands, and goes back to it', async () => {
+  it('opens the decoded view at the event under the cursor, and goes back to it', async () => {
     const document = await vscode.workspace.openTextDocument(uri);
     const events = shownEvents(document);
     const [first = '', second = ''] = events;
@@ -139,7 +139,7 @@ describe('a stream of the sample, opened by its address', () => {
     await until('older events are here', () => decoded.lineCount === before + more);
   });
 
-  it('keeps what its decoded view knows when a person gives that another language', async () => {
+  it('keeps its decoded view linked to the raw events after a change of language', async () => {
     const document = await vscode.workspace.openTextDocument(uri);
     await showLine(document, 0);
     await vscode.commands.executeCommand('cloudhsm.openAsText');
@@ -152,7 +152,7 @@ describe('a stream of the sample, opened by its address', () => {
     assert.ok(activeEditor().selection.active.line > 0);
   });
 
-  it('has a decoded view whose cells are explained', async () => {
+  it('explains the cells of its decoded view on hover', async () => {
     const document = await vscode.workspace.openTextDocument(uri);
     await showLine(document, 0);
     await vscode.commands.executeCommand('cloudhsm.openAsText');
@@ -184,7 +184,7 @@ describe('a stream of the sample, opened by its address', () => {
     assert.equal(await hoverAt(decoded, new vscode.Position(0, 2)), undefined);
   });
 
-  it('that the sample does not have is a sentence, not a stack', async () => {
+  it('fails with a readable error if the sample has no such stream', async () => {
     const gone = uri.with({ path: uri.path.replace(/hsm-\w+/, 'hsm-nothere') });
     await rejects(
       vscode.workspace.openTextDocument(gone),
@@ -192,13 +192,13 @@ describe('a stream of the sample, opened by its address', () => {
     );
   });
 
-  it('has no decoded view for an address that was not made here', async () => {
+  it('has no decoded view for a malformed address', async () => {
     const broken = vscode.Uri.from({ scheme: 'cloudhsm-decoded', path: '/a', query: ':' });
     assert.equal(decodedAddress(broken), undefined);
     await vscode.workspace.fs.stat(broken); // it is a folder
   });
 
-  it('of a connection that does not exist is a sentence that says so', async () => {
+  it('fails with a readable error if its connection does not exist', async () => {
     await rejects(
       vscode.workspace.openTextDocument(longest.uri('nowhere')),
       /There is no connection "nowhere"\. Add it, or open the log from another one\./,

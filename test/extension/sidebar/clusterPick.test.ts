@@ -9,7 +9,7 @@ import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { FakeSource } from '../fakeSource';
 import { activated, settled } from '../openDocuments';
 
-describe('the choice of a cluster', () => {
+describe('the cluster picker', () => {
   const warnings: string[] = [];
   before(() => activated());
   beforeEach(() => warnings.splice(0));
@@ -51,7 +51,7 @@ describe('the choice of a cluster', () => {
     return source;
   };
 
-  it('is of the clusters of all connections', async () => {
+  it('offers the clusters of all connections', async () => {
     const sources = {
       prod: new FakeSource([['cluster-a'], ['cluster-b']]),
       test: new FakeSource([['cluster-c']]),
@@ -61,13 +61,13 @@ describe('the choice of a cluster', () => {
     assert.deepEqual([answer?.connection, answer?.cluster.name], ['test', 'cluster-c']);
   });
 
-  it('goes on where the login of one connection has expired', async () => {
+  it('still offers other connections when one sign-in has expired', async () => {
     const sources = { old: expired(), prod: new FakeSource([['cluster-a']]) };
     const answer = await picked(sources, 'Next', 'Enter');
     assert.deepEqual([answer?.connection, answer?.cluster.name], ['prod', 'cluster-a']);
   });
 
-  it('tells what keeps a connection from listing to who chooses it, with the remedy', async () => {
+  it('reports the error and its remedy when a failing connection is picked', async () => {
     const sources = { old: expired(), prod: new FakeSource([['cluster-a']]) };
     await assert.rejects(picked(sources, 'Enter'), {
       message: 'The sign-in has expired.',
@@ -83,7 +83,7 @@ describe('the choice of a cluster', () => {
     });
   }
 
-  it('is also of the clusters that have no logs, of those that are deleted not', async () => {
+  it('offers clusters without logs, but not deleted ones', async () => {
     const prod = withFacts(async function* () {
       await Promise.resolve();
       const facts = [
@@ -102,7 +102,7 @@ describe('the choice of a cluster', () => {
     });
   });
 
-  it('is of those with logs where CloudHSM may not be asked, which is in the log', async () => {
+  it('offers the clusters with logs and logs a warning if DescribeClusters is denied', async () => {
     // oxlint-disable-next-line require-yield -- it is refused
     const prod = withFacts(async function* () {
       await Promise.resolve();
@@ -113,11 +113,11 @@ describe('the choice of a cluster', () => {
     assert.deepEqual(warnings, ['cloudhsm:DescribeClusters is not allowed.']);
   });
 
-  it('is none on Escape', async () => {
+  it('returns nothing on Escape', async () => {
     assert.equal(await picked({ prod: new FakeSource([['cluster-a']]) }, 'Escape'), undefined);
   });
 
-  it('says so where there is no connection at all', async () => {
+  it('suggests adding a connection if there is none', async () => {
     await assert.rejects(picked({}), { remedy: 'addConnection' });
   });
 });

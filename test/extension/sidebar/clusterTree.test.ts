@@ -36,7 +36,7 @@ describe('the tree of clusters', () => {
     }
   });
 
-  it('says where requests go that the environment sends elsewhere', async () => {
+  it('shows an endpoint that an environment variable sets', async () => {
     const url = 'http://127.0.0.1:4566';
     const set = { url, setBy: 'AWS_ENDPOINT_URL', services: ['CloudWatch Logs', 'CloudTrail'] };
     const source = Object.assign(new FakeSource([['cluster-a']]), {
@@ -55,7 +55,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(changed, [], 'no branch is asked for again');
   });
 
-  it('says where requests go also where they fail', async () => {
+  it('shows that endpoint even if listing clusters fails', async () => {
     const set = { url: 'http://127.0.0.1:4566', setBy: 'AWS_ENDPOINT_URL', services: ['CloudHSM'] };
     const source = Object.assign(new FakeSource([]), {
       endpoints: () => Promise.resolve([set]),
@@ -67,7 +67,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(labels(await rows(await row('prod'))), [set.url, 'Cannot list clusters']);
   });
 
-  it('tells the stream of certificates and others apart from those of HSMs', async () => {
+  it('distinguishes certificate streams and other streams from HSM streams', async () => {
     const streams = [
       { name: 'hsm-a', kind: 'hsm', lastEventTime: Date.UTC(2026, 2, 12, 3, 12) },
       { name: 'cluster-a', kind: 'certificates', lastEventTime: 0 },
@@ -91,7 +91,7 @@ describe('the tree of clusters', () => {
     );
   });
 
-  it('asks for nothing before a branch is opened, and for each page once', async () => {
+  it('requests nothing until a branch is expanded, and each page only once', async () => {
     const source = new FakeSource([['cluster-a', 'cluster-b']], [[{ name: 'hsm-a' }]]);
     const { row, rows } = treeOf({ prod: source });
     const prod = await row('prod');
@@ -105,7 +105,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(source.asked.slice(1), ['streams cluster-b 0']);
   });
 
-  it('ends a list that goes on with a row that fetches the next page', async () => {
+  it('ends an incomplete list with a row that loads the next page', async () => {
     const pages = [['cluster-a'], [], ['cluster-b', 'cluster-c']];
     const source = new FakeSource(pages);
     const { tree, row, rows, changed } = treeOf({ prod: source });
@@ -122,7 +122,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(source.asked, ['clusters 0', 'clusters 1', 'clusters 2']);
   });
 
-  it('keeps the ids of its rows after a refresh, which asks again', async () => {
+  it('keeps its row ids when a refresh reloads the rows', async () => {
     const source = new FakeSource([['cluster-a']], [[{ name: 'hsm-a' }, { name: 'hsm-b' }]]);
     const { tree, row, rows, changed } = treeOf({ prod: source });
     const ids = async (): Promise<unknown> => {
@@ -183,7 +183,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(sources.prod.asked, ['clusters 0']);
   });
 
-  it('starts a connection collapsed that was removed and comes back', async () => {
+  it('shows a connection collapsed after it is removed and added again', async () => {
     const settings = [{ name: 'prod', region: 'us-east-1' }];
     const { tree, row, rows } = treeOf({ prod: new FakeSource([]) }, { settings });
     await rows(await row('prod'));
@@ -232,7 +232,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(sources.test.asked, ['clusters 0', 'clusters 0']);
   });
 
-  it('has a whole list after a refresh in the middle of a fetch', async () => {
+  it('loses no rows when it is refreshed during a fetch', async () => {
     const source = new FakeSource([['cluster-a'], ['cluster-b']]);
     const { tree, row, rows } = treeOf({ prod: source });
     const prod = await row('prod');
@@ -244,7 +244,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'cluster-b']);
   });
 
-  it('shows a stream once that the service gives on two pages', async () => {
+  it('shows a stream once even if the service returns it on two pages', async () => {
     const pages = [
       [{ name: 'hsm-a' }, { name: 'hsm-b' }],
       [{ name: 'hsm-b' }, { name: 'hsm-c' }],
@@ -256,7 +256,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(labels(await rows(cluster)), ['hsm-a', 'hsm-b', 'hsm-c']);
   });
 
-  it('says above everything which connection failed last, until that is well again', async () => {
+  it('shows the latest connection failure above the tree until that connection recovers', async () => {
     const prod = new FakeSource([['a']]);
     const test = new FakeSource([['b']]);
     const { tree, row, rows } = treeOf({ prod, test });
@@ -272,7 +272,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(said, [first, second, first]);
   });
 
-  it('says nothing of a list that fails after its connection was removed', async () => {
+  it('ignores a list that fails after its connection was removed', async () => {
     const source = new FakeSource([['cluster-a']]);
     const settings = [{ name: 'prod', region: 'us-east-1' }];
     const { tree, row, rows, reported } = treeOf({ prod: source }, { settings });
@@ -288,7 +288,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(reported, []);
   });
 
-  it('has an id for each of two wrong connections that read the same', async () => {
+  it('gives different ids to two invalid connections with the same label', async () => {
     const settings = ['prod', 'prod', 'prod'].map((name) => ({ name, region: 'us-east-1' }));
     const { rows } = treeOf({}, { settings });
     const [, second, third] = await rows();
@@ -296,7 +296,7 @@ describe('the tree of clusters', () => {
     assert.notEqual(second!.item.id, third!.item.id);
   });
 
-  it('says in a sentence why a list is empty', async () => {
+  it('explains why a list is empty', async () => {
     const { row, rows } = treeOf({ prod: new FakeSource([[]]), test: new FakeSource([['c']]) });
     const [message] = await rows(await row('prod'));
     assert.match(message!.label, /^No log group begins with \/aws\/cloudhsm\/ in this region\./);
@@ -321,7 +321,7 @@ describe('the tree of clusters', () => {
     }
   });
 
-  it('keeps what it has when a later page fails, and tries again on refresh', async () => {
+  it('keeps its rows when a later page fails, and retries on refresh', async () => {
     const source = new FakeSource([['cluster-a'], ['cluster-b']]);
     const { tree, row, rows } = treeOf({ prod: source });
     const prod = await row('prod');
@@ -336,7 +336,7 @@ describe('the tree of clusters', () => {
     assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'cluster-b']);
   });
 
-  it('shows the sentence of a connection that the settings spell wrongly', async () => {
+  it('shows an error for each invalid connection in the settings', async () => {
     const settings = [{ name: 'prod', region: 'us-east-1' }, { name: 'x' }, 'y'];
     const { rows } = treeOf({}, { settings });
     const [prod, noRegion, noObject] = await rows();
@@ -350,7 +350,7 @@ describe('the tree of clusters', () => {
     assert.notEqual(noRegion!.item.id, noObject!.item.id);
   });
 
-  it('shows no words of an error that it did not expect, and logs it', async () => {
+  it('logs an unexpected error and shows only a generic message', async () => {
     const source = new FakeSource([['cluster-a']]);
     const { row, rows, reported } = treeOf({ prod: source });
     const error = new TypeError("Cannot read properties of undefined (reading 'x')");
@@ -412,7 +412,7 @@ describe('the tree of clusters', () => {
       ['serviceUnavailable', /internal error\. Try again in a minute/, 'error.retry'],
       ['dropBeforeAnswer', /then try again\.$/, 'error.retry'],
     ] as const) {
-      it(`says in a sentence what is wrong and what to do: ${kind}`, async () => {
+      it(`says what is wrong and what to do: ${kind}`, async () => {
         endpoint.faults.add({ kind });
         const shown = await failureOf(at(endpoint.url));
         assert.match(shown.label, sentence);
@@ -431,7 +431,7 @@ describe('the tree of clusters', () => {
       );
     });
 
-    it('says where nothing answers', async () => {
+    it('names the address that does not answer', async () => {
       const port = await freePort();
       const { label, contextValue } = await failureOf(at(`http://127.0.0.1:${port}`));
       assert.match(
@@ -441,7 +441,7 @@ describe('the tree of clusters', () => {
       assert.equal(contextValue, 'error.editConnection');
     });
 
-    it('says how to sign in where the sign-in has expired', async () => {
+    it('says how to sign in when the sign-in has expired', async () => {
       const expired = Object.assign(
         new Error(
           'The SSO session associated with this profile has expired. To refresh this SSO session run aws sso login with the corresponding profile.',
@@ -469,7 +469,7 @@ describe('the tree of clusters', () => {
       assert.equal(contextValue, 'error.signIn');
     });
 
-    it('is whole again after a refresh', async () => {
+    it('recovers after a refresh', async () => {
       const off = endpoint.faults.add({ kind: 'expiredToken' });
       const { tree, row, rows } = treeOf({ prod: at(endpoint.url) });
       const prod = await row('prod');

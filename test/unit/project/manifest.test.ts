@@ -55,7 +55,7 @@ const reading = commands
   .filter((command) => /\.goTo(?:Next|Previous)|\.goTo(?:Time|Sequence)$/.test(command));
 
 describe('the commands of the extension', () => {
-  it('have a title in words, under CloudHSM in the palette', () => {
+  it('each have a title and the category CloudHSM', () => {
     for (const { command, title, category } of commands) {
       assert.equal(category, 'CloudHSM', command);
       const [, key = ''] = /^%(.+)%$/.exec(title) ?? [];
@@ -63,7 +63,7 @@ describe('the commands of the extension', () => {
     }
   });
 
-  it('have titles that are different in the palette', () => {
+  it('have distinct titles in the palette', () => {
     const shown = commands.filter(({ command }) => !hidden.includes(command));
     const titles = shown.map(({ title }) => words[title.slice(1, -1)]);
     assert.deepEqual([...new Set(titles)], titles);
@@ -86,7 +86,7 @@ describe('the commands of the extension', () => {
     }
   });
 
-  it('decode a stream and a raw log by that name, and no second item does the same', () => {
+  it('include exactly one menu item each for decoding a stream and a raw log', () => {
     const titlesIn = (menu: string, kind: string) =>
       (menus[menu] ?? [])
         .filter(({ command = '' }) => /\.(?:explore|open(?:Stream)?Decoded)$/.test(command))
@@ -106,7 +106,7 @@ describe('the commands of the extension', () => {
     assert.deepEqual(shown, ['cloudhsm.copyEventAsJson']);
   });
 
-  it('that are no longer there are in no menu and on no key', () => {
+  it('include every command that a menu or key binding refers to', () => {
     const known = commands.map(({ command }) => command);
     for (const { command } of [...Object.values(menus).flat(), ...keybindings]) {
       assert.ok(command === undefined || known.includes(command), command);
@@ -123,7 +123,7 @@ describe('the commands of the extension', () => {
     }
   });
 
-  it('are on no letter for which Windows would type a character instead', () => {
+  it('use no Ctrl+Alt shortcut that types a character with AltGr on Windows', () => {
     // With AltGr, which is Ctrl+Alt there: German, French, Polish, Spanish, Italian, Nordic, British.
     const typed = /[qem]|[acelnosxzu]|[aeiou]/;
     for (const { key = '', command } of keybindings) {
@@ -157,7 +157,7 @@ describe('the walkthrough', () => {
     }
   });
 
-  it('leads to commands that are there, and is done by them', () => {
+  it('uses only existing commands in its links and completion events', () => {
     for (const { description, completionEvents } of steps) {
       const links = (words[description.slice(1, -1)] ?? '').matchAll(/\]\(command:([\w.]+)[?)]/g);
       const events = completionEvents.map((event) => event.replace('onCommand:', ''));
@@ -175,7 +175,7 @@ describe('what is generated from the rules and the labels', () => {
     });
   }
 
-  it('leaves the setting open to the ids of other rules', () => {
+  it('lets the setting accept other rule ids too', () => {
     const { properties = {}, additionalProperties } =
       configuration.properties['cloudhsm.check.rules'] ?? {};
     assert.deepEqual(additionalProperties, Object.values(properties)[0]);

@@ -78,7 +78,7 @@ describe('the explorer', () => {
     assert.deepEqual(shown('is:failed since:2026-03-02T08:00Z'), [2, 2, false]);
   });
 
-  it('has a row with words for an event that is barely one @slow', () => {
+  it('describes even a malformed event in its row @slow', () => {
     const beyondDates =
       'Time: 01/01/26 00:00:00.0, usecs:9000000000000000000\nOpcode : CN_LOGIN (0xd)';
     for (const text of [
@@ -268,7 +268,7 @@ describe('the explorer', () => {
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
   });
 
-  it('says who did it in each line, as it was @slow', () => {
+  it('names the true actor in each line @slow', () => {
     const cluster = clusterStory(5);
     const model = exploredCluster(cluster);
     const known = new Map(cluster.events.flat().map(({ text, by }) => [text, by]));
@@ -282,7 +282,7 @@ describe('the explorer', () => {
 });
 
 describe('a line of the explorer', () => {
-  it('stands for a command with its copies, and for a backup from begin to end', () => {
+  it('groups a command with its copies, and a backup from start to end', () => {
     const cluster = smallCluster();
     const [first] = cluster.hsms;
     const from = cluster.now;
@@ -307,7 +307,7 @@ describe('a line of the explorer', () => {
     );
   });
 
-  it('stands for a failure that is repeated while others work, but not for the one that locks the user', () => {
+  it('groups a repeated failure despite other activity, but not the failure that locks the user', () => {
     const cluster = smallCluster();
     const [first, second] = cluster.hsms;
     if (first === undefined || second === undefined) return assert.fail();
@@ -371,7 +371,7 @@ describe('a line of the explorer', () => {
     }
   });
 
-  it('leads from line to line with failures, and over none of them', () => {
+  it('steps through the lines with failures without skipping any', () => {
     const model = exploredCluster(clusterStory());
     const failed = linesOf(model).flatMap((line, index) =>
       line.kind === 'event' && line.isFailed ? index : [],

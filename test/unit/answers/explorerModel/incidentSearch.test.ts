@@ -65,7 +65,7 @@ describe('the search for an incident', () => {
     assert.equal(atOnce(exported).length, 12);
   });
 
-  it('finds nothing and says so once the verdict no longer has it', () => {
+  it('finds nothing, and says so, once the incident no longer exists', () => {
     const model = theft();
     atOnce(model.search(model.facts.incidents[0]!.search));
     const { coverage, faults } = atOnce(model.checkRules({ ...readRules('{}'), rules: [] }));

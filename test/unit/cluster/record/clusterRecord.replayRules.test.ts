@@ -35,7 +35,7 @@ const onOf = (state: ClusterState, user: string): readonly string[] | undefined 
   state.users.find(({ name }) => name === user)?.on;
 
 describe('the replay of a cluster', () => {
-  it('leaves a user on the HSM that surely was not told of the deletion', () => {
+  it('keeps a deleted user on an HSM that certainly missed the deletion', () => {
     const { cluster, hsms } = threeHsms();
     const admin = cluster.connect(hsms[0]).logIn('admin');
     admin.lose(hsms[2]);
@@ -45,7 +45,7 @@ describe('the replay of a cluster', () => {
     assert.deepEqual(onOf(endOf(cluster), 'archive_app'), [hsmNames.third]);
   });
 
-  it('takes a log that is named for an HSM for its log, also where numbers are missing', () => {
+  it('treats a log named after an HSM as that HSM’s log, even if sequence numbers are missing', () => {
     const isLeft = ({ sequence }: KnownEvent): boolean => sequence < 40 || sequence > 43;
     const logs = recordLogs(clusterStory().events, isLeft);
     const named = (name: string): RecordLog[] =>
@@ -54,7 +54,7 @@ describe('the replay of a cluster', () => {
     assert.equal(new ClusterRecord(named('log')).isMixed, true);
   });
 
-  it('takes a deletion for done where the log of an HSM has a gap then', () => {
+  it('assumes that a deletion reached an HSM whose log has a gap at that time', () => {
     const { cluster, hsms } = threeHsms();
     const admin = cluster.connect(hsms[0]).logIn('admin');
     admin.deleteUser('archive_app');

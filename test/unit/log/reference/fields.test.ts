@@ -21,7 +21,7 @@ describe('the fields', () => {
     assert.equal(unknown.title, 'Unknown field');
   });
 
-  it('should have a title each that starts with a capital letter', () => {
+  it('should each have a title that starts with a capital letter', () => {
     for (const { title } of [
       ...Object.values(fieldFacts),
       ...Object.values(certificateFieldFacts),

@@ -8,10 +8,10 @@ import { startEndpoint } from '../../../endpoint/server';
 import { listedItems } from '../../../fixtures/listedItems';
 import { cluster, day, hour, ServedHealth } from './servedHealth';
 
-describe('the health of a cluster by way of CloudWatch', () => {
+describe('cluster health from CloudWatch', () => {
   const served = new ServedHealth();
 
-  it('gives the alarms on the cluster with their state and last change, and no others', async () => {
+  it('returns only the cluster’s alarms, with their state and last change', async () => {
     served.endpoint.surroundings.alarms.push({
       AlarmName: 'other-cluster',
       Namespace: 'AWS/CloudHSM',
@@ -27,7 +27,7 @@ describe('the health of a cluster by way of CloudWatch', () => {
     assert.deepEqual([...found].sort(byName), [...expected].sort(byName));
   });
 
-  it('tells when alarms were on, and asks only of those that have changed since', async () => {
+  it('returns the times when alarms were on, and requests history only for those that changed', async () => {
     const alarms = await served.told.alarms(cluster);
     const times = await served.source().alarmTimes(alarms, day);
 
@@ -36,7 +36,7 @@ describe('the health of a cluster by way of CloudWatch', () => {
     assert.deepEqual(served.operations, ['DescribeAlarmHistory']);
   });
 
-  it('passes over history that it cannot read', async () => {
+  it('skips alarm history that it cannot parse', async () => {
     const other = await startEndpoint({ clock: served.clock });
     const [alarm] = (await served.told.alarms(cluster)).filter(({ state }) => state === 'ALARM');
     assert.ok(alarm);
@@ -56,7 +56,7 @@ describe('the health of a cluster by way of CloudWatch', () => {
     await other.stop();
   });
 
-  it('has the metrics of a cluster of a linked account, where the connection reads those', async () => {
+  it('returns the metrics of a linked account’s cluster only if the connection includes linked accounts', async () => {
     const monitoring = await startEndpoint({ clock: served.clock });
     const account = '444455556666';
     const point = [sampleNow - 5 * 60_000, 1] as const;
@@ -86,14 +86,14 @@ describe('the health of a cluster by way of CloudWatch', () => {
     await monitoring.stop();
   });
 
-  it('describes the cluster with its HSMs, and says of an unknown one that it is not there', async () => {
+  it('describes a cluster and its HSMs, and returns nothing for an unknown cluster', async () => {
     assert.deepEqual(await served.source().facts(cluster), await served.told.facts(cluster));
     const unknown = { ...cluster, logGroup: '/aws/cloudhsm/cluster-unknown' };
     assert.equal(await served.source().facts(unknown), undefined);
     assert.equal((await listedItems(served.source().allFacts())).length, 1);
   });
 
-  it('finds the role by which CloudHSM writes logs, and says where there is none', async () => {
+  it('finds CloudHSM’s service-linked role, and returns nothing if it is missing', async () => {
     assert.equal(await served.source().serviceRole(), await served.told.serviceRole());
     const [request] = served.endpoint.requests;
     assert.deepEqual(request?.input, {
@@ -138,7 +138,7 @@ describe('the health of a cluster by way of CloudWatch', () => {
     await many.stop();
   });
 
-  it('asks nothing of a time before the history of CloudTrail, and says so', async () => {
+  it('rejects a range older than CloudTrail’s history without making a request', async () => {
     const pages = served.source().trail({ range: { from: 0, to: sampleNow - 91 * 24 * hour } });
     await assert.rejects(
       pages[Symbol.asyncIterator]().next(),
@@ -205,7 +205,7 @@ describe('the health of a cluster by way of CloudWatch', () => {
       }
     });
 
-    it(`waits and tries again when ${operation} is throttled, and says so in the end`, async () => {
+    it(`retries when ${operation} is throttled, and reports lasting throttling`, async () => {
       // The SDK's backoff has no injectable clock. Zero jitter removes the delay.
       Math.random = () => 0;
       served.endpoint.faults.add({ kind: 'throttling' }, { operation, next: 1 });
@@ -215,7 +215,7 @@ describe('the health of a cluster by way of CloudWatch', () => {
     });
   }
 
-  it('says of a region without CloudHSM that it may not be there, and of the others that they cannot be reached', async () => {
+  it('blames an unknown host on the region for CloudHSM, and on the network for other services', async () => {
     const noAddress = (): Promise<never> =>
       Promise.reject(Object.assign(new Error('getaddrinfo ENOTFOUND'), { code: 'ENOTFOUND' }));
     const nowhere = new CloudWatchHealth(
@@ -252,7 +252,7 @@ describe('the health of a cluster by way of CloudWatch', () => {
     }
   });
 
-  it('tells of alarms on queries of the log, and of composite ones over all that concern the cluster', async () => {
+  it('includes the cluster’s log alarms, and composite alarms that depend on its alarms', async () => {
     const { compositeAlarms, logAlarms, alarmHistory } = served.endpoint.surroundings;
     const { logGroup } = cluster;
     const query = (name: string, ...LogGroupIdentifiers: string[]) => ({
@@ -300,7 +300,7 @@ describe('the health of a cluster by way of CloudWatch', () => {
     logAlarms.length = 0;
   });
 
-  it('tells the network of a cluster, and until when a change of its HSM type can be taken back', async () => {
+  it('returns a cluster’s network type and the rollback deadline for its HSM type', async () => {
     const until = sampleNow + 24 * hour;
     const { clusters } = served.endpoint.surroundings;
     clusters.push({
@@ -329,7 +329,7 @@ describe('the health of a cluster by way of CloudWatch', () => {
       },
   };
 
-  it('asks IAM at the one address of the partition', async () => {
+  it('calls IAM at the global endpoint of each partition', async () => {
     const { openRolesApi } = await import('../../../../src/sources/cloudwatch/health/rolesApi.js');
     for (const [region, host] of [
       ['eu-central-1', 'iam.amazonaws.com'],
@@ -346,7 +346,7 @@ describe('the health of a cluster by way of CloudWatch', () => {
     }
   });
 
-  it('signs for CloudHSM, at the address of CloudHSM in every partition', async () => {
+  it('signs requests for CloudHSM and sends them to its endpoint in each partition', async () => {
     const { openClustersApi } =
       await import('../../../../src/sources/cloudwatch/health/clustersApi.js');
     for (const [region, host] of [

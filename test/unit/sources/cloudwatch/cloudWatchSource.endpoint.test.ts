@@ -97,7 +97,7 @@ describe('CloudWatch source at an endpoint', () => {
     }
   });
 
-  it('makes many requests at once under one signal without a warning of a leak @slow', async () => {
+  it('makes many concurrent requests with one signal without a listener leak warning @slow', async () => {
     const source = await start({ pageLimits: { events: 1 }, latencyMs: 5 });
     const events = Array.from({ length: 5 }, (_, timestamp) => ({ timestamp, message: 'Time' }));
     endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', events);
@@ -121,7 +121,7 @@ describe('CloudWatch source at an endpoint', () => {
     );
   });
 
-  it('reads the clusters of linked accounts, and asks queries of them, where the connection says so', async () => {
+  it('reads and queries the clusters of linked accounts if the connection includes them', async () => {
     await start();
     const linked = '/aws/cloudhsm/cluster-b';
     endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', [{ timestamp: 1, message: 'Time' }]);
@@ -148,7 +148,7 @@ describe('CloudWatch source at an endpoint', () => {
     assert.deepEqual(endpoint.queries.all.at(-1)?.logGroups, logGroups);
   });
 
-  describe('of a log group whose class has no pages of events', () => {
+  describe('with a log group of the Infrequent Access class', () => {
     const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
     let source: CloudWatchSource;
     beforeEach(async () => {
@@ -172,23 +172,23 @@ describe('CloudWatch source at an endpoint', () => {
       }
     }
 
-    it('offers a query, without a request once a list has told the class', async () => {
+    it('offers a query, and makes no request if the class is known from a listing', async () => {
       await listedItems(source.clusters());
       endpoint.requests.length = 0;
       await refused();
       assert.deepEqual(endpoint.requests, []);
     });
 
-    it('offers a query also where the log group was never listed', refused);
+    it('offers a query even if the log group was never listed', refused);
 
-    it('says what the service said where nobody may ask for the class', async () => {
+    it('passes on the service’s error if looking up the class is denied', async () => {
       endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
       const pages = source.read({ cluster, name: 'hsm-a' }, { direction: 'older' });
       await assert.rejects(all(pages), /InvalidOperationException/);
     });
   });
 
-  it('lists what the paginators of the SDK list, empty pages on the way or not', async () => {
+  it('lists the same as the SDK’s paginators, despite empty pages', async () => {
     const source = await start();
     const logGroup = '/aws/cloudhsm/cluster-000';
     for (let number = 0; number < 120; number++) {
@@ -233,7 +233,7 @@ describe('CloudWatch source at an endpoint', () => {
     );
   });
 
-  it('pages lists of more than fifty', async () => {
+  it('splits lists of more than fifty items into pages', async () => {
     const source = await start();
     for (let number = 0; number < 120; number++) {
       const name = String(number).padStart(3, '0');
@@ -253,7 +253,7 @@ describe('CloudWatch source at an endpoint', () => {
     );
   });
 
-  it('knows how far the clock of the service is ahead of this one', async () => {
+  it('measures how far the service’s clock is ahead of the local one', async () => {
     const source = await start();
     await all(source.clusters());
     assert.equal(source.clockAhead, 0);
@@ -263,7 +263,7 @@ describe('CloudWatch source at an endpoint', () => {
     assert.ok(Math.abs(clockAhead - 7_200_000) < 60_000, `${clockAhead} ms`);
   });
 
-  it('opens a stream with one request for its events, the newest', async () => {
+  it('fetches a stream’s newest events with one request', async () => {
     const source = await start({ pageLimits: { events: 10 } });
     await fillWithSample(endpoint, new SampleSource());
     const stream = await firstStream(source);
@@ -274,7 +274,7 @@ describe('CloudWatch source at an endpoint', () => {
     assert.equal(asked('GetLogEvents'), 1);
   });
 
-  it('goes on from the place of an earlier page @slow', async () => {
+  it('resumes from the token of an earlier page @slow', async () => {
     const source = await start({ pageLimits: { events: 30 } });
     await fillWithSample(endpoint, new SampleSource());
     const stream = await firstStream(source);
@@ -287,7 +287,7 @@ describe('CloudWatch source at an endpoint', () => {
     );
   });
 
-  it('follows empty pages through', async () => {
+  it('continues past empty pages', async () => {
     const source = await start();
     await fillWithSample(endpoint, new SampleSource());
     const stream = await firstStream(source);
@@ -305,7 +305,7 @@ describe('CloudWatch source at an endpoint', () => {
     'internalFailure',
     'dropBeforeAnswer',
   ] as const) {
-    it(`gets over ${kind} by trying again`, async () => {
+    it(`recovers from ${kind} by retrying`, async () => {
       const source = await start();
       await fillWithSample(endpoint, new SampleSource());
       endpoint.faults.add({ kind }, { next: 1 });
@@ -333,7 +333,7 @@ describe('CloudWatch source at an endpoint', () => {
     });
   }
 
-  it('takes no answer without a content for an account without logs', async () => {
+  it('does not mistake an empty response for an account without logs', async () => {
     await start();
     const portal = createServer((_request, response) => response.end());
     await once(portal.listen(0, '127.0.0.1'), 'listening');
@@ -359,7 +359,7 @@ describe('CloudWatch source at an endpoint', () => {
     }
   });
 
-  it('says which log is gone', async () => {
+  it('names the log group or stream that does not exist', async () => {
     const source = await start();
     endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', []);
     const of = (logGroup: string): Cluster => ({ logGroup, name: 'a', arn: undefined });
@@ -374,7 +374,7 @@ describe('CloudWatch source at an endpoint', () => {
     );
   });
 
-  it('says that a place is not known any more', async () => {
+  it('explains that a page token has expired', async () => {
     const source = await start();
     await fillWithSample(endpoint, new SampleSource());
     const stream = await firstStream(source);
@@ -384,7 +384,7 @@ describe('CloudWatch source at an endpoint', () => {
     );
   });
 
-  it('stops at once when it is told to, also while the service is silent', async () => {
+  it('stops at once when aborted, even while waiting for a response', async () => {
     const source = await start();
     // Longer than the test timeout, so waiting for the response would fail.
     endpoint.faults.add({ kind: 'latency', milliseconds: 3_600_000 });

@@ -11,7 +11,7 @@ const newest = Date.UTC(2026, 2, 2);
 const id = 'cluster-a';
 const cluster: Cluster = { logGroup: `/aws/cloudhsm/${id}`, name: id, arn: undefined };
 
-describe('an endpoint that is not quite as AWS', () => {
+describe('an endpoint that behaves differently from AWS', () => {
   let files: AwsFiles;
   let endpoint: Endpoint;
 
@@ -48,7 +48,7 @@ describe('an endpoint that is not quite as AWS', () => {
   }
 
   for (const endToken of ['null', 'empty', 'repeated'] as const) {
-    it(`ends its lists with a token that is ${endToken}, and each is read once and whole`, async () => {
+    it(`has each list read once and completely if its last token is ${endToken}`, async () => {
       const source = await start({ endToken });
       const health = await source.health();
       assert.equal((await listedItems(source.clusters())).length, 1);
@@ -60,7 +60,7 @@ describe('an endpoint that is not quite as AWS', () => {
     });
   }
 
-  it('lacks calls: what is missing is said once, with the reason, and the rest is there', async () => {
+  it('has each unsupported call reported once, and the other calls still work', async () => {
     const source = await start({ missing: { DescribeAlarms: 500, ListMetrics: 501 } });
     const { errors, facts } = await readHealth(await source.health(), cluster);
     assert.equal(facts?.id, id);
@@ -73,7 +73,7 @@ describe('an endpoint that is not quite as AWS', () => {
     );
   });
 
-  it('writes times as texts: what is a time is understood, and a number that is none is not known', async () => {
+  it('may send times as strings: dates are parsed, and numeric fields are left unknown', async () => {
     const source = await start({ textTimes: true });
     const streams = await listedItems(source.streams(cluster));
     assert.deepEqual(

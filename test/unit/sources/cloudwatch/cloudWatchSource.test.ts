@@ -128,7 +128,7 @@ describe('CloudWatch source', () => {
       assert.equal(api.asked.length, 1);
     });
 
-    it('follow the prefix of the connection, and have a name when it is the whole one', async () => {
+    it('use the connection’s prefix, and have a name even if the prefix is the whole log group', async () => {
       const api = new FakeApi([{ logGroups: [{ logGroupName: '/copies/cluster-a' }] }]);
       const of = { ...connection, logGroupPrefix: '/copies/cluster-a' };
       assert.equal((await listedItems(source(api, of).clusters()))[0]!.name, 'cluster-a');
@@ -185,7 +185,7 @@ describe('CloudWatch source', () => {
   });
 
   describe('reading', () => {
-    it('begins with the newest page and ends at the token that comes back', async () => {
+    it('begins with the newest page and ends when the token repeats', async () => {
       const api = new FakeApi([
         { events: events(2, 3), nextBackwardToken: 'b1', nextForwardToken: 'f1' },
         { events: events(2, 1), nextBackwardToken: 'b2', nextForwardToken: 'f2' },
@@ -230,7 +230,7 @@ describe('CloudWatch source', () => {
       assert.equal(api.asked.length, 1);
     });
 
-    it('goes from the oldest on with the forward tokens', async () => {
+    it('starts at the oldest event and follows the forward tokens', async () => {
       const api = new FakeApi([
         { events: events(1), nextBackwardToken: 'b1', nextForwardToken: 'f1' },
         { events: [], nextBackwardToken: 'b2', nextForwardToken: 'f1' },
@@ -248,7 +248,7 @@ describe('CloudWatch source', () => {
       });
     });
 
-    it('follows empty pages through to the next one with events @slow', async () => {
+    it('skips empty pages until it finds one with events @slow', async () => {
       const api = new FakeApi([
         { events: [], nextBackwardToken: 'b1' },
         { events: [], nextBackwardToken: 'b2' },
@@ -276,7 +276,7 @@ describe('CloudWatch source', () => {
       );
     });
 
-    it('ends where the service gives no token at all', async () => {
+    it('ends if the service returns no token', async () => {
       const api = new FakeApi([{ events: events(1) }]);
       const pages = await all(source(api).read(stream, { direction: 'older' }));
       assert.equal(pages.length, 1);
@@ -292,7 +292,7 @@ describe('CloudWatch source', () => {
       assert.equal(api.opened, 1);
     });
 
-    it('become sentences when they fail, and reopen the connection', async () => {
+    it('fail with a readable error, and reopen the connection', async () => {
       const api = new FakeApi([failure('ExpiredTokenException'), { logGroups: [] }]);
       const clusters = source(api);
       await assert.rejects(all(clusters.clusters()), (error) => {
@@ -304,7 +304,7 @@ describe('CloudWatch source', () => {
       assert.equal(api.opened, 2);
     });
 
-    it('become sentences when the connection cannot be opened', async () => {
+    it('fail with a readable error if the connection cannot be opened', async () => {
       const broken = new CloudWatchSource(connection, {
         open: () => Promise.reject(new Error('Region not accepted: region="x"')),
         findProfile: () => Promise.reject(new Error('no files here')),
@@ -312,7 +312,7 @@ describe('CloudWatch source', () => {
       await assert.rejects(all(broken.clusters()), HumanError);
     });
 
-    it('carry the signal, and throw its abort unchanged', async () => {
+    it('pass on the signal, and rethrow its abort error unchanged', async () => {
       const abort = new DOMException('This operation was aborted', 'AbortError');
       const api = new FakeApi([abort]);
       const { signal } = new AbortController();
@@ -323,7 +323,7 @@ describe('CloudWatch source', () => {
       assert.equal(api.asked[0]!.signal, signal);
     });
 
-    it('are not made any more after an abort', async () => {
+    it('stop after an abort', async () => {
       const stopping = new AbortController();
       const api = new FakeApi([{ events: events(1), nextBackwardToken: 'b1' }]);
       const { signal } = stopping;

@@ -109,7 +109,7 @@ describe('a profile that asks for MFA', () => {
     );
   });
 
-  it('is told when no code was entered, and is asked again on the next try', async () => {
+  it('reports that no code was entered, and prompts again on the next try', async () => {
     const clusters = source('us-east-1', sessions(undefined));
     for (const count of [1, 2]) {
       await assert.rejects(listedItems(clusters.clusters()), (error) => {
@@ -126,7 +126,7 @@ describe('a profile that asks for MFA', () => {
     assert.deepEqual(asked, []);
   });
 
-  it('is told when AWS does not take the code, and goes on with the next one', async () => {
+  it('reports a rejected code, and works with the next one', async () => {
     isGood = false;
     const clusters = source('us-east-1', sessions('000000'));
     await assert.rejects(listedItems(clusters.clusters()), /rejected the MFA code/);
@@ -135,7 +135,7 @@ describe('a profile that asks for MFA', () => {
     assert.equal(codes.length, 2);
   });
 
-  it('is asked for one more code when AWS does not take the session any more, whatever used that', async () => {
+  it('prompts only once more when the session expires, however many sources share it', async () => {
     const mfa = sessions('123456');
     const first = source('us-east-1', mfa);
     const other = source('eu-central-1', mfa);
@@ -149,7 +149,7 @@ describe('a profile that asks for MFA', () => {
     assert.equal(codes.length, 2);
   });
 
-  it('asks nothing where there is no MFA', async () => {
+  it('does not affect a profile without MFA', async () => {
     assert.equal(
       await sessions('123456').credentials(
         { name: 'x', region: 'us-east-1', profile: 'default' },

@@ -17,7 +17,7 @@ describe('catching up with a stream', () => {
     ['many events', 10_000, 10],
     ['long events', 1400, 700],
   ] as const) {
-    it(`does not end in the middle of a backlog whose pages of ${what} take longer than they span`, () => {
+    it(`continues through a backlog whose pages of ${what} take longer to fetch than the time they span`, () => {
       let time = now;
       const catchingUp = new CatchingUp(() => time);
       for (let from = now - day; from < now - day + 20_000; from += 2000) {
@@ -29,7 +29,7 @@ describe('catching up with a stream', () => {
     });
   }
 
-  it('ends where small pages come no faster than their time goes on', () => {
+  it('ends when small pages take longer to fetch than the time they span', () => {
     let time = now;
     const catchingUp = new CatchingUp(() => time);
     assert.equal(catchingUp.isDone(page(now - day, 5), 5), false);
@@ -37,7 +37,7 @@ describe('catching up with a stream', () => {
     assert.equal(catchingUp.isDone(page(now - day + 2000, 5), 5), true);
   });
 
-  it("goes by the service's clock", () => {
+  it('uses the service’s clock', () => {
     let time = now;
     const catchingUp = new CatchingUp(() => time);
     const ahead = 3_600_000;

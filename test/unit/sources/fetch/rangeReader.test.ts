@@ -17,7 +17,7 @@ function events(from: number, count: number, step = 60_000, text = ''): StoredEv
   }));
 }
 
-describe('the reader of ranges', () => {
+describe('the range reader', () => {
   let clock: EagerClock;
   let scratch: ScratchSpool;
   beforeEach(async () => {
@@ -28,7 +28,7 @@ describe('the reader of ranges', () => {
 
   const reader = (): RangeReader => new RangeReader(scratch.spool, clock, () => 0.5);
 
-  it('names every part that it has not read of a range that is too long for a document @slow', async () => {
+  it('reports every unread part of a range that is too large for a document @slow', async () => {
     const stored = events(start, 120, 1000, 'x'.repeat(1_000_000));
     const source = new MemorySource(stored, 2);
     const range = { from: start, to: start + 120_000 };
@@ -53,7 +53,7 @@ describe('the reader of ranges', () => {
     ['ahead of', 2 * hour],
     ['behind', -2 * hour],
   ] as const) {
-    it(`finds what came since, with a clock hours ${what} the service's`, async () => {
+    it(`finds new events when the local clock is hours ${what} the service’s`, async () => {
       const log = events(start - hour, 60);
       const source = Object.assign(new MemorySource(log, 100), { clockAhead: -ahead });
       const range = { from: start - hour, to: endOfTime };
@@ -71,7 +71,7 @@ describe('the reader of ranges', () => {
     });
   }
 
-  it('does not let grow what it keeps of a log that is read again and again @slow', async () => {
+  it('keeps the spool bounded when a log is read repeatedly @slow', async () => {
     const range = { from: start - hour, to: endOfTime };
     const source = new MemorySource(events(start - hour, 60, 60_000, 'x'.repeat(1000)), 100);
     let shown: readonly StoredEvent[] = [];
@@ -86,7 +86,7 @@ describe('the reader of ranges', () => {
     assert.ok(spool.bytes < 30 * 62_000, `${spool.bytes} bytes of a log of 62 kB an hour`);
   });
 
-  it('has what it read though the disk has no room to tidy up', async () => {
+  it('returns its events even if cleaning up the spool fails', async () => {
     const source = new MemorySource(events(start - hour, 60), 100);
     scratch.spool.sweep = () => Promise.reject(new Error('no space'));
     const range = { from: start - hour, to: start };
@@ -94,7 +94,7 @@ describe('the reader of ranges', () => {
     assert.deepEqual([shown.length, unread], [60, []]);
   });
 
-  it('says of what another window gave up meanwhile that it did, not that somebody cancelled', async () => {
+  it('blames another window, not a cancellation, for events that the window evicted', async () => {
     const range = { from: start - 1000 * hour, to: start - 900 * hour };
     const source = new MemorySource(events(range.from, 100, hour), 100);
     await reader().read({ source, stream, key, range });
@@ -108,7 +108,7 @@ describe('the reader of ranges', () => {
     for (const { reason } of unread) assert.match(reason?.message ?? '', /^Another window/);
   });
 
-  it('has all of a long reading though the stream is opened again and again meanwhile', async () => {
+  it('completes a long read while the same stream is opened repeatedly', async () => {
     const stored = events(start - 1000 * hour, 600, hour);
     const source = new MemorySource(stored, 7);
     const one = reader();

@@ -133,13 +133,13 @@ describe('the check of why there are no logs', () => {
     assert.match(gone[2]!.command ?? '', /create-service-linked-role/);
   });
 
-  it('takes a cluster for alive that wrote a moment ago, though CloudHSM does not list it', async () => {
+  it('assumes that a cluster with recent events exists, even if CloudHSM does not list it', async () => {
     const [step] = await check({ facts: undefined, streams: [stream('hsm-a', now - 1000)] });
     assert.equal(step!.outcome, 'unknown');
     assert.match(step!.finding, /does not list cluster .* it exists\.$/);
   });
 
-  it('tells a cluster without an HSM and one that is not initialized', async () => {
+  it('reports a cluster that has no HSM or is not initialized', async () => {
     const [without] = await check({ facts: { ...facts, hsms: [] } });
     assert.match(without!.finding, /has no HSM/);
     const [uninitialized] = await check({ facts: { ...facts, state: 'UNINITIALIZED' } });
@@ -147,7 +147,7 @@ describe('the check of why there are no logs', () => {
     assert.match(uninitialized!.finding, /UNINITIALIZED/);
   });
 
-  it('asks nobody to create an HSM in a cluster that is deleted', async () => {
+  it('does not suggest creating an HSM in a deleted cluster', async () => {
     const [first] = await check({ facts: { ...facts, state: 'DELETED', hsms: [] } });
     assert.equal(first?.outcome, 'failed');
     assert.match(first.finding, /is DELETED: nothing writes a log any more/);
@@ -160,7 +160,7 @@ describe('the check of why there are no logs', () => {
     assert.match(steps[3]!.finding, /hsm-b/);
   });
 
-  it('says what the log group tells of a role that may not be looked at', async () => {
+  it('infers the role from the log group if iam:GetRole is denied', async () => {
     const step = (steps: readonly CheckStep[]): string => steps[2]!.finding;
     const had = /^You may not do iam:GetRole\. The log group shows that CloudHSM has had the role/;
     assert.match(step(await check({ denied: ['iam:GetRole'] })), had);
@@ -172,7 +172,7 @@ describe('the check of why there are no logs', () => {
     );
   });
 
-  it('tells streams without an event from events that have expired', async () => {
+  it('distinguishes empty streams from expired events', async () => {
     const silent = await check({
       streams: [stream('hsm-a', undefined), stream('hsm-b', undefined)],
     });
@@ -188,7 +188,7 @@ describe('the check of why there are no logs', () => {
     assert.match(expired[5]!.finding, /40 days ago, and has expired/);
   });
 
-  it('goes on without any one permission, and says which one is missing', async () => {
+  it('continues if any one permission is missing, and names it', async () => {
     const expected: Readonly<Record<string, string>> = {
       'cloudhsm:DescribeClusters': 'uppuppp',
       'iam:GetRole': 'ppupppp',
@@ -203,7 +203,7 @@ describe('the check of why there are no logs', () => {
     }
   });
 
-  it('does not call forbidden what failed in passing', async () => {
+  it('does not report a temporary failure as a missing permission', async () => {
     const throttled: LogSource = {
       ...sourceOf(healthy),
       // oxlint-disable-next-line require-yield, typescript/require-await -- it fails at once
@@ -217,7 +217,7 @@ describe('the check of why there are no logs', () => {
     assert.match(step.remedy ?? '', /again in a minute/);
   });
 
-  it('calls no cluster well of which an HSM has been silent for long', async () => {
+  it('does not pass a cluster in which an HSM has long been silent', async () => {
     const day = 86_400_000;
     const silent = await check({ streams: [stream('hsm-a', now), stream('hsm-b', now - 9 * day)] });
     assert.equal(outcomes(silent), 'pppppup');
@@ -239,7 +239,7 @@ describe('the check of why there are no logs', () => {
     assert.equal(unsure[5]!.outcome, 'passed', 'the silent one is most likely gone');
   });
 
-  it('looks at the streams of the HSMs that there are', async () => {
+  it('checks only the streams of existing HSMs', async () => {
     const others = [
       stream('hsm-gone', now),
       { ...stream('audit-certificates', now), kind: 'certificates' as const },
@@ -252,7 +252,7 @@ describe('the check of why there are no logs', () => {
     assert.equal(outcomes(unsure), 'uppuppp', 'which HSMs there are is not known');
   });
 
-  it('tries a search where the source has one', async () => {
+  it('tries a search if the source supports it', async () => {
     const searched: SearchOptions[] = [];
     const source: LogSource = {
       ...sourceOf(healthy),
@@ -279,7 +279,7 @@ describe('the check of why there are no logs', () => {
     assert.match(denied[7]!.finding, /FilterLogEvents/);
   });
 
-  it('says how long ago the newest event was, and which action hides the retention', async () => {
+  it('gives the age of the newest event, and names the permission needed to see the retention', async () => {
     const newest = async (days: number): Promise<string> =>
       (await check({ streams: [stream('hsm-a', now - days * 86_400_000)] }))[5]!.finding;
     assert.match(await newest(0), /, less than a day ago\.$/);
@@ -289,7 +289,7 @@ describe('the check of why there are no logs', () => {
     assert.match(retention!.finding, /logs:DescribeLogGroups/);
   });
 
-  it('waits for no stream of an HSM that is being made, and says that a cluster is not activated', async () => {
+  it('expects no stream from an HSM that is being created, and reports a cluster that is not activated', async () => {
     const made = { id: 'hsm-new', ...hsm, state: 'CREATE_IN_PROGRESS' };
     const young = await check({ facts: { ...facts, hsms: [...facts.hsms, made] } });
     assert.equal(outcomes(young), 'ppppppp');

@@ -54,7 +54,7 @@ describe('sample source', () => {
     });
   }
 
-  it('goes on from the place of an earlier page', async () => {
+  it('resumes from the token of an earlier page', async () => {
     const source = new SampleSource({ pageSize: 50 });
     const { streams } = await open(source);
     const pages = await all(source.read(streams[0]!, { direction: 'older' }));
@@ -63,7 +63,7 @@ describe('sample source', () => {
     assert.deepEqual(rest, pages.slice(1));
   });
 
-  it('refuses a place that it has not given', async () => {
+  it('rejects an invalid page token', async () => {
     const source = new SampleSource();
     const { streams } = await open(source);
     for (const options of [
@@ -87,7 +87,7 @@ describe('sample source', () => {
     );
   });
 
-  it('stops when it is told to', async () => {
+  it('stops when aborted', async () => {
     const source = new SampleSource({ pageSize: 1 });
     const { streams } = await open(source);
     const stopping = new AbortController();

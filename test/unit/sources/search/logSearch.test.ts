@@ -89,7 +89,7 @@ describe('searching a cluster', () => {
     });
   }
 
-  it('gives events in their order @slow', async () => {
+  it('returns events in time order @slow', async () => {
     const { events } = await search({});
     const times = events.map(({ timestamp }) => timestamp);
     assert.deepEqual(
@@ -106,7 +106,7 @@ describe('searching a cluster', () => {
     assert.ok(asked.length <= 9, `${asked.length} requests`);
   });
 
-  it('of a few hours with few events asks once', async () => {
+  it('makes one search for a short range with few events', async () => {
     const noon = Date.UTC(2026, 3, 17, 12);
     const hour = { from: noon, to: noon + 3_600_000 };
     endpoint.requests.length = 0;
@@ -121,7 +121,7 @@ describe('searching a cluster', () => {
     assert.deepEqual(texts(events), texts(matching(query, inside, ({ message }) => message)));
   });
 
-  it('shares among its readers a slice that turns out dense, and asks for nothing twice @slow', async () => {
+  it('splits a dense slice among its readers, and requests no part twice @slow', async () => {
     // All events lie at the end of 40 years, in one of the slices.
     const long = { from: range.from - 40 * 365 * 86_400_000, to: range.to };
     endpoint.requests.length = 0;
@@ -137,7 +137,7 @@ describe('searching a cluster', () => {
     assert.ok(endpoint.requests.length < 8 + 3 * (stored.length / 40));
   });
 
-  it('says how much it has searched, never less than before @slow', async () => {
+  it('reports progress that never decreases and ends at 100% @slow', async () => {
     const parts: number[] = [];
     await searchLogs(
       source,
@@ -156,13 +156,13 @@ describe('searching a cluster', () => {
     assert.ok(Math.abs((parts.at(-1) ?? 0) - 1) < 1e-9);
   });
 
-  it('of a stream finds none of another one', async () => {
+  it('returns only the events of the requested stream', async () => {
     const stream = stored[0]?.stream ?? '';
     const { events } = await search({}, { streams: [stream] });
     assert.deepEqual(texts(events), texts(stored.filter((event) => event.stream === stream)));
   });
 
-  it('in a range finds what has its first moment, not its end', async () => {
+  it('includes the start of a range and excludes its end', async () => {
     const times = stored.map(({ timestamp }) => timestamp).sort((one, other) => one - other);
     const from = times[20] ?? 0;
     const to = times[60] ?? 0;
@@ -171,7 +171,7 @@ describe('searching a cluster', () => {
     assert.deepEqual(texts(events), texts(inside));
   });
 
-  it('without an end finds all that is later than this clock says @slow', async () => {
+  it('finds events later than the local clock if the range has no end @slow', async () => {
     const newest = Math.max(...stored.map(({ timestamp }) => timestamp));
     const parts: number[] = [];
     const { events, unread } = await searchLogs(
@@ -194,7 +194,7 @@ describe('searching a cluster', () => {
     assert.ok(parts.every((part) => part >= 0 && part <= 1));
   });
 
-  it('knows the latest failure after one request', async () => {
+  it('finds the latest failure with one request', async () => {
     const failed = { filter: searchedBy({ outcomes: ['failure'] }) } as const;
     const [newest = assert.fail()] = matching(failed, stored, ({ message }) => message).toSorted(
       (one, other) => other.timestamp - one.timestamp,
@@ -215,7 +215,7 @@ describe('searching a cluster', () => {
     assert.equal(events.at(-1)?.message, newest.message);
   });
 
-  it('finds the same before 2024, of which CloudWatch gives no newest events first', async () => {
+  it('finds events from before 2024, which CloudWatch cannot return newest first', async () => {
     const old = { logGroup: '/aws/cloudhsm/cluster-old', name: 'cluster-old', arn: undefined };
     const first = Date.UTC(2023, 11, 31);
     const last = Date.UTC(2024, 0, 2);
@@ -227,7 +227,7 @@ describe('searching a cluster', () => {
     assert.deepEqual([found.length, unread, failure], [200, [], undefined]);
   });
 
-  it('finds the same whatever order pages have over the streams @slow', async () => {
+  it('finds the same events however the pages interleave the streams @slow', async () => {
     const other = await startEndpoint({
       pageLimits: { events: 40 },
       dialect: { streamsInTurn: true },
@@ -248,14 +248,14 @@ describe('searching a cluster', () => {
     }
   });
 
-  it('searches more streams than the service takes names of @slow', async () => {
+  it('searches more streams than one request may name @slow', async () => {
     const names = [...new Set(stored.map(({ stream }) => stream))].slice(0, 2);
     const streams = [...names, ...Array.from({ length: 99 }, (_, index) => `hsm-${index}`)];
     const { events } = await search({}, { streams });
     assert.deepEqual(texts(events), texts(stored.filter(({ stream }) => names.includes(stream))));
   });
 
-  it('takes a filter pattern as it is', async () => {
+  it('passes a filter pattern on unchanged', async () => {
     const query = { pattern: 'CN_LOGIN -"HSM Error"' };
     const { events } = await search(query);
     assert.ok(events.length > 0);
@@ -269,7 +269,7 @@ describe('searching a cluster', () => {
     );
   });
 
-  it('finds the same through throttling, empty pages and failures of the service @slow', async () => {
+  it('finds the same events despite throttling, empty pages and service failures @slow', async () => {
     endpoint.faults.add({ kind: 'emptyPage' }, { operation: 'FilterLogEvents', next: 5 });
     endpoint.faults.add({ kind: 'internalFailure' }, { operation: 'FilterLogEvents', next: 3 });
     endpoint.faults.add({ kind: 'throttling' }, { operation: 'FilterLogEvents', next: 3 });
@@ -278,7 +278,7 @@ describe('searching a cluster', () => {
     assert.deepEqual(unread, []);
   });
 
-  it('of parts of a range asks for nothing else', async () => {
+  it('requests only the given parts of a range', async () => {
     const middle = Math.floor((range.from + range.to) / 2);
     const parts = [{ from: middle, to: middle + 60_000 }];
     endpoint.requests.length = 0;
@@ -303,7 +303,7 @@ describe('searching a cluster', () => {
     assert.ok(isCapped);
   });
 
-  it('that is cancelled keeps what has come and says what is missing', async () => {
+  it('keeps its results when cancelled, and reports what is missing', async () => {
     const abort = new AbortController();
     const { events, unread } = await searchLogs(
       source,
@@ -328,19 +328,19 @@ describe('searching a cluster', () => {
     }
   });
 
-  it('that may not search says so, and that nothing was searched', async () => {
+  it('reports a denied search, and marks the whole range as unread', async () => {
     endpoint.faults.add({ kind: 'accessDenied' });
     const { events, unread, failure } = await search({});
     assert.match(failure?.message ?? '', /do not allow logs:FilterLogEvents/);
     assert.deepEqual([events, unread], [[], [range]]);
   });
 
-  it('says what is wrong with a pattern that the service does not take', async () => {
+  it('reports a pattern that the service rejects', async () => {
     const { failure } = await search({ pattern: '"open' });
     assert.match(failure?.message ?? '', /pattern/);
   });
 
-  it('of the sample reads its events, for it reads no patterns', async () => {
+  it('filters the sample’s events locally, and rejects a pattern for it', async () => {
     const query: SearchQuery = { filter: searchedBy({ opcodes: ['CN_CREATE_USER'] }) };
     const { events } = await search(query, { from: sample });
     assert.deepEqual(texts(events), wanted(query));

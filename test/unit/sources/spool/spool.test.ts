@@ -40,7 +40,7 @@ describe('the spool', () => {
   const names = async (stream: StreamSpool): Promise<string[]> =>
     readdir(stream.folder).catch(() => []);
 
-  it('keeps texts as they are, pages written in either direction', async () => {
+  it('keeps texts unchanged, whichever direction the pages are written in', async () => {
     const stream = await spool.open(['a']);
     const writer = stream.writer(now);
     await writer.add(events(30, 5), { from: 30, to: 40 });
@@ -57,7 +57,7 @@ describe('the spool', () => {
     assert.deepEqual(stream.covered(allTime), [{ from: 0, to: 40 }]);
   });
 
-  it('reads on in the replacement of a segment that another process removes', async () => {
+  it('continues reading when another process replaces a segment', async () => {
     // Several batches, which end inside a millisecond.
     const all = events(0, 900, 'x'.repeat(1000)).map((event, at) => ({
       ...event,
@@ -88,7 +88,7 @@ describe('the spool', () => {
     assert.deepEqual(read, all);
   });
 
-  it('keeps texts apart of which one ends and the next begins with half a character', async () => {
+  it('does not join halves of a surrogate pair across two events', async () => {
     const stream = await spool.open(['a']);
     const halves = ['a\ud83d', '\udd11b'].map((message, index) => ({ timestamp: index, message }));
     const writer = stream.writer(now);
@@ -107,7 +107,7 @@ describe('the spool', () => {
     assert.deepEqual(await spooled(await scratch.other().open(['a'])), []);
   });
 
-  it('takes where two windows have read the same what was read last, and no event twice', async () => {
+  it('prefers the latest read where two windows overlap, and duplicates no event', async () => {
     const here = await spool.open(['a']);
     const there = await scratch.other().open(['a']);
     await write(here, 0, 20, 'here', now);
@@ -124,7 +124,7 @@ describe('the spool', () => {
     ]);
   });
 
-  it('wants again what was read before it had settled', async () => {
+  it('asks again for a time that was read before it had settled', async () => {
     const stream = await spool.open(['a']);
     const writer = stream.writer(now);
     await writer.add([], { from: 0, to: now });
@@ -134,7 +134,7 @@ describe('the spool', () => {
     assert.deepEqual(stream.covered({ from: 0, to: now }), [{ from: 0, to: now }]);
   });
 
-  it('takes a text that is cut off for missing', async () => {
+  it('treats a truncated text file as missing', async () => {
     const stream = await spool.open(['a']);
     await write(stream, 0, 20);
     const text = (await names(stream)).find((name) => name.endsWith('.text'));
@@ -145,7 +145,7 @@ describe('the spool', () => {
     assert.deepEqual(other.covered(allTime), []);
   });
 
-  it('sweeps what others have replaced', async () => {
+  it('deletes segments that newer ones have replaced', async () => {
     const stream = await spool.open(['a']);
     await write(stream, 5, 10, 'old', now);
     await write(stream, 0, 20, 'new', now + 1);
@@ -156,7 +156,7 @@ describe('the spool', () => {
     assert.deepEqual(await spooled(stream), events(0, 20, 'new'));
   });
 
-  it('makes room by giving up what has not been used for longest, and nothing that is in use', async () => {
+  it('evicts the least recently used stream, but none that is in use', async () => {
     for (const name of ['old', 'older', 'open']) {
       clock.time = now + { old: 2, older: 1, open: 0 }[name]!;
       const stream = await spool.open([name]);
@@ -171,7 +171,7 @@ describe('the spool', () => {
     assert.deepEqual([await left('old'), await left('older'), await left('open')], [30, 0, 30]);
   });
 
-  it('makes room in a stream that is read, outside what is read of it', async () => {
+  it('evicts parts of an open stream only outside the range being read', async () => {
     const range = { from: 100, to: 130 };
     const stream = await spool.open(['a'], range);
     for (const [index, from] of [0, 30, 60, 100].entries()) {
@@ -185,7 +185,7 @@ describe('the spool', () => {
     assert.deepEqual(await spooled(other), [...events(60, 30), ...events(100, 30)]);
   });
 
-  it('gives up at once what it has used itself and given back', async () => {
+  it('may evict a stream as soon as it has released it', async () => {
     for (const name of ['old', 'new']) {
       clock.time += 1000;
       const stream = await spool.open([name]);
@@ -197,7 +197,7 @@ describe('the spool', () => {
     assert.deepEqual([await left('old'), await left('new')], [0, 50]);
   });
 
-  it('leaves alone what it has given back where another window is writing to it', async () => {
+  it('does not evict a released stream that another window is writing to', async () => {
     const stream = await spool.open(['a']);
     await write(stream, 0, 100);
     const writer = (await scratch.other().open(['a'])).writer(now);
@@ -209,7 +209,7 @@ describe('the spool', () => {
     assert.equal(length, 105);
   });
 
-  it('keeps what is committed while it looks what is there', async () => {
+  it('keeps a segment that is committed during a refresh', async () => {
     let listed = (): void => undefined;
     let goOn = (): void => undefined;
     const isListed = new Promise<void>((resolve) => (listed = resolve));
@@ -237,7 +237,7 @@ describe('the spool', () => {
     assert.deepEqual(stream.covered(allTime), [{ from: 0, to: 20 }]);
   });
 
-  it('leaves alone what another window used a moment ago', async () => {
+  it('does not evict a stream that another window has just used', async () => {
     const other = scratch.other();
     await write(await other.open(['a']), 0, 50);
     await write(await spool.open(['b']), 0, 50);
@@ -250,7 +250,7 @@ describe('the spool', () => {
     assert.equal((await spooled(await other.open(['a']))).length, 50);
   });
 
-  it('sweeps up a day later what a window left behind that was killed', async () => {
+  it('deletes the leftover files of a killed window after a day', async () => {
     const stream = await spool.open(['a']);
     await write(stream, 0, 3);
     const left = ['killed.text', '0_1_2_3_4_x.index.part'].map((name) =>

@@ -41,7 +41,7 @@ const health: Partial<HealthSource> = {
 /* oxlint-enable typescript/require-await */
 
 describe('the events of a timeline', () => {
-  it('are what could be read of each stream, with the reason why the rest could not', async () => {
+  it('include what was read of each stream, with the reason why the rest was not', async () => {
     const { streams, notes } = (await lastOf(
       loadEvents(
         source as LogSource,
@@ -66,7 +66,7 @@ describe('the events of a timeline', () => {
     ]);
   });
 
-  it('say from when on CloudTrail is whole, where it turns requests away later too', async () => {
+  it('say which CloudTrail calls are missing when later requests are throttled', async () => {
     const throttled: Partial<HealthSource> = {
       // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, this is at hand
       async *trail({ name } = {}) {
@@ -98,7 +98,7 @@ describe('the events of a timeline', () => {
     }
   });
 
-  it('do not wait for CloudTrail where that takes long: its events come then', async () => {
+  it('do not wait for a slow CloudTrail, and are updated when it answers', async () => {
     let give: (() => void) | undefined;
     const slow: Partial<HealthSource> = {
       async *trail() {

@@ -32,7 +32,7 @@ function listOf(
 }
 
 describe('a list of the tree', () => {
-  it('shows its favourites first, those that were not loaded too, each once', async () => {
+  it('shows its favourites first and once each, including those not loaded yet', async () => {
     const { list, asked } = listOf(['a', 'b', 'c', 'd', 'dd'], ['b', 'd']);
     assert.deepEqual((await list.shown()).items, ['b', 'd', 'a']);
     assert.deepEqual(asked, ['d']);
@@ -43,13 +43,13 @@ describe('a list of the tree', () => {
     assert.deepEqual(asked, ['d'], 'asked once');
   });
 
-  it('asks for no favourite by name where everything is loaded', async () => {
+  it('does not look up a favourite by name if everything is loaded', async () => {
     const { list, asked } = listOf(['a', 'b'], ['gone']);
     assert.deepEqual((await list.shown()).items, ['a', 'b']);
     assert.deepEqual(asked, []);
   });
 
-  it('is whole where a favourite is gone, or cannot be asked for', async () => {
+  it('still shows its items if a favourite is gone or its lookup fails', async () => {
     const gone = listOf(['a', 'b', 'c', 'gone-too'], ['gone']);
     assert.deepEqual((await gone.list.shown()).items, ['a', 'b']);
     const failing = listOf(['a', 'b', 'c'], ['c'], { fails: 'c' });
@@ -58,7 +58,7 @@ describe('a list of the tree', () => {
     assert.equal(failing.reported.length, 1);
   });
 
-  it('shows of the favourites what its filter lets through', async () => {
+  it('applies its filter to favourites too', async () => {
     const { list } = listOf(['a1', 'b1', 'a2', 'b2', 'a3'], ['b2', 'a2'], { filter: 'a' });
     assert.deepEqual((await list.shown()).items, ['a2', 'a1']);
     list.setFilter('');
@@ -78,7 +78,7 @@ describe('a list of the tree', () => {
     assert.equal(asked.length, before + 1);
   });
 
-  it('has more to load of what a filter shows, and nothing where that is complete', async () => {
+  it('offers to load more only while the filtered list is incomplete', async () => {
     const { list } = listOf(['ant', 'bee', 'cat', 'bear', 'bull']);
     for (const [filter, isPart] of [
       [undefined, true],
@@ -96,20 +96,20 @@ describe('a list of the tree', () => {
 });
 
 describe('a filter of names', () => {
-  it('shows the list as it is without a text', async () => {
+  it('leaves the list unchanged when it is empty', async () => {
     const { list, asked } = listOf(['a', 'b', 'c']);
     const { items, hasMore } = await list.shown();
     assert.deepEqual([items, hasMore, asked], [['a', 'b'], true, []]);
   });
 
-  it('looks for a part of the name, in any case, in a list that is whole', async () => {
+  it('matches any part of a name, ignoring case, in a fully loaded list', async () => {
     const { list, asked } = listOf(['hsm-ABC', 'hsm-xyz']);
     list.setFilter('abc');
     const { items, hasMore } = await list.shown();
     assert.deepEqual([items, hasMore, asked], [['hsm-ABC'], false, []]);
   });
 
-  it('asks the service for what begins so where there are more pages, and shows nothing twice', async () => {
+  it('asks the service for the prefix if there are more pages, and shows no duplicates', async () => {
     const { list, asked } = listOf(['y-h', 'h1', 'h2', 'x', 'h3', 'h4']);
     list.setFilter('h');
     assert.deepEqual((await list.shown()).items, ['y-h', 'h1', 'h2']);

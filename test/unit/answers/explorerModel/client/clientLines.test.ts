@@ -80,7 +80,7 @@ describe('client lines in the explorer', () => {
     }
   });
 
-  it('stand below a fold whose newest event is later', () => {
+  it('appear below a folded row whose newest event is later', () => {
     const cluster = smallCluster();
     const times = [1, 2, 3].map(() => {
       cluster.pass(7);
@@ -236,7 +236,7 @@ describe('client lines in the explorer', () => {
     assert.match(textOf(model.overview.findings[0]?.words), /: 2 failures\. /);
   });
 
-  it('count a fault once, and its consequence not as the same words elsewhere', () => {
+  it('count a fault and its consequence once, apart from the same message elsewhere', () => {
     const noKey = 'The private key was not found at: pkcs11:object=web';
     const refused = '00AB:error:418000A0:PKCS#11 module:ERR_CKR_error:PIN incorrect:p11_slot.c:1:';
     const model = explored(new SimulatedCluster(1), [noKey, refused, '$ openssl req', noKey]);

@@ -14,9 +14,9 @@ const writers: Readonly<Record<string, (line: string) => object>> = {
   'an agent of CloudWatch Logs': (line) => ({ timestamp: 1, message: line, ingestionTime: 2 }),
 };
 
-describe('events of which each line is a record', () => {
+describe('events that are split into one record per line', () => {
   for (const [title, write] of Object.entries(writers)) {
-    it(`are whole: ${title}`, () => {
+    it(`are reassembled: ${title}`, () => {
       const records = lines.filter((line) => line !== '' || title.includes('Docker')).map(write);
       const content = records.map((record) => `${JSON.stringify(record)}\n`).join('');
       for (const size of [Infinity, 60]) {
@@ -30,7 +30,7 @@ describe('events of which each line is a record', () => {
     });
   }
 
-  it('are whole in a table with a row a line', () => {
+  it('are reassembled from a table with one row per line', () => {
     const rows = lines.filter((line) => line !== '').map((line) => `"${line}",x`);
     const { records } = readBytes(`line,note\n${rows.join('\n')}\n`);
     assert.deepEqual(
@@ -39,7 +39,7 @@ describe('events of which each line is a record', () => {
     );
   });
 
-  it('are kept apart where two streams come in turn, and have the stream that a tool puts before them', () => {
+  it('are kept apart when two streams interleave, and take their stream from a tool’s prefix', () => {
     const [one = '', two = ''] = messages;
     const streams = ['hsm-abcdefghij2', 'hsm-zyxwvut7654'];
     const record = (at: number, line = ''): string =>

@@ -13,7 +13,7 @@ function shown({ text }: StreamText): readonly string[] {
 }
 
 describe('the text of a stream', () => {
-  it('takes in the events that are new, whatever of the last minute comes again', () => {
+  it('adds only the new events when the last minute is delivered again', () => {
     const text = new StreamText();
     text.addOlder(events(1 * minute, 2 * minute, 2 * minute + 5), false);
     const add = text.newer();
@@ -26,7 +26,7 @@ describe('the text of a stream', () => {
     assert.equal(text.eventCount, 5);
   });
 
-  it('shows an event twice that is stored twice', () => {
+  it('shows an event twice if it is stored twice', () => {
     const text = new StreamText();
     text.addOlder(events(1, 5), true);
     assert.equal(text.newer()(events(1, 5, 5)), 1);
@@ -34,7 +34,7 @@ describe('the text of a stream', () => {
     assert.equal(text.newer()(events(1, 5, 5)), 0);
   });
 
-  it('puts an event that was delivered late where it belongs', () => {
+  it('inserts a late event in time order', () => {
     const text = new StreamText();
     text.addOlder(events(10, 20, 50), true);
     assert.equal(text.newerFrom, 0);
@@ -42,7 +42,7 @@ describe('the text of a stream', () => {
     assert.deepEqual(shown(text), ['at 10', 'at 20', 'at 30', 'at 50']);
   });
 
-  it('asks for no event of the page before, which may hold some of its first millisecond', () => {
+  it('polls from after its first millisecond, which the previous page may share', () => {
     const text = new StreamText();
     text.addOlder(events(10, 20), false);
     assert.equal(text.newerFrom, 11);
@@ -52,7 +52,7 @@ describe('the text of a stream', () => {
     assert.deepEqual(shown(text), ['at 5', 'at 10', 'at 10', 'at 20']);
   });
 
-  it('knows a minute again and not more, so that memory stays flat', () => {
+  it('rereads only the last minute, so that memory stays flat', () => {
     const text = new StreamText();
     text.addOlder(events(1), true);
     text.newer()(events(1, 5 * minute, 9 * minute));
@@ -60,7 +60,7 @@ describe('the text of a stream', () => {
     assert.equal(text.newer()(events(9 * minute)), 0);
   });
 
-  it('of a stream without events begins with the first that comes', () => {
+  it('starts empty for an empty stream, and adds the first event that arrives', () => {
     const text = new StreamText();
     text.addOlder([], true);
     assert.equal(text.text, '');
