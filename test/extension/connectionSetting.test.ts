@@ -15,7 +15,7 @@ describe('the setting of the connections', () => {
     await resetSettings();
   });
 
-  it('is the user’s alone: no workspace can send signed requests to an endpoint or by a profile', async () => {
+  it('is read only from user settings, so a workspace cannot redirect signed requests', async () => {
     await activated();
     const own = [{ name: 'own', region: 'eu-central-1' }];
     await set('cloudhsm.connections', own);

@@ -39,7 +39,7 @@ describe('a proxy that is set in VS Code', () => {
   }
 
   for (const support of ['override', 'fallback', 'on']) {
-    it(`is the way to CloudWatch with http.proxySupport at ${support}`, async () => {
+    it(`is used for CloudWatch with http.proxySupport set to ${support}`, async () => {
       await set('http.proxy', proxy.url);
       await set('http.proxySupport', support);
       assert.match(await open({ endpoint: 'http://logs.test' }), /^Time/);
@@ -57,7 +57,7 @@ describe('a proxy that is set in VS Code', () => {
     ['http.proxySupport', 'off'],
     ['http.noProxy', ['logs.test']],
   ] as const) {
-    it(`is passed by where ${name} says so`, async () => {
+    it(`is bypassed if ${name} says so`, async () => {
       await set('http.proxy', proxy.url);
       await set(name, value);
       await assert.rejects(open({ endpoint: 'http://logs.test' }));
@@ -65,7 +65,7 @@ describe('a proxy that is set in VS Code', () => {
     });
   }
 
-  it('is passed by on the way to this computer', async () => {
+  it('is bypassed for localhost', async () => {
     await set('http.proxy', proxy.url);
     assert.match(await open({ endpoint: endpoint.url }), /^Time/);
     assert.deepEqual(proxy.asked, []);

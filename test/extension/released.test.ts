@@ -91,7 +91,7 @@ describe('what version 0.1.0 stored', () => {
     });
   }
 
-  it('has its fetched events and search results in a later version, with no service to ask', async () => {
+  it('still opens its fetched events and search results without the service', async () => {
     assert.deepEqual(sequences((await later.streams.read(tab('fetched')))?.text), [0, 1, 2]);
     assert.deepEqual(sequences((await later.released.read(tab('search')))?.text), [1, 3]);
     assert.deepEqual(sequences((await later.decoded.read(tab('merged')))?.text), [0, 0, 2, 2]);

@@ -122,7 +122,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     }
   });
 
-  it('reads a file that is worth threads where the program was copied alone', async () => {
+  it('reads a file large enough for worker threads even if only cli.js was copied', async () => {
     const alone = path.join(scratch.path, 'cli.js');
     await copyFile(path.join(projectRoot, 'dist/cli.js'), alone);
     const large = path.join(scratch.path, 'large.log');

@@ -45,7 +45,7 @@ describe('an added listing', () => {
     assert.deepEqual([sources(cluster), sources(folder)], [[], ['given']]);
   });
 
-  it('is read again when its file changes, and says when that is cut or gone', async () => {
+  it('is read again when its file changes, and reports a truncated or deleted file', async () => {
     const text = keyList([plainKey(7, 'root'), plainKey(8, 'second')]);
     const { fsPath } = await file('added/changing.json', text);
     const listings = store();

@@ -117,7 +117,7 @@ describe('a stream of CloudWatch Logs', () => {
     ['unrecognizedClient', /AWS does not accept the access key of connection "local"/],
     ['serviceUnavailable', /reported an internal error\. Try again in a minute/],
   ] as const) {
-    it(`that cannot be read (${fault}) is an error whose text is the sentence`, async () => {
+    it(`fails with a readable error if it cannot be read (${fault})`, async () => {
       endpoint.faults.add({ kind: fault });
       const other = stored.uri(connection).with({ path: uri.path.replace('.hsm', '2.hsm') });
       await assert.rejects(
@@ -158,7 +158,7 @@ describe('a stream of CloudWatch Logs', () => {
     assert.deepEqual(shownEvents(document), [auditText()]);
   });
 
-  it('is asked for nothing more once it is whole', async () => {
+  it('makes no more requests for older events once it is complete', async () => {
     const address = streamUri({ connection, logGroup: '/aws/cloudhsm/cluster-odd', stream: 'one' });
     endpoint.store.seed('/aws/cloudhsm/cluster-odd', 'one', [
       { timestamp: 1, message: auditText() },
@@ -170,7 +170,7 @@ describe('a stream of CloudWatch Logs', () => {
     assert.deepEqual(endpoint.requests, []);
   });
 
-  it('keeps what is read at the top of the editor when older events come in above', async () => {
+  it('keeps the scroll position when older events are added above', async () => {
     const address = { connection, logGroup: '/aws/cloudhsm/cluster-odd', stream: 'hsm-long' };
     const events = Array.from({ length: page + 10 }, (_, sequence) => ({
       timestamp: sequence,
@@ -191,7 +191,7 @@ describe('a stream of CloudWatch Logs', () => {
     });
   });
 
-  describe('that goes on', () => {
+  describe('that keeps growing', () => {
     const address = { connection, logGroup: '/aws/cloudhsm/cluster-odd', stream: 'hsm-goes-on' };
     const events = Array.from({ length: 3 * page }, (_, sequence) => ({
       timestamp: sequence * 1000,
@@ -208,7 +208,7 @@ describe('a stream of CloudWatch Logs', () => {
         return shown.length === here - from && shown.at(-1) === events[here - 1]?.message.trimEnd();
       });
 
-    it('shows its newer events below, where nobody loses the place', async () => {
+    it('appends newer events without moving the cursor or the scroll position', async () => {
       here = 0;
       write(page + 10);
       const editor = await vscode.window.showTextDocument(streamUri(address));
@@ -241,7 +241,7 @@ describe('a stream of CloudWatch Logs', () => {
     });
   });
 
-  it('grows in a merged view by the older events of each', async () => {
+  it('loads the older events of every stream in a merged view', async () => {
     const address = { connection, logGroup: '/aws/cloudhsm/cluster-odd', stream: '' };
     const uris = ['hsm-one', 'hsm-two'].map((stream) => streamUri({ ...address, stream }));
     for (const stream of ['hsm-one', 'hsm-two']) {
@@ -259,7 +259,7 @@ describe('a stream of CloudWatch Logs', () => {
     await until('the older events of both are shown', () => document.lineCount === lines + 10);
   });
 
-  it('shows the text of the account that its connection leads to now', async () => {
+  it('reloads when its connection is changed to another endpoint', async () => {
     const other = await startEndpoint();
     const address = { connection, logGroup: '/aws/cloudhsm/cluster-odd', stream: 'hsm-both' };
     const [here, elsewhere] = [auditText({ sequence: 7 }), auditText({ sequence: 77 })];
@@ -283,7 +283,7 @@ describe('a stream of CloudWatch Logs', () => {
     }
   });
 
-  it('has no connection of a workspace, which could send requests elsewhere', async () => {
+  it('cannot take its connection from workspace settings', async () => {
     const update = vscode.workspace
       .getConfiguration()
       .update('cloudhsm.connections', [], vscode.ConfigurationTarget.Workspace);

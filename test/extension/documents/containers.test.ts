@@ -49,21 +49,21 @@ describe('a log in a container', () => {
     });
   }
 
-  it('opens decoded where it is compressed', async () => {
+  it('opens decoded if it is compressed', async () => {
     const records = recordForms.find(({ title }) => title.startsWith('subscription'));
     const content = gzipSync(records?.write(events) ?? '');
     const lines = eventLines(await openDecoded(await file('containers/records.gz', content)));
     assert.equal(lines.length, events.length);
   });
 
-  it('opens decoded where it is compressed and in UTF-16, as PowerShell writes it', async () => {
+  it('opens decoded if it is compressed and in UTF-16, as PowerShell writes it', async () => {
     const text = recordForms.find(({ title }) => title.startsWith('subscription'))?.write(events);
     const content = gzipSync(Buffer.from(`\ufeff${String(text)}`, 'utf16le'));
     const lines = eventLines(await openDecoded(await file('containers/utf16.gz', content)));
     assert.equal(lines.length, events.length);
   });
 
-  it('opens decoded where it is in the active editor', async () => {
+  it('opens decoded from the active editor', async () => {
     const answer = recordForms.find(({ title }) => title === 'aws logs filter-log-events');
     await vscode.window.showTextDocument(
       await file('containers/active.json', answer?.write(events) ?? ''),
@@ -72,7 +72,7 @@ describe('a log in a container', () => {
     assert.equal(activeEditor().document.uri.scheme, 'cloudhsm-decoded');
   });
 
-  it('is known by the folder of an export, and merged by it', async () => {
+  it('takes its HSM from the export’s folder name in a merged view', async () => {
     const hsms = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb'];
     const files = hsms.map((hsm) =>
       file(`containers/${hsm}/000000.log`, `${events[0]?.message ?? ''}\n`),

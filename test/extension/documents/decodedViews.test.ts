@@ -63,7 +63,7 @@ describe('a decoded view, for someone who prefers text', () => {
     await set('cloudhsm.decoded.columns', undefined);
   });
 
-  it('grows with its log, and both ways lead to the same event then', async () => {
+  it('grows with its log, and still maps between decoded and raw events', async () => {
     const all = events(40);
     const uri = await file('views/grown.hsmaudit', auditLog(...all.slice(0, 30)));
     const raw = await vscode.workspace.openTextDocument(uri);
@@ -126,7 +126,7 @@ describe('a decoded view, for someone who prefers text', () => {
     assert.ok(raw.getText().slice(raw.offsetAt(activeEditor().selection.active)).startsWith(key));
   });
 
-  it('leads from a key to what made it and to every line on it, and has an outline', async () => {
+  it('has definitions and references for a key, and an outline', async () => {
     await languageReady();
     const onKey = (sequence: number, name: string, code: number): string =>
       auditText({
@@ -187,7 +187,7 @@ describe('a decoded view, for someone who prefers text', () => {
     await vscode.commands.executeCommand('workbench.action.files.revert');
   });
 
-  it('of several logs goes by time, and leads to the raw event of each', async () => {
+  it('merges several logs by time, and links each line to its raw event', async () => {
     const at = (name: string, usecs: number) =>
       loginOf(name, { sequence: name === 'eve' ? 1 : 0, usecs: someTime + BigInt(usecs) });
     const a = await file(
@@ -219,7 +219,7 @@ describe('a decoded view, for someone who prefers text', () => {
     assert.ok(activeEditor().selection.active.line > 5);
   });
 
-  it('of several logs keeps the cursor at its event, and what is selected of it, when one of them grows between the others', async () => {
+  it('keeps the cursor and selection on their event when one of several merged logs grows', async () => {
     const at = (name: string, seconds: number) =>
       loginOf(name, { sequence: seconds, usecs: someTime + BigInt(seconds) * 1_000_000n });
     const one = await opened('views/hsm-eeeeeeeeeee.hsmaudit', auditLog(at('ann', 0)));
@@ -250,7 +250,7 @@ describe('a decoded view, for someone who prefers text', () => {
     await vscode.commands.executeCommand('workbench.action.files.revert');
   });
 
-  it('of logs whose files are called the same names each by its folder, and pairs their events', async () => {
+  it('names logs with the same file name by their folders, and pairs their events', async () => {
     const login = (usecs: number): string =>
       auditLog(loginOf('bob', { usecs: someTime + BigInt(usecs) }));
     const one = await file('views/a/stream.log', login(0));
@@ -269,7 +269,7 @@ describe('a decoded view, for someone who prefers text', () => {
     assert.equal(activeEditor().document.uri.path, '/a_stream + b_stream.hsmdecoded');
   });
 
-  it('is gone through by what it shows: past what a filter hides, and from HSM to HSM', async () => {
+  it('navigates only among the events that it shows, across HSMs', async () => {
     const at = (name: string, seconds: number, failed: boolean) =>
       loginOf(name, {
         sequence: seconds,
@@ -303,7 +303,7 @@ describe('a decoded view, for someone who prefers text', () => {
     assert.deepEqual(await reached('goToNextOfUser', 3, 1), [3, 4, 5]);
   });
 
-  it('has an address that gives its logs and its filter back, whatever they are called', () => {
+  it('has an address that preserves its logs and its filter, whatever their names', () => {
     for (const name of [...hostileNames, 'a b?c#d%20&=/\\', '\u202e', '../..']) {
       const sources = [vscode.Uri.file(`/tmp/${name} 1.log`), vscode.Uri.file('/tmp/2.log')];
       const search = searchOfFilter({ users: [name], keys: [1n << 63n] });
@@ -315,7 +315,7 @@ describe('a decoded view, for someone who prefers text', () => {
     }
   });
 
-  it('says of a log without an event what it is', async () => {
+  it('explains an empty log, or one without audit events', async () => {
     for (const [text, said] of [
       ['', ['! This log is empty.']],
       [
@@ -332,7 +332,7 @@ describe('a decoded view, for someone who prefers text', () => {
     }
   });
 
-  it('is empty of events where the filter finds none, and says what it shows', async () => {
+  it('shows only the filter if no event matches it', async () => {
     const uri = await file('views/none.hsmaudit', auditLog(...events(3)));
     await vscode.window.showTextDocument(decodedUri(uri, 'key:4'));
     assert.deepEqual(lines().slice(1), ['! Only these events are shown: key:4']);

@@ -89,7 +89,7 @@ describe('exporting', () => {
     return { ...read, html };
   }
 
-  it('says in evidence that a stream is whole when all of it is here, and not before', async () => {
+  it('marks a stream as whole in evidence only once all of it is loaded', async () => {
     await vscode.window.showTextDocument(streamUri({ connection, logGroup, stream }));
     const [part] = (await evidence()).sources;
     assert.equal(part?.whole, false);
@@ -103,7 +103,7 @@ describe('exporting', () => {
     assert.equal(whole?.decodedFromTheseBytes, true);
   });
 
-  it('says in evidence which time of a stream it is of, and what of that could not be read', async () => {
+  it('records a stream’s time range in evidence, and what could not be read', async () => {
     const cut = 'hsm-cut';
     endpoint.store.seed(logGroup, cut, storedEvents);
     const range = { from: ms + 100_000, to: ms + 200_000 };
@@ -128,7 +128,7 @@ describe('exporting', () => {
     assert.deepEqual([decoded.events, decoded.failures], [25, 0]);
   });
 
-  it('takes evidence of what the explorer of a cluster finds, with its whole streams', async () => {
+  it('exports the explorer’s search results as evidence, with the cluster’s whole streams', async () => {
     const explored = '/aws/cloudhsm/cluster-explored';
     endpoint.store.seed(explored, stream, storedEvents);
     const uri = clusterUri(connection, explored, 'user:bob');
@@ -243,7 +243,7 @@ describe('exporting', () => {
     assert.equal((await evidence()).decoded.events, 2);
   });
 
-  it('takes no evidence of what is not saved', async () => {
+  it('refuses to export evidence from a document with unsaved changes', async () => {
     await vscode.window.showTextDocument(
       await opened('export/typed.hsmaudit', auditLog(loginOf('a'))),
     );
@@ -260,7 +260,7 @@ describe('exporting', () => {
     await vscode.commands.executeCommand('workbench.action.files.revert');
   });
 
-  describe('as evidence what is a part of its log', () => {
+  describe('part of a log as evidence', () => {
     const signal = new AbortController().signal;
     const fetched = { hasOlder: false, missing: undefined as string | undefined, text: 'text' };
     const context = (of = fetched): Parameters<typeof rawSource>[0] => ({
@@ -270,7 +270,7 @@ describe('exporting', () => {
     });
     const whole = streamUri({ connection, logGroup, stream });
 
-    it('says what of a stream could not be read', async () => {
+    it('records which part of a stream could not be read', async () => {
       const missing = '03:00 to 03:30 could not be read.';
       const raw = await rawSource(context({ ...fetched, missing }), whole, signal);
       assert.deepEqual([raw.whole, raw.missing], [false, missing]);
@@ -356,7 +356,7 @@ describe('exporting', () => {
     );
   });
 
-  it('says how many events are written, also of one', async () => {
+  it('says how many events were written, in the singular or plural', async () => {
     const log = await opened('export/few.hsmaudit', auditLog(loginOf('alice'), loginOf('bob')));
     const said: string[] = [];
     answer('showInformationMessage', (sentence: string) => void said.push(sentence));
@@ -377,7 +377,7 @@ describe('exporting', () => {
     assert.deepEqual(described, ['1 event', undefined, '2 events', undefined]);
   });
 
-  it('writes of JSON the stored text alone, and which record each event is', async () => {
+  it('writes only the stored text of a JSON file’s events, and gives their record numbers', async () => {
     const messages = ['alice', 'bob'].map((name) => loginOf(name));
     const json = JSON.stringify({
       events: messages.map((message, at) => ({

@@ -202,7 +202,7 @@ describe('evidence', () => {
     return files;
   }
 
-  it('holds the bytes, the events, and what they are', async () => {
+  it('contains the source bytes, the events and a manifest', async () => {
     const files = await evidence('/tmp/hsm-aaaaaaaaaaa.log');
     const read = (name: string): string => new TextDecoder().decode(files.get(name));
     assert.equal(read('source-1-hsm-aaaaaaaaaaa.log'), text);
@@ -275,7 +275,7 @@ describe('evidence', () => {
     });
   }
 
-  it('says the ARN that AWS gives a stream, and none where the list cannot be had', async () => {
+  it('uses the stream’s ARN from AWS, or none if it is not listed or listing fails', async () => {
     const source = new FakeSource([['a'], ['b']], [[{ name: 'hsm-b', arn: 'arn:b' }]]);
     const address = { connection: 'x', logGroup: '/aws/cloudhsm/b', stream: 'hsm-b' };
     assert.equal(await streamArn(source, address), 'arn:b');

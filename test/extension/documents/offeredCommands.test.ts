@@ -12,7 +12,7 @@ interface Manifest {
   };
 }
 
-describe('of a fetched log the title bar offers', () => {
+describe('the title bar of a fetched log', () => {
   const place = { connection: 'prod', logGroup: '/aws/cloudhsm/cluster-a', stream: 'hsm-a b' };
   const range = { from: 1, to: 2 };
   const [stream, part] = [streamUri(place), streamUri({ ...place, range })];
@@ -29,7 +29,7 @@ describe('of a fetched log the title bar offers', () => {
     return new RegExp(pattern).test(uri.toString());
   }
 
-  it('older events only where the log is no time range, which has none', async () => {
+  it('offers older events for a stream, but not for a time range', async () => {
     const older = (uri: vscode.Uri) => isOffered('cloudhsm.openOlderEvents', uri);
     for (const uri of [stream, decodedUri(stream), decodedUri(stream, since), merged(part, stream)])
       assert.ok(await older(uri), uri.toString());
@@ -37,7 +37,7 @@ describe('of a fetched log the title bar offers', () => {
       assert.ok(!(await older(uri)), uri.toString());
   });
 
-  it('newer events of a stream and of a range, and of no file', async () => {
+  it('offers newer events for a stream and a time range, but not for a file', async () => {
     const newer = (uri: vscode.Uri) => isOffered('cloudhsm.openNewerEvents', uri);
     for (const uri of [stream, part, decodedUri(part), merged(file, part)])
       assert.ok(await newer(uri), uri.toString());

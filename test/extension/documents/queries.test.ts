@@ -66,7 +66,7 @@ describe('a query with Logs Insights', () => {
       .filter(({ message }) => message.includes('CN_LOGIN') && message.includes('HSM Error'))
       .length;
 
-  it('of the library gives the table that the log itself would give', async () => {
+  it('from the library gives the same counts as the log itself', async () => {
     const query = queryLibrary().find(({ id }) => id === 'failed-logins');
     await show(documentOf(query?.text ?? ''));
     const text = (await result()).getText();
@@ -78,7 +78,7 @@ describe('a query with Logs Insights', () => {
     assert.match(text, /^! Scanned .*: less than \$0\.01/m);
   });
 
-  it('of the library asks for a week, and of the history of keys for all time', async () => {
+  it('from the library covers a week, or all time for the key history', async () => {
     const { showQuickPick } = vscode.window;
     const cluster = { logGroup, name: logGroup, arn: undefined };
     const node = {
@@ -135,7 +135,7 @@ describe('a query with Logs Insights', () => {
     assert.ok(definition.targetRange.start.isEqual(selection.active));
   });
 
-  it('that the service does not understand is marked where it says, until it changes', async () => {
+  it('is marked at the position of a syntax error until it is edited', async () => {
     const document = await show(documentOf('fields @timestamp\n| filtre opcode = "CN_LOGIN"\n'));
     void run();
     await until('the place is marked', () => problems(document).length > 0);
@@ -148,7 +148,7 @@ describe('a query with Logs Insights', () => {
     await until('the mark is gone', () => problems(document).length === 0);
   });
 
-  it('says of the sample, which no engine is behind, what can be done with it instead', async () => {
+  it('is refused for the sample, with a suggestion of what to do instead', async () => {
     await show(documentOf('fields @timestamp\n', { connection: sampleConnectionName }));
     const sourceOf = (): SampleSource => new SampleSource();
     const queries = new QueryDocuments(sourceOf, () => Date.now());
@@ -164,7 +164,7 @@ describe('a query with Logs Insights', () => {
     }
   });
 
-  it('is estimated by what its log groups hold, beside those of clusters too', async () => {
+  it('is estimated from the sizes of its log groups, including those of no cluster', async () => {
     const { endpoint } = sample();
     const events = [{ timestamp: Date.UTC(2026, 2, 12), message: 'x'.repeat(150) }];
     endpoint.store.seed('/elsewhere/audit', 'hsm-0', events);
@@ -190,7 +190,7 @@ describe('a query with Logs Insights', () => {
     }
   });
 
-  it('of a range up to now ends by the clock of the service', async () => {
+  it('ends a relative range by the service’s clock', async () => {
     const now = Date.UTC(2026, 2, 12);
     const sourceOf = (): SampleSource => new SampleSource();
     const queries = new QueryDocuments(sourceOf, () => now);
@@ -236,7 +236,7 @@ describe('a query with Logs Insights', () => {
 describe('a query that runs when the window ends', () => {
   const sample = useSampleEndpoint({ insights: { runningMs: Infinity } });
 
-  it('is stopped at the service before VS Code goes on', async () => {
+  it('is stopped at the service before the extension finishes deactivating', async () => {
     const { endpoint, streams } = sample();
     const { extensionPath } = await activated();
     const document = await vscode.workspace.openTextDocument({

@@ -20,7 +20,7 @@ class HeldFile extends ReadonlyFiles {
 describe('a read-only file', () => {
   afterEach(closeEditors);
 
-  it('shows its newest text also where an older one was on its way to the editor', async () => {
+  it('shows its newest text even if an older read was still in progress', async () => {
     let content: FileContent = { text: 'first\n', changed: 1 };
     const changes = new vscode.EventEmitter<vscode.Uri>();
     const contents = { read: () => Promise.resolve(content), onDidChange: changes.event };

@@ -13,7 +13,7 @@ const lines = [
 ];
 
 describe('the colours of a query result', () => {
-  it('mark what the column of responses says, unless that is a success or nothing', async () => {
+  it('mark only the failures in the response column', async () => {
     const document = await vscode.workspace.openTextDocument({ content: lines.join('\n') });
     const whole = new vscode.Range(0, 0, document.lineCount, 0);
     const { data } = new ResultColours().provideDocumentRangeSemanticTokens(document, whole);

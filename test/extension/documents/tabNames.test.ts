@@ -20,7 +20,7 @@ describe('the names in the address of a tab', () => {
     }
   });
 
-  it('come back whole, and keep the keys under which fully encoded addresses are stored', () => {
+  it('survive a round trip, and keep the storage keys of fully encoded addresses', () => {
     for (const name of [
       'a b',
       'a\u00a0b',

@@ -23,7 +23,7 @@ describe('a time range of a file', () => {
   before(languageReady);
   after(closeEditors);
 
-  it('has the events of the time as they stand there, with what is between them', async () => {
+  it('contains the events of that time unchanged, with the text between them', async () => {
     const odd = 'a line that belongs to no event';
     const untimed = 'Opcode : CN_LOGIN (0xd)\nSession Handle : 0x7014006';
     const inside = [eventAt(1), odd, untimed, eventAt(2)].join('\n\n');
@@ -35,12 +35,12 @@ describe('a time range of a file', () => {
     assert.equal(await textOf(rangeOf(wide, 1, 2)), `${inside}\n\n`);
   });
 
-  it('has them in the order of the file, wherever they stand', async () => {
+  it('keeps the file’s order, even if the times are out of order', async () => {
     const source = await file('ranges/mixed.log', [2, 9, 1].map(eventAt).join('\n\n'));
     assert.equal(await textOf(rangeOf(source, 1, 2)), `${eventAt(2)}\n\n${eventAt(1)}\n\n`);
   });
 
-  it('is said to be one in Problems, and what is not in it is no gap', async () => {
+  it('is noted as a time range in Problems, and events outside it are not a gap', async () => {
     const source = await file('ranges/checked.log', [5, 6, 7].map(eventAt).join('\n\n'));
     const uri = rangeOf(source, 6, 7);
     await vscode.workspace.openTextDocument(uri);

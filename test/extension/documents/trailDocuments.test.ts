@@ -175,7 +175,7 @@ describe('documents of CloudTrail events', () => {
     assert.match(editor.document.getText().slice(0, 400), /CN_INIT_TOKEN/);
   });
 
-  it('of a file lead to the stream too, in the connection that there is', async () => {
+  it('link to the stream from a file too, using the available connection', async () => {
     const uri = await file('linked.json', JSON.stringify({ Records: trailRecords() }));
     await vscode.window.showTextDocument(await shown(uri));
     const [first] = await lensesOf(uri);
@@ -187,7 +187,7 @@ describe('documents of CloudTrail events', () => {
     assert.match(path, /cluster-sampledemo2\/hsm-a4tzqk7wnme\.hsmaudit$/);
   });
 
-  it('say what to do with a file that holds none', async () => {
+  it('fail with an error for a file without CloudTrail records', async () => {
     const uri = await file('other.json', '{"a": 1}');
     await assert.rejects(shown(uri), /contains no CloudTrail records/);
   });

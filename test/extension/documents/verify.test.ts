@@ -205,7 +205,7 @@ describe('Verify Logs…', () => {
     assert.match(await verified(sample, folder), /^Events: \d+ same\.\nVerified/m);
   });
 
-  it('refuses a log with unsaved changes, and says why a reference is of no use', async () => {
+  it('refuses a log with unsaved changes, and names an unusable reference', async () => {
     const { uri } = await opened(`verify/c/${stream}.hsmaudit`, auditLog(loginOf('alice')));
     await verified(
       uri,

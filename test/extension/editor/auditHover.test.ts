@@ -229,7 +229,7 @@ describe('the hover in an audit log', () => {
     assert.match(words, /UTC: 2026-03-12T03:12:07\.140812Z/);
   });
 
-  it('tells of a gap before a sequence number and names the one before', async () => {
+  it('reports a gap before a sequence number, and names the previous number', async () => {
     const document = await opened('hover/gap.hsmaudit', classic);
     const { words } = await hoverOn(document, 'Sequence No : 0x5');
     const line = document.positionAt(classic.indexOf('Sequence No : 0x1')).line;
@@ -244,7 +244,7 @@ describe('the hover in an audit log', () => {
     assert.match(words, /Login \(inferred\): 2026-03-12T03:12:07\.140812Z, line 1/);
   });
 
-  it('says who sent the command on the opcode alone, before the links', async () => {
+  it('names the sender only on the opcode, above the links', async () => {
     const document = await opened('hover/who.hsmaudit', classic);
     const { words } = await hoverOn(document, 'Opcode : CN_DESTROY_OBJECT');
     assert.match(words, /By payments_app \(inferred\)[^]*\[Documentation\][^\n]*$/);
@@ -268,7 +268,7 @@ describe('the hover in an audit log', () => {
     assert.match(words, /Hex: 0xffffffffffffffff/);
   });
 
-  it('says of an unknown opcode that it is unknown, and shows it as printed', async () => {
+  it('marks an unknown opcode as unknown, and shows it as printed', async () => {
     const text = auditText({ opcode: { name: 'CN_BACKUP_TWICE_V9', code: 0x7777 } });
     const { words } = await hoverOn(await opened('hover/opcode.hsmaudit', text), 'CN_BACKUP_TWICE');
     assert.match(words, /^Opcode CN_BACKUP_TWICE_V9 \(0x7777\)/);
@@ -276,13 +276,13 @@ describe('the hover in an audit log', () => {
     assert.match(words, /a guess/);
   });
 
-  it('says of an unknown label that it is unknown', async () => {
+  it('marks an unknown label as unknown', async () => {
     const text = `${auditText()}\nQuantum state : both`;
     const { words } = await hoverOn(await opened('hover/label.hsmaudit', text), 'Quantum state');
     assert.match(words, /Unknown label "Quantum state"/);
   });
 
-  it('says of a response that no table has that the command failed', async () => {
+  it('says that the command failed even if the response is unknown', async () => {
     const text = auditText({ response: { code: 4711, verdict: 'error', text: 'NEW' } });
     const { words } = await hoverOn(await opened('hover/response.hsmaudit', text), 'HSM Error');
     assert.match(words, /The command failed/);

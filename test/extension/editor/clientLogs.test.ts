@@ -69,7 +69,7 @@ describe('a log of the client', () => {
     assert.equal(await hoverAt(document, new vscode.Position(0, 3)), undefined);
   });
 
-  it('has the answer of the whole error in the hover of a consequence', async () => {
+  it('explains the root cause when hovering over a follow-up error', async () => {
     const lines = [
       'The private key was not found at: pkcs11:object=web',
       '00AB:error:418000A0:PKCS#11 module:ERR_CKR_error:PIN incorrect:p11_slot.c:1:',

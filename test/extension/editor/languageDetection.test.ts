@@ -56,7 +56,7 @@ describe('the language of a file', () => {
     await becomesAudit(await opened('detect/cut.log', audit.slice(40)));
   });
 
-  it('is left as it is, and that is reported, where it cannot be given', async () => {
+  it('reports an error if the language cannot be set', async () => {
     await set('cloudhsm.detectLogFiles', false);
     const reported: string[] = [];
     const { setTextDocumentLanguage } = vscode.languages;

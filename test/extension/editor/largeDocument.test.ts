@@ -68,7 +68,7 @@ describe('a large audit document', () => {
     });
   }
 
-  it('is not read from a file that was written on or changed since', async () => {
+  it('is not read from disk if the file or the document has changed', async () => {
     const document = await opened('large/written.hsmaudit', text);
     const written = await file('large/more.hsmaudit', `${text}\n`);
     const changed = await file('large/changed.hsmaudit', text.replace('\n', ''));
@@ -85,7 +85,7 @@ describe('a large audit document', () => {
     assert.equal(isReadFrom(document), false);
   });
 
-  it('keeps the text of a log that was asked for at once, also after an edit', async () => {
+  it('keeps the text of a log that was read synchronously, even after an edit', async () => {
     const document = await opened('large/edited.hsmaudit', text);
     const documents = new AuditDocuments(openSavedText);
     const log = documents.log(document);
@@ -98,7 +98,7 @@ describe('a large audit document', () => {
     assert.deepEqual(tableRows(edited.table), tableRows(AuditLog.of(document.getText()).table));
   });
 
-  it('never takes the text of an edited document for the one before', async () => {
+  it('throws instead of reading old text from an edited document', async () => {
     const document = await opened('large/stale.hsmaudit', text);
     const parted = new ChunkedText(document, text.length);
     const first = parted.slice(0, 10);

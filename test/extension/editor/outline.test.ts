@@ -151,7 +151,7 @@ describe('the outline of an audit log', () => {
     assert.equal(failed?.children.length, 1);
   });
 
-  it('lists only what failed of more than 10,000 events, or all where that is chosen', async () => {
+  it('lists only failures above 10,000 events, unless the setting asks for all', async () => {
     const events = Array.from({ length: 10_001 }, (_, index) =>
       auditText({
         sequence: index,

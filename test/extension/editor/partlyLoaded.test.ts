@@ -83,7 +83,7 @@ describe('a document that holds a part of its stream', () => {
     });
   }
 
-  it('offers only to hide what older events do not answer, as a whole document and a file do', async () => {
+  it('offers only to hide a problem that older events cannot fix', async () => {
     for (const [fetched, code] of [
       [part, 'time-backwards'],
       // The gap is between two loaded events.
@@ -125,7 +125,7 @@ describe('a document that holds a part of its stream', () => {
     assert.match(top.title, /^The stream begins here/);
   });
 
-  it('says above what could not be fetched, as text', async () => {
+  it('shows what could not be fetched at the top, as plain text', async () => {
     const [top] = await lenses({ ...part, missing: 'An hour of $(alert)\u202e is not here.' });
     assert.equal(top?.command, 'cloudhsm.openNewerEvents');
     assert.match(top.title, /^\$\(warning\) An hour of \$\u200b\(alert\)\\u202e is not here\./);

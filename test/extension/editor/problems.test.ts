@@ -72,7 +72,7 @@ describe('the problems of an audit log', () => {
     assert.match(gap.code.target.toString(), /^https:\/\/docs\.aws\.amazon\.com\//);
   });
 
-  it('of a gap in a fetched stream lead to the late events of exactly that time', async () => {
+  it('offer to fetch a gap in a stream again, for exactly that time', async () => {
     const endpoint = await startEndpoint();
     const logGroup = '/aws/cloudhsm/cluster-late';
     const seed = (...sequences: readonly number[]): void =>
@@ -118,7 +118,7 @@ describe('the problems of an audit log', () => {
     }
   });
 
-  it('call a fetched stream a part until its beginning is here, and check it as a whole then', async () => {
+  it('call a fetched stream partial until its beginning is loaded, and then check it as a whole', async () => {
     const endpoint = await startEndpoint();
     const logGroup = '/aws/cloudhsm/cluster-begun';
     try {
@@ -184,7 +184,7 @@ describe('the problems of an audit log', () => {
     }
   });
 
-  it('of a stream that is open decoded only are those of its text, and go with the view', async () => {
+  it('are reported for a stream that is only open decoded, and cleared when that view closes', async () => {
     const endpoint = await startEndpoint();
     const logGroup = '/aws/cloudhsm/cluster-decoded';
     try {
@@ -224,7 +224,7 @@ describe('the problems of an audit log', () => {
     await until('the problems are gone', () => problemsOf({ uri }).length === 0);
   });
 
-  it('name text that is no event, where it stands first', async () => {
+  it('report text that is not an event at its first occurrence', async () => {
     const event = auditText({ sequence: 0 });
     const next = auditText({ sequence: 1, usecs: someTime + 1000n });
     const document = await opened(
@@ -245,7 +245,7 @@ describe('the problems of an audit log', () => {
     assert.match(problem.message, /^2 events \(from line \d+ on\) could not be understood/);
   });
 
-  it('are none for a log that is whole', async () => {
+  it('are empty for an intact log', async () => {
     const document = await opened(
       'problems/whole.hsmaudit',
       auditLog(auditText(), auditText({ sequence: 1 })),
@@ -255,7 +255,7 @@ describe('the problems of an audit log', () => {
     assert.deepEqual(problemsOf(document), []);
   });
 
-  it('count as what the setting says, or not at all', async () => {
+  it('have the severity that the setting gives them, or are turned off', async () => {
     const document = await opened('problems/rules.hsmaudit', withGap);
     await found(document, 'sequence-gap');
     await set('cloudhsm.check.rules', { 'sequence-gap': 'error' });
@@ -279,7 +279,7 @@ describe('the problems of an audit log', () => {
     assert.ok(problems.length < 1000);
   });
 
-  it('are not disturbed by settings that are nonsense', async () => {
+  it('ignore an invalid setting', async () => {
     await set('cloudhsm.check.rules', 'no object');
     const document = await opened('problems/nonsense.hsmaudit', withGap);
     const gap = await found(document, 'sequence-gap');

@@ -55,7 +55,7 @@ describe('inlay hints in an audit log', () => {
     await closeEditors();
   });
 
-  it('say what an opcode does, why it failed, which role a type is, how long after', async () => {
+  it('show an opcode’s meaning, a failure’s reason, a user’s role and the elapsed time', async () => {
     const document = await opened('hints/all.hsmaudit', log);
     const hints = await hintsIn(document, whole(document));
     assert.ok(hints.includes('Opcode: User login'), hints.join('\n'));
@@ -163,7 +163,7 @@ describe('going through an audit log', () => {
     assert.deepEqual(await reached('goToPreviousOfSession', 5, 1), [5]);
   });
 
-  it('says of letters of a zone which forms are read', async () => {
+  it('rejects a time zone abbreviation, and suggests an offset', async () => {
     let says: unknown;
     const { showInputBox } = vscode.window;
     Object.assign(vscode.window, {
@@ -180,7 +180,7 @@ describe('going through an audit log', () => {
     assert.match(String(says), /^PDT is not supported: .*\+01:00/);
   });
 
-  it('goes on with the key of the event at the cursor, and back', async () => {
+  it('goes to the next and previous event of the key at the cursor', async () => {
     const key = (sequence: number, secret: number) =>
       auditText({
         sequence,

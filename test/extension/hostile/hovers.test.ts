@@ -33,7 +33,7 @@ describe('hostile text in a log', () => {
     assert.ok(hover.words.includes(`user "${name}"`), hover.words);
   });
 
-  it('that turns the direction of writing is made visible', async () => {
+  it('has its bidirectional control characters made visible', async () => {
     const document = await opened('hostile/rlo.hsmaudit', auditLog(loginOf('a\u202egnp.exe')));
     const hover = await hoverOn(document, 'gnp.exe');
     isPlain(hover);
@@ -50,7 +50,7 @@ describe('hostile text in a log', () => {
     assert.equal(document.getText(hover.range), `User Name : ${name}`);
   });
 
-  it('with line ends of other systems in it stays on its line', async () => {
+  it('stays on one line despite Unicode line separators', async () => {
     const name = 'a\u2028b\u0085c\u000bd\u001b[31m';
     const document = await opened('hostile/ends.hsmaudit', auditLog(loginOf(name)));
     const hover = await hoverOn(document, 'User Name');
@@ -58,7 +58,7 @@ describe('hostile text in a log', () => {
     assert.match(hover.words, /^User name a\\u2028b\\u0085c\\u000bd\\u001b\[31m\n/);
   });
 
-  it('in the name of a file does not leave the address of its decoded view', async () => {
+  it('in a file name does not break the address of the decoded view', async () => {
     const uri = await file('hostile/a?b#c%2F d.hsmaudit', auditLog(auditText({}, classicForm)));
     await vscode.commands.executeCommand('cloudhsm.openAsText', uri);
     assert.match(activeEditor().document.getText(), /CN_LOGIN/);

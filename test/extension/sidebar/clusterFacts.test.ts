@@ -114,7 +114,7 @@ describe('what CloudHSM says of the clusters in the tree', () => {
     assert.equal(icon.color?.id, 'problemsWarningIcon.foreground');
   });
 
-  it('shows a cluster without a log group, why that can be, and the check', async () => {
+  it('shows a cluster without a log group, with possible causes and a link to the check', async () => {
     seedCluster([{ HsmId: 'hsm-a' }]);
     const { prod, rows, known } = await opened();
     await known;
@@ -150,7 +150,7 @@ describe('what CloudHSM says of the clusters in the tree', () => {
     assert.equal(stream!.item.description, 'ended · no events');
   });
 
-  it('takes what wrote a moment ago for alive, whatever CloudHSM lists', async () => {
+  it('does not call a cluster deleted if it has a recent event, whatever CloudHSM lists', async () => {
     const lately = Date.UTC(2026, 5, 1) - 1000;
     endpoint.store.seed(logGroup, 'hsm-a', [{ timestamp: lately, message: 'Time: ' }]);
     seedCluster([], { ClusterId: 'cluster-zzzzzzzzzz2' });
@@ -169,7 +169,7 @@ describe('what CloudHSM says of the clusters in the tree', () => {
   });
 
   for (const kind of ['accessDenied', 'throttling', 'internalFailure'] as const) {
-    it(`is whole from the log groups alone where DescribeClusters fails: ${kind}`, async () => {
+    it(`falls back to the log groups if DescribeClusters fails: ${kind}`, async () => {
       endpoint.store.seed(logGroup, 'hsm-a', []);
       endpoint.faults.add({ kind }, { operation: 'DescribeClusters' });
       const { tree, prod, row, rows, known, reported } = await opened();

@@ -124,7 +124,7 @@ describe('the health of a cluster in the tree', () => {
     assert.ok(shown.includes('Connections: no data points'));
   });
 
-  it('says of an HSM that has died in silence that it does', async () => {
+  it('reports HSMs that have stopped publishing metrics', async () => {
     const { endpoint, source } = await start();
     const ClusterId = 'cluster-abcdefghij2';
     endpoint.surroundings.clusters.push({

@@ -46,7 +46,7 @@ describe('a command of the sidebar in the command palette', () => {
     await runFromPalette('openStreamDecoded', () => tab() instanceof vscode.TabInputCustom);
   });
 
-  it('takes null, as a button above the tree passes it, for no row', async () => {
+  it('accepts the null that a toolbar button passes instead of a row', async () => {
     const said: string[] = [];
     answer('showErrorMessage', (message: string) => void said.push(message));
     await vscode.commands.executeCommand('cloudhsm.refresh', null).then(stopAnswering);
@@ -90,7 +90,7 @@ describe('a command of the sidebar in the command palette', () => {
 describe('the health of a cluster in a tab', () => {
   useSampleEndpoint();
 
-  it('comes to the front where it is open, and no second time', async () => {
+  it('is brought to the front instead of being opened twice', async () => {
     const [cluster] = await listedItems(new SampleSource().clusters());
     // Pass a sidebar row: the picker's first item changes while it loads.
     const row = {
@@ -125,7 +125,7 @@ describe('a decoded stream in a tab', () => {
     await vscode.commands.executeCommand('cloudhsm.openStreamDecoded', row);
   }
 
-  it('leaves the tab of another stream alone, and comes to the front where it is open', async () => {
+  it('leaves another stream’s tab open, and comes to the front if it is already open', async () => {
     const [first, second] = ['hsm-a4tzqk7wnme', 'hsm-c2pmvg5lsoa'];
     for (const name of [first, second, first])
       await decode('/aws/cloudhsm/cluster-sampledemo2', name);

@@ -63,7 +63,7 @@ describe('long lists in the tree', () => {
     assert.equal((await rows(whole)).length, 52);
   });
 
-  it('begin with the favourites, also where those are on a page that was not loaded', async () => {
+  it('begin with the favourites, even those on a page that is not loaded', async () => {
     const { tree, row, rows } = treeOf({ prod: source() });
     const cluster = await row('cluster-a', await row('prod'));
     await tree.filter(cluster.node as ClusterNode, 'hsm-007');

@@ -100,7 +100,7 @@ describe('a connection that is added or moved to another region', () => {
     assert.match(said[1]?.[0] ?? '', /"default" works\.$/);
   });
 
-  it('is proposed a name that is free', async () => {
+  it('is offered a name that is not yet in use', async () => {
     await add('us-west-2');
     await add('eu-west-1');
     assert.deepEqual(stored.at(-1), { name: 'default 2', region: 'eu-west-1' });
@@ -127,7 +127,7 @@ describe('a connection that is added or moved to another region', () => {
     assert.match(said[0]?.[0] ?? '', /Reading was not tested: cluster-new has no log stream yet/);
   });
 
-  it('has no notification of an error that its rows show, and one while they are hidden', async () => {
+  it('shows an error as a notification only while its rows are hidden', async () => {
     endpoint.faults.add({ kind: 'accessDenied' });
     await add('eu-west-1');
     assert.equal(said.length, 0);

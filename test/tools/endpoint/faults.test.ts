@@ -146,7 +146,7 @@ describe('faults of the endpoint', () => {
   });
 
   describe('that stop an answer half-way', () => {
-    it('let it go on after their time, whole', async () => {
+    it('deliver the whole answer after their delay', async () => {
       under.endpoint.faults.add({ kind: 'slowBody', milliseconds: 4000 }, { next: 1 });
 
       const page = await get();
@@ -156,8 +156,8 @@ describe('faults of the endpoint', () => {
     });
   });
 
-  describe('that forget a place', () => {
-    it('refuse its token, and a request without one is answered', async () => {
+  describe('that expire a page token', () => {
+    it('reject the token, but answer a request without one', async () => {
       const first = await get();
       under.endpoint.faults.add({ kind: 'expiredPlace' }, { next: 1 });
 
@@ -191,7 +191,7 @@ describe('faults of the endpoint', () => {
       });
     }
 
-    it('by less than five minutes are no fault', async () => {
+    it('cause no error if the skew is under five minutes', async () => {
       const real = await startEndpointClient();
       real.endpoint.faults.add({ kind: 'clockSkew', milliseconds: 200_000 });
 
@@ -319,7 +319,7 @@ describe('faults of the endpoint', () => {
       assert.deepEqual(await outcomes(3), ['ThrottlingException', 'ThrottlingException', 'ok']);
     });
 
-    it('let the first requests through where they are to come later', async () => {
+    it('can start after a given number of requests', async () => {
       const scope = { operation: 'DescribeLogGroups', after: 2, next: 1 };
       under.endpoint.faults.add({ kind: 'expiredToken' }, scope);
       await get();
@@ -341,7 +341,7 @@ describe('faults of the endpoint', () => {
       assert.equal((await failureOf(get())).name, 'ThrottlingException');
     });
 
-    it('are scattered by a seeded random: the same requests in every run', async () => {
+    it('hit the same random requests in every run', async () => {
       under.endpoint.faults.add({ kind: 'throttling' }, { probability: 0.5 });
       const first = await outcomes(20);
       const again = await startEndpointClient();

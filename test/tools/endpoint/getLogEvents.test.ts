@@ -77,7 +77,7 @@ describe('GetLogEvents of the endpoint', () => {
     }
   });
 
-  it('turns round with the other token and reads the same events again', async () => {
+  it('reverses direction with the other token, and reads the same events again', async () => {
     const first = await get({ startFromHead: true, limit: 5 });
     const second = await get({
       startFromHead: true,
@@ -174,7 +174,7 @@ describe('GetLogEvents of the endpoint', () => {
     assert.equal(unheaded.name, 'InvalidParameterException');
   });
 
-  it('knows no stream or group that is not there', async () => {
+  it('rejects a missing stream or log group', async () => {
     const noStream = await failureOf(get({ logStreamName: 'missing' }));
     const noGroup = await failureOf(get({ logGroupName: 'missing' }));
 

@@ -167,7 +167,7 @@ describe('the query language of the endpoint', () => {
     it(what, () => assert.deepEqual(answer(text), expected));
   }
 
-  it('leads from a row to its event, and from a group nowhere', () => {
+  it('gives each row a pointer to its event, but none to an aggregate', () => {
     const pointers = (text: string) =>
       Query.read(text)
         .run(rows())

@@ -148,7 +148,7 @@ describe('the queries of the endpoint', () => {
     );
   });
 
-  it('are as many at once as the quota allows', async () => {
+  it('are limited to the concurrency quota', async () => {
     const [first] = [await start(), await start()];
     const { name, status } = await failureOf(start());
     assert.deepEqual([name, status], ['LimitExceededException', 400]);

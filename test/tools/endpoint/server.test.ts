@@ -25,7 +25,7 @@ describe('the endpoint', () => {
     await assert.rejects(client.send(new DescribeLogGroupsCommand({})), { code: 'ECONNREFUSED' });
   });
 
-  it('records every request with its input, whatever became of it', async () => {
+  it('records every request with its input, even if it fails', async () => {
     const { endpoint, client, stop } = await startEndpointClient();
     endpoint.faults.add({ kind: 'throttling' }, { next: 1 });
 
@@ -63,7 +63,7 @@ describe('the endpoint', () => {
     assert.deepEqual(waits, [130, 100]);
   });
 
-  it('shows each request before it is carried out, when a stream can still be deleted', async () => {
+  it('calls onRequest before handling a request, so that a test can delete a stream', async () => {
     const { endpoint, client, stop } = await startEndpointClient({
       onRequest: ({ operation }) => {
         if (operation === 'DescribeLogStreams') endpoint.store.deleteStream('group', 'gone');

@@ -18,14 +18,14 @@ describe('seeded random', () => {
     assert.deepEqual([...seen].sort(), [2, 3, 4, 5, 6]);
   });
 
-  it('picks every item in time, and refuses an empty list', () => {
+  it('eventually picks every item, and refuses an empty list', () => {
     const random = seededRandom(3);
     const seen = new Set(Array.from({ length: 200 }, () => random.pick(['a', 'b', 'c'])));
     assert.equal(seen.size, 3);
     assert.throws(() => random.pick([]), RangeError);
   });
 
-  it('takes a chance as often as it is told', () => {
+  it('returns true with the given probability', () => {
     const random = seededRandom(5);
     const taken = Array.from({ length: 10_000 }, () => random.chance(0.3)).filter(Boolean).length;
     assert.ok(taken > 2_700 && taken < 3_300, String(taken));

@@ -84,7 +84,7 @@ describe('sample story', () => {
     }
   });
 
-  it('tells the same bytes for the same seed, and others for another', () => {
+  it('gives the same bytes for the same seed, and different bytes for another', () => {
     assert.equal(digest(1), digest(1));
     assert.notEqual(digest(1), digest(2));
   });

@@ -157,7 +157,7 @@ describe('the sources of the reference tables', () => {
     }
   });
 
-  it('should have a row each that names them, but for those that a link or a limit names', () => {
+  it('should each be cited by a row, except those for limits and monitoring guidance', () => {
     const named = new Set(Object.values(tables).flatMap((rows) => rows.map((row) => row.source)));
     const unnamed = Object.keys(sources).filter((key) => !named.has(key as keyof typeof sources));
     assert.deepEqual(unnamed, ['aws-limits', 'aws-monitoring-guidance']);

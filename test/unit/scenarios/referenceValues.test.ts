@@ -68,7 +68,7 @@ describe('the responses', () => {
     }
   });
 
-  it('should take an unknown user for the same trouble under both of its numbers', () => {
+  it('should give the same remedy for both codes of an unknown user', () => {
     assert.equal(responseByCode(157n)?.whatToDo, responseByCode(206n)?.whatToDo);
   });
 

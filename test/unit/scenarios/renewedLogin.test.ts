@@ -21,7 +21,7 @@ const stored = Array.from({ length: 300 }, (_, index) => ({
 }));
 const messages = stored.map(({ message }) => message);
 
-describe('what is open when its login expires, and is renewed', () => {
+describe('when a login expires and is renewed', () => {
   let files: AwsFiles;
   let endpoint: Endpoint;
   let accepted: string[];
@@ -59,7 +59,7 @@ describe('what is open when its login expires, and is renewed', () => {
     await files.remove();
   });
 
-  it('is a stream, or a decoded view of it: it keeps what it shows and goes on to older events', async () => {
+  it('a stream keeps its events and can then load older ones', async () => {
     const scratch: ScratchSpool = await scratchSpool(clock);
     try {
       const kept = keptStreams(scratch.spool, new State(), clock);
@@ -84,7 +84,7 @@ describe('what is open when its login expires, and is renewed', () => {
     }
   });
 
-  it('is a tail: it waits, and misses nothing', async () => {
+  it('a tail waits and misses nothing', async () => {
     const stop = new AbortController();
     const troubles: string[] = [];
     const events = tail({
@@ -113,7 +113,7 @@ describe('what is open when its login expires, and is renewed', () => {
     assert.match(troubles[0] ?? '', /^AWS does not accept the access key of connection "prod"/);
   });
 
-  it('is a search: it says what it did not search, and finds all of it the next time', async () => {
+  it('a search reports what it missed, and finds everything the next time', async () => {
     const range = { from: start, to: start + 300 * second };
     const asked = { cluster, query: { text: 'event' }, range };
     const { signal } = new AbortController();
@@ -137,7 +137,7 @@ describe('what is open when its login expires, and is renewed', () => {
     );
   });
 
-  it('is a query: it goes on at the service, is waited for, and is asked once', async () => {
+  it('a query continues at the service and is started only once', async () => {
     const query = {
       logGroups: [cluster.logGroup],
       text: 'fields @message | sort @timestamp',

@@ -24,8 +24,8 @@ async function contents(folder: string): Promise<readonly string[]> {
   return files;
 }
 
-describe('what is stored', () => {
-  it('of connections to several regions at once, and of their logs, holds no secret', async () => {
+describe('stored state', () => {
+  it('contains no secret after logs are read from several regions at once', async () => {
     const files = await makeAwsFiles();
     const folder = await temporaryFolder('cloudhsm-stored');
     const endpoints: Endpoint[] = [];

@@ -17,7 +17,7 @@ describe('an error in the log', () => {
     assert.match(node, /^Error: connect ECONNREFUSED\n\s+at [^]*\n\s+code: ECONNREFUSED$/);
   });
 
-  it('is what was thrown where that is no error', () => {
+  it('is the thrown value if that is not an Error', () => {
     assert.equal(errorText('gone'), 'gone');
     assert.equal(errorText(null), 'null');
   });

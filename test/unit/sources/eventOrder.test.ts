@@ -19,7 +19,7 @@ describe('the order of events', () => {
     assert.deepEqual(inOrder([...sorted].reverse()), sorted);
   });
 
-  it('leaves the service’s where the text has neither', () => {
+  it('stays as the service gave it if the text has no time or sequence number', () => {
     const events = [
       { timestamp: 5, message: 'b' },
       { timestamp: 5, message: 'a' },

@@ -52,7 +52,7 @@ describe('the choice of a time range', () => {
     assert.equal(presets.at(-1)?.range, allTime);
   });
 
-  it('ends at the newest event where this clock is behind that', () => {
+  it('ends at the newest event if the local clock is behind it', () => {
     const ahead = { ...moments, newest: Date.parse('2026-03-12T10:04:59.500Z') };
     assert.equal(iso(typedRange('1h', ahead))?.slice(21), '2026-03-12T10:05:00Z');
   });

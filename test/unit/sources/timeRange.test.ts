@@ -10,7 +10,7 @@ const times = Array.from({ length: 31 }, (_, time) => time);
 const holds = ({ from, to }: TimeRange, time: number): boolean => time >= from && time < to;
 
 describe('time ranges', () => {
-  it('are left uncovered exactly where no other one is, each part once and oldest first', () => {
+  it('have as uncovered parts exactly what no other range covers, oldest first', () => {
     fc.assert(
       fc.property(ranges, fc.array(ranges, { maxLength: 6 }), (range, others) => {
         const parts = uncovered(range, others);

@@ -115,7 +115,7 @@ describe('a client log in the explorer', () => {
     assert.deepEqual(times, times.toSorted());
   });
 
-  it('says that its file is gone, goes on with the next one, and says that a compressed one has no line to open', async () => {
+  it('reports a deleted file, reads its replacement, and cannot open a line of a compressed one', async () => {
     const file = path.join(window().folder!, 'rotated.log');
     await window().openFile('rotated.log');
     await window().page.getByRole('button', { name: 'Explore Logs…' }).click();

@@ -105,7 +105,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     assert.notEqual(await firstEvent(), first);
   });
 
-  it('keeps the events that are read on the screen when older ones come in above', async () => {
+  it('keeps the visible events on screen when older ones are added above', async () => {
     await openStream();
     const first = await firstEvent();
     const { page: view } = window();
@@ -122,7 +122,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     assert.ok(shown.includes(first), `what was read is gone: ${shown.slice(0, 3).join(' | ')}`);
   });
 
-  it('takes in what has come since by the button above it', async () => {
+  it('fetches newer events from the button in the title bar', async () => {
     await openStream();
     const event = {
       timestamp: Date.UTC(2026, 4, 1),
@@ -180,7 +180,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     ],
     ['throttled', /too many in region us-east-1\. Wait a minute, then try again\.$/],
   ] as const) {
-    it(`that fails (${name}) says so in a sentence above the tree, and how to go on`, async () => {
+    it(`shows an error above the tree, and offers to try again, if it fails (${name})`, async () => {
       const { page } = window();
       await expand(name);
       const row = await window().treeRow('Cannot list clusters');
@@ -195,7 +195,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     });
   }
 
-  it('is whole again after «Try Again»', async () => {
+  it('recovers after «Try Again»', async () => {
     const denied = endpoints[1];
     assert.ok(denied);
     await expand('denied');

@@ -259,7 +259,7 @@ describe('the explorer of a cluster', () => {
     assert.equal(await explorer.search.inputValue(), 'user:admin');
   });
 
-  it('goes from failure to failure with the keys that do so in a text', async () => {
+  it('goes from failure to failure with the same keys as in a text editor', async () => {
     await explore('user:payments_app');
     await explorer.row('Login failed').waitFor();
     await explorer.row('Login failed').click();
@@ -319,7 +319,7 @@ describe('the explorer of a cluster', () => {
     assert.match(await explorer.page.locator('.coverage').innerText(), /None missing/);
   });
 
-  it('has its search, its place, its details and its clock after the window was loaded again', async () => {
+  it('keeps its search, selection, details and time zone after a window reload', async () => {
     await explore('key:262152');
     await explorer.row('Exported').click();
     await explorer.page.getByRole('button', { name: 'Local' }).click();

@@ -146,7 +146,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await picture(window(), 'explorer-live');
   });
 
-  it('keeps its rows in a pause, and says what waits', async () => {
+  it('keeps its rows while paused, and counts the waiting events', async () => {
     await explore({ isLive: true });
     await explorer.row('Login failed').locator('.time').click();
     await window().page.keyboard.press('Control+Alt+P');
@@ -171,7 +171,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await sessions(0);
   });
 
-  it('says above its rows why no more could be read, and goes on when that is mended', async () => {
+  it('shows a read error above its rows, and continues once that is fixed', async () => {
     await explore();
     const mend = endpoint.faults.add({ kind: 'accessDenied' });
     await editorAction(window(), 'Reload Events');

@@ -43,7 +43,7 @@ describe('the health of a cluster in the window', () => {
     await view().locator('nav .status', { hasText: 'Read at' }).waitFor();
   }
 
-  it('stands under the cluster, each metric with its value', async () => {
+  it('appears under the cluster, with the value of each metric', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('Health');
     await window().treeRow('Temperature');
@@ -78,7 +78,7 @@ describe('the health of a cluster in the window', () => {
     await picture(window(), 'health-day');
   });
 
-  it('shows the values under the mouse and at the place of the keyboard', async () => {
+  it('shows the values under the mouse and at the keyboard cursor', async () => {
     await showHealth();
     const plot = view().locator('[data-metric="HsmTemperature"] .plot');
     const tip = view().locator('[data-metric="HsmTemperature"] .tip');

@@ -106,7 +106,7 @@ describe("the health view's page in a browser of its own", function () {
     await assertAccessible(view.page);
   });
 
-  it('saves the same picture while the table stands in the place of the charts', async () => {
+  it('saves the same picture while the table is shown instead of the charts', async () => {
     const recolour = (colour: string): Promise<void> =>
       view.page.evaluate((to) => {
         const { body, documentElement } = (globalThis as unknown as Scope).document;
@@ -148,7 +148,7 @@ describe("the health view's page in a browser of its own", function () {
     assert.ok(above + below >= 8, `two points, not ${above + below} pixels`);
   });
 
-  it('marks a time by the keyboard, and offers all of it while a part is shown', async () => {
+  it('marks a time range by keyboard, and offers Show All while zoomed in', async () => {
     const { page } = view;
     await view.send({ type: 'page', page: quiet });
     await view.send({ type: 'timeline', timeline, notes: [] });
@@ -240,7 +240,7 @@ describe("the health view's page in a browser of its own", function () {
     assert.deepEqual((await view.sent()).at(-1), { type: 'open', row: 1 });
   });
 
-  it('keeps the part of the time that is shown when it is read again, while that is there', async () => {
+  it('keeps its zoom after a reload while that range still exists', async () => {
     const { page } = view;
     const showAll = page.getByRole('button', { name: 'Show All' });
     const shown = async (): Promise<number> => {
@@ -301,7 +301,7 @@ describe("the health view's page in a browser of its own", function () {
     assert.deepEqual((await view.sent()).at(-1), { type: 'open', row: 0 });
   });
 
-  it('counts an event once that stands on two lanes, and shows more than the newest on demand', async () => {
+  it('counts an event on two lanes once, and shows older events on request', async () => {
     const count = 251;
     const many: Timeline = {
       ...timeline,
@@ -332,7 +332,7 @@ describe("the health view's page in a browser of its own", function () {
     assert.equal(Number(last) - Number(await canvas.getAttribute('aria-valuenow')), 2);
   });
 
-  it('gives a screen reader the value at the place of the keyboard', async () => {
+  it('gives a screen reader the value at the keyboard cursor', async () => {
     const { page } = view;
     await view.send({ type: 'page', page: quiet });
     await view.send({ type: 'timeline', timeline, notes: [] });
@@ -417,7 +417,7 @@ describe("the health view's page in a browser of its own", function () {
     assert.equal(await week.getAttribute('aria-pressed'), 'true', 'that is what is shown');
   });
 
-  it('has charts without points, dashes of the lines and what is missing in the picture', async () => {
+  it('includes empty charts, dashed lines and notes in the saved picture', async () => {
     const hsms = Array.from({ length: 8 }, (_, index) => sessionsOf(`hsm-${index}`, [[index, 3]]));
     await view.send({ type: 'page', page: pageOf(hsms) });
     const { width, height, colours } = await readPicture(await savedPicture());

@@ -64,7 +64,7 @@ describe('a query with Logs Insights in the window', () => {
     await picture(window(), 'query-result');
   });
 
-  it('that still runs is stopped at the service when the window is loaded again', async () => {
+  it('is stopped at the service if the window reloads while it runs', async () => {
     endpoint.faults.add(
       { kind: 'latency', milliseconds: 600_000 },
       { operation: 'GetQueryResults' },

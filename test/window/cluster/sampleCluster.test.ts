@@ -14,7 +14,7 @@ const hsm = 'hsm-a4tzqk7wnme';
 describe('the sample cluster in the window', () => {
   const window = useWindow();
 
-  it('stands in the side bar behind its own icon', async () => {
+  it('appears in the extension’s own side bar', async () => {
     await window().showSideBar('CloudHSM');
     await window().treeRow(cluster);
     const [sample, first] = await window().treeRows();
@@ -153,7 +153,7 @@ describe('the sample cluster in the window', () => {
     assert.equal((await window().treeRows())[0]?.expanded, true);
   });
 
-  it('leaves a view that says how to begin when it is not shown and there is no connection', async () => {
+  it('gives way to a welcome view when it is hidden and there is no connection', async () => {
     await window().showSideBar('CloudHSM');
     const welcome = window().page.locator('.part.sidebar .welcome-view-content');
     await changeSettings(window(), { 'cloudhsm.showSample': false });
@@ -168,7 +168,7 @@ describe('the sample cluster in the window', () => {
     await window().treeRow('Sample cluster');
   });
 
-  it('is what the walkthrough leads to, which shows its steps with pictures @journey', async () => {
+  it('is opened from the walkthrough @journey', async () => {
     await window().runCommand('Welcome: Open Walkthrough...');
     await window().pick('Read AWS CloudHSM logs');
     const { page } = window();

@@ -84,7 +84,7 @@ describe('a folder that nobody trusts', () => {
     await page.keyboard.press('Escape');
   });
 
-  it('cannot have a query run that nobody was asked about', async () => {
+  it('cannot run a query without confirmation', async () => {
     await window().openFile('costly.cwli');
     await window().line('fields @message');
     await window().page.keyboard.press('Control+Enter');

@@ -137,7 +137,7 @@ describe('an audit log in the editor', () => {
     assert.equal(await page.locator('.monaco-editor .detected-link').count(), 0);
   });
 
-  it('is read in a narrow window', async () => {
+  it('fits its hover into a narrow window', async () => {
     const { page } = window();
     await page.setViewportSize({ width: 700, height: 900 });
     await window().openFile('device.log');
@@ -148,7 +148,7 @@ describe('an audit log in the editor', () => {
     await picture(window(), 'narrow');
   });
 
-  it('of the events that AWS documents is known, coloured and explained', async function () {
+  it('is recognised, coloured and explained for the events that AWS documents', async function () {
     if (!existsSync(documented)) this.skip();
     await window().openFile(documented);
     await window()

@@ -160,7 +160,7 @@ describe("the explorer's page in a browser of its own", () => {
     await sent('search', { text: 'user:payments_app' });
   });
 
-  it('filters by what is clicked on, or by all others with Alt', async () => {
+  it('filters by a clicked value, or excludes it with Alt', async () => {
     await open();
     await show();
     await page.getByRole('button', { name: 'signing_app 6' }).click();

@@ -134,7 +134,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await picture(window(), 'sticky');
   });
 
-  it('keeps the time of the event at the top in sight, and of no other, in a grouped log', async () => {
+  it('shows only the top event’s time in sticky scroll, in a grouped log', async () => {
     await window().openFile('grouped.hsmaudit');
     const lines = grouped.split('\n');
     const first = lines.findIndex((line, at) => at > lines.length / 2 && line.startsWith('Time'));

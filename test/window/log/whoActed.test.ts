@@ -32,7 +32,7 @@ describe('who did it, in the editor', () => {
     return Number(/^Ln (\d+)/.exec(await place.innerText())?.[1]);
   }
 
-  it('stands behind a command that does not print it, and leads to the login', async () => {
+  it('appears after a command that does not print its sender, and links to the login', async () => {
     await changeSettings(window(), { 'cloudhsm.inlayHints': 'on' });
     await window().openFile(file);
     await window().goToLine(deletion + 4);

@@ -124,7 +124,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.equal(asked('StartQuery'), 1);
   });
 
-  it('keeps to the millisecond, whatever seconds the service is asked for @slow', async () => {
+  it('respects a range to the millisecond, although the service takes seconds @slow', async () => {
     await begin();
     const range = { from: start + 1234, to: start + 61_777 };
     assert.deepEqual(messages(await run({ range })), stored(range.from, range.to));
@@ -150,7 +150,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.deepEqual([limited.rows.length, limited.unread], [12_000, []]);
   });
 
-  it('does not know what was scanned where the service does not say @slow', async () => {
+  it('leaves the statistics unknown if the service returns none @slow', async () => {
     await begin({ insights: { hasStatistics: false } });
     const { rows, statistics } = await run();
     assert.deepEqual([rows.length, statistics], [3000, undefined]);
@@ -164,7 +164,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     ['answers that never come', { kind: 'dropBeforeAnswer' }, { probability: 0.3 }],
     ['credentials that expire once', { kind: 'expiredToken' }, { after: 5, next: 1 }],
   ] as const) {
-    it(`loses and doubles nothing through ${what} @slow`, async () => {
+    it(`neither loses nor duplicates rows despite ${what} @slow`, async () => {
       await begin({ insights: { runningMs: 60_000 } }, false);
       endpoint.faults.add(fault, scope);
       const table = await run();
@@ -173,7 +173,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     });
   }
 
-  it('waits for its turn where the account runs as many queries as it may @slow', async () => {
+  it('waits while the account is at its limit of concurrent queries @slow', async () => {
     await begin({ insights: { scheduledMs: 0, runningMs: 1000, concurrent: 1 } }, false);
     for (const table of await Promise.all([run(), run(), run()])) {
       assert.deepEqual(messages(table), stored());
@@ -181,7 +181,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.ok(asked('StartQuery') > endpoint.queries.all.length, 'no query was turned away');
   });
 
-  it('says what to do where other queries take up the whole account', async () => {
+  it('reports the limit of concurrent queries if no slot becomes free', async () => {
     await begin({ insights: { concurrent: 0 } }, false);
     await assert.rejects(run(), (error) => {
       assert.ok(error instanceof HumanError);
@@ -190,7 +190,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     });
   });
 
-  it('says that a query of groups timed out, and keeps what it found', async () => {
+  it('reports that an aggregate query timed out, and keeps its rows', async () => {
     await begin();
     endpoint.faults.add({ kind: 'queryTimesOut' });
     const table = await run({ text: 'stats count(*) as c by @logStream' });
@@ -198,7 +198,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.ok(table.rows.length > 0);
   });
 
-  it('asks once more where a query failed', async () => {
+  it('retries a failed query once', async () => {
     await begin();
     endpoint.faults.add({ kind: 'queryFails' }, { next: 1 });
     const table = await run();
@@ -206,14 +206,14 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.deepEqual(table.unread, []);
   });
 
-  it('throws what makes the query fail again', async () => {
+  it('throws if the query fails a second time', async () => {
     await begin();
     endpoint.faults.add({ kind: 'queryFails' });
     await assert.rejects(run(), /could not finish the query/);
     assert.equal(asked('StartQuery'), 2);
   });
 
-  it('finds the quota of requests a second @slow', async () => {
+  it('completes many queries at once despite the request quota @slow', async () => {
     // Source: CloudWatch Logs quotas.
     const quotas = { StartQuery: { perSecond: 10 }, GetQueryResults: { perSecond: 10 } };
     await begin({ insights: { scheduledMs: 200, runningMs: 3000 }, quotas }, false);
@@ -246,7 +246,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     );
   });
 
-  it('shows where the service does not understand the query', async () => {
+  it('reports the position of a syntax error', async () => {
     await begin();
     for (const text of ['fields @message | fitler x', 'fields @message\n| filter @message = = 1']) {
       await assert.rejects(run({ text }), (error) => {
@@ -260,7 +260,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     }
   });
 
-  it('finds the place in the words of a service that says it nowhere else', async () => {
+  it('takes the position of a syntax error from the message if nothing else gives it', async () => {
     await begin();
     const text = 'fields @message\n| fitler x';
     const message = 'unexpected symbol found fitler at line 2 and position 2';
@@ -285,7 +285,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.deepEqual([table.rows, table.unread], [[], []]);
   });
 
-  it('stops the query at the service when it is stopped, and keeps what has come', async () => {
+  it('stops the query at the service when aborted, and keeps the rows so far', async () => {
     await begin({ insights: { scheduledMs: 400, runningMs: 60_000 } });
     const stopping = new AbortController();
     const table = await run({}, stopping.signal, ({ rows }) => {
@@ -297,7 +297,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.equal(endpoint.queries.status(query, clock.now()), 'Cancelled');
   });
 
-  it('leads from a row to its event, and says so where that is gone', async () => {
+  it('fetches the event behind a row, and reports one that is gone', async () => {
     await begin();
     const { pointers, rows } = await run({ text: 'fields @message | limit 1' });
     const pointer = pointers[0] ?? assert.fail('no pointer');
@@ -308,7 +308,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     await assert.rejects(source.insights.record(pointer), /event is no longer there/);
   });
 
-  it('knows what any log group keeps, beside the clusters too', async () => {
+  it('returns the stored size of any log group, not only a cluster’s', async () => {
     await begin();
     endpoint.store.seed('/elsewhere/audit', 'hsm-0', [{ timestamp: start, message: 'event' }]);
     endpoint.store.seed('/elsewhere/audit-2', 'hsm-0', events.slice(0, 9));
@@ -317,7 +317,7 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.equal(await source.insights.stored('/elsewhere/au'), undefined);
   });
 
-  it('says so where the service has forgotten a query', async () => {
+  it('reports a query that the service no longer knows', async () => {
     await begin();
     await assert.rejects(source.insights.results('unknown'), /no longer knows the query/);
   });

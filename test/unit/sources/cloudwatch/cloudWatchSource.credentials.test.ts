@@ -232,7 +232,7 @@ describe('credentials', () => {
   });
 
   for (const { name, profile, prepare, renew, says, remedy, terminal, isDenied } of ways) {
-    it(`of ${name}: what is missing is said, and the same source goes on once it is renewed @slow`, async () => {
+    it(`of ${name} report what is missing, and work in the same source once renewed @slow`, async () => {
       await prepare(place);
       const source = new CloudWatchSource({
         name: 'prod',

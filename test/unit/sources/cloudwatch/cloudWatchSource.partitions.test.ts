@@ -108,7 +108,7 @@ describe('the partitions of AWS', () => {
       );
     });
 
-    it(`have live tail or not, which is known without asking: ${partition}`, async () => {
+    it(`make a Live Tail request only if they support it: ${partition}`, async () => {
       const { signal } = new AbortController();
       await assert.rejects(
         all(source().liveTail(cluster, { signal })),
@@ -122,7 +122,7 @@ describe('the partitions of AWS', () => {
       );
     });
 
-    it(`are in the ARNs that the service gives, and in what is made of them: ${partition}`, async () => {
+    it(`appear in the ARNs of log groups and streams: ${partition}`, async () => {
       const endpoint = await startEndpoint({ partition, region, accountId: account });
       try {
         endpoint.store.seed(logGroup, 'hsm-a', []);
@@ -138,7 +138,7 @@ describe('the partitions of AWS', () => {
       }
     });
 
-    it(`have their own console, as far as that is known: ${partition}`, () => {
+    it(`link to their own console, if it is known: ${partition}`, () => {
       const page = `/cloudwatch/home?region=${region}#logsV2:log-groups/log-group/$252Faws$252Fcloudhsm$252Fcluster-a`;
       const known = console === undefined ? undefined : `https://${console}${page}`;
       assert.equal(consoleLink(arn), known);
@@ -147,7 +147,7 @@ describe('the partitions of AWS', () => {
     });
   }
 
-  it('have IAM at another address where AWS is to be reached by IPv6 too', async () => {
+  it('use IAM’s dual-stack address if dual stack is enabled', async () => {
     const { openRolesApi } = await import('../../../../src/sources/cloudwatch/health/rolesApi.js');
     const hostIn = async (region: string): Promise<string> => {
       proxy.asked.length = 0;
@@ -172,7 +172,7 @@ describe('the partitions of AWS', () => {
     assert.equal(await hostIn('eu-central-1'), 'CONNECT iam.amazonaws.com:443');
   });
 
-  it('have a live tail beside the VPC endpoint of the logs, which has none', async () => {
+  it('send Live Tail to its own host, not to the VPC endpoint for logs', async () => {
     const region = 'eu-central-1';
     const vpc = `vpce-1.logs.${region}.vpce.amazonaws.com`;
     const source = new CloudWatchSource(
@@ -188,7 +188,7 @@ describe('the partitions of AWS', () => {
     );
   });
 
-  it('have their regions in the list to choose from, but for the secret ones', () => {
+  it('have their regions in the region list, except the isolated partitions', () => {
     for (const { region, partition } of partitions) {
       assert.equal(isKnownRegion(region), !partition.startsWith('aws-iso'), region);
     }
@@ -198,7 +198,7 @@ describe('the partitions of AWS', () => {
     );
   });
 
-  it('make no link of what is no ARN of a log, nor let a name out of its place in one', () => {
+  it('get no console link for other ARNs, and have stream names escaped in links', () => {
     assert.equal(consoleLink('arn:aws:iam::111122223333:role/x'), undefined);
     assert.equal(consoleLink('nothing'), undefined);
     const arn = `arn:aws:logs:eu-central-1:${account}:log-group:/x:log-stream:a/b?c#d%$&[$LATEST]`;

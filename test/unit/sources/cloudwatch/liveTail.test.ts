@@ -62,7 +62,7 @@ describe('a live tail of CloudWatch', () => {
   const texts = (found: readonly LiveUpdate[]): readonly string[] =>
     found.flatMap(({ events }) => events.map(({ event: { message } }) => message));
 
-  it('reads what the endpoint sends by the client of the SDK, all streams or named ones', async () => {
+  it('receives the events of all streams or of named ones', async () => {
     await start();
     const write = (): void => {
       send('hsm-b', 'of b');
@@ -73,7 +73,7 @@ describe('a live tail of CloudWatch', () => {
     assert.deepEqual(texts(await updates({ streams: ['hsm-a'] }, write, 1)), ['of a ☃', 'more']);
   });
 
-  it('names up to a hundred streams to the service, and sorts out more itself', async () => {
+  it('passes stream names to the service only if there are at most a hundred', async () => {
     await start();
     for (const [count, asked] of [
       [100, 100],
@@ -86,7 +86,7 @@ describe('a live tail of CloudWatch', () => {
     }
   });
 
-  it('of a pattern is sent what matches, and all of that', async () => {
+  it('filters by a pattern at the service, so that matches are not sampled', async () => {
     await start({ liveTail: { perUpdate: 2 } });
     const write = (): void => send('hsm-a', 'fine', 'fine', 'fine', 'HSM Error');
     const [update] = await updates({ pattern: '"HSM Error"' }, write, 1);
@@ -101,14 +101,14 @@ describe('a live tail of CloudWatch', () => {
     assert.deepEqual([update?.events.length, update?.isSampled], [2, true]);
   });
 
-  it('ends without an error when the time of the session is over', async () => {
+  it('ends without an error when the session times out', async () => {
     await start({ liveTail: { sessionMs: 50 } });
 
     assert.deepEqual(texts(await updates({}, () => send('hsm-a', 'a'))), ['a']);
     assert.equal(endpoint.live.count, 0);
   });
 
-  it('throws what may pass when the connection is cut', async () => {
+  it('throws a temporary error when the connection is cut', async () => {
     await start();
 
     const cut = updates({}, () => endpoint.live.cut());
@@ -116,7 +116,7 @@ describe('a live tail of CloudWatch', () => {
     await assert.rejects(cut, (error) => error instanceof HumanError && error.nature === 'passing');
   });
 
-  it('lets go of the session when nobody listens any more', async () => {
+  it('closes the session when the caller stops reading', async () => {
     await start();
     await updates({}, () => send('hsm-a', 'a'), 1);
     await until('the session has ended', () => endpoint.live.count === 0);

@@ -52,7 +52,7 @@ describe('AWS profiles', () => {
     await files.writeCredentials(credentialsFile);
   }
 
-  it('are none without files', async () => {
+  it('are empty without config files', async () => {
     assert.deepEqual(await profiles(), []);
     assert.equal(await defaultRegion(undefined, {}), undefined);
   });
@@ -69,7 +69,7 @@ describe('AWS profiles', () => {
     ]);
   });
 
-  it('sign in by what the SDK takes first: keys go before an SSO session, and a role has its source', async () => {
+  it('follow the SDK’s order: keys come before an SSO session, and a role uses its source', async () => {
     await files.writeConfig(`
 [profile both]
 sso_session = corp
@@ -119,7 +119,7 @@ source_profile = person
     assert.equal((await profileInUse(undefined, pod)).signIn, 'container');
   });
 
-  it('are known to ask for MFA where they or what they build on assume a role with it', async () => {
+  it('ask for MFA if they or their source profile assume a role with it', async () => {
     await files.writeConfig(`
 [profile admin]
 role_arn = arn:aws:iam::111122223333:role/Admin

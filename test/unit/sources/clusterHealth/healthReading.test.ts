@@ -76,7 +76,7 @@ describe('the readings of a cluster', () => {
     assert.equal(readingOf('HsmKeysTokenOccupied', keys).state, 'concern');
   });
 
-  it('do not call an HSM fine that has been silent for long', () => {
+  it('do not report a long-silent HSM as fine', () => {
     const points = [series('HsmTemperature', 'hsm-a', [40, 41])];
     const hour = 3_600_000;
     const { state, hsms } = readingOf('HsmTemperature', points, [], undefined, hour);
@@ -115,7 +115,7 @@ describe('the readings of a cluster', () => {
     return reading;
   }
 
-  it('let no HSM that speaks answer for one that is silent, or that never said anything', () => {
+  it('do not let a healthy HSM hide one that is silent or has never reported', () => {
     const { state, hsms, silent, worst } = unhealthyOf({
       'hsm-a': ['ACTIVE', [2, 1]],
       'hsm-b': ['ACTIVE', [58, 50]],
@@ -135,7 +135,7 @@ describe('the readings of a cluster', () => {
     assert.equal(unhealthyOf({ 'hsm-a': ['ACTIVE', [1]], 'hsm-b': ['ACTIVE', [2]] }).state, 'fine');
   });
 
-  it('want attention where CloudHSM calls an HSM degraded, whatever its metrics say', () => {
+  it('need attention if CloudHSM reports an HSM as degraded, whatever its metrics say', () => {
     const silent = unhealthyOf({ 'hsm-a': ['ACTIVE', [1]], 'hsm-b': ['DEGRADED', []] });
     assert.equal(silent.state, 'concern');
     const { state, hsms } = unhealthyOf({ 'hsm-a': ['ACTIVE', [1]], 'hsm-b': ['DEGRADED', [1]] });
@@ -149,7 +149,7 @@ describe('the readings of a cluster', () => {
     );
   });
 
-  it('wait for no point of an HSM that is being made or removed', () => {
+  it('expect no data from an HSM that is being created or deleted', () => {
     const { state, silent, hsms } = unhealthyOf({
       'hsm-a': ['ACTIVE', [1]],
       'hsm-new': ['CREATE_IN_PROGRESS', []],
@@ -159,7 +159,7 @@ describe('the readings of a cluster', () => {
     assert.equal(hsms.length, 3, 'they are shown all the same');
   });
 
-  it('miss no point of a metric that the type of HSM does not publish', () => {
+  it('expect no data for a metric that the HSM type does not publish', () => {
     const readings = metricReadings(
       { series: [], unread: [{ metric: 'HsmUnhealthy', hsm: 'hsm-a' }] },
       [],
@@ -172,7 +172,7 @@ describe('the readings of a cluster', () => {
     assert.deepEqual(of('HsmUnhealthy')?.silent, [], 'its points could not be read');
   });
 
-  it('give the newest value of each HSM, and of the cluster the one that is nearest to trouble', () => {
+  it('give each HSM’s newest value, and the worst of them for the cluster', () => {
     const { hsms, worst, state, limit } = readingOf('HsmSessionCount', [
       series('HsmSessionCount', 'hsm-a', [9, 8, 12]),
       series('HsmSessionCount', 'hsm-b', [2000, 30]),
@@ -195,7 +195,7 @@ describe('the readings of a cluster', () => {
     assert.equal(users.state, 'concern', 'few users can still be added');
   });
 
-  it('want attention from the value on that AWS advises, and are in alarm when an alarm is on', () => {
+  it('need attention at AWS’s recommended threshold, and are in alarm when an alarm is on', () => {
     const hot = [series('HsmTemperature', 'hsm-a', [90])];
     assert.equal(readingOf('HsmTemperature', hot).state, 'concern');
     const warm = [series('HsmTemperature', 'hsm-a', [89.9])];
@@ -204,7 +204,7 @@ describe('the readings of a cluster', () => {
     assert.equal(readingOf('HsmTemperature', warm, [{ ...alarm, state: 'OK' }]).state, 'fine');
   });
 
-  it('say of five metrics that hsm2m.medium does not publish them, never that they are zero', () => {
+  it('mark five metrics as unpublished on hsm2m.medium, not as zero', () => {
     const unpublished = metricReadings(
       { series: [], unread: [] },
       [],
@@ -226,7 +226,7 @@ describe('the readings of a cluster', () => {
     assert.equal(readingOf('HsmTemperature', []).state, 'unknown');
   });
 
-  it('judge a cluster by the HSMs that it has, and keep what one said that is gone apart', () => {
+  it('judge a cluster by its current HSMs, and list a deleted one separately', () => {
     const points = [
       series('HsmUnhealthy', 'hsm-gone', [1, 1]),
       series('HsmUnhealthy', 'hsm-new', [0, 0, 0]),
@@ -253,7 +253,7 @@ describe('the readings of a cluster', () => {
     assert.equal(alive?.state, 'concern', 'what publishes exists, though CloudHSM lists none');
   });
 
-  it('call nothing fine of which CloudWatch did not give all points', () => {
+  it('do not report a metric as fine if some of its points could not be read', () => {
     const unread = [{ metric: 'HsmTemperature' as const, hsm: 'hsm-a' }];
     const stateOf = (value: number): string | undefined =>
       metricReadings(

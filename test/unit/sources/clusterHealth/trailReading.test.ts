@@ -43,12 +43,12 @@ function busyTrail(others: readonly string[], denied?: string) {
   return { asked, source: { trail } };
 }
 
-describe('what is read of CloudTrail', () => {
+describe('reading CloudTrail', () => {
   const deletion = record('deletion', 'DeleteHsm', end - 20 * 24 * 60 * minute);
   const other = record('other', 'CreateCluster', end - 3 * 24 * 60 * minute, 'eks');
   const known = record('read-1', 'CreateHsm', end - 5 * minute);
 
-  it('has what changed a cluster, however often somebody looks at it', async () => {
+  it('finds changes to a cluster among many read-only calls', async () => {
     const { asked, source } = busyTrail([deletion, other, known]);
     const range = { from: end - 30 * 24 * 60 * minute, to: end };
 
@@ -72,7 +72,7 @@ describe('what is read of CloudTrail', () => {
     }
   });
 
-  it('looks behind the calls of other services, and says where it gave up', async () => {
+  it('pages past the calls of other services, and reports where it gave up', async () => {
     const busy = busyTrail([]);
     let pages = 0;
     const foreign = (page: number): string[] =>
@@ -99,7 +99,7 @@ describe('what is read of CloudTrail', () => {
     );
   });
 
-  it('says what was read when the rest fails', async () => {
+  it('keeps what was read when a later request fails', async () => {
     const early = record('early', changeNames[0]!, end - 20 * 24 * 60 * minute);
     const { source } = busyTrail([early, deletion], 'DeleteHsm');
     const { events, cutAt, partNames, cause } = await readTrail(source, {}, 2);

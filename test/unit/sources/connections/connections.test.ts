@@ -53,7 +53,7 @@ describe('checking connections', () => {
     });
   }
 
-  it('keeps every part of a good one and nothing else', () => {
+  it('keeps every known member of a valid connection and drops the rest', () => {
     const whole: AwsConnection = {
       name: 'Produktion München',
       region: 'us-gov-west-1',
@@ -93,7 +93,7 @@ describe('checking connections', () => {
     ['an empty prefix', { name: 'x', region: 'r', logGroupPrefix: '' }, /log group prefix/],
     ['a word in place of yes', { name: 'x', region: 'r', linkedAccounts: 'all' }, /neither true/],
   ] as const) {
-    it(`tells of an entry with ${what}, and keeps the others`, () => {
+    it(`reports an entry with ${what}, and keeps the others`, () => {
       const { connections, problems } = checkConnections([production, entry, staging]);
       assert.deepEqual(connections, [production, staging]);
       assert.equal(problems.length, 1);
@@ -102,7 +102,7 @@ describe('checking connections', () => {
     });
   }
 
-  it('tells of a setting that is no list', () => {
+  it('reports a setting that is not a list', () => {
     assert.match(checkConnections({ production }).problems[0]!, /not a list/);
   });
 });
@@ -152,7 +152,7 @@ describe('connections', () => {
     );
   });
 
-  it('are added behind the others, which stay as they were typed', async () => {
+  it('are appended without changing the existing entries', async () => {
     const { settings, connections } = connect([{ nmae: 'typo' }, production]);
     await connections.add(staging);
     assert.deepEqual(settings.value, [{ nmae: 'typo' }, production, staging]);
@@ -194,7 +194,7 @@ describe('connections', () => {
     assert.deepEqual(settings.value, [null, 'x', staging]);
   });
 
-  it('tell of changes until nobody listens any more', async () => {
+  it('notify listeners of changes until they are disposed', async () => {
     const { settings, connections } = connect([]);
     let changes = 0;
     const listening = connections.onDidChange(() => changes++);

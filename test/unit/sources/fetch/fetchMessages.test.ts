@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { formatFetchProgress } from '../../../../src/sources/fetch/fetchMessages';
 
-describe('the words for a reading', () => {
+describe('the progress message of a fetch', () => {
   const read = { events: 12_345, pages: 46 };
   const pace = {
     operation: 'GetLogEvents',
@@ -9,7 +9,7 @@ describe('the words for a reading', () => {
     isAwaited: false,
   };
 
-  it('say what is called where, how fast, and whether the service throttles', () => {
+  it('names the operation, the region, the rate and any throttling', () => {
     assert.equal(
       formatFetchProgress(read, 2, { ...pace, isThrottled: false }),
       '12,345 events, GetLogEvents in eu-central-1: 23.0 requests/s',
@@ -20,7 +20,7 @@ describe('the words for a reading', () => {
     );
   });
 
-  it('are the events alone where nothing holds the reading back', () => {
+  it('gives only the event count if there is no request rate', () => {
     assert.equal(formatFetchProgress(read, 2, undefined), '12,345 events');
   });
 });

@@ -35,7 +35,7 @@ describe('a gap', () => {
     });
   }
 
-  it('of which nothing is known, or no more than a moment, is not cut', () => {
+  it('is not split if nothing is known about it, or it lasts only a millisecond', () => {
     const moment = { ...dense(4000, 4000), to: 5001 };
 
     assert.equal(splitGap(gapOf({ from: 5000, to: 6000 }), pageBytes), undefined);

@@ -22,7 +22,7 @@ describe('a reader whose requests fail', () => {
     for (let time = 0; time < times; time++) await retries.failed(error, signal);
   }
 
-  it('says nothing of a moment, and once what lasts', async () => {
+  it('ignores a brief failure and reports a lasting one once', async () => {
     await fail(2);
     assert.deepEqual(told, []);
     await fail(4);
@@ -32,7 +32,7 @@ describe('a reader whose requests fail', () => {
     assert.deepEqual(told, ['Busy.', 'Busy.']);
   });
 
-  it('gives up what does not pass in a minute or two, and at once what never does', async () => {
+  it('gives up on a temporary error after eight retries, and on any other at once', async () => {
     await fail(8);
     await assert.rejects(fail(1), busy);
     retries.succeeded();

@@ -75,7 +75,7 @@ describe('a file pattern of Windows', () => {
     ]);
   });
 
-  it('is said to match nothing, where other systems have no such file', () => {
+  it('is reported as matching nothing, while other systems report a missing file', () => {
     const missing = { code: 'ENOENT' };
     assert.match(readErrorMessage(missing, '*.none', 'win32'), /^no file matches this pattern/);
     assert.match(readErrorMessage(missing, 'a.none', 'win32'), /^there is no such file/);

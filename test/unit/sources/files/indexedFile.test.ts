@@ -53,7 +53,7 @@ describe('a log cut into parts @slow', () => {
     );
   });
 
-  it('has them also where the prefix of an object stands alone on the line before', () => {
+  it('has the same rows if an object’s prefix is alone on the previous line', () => {
     const object = '{"object_handle":7,"op_code":"CreateObject","response":"OK","timestamp":5}\n';
     const event = auditLogText(1, 5).trimEnd();
     const text = `${event}\n[2026-03-12 03:12:07] (hsm-abcdefghijk) \n${object}${object}`;
@@ -143,7 +143,7 @@ describe('an indexed file', () => {
     assert.throws(() => indexed.eventAlone(2), RangeError);
   });
 
-  it('reads its text also when it is closed, but from no other file that has its name by now', async () => {
+  it('can read its text after closing, but not from a new file with the same name', async () => {
     const text = auditLogText(3000, 9);
     const file = written('closed.log', text);
     const open = () => new RawFile(file, { workers: 0, partSize: 100_000 }).whole();

@@ -10,7 +10,7 @@ describe('the files that paths name', () => {
   before(async () => (folder = await temporaryFolder('cloudhsm-files')));
   after(() => folder.remove());
 
-  it('are the logs alone of exported evidence, also where a shell names each of its files', async () => {
+  it('include only the logs of an evidence folder, even if the shell lists all its files', async () => {
     const evidence = path.join(folder.path, 'evidence');
     await mkdir(evidence);
     const names = [

@@ -42,7 +42,7 @@ describe('opening a compressed log', () => {
     );
   });
 
-  it('passes over padding behind a compressed file, and tells of all else there', async () => {
+  it('ignores zero padding after a compressed file, and reports any other trailing data', async () => {
     const padded = Buffer.concat([gzipSync(raw), Buffer.alloc(40)]);
     assert.equal((await piped([padded])).log.reading.damaged.length, 0);
     const { damaged } = (await piped([padded, Buffer.from('rest')])).log.reading;
@@ -52,7 +52,7 @@ describe('opening a compressed log', () => {
     );
   });
 
-  it('passes over a line end between members', async () => {
+  it('ignores a line end between members', async () => {
     const { log } = await piped([
       gzipSync(raw),
       Buffer.from('\r\n'),
@@ -91,7 +91,7 @@ describe('opening a compressed log', () => {
     assert.equal(most, short.length);
   });
 
-  it('reads on behind a damaged member, and says where it is', async () => {
+  it('continues after a damaged member, and reports its position', async () => {
     const parts = [0, 1, 2].map((index) =>
       gzipSync(subscriptionRecord(events.slice(index, index + 1))),
     );
@@ -162,7 +162,7 @@ describe('opening a compressed log', () => {
     }
   });
 
-  it('says what is behind the last member when that is no gzip', async () => {
+  it('reports data after the last member that is not gzip', async () => {
     const read = await piped([gzipSync(raw), Buffer.from('something else')]);
     assert.deepEqual(messages(read), stored);
     assert.deepEqual(

@@ -81,7 +81,7 @@ describe('opening a log', () => {
     );
   });
 
-  it('waits for the form of JSON whose first line is damaged', async () => {
+  it('still recognises JSON lines if the first line is damaged', async () => {
     const lines = Buffer.from(
       events
         .map(({ message, timestamp }) => `${JSON.stringify({ timestamp, message })}\n`)
@@ -95,7 +95,7 @@ describe('opening a log', () => {
     }
   });
 
-  it('waits for as much of a pipe as shows the form, wherever it pauses @slow', async () => {
+  it('reads enough of a pipe to detect its format, wherever the input pauses @slow', async () => {
     const cuts = [60, 120, 240, 360, 480];
     const reads = [...textForms, ...recordForms].flatMap(({ title, write: make }) => {
       const bytes = Buffer.from(make(events));
@@ -107,7 +107,7 @@ describe('opening a log', () => {
     await Promise.all(reads);
   });
 
-  it('takes what looks like the words of a query for a value, wherever the next field is cut', async () => {
+  it('does not mistake tabs in a value for query output, however the input is chunked', async () => {
     const name = 'jane\t1778306149598\thsm-abcdefghij2';
     const bytes = Buffer.from(stored[0]!.replace(/\n/, `\nUser Name : ${name}\n`));
     const whole = await piped([bytes]);
@@ -182,7 +182,7 @@ describe('opening a log', () => {
     );
   });
 
-  it('is a text of no events where it is of no known form', async () => {
+  it('yields no events for an unknown format', async () => {
     for (const content of ['', 'GET / 200\n', '{"a": 1}', '[]', '\0\u0001\u0002', '{']) {
       const read = await piped([Buffer.from(content)]);
       assert.deepEqual(read.records, []);
@@ -220,14 +220,14 @@ describe('opening a log', () => {
     ['a workbook', Buffer.from(`PK\x03\x04${' '.repeat(26)}[Content_Types].xml`), 'workbook'],
     ['a bzip2 file', Buffer.from('BZh91AY and more'), 'archive'],
   ] as const) {
-    it(`says of ${what} why it is not read`, async () => {
+    it(`explains why ${what} is not read`, async () => {
       const { log, records } = await piped([bytes]);
       assert.deepEqual([records, log.reading.damaged[0]?.damage], [[], damage]);
       assert.match(describeDamage(log.reading.damaged[0]!), /^this file is /);
     });
   }
 
-  it('gives what stands before text in another encoding, and says where that begins', async () => {
+  it('yields the events before a change of encoding, and reports where that begins', async () => {
     const own = Buffer.from(raw);
     const log = await openLog(
       write('appended.log', Buffer.concat([own, Buffer.from(stored[0] ?? '', 'utf16le')])),
@@ -271,7 +271,7 @@ describe('opening a log', () => {
     await assert.rejects(openLog(folder), { code: 'EISDIR' });
   });
 
-  it('ends when it is told to', async () => {
+  it('stops when aborted', async () => {
     const log = await openLog(
       write('long.log', Buffer.concat(Array.from({ length: 400 }, () => raw))),
     );

@@ -5,7 +5,7 @@ describe('the names in a path', () => {
   const hsm = 'hsm-aaaaaaaaaaa';
   const cluster = 'cluster-bbbbbbbbbbb';
 
-  it('are of the file, or of the folder that an export numbers its files in', () => {
+  it('come from the file name, or from the folder of an export’s numbered files', () => {
     assert.deepEqual(namesInPath(`/logs/${hsm}.log`), { stream: hsm, cluster: undefined });
     assert.deepEqual(namesInPath(`/logs/${cluster}/${hsm}/000000.gz`), { stream: hsm, cluster });
     assert.deepEqual(namesInPath(`/logs/${hsm}/notes.txt`), {
@@ -14,7 +14,7 @@ describe('the names in a path', () => {
     });
   });
 
-  it('have no HSM where a word is shorter or longer than an id, or several are named', () => {
+  it('include no HSM if the id has the wrong length, or several are named', () => {
     const names = [
       'hsm-production-1',
       'hsm-a',
@@ -25,7 +25,7 @@ describe('the names in a path', () => {
     for (const name of names) assert.equal(namesInPath(`/${name}.log`).stream, undefined, name);
   });
 
-  it('are not of a folder that only sounds like one', () => {
+  it('include no cluster for a folder that only resembles a cluster id', () => {
     for (const folder of ['cluster-production', 'kubernetes-cluster-staging1']) {
       assert.equal(namesInPath(`/${folder}/${hsm}.log`).cluster, undefined);
     }

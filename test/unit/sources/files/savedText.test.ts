@@ -19,7 +19,7 @@ describe('a file that is read in place of a text', () => {
     return file;
   }
 
-  it('gives its bytes from any place on', () => {
+  it('reads its bytes from any offset', () => {
     const saved = openSavedText(written('Time: 1\nTime: 2\n'), false);
     const target = new Uint8Array(8);
     assert.equal(saved?.size, 16);
@@ -30,11 +30,11 @@ describe('a file that is read in place of a text', () => {
     saved.close();
   });
 
-  it('is not opened where there is none', () => {
+  it('is not opened if it does not exist', () => {
     assert.equal(openSavedText(path.join(folder.path, 'none'), false), undefined);
   });
 
-  it('is another one where a byte is no character of the text', () => {
+  it('is rejected if its bytes do not map one to one to the text’s characters', () => {
     for (const [content, mayReturn, isGood] of [
       ['a\rb\n', true, true],
       ['a\rb\n', false, false],
@@ -47,7 +47,7 @@ describe('a file that is read in place of a text', () => {
     }
   });
 
-  it('is another one where it became shorter while it was read, or cannot be read', () => {
+  it('is rejected if it shrinks while it is read, or cannot be read', () => {
     const file = written('Time: 1\n');
     const saved = openSavedText(file, false);
     truncateSync(file, 4);

@@ -33,7 +33,7 @@ describe('the commands of a query', () => {
     it(what, () => assert.deepEqual(texts(query), expected));
   }
 
-  it('say their word and their place', () => {
+  it('have a keyword, a text and an offset', () => {
     assert.deepEqual(queryCommands('# x\n STATS count(*)'), [
       { word: 'stats', text: 'STATS count(*)', at: 5 },
     ]);

@@ -14,11 +14,11 @@ describe('the cost of a query', () => {
   describe('before it runs', () => {
     const lastDay = { from: now - day, to: now };
 
-    it('is that of all that is kept, where nothing says since when', () => {
+    it('covers all stored bytes if there is no retention period', () => {
       assert.equal(estimateBytes([{ storedBytes: 150 }], lastDay, now), 1000);
     });
 
-    it('is that of the part of what is kept for a limited time', () => {
+    it('covers the range’s share of the retention period', () => {
       const logs = [{ storedBytes: 150, retentionDays: 10 }];
       assert.equal(estimateBytes(logs, lastDay, now), 100);
       assert.equal(estimateBytes(logs, { from: now - 15 * day, to: now - 5 * day }, now), 500);
@@ -26,11 +26,11 @@ describe('the cost of a query', () => {
       assert.equal(estimateBytes(logs, { from: now - 15 * day, to: now - 12 * day }, now), 0);
     });
 
-    it('is nothing for a time that has not come', () => {
+    it('is zero for a future range', () => {
       assert.equal(estimateBytes([{ storedBytes: 150 }], { from: now + 1, to: now + 2 }, now), 0);
     });
 
-    it('is that of all log groups, and not known where one is not', () => {
+    it('is the sum over all log groups, or unknown if any size is unknown', () => {
       const logs = [{ storedBytes: 150 }, { storedBytes: 300, retentionDays: 1 }];
       assert.equal(estimateBytes(logs, lastDay, now), 3000);
       assert.equal(estimateBytes([...logs, {}], lastDay, now), undefined);

@@ -64,7 +64,7 @@ describe('a query document', () => {
     assert.deepEqual(query(`# connection: prod\n${other}`).logGroups, ['/a/b']);
   });
 
-  it('has an hour in a range of two times of day, whatever stands between them', () => {
+  it('accepts any dash between two times of day in a range', () => {
     const hour = { from: Date.UTC(2026, 2, 12, 3), to: Date.UTC(2026, 2, 12, 4) + 1 };
     for (const range of ['2026-03-12 03:00-04:00', '2026-03-12 03:00–04:00', '03:00 - 04:00']) {
       assert.deepEqual(query(`${head}# range: ${range}\nfields a`).range, hour, range);
@@ -80,12 +80,12 @@ describe('a query document', () => {
     assert.equal(range('2026-03-12 03:00 to 04:00 local').from, Date.UTC(2026, 2, 12, 2));
   });
 
-  it('has the place for a value behind the colon of an empty key', () => {
+  it('places the value of an empty key after its colon', () => {
     const empty = readQueryDocument('# range:\nfields a').header.get('range');
     assert.deepEqual(empty, { value: '', place: { from: 8, to: 8 } });
   });
 
-  it('has all rows where it names no limit, or the one that used to mean that', () => {
+  it('has no row limit if it names none, or a former default', () => {
     for (const limit of ['', '# limit: 100000\n', '# limit: 10000\n']) {
       assert.equal(query(`${head}# range: 1h\n${limit}fields a`).limit, undefined);
     }
@@ -122,14 +122,14 @@ describe('a query document', () => {
     });
   }
 
-  it('shows what hides itself in a wrong name', () => {
+  it('escapes invisible characters in an invalid name', () => {
     const [[, message] = ['', '']] = mistakes(
       `${head}# range: 1h\n# log groups: a\u202eb\nfields a`,
     );
     assert.match(message, /a\\u202eb/);
   });
 
-  it('that is written for a query of the library is read as it was meant', () => {
+  it('is read back unchanged after being written for a library query', () => {
     for (const { title, description, text } of queryLibrary()) {
       const document = writeQueryDocument({
         connection: 'prod',
@@ -146,7 +146,7 @@ describe('a query document', () => {
     }
   });
 
-  it('is made of any text without a word of it lost, and every mistake has a place in it', () => {
+  it('keeps the query text of any document, and gives every mistake a position', () => {
     const line = fc.oneof(
       fc.constantFrom('# range: 7d', '#limit:9', '# connection:', 'fields a', '', '# note: x'),
       fc.string({ unit: 'grapheme' }),

@@ -241,7 +241,7 @@ describe('the library of queries', () => {
     assert.deepEqual(hours, hours.toSorted().reverse());
   });
 
-  it('lists the history of keys, and of one where the comment is taken away @slow', async () => {
+  it('lists the history of all keys, or of one if its filter is uncommented @slow', async () => {
     const withKeys = audit.filter((event) =>
       Object.values(keys(event)).some((handle) => handle !== undefined),
     );

@@ -10,7 +10,7 @@ describe('a query for a range', () => {
   });
 
   for (const text of ['SOURCE logGroups() | fields a', 'pattern @message | diff']) {
-    it(`leaves a text alone that looks elsewhere: ${text}`, () => {
+    it(`leaves this query unchanged: ${text}`, () => {
       assert.equal(new RangeQuery(text).textFor({ from: 1, to: 3 }), text);
     });
   }

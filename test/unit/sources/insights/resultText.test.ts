@@ -64,7 +64,7 @@ describe('the result of a query as text', () => {
     assert.ok(!text.includes('$'));
   });
 
-  it('says the range in the words that were typed: its end belongs to it', () => {
+  it('shows the range as it was typed, with an inclusive end', () => {
     const note = (to: string): string => {
       const asked = { from: Date.parse('2026-03-12T03:00:00Z'), to: Date.parse(to) };
       const query = { ...result.query, range: asked };
@@ -75,7 +75,7 @@ describe('the result of a query as text', () => {
     assert.match(note('2026-03-12T04:00:00.000Z'), words);
   });
 
-  it('keeps each row on its line, with everything visible and no cell of any length', () => {
+  it('keeps each row on one line, escapes invisible characters and truncates long cells', () => {
     const { text, firstRow } = shown();
     const all = lines(text);
     assert.equal(all.length, firstRow + table.rows.length);
@@ -125,7 +125,7 @@ describe('the result of a query as a file', () => {
 });
 
 describe('the result of a query on the disk', () => {
-  it('is whole again in the next window, and unknown once it had to make room', async () => {
+  it('is restored in the next window by its key', async () => {
     const scratch = await scratchSpool(new EagerClock(now));
     try {
       await new QueryResultStore(scratch.spool).keep('a', result);
@@ -137,7 +137,7 @@ describe('the result of a query on the disk', () => {
     }
   });
 
-  it('has no row too', async () => {
+  it('is restored even if it has no rows', async () => {
     const scratch = await scratchSpool(new EagerClock(now));
     try {
       const empty = { ...result, table: { ...table, columns: [], rows: [], pointers: [] } };

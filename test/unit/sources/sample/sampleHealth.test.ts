@@ -77,7 +77,7 @@ describe('the health of the sample cluster', () => {
     assert.ok(Math.max(...steps) >= hour);
   });
 
-  it('adds each HSM shortly before its stream begins, and removes the failed one about when its ends', async () => {
+  it('adds each HSM shortly before its stream begins, and deletes the failed one', async () => {
     const [cluster] = await listedItems(source.clusters());
     const trail = await records();
     const added = new Map(
@@ -103,7 +103,7 @@ describe('the health of the sample cluster', () => {
     assert.deepEqual((removed!.requestParameters as { hsmId: string }).hsmId, failed);
   });
 
-  it('tells of rejected calls and of what the service did itself', async () => {
+  it('includes rejected calls and service events', async () => {
     const trail = await records();
     assert.equal(trail.filter(({ errorCode }) => errorCode !== undefined).length, 2);
     assert.ok(trail.some(({ eventType }) => eventType === 'AwsServiceEvent'));

@@ -93,7 +93,7 @@ describe('the page of a health view', () => {
     );
   });
 
-  it('marks alarms with the same condition once, and says of which HSM one is', () => {
+  it('marks alarms with the same condition once, and names the HSM of a single alarm', () => {
     const on = (hsm: string, threshold: number) => ({ ...sessionAlarm, name: hsm, hsm, threshold });
     const alarms = [on('hsm-a', 5), on('hsm-b', 5), on('hsm-c', 7)];
     const { marks, alarms: told, unmarked } = chart(pageOf([], { alarms }), 'HsmSessionCount');
@@ -144,7 +144,7 @@ describe('the page of a health view', () => {
     ]);
   });
 
-  it('shades the times that the history of an alarm tells, and computes none beside them', () => {
+  it('shades the times from an alarm’s history instead of computing them', () => {
     const points = sessionsOf('hsm-a', [[0, 6]]);
     const alarmTimes = [
       { alarm: sessionAlarm.name, from: 5 * minute, to: 7 * minute },

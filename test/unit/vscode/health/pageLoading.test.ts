@@ -24,7 +24,7 @@ describe('the parts of a health page', () => {
     return (await lastOf(parts))!;
   }
 
-  it('do not wait for alarms that take long: they come then', async () => {
+  it('do not wait for slow alarms, and are updated when those arrive', async () => {
     const health = await source.health();
     let give: (() => void) | undefined;
     const slow = Object.assign(Object.create(health) as typeof health, {
@@ -48,7 +48,7 @@ describe('the parts of a health page', () => {
     assert.equal((await parts.next()).done, true);
   });
 
-  it('are all there where all is allowed', async () => {
+  it('are complete if every permission is granted', async () => {
     const { metrics, alarms, alarmTimes, hsmType, notes } = await load([]);
     assert.ok(metrics && metrics.series.length > 0 && alarms.length > 0 && alarmTimes);
     assert.equal(hsmType, 'hsm1.medium');

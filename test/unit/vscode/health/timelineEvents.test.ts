@@ -61,7 +61,7 @@ describe('the timeline of a health view', () => {
     assert.equal(again, failedUsers, 'what failed and has a lane of its own stands on two');
   });
 
-  it('knows of each row where its event stands', async () => {
+  it('maps each row to its event', async () => {
     const { streams, trail } = await load();
     const events = timelineEvents(streams, trail);
     const { timeline } = events;
@@ -78,7 +78,7 @@ describe('the timeline of a health view', () => {
     assert.equal(events.place(timeline.times.length), undefined);
   });
 
-  it('knows where a part of the time has events', async () => {
+  it('knows which sources have events in a time range', async () => {
     const { streams, trail } = await load();
     const events = timelineEvents(streams, trail);
     const all = events.within(month);
@@ -89,7 +89,7 @@ describe('the timeline of a health view', () => {
     assert.deepEqual(events.within({ from: 0, to: 1 }), { streams: [], hasTrail: false });
   });
 
-  it('takes what was not read for what a part of the time may have', async () => {
+  it('assumes that an unread time range may have events', async () => {
     const { streams, trail } = await load();
     const cut = streams.map((one) => ({ ...one, cutAt: 10_000 }));
     const events = timelineEvents(cut, trail, 5000);

@@ -7,7 +7,7 @@ import { MemoryInsights } from '../../sources/insights/memoryInsights';
 
 const start = Date.UTC(2026, 2, 12);
 
-describe('the queries that run', () => {
+describe('running queries', () => {
   /** Runs a query that finishes after the given number of polls. */
   async function table(
     source: MemoryInsights,
@@ -35,13 +35,13 @@ describe('the queries that run', () => {
     return source;
   };
 
-  it('give what each of them gives', async () => {
+  it('return their results', async () => {
     const source = new MemoryInsights([{ timestamp: start, message: 'event' }]);
     const { rows } = await new QueryRuns().run(never, (signal) => table(source, signal));
     assert.equal(rows.length, 1);
   });
 
-  it('end at the service before the promise to stop them does', async () => {
+  it('are stopped at the service before stop() resolves', async () => {
     const runs = new QueryRuns();
     const sources = [slow(), slow()];
     const ended: Promise<void>[] = [];
@@ -61,7 +61,7 @@ describe('the queries that run', () => {
     await Promise.all(ended);
   });
 
-  it('are not waited for once they have ended, well or not', async () => {
+  it('do not block stop() after they have failed', async () => {
     const runs = new QueryRuns();
     await assert.rejects(
       runs.run(never, () => Promise.reject(new Error('failed'))),
@@ -70,7 +70,7 @@ describe('the queries that run', () => {
     await runs.stop();
   });
 
-  it('give what has come where a person cancels one', async () => {
+  it('return a partial result when cancelled', async () => {
     const cancel = new AbortController();
     const source = slow();
     const { unread } = await new QueryRuns().run(cancel.signal, (signal) =>

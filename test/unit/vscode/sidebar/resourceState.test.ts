@@ -36,20 +36,20 @@ describe('whether a cluster and its HSMs exist', () => {
     return [clusterState(node.parent, now), streamState(node, now)];
   };
 
-  it('is told by a list of CloudHSM that has others', () => {
+  it('is decided by CloudHSM’s list if that is not empty', () => {
     assert.deepEqual(standings(day, [other]), ['gone', 'gone']);
     const here = { ...other, id: cluster.name };
     assert.deepEqual(standings(day, [here]), ['exists', 'gone']);
     assert.deepEqual(standings(day, [{ ...here, hsms: [{ id: 'hsm-a' }] }]), ['exists', 'exists']);
   });
 
-  it('is not known where CloudHSM lists nothing, or tells of another account', () => {
+  it('is unknown if CloudHSM lists nothing, or the connection includes linked accounts', () => {
     assert.deepEqual(standings(day, []), ['unknown', 'unknown']);
     const monitoring = { name: 'all', region: 'us-east-1', linkedAccounts: true } as const;
     assert.deepEqual(standings(day, [other], monitoring), ['unknown', 'unknown']);
   });
 
-  it('is sure of what wrote an event a moment ago, whatever is listed', () => {
+  it('is certain after a recent event, whatever CloudHSM lists', () => {
     assert.deepEqual(standings(1000, [other]), ['exists', 'exists']);
     assert.deepEqual(standings(1000, []), ['exists', 'exists']);
   });

@@ -28,7 +28,7 @@ describe('the scrolling of a table', () => {
     assert.deepEqual(scroller.shown, { first: 1_000_000, end: 1_000_021 });
   });
 
-  it('comes back to a place by that of the scroll bar, within a line a pixel', () => {
+  it('restores a position from the scroll bar to within one line', () => {
     fc.assert(
       fc.property(fc.nat({ max: 3_200_000 }), fc.nat({ max: 3_200_000 }), (lines, line) => {
         const scroller = scrollerOf(lines);
@@ -40,7 +40,7 @@ describe('the scrolling of a table', () => {
     );
   });
 
-  it('brings a line on the screen as a whole, and moves no further', () => {
+  it('scrolls just far enough to reveal a whole line', () => {
     const scroller = scrollerOf(1000);
     scroller.reveal(500);
     assert.equal(scroller.offset, 501 * lineHeight - 440);

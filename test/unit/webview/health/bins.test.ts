@@ -98,7 +98,7 @@ describe('the shown part of a timeline', () => {
 
 describe('the words of the page', () => {
   const words = { yes: 'yes', no: 'no' };
-  it('write a value by what it is', () => {
+  it('format a value according to its unit', () => {
     assert.equal(valueText('yes or no', 1, words), 'yes');
     assert.equal(valueText('°C', 48.25, words), '48.3 °C');
     assert.equal(valueText('count', 2048, words), '2,048');
@@ -113,7 +113,7 @@ describe('the words of the page', () => {
     assert.equal(axisText(noon, 1000), '12:00:00');
   });
 
-  it('sum a series up, without its gaps', () => {
+  it('summarise a series, ignoring its gaps', () => {
     assert.deepEqual(summary([null, 3, null, 1, 2, null]), {
       newest: 2,
       lowest: 1,

@@ -10,7 +10,7 @@ describe('the scale of a timeline', () => {
     assert.equal(scale.timeAt(left + 100), 2000);
   });
 
-  it('finds the time of a place again', () => {
+  it('converts a position back to its time', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 100, max: 4000 }),
@@ -23,7 +23,7 @@ describe('the scale of a timeline', () => {
     );
   });
 
-  it('divides by nothing in a window that is narrower than its margins', () => {
+  it('does not divide by zero in a window that is narrower than its margins', () => {
     const scale = new TimelineScale(10, { from: 0, to: 1000 });
     assert.equal(scale.plotWidth, 1);
     assert.equal(scale.timeAt(left), 0);

@@ -58,7 +58,7 @@ describe('the rate of requests', () => {
   }
 
   for (const perSecond of [5, 10, 25, 30]) {
-    it(`begins below a known quota of ${perSecond} a second, and has all of it soon`, async () => {
+    it(`starts below a known quota of ${perSecond} a second, and soon uses nearly all of it`, async () => {
       const known = new AdaptiveRate(clock, perSecond);
       assert.ok(known.perSecond <= 0.8 * perSecond);
 
@@ -69,7 +69,7 @@ describe('the rate of requests', () => {
     });
   }
 
-  it('gives way to others also where the quota is known', async () => {
+  it('backs off for other clients even if the quota is known', async () => {
     const known = new AdaptiveRate(clock, 25);
     const few = quota(4);
     await load(known, clock, few, 10);
@@ -79,7 +79,7 @@ describe('the rate of requests', () => {
     assert.ok(refused <= 0.15 * taken, `${refused} of ${taken} refused`);
   });
 
-  it('finds out that there is more than a known quota', async () => {
+  it('rises above a known quota if the real one is higher', async () => {
     const known = new AdaptiveRate(clock, 10);
     await load(known, clock, quota(25), 10);
 
@@ -88,7 +88,7 @@ describe('the rate of requests', () => {
     assert.ok(taken >= 0.9 * 25 * 30, `${taken} taken`);
   });
 
-  it('stays where it is while little of it is used', async () => {
+  it('does not rise while it is barely used', async () => {
     const known = new AdaptiveRate(clock, 25);
     for (let minute = 0; minute < 60; minute++) {
       clock.time += 60_000;
@@ -108,7 +108,7 @@ describe('the rate of requests', () => {
     assert.ok(!rate.isAwaited);
   });
 
-  it('gives way when others use the quota up, and comes back when they stop', async () => {
+  it('backs off when other clients use up the quota, and recovers when they stop', async () => {
     await load(rate, clock, quota(25), 20);
 
     const few = quota(4);
@@ -121,7 +121,7 @@ describe('the rate of requests', () => {
     assert.ok(free.taken > 0.85 * 25 * 30, `${free.taken} taken`);
   });
 
-  it('comes back soon from a refusal that was of a burst, and not of its rate', async () => {
+  it('recovers quickly from a single throttled request', async () => {
     rate.throttled(now + 1);
     clock.time += 50;
 
@@ -130,7 +130,7 @@ describe('the rate of requests', () => {
     assert.ok(taken >= 0.8 * 25 * 6, `${taken} taken`);
   });
 
-  it('is halved once for requests that were under way together', () => {
+  it('is halved only once when concurrent requests are throttled', () => {
     const before = rate.perSecond;
 
     for (let request = 0; request < 6; request++) rate.throttled(now);
@@ -150,7 +150,7 @@ describe('the rate of requests', () => {
     assert.equal(rate.perSecond, 1);
   });
 
-  it('lets those go first that asked first, and drops at once who does not want to go any more', async () => {
+  it('serves requests in order, and drops an aborted one at once', async () => {
     rate.throttled(now);
     const order: string[] = [];
     const stopping = new AbortController();
@@ -167,7 +167,7 @@ describe('the rate of requests', () => {
     assert.deepEqual(order, ['0', '1', '2', 'last']);
   });
 
-  it('is one for an operation, a region and an account', () => {
+  it('is separate for each operation, region and profile', () => {
     const rates = new RequestRates(clock);
     const one = rates.for({ region: 'eu-central-1', profile: 'a' });
 

@@ -25,7 +25,7 @@ describe('a page of events', () => {
     ['a sign-in page', '<html>Please sign in</html>'],
     ['nothing', ''],
   ] as const) {
-    it(`is left to the SDK where ${what} comes in its place, so that it fails on that`, async () => {
+    it(`is left to the SDK to reject if the body is ${what}`, async () => {
       const { events, rest } = await taken(body);
       assert.equal(events, undefined);
       assert.equal(rest.trim(), body);

@@ -53,7 +53,7 @@ describe('the proxy of the environment', () => {
     });
   }
 
-  it('is there where either scheme has one', () => {
+  it('is detected if either HTTP or HTTPS has one', () => {
     assert.equal(hasProxy(environmentProxy({})), false);
     assert.equal(hasProxy(environmentProxy({ NO_PROXY: '*' })), false);
     assert.equal(hasProxy(environmentProxy({ HTTP_PROXY: proxy })), true);

@@ -8,7 +8,7 @@ const region = 'eu-central-1';
 describe('request rates', () => {
   const rates = () => new RequestRates(systemClock);
 
-  it('are shared by the connections of a profile and region, an operation each', () => {
+  it('are shared by connections with the same profile and region, per operation', () => {
     const all = rates();
     const one = all.for({ region, profile: 'auditor' });
     const other = all.for({ region, profile: 'auditor' });
@@ -20,7 +20,7 @@ describe('request rates', () => {
     ['region', { region: 'eu-west-1', profile: 'auditor' }],
     ['endpoint', { region, profile: 'auditor', endpoint: 'http://127.0.0.1:4566' }],
   ] as const) {
-    it(`are apart for another ${what}, also of one account`, () => {
+    it(`are separate for another ${what}, even within one account`, () => {
       const all = rates();
       const one = all.for({ region, profile: 'auditor' });
       const other = all.for(parts);
@@ -42,7 +42,7 @@ describe('request rates', () => {
     assert.equal(one.of('FilterLogEvents'), other.of('FilterLogEvents'));
   });
 
-  it('keep the requests of a small quota apart for all connections of an account', () => {
+  it('share their request spacing across the connections of an account', () => {
     const all = rates();
     const one = all.for({ region, profile: 'auditor' });
     const other = all.for({ region, profile: 'admin' });
@@ -53,7 +53,7 @@ describe('request rates', () => {
     assert.equal(other.spacing('LookupEvents', 500), spacing);
   });
 
-  it('are apart for profiles of other accounts', () => {
+  it('are separate for profiles of different accounts', () => {
     const all = rates();
     const one = all.for({ region, profile: 'auditor' });
     const other = all.for({ region, profile: 'admin' });
@@ -62,7 +62,7 @@ describe('request rates', () => {
     assert.notEqual(one.of('GetLogEvents'), other.of('GetLogEvents'));
   });
 
-  it('begin with a part of what AWS gives for the region, and where that is unknown alike', () => {
+  it('start at a fraction of the region’s quota, or at a default if that is unknown', () => {
     const started = (operation: string, of: string) =>
       rates().for({ region: of }).of(operation).perSecond;
 

@@ -5,12 +5,12 @@ import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 const connection = { name: 'prod', region: 'eu-central-1', profile: 'auditor' };
 const url = 'http://127.0.0.1:4566';
 
-describe('the endpoints that nobody wrote into a connection', () => {
+describe('endpoint overrides', () => {
   let files: AwsFiles;
   beforeEach(async () => (files = await makeAwsFiles()));
   afterEach(() => files.remove());
 
-  it('are none where nothing sets one, or the connection itself does', async () => {
+  it('are empty if nothing sets one, or the connection has its own endpoint', async () => {
     assert.deepEqual(await endpointOverrides(connection, {}), []);
     assert.deepEqual(
       await endpointOverrides({ ...connection, endpoint: url }, { AWS_ENDPOINT_URL: url }),
@@ -18,7 +18,7 @@ describe('the endpoints that nobody wrote into a connection', () => {
     );
   });
 
-  it('are told with what sets them and for which services', async () => {
+  it('name what sets them and the services that they affect', async () => {
     const variables = { AWS_ENDPOINT_URL: url, AWS_ENDPOINT_URL_CLOUDTRAIL: 'http://127.0.0.1:1' };
     assert.deepEqual(await endpointOverrides(connection, variables), [
       {
@@ -34,13 +34,13 @@ describe('the endpoints that nobody wrote into a connection', () => {
     ]);
   });
 
-  it('are those of the profile too', async () => {
+  it('include the profile’s endpoint_url', async () => {
     await files.writeConfig(`[profile auditor]\nendpoint_url = ${url}\n`);
     const [found] = await endpointOverrides(connection, {});
     assert.equal(found?.setBy, 'endpoint_url of profile "auditor"');
   });
 
-  it('are not what is no address: each call says that', async () => {
+  it('leave out a value that is not a URL', async () => {
     assert.deepEqual(await endpointOverrides(connection, { AWS_ENDPOINT_URL: 'localhost' }), []);
   });
 });

@@ -72,7 +72,7 @@ describe('the endpoint of a service', () => {
       assert.deepEqual(await found(service), [undefined, undefined]);
   });
 
-  it('is that of the connection for CloudWatch Logs alone where the address is of that service', async () => {
+  it('applies only to CloudWatch Logs if the connection’s endpoint is a Logs address', async () => {
     for (const endpoint of [
       'https://vpce-1.logs.eu-central-1.vpce.amazonaws.com',
       'https://logs-fips.us-east-1.amazonaws.com',
@@ -113,7 +113,7 @@ describe('the endpoint of a service', () => {
       ]);
     });
 
-    it(`of ${section} is where its requests go, and no other's`, async () => {
+    it(`of ${section} receives that service’s requests and no others`, async () => {
       const [own, others] = [await startEndpoint(), await startEndpoint()];
       try {
         files.setEnvironment({ [variable]: own.url, AWS_ENDPOINT_URL: others.url });
@@ -131,7 +131,7 @@ describe('the endpoint of a service', () => {
     });
   }
 
-  it('is that of the profile of the connection, not of the one of the environment', async () => {
+  it('comes from the connection’s profile, not from AWS_PROFILE', async () => {
     const endpoint = await startEndpoint();
     try {
       endpoint.store.seed(cluster.logGroup, 'hsm-a', []);
@@ -179,7 +179,7 @@ describe('the endpoint of a service', () => {
       /^Nothing answers at 127\.0\.0\.1:1\. .*correct AWS_ENDPOINT_URL_CLOUDWATCH_LOGS\.$/,
     ],
   ] as const) {
-    it(`is named with what sets it where it ${what}`, async () => {
+    it(`is named in the error, with what sets it, if it ${what}`, async () => {
       await files.writeConfig(config);
       files.setEnvironment(environment);
       await assert.rejects(listedItems(new CloudWatchSource(connection).clusters()), (error) => {

@@ -269,7 +269,7 @@ describe('AWS errors', () => {
     assert.equal(humanAwsError(abort, { operation: 'GetLogEvents', connection: plain }), abort);
   });
 
-  it('leave a sentence for people as it is', () => {
+  it('leave a HumanError unchanged', () => {
     const human = new HumanError('Done.');
     assert.equal(humanAwsError(human, { operation: 'GetLogEvents', connection: plain }), human);
   });

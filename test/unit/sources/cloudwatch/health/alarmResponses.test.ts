@@ -35,24 +35,24 @@ describe('an alarm on an expression', () => {
     'cluster-a',
   );
 
-  it('is one alarm on the metric, whatever number of HSMs it compares', () => {
+  it('counts as one alarm on the metric, however many HSMs it compares', () => {
     assert.deepEqual(others, []);
     assert.deepEqual([alarm?.metric, alarm?.hsm], ['HsmKeysTokenOccupied', undefined]);
     assert.equal(alarm?.expression, 'MAX(METRICS()) - MIN(METRICS())');
   });
 
-  it('was not on because a metric passed the threshold of the expression', () => {
+  it('is not considered on just because a metric exceeds the expression’s threshold', () => {
     assert.ok(alarm);
     const series = [{ hsm: 'hsm-a', times: [0, 10], values: [6, 7] }];
     assert.deepEqual(computedAlarmTimes(alarm, series, 10, { from: 0, to: 20 }), []);
   });
 
-  it('compares something else than the metric', () => {
+  it('is marked as comparing something other than the metric’s value', () => {
     assert.equal(alarm?.compares, 'other');
     assert.equal(alarm.statistic, 'Maximum');
   });
 
-  it('is none of another cluster', () => {
+  it('is ignored for another cluster', () => {
     assert.deepEqual(alarmOf({ AlarmName: 'x', Metrics: [metric('a', 'hsm-a')] }, 'cluster-b'), []);
   });
 });
@@ -82,18 +82,18 @@ describe('what an alarm compares with its threshold', () => {
     MetricStat: { ...other.MetricStat, Metric: { Namespace: 'AWS/EC2', MetricName: 'Cpu' } },
   };
 
-  it('is the value of the metric where an expression chooses one of its HSMs', () => {
+  it('is the metric’s value for MAX, MIN, AVG and FILL', () => {
     assert.deepEqual(compared(undefined, one), ['value']);
     for (const expression of ['MAX(METRICS())', 'MIN([a, b])', 'AVG([a,b])', 'FILL(a, 0)']) {
       assert.deepEqual(compared(expression, one, other), ['value'], expression);
     }
   });
 
-  it('is its rate where that is asked for', () => {
+  it('is the metric’s rate for RATE', () => {
     assert.deepEqual(compared('RATE(a)', one), ['rate']);
   });
 
-  it('is something else for a sum, another expression, or with another metric in it', () => {
+  it('is something else for a sum, another expression or a mix of metrics', () => {
     assert.deepEqual(compared(undefined, sum), ['other']);
     assert.deepEqual(compared('SUM(METRICS())', one, other), ['other']);
     assert.deepEqual(compared('ANOMALY_DETECTION_BAND(a, 2)', one), ['other']);
@@ -114,8 +114,8 @@ describe('what an alarm compares with its threshold', () => {
   });
 });
 
-describe('an alarm beside the metrics of a cluster', () => {
-  it('is on what a metric filter counts in the audit log of the cluster', () => {
+describe('an alarm outside the cluster’s own metrics', () => {
+  it('is recognised if it watches a metric filter on the cluster’s audit log', () => {
     const answer = {
       AlarmName: 'cloudhsm-cluster-a-LoginFailed',
       Namespace: 'CloudHSM/cluster-a',
@@ -133,7 +133,7 @@ describe('an alarm beside the metrics of a cluster', () => {
     assert.deepEqual(alarmOf(answer, 'cluster-b'), []);
   });
 
-  it('may ask Metrics Insights, for every cluster or for one', () => {
+  it('is recognised if it queries Metrics Insights for all clusters or for this one', () => {
     const asked = (Expression: string, cluster = 'cluster-a'): unknown =>
       alarmOf(
         { AlarmName: 'x', Metrics: [{ Id: 'q', Expression, ReturnData: true }] },

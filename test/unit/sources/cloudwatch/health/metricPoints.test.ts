@@ -21,7 +21,7 @@ describe('the metrics of a cluster by way of CloudWatch', () => {
     return series.find((one) => one.metric === metric && one.hsm === hsm);
   }
 
-  it('asks for all metrics of all HSMs in one request for data, and they are those of the sample', async () => {
+  it('fetches all metrics of all HSMs with one GetMetricData request', async () => {
     const found = await served.source().metrics(cluster, day);
 
     assert.deepEqual(served.operations, ['ListMetrics', 'GetMetricData']);
@@ -37,7 +37,7 @@ describe('the metrics of a cluster by way of CloudWatch', () => {
     }
   });
 
-  it('asks for a counter of each HSM and not for the largest of them, which is the counter of none', async () => {
+  it('requests counters per HSM, without a cluster-wide maximum', async () => {
     const { series } = await served.source().metrics(cluster, day);
 
     const whole = series.filter(({ hsm }) => hsm === undefined);
@@ -131,7 +131,7 @@ describe('the metrics of a cluster by way of CloudWatch', () => {
     ...(said !== undefined && { Messages: [{ Code: 'ArithmeticError', Value: said }] }),
   });
 
-  it('asks once more for what CloudWatch gave in part or failed to give, and for nothing else', async () => {
+  it('retries only the metrics that came back partial or failed', async () => {
     const { health: own, asked } = answering(
       (ids) => ({
         MetricDataResults: ids.map((Id, index) =>
@@ -154,7 +154,7 @@ describe('the metrics of a cluster by way of CloudWatch', () => {
     assert.deepEqual([unread, notes], [[], []]);
   });
 
-  it('says what CloudWatch did not give, with what it says itself', async () => {
+  it('reports the metrics that CloudWatch did not return, with its own messages', async () => {
     const { health: own, asked } = answering(
       (ids) => ({
         Messages: [{ Code: 'Limit', Value: 'Maximum number of allowed metrics exceeded' }],
@@ -210,7 +210,7 @@ describe('the metrics of a cluster by way of CloudWatch', () => {
     await other.stop();
   });
 
-  it('finds the points of an HSM that is gone by its log stream, though CloudWatch lists it no more', async () => {
+  it('finds a deleted HSM’s points by its log stream when CloudWatch no longer lists it', async () => {
     const other = await startEndpoint({ clock: served.clock });
     const points = [[sampleNow - 20 * 24 * hour, 7]] as const;
     const own = (hsm: string) => ({ ClusterId: 'cluster-sampledemo2', HsmId: hsm });
@@ -248,7 +248,7 @@ describe('the metrics of a cluster by way of CloudWatch', () => {
     await other.stop();
   });
 
-  it('asks in one call for a full cluster, and cuts what no call takes', async () => {
+  it('fetches a full cluster in one call, and splits a request that exceeds the limit', async () => {
     const all = await startEndpoint({ clock: served.clock });
     const points = [[sampleNow - hour, 7]] as const;
     const names = Array.from({ length: 28 }, (_, index) => `hsm-${index}`);

@@ -11,7 +11,7 @@ describe('the delay before a growing file is reloaded', () => {
     assert.equal(reloadDelay([], undefined, now), 300);
   });
 
-  it('leaves four times what reading took', () => {
+  it('is four times as long as the last read took', () => {
     assert.equal(reloadDelay([{ since: now - 2000, until: now }], undefined, now), 8000);
     const before = { since: now - 3500, until: now - 1500 };
     assert.equal(reloadDelay([before], undefined, now), 6500);
@@ -28,7 +28,7 @@ describe('the delay before a growing file is reloaded', () => {
     assert.equal(reloadDelay([quick, slow], undefined, now), 4000);
   });
 
-  it('has an end, however long a machine slept meanwhile or its clock was put back', () => {
+  it('is at most 30 seconds, even after the machine slept or its clock was put back', () => {
     const slept = { since: now - 8 * 3_600_000, until: now };
     assert.equal(reloadDelay([slept], now, now), 30_000);
     assert.equal(reloadDelay([{ since: now, until: now }], now + 3_600_000, now), 30_000);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readToStart } from '../../../../../src/vscode/documents/streams/fetchedLog';
 
-describe('the begin of a stream', () => {
+describe('reading to the start of a stream', () => {
   const streamOf = (pages: number, failure?: Error) => ({
     async loadOlder(): Promise<number> {
       await Promise.resolve();
@@ -14,12 +14,12 @@ describe('the begin of a stream', () => {
     Promise.resolve({ eventCount, missing });
   const ignored = (): void => undefined;
 
-  it('is read back to where the stream is short', async () => {
+  it('reads all of a short stream', async () => {
     const never = () => Promise.reject(new Error('The day was asked for.'));
     assert.equal(await readToStart(streamOf(3), never, ignored), 'stream');
   });
 
-  it('is the first day of one that is long, unless that has no events any more', async () => {
+  it('reads only the first day of a long stream, and reports if that day is gone', async () => {
     assert.equal(await readToStart(streamOf(99), dayOf(5), ignored), 'firstDay');
     assert.equal(await readToStart(streamOf(99), dayOf(0), ignored), 'gone');
     assert.equal(await readToStart(streamOf(99), dayOf(0, 'Denied.'), ignored), 'firstDay');

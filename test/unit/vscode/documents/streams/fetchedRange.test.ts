@@ -59,7 +59,7 @@ describe('a time range of a stream', () => {
     assert.equal(source.asked, asked);
   });
 
-  it('is fetched again by the next window where what was kept has been cleaned up', async () => {
+  it('is fetched again by the next window if its cache was deleted', async () => {
     const source = new MemorySource(events(100), 7);
     await rangeOf(source).load();
     await rm(scratch.folder, { recursive: true });
@@ -69,7 +69,7 @@ describe('a time range of a stream', () => {
     assert.equal(again.missing, undefined);
   });
 
-  it('is merged with others as before where what was kept of one of them has been cleaned up', async () => {
+  it('gives the same merged view after the cache of one stream is deleted', async () => {
     const sources = [
       new MemorySource(login(100, 'hsm-a'), 7),
       new MemorySource(login(100, 'hsm-b'), 7),
@@ -98,7 +98,7 @@ describe('a time range of a stream', () => {
     assert.equal(sources.filter(({ asked }) => asked > 0).length, 1, 'only what is gone');
   });
 
-  it('does not pass for the start of its stream', async () => {
+  it('is not mistaken for the start of its stream', async () => {
     const fetched = rangeOf(new MemorySource(events(100), 7));
     await fetched.load();
     assert.equal(fetched.hasOlder, true);
@@ -120,7 +120,7 @@ describe('a time range of a stream', () => {
     assert.equal(fetched.missing, undefined);
   });
 
-  it('asks again for a part of it when it is told to', async () => {
+  it('fetches a part again on request', async () => {
     const source = new MemorySource([...events(20), ...events(70, 30)], 7);
     const fetched = rangeOf(source);
     await fetched.load();
@@ -134,7 +134,7 @@ describe('a time range of a stream', () => {
     assert.ok(source.asked <= 6, `${source.asked} pages`);
   });
 
-  it('does not say that nothing came late where it could not be compared', async () => {
+  it('fails to fetch a part again if the result is too large to compare', async () => {
     const source = new MemorySource(events(40), 7);
     const fetched = rangeOf(source, scratch.spool, stream.name, { isTooLong: true });
     await fetched.load();

@@ -41,7 +41,7 @@ describe('a stream that is open', () => {
     kept = keptStreams(scratch.other(), state, clock);
   };
 
-  it('asks for few events first, which are there soon, and for whole pages then', async () => {
+  it('requests a small first page, and full pages after that', async () => {
     const stored = events(3500);
     const fetched = open(new MemorySource(stored, 2000));
     await fetched.load();
@@ -51,7 +51,7 @@ describe('a stream that is open', () => {
     assert.equal(fetched.text, text(stored));
   });
 
-  it('takes in what has come since, each event once and none left out', async () => {
+  it('adds newer events without duplicates or omissions', async () => {
     const stored = events(50);
     // Two identical events, and others in the same millisecond.
     const last = stored[49]!;
@@ -75,7 +75,7 @@ describe('a stream that is open', () => {
     assert.equal(fetched.text, text([...stored, ...later]));
   });
 
-  it('keeps the pages that came before a failure, and goes on from there', async () => {
+  it('keeps the pages fetched before a failure, and resumes from there', async () => {
     const source = new MemorySource(events(7), 7);
     const fetched = open(source);
     await fetched.load();
@@ -91,7 +91,7 @@ describe('a stream that is open', () => {
     assert.equal(fetched.text, text(events(307)));
   });
 
-  it('is up to date though each page of it brings another event', async () => {
+  it('finishes catching up even if new events keep arriving', async () => {
     const source = new MemorySource(events(1), 7);
     const fetched = open(source);
     await fetched.load();
@@ -111,7 +111,7 @@ describe('a stream that is open', () => {
     assert.ok(others.length > 50);
   });
 
-  it('that was empty takes in its first events', async () => {
+  it('adds its first events after being opened empty', async () => {
     const source = new MemorySource([], 7);
     const fetched = open(source);
     await fetched.load();
@@ -121,7 +121,7 @@ describe('a stream that is open', () => {
     assert.equal(fetched.text, text(events(3)));
   });
 
-  it('finds its older events by their time when the service has forgotten the place', async () => {
+  it('finds older events by time when the page token has expired', async () => {
     const twins = { timestamp: start + 40_000, message: 'twin' };
     const stored = [...events(40), twins, twins, twins, ...events(60, 40)];
     const source = new MemorySource(stored, 7);
@@ -147,7 +147,7 @@ describe('a stream that is open', () => {
       clock.time = start + 97_500 + settleMs;
     });
 
-    it('shows what it showed, and asks only for what is new', async () => {
+    it('shows the same events as before, and requests only new ones', async () => {
       const source = new MemorySource(events(100), 7);
       const before = open(source);
       await before.load();
@@ -168,7 +168,7 @@ describe('a stream that is open', () => {
       assert.equal(after.text, text(events(103)));
     });
 
-    it('shows the whole stream where that was there', async () => {
+    it('shows the whole stream if it was fully loaded before', async () => {
       const source = new MemorySource(events(30), 7);
       const before = open(source);
       await before.load();
@@ -194,7 +194,7 @@ describe('a stream that is open', () => {
       assert.ok(source.asked <= 6, `${source.asked} pages`);
     });
 
-    it('shows without a network what it has, says what is missing, and fetches that later', async () => {
+    it('shows cached events when offline, says what is missing, and fetches it later', async () => {
       const source = new MemorySource(events(100), 7);
       const before = open(source);
       await before.load();
@@ -215,7 +215,7 @@ describe('a stream that is open', () => {
       assert.equal(after.missing, undefined);
     });
 
-    it('is fetched as far as it was shown where what was kept has been cleaned up', async () => {
+    it('fetches the same events again if its cache was deleted', async () => {
       const source = new MemorySource(events(100), 10);
       const before = open(source);
       await before.load();
@@ -229,7 +229,7 @@ describe('a stream that is open', () => {
       assert.equal(after.missing, undefined);
     });
 
-    it('begins at its newest page where its tab had been closed', async () => {
+    it('begins at its newest page if its tab was closed', async () => {
       const source = new MemorySource(events(100), 7);
       const before = open(source);
       await before.load();
@@ -241,7 +241,7 @@ describe('a stream that is open', () => {
       assert.equal(after.text, text(events(7, 93)));
     });
 
-    it('begins at its newest page where its tab had been closed while it was fetched', async () => {
+    it('begins at its newest page if its tab was closed during a fetch', async () => {
       const source = new MemorySource(events(60), 20);
       const fetched = open(source);
       await fetched.load();
@@ -256,7 +256,7 @@ describe('a stream that is open', () => {
       assert.equal(again.eventCount, 20);
     });
 
-    it('begins at its newest page where nothing of it is kept and the service gives too much @slow', async () => {
+    it('begins at its newest page if nothing is cached and the earlier view is too large to fetch @slow', async () => {
       const big = 'x'.repeat(1_000_000);
       const stored = events(60).map((event) => ({ ...event, message: event.message + big }));
       const source = new MemorySource(stored, 2);
@@ -267,7 +267,7 @@ describe('a stream that is open', () => {
     });
   });
 
-  it('finds what came too late for anybody to ask again, when it is told where', async () => {
+  it('finds very late events when a range is fetched again', async () => {
     const stored = [...events(40), ...events(55, 45)];
     const source = new MemorySource(stored, 7);
     const fetched = open(source);
@@ -290,7 +290,7 @@ describe('a stream that is open', () => {
     assert.equal(fetched.text, text(events(100)));
   });
 
-  it('does not say that nothing came late where it could not be compared', async () => {
+  it('fails to fetch a range again if the result is too large to compare', async () => {
     const fetched = open(new MemorySource(events(20), 20));
     await fetched.load();
     await kept.written();
@@ -306,7 +306,7 @@ describe('a stream that is open', () => {
     assert.equal(fetched.text, text(events(20)));
   });
 
-  it('is read though its pages cannot be kept', async () => {
+  it('is read even if its pages cannot be cached', async () => {
     const files = {
       ...nodeSpoolFiles,
       append: () => Promise.reject(Object.assign(new Error('no space'), { code: 'ENOSPC' })),

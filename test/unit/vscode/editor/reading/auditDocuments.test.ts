@@ -49,7 +49,7 @@ function documentsOf(meanwhile: (pause: number) => void = () => undefined): Audi
 const text = auditLogText(8000, 5);
 
 describe('an audit document that is read in slices', () => {
-  it('gives all of its events, once whoever asks', async () => {
+  it('is read only once for several callers', async () => {
     let pauses = 0;
     const edited = new Edited(text);
     const documents = documentsOf((pause) => (pauses = pause));
@@ -65,7 +65,7 @@ describe('an audit document that is read in slices', () => {
     assert.equal(await documents.read(edited.document), logs[0]);
   });
 
-  it('is there at once for whoever cannot wait, while it is read, and is the same for all', async () => {
+  it('can be read synchronously during a sliced read, with the same result', async () => {
     const edited = new Edited(text);
     const now: AuditLog[] = [];
     const documents = documentsOf((pause) => {
@@ -76,7 +76,7 @@ describe('an audit document that is read in slices', () => {
     assert.equal(log, now[0]);
   });
 
-  it('gives what it says after an edit in the middle of being read', async () => {
+  it('reflects an edit made while it is being read', async () => {
     const edited = new Edited(text);
     const documents = documentsOf((pause) => {
       if (pause === 3) edited.edit((old) => old.slice(0, old.indexOf('\n\nTime:', 1000) + 2));
@@ -94,7 +94,7 @@ describe('an audit document that is read in slices', () => {
     assert.equal(log.length, 8000);
   });
 
-  it('is not read on when it is closed', async () => {
+  it('stops being read when it is closed', async () => {
     let pauses = 0;
     const edited = new Edited(text);
     const documents = documentsOf((pause) => {
@@ -105,7 +105,7 @@ describe('an audit document that is read in slices', () => {
     assert.equal(pauses, 1);
   });
 
-  it('is tried again after its text could not be had', async () => {
+  it('is read again after getting its text failed', async () => {
     const edited = new Edited(text);
     const failing = edited as { getText(): string };
     failing.getText = () => {
