@@ -68,13 +68,13 @@ function assertPlaces(of: DecodedView): void {
   assert.equal(events, of.eventCount);
 }
 
-describe('a decoded view of logs that are not whole', () => {
+describe('a decoded view of incomplete logs', () => {
   const text = 'Time: 12/19/17 21:01:16.962174, usecs:1513717276962174\nSequence No : 0x0\n';
   const log = AuditLog.of(text);
   const partial = (missing: string | undefined, older?: DecodedView): DecodedView =>
     view([], { logs: ['a', 'b'].map((name) => ({ log, name, missing })) }, older);
 
-  it('says once above the first event what is missing, also in a view that is filtered', () => {
+  it('says once, at the top, what is missing, even if it is filtered', () => {
     const lines = partial('Not searched: all.').text.split('\n');
     assert.equal(lines.filter((line) => line.includes('Not searched: all.')).length, 1);
     assert.match(lines[1] ?? '', /Not searched: all\./);
@@ -83,7 +83,7 @@ describe('a decoded view of logs that are not whole', () => {
     assert.match(view([], { logs, filter }).text, /Not searched: all\./);
   });
 
-  it('says of which logs something is missing where it is not missing of all', () => {
+  it('names the incomplete logs if others are complete', () => {
     const logs = [
       { log, name: 'hsm-a', missing: 'Not searched: all.' },
       { log, name: 'hsm-b' },
@@ -91,7 +91,7 @@ describe('a decoded view of logs that are not whole', () => {
     assert.match(view([], { logs }).text.split('\n')[1] ?? '', /hsm-a: Not searched: all\./);
   });
 
-  it('says so no longer when they are', () => {
+  it('drops the note once the logs are complete', () => {
     const before = partial('Not searched: all.');
     assert.equal(partial(undefined, before).text, partial(undefined).text);
     assert.equal(partial('Not searched: all.', partial(undefined)).text, before.text);
@@ -151,7 +151,7 @@ describe('a decoded view of a log that grew', () => {
 });
 
 describe('a decoded view', () => {
-  it('ends with what the container of a log holds besides events, unless it is filtered', () => {
+  it('ends with the notes on its container, even if it is filtered', () => {
     const log = AuditLog.of('Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\n');
     const logs = [{ log, name: 'hsm-a', notes: ['line 9 is not an audit event: x', 'and more'] }];
     const whole = view([], { logs }).text.split('\n');
@@ -173,7 +173,7 @@ describe('a decoded view', () => {
     assert.deepEqual(now.eventAtOrBefore(0), { log: 0, row: 1 });
   });
 
-  it('of several logs goes by time, and says which HSM and what is the same action', () => {
+  it('merges several logs by time, and shows each event’s HSM and copies', () => {
     const login = (usecs: number, sequence = 0) =>
       `Time: 03/12/26 03:12:07.140812, usecs:${1_773_285_127_000_000 + usecs}\nSequence No : 0x${sequence}\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1004001\nResponse : 0:HSM Return: SUCCESS\nUser Name : bob\n\n`;
     const now = view([login(27_400) + login(90_000_000, 1), login(0)]);
@@ -203,7 +203,7 @@ describe('a decoded view', () => {
     );
   });
 
-  it('that would be too long ends with how many events are left @slow', () => {
+  it('ends with the number of omitted events if it would be too long @slow', () => {
     fc.assert(
       fc.property(auditLogs, fc.nat({ max: 2000 }), ({ text, events }, maxCharacters) => {
         const now = view([text], { maxCharacters });
@@ -221,7 +221,7 @@ describe('the columns of a decoded view', () => {
     assert.deepEqual(chosenColumns(['opcode', 'time', 'opcode', 'made up', 3]), ['opcode', 'time']);
   });
 
-  it('are the default ones where the setting names none', () => {
+  it('are the default ones if the setting names no valid column', () => {
     for (const setting of [undefined, [], ['made up'], 'time', { time: 1 }])
       assert.deepEqual(chosenColumns(setting), viewColumns);
   });
@@ -238,7 +238,7 @@ describe('the columns of a decoded view', () => {
     assert.deepEqual(addedColumns(['time', 'opcode']), ['opcode']);
   });
 
-  it('of a merged view have the HSM in front, and the copies behind who did it, or behind the opcode', () => {
+  it('add the HSM near the front of a merged view, and the copies after the subject or opcode', () => {
     assert.deepEqual(mergedColumns(['time', 'opcode', 'subject', 'hsm', 'response']), [
       'time',
       'hsm',

@@ -26,7 +26,7 @@ describe('the decoded text', () => {
     );
   });
 
-  it('parts nine cells by two blanks and no cell by any @slow', () => {
+  it('separates nine cells by two spaces, and has no double space within a cell @slow', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         for (const line of lines(text, 'hsm-abcdefghijk')) {
@@ -78,19 +78,19 @@ describe('the decoded text', () => {
     assert.match(line, / {2}keys 131079 \(private\), 2490398 \(key handle\) {2}/);
   });
 
-  it('shows blanks that are none and characters that are drawn as nothing', () => {
+  it('escapes unusual spaces and invisible characters', () => {
     const [, line = ''] = lines(
       event('Opcode : CN_LOGIN (0xd)', 'User Name : a\u00a0b\u3000c\u3164d\u{e0041}'),
     );
     assert.ok(line.includes(String.raw`user "a\u00a0b\u3000c\u3164d\u{e0041}"`), line);
   });
 
-  it('says nothing of the brackets and commas of a list', () => {
+  it('ignores the brackets and commas of a JSON list', () => {
     const one = '{"op_code": "CreateObject", "response": "OK"}';
     assert.equal(lines(`[\n${one},\n${one}\n]\n`).length, 3);
   });
 
-  it('says where text stands that is no event, and drops none of it silently', () => {
+  it('reports each place with text that is not an event', () => {
     const login = event('Opcode : CN_LOGIN (0xd)');
     const text = `first\n${login}\n\nsecond\nthird\n\n${login}\n`;
     assert.deepEqual(

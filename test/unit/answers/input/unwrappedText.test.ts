@@ -11,7 +11,7 @@ const events = sampleEvents(1, 12);
 
 describe('a log taken out of its container', () => {
   for (const { title, container, says, write, reread } of recordForms) {
-    it(`${title}: has a row an event, with its stream and the way back`, () => {
+    it(`${title}: has one row per event, with its stream and its original position`, () => {
       const text = write(events) as string;
       const unwrapped = unwrappedText(text, { gunzip });
       assert.ok(unwrapped);
@@ -70,7 +70,7 @@ describe('a log taken out of its container', () => {
     });
   });
 
-  it('has the place of an event behind text that is not ASCII', () => {
+  it('finds an event’s position after non-ASCII text', () => {
     const message = events[0]?.message ?? '';
     const text = JSON.stringify([
       { timestamp: 1, message: 'é 😀' },
@@ -101,7 +101,7 @@ describe('a log taken out of its container', () => {
     assert.ok(notes.slice(2).every((note) => note.startsWith('line 3, ')));
   });
 
-  it('counts what it does not list', () => {
+  it('lists a hundred places with other text, and counts the rest', () => {
     const texts = Array.from({ length: 103 }, (_, index) => `junk ${index}`);
     const messages = [events[0]?.message ?? '', ...texts];
     const text = JSON.stringify({ events: messages.map((message) => ({ timestamp: 1, message })) });
@@ -112,7 +112,7 @@ describe('a log taken out of its container', () => {
     );
   });
 
-  it('is none where the events are read in place', () => {
+  it('is not created if the events can be read in place', () => {
     for (const { write } of textForms) assert.equal(unwrappedText(write(events)), undefined);
     for (const text of ['', 'hello\n', '{"a":1}']) assert.equal(unwrappedText(text), undefined);
   });

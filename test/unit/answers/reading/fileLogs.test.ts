@@ -98,7 +98,7 @@ describe('files in the explorer', () => {
     assert.doesNotMatch(notes.join(), /s3cretWord/);
   });
 
-  it('are all that a folder holds, with a note on what is no log', async () => {
+  it('include every log in a folder, with a note on other files', async () => {
     write('one/hsm-a.log', raw);
     write('two/hsm-b.log.gz', gzipSync(raw));
     write('notes.txt', 'Call the HSM team on Monday.');

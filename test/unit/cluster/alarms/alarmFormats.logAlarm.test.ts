@@ -55,7 +55,7 @@ const configuration = (query: string, roleArn: unknown) => ({
 });
 
 describe('an alarm on a query', () => {
-  it('is a resource of CloudFormation, whatever its query holds', () => {
+  it('is a CloudFormation resource, whatever its query contains', () => {
     for (const query of hostileValues) {
       const { Resources, Parameters } = load(cloudFormation(planOf(query))) as Template;
       assert.equal(Resources.SearchAlarm?.Type, 'AWS::CloudWatch::LogAlarm');
@@ -67,7 +67,7 @@ describe('an alarm on a query', () => {
     }
   });
 
-  it('is a call of the AWS CLI, whatever its query holds, and wants to know the role @slow', function () {
+  it('is an AWS CLI call that requires QUERY_ROLE, whatever its query contains @slow', function () {
     skipOnWindows(this, 'shell');
     const stub = 'aws() { printf "%s\\0" "$@"; printf "\\1\\0"; }\n';
     const run = (script: string, env: NodeJS.ProcessEnv) =>

@@ -21,7 +21,7 @@ function actsOf(opcode: string, code = 0, text = 'SUCCESS'): readonly string[] {
 }
 
 describe('the acts that alarms watch in the audit log', () => {
-  it('are those of the events that AWS documents and of those that firmware prints', () => {
+  it('match the events that AWS documents and those that firmware prints', () => {
     assert.deepEqual(actsOf('CN_CREATE_CO'), ['CryptoOfficerCreated']);
     assert.deepEqual(actsOf('CN_CREATE_USER'), ['UserCreated']);
     assert.deepEqual(actsOf('CN_DELETE_USER'), ['UserDeleted']);
@@ -34,7 +34,7 @@ describe('the acts that alarms watch in the audit log', () => {
     assert.deepEqual(actsOf('CN_TOMBSTONE_OBJECT'), ['KeyDestroyed']);
   });
 
-  it('are no others', () => {
+  it('exclude a successful login and a failed key deletion', () => {
     assert.deepEqual(actsOf('CN_LOGIN'), []);
     assert.deepEqual(actsOf('CN_DESTROY_OBJECT', 5, 'RET_OBJECT_NOT_FOUND'), []);
   });

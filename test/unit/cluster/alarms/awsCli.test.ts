@@ -63,7 +63,7 @@ describe('alarms as AWS CLI', () => {
     assert.deepEqual(queries.at(-1), { Id: 'watched', Expression: 'm1 + m2', ReturnData: true });
   });
 
-  it('give a pattern that begins as an option does in the word of its option', () => {
+  it('pass a pattern that begins with a dash as --filter-pattern=…', () => {
     const [plan] = plans;
     const [filter] = plan!.filters;
     const excluding = { ...plan!, filters: [{ ...filter!, pattern: "-DEBUG -'x'" }] };
@@ -96,7 +96,7 @@ describe('alarms as AWS CLI', () => {
     assert.equal(checked.status, 0);
   });
 
-  it('tell a topic of alarms where one is named @slow', () => {
+  it('notify the topic in ALARM_TOPIC @slow', () => {
     const script = awsCli(recommendedAlarms(cluster));
     const topic = 'arn:aws:sns:eu-central-1:123456789012:on-call';
     const told = callsOf(script, { ALARM_TOPIC: topic }).flatMap((call) =>
@@ -105,7 +105,7 @@ describe('alarms as AWS CLI', () => {
     assert.ok(told.length > 0 && told.every((action) => action === topic));
   });
 
-  it('keep every text what it is', () => {
+  it('keep hostile text literal', () => {
     // Use one shell for all, since each is slow to start.
     const calls = callsOf(hostileValues.map((hostile) => awsCli(hostilePlan(hostile))).join('\n'));
     const perPlan = calls.length / hostileValues.length;
@@ -121,7 +121,7 @@ describe('alarms as AWS CLI', () => {
     }
   });
 
-  it('describe themselves in no more than CloudWatch takes @slow', () => {
+  it('truncate descriptions to CloudWatch’s limit @slow', () => {
     const [, alarm = {}] = callsOf(awsCli(longPlan)).map(optionsOf);
     assert.equal(alarm['--alarm-description'], maxDescriptionLength);
   });

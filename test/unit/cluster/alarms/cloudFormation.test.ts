@@ -135,7 +135,7 @@ describe('alarms as CloudFormation', () => {
     assert.equal(linted.status, 0);
   });
 
-  it('say where they belong, and ask for a bucket where AWS takes them no other way', () => {
+  it('name their account and region, and need a bucket if the template is too large', () => {
     const ofHsms = (count: number): string =>
       cloudFormation(
         recommendedAlarms({
@@ -153,7 +153,7 @@ describe('alarms as CloudFormation', () => {
     assert.match(large, /THIS-FILE --s3-bucket BUCKET --parameter/);
   });
 
-  it('keep every text what it is', () => {
+  it('keep hostile text literal', () => {
     for (const hostile of hostileValues) {
       const { Resources } = templateOf(hostilePlan(hostile));
       assert.equal(Resources.AFilter?.Properties.FilterPattern, hostile);
@@ -169,7 +169,7 @@ describe('alarms as CloudFormation', () => {
     }
   });
 
-  it('describe themselves in no more than CloudWatch and CloudFormation take', () => {
+  it('truncate descriptions to the limits of CloudWatch and CloudFormation', () => {
     const { Resources, Description } = templateOf(longPlan);
     assert.equal(Resources.BAlarm?.Properties.AlarmDescription, maxDescriptionLength);
     assert.equal(Description, maxDescriptionLength);

@@ -42,7 +42,7 @@ describe('the recommended alarms', () => {
     for (const { why } of metricAlarmsOf(plan)) assert.match(why, /^[A-Z].*\.$/);
   });
 
-  it('leave out what the newer type of HSM does not publish, and warn before its room for asymmetric keys is used up', () => {
+  it('leave out metrics that hsm2m.medium does not publish, and warn before its asymmetric key limit', () => {
     const { alarms, notes } = recommendedAlarms({ ...cluster, hsmType: 'hsm2m.medium' });
     const thresholds = new Map(alarms.map(({ id, threshold }) => [id, threshold]));
     assert.equal(thresholds.has('HsmTemperature'), false);
@@ -52,7 +52,7 @@ describe('the recommended alarms', () => {
     assert.match(notes[0]!, /hsm2m\.medium/);
   });
 
-  it('name the cluster where CloudWatch publishes its metrics so, with all dimensions', () => {
+  it('use the cluster-wide metric, with all its dimensions, if CloudWatch publishes one', () => {
     const { alarms } = recommendedAlarms({
       ...cluster,
       published: published(undefined, 'hsm-a', 'hsm-b'),
@@ -116,7 +116,7 @@ describe('the recommended alarms', () => {
     }
   });
 
-  it('watch what has had no point for long with the dimensions of the other metrics', () => {
+  it('borrow the dimensions of other metrics for a metric without recent points', () => {
     const { alarms } = recommendedAlarms({
       ...cluster,
       published: published('hsm-a').filter(({ metric }) => metric === 'HsmSessionCount'),

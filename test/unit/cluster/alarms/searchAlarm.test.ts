@@ -150,7 +150,7 @@ describe('what the alarm of a search counts', () => {
     });
   }
 
-  it('is of one stream if the search was', () => {
+  it('is limited to one stream if the search was', () => {
     const { name } = entries[0]!;
     assert.deepEqual(
       counted(planOf({ text: 'HSM Error' }, name)),
@@ -196,7 +196,7 @@ describe('the alarm of a search', () => {
     assert.equal(new Set(queries.map(nameOf)).size, queries.length);
   });
 
-  it('has a name that every form takes, whatever is searched for', () => {
+  it('has a short alphanumeric id, whatever is searched for', () => {
     fc.assert(
       fc.property(fc.string({ minLength: 1, unit: 'grapheme' }), (text) => {
         for (const { id } of planOf({ text }).alarms) assert.match(id, /^[A-Za-z0-9]{1,60}$/);

@@ -103,7 +103,7 @@ describe('alarms as Terraform', () => {
     }
   });
 
-  it('keep every text what it is @slow', async () => {
+  it('keep hostile text literal @slow', async () => {
     for (const hostile of hostileValues) {
       const { resource } = await parsedTerraform(hostilePlan(hostile));
       const [filter] = resource.aws_cloudwatch_log_metric_filter!.a!;
@@ -117,13 +117,13 @@ describe('alarms as Terraform', () => {
     }
   });
 
-  it('describe themselves in no more than CloudWatch takes @slow', async () => {
+  it('truncate descriptions to CloudWatch’s limit @slow', async () => {
     const { resource } = await parsedTerraform(longPlan);
     const [alarm] = resource.aws_cloudwatch_metric_alarm!.b!;
     assert.equal(alarm?.alarm_description, maxDescriptionLength);
   });
 
-  it('say where they belong', () => {
+  it('name their account, region and profile', () => {
     const head = terraform(recommendedAlarms(cluster));
     assert.match(head, /^# For account 123456789012, eu-central-1: elsewhere/m);
     assert.match(head, /^# AWS_REGION=eu-central-1 AWS_PROFILE='audit or' terraform apply$/m);

@@ -166,7 +166,7 @@ describe('the check of a damaged event', () => {
     });
   }
 
-  it('finds a line that other firmware prints, where no other event of the HSM has it', () => {
+  it('finds a line from other firmware if no other event of the HSM has it', () => {
     const lines = ['Version No : 2', 'User id : 7', 'Mechanism : 4', 'Mfa enabled : yes'];
     const classic = eventsOf(classicForm).slice(0, 12);
     const newer = eventsOf(newerForm);
@@ -183,7 +183,7 @@ describe('the check of a damaged event', () => {
     }
   });
 
-  it('is none if newer firmware prints a line for only one command of a log type', () => {
+  it('accepts a line that newer firmware prints for only one command of a log type', () => {
     const texts = scriptedTexts([
       '0 a 1.1 GENERATE_KEY 6 | Version No : 1.0 | Mechanism : 4224',
       ...[1, 2, 3, 4].map((second) => `${second} a 1.1 MODIFY_OBJECT 6 | Version No : 1.0`),
@@ -191,7 +191,7 @@ describe('the check of a damaged event', () => {
     assert.doesNotMatch(found([...texts.values()]), /added-line/);
   });
 
-  it('is none where an HSM had other firmware before it restarted', () => {
+  it('accepts a change of firmware at a restart', () => {
     const before = eventsOf(classicForm)
       .slice(0, 3)
       .map((text) => text.replace('0x107', '0x106'));

@@ -114,7 +114,7 @@ describe('the check of a log', () => {
     );
   });
 
-  it('finds usecs that were changed, and time that goes backwards where they do @slow', () => {
+  it('finds changed usecs, and any backward jump in time that they cause @slow', () => {
     fc.assert(
       fc.property(logWithPlace, fc.integer({ min: 1, max: 10 ** 9 }), ({ log, at }, later) => {
         const texts = log.events.map(log.write);
@@ -206,7 +206,7 @@ describe('the check of a log', () => {
     assert.match(missing?.sentence ?? '', /in each: Session Handle, Response\. /);
   });
 
-  it('says a gap once, however much is missing, with the event before it', () => {
+  it('reports a gap once, however large, and points to the event before it', () => {
     const [gap, ...others] = checkLog(joined(numbered(...upTo(20), 40)));
     assert.deepEqual(others, []);
     assert.deepEqual(
@@ -225,7 +225,7 @@ describe('the check of a log', () => {
     assert.match(findings[1]!.sentence, /^1 event between 0x20000000000001 and 0x20000000000003/);
   });
 
-  it('calls a start above 0x0 what it is, and no news where a part is known to be one', () => {
+  it('reports a start above 0x0, but does not warn of it in a partial log', () => {
     const log = joined(numbered(5, 6, 7));
     assert.deepEqual(alarms(log), ['late-start@0']);
     assert.match(checkLog(log)[0]!.sentence, /5 earlier ones/);
@@ -244,7 +244,7 @@ describe('the check of a log', () => {
     ]);
   });
 
-  it('tells one changed event from two logs in one text', () => {
+  it('distinguishes one changed event from two logs in one text', () => {
     const changed = event({ sequence: '0x5', opcode: 'CN_LOGOUT (0xe)' });
     const one = joined(numbered(...upTo(10)).toSpliced(6, 0, changed));
     const findings = checkLog(one);
@@ -258,7 +258,7 @@ describe('the check of a log', () => {
     assert.deepEqual(alarms(joined([...numbered(...upTo(10)), ...other])), ['mixed-streams@10']);
   });
 
-  it('finds a line that no event of its command has, whatever it is', () => {
+  it('finds any line that no other event of the same command has', () => {
     const key = '\nPriv/Secret Key Handle : 262152\nPublic Key Handle : 0';
     const onKey = (more: string): string =>
       event({ sequence: '0x5', opcode: 'CN_TOMBSTONE_OBJECT (0x22)', more }).replace(
@@ -273,7 +273,7 @@ describe('the check of a log', () => {
     }
   });
 
-  it('takes no line for an added one that most events of a log have, nor a time', () => {
+  it('does not report a line as added if every event has it', () => {
     const lines = ['Firmware : 3', 'User Name : alice', '2026-03-12T03:12:07.140Z'];
     for (const line of lines) {
       const events = numbered(...upTo(10)).map((text) => `${text}\n${line}`);
@@ -281,7 +281,7 @@ describe('the check of a log', () => {
     }
   });
 
-  it('says that one of two events was changed only where both are surely of one HSM', () => {
+  it('says that an event was changed only if both copies are certainly from one HSM', () => {
     const events = numbered(...upTo(10));
     const other = event({
       sequence: '0x5',
@@ -311,7 +311,7 @@ describe('the check of a log', () => {
     assert.match(finding?.sentence ?? '', /^This event and the 5 after it/);
   });
 
-  it('takes an event for a double whatever blanks and prefix an export gave it', () => {
+  it('finds a duplicate despite different whitespace and export prefixes', () => {
     const [first = '', second = ''] = numbered(0, 1);
     const again = `2026-03-12T03:12:00.000Z ${second.replaceAll(' : ', '\t: ')}`;
     assert.deepEqual(alarms(joined([first, second, again])), ['duplicate-event@2']);
@@ -322,7 +322,7 @@ describe('the check of a log', () => {
     assert.deepEqual(codes(checkLog(joined(numbered(...shuffled)))), ['sequence-decrease']);
   });
 
-  it('does not say of a log in no order that its newest event comes first', () => {
+  it('does not mistake a shuffled log for one that is newest first', () => {
     const shuffled = [5, 2, 8, 7, 1, 0, 9, 4, 3, 6];
     assert.deepEqual(codes(checkLog(joined(numbered(...shuffled)))), ['sequence-decrease']);
     const nearly = [9, 8, 7, 6, 4, 5, 3, 2, 1, 0];
@@ -343,7 +343,7 @@ describe('the check of a log', () => {
     assert.deepEqual([findings[0]?.row, findings[0]?.related], [3, 2]);
   });
 
-  it('says of reboot counters that are left out that their starts may be missing', () => {
+  it('warns of missing events if the reboot counter skips values', () => {
     const restarted = (reboot: string): string => {
       const later = event({ reboot, usecs: 1_773_285_500_000_000 });
       return checkLog(joined([...numbered(0, 1), later]))[0]?.sentence ?? '';
@@ -358,13 +358,13 @@ describe('the check of a log', () => {
     assert.match(checkLog(joined(moved))[0]!.sentence, /in 12 events/);
   });
 
-  it('looks at the usecs of an event that was cut there as at its first digits only', () => {
+  it('does not report truncated usecs as a wrong time', () => {
     const [first = '', ...rest] = numbered(...upTo(10));
     const cut = first.slice(0, first.indexOf('usecs:') + 12);
     assert.deepEqual(alarms(joined([...rest, cut])), ['late-start@0', 'cut-event@9']);
   });
 
-  it('gives the same whether it is run at once or in steps, which are many', () => {
+  it('gives the same result in steps as in one run', () => {
     const log = joined(numbered(...upTo(20), 40));
     const steps = checkSteps(log);
     let count = 0;
@@ -376,7 +376,7 @@ describe('the check of a log', () => {
     assert.ok(count > 4);
   });
 
-  it('finds an opcode whose number is published as another, once for all that print it so', () => {
+  it('reports an opcode with the wrong number once for all affected events', () => {
     const wrong = upTo(12).map((index) =>
       event({
         sequence: `0x${index.toString(16)}`,
@@ -419,7 +419,7 @@ describe('the check of a log', () => {
     }
   });
 
-  it('takes names for whole that a firmware prints without a number, and a name of its own too', () => {
+  it('does not treat a name as truncated if the firmware prints no numbers, or the name is unknown', () => {
     const bare = numbered(...upTo(12)).map((text) => text.replace(/(?<=Log type.*) \(0\)/, ''));
     assert.deepEqual(alarms(joined(bare)), []);
     const longer = numbered(...upTo(12)).map((text, at) =>
@@ -438,7 +438,7 @@ describe('the check of a log', () => {
     assert.deepEqual(named('MINIMAL_LOG_ENTRY'), ['cut-event@4']);
   });
 
-  it('misses no key lines in events that failed or have another log type, where the others have them', () => {
+  it('expects no key lines in failed events or events of another log type', () => {
     const keys = 'MGMT_KEY_DETAILS_LOG (1)\nPriv/Secret Key Handle : 7\nPublic Key Handle : 0';
     const texts = Array.from(numbered(...upTo(30)), (text) => text.replace(/MINIMAL.*/, keys));
     texts[20] = texts[20]!
@@ -450,7 +450,7 @@ describe('the check of a log', () => {
     assert.deepEqual(alarms(joined(texts)), ['cut-event@22']);
   });
 
-  it('misses no third key line where one event in twenty has none', () => {
+  it('expects no third key line if one event in twenty lacks it', () => {
     const keys = 'MGMT_KEY_DETAILS_LOG (1)\nPriv/Secret Key Handle : 7\nPublic Key Handle : 0';
     const texts = (often: number): readonly string[] =>
       numbered(...upTo(60)).map((text, at) =>
@@ -460,7 +460,7 @@ describe('the check of a log', () => {
     assert.deepEqual(alarms(joined(texts(100))), ['cut-event@7']);
   });
 
-  it('takes events on keys for whole, whichever key lines their firmware prints', () => {
+  it('accepts key events as complete, whichever key lines their firmware prints', () => {
     for (const keys of ['Key Handle : 7', 'Priv/Secret Key Handle : 7\nPublic Key Handle : 0']) {
       const details = `Log type : MGMT_KEY_DETAILS_LOG (1)\n${keys}`;
       const texts = numbered(...upTo(3)).map((text) => text.replace(/Log type.*/, details));
@@ -468,7 +468,7 @@ describe('the check of a log', () => {
     }
   });
 
-  it('takes an end marker for normal at the end, and not before', () => {
+  it('accepts an end marker only at the end of the log', () => {
     const marker = (sequence: string) => event({ sequence, opcode: 'END_MARKER_OPCODE (0xffff)' });
     const last = checkLog(joined([...numbered(0, 1), marker('0x2')]));
     assert.deepEqual(
@@ -488,7 +488,7 @@ describe('the check of a log', () => {
     ]);
   });
 
-  it('shows what a terminal would obey in an opcode as text', () => {
+  it('escapes terminal control characters in an opcode', () => {
     const log = joined([event({ opcode: 'CN_\u001b[31m\u202e (0xd)' })]);
     // oxlint-disable-next-line no-control-regex -- they are what it looks for
     assert.doesNotMatch(checkLog(log)[0]!.sentence, /[\u0000-\u001f\u202e]/);

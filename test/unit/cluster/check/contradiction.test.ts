@@ -20,7 +20,7 @@ function areApart(one: Said, other: Said): boolean {
 }
 
 describe('two copies of an event', () => {
-  it('say the same where one of them knows less of the second', () => {
+  it('agree if one has a less precise time', () => {
     for (const time of [
       '03/12/26 03:12:07.140, usecs:1773285127140000',
       '03/12/26 03:12:07.141, usecs:1773285127141000',
@@ -33,7 +33,7 @@ describe('two copies of an event', () => {
     }
   });
 
-  it('contradict each other where their times are others as far as both say them', () => {
+  it('contradict each other if their times differ within the precision of both', () => {
     for (const time of [
       '03/12/26 03:12:07.140811, usecs:1773285127140811',
       '03/12/26 03:12:07.142, usecs:1773285127142000',
@@ -44,7 +44,7 @@ describe('two copies of an event', () => {
     }
   });
 
-  it('say the same where letters of a name were lost in one of them', () => {
+  it('agree if one has lost the non-ASCII letters of a name', () => {
     assert.equal(areApart({ user: 'Müller' }, { user: 'M\ufffdller' }), false);
     assert.equal(areApart({ user: '田中' }, { user: '??' }), false);
     assert.equal(areApart({ user: 'Müller' }, { user: 'Möller' }), true);

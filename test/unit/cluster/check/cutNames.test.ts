@@ -9,7 +9,7 @@ function kind(opcode: string, bare: number): EventKind {
 }
 
 describe('names without their number', () => {
-  it('are cut where they begin a name of the log, or begin with one, however many it has @slow', () => {
+  it('count as damaged if they are a prefix or an extension of another name, among very many @slow', () => {
     const numbers = Array.from({ length: 100_000 }, (_, at) => at);
     const whole = numbers.map((at) => kind(`OWN_${at}_NAME`, 0));
     const bare = numbers.slice(1).map((at) => kind(`OTHER_${at}_NAME`, Bare.opcode));

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { BootRows } from '../../../../src/cluster/check/streamRows';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 
-describe('the events of a start of an HSM', () => {
-  it('take little memory where there are very many starts', () => {
+describe('the events of one boot of an HSM', () => {
+  it('take little memory when there are very many boots', () => {
     const { table } = AuditLog.of('');
     const taken = (): number => process.memoryUsage().arrayBuffers;
     const before = taken();
@@ -16,7 +16,7 @@ describe('the events of a start of an HSM', () => {
     assert.equal(starts.at(-1)?.row(0), 19_999);
   });
 
-  it('are all there where a start has very many', () => {
+  it('are all kept when a boot has very many', () => {
     const start = new BootRows(1n, AuditLog.of('').table);
     for (let row = 0; row < 5000; row++) start.add(row, row + 7, row);
     assert.deepEqual(

@@ -59,7 +59,7 @@ describe('a lockout', () => {
     assert.equal(lockout(both), 50);
   });
 
-  it('ends with a new password, and never was if a login follows without one', () => {
+  it('ends with a new password, and is ruled out by a login without one', () => {
     const reset = [...five, '60 a 2.1 CHANGE_PSWD bob', '70 a 4.1 LOGIN bob'];
     assert.deepEqual([lockout(reset, 55), lockout(reset, 65)], [50, null]);
     assert.equal(lockout([...five, '70 a 4.1 LOGIN bob'], 55), null);

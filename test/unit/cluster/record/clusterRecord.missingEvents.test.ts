@@ -26,7 +26,7 @@ describe('the logs of several HSMs together', () => {
       recordLogs(cluster.events, (event) => event.usecs < before || !isLost(event)),
     );
 
-  it('show who made a key in a gap, and that it was not there before', () => {
+  it('show who created a key during a gap, and that it did not exist before', () => {
     const client = cluster.connect(first).logIn('payments_app');
     client.makeTokenKey();
     client.leave();
@@ -43,7 +43,7 @@ describe('the logs of several HSMs together', () => {
     );
   });
 
-  it('list a user whose making all of them lack from the first login on', () => {
+  it('list a user from its first login if no log has its creation', () => {
     cluster.connect(first).logIn('admin').createUser('unseen');
     cluster.connect().logIn('unseen');
     const record = without(({ opcode }) => opcode === 'CN_CREATE_USER');
@@ -58,7 +58,7 @@ describe('the logs of several HSMs together', () => {
     );
   });
 
-  it('name who deleted a user where one lacks the login, with the events that show it', () => {
+  it('name who deleted a user, with evidence, even if one log lacks the login', () => {
     const client = cluster.connect(first).logIn('backup_officer');
     client.deleteUser('archive_app');
     const deletion = (): readonly unknown[] => {
@@ -72,7 +72,7 @@ describe('the logs of several HSMs together', () => {
     assert.deepEqual(deletion(), ['backup_officer', 'inferred', 'CN_LOGIN', 'CN_LOGOUT']);
   });
 
-  it('keep a gap after a restart out of earlier times', () => {
+  it('do not show a gap after a restart in earlier states', () => {
     cluster.backUp(first);
     cluster.restart(first);
     cluster.backUp(first);
@@ -83,7 +83,7 @@ describe('the logs of several HSMs together', () => {
     );
   });
 
-  it('show one key where a slow clock puts its copy before its making', () => {
+  it('show one key even if a slow clock puts its copy before its creation', () => {
     cluster.connect(first).logIn('payments_app').makeTokenKey();
     const slow = (event: KnownEvent): KnownEvent =>
       event.hsm === hsmNames.second
@@ -96,7 +96,7 @@ describe('the logs of several HSMs together', () => {
     );
   });
 
-  it('show one attempt where each refuses the same login', () => {
+  it('show one attempt when every HSM refuses the same login', () => {
     for (let attempt = 0; attempt < 2; attempt++) {
       const { now } = cluster;
       for (const [index, hsm] of cluster.hsms.entries()) {

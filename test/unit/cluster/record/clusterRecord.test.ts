@@ -54,7 +54,7 @@ describe('the record of a cluster', () => {
     );
   });
 
-  it('names nobody wrong where events are missing, and says why it names none', () => {
+  it('names no wrong sender when events are missing', () => {
     let names = 0;
     for (const seed of seeds) {
       const random = seededRandom(seed);
@@ -67,7 +67,7 @@ describe('the record of a cluster', () => {
     assert.ok(names > 500, `${names} names`);
   });
 
-  it('knows who was there before the log begins by who leaves', () => {
+  it('infers a login from before the log from its logout', () => {
     const cluster = clusterStory();
     const payments = cluster.connect().logIn('payments_app');
     const from = cluster.now;
@@ -79,7 +79,7 @@ describe('the record of a cluster', () => {
     }
   });
 
-  it('reads only what is new of logs that grow, and then says the same', () => {
+  it('gives the same result when it is extended as when it is built from scratch', () => {
     const cluster = clusterStory(2);
     const whole = recordLogs(cluster.events);
     const until = (usecs: number) => recordLogs(cluster.events, (event) => event.usecs <= usecs);
@@ -144,7 +144,7 @@ describe('the record of a cluster', () => {
     }
   });
 
-  it('counts an event once that two logs hold', () => {
+  it('does not count users and logins twice if a log is given twice', () => {
     const logs = recordLogs(clusterStory().events);
     const [first] = logs;
     const record = new ClusterRecord([...logs, ...(first === undefined ? [] : [first])]);

@@ -50,7 +50,7 @@ function log(...events: readonly Written[]): AuditLog {
 }
 
 describe('the gap before an event', () => {
-  it('is none where the number before it is in the log, in whatever order', () => {
+  it('does not exist if the previous number is anywhere in the log', () => {
     const newestFirst = log({ sequence: '0x2' }, { sequence: '0x1' }, { sequence: '0x0' });
     for (const row of [0, 1, 2]) assert.equal(sequenceGap(newestFirst, row), undefined);
   });
@@ -105,7 +105,7 @@ describe('the login of a session', () => {
     assert.equal(loginOfSession(newestFirst, 1), 2);
   });
 
-  it('is none for a login that failed itself', () => {
+  it('is unknown for a login that failed', () => {
     const events = log(
       { session: '0x7004004' },
       { session: '0x7004004', response: '163:HSM Error: RET_USER_LOGIN_FAILURE' },
@@ -113,7 +113,7 @@ describe('the login of a session', () => {
     assert.equal(loginOfSession(events, 1), undefined);
   });
 
-  it('is not a failed one, nor one of another connection or another start of the HSM', () => {
+  it('is never a failed login, or one from another connection or boot', () => {
     const events = log(
       { session: '0x7004004', reboot: '0x0' },
       { session: '0x7008004' },
@@ -123,7 +123,7 @@ describe('the login of a session', () => {
     assert.equal(loginOfSession(events, 3), undefined);
   });
 
-  it('is not one that a logout or the end of the connection stands behind', () => {
+  it('is never a login that a logout or a disconnection has ended', () => {
     for (const opcode of ['CN_LOGOUT', 'CN_APP_FINALIZE']) {
       const events = log(
         { session: '0x7004004' },
@@ -165,7 +165,7 @@ describe('the events of a session', () => {
     assert.deepEqual(sessionOf(both, 2)?.rows, [1, 2]);
   });
 
-  it('begin with its login or with the connection, and are over where the next one begins', () => {
+  it('begin with its login or connection, and end when the next session begins', () => {
     const session = '0x7004001';
     const events = log(
       { session },
@@ -185,13 +185,13 @@ describe('a session in a log that does not name its HSMs', () => {
   const session = '0x1004001';
   const used = { opcode: 'CN_TOMBSTONE_OBJECT', session, sequence: '0x20', second: 20 };
 
-  it('goes on where numbers are left out, and has no login as another user may have come', () => {
+  it('continues across a gap, but has no login because the user may have changed', () => {
     const events = log({ user: 'alice', session, sequence: '0x10', second: 10 }, used);
     assert.deepEqual(sessionOf(events, 1)?.rows, [0, 1]);
     assert.equal(loginOfSession(events, 1), undefined);
   });
 
-  it('is told by the first byte of its handles where those of several HSMs alternate', () => {
+  it('is identified by the first byte of its handle when several HSMs interleave', () => {
     const events = log(
       { user: 'alice', session, sequence: '0x10', second: 10 },
       { opcode: 'CN_WRAP_KEY', session: '0x7004001', sequence: '0x18', second: 18 },
@@ -224,7 +224,7 @@ describe('a session in a log that does not name its HSMs', () => {
     ],
   };
   for (const [sign, written] of Object.entries(signs)) {
-    it(`cannot be told where ${sign}`, () => {
+    it(`cannot be determined if ${sign}`, () => {
       const events = log(...written);
       const row = written.indexOf(used);
       assert.equal(loginOfSession(events, row), undefined);
@@ -236,7 +236,7 @@ describe('a session in a log that does not name its HSMs', () => {
     });
   }
 
-  it('has its login where many numbers follow each other, whoever leaves', () => {
+  it('has its login if many sequence numbers are consecutive, whoever logs out', () => {
     const written = Array.from({ length: 20 }, (_, at) => ({
       opcode: at === 19 ? 'CN_WRAP_KEY' : at % 2 === 0 ? 'CN_LOGIN' : 'CN_LOGOUT',
       user: `user${at % 3}`,
@@ -248,7 +248,7 @@ describe('a session in a log that does not name its HSMs', () => {
     assert.equal(loginOfSession(log(...written.slice(1)), 18), undefined);
   });
 
-  it('has its login where numbers without a gap are of one HSM, whatever its handles', () => {
+  it('has its login if the sequence numbers have no gap, whatever the handles', () => {
     const events = log(
       { user: 'alice', session, sequence: '0x1e', second: 18 },
       { opcode: 'CN_WRAP_KEY', session: '0x7004001', sequence: '0x1f', second: 19 },
@@ -272,7 +272,7 @@ describe('the events on a key', () => {
     assert.deepEqual([...handles.lookups.onKey(7n)], [0, 1, 2]);
   });
 
-  it('do not take a line that is not there for handle 0', () => {
+  it('do not treat a missing key line as handle 0', () => {
     assert.deepEqual([...log({}, { key: '0' }).lookups.onKey(0n)], []);
   });
 });

@@ -51,7 +51,7 @@ describe('the Findings view', () => {
     }));
   });
 
-  it('tells the verdict of the audit, in its order and its words @slow', () => {
+  it('shows the audit’s verdict, in the same order and wording @slow', () => {
     const { incidents, changes, routine, notTested } = audit();
     const shown = shownFindings(explore(), { lengths }).verdict!;
     assert.ok([incidents, changes, routine, notTested].every(({ length }) => length > 0));
@@ -257,7 +257,7 @@ describe('the Findings view', () => {
     );
   });
 
-  it('does not say that none is missing if a page is', () => {
+  it('does not say “None missing” if a page is missing', () => {
     const coverageOf = (own: readonly NamedLog[]): string =>
       JSON.stringify(explore('{}', undefined, own).overview.coverage);
     assert.match(coverageOf(logs), /None missing/);

@@ -46,7 +46,7 @@ describe('what matters in the explorer', () => {
     assert.equal(later.coverage.shown, 13, 'and those that come later');
   });
 
-  it('says how often a password is tried, and locks nobody across a gap', () => {
+  it('says how often a password is tried, and infers no lockout across a gap', () => {
     const cluster = smallCluster();
     for (let attempt = 0; attempt < 7; attempt++) {
       cluster.pass(60);

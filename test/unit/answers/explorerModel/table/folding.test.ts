@@ -9,7 +9,7 @@ import { shownEvents } from '../../../../../src/answers/explorerModel/table/even
 import { recordLogs, smallCluster, work } from '../../../../fixtures/cluster/clusterStory';
 
 describe('folding', () => {
-  it('gives the same lines action by action as many events at a time', () => {
+  it('gives the same lines whatever the step size', () => {
     const cluster = smallCluster(5, false);
     for (let round = 0; round < 40; round++) {
       work(cluster, 10);
