@@ -181,7 +181,7 @@ describe('the logs of a cluster in the explorer', () => {
     ['is:failed', false],
     ['failed', true],
   ] as const) {
-    it(`are searched for ${text} where they are not read${isOffered ? ', once that is asked for' : ''}`, async () => {
+    it(`are searched for ${text} in the time that is not read${isOffered ? ', once that is asked for' : ''}`, async () => {
       const logs = longLogs();
       const search = searched(text);
       await read(logs);

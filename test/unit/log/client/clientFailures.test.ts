@@ -16,7 +16,7 @@ const unavailable = (key: number) =>
   `Key ${key} does not meet the availability requirements - The key must be available on at least 2 HSMs before being used.`;
 
 describe('the failures of a client log', () => {
-  it('name a call that failed and the error above it as one', () => {
+  it('combine a failed call with the error above it', () => {
     const lines = [
       clientRecord({ message: unavailable(77) }),
       clientRecord({ thread: 9, level: 'INFO', message: 'Something else' }),
@@ -32,7 +32,7 @@ describe('the failures of a client log', () => {
     assert.match(facts.join(), /CKR_FUNCTION_FAILED/);
   });
 
-  it('take no error for the cause that stands elsewhere', () => {
+  it('do not take the cause from another thread or process, or from further up', () => {
     const cause = clientRecord({ message: unavailable(77) });
     const result = clientRecord({ message: 'C_SignInit failed, returning 0x00000006' });
     const between = clientRecord({ level: 'INFO', message: 'Something else' });
@@ -47,7 +47,7 @@ describe('the failures of a client log', () => {
     );
   });
 
-  describe('get no guess at a cause that a neighbour gives', () => {
+  describe('do not guess a cause that a neighbouring line gives', () => {
     const invalid = clientRecord({ message: 'C_GenerateKeyPair failed, returning 0x00000013' });
     const inApplication = 'generate: pkcs11: 0x13: CKR_ATTRIBUTE_VALUE_INVALID';
     const unknown = clientRecord({ message: 'The exponent is even' });
@@ -82,7 +82,7 @@ describe('the failures of a client log', () => {
     }
   });
 
-  it('have a title that says what a bare number means, and that ends with a whole word', () => {
+  it('have a title that explains a bare number, and is truncated at a word boundary', () => {
     const titleOf = (line: string) => describeClientFailure(failuresIn([line])[0]!).title;
     assert.match(titleOf('Cfm2LoginHSM returned 206'), /^Cfm2LoginHSM: .*206.*user doesn't exist$/);
     for (let length = 1; length < 10; length++) {
@@ -111,7 +111,7 @@ describe('the failures of a client log', () => {
     );
   });
 
-  it('that are the same are counted, with the time since when', () => {
+  it('are counted with their start time if they repeat', () => {
     const lines = Array.from({ length: 30 }, (_, at) =>
       clientRecord({ time: minute(at), message: unavailable(at) }),
     );
@@ -123,7 +123,7 @@ describe('the failures of a client log', () => {
     assert.equal(failure.last.at, 29);
   });
 
-  it('of a kind that nobody knows are the same where only numbers differ', () => {
+  it('are grouped if they are unknown and differ only in numbers', () => {
     const failures = failuresIn([
       clientRecord({ message: 'Slot 3 burnt at 0x12' }),
       clientRecord({ message: 'Slot 4 burnt at 0x9f' }),
@@ -135,7 +135,7 @@ describe('the failures of a client log', () => {
     );
   });
 
-  it('count an error once that passes through two parts of the client', () => {
+  it('count an error once even if two parts of the client log it', () => {
     const [failure, ...others] = failuresIn([
       clientRecord({ message: 'Received error response code from Server. Response Code: 187' }),
       clientRecord({
@@ -147,7 +147,7 @@ describe('the failures of a client log', () => {
     assert.deepEqual(others, []);
   });
 
-  it('say of an HSM that is not reached since when, and how often it was tried', () => {
+  it('say since when an HSM is unreachable, and after how many attempts', () => {
     const tries = Array.from({ length: 412 }, (_, at) =>
       connecting('10.0.1.10', { time: minute(at % 60, at < 60 ? '08' : '09') }),
     );
@@ -167,7 +167,7 @@ describe('the failures of a client log', () => {
     assert.equal(failureTitle(both), '10.0.1.10: connecting since 08:00, 6 attempts');
   });
 
-  it('name no HSM that each process reached at its first try', () => {
+  it('do not include an HSM that each process reached at the first attempt', () => {
     const handshake = {
       level: 'INFO',
       message: 'Version handshake with server succeeded.',
@@ -181,7 +181,7 @@ describe('the failures of a client log', () => {
     assert.deepEqual(failuresIn([...lines, ...lines]), []);
   });
 
-  it('count no attempt as a retry that comes long after the last', () => {
+  it('do not count a much later attempt as a retry', () => {
     const attempts = (...times: string[]) =>
       failuresIn(times.map((time) => connecting('10.0.1.10', { time: `2026-03-${time}:00.000Z` })));
     assert.deepEqual(attempts('12T08:00', '12T09:00', '14T08:00', '10T08:00'), []);
@@ -193,7 +193,7 @@ describe('the failures of a client log', () => {
     );
   });
 
-  it('say the day where they lasted longer', () => {
+  it('include the date if they span more than one day', () => {
     const [failure] = failuresIn([
       connecting('10.0.1.10', { time: '2026-03-12T23:59:00.000Z' }),
       connecting('10.0.1.10', { time: '2026-03-13T00:01:00.000Z' }),
@@ -202,7 +202,7 @@ describe('the failures of a client log', () => {
     assert.equal(failureTitle(failure), '10.0.1.10: connecting since 2026-03-12 23:59, 2 attempts');
   });
 
-  it('are those of tools and libraries too, among the lines of an application', () => {
+  it('include those of tools and libraries among an application’s lines', () => {
     const failures = failuresIn([
       'INFO starting',
       '\tCfm3DeleteKey returned: 0xc6 : HSM Error: Key Access is denied',
@@ -220,7 +220,7 @@ describe('the failures of a client log', () => {
     );
   });
 
-  it('of Java have the advice for the call that the stack trace names', () => {
+  it('get the advice for the call in a Java stack trace', () => {
     const trace = (call: string) => [
       'java.security.ProviderException: sun.security.pkcs11.wrapper.PKCS11Exception: CKR_ARGUMENTS_BAD',
       '\tat a.B.c(B.java:1)',
@@ -237,7 +237,7 @@ describe('the failures of a client log', () => {
     );
   });
 
-  it('of the daemon are counted once where a line is broken', () => {
+  it('count a daemon’s message as the same whether or not its line is broken', () => {
     const head = '2019-02-03T04:05:06Z liquidSecurity ERR: print_node_ts_status:';
     const rest = '[create_object_min_nodes]Key: 77 failed to tombstone on node:2';
     assert.deepEqual(

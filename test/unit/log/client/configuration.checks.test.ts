@@ -27,7 +27,7 @@ describe('the checks of a client configuration', () => {
     assert.deepEqual(warned(undefined, '10.0.2.2', '10.0.3.3'), ['10.0.3.3']);
   });
 
-  it('blame no address of a cluster that is not listed', () => {
+  it('warn of an unlisted cluster, but not of its addresses', () => {
     assert.deepEqual(warned('cluster-c', '10.0.3.3'), ['cluster-c']);
   });
 

@@ -34,11 +34,11 @@ describe('the schema of a client configuration', () => {
     return (validate.errors ?? []).map(({ instancePath }) => instancePath);
   };
 
-  it('finds nothing in one that works, nor in members that are new', () => {
+  it('accepts a valid configuration, including unknown members', () => {
     assert.deepEqual(faults({}), []);
   });
 
-  it('finds what is a cause of trouble', () => {
+  it('flags the values that cause trouble', () => {
     assert.deepEqual(faults({ hostname: '%%HSM_IP_ADDRESS%%' }), [
       '/clusters/0/cluster/servers/0/hostname',
     ]);

@@ -117,7 +117,7 @@ describe('a search', () => {
       details: { kind: 'user', user: { name, type: { name: 'CN_CRYPTO_USER', code: 1 } } },
     });
 
-  it('takes out what the pattern let through and the fields do not say', () => {
+  it('drops events that match the pattern but not the fields', () => {
     const messages = [event('bob', 1), event('bobby', 1), event('bob', 0), event('CN_LOGOUT', 1)];
     assert.deepEqual(found({ filter: searchedBy({ users: ['bob'] }) }, messages), [
       messages[0],
@@ -163,7 +163,7 @@ describe('a search', () => {
     assert.ok(failed.every(parseFilterPattern(queryPattern(query))));
   });
 
-  it('is said in words that are printable', () => {
+  it('is described in printable text', () => {
     assert.equal(
       formatSearchQuery({
         filter: searchedBy({ outcomes: ['failure'], users: ['b\u202eob'] }),

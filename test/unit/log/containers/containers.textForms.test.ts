@@ -93,7 +93,7 @@ describe('text containers', () => {
     });
   }
 
-  it('gives an object on the lines behind its prefix that stands behind an event with lines', () => {
+  it('reads a JSON event on the lines after its prefix, following a multi-line event', () => {
     const [audit, object] = ['T', '{'].map((start) =>
       sampleEvents().find(({ message }) => message.startsWith(start))!,
     );
@@ -109,7 +109,7 @@ describe('text containers', () => {
     );
   });
 
-  it('gives the events of a document of the AWS Toolkit with blanks at the ends of its lines', () => {
+  it('reads an AWS Toolkit document with trailing spaces', () => {
     const toolkit = textForms.find(({ title }) => title.endsWith('AWS Toolkit'));
     const events = sampleEvents();
     const { records } = readBytes(toolkit!.write(events).replace(/$/gm, ' '));
@@ -119,7 +119,7 @@ describe('text containers', () => {
     );
   });
 
-  it('tells nothing of the byte order marks of files that were joined, however the bytes are cut', () => {
+  it('ignores the byte order marks of concatenated files, however the bytes are chunked', () => {
     const events = sampleEvents();
     const text = events.map(({ message }) => `${message}\n\n`).join('\ufeff');
     for (const size of [Infinity, 90, 7]) {
@@ -132,7 +132,7 @@ describe('text containers', () => {
     }
   });
 
-  it('gives events behind a prefix that nobody knows, however the bytes are cut', () => {
+  it('reads events after an unknown prefix, however the bytes are chunked', () => {
     const events = sampleEvents().filter(({ message }) => message.startsWith('Time'));
     const prefix = 'Mar 12 03:12:08 collector[12]: ';
     const text = events.map(({ message }) => `${prefix}${message}\n`).join('');
@@ -146,7 +146,7 @@ describe('text containers', () => {
     }
   });
 
-  it('gives the messages that a query of the AWS CLI has put on one line with tabs', () => {
+  it('reads messages that an AWS CLI query has joined with tabs', () => {
     const all = sampleEvents().map(({ message }) => message);
     const audit = all.filter((message) => message.startsWith('Time'));
     const onOneLine = all.map((message) =>
@@ -167,7 +167,7 @@ describe('text containers', () => {
     }
   });
 
-  it('takes the bracket of a list of certificate events for no stream', () => {
+  it('does not mistake the bracket of a list of certificate events for a stream name', () => {
     const event =
       '{"object_handle":1,"op_code":"DestroyObject","response":"OK","timestamp":1725482484559}';
     for (const list of [`[${event}]`, `[ ${event},\n${event} ]`, `[\n${event}\n]\n`]) {
@@ -179,7 +179,7 @@ describe('text containers', () => {
     }
   });
 
-  it('gives a certificate event with a control character in it, however the bytes are cut', () => {
+  it('reads a certificate event with a control character, however the bytes are chunked', () => {
     const event = '{\n  "op_code": "DestroyObject",\u0000\n  "response": "OK"\n}';
     for (const size of [1, 31, 40, Infinity]) {
       const { records } = readBytes(`${event}\n`, [size]);
@@ -190,7 +190,7 @@ describe('text containers', () => {
     }
   });
 
-  it('knows a certificate event by a damaged first line too, however the bytes are cut', () => {
+  it('recognises a certificate event with a damaged first line, however the bytes are chunked', () => {
     const damaged = '  {\n"op_code"          {\n  "field": "x"\n}';
     const nested =
       '2019-08-03T14:37:38 {\n  "object_handle": {\n"op_code"36196,\n  "timestamp": 2\n}}';

@@ -35,7 +35,7 @@ describe('a file that is not read', () => {
     });
   }
 
-  it('is no log in which somebody has the name of a column', () => {
+  it('is never a log in which a user name looks like a column header', () => {
     const named = `${message}\nUser Name : MemberId,SequenceNo`;
     assert.equal(readBytes(`${named}\n`).records.length, 1);
     assert.equal(readBytes(JSON.stringify({ timestamp: 1, message: named })).records.length, 1);

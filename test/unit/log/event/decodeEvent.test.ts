@@ -140,7 +140,7 @@ describe('decoding an event', () => {
     assert.equal(fieldOf(event, 'key')?.number, 18446744073709551615n);
   });
 
-  it('reads an event whose blanks are those of a web page, and keeps them in a name', () => {
+  it('reads an event with non-breaking spaces, and keeps them in a name', () => {
     const event = audit(login.replaceAll(' ', '\u00a0').replace('backup_officer', 'a\u00a0b'));
     assert.equal(fieldOf(event, 'time')?.usecs, 1773285127140812n);
     assert.equal(fieldOf(event, 'opcode')?.code, 0xdn);
@@ -154,7 +154,7 @@ describe('decoding an event', () => {
     assert.equal(fieldOf(event, 'time')?.textUsecs, 1773285127140812n);
   });
 
-  it('gives no number for a value that is none, and keeps it as printed', () => {
+  it('gives no number for an invalid value, and keeps it as printed', () => {
     const event = audit(
       'Time: 13/45/26 99:00:00.000000\nSequence No : 29\nKey Handle : 7f\nResponse : maybe',
     );
@@ -233,13 +233,13 @@ describe('a line of a megabyte', () => {
 });
 
 describe('decoding a certificate event', () => {
-  it('takes a handle beyond 64 bits for no number', () => {
+  it('gives no number for a handle beyond 64 bits', () => {
     const event = certificate('{"object_handle": 99999999999999999999, "op_code": "CreateObject"}');
     assert.equal(event.objectHandle, undefined);
     assert.equal(event.fields[0]?.value, '99999999999999999999');
   });
 
-  it('reads labels and values in the wide letters of keyboards of East Asia, but for free text', () => {
+  it('normalises full-width characters in labels and values, but not in free text', () => {
     const event = audit(
       'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nCommand Type（hex） : CN_MGMT_CMD （0x0）\nOpcode : ＣＮ_LOGIN (0xd)\nUser Name : Ａ',
     );

@@ -68,7 +68,7 @@ describe('events as CSV', () => {
     assert.deepEqual(JSON.parse(row!.other), { Mechanism: '4', 'New Thing': '=x' });
   });
 
-  it('says of it what JSON lines say: other lines, those without or with a second label, warnings', () => {
+  it('has the same other lines, unparsed lines and warnings as JSON lines', () => {
     const time = 'Time: 03/12/26 03:12:07.1, usecs:1773285127100000\n';
     for (const text of [
       `${time}New Thing : 4\n no label here\nNew Thing : 5\n`,

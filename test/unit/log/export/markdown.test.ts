@@ -8,7 +8,7 @@ const hostile =
 describe('one event for people', () => {
   const event = AuditLog.of(hostile).event(0);
 
-  it('is a Markdown table in which nothing of the log is Markdown, HTML or a control', () => {
+  it('is a Markdown table that escapes Markdown, HTML and control characters', () => {
     assert.equal(
       markdownText(event, { stream: 'hsm-aaaaaaaaaaa' }),
       [

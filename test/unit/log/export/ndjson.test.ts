@@ -105,7 +105,7 @@ describe('an event as a line of JSON', () => {
     assert.deepEqual([failed.objectHandle, failed.attributes], [null, null]);
   });
 
-  it('makes nothing up of members of another type, and keeps each as printed', () => {
+  it('keeps members of the wrong type as printed, without converting them', () => {
     const odd = line(
       '{"object_handle": 1.5e3, "op_code": null, "response": 7, "attributes": ["a", null, {"a":1}], "timestamp": "17", "op_code": "x", "zz": 1, "zz": 2}',
     );
@@ -174,7 +174,7 @@ describe('an event as a line of JSON', () => {
     }
   });
 
-  it('keeps the time in words where usecs is another moment', () => {
+  it('keeps the printed time if it disagrees with usecs', () => {
     const odd = line('Time: 03/12/26 03:12:07.000001, usecs:1773285127000002\n');
     assert.deepEqual(odd.warnings, ['time-mismatch']);
     assert.deepEqual(odd.other, { Time: '03/12/26 03:12:07.000001, usecs:1773285127000002' });
@@ -188,7 +188,7 @@ describe('an event as a line of JSON', () => {
     assert.deepEqual(read.other, { Time: value });
   });
 
-  it('holds no character that a terminal obeys or that hides text, and gives each back', () => {
+  it('escapes control and invisible characters without losing them', () => {
     fc.assert(
       fc.property(anyText, (name) => {
         const shown = name.replace(/[\r\n]/g, '').trim();

@@ -11,7 +11,7 @@ const event = fc.record({
 });
 
 describe('distinct events', () => {
-  it('repeat if all that identifies them is equal, unless two HSMs wrote them @slow', () => {
+  it('count as duplicates if their identifying fields are equal, unless two HSMs wrote them @slow', () => {
     const hsm = fc.integer({ min: 10, max: 80 }).map((number) => `hsm-aaaaaaaaa${number}`);
     const file = fc.tuple(
       fc.oneof(hsm, hsm, hsm, fc.constantFrom('a.log', 'b.log')),

@@ -72,7 +72,7 @@ describe('the writer of events', () => {
     }
   });
 
-  it('needs no formatter for events that end with a name, one of each file at a time', () => {
+  it('uses templates for events that end with a name, even one at a time', () => {
     const [event = ''] = /^[^]*?\nUser Name : .*/.exec(auditLogText(1, 15)) ?? [];
     const text = Array.from({ length: 1000 }, () => event).join('\n\n');
     const { written, expected, alone } = writtenAndExpected(text, json, 1);
@@ -133,7 +133,7 @@ describe('the writer of events', () => {
     );
   });
 
-  it('gives back a text that is longer than its memory, in its place', () => {
+  it('writes a text that is larger than its buffer, in order', () => {
     const writer = new EventWriter(json);
     const long = 'ü'.repeat(3_000_000);
     writer.add('before\n');

@@ -15,7 +15,7 @@ describe('the index of a log with prefixes', () => {
     assert.ok(checkIndex(text, seededRandom(1)) > 3000);
   });
 
-  it('reads a line once that is full of the word with which events begin', () => {
+  it('copes with a long line that repeats the word “Time”', () => {
     const [form] = textForms;
     const [event] = sampleEvents(1, 1);
     assert.ok(form && event);

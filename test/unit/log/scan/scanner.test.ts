@@ -4,7 +4,7 @@ import { Scanner, Stopped } from '../../../../src/log/scan/scanner';
 import { auditEvents } from '../../../bench/fixtures/auditLog';
 
 describe('the scanner', () => {
-  it('asks for more wherever its input ends within events that it knows', () => {
+  it('asks for more input wherever it is cut within known events', () => {
     const parts: string[] = [];
     for (const event of auditEvents(7)) if (parts.push(event) === 15) break;
     const text = parts.join('\n\n');

@@ -52,7 +52,7 @@ describe('the language of searches', () => {
     ]);
   });
 
-  it('searches for an unknown field as a word, and says where it stands and what was meant', () => {
+  it('searches for an unknown field as a word, and reports it with a suggestion', () => {
     assert.deepEqual(wanted('x usr:bob'), [
       { kind: 'word', word: 'x' },
       { kind: 'word', word: 'usr:bob' },
@@ -82,7 +82,7 @@ describe('the language of searches', () => {
     assert.match(faults[0].sentence, /only .* in the explorer/);
   });
 
-  it('reads times as everywhere else, the end from where the range begins', () => {
+  it('reads the usual time formats, and resolves the end relative to the start', () => {
     assert.deepEqual(time('since:2h'), ['2026-03-12T10:00:00.000Z', undefined]);
     assert.deepEqual(time('since:03:05 until:04:00'), [
       '2026-03-12T03:05:00.000Z',

@@ -17,13 +17,13 @@ const offered = (text: string, caret = text.length) => {
 };
 const corrected = (text: string) => correctionOf(parseSearch(text, clockOfNow(0)), values)?.search;
 
-describe('what the search line offers', () => {
-  it('is the fields if nothing is typed yet', () => {
+describe('the suggestions for a search', () => {
+  it('are the fields if nothing is typed yet', () => {
     assert.ok(offered('').includes('user:'));
     assert.ok(offered('failed ').includes('failed since:'));
   });
 
-  it('is values that hold what was typed, the most frequent first, with all of them visible', () => {
+  it('are the matching values, most frequent first, with invisible characters escaped', () => {
     assert.deepEqual(offered('failed pay'), [
       'failed user:payments_app ',
       'failed user:"pay \\u{202e}roll" ',
@@ -33,7 +33,7 @@ describe('what the search line offers', () => {
     assert.deepEqual(offered('since:2'), ['since:24h ']);
   });
 
-  it('is one word for each field, also for the heading of its filter, and the names that a wildcard matches', () => {
+  it('have one name per field, accept filter headings and expand wildcards', () => {
     assert.deepEqual(
       offered('').filter((one) => /^(?:by|who|is|outcome):/.test(one)),
       ['by:', 'is:'],

@@ -47,7 +47,7 @@ describe('a log of a text that changed', () => {
 });
 
 describe('a log indexed in steps', () => {
-  it('has the first events after the first step, and all at last @slow', () => {
+  it('has the first events after the first step, and all of them at the end @slow', () => {
     const text = auditLogText(5000, 3);
     const steps = AuditLog.inSteps(text);
     const first = steps.next();

@@ -154,7 +154,7 @@ describe('the index', () => {
     );
   });
 
-  it('knows what the bytes of a text are that are no UTF-8', () => {
+  it('maps text offsets to byte offsets even in invalid UTF-8', () => {
     fc.assert(
       fc.property(
         fc.array(

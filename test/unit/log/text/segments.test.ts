@@ -47,7 +47,7 @@ describe('segments', () => {
     );
   });
 
-  it('find each event as it was written, whatever parts them', () => {
+  it('find each event as it was written, whatever separates them', () => {
     fc.assert(
       fc.property(auditLogs, ({ text, events: written }) => {
         assert.deepEqual(events(text), written);
@@ -58,17 +58,17 @@ describe('segments', () => {
   const whole = login.replace('\n', '\nSequence No : 0x1\n');
 
   for (const [name, between] of Object.entries({ nothing: '', blanks: ' \t ' })) {
-    it(`part two events that ${name} parts, where the line end was lost`, () => {
+    it(`split two events separated by ${name} instead of a line end`, () => {
       assert.deepEqual(events(`${whole}${between}${whole}\n`), [whole, whole]);
     });
   }
 
-  it('take a time in a value for one where no event goes on behind it', () => {
+  it('do not start an event at a time inside a value if no event follows it', () => {
     const named = `${whole}\nUser Name : ${login.slice(0, login.indexOf('\n'))}\nUser Type : x (1)`;
     assert.deepEqual(events(named), [named]);
   });
 
-  it('take a time in the value of a time for one event', () => {
+  it('keep one event if its Time label is doubled', () => {
     const odd = `Time : ${whole}`;
     assert.deepEqual(events(odd), [odd]);
   });
@@ -82,14 +82,14 @@ describe('segments', () => {
     assert.deepEqual(events(spread), [spread]);
   });
 
-  it('take up an event whose first lines were cut away', () => {
+  it('include an event whose first lines are missing', () => {
     assert.deepEqual(
       events(`Session Handle : 0x1\nResponse : 0:HSM Return: SUCCESS\n\n${login}\n`),
       ['Session Handle : 0x1\nResponse : 0:HSM Return: SUCCESS', login],
     );
   });
 
-  it('part events whose Time lines were lost but for a blank line', () => {
+  it('split events without Time lines at a blank line', () => {
     const headless = 'Sequence No : 0x2\nOpcode : CN_WRAP_KEY (0x1a)';
     assert.deepEqual(events(`Sequence No : 0x1\n\n${headless}\n\n${headless}\n`), [
       'Sequence No : 0x1',
@@ -98,7 +98,7 @@ describe('segments', () => {
     ]);
   });
 
-  it('end an event before a label that it has had, and before the line between pieces that grep found', () => {
+  it('end an event at a repeated label, and at grep’s separator', () => {
     const headless = 'Opcode : CN_WRAP_KEY (0x1a)\nSession Handle : 0x1';
     assert.deepEqual(events(`${headless}\n${headless}\n`), [headless, headless]);
     const time = login.split('\n')[0]!;
@@ -115,7 +115,7 @@ describe('segments', () => {
     assert.equal(events('Opcode : CN_LOGIN (0xd)\n'.repeat(3)).length, 3);
   });
 
-  it('take every blank of Unicode for a blank', () => {
+  it('treat all Unicode spaces as whitespace', () => {
     for (const blank of [
       '\v',
       '\f',
@@ -148,14 +148,14 @@ describe('segments', () => {
     assert.deepEqual(events(`${nested}\n`), [nested]);
   });
 
-  it('begin an event at an indented line and behind the time of an export', () => {
+  it('begin an event at an indented line and after an export’s timestamp', () => {
     const indented = login.replace(/^/gm, `${' '.repeat(29)}\t`);
     assert.deepEqual(events(`${indented}\n`), [indented]);
     const exported = `2026-03-12T03:12:07.140Z ${login}`;
     assert.deepEqual(events(`${exported}\n${exported}\n`), [exported, exported]);
   });
 
-  it('take a label that ends with the word for no event of its own', () => {
+  it('do not start an event at a label that only ends with “Time”', () => {
     const hosted = `${login}\nHost Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x2`;
     assert.deepEqual(events(`${hosted}\n`), [hosted]);
   });
@@ -171,7 +171,7 @@ describe('segments', () => {
     assert.deepEqual(events(`[${one},\n ${one}]`), [one, one]);
   });
 
-  it('begin an event behind a byte order mark, as files have one that are joined', () => {
+  it('begin an event after a byte order mark, as in concatenated files', () => {
     for (const between of ['\n', '\n\n', '\r\n\r\n']) {
       assert.deepEqual(events(`\ufeff${whole}${between}\ufeff${whole}`), [
         `\ufeff${whole}`,
@@ -180,14 +180,14 @@ describe('segments', () => {
     }
   });
 
-  it('begin an event behind a prefix that nobody knows, which is of none', () => {
+  it('begin an event after an unknown prefix, and leave the prefix out of it', () => {
     for (const prefix of ['Mar 12 03:12:08 collector[12]: ', 'Message       : ']) {
       const lines = `${prefix}${whole}\n`;
       assert.deepEqual(pieces(lines + lines), [prefix, whole, `\n${prefix}`, whole, '\n']);
     }
   });
 
-  it('find a certificate event between two others on one line, as tabs part messages', () => {
+  it('find a certificate event between tab-separated messages on one line', () => {
     const object = '{"object_handle": 7, "op_code": "CreateObject", "response": "SUCCESS"}';
     assert.deepEqual(events(`${whole}\t${object}\t${whole}\t${object}\t${object}\n`), [
       whole,
@@ -198,12 +198,12 @@ describe('segments', () => {
     ]);
   });
 
-  it('take an object in the last name of an event for none, before another event too', () => {
+  it('do not mistake an object in an event’s last name for an event, even before another one', () => {
     const named = `${whole}\nUser Name : a\t{"op_code":"DestroyObject"}`;
     assert.deepEqual(events(`${named}\t${whole}\n`), [named, whole]);
   });
 
-  it('take an object in a name for no event, behind a tab too', () => {
+  it('do not mistake an object in a name for an event, even after a tab', () => {
     const named = `${whole}\nUser Name : a\t{"op_code":"DestroyObject"}\nUser Type : CN_CRYPTO_USER (1)`;
     assert.deepEqual(events(named), [named]);
   });

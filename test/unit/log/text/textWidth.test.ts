@@ -19,7 +19,7 @@ describe('the width of a text on a terminal', () => {
     }
   });
 
-  it('is never passed by what is cut to it, and says that it is cut', () => {
+  it('is never exceeded by truncated text, which ends with an ellipsis', () => {
     assert.equal(cutToWidth('鍵管理者', 8), '鍵管理者');
     assert.equal(cutToWidth('鍵管理者', 7), '鍵管理…');
     assert.equal(cutToWidth('鍵管理者', 6), '鍵管…');

@@ -213,7 +213,7 @@ describe('a time as a person types it', () => {
     assert.ok(read > 0);
   });
 
-  it('has a time of day on the day on which it is nearer to the log', () => {
+  it('puts a time of day on the day that is nearest to the log', () => {
     const at = (day: number, hour: number, minute: number): number =>
       Date.UTC(2026, 2, day, hour, minute) * 1000;
     const afternoon = { near: at(12, 14, 30), first: at(12, 14, 0), last: at(12, 15, 0) };
@@ -271,12 +271,12 @@ describe('a line that a person pastes', () => {
     });
   }
 
-  it('is none by the letters of its zone, where it would be another moment', () => {
+  it('has no time if a zone abbreviation would change its meaning', () => {
     assert.equal(parsePastedTime('2026-03-12T03:12:07.140812 pst', utc), undefined);
     assert.ok(parsePastedTime('2026-03-12 03:12:07 the HSM EST', utc) !== undefined);
   });
 
-  it('is none where no whole moment is in it, however long it is', () => {
+  it('has no time if it lacks a complete date and time, however long it is', () => {
     for (const line of [
       'nothing',
       '2026-03-12 and 03:12',
@@ -287,7 +287,7 @@ describe('a line that a person pastes', () => {
   });
 });
 
-describe('what a time can mean besides', () => {
+describe('the warning about an ambiguous time', () => {
   for (const [typed, said] of [
     ['12/03/2026', '"12/03/2026" can be 2026-12-03 or 2026-03-12.'],
     ['3/12/2026, 3:12 AM', '"3/12/2026" can be 2026-03-12 or 2026-12-03.'],
@@ -304,12 +304,12 @@ describe('what a time can mean besides', () => {
     ['Thu Mar 12 03:12:07 CET 2026', 'CET is not supported:'],
     ['03:12 PDT.', 'PDT is not supported:'],
   ] as const) {
-    it(`is said of "${typed}"`, () => {
+    it(`is given for "${typed}"`, () => {
       assert.equal(ambiguousTimeMessage(typed)?.slice(0, said.length), said);
     });
   }
 
-  it('is nothing where there is one reading, or none', () => {
+  it('is not given for an unambiguous or invalid time', () => {
     for (const typed of [
       '2026-03-12 03:12:07 UTC',
       '13/03/2026',

@@ -93,14 +93,14 @@ describe('a range of time as a person types it', () => {
     }
   });
 
-  it('is none by a log in which no event has a time, but for a date', () => {
+  it('needs a date if no event in the log has a time', () => {
     const timeless = { near: -Infinity, first: Infinity, last: -Infinity };
     assert.equal(words('03:12', timeless), undefined);
     assert.equal(words('2h', timeless), undefined);
     assert.ok(words('2026-03-12', timeless));
   });
 
-  it('is nothing else, and has its end behind its start', () => {
+  it('rejects anything else, and an end before the start', () => {
     for (const typed of [
       '',
       'failed',

@@ -70,7 +70,7 @@ describe('the records of CloudTrail', () => {
     });
   }
 
-  it('are found in a file that was cut, which is told', () => {
+  it('are found in a truncated file, which is reported', () => {
     const text = JSON.stringify({ Records: records }, undefined, 2);
     const { events, damage } = trailRecords(text.slice(0, text.length - 40));
     assert.deepEqual(
@@ -83,7 +83,7 @@ describe('the records of CloudTrail', () => {
     assert.equal(trailRecords(quote).events.length, 1);
   });
 
-  it('are kept beside lines that are none, which are told', () => {
+  it('are kept beside other lines, which are reported', () => {
     const { events, otherLines } = trailRecords(
       ['# exported', JSON.stringify(records[0]), '', '{"a": 1}', JSON.stringify(records[1])].join(
         '\n',
@@ -93,7 +93,7 @@ describe('the records of CloudTrail', () => {
     assert.deepEqual(otherLines, [1, 4]);
   });
 
-  it('are kept beside objects over several lines that are none, which are told', () => {
+  it('are kept beside other multi-line objects, which are reported', () => {
     const [first, second] = records.map((one) => JSON.stringify(one, undefined, 2));
     const lines = (first ?? '').split('\n').length;
     const text = [first, '{', '  "eventName": broken', '}', '{"a": 1}', second].join('\n');
@@ -154,7 +154,7 @@ describe('a decoded event of CloudTrail', () => {
     assert.match(line('DeleteBackup'), /"cloudhsm\.amazonaws\.com" \| .* \| Backup expired$/);
   });
 
-  it('stands in the order of time, the oldest first', () => {
+  it('is listed in time order, oldest first', () => {
     const { eventOfLine } = trailText([...trailRecords(JSON.stringify(records)).events].reverse());
     assert.deepEqual(
       eventOfLine.flatMap((event) => (event === undefined ? [] : [event.id])),
@@ -162,7 +162,7 @@ describe('a decoded event of CloudTrail', () => {
     );
   });
 
-  it('says of what began, what only reads and what the service did how each ended', () => {
+  it('explains the outcome of an asynchronous call, a read-only call and a service event', () => {
     const ended = (members: Readonly<Record<string, unknown>>): string | undefined =>
       describeTrail(trailEvent(record(members)), 'outcome').sentences[0];
     assert.match(ended({}) ?? '', /can still fail/);
@@ -245,7 +245,7 @@ describe('a decoded event of CloudTrail', () => {
     assert.equal(accepted.outcome, 'ok');
   });
 
-  it('names a backup that only an ARN tells, and says in a hover what was asked for', () => {
+  it('names a backup from its ARN, and shows the request parameters in a hover', () => {
     const backupArn = 'arn:aws:cloudhsm:eu-central-1:123456789012:backup/backup-sampledemo2a';
     const shared = trailEvent(
       record({
@@ -309,7 +309,7 @@ describe('a decoded event of CloudTrail', () => {
     );
   });
 
-  it('is found by its id, behind the notes, however many lines were read', () => {
+  it('is found by its id, even below notes', () => {
     const shown = trailText(trailRecords(JSON.stringify(records)).events, ['A note.', 'Another.']);
     for (const id of ids) {
       const place = trailPlace(shown, String(id));
@@ -320,7 +320,7 @@ describe('a decoded event of CloudTrail', () => {
     assert.equal(trailPlace(shown, 'none'), undefined);
   });
 
-  it('is found by the place in its line', () => {
+  it('maps a position in its line to a column', () => {
     const { text } = trailText([trailEvent(record({}))]);
     const line = text.split('\n')[1] ?? '';
     assert.equal(cellInLine(trailColumns, line, 3)?.column, 'time');

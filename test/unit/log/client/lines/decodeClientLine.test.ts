@@ -54,7 +54,7 @@ describe('a line of a client log', () => {
     assert.equal(quoted.hsm, '10.0.3.7');
   });
 
-  it('keeps the code before a message, and groups of unknown meaning, as printed', () => {
+  it('keeps its message code and unknown context groups as printed', () => {
     const line = decodeClientLine(
       clientRecord({ context: ['', 'a b'], message: 'QQ123: Something new happened' }),
     );
@@ -63,7 +63,7 @@ describe('a line of a client log', () => {
     assert.equal(line.message, 'Something new happened');
   });
 
-  it('without its begin is still read as far as it is there', () => {
+  it('is read as far as possible if its beginning is missing', () => {
     const record = clientRecord();
     const cut = decodeClientLine(record.slice(5));
     assert.equal(cut.time, undefined);
@@ -72,7 +72,7 @@ describe('a line of a client log', () => {
     assert.equal(decodeClientLine(record.slice(0, 40)).kind, 'other');
   });
 
-  it('into which two processes wrote holds two records', () => {
+  it('contains two records if two processes wrote into it', () => {
     const one = clientRecord();
     const other = clientRecord({ process: 12 });
     const texts = (line: string) => recordsIn(line).map(({ text }) => text);
@@ -81,7 +81,7 @@ describe('a line of a client log', () => {
     assert.deepEqual(texts('a line of an application'), ['a line of an application']);
   });
 
-  it('names an HSM only where it names one', () => {
+  it('has an HSM only if it names exactly one', () => {
     const named = (message: string) => decodeClientLine(clientRecord({ message })).hsm;
     const hsm = (address: string) => `HSM { IP: "${address}", Port: 2223 }`;
     assert.equal(named(`HSMs to be added: {${hsm('10.0.1.7')}}`), '10.0.1.7');
@@ -114,7 +114,7 @@ describe('a line of a client log', () => {
     assert.equal(line.message, 'Started a service.');
   });
 
-  it('of a tool is told by what it is', () => {
+  it('is classified by its kind if a tool wrote it', () => {
     const decoded = (line: string) => {
       const { codes, lines, ...rest } = decodeClientLine(line);
       assert.equal(lines, 1);
@@ -170,7 +170,7 @@ describe('a code in a line', () => {
     ]);
   });
 
-  it('has the words that the HSM printed where no table knows it', () => {
+  it('keeps the HSM’s own words if it is unknown', () => {
     assert.deepEqual(codes('Cfm3Sign returned: 0x777 : HSM Error: Something new'), [
       'hsm 1911 Something new',
     ]);

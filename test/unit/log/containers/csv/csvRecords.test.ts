@@ -25,7 +25,7 @@ describe('CSV that lost a closing quote', () => {
     });
   }
 
-  it('hides no other event where a quote was lost or put in anywhere @slow', () => {
+  it('loses at most one event if a quote is removed or inserted anywhere @slow', () => {
     const events = sampleEvents(1, 6);
     const whole = events.map(({ message }) => message);
     for (const { title, write } of csv) {
@@ -45,7 +45,7 @@ describe('CSV that lost a closing quote', () => {
     }
   });
 
-  it('has the events behind it where none of them has a quote', () => {
+  it('keeps the following events if none of them has a quote', () => {
     const line = (number: number): string =>
       `Time: 03/12/26 03:12:07.140812 usecs:1773285127140812 Sequence No : 0x${number.toString(16)} Reboot counter : 0x1 Command Type(hex) : CN_MGMT_CMD (0x0) Opcode : CN_LOGIN (0xd)`;
     const rows = Array.from(
@@ -65,7 +65,7 @@ describe('CSV that lost a closing quote', () => {
     }
   });
 
-  it('has the event whose quote is open where the text ends', () => {
+  it('keeps an event whose quote is still open at the end', () => {
     const message = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nSequence No : 0x1';
     const { records, reading } = readBytes(
       `@timestamp,@message\n2026-03-12 03:12:07.140,"${message}`,
@@ -83,7 +83,7 @@ describe('CSV that lost a closing quote', () => {
 
 describe('CSV with text above its header', () => {
   for (const { title, write } of recordForms.filter(({ container }) => container === 'csv')) {
-    it(`${title}: gives its events, and tells of the text`, () => {
+    it(`${title}: gives its events, and reports the text`, () => {
       const events = sampleEvents(1, 4);
       const content = write(events) as string;
       for (const size of [Infinity, 30]) {
@@ -103,7 +103,7 @@ describe('CSV with text above its header', () => {
 });
 
 describe('CSV that begins in the middle of an event', () => {
-  it('takes no line of that for its header', () => {
+  it('does not mistake a line of that event for its header', () => {
     const [event] = sampleEvents(1, 1);
     const rest = ['Opcode : CN_LOGIN (0xd)', 'Made up : 1, 2', '\0Session Handle : 0x1, 2'];
     const { notes, records } = readBytes(
@@ -120,11 +120,11 @@ describe('CSV that begins in the middle of an event', () => {
   });
 });
 
-describe('a log with a name in it that looks like a cell', () => {
+describe('a log with a user name that looks like a CSV cell', () => {
   const time = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812';
   const lines = [time, 'Sequence No : 0x1', 'User Name : NAME', 'User Type : CN_CRYPTO_USER (1)'];
 
-  it('is read as text: whoever tries to log in decides nothing', () => {
+  it('is still read as plain text', () => {
     for (const separator of [',', ';', '\t']) {
       for (const name of [`a${separator}"Time: 03/12/26`, `a${separator}message`]) {
         for (const from of [0, 1, 2]) {
@@ -138,11 +138,11 @@ describe('a log with a name in it that looks like a cell', () => {
   });
 });
 
-describe('a table as people keep it', () => {
+describe('a table edited by hand', () => {
   const time = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812';
   const read = (...rows: readonly string[]) => readBytes(`${rows.join('\n')}\n`);
 
-  it('has its header where a row of units stands below it', () => {
+  it('may have a row of units below its header', () => {
     for (const units of ['UTC,text,id', ',-,', 'Time,,']) {
       const { records } = read(
         'when,what,stream',
@@ -168,7 +168,7 @@ describe('a table as people keep it', () => {
     }
   });
 
-  it('has a user name with a line end', () => {
+  it('may have a line break in a user name', () => {
     const { records } = read(
       'sequence,opcode,userName',
       '0x1d,CN_LOGIN,"alice of\nthe wonderland"',
@@ -177,7 +177,7 @@ describe('a table as people keep it', () => {
     assert.match(records[0]?.message ?? '', /User Name : alice of\\nthe wonderland/);
   });
 
-  it('has one column of events, whatever that is called', () => {
+  it('may have a single column of events, under any name', () => {
     const messages = sampleEvents(1, 3).map(({ message }) => message);
     const cells = messages.map((message) => `"${message.replaceAll('"', '""')}"`);
     for (const name of ['message', 'Log', '"Log entry"', '@message']) {
@@ -190,7 +190,7 @@ describe('a table as people keep it', () => {
     }
   });
 
-  it('has an added column in each event, so that none of them seems changed', () => {
+  it('gives every event an added column, so that none looks changed', () => {
     const rows = Array.from({ length: 9 }, (_, at) => `0x${at},CN_LOGIN,${at === 4 ? 'Eva' : ''}`);
     const { records } = read('sequence,opcode,Comment', ...rows);
     assert.deepEqual(
@@ -199,7 +199,7 @@ describe('a table as people keep it', () => {
     );
   });
 
-  it('has streams with blanks around them', () => {
+  it('may have spaces around its stream names', () => {
     const { records } = read('@message, @logStream', `"${time}", hsm-abcdefghij2 `);
     assert.equal(records[0]?.stream, 'hsm-abcdefghij2');
   });

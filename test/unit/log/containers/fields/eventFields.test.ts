@@ -114,7 +114,7 @@ describe('flat JSON', () => {
     );
   });
 
-  it('keeps numbers as printed and lets no value make a line of its own', () => {
+  it('keeps numbers as printed, and does not let a value start a new line', () => {
     const [record] = readBytes(
       '{"opcode":"CN_LOGIN (0xd)","sequence_number":"0x1","timestamp":"2026-03-12T03:12:07.140812Z","username":"x\\nResponse : 0:HSM Return: SUCCESS","key_handle":18446744073709551615}',
     ).records;
@@ -210,7 +210,7 @@ describe('our own exports', () => {
     );
   });
 
-  it('say the same where a tool has joined the names of their members with any sign @slow', () => {
+  it('give the same events if a tool has flattened their members with any separator @slow', () => {
     const audit = lines.filter((line) => line.includes('"kind":"audit"'));
     for (const sign of ['.', '_', ':', '/', ' ']) {
       const flat = audit.map((line) =>
@@ -220,7 +220,7 @@ describe('our own exports', () => {
     }
   });
 
-  it('say which commands failed where nothing but their success was kept', () => {
+  it('show which commands failed even if only the success flag was kept', () => {
     const audit = lines.map((line) => JSON.parse(line) as OwnLine).filter(isAudit);
     const failed = audit.map(({ response }) => response.success);
     assert.ok(new Set(failed).size === 2);
@@ -242,7 +242,7 @@ describe('our own exports', () => {
     }
   });
 
-  it('say the same of events of certificate storage', () => {
+  it('show which certificate events failed from the success flag', () => {
     const { records } = readBytes(
       'kind,time,opcode,success\ncertificate,2026-03-12T03:12:07Z,CreateObject,false\ncertificate,2026-03-12T03:12:08Z,CreateObject,true\n',
     );
@@ -253,7 +253,7 @@ describe('our own exports', () => {
     );
   });
 
-  it('show both times where somebody has changed one of them, and one that is shorter as it is', () => {
+  it('show both times if one was edited, and keep a less precise time as it is', () => {
     const said = { timeUsecs: '1773285127140812', opcode: { name: 'CN_LOGIN', code: '0xd' } };
     for (const [time, text] of [
       ['2026-03-12T03:12:07.140812Z', '03/12/26 03:12:07.140812, usecs:1773285127140812'],
@@ -272,7 +272,7 @@ describe('our own exports', () => {
     );
   });
 
-  it('keep the time of their event where a collector has put its own before it', () => {
+  it('keep the event’s time if a collector has added its own', () => {
     const [line = ''] = lines;
     const collected = { '@timestamp': '2026-04-01T00:00:00.000Z', '@version': '1' };
     const [record] = readBytes(JSON.stringify({ ...collected, ...JSON.parse(line) })).records;
@@ -281,7 +281,7 @@ describe('our own exports', () => {
     assert.ok(!record!.message.includes('Version No'));
   });
 
-  it('have their time in UTC from Logs Insights, but not from a tool that shows local time', () => {
+  it('take a time from Logs Insights as UTC, but not one from a tool that shows local time', () => {
     const timeOf = (name: string, time: string) =>
       readBytes(`${name},opcode\n"${time}",CN_LOGIN\n`).records[0]?.message.split('\n')[0];
     const time = '2026-03-12 03:12:07.140';
@@ -293,7 +293,7 @@ describe('our own exports', () => {
     assert.match(timeOf('@timestamp', 'Mar 12, 2026 @ 03:12:07.140') ?? '', /^Time : Mar 12/);
   });
 
-  it('give what stands for other lines where somebody has changed it', () => {
+  it('are still read if the columns “other” and “unparsed” were edited', () => {
     for (const other of ['{"Mfa enabled":{"a":1}}', '{"Mfa enabled":2}', '[1]', 'null', '7', '{']) {
       const text = `opcode,sequence,sessionHandle,other,unparsed\nCN_LOGIN,0x1,0x2,"${other.replaceAll('"', '""')}",${other}\n`;
       const [record] = readBytes(text).records;
@@ -301,7 +301,7 @@ describe('our own exports', () => {
     }
   });
 
-  it('never turn a success into a failure where a spreadsheet writes its number in another way', () => {
+  it('keep a success if a spreadsheet has reformatted its code', () => {
     for (const code of ['0', '0.0', '0E+00', '', ' 0']) {
       const [record] = readBytes(
         `Opcode,responseCode,responseText,sessionHandle\r\nCN_LOGIN,${code},SUCCESS,0x1\r\n`,
@@ -310,7 +310,7 @@ describe('our own exports', () => {
     }
   });
 
-  it('keep what a spreadsheet has put in the place of a number', () => {
+  it('keep a spreadsheet’s error value in place of a number', () => {
     const [record] = readBytes(
       'Opcode,responseCode,responseText,sessionHandle\r\nCN_LOGIN,#VALUE!,SUCCESS,0x1\r\n',
     ).records;

@@ -16,15 +16,15 @@ function messages(lines: readonly string[]): readonly string[] {
   return readBytes(csvHeader() + lines.join('')).records.map(({ message }) => message);
 }
 
-describe('words that stand for nothing', () => {
-  it('are none of an event, whatever a database or a data frame writes', () => {
+describe('null placeholders', () => {
+  it('are treated as empty cells, whatever a database or a data frame writes', () => {
     for (const word of ['NULL', 'null', 'NaN', 'None', 'n/a', '\\N', '-']) {
       const written = table.map((line) => line.replace(/,(?=[,\r])/g, `,${word}`));
       assert.deepEqual(messages(written), messages(table), word);
     }
   });
 
-  it('are the name of a user who is called so', () => {
+  it('are kept if they are a user’s name', () => {
     const named = table.map((line) => line.replace(/[^,]+(?=,CN_CRYPTO_USER)/, 'NULL'));
     assert.ok(messages(named).some((message) => message.includes('User Name : NULL\n')));
     const written = named.map((line) => line.replace(/,(?=[,\r])/g, ',NULL'));

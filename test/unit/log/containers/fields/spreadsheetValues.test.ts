@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { typedTime, wholeNumber } from '../../../../../src/log/containers/fields/spreadsheetValues';
 
 describe('values that a spreadsheet has written', () => {
-  it('are whole numbers in all their spellings, where no digit is lost', () => {
+  it('are read as integers in any notation that loses no digit', () => {
     for (const [text, number] of [
       ['262152', '262152'],
       ['262152.0', '262152'],
@@ -21,7 +21,7 @@ describe('values that a spreadsheet has written', () => {
     }
   });
 
-  it('are times as far as they say one, and none where the date may be two days', () => {
+  it('are read as times unless the date or the zone is ambiguous', () => {
     for (const [text, time] of [
       ['2026/3/2 9:21:33', '03/02/26 09:21:33'],
       ['02.03.2026 09:21:33,472', '03/02/26 09:21:33.472'],

@@ -4,7 +4,7 @@ import { subscriptionRecord } from '../../../../fixtures/containers/recordForms'
 import { sampleEvents } from '../../../../fixtures/containers/storedEvents';
 
 describe('JSON that was cut inside of a message', () => {
-  it('counts no byte twice of a message that holds other JSON', () => {
+  it('counts no byte twice if the message contains other JSON', () => {
     const record = JSON.stringify({ timestamp: 1, message: '{"other":1}', ingestionTime: 2 });
     const cut = record.slice(0, -3);
     const { reading } = readBytes(cut);
@@ -27,7 +27,7 @@ describe('a message that is an object', () => {
   });
 });
 
-describe('lines that grep took out of an answer', () => {
+describe('lines that grep took from a JSON response', () => {
   const events = sampleEvents(1, 6);
   const answer = JSON.stringify(
     { events: events.map(({ message, timestamp }) => ({ timestamp, message, ingestionTime: 1 })) },
@@ -35,7 +35,7 @@ describe('lines that grep took out of an answer', () => {
     4,
   ).split('\n');
 
-  it('give their events, with some of the lines around them too', () => {
+  it('give their events, with or without context lines', () => {
     for (const [before, behind] of [
       [0, 0],
       [1, 0],
@@ -59,8 +59,8 @@ describe('lines that grep took out of an answer', () => {
   });
 });
 
-describe('lines of events in quotes', () => {
-  it('are read as the events that they are of', () => {
+describe('event lines in quotes', () => {
+  it('are joined into their events', () => {
     const events = sampleEvents().filter(({ message }) => message.startsWith('Time'));
     const lines = events.flatMap(({ message }) => [...message.split('\n'), '']);
     for (const end of ['', ',']) {
@@ -76,7 +76,7 @@ describe('lines of events in quotes', () => {
 });
 
 describe('a list that lost its brackets', () => {
-  it('is no text between its events', () => {
+  it('has no foreign text between its events', () => {
     const events = sampleEvents(1, 5);
     for (const write of [
       ({ message }: (typeof events)[0]) => JSON.stringify(message),
@@ -98,7 +98,7 @@ describe('damaged JSON', () => {
     JSON.stringify({ events: [{ timestamp: 1, message }] });
   const [one, two] = events.map(({ message }) => answer(message));
 
-  it('is one fault where it has one, and its bytes belong to no event', () => {
+  it('is reported as one fault, and its bytes belong to no event', () => {
     for (const wrong of ['{"events": [x}', '{"events": [{"a" 1}]}', '{"message":"cut']) {
       const { records, reading } = readBytes(`${one}\n${wrong}\n${two}`);
       assert.deepEqual(
@@ -114,7 +114,7 @@ describe('damaged JSON', () => {
     }
   });
 
-  it('is no text on lines of its own: that is told as it stands there', () => {
+  it('does not include plain text on lines of its own, which is reported as foreign', () => {
     for (const text of [
       '// exported 2026-03-12',
       '[2026-03-12] page 2',
@@ -133,7 +133,7 @@ describe('damaged JSON', () => {
     }
   });
 
-  it('hides no answer behind one that lacks its end', () => {
+  it('does not hide a response that follows an unterminated one', () => {
     const { records, reading } = readBytes(`${one!.slice(0, -1)}\n${two}`);
     assert.equal(records.length, 2);
     assert.deepEqual(
@@ -142,7 +142,7 @@ describe('damaged JSON', () => {
     );
   });
 
-  it('is cut off where a list or an answer does not end', () => {
+  it('is reported as cut off if a list or a response does not end', () => {
     const whole = answer(events[0]!.message);
     for (const content of [whole.slice(0, -1), whole.slice(0, -2), `[${whole},`]) {
       const { records, reading } = readBytes(content);
@@ -168,7 +168,7 @@ describe('subscription records', () => {
     assert.deepEqual([...reading.skipped], [['CONTROL_MESSAGE', 2]]);
   });
 
-  it('behind a damaged one are read', () => {
+  it('are still read after a damaged one', () => {
     const [one, two, three] = sampleEvents(1, 3).map((event) => [event]);
     const parts = [subscriptionRecord(one!), subscriptionRecord(two!), subscriptionRecord(three!)];
     const broken = parts[1]!.slice(0, parts[1]!.indexOf('Time') + 20);
@@ -183,7 +183,7 @@ describe('subscription records', () => {
 });
 
 describe('a message', () => {
-  it('that holds no event is counted as text of none, with its place', () => {
+  it('is reported as foreign text, with its position, if it contains no event', () => {
     const content = '{"events":[{"timestamp":1,"message":"hello"}]}';
     const { records, reading } = readBytes(content);
     assert.equal(records.length, 0);

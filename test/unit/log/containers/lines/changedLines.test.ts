@@ -89,7 +89,7 @@ describe('lines that a tool has changed', () => {
     });
   }
 
-  it('say the HSM that the name of a file before them holds', () => {
+  it('take their HSM from a file name prefix', () => {
     const events = sampleEvents().filter(isAudit).slice(0, 4);
     const content = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb']
       .map((stream) => eachLine((line) => grep(`${stream}.log`, line))(events))
@@ -101,7 +101,7 @@ describe('lines that a tool has changed', () => {
     ]);
   });
 
-  it('give a time at the end of a piece to no event of it', () => {
+  it('do not attach a trailing Time line to the excerpt before it', () => {
     const [first = '', second = ''] = sampleEvents()
       .filter(isAudit)
       .map(({ message }) => message);
@@ -116,7 +116,7 @@ describe('lines that a tool has changed', () => {
     }
   });
 
-  it('are said where those of each event are sorted', async () => {
+  it('are reported if the lines within each event are sorted', async () => {
     const sorted = sampleEvents()
       .filter(isAudit)
       .map(({ message }) => `${message.split('\n').sort().join('\n')}\n\n`)
@@ -125,7 +125,7 @@ describe('lines that a tool has changed', () => {
     assert.deepEqual([records, log.reading.damaged[0]?.damage], [[], 'lines']);
   });
 
-  it('are said where they are sorted, or nothing but their labels is gone', async () => {
+  it('are reported if they are sorted, or their labels are damaged', async () => {
     const own = lines(sampleEvents().filter(isAudit));
     for (const [text, damage] of [
       [own.toSorted().join('\n'), 'lines'],
@@ -137,7 +137,7 @@ describe('lines that a tool has changed', () => {
     }
   });
 
-  it('are not seen in a log as an HSM writes it, whatever names are in it', () => {
+  it('are not detected in an unchanged log, whatever names it contains', () => {
     fc.assert(
       fc.property(storedEvents, (events) => {
         const own = events.filter(isAudit);
@@ -147,7 +147,7 @@ describe('lines that a tool has changed', () => {
     );
   });
 
-  it('are not seen where a label that nobody knows stands behind the longest lines', () => {
+  it('are not detected because of an unknown label after the longest lines', () => {
     const own = lines(sampleEvents().filter(isAudit)).map((line) => `${line}\n`);
     const longest = `User Name : ${'x'.repeat(60)}\n`;
     for (const [before, behind] of [
@@ -161,14 +161,14 @@ describe('lines that a tool has changed', () => {
     }
   });
 
-  it('may have many numbers before them, and a long one without any label', () => {
+  it('may have many numbers as a prefix, and a long unlabelled number after them', () => {
     const events = sampleEvents().filter(isAudit);
     const content = eachLine((line) => `1 2 3 4 5 6 7 8 9 10 11 12 | ${line}`)(events);
     const found = messages(`${content}${'7'.repeat(80)}\n`);
     assert.equal(found.length, events.length);
   });
 
-  it('are not seen in a log from the middle of an event on, however little of it has come', () => {
+  it('are not detected in a log that starts in mid-event, however little has arrived', () => {
     const own = lines(sampleEvents().filter(isAudit));
     const text = `${own.slice(4).join('\n')}\n`;
     const next = text.indexOf('\n', text.indexOf('Time')) + 1;
@@ -176,7 +176,7 @@ describe('lines that a tool has changed', () => {
     assert.equal(detectContainer(text, true)?.name, 'raw');
   });
 
-  it('are not said where nothing but the times of events is gone', async () => {
+  it('are not reported if only the Time lines are missing', async () => {
     const own = lines(sampleEvents().filter(isAudit)).filter((line) => !line.startsWith('Time'));
     const { log, records } = await piped([Buffer.from(own.join('\n'))]);
     assert.notEqual(records.length, 0);
@@ -198,7 +198,7 @@ describe('a few prefixed lines before one of several megabytes', () => {
 });
 
 describe('a log that is cut just before a response', () => {
-  it('is not taken for excerpts that begin there', () => {
+  it('is not mistaken for excerpts that begin there', () => {
     const text = `${lines(sampleEvents().filter(isAudit)).join('\n')}\n`;
     assert.equal(readBytes(text.slice(text.indexOf('Response'))).container, 'raw');
   });

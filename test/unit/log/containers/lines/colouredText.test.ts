@@ -60,7 +60,7 @@ describe('a log that a tool has coloured', () => {
     }
   });
 
-  it('says what it takes out of names, which somebody may have typed', () => {
+  it('reports the colour codes that it removes from names, since a user may have typed them', () => {
     const name = /^User Name\s*: (\w+)/m.exec(log)?.[1] ?? '';
     const { records, reading } = readBytes(log.replaceAll(name, found(name)));
     assert.deepEqual(
@@ -71,7 +71,7 @@ describe('a log that a tool has coloured', () => {
     assert.match(reading.foreign[0]?.text ?? '', /^\u001b\[01;31m/); // oxlint-disable-line no-control-regex -- such
   });
 
-  it('is none where a user has such a name', () => {
+  it('is not detected because of colour codes in a user name', () => {
     const name = /^User Name\s*: (\w+)/m.exec(log)?.[1] ?? '';
     for (const typed of [found(name), `\u001b[31m${name}x\u001b[0m`]) {
       const { container, records } = readBytes(log.replace(name, typed) + log);

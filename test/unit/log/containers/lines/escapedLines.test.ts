@@ -29,15 +29,15 @@ const syslog = (text: string): string => header + text.replaceAll('\n', '#012');
 const messages = (content: string): readonly string[] =>
   readBytes(content).records.map(({ message }) => message);
 
-describe('events on a line each', () => {
-  it('count a byte beside them that is no character as one', () => {
+describe('events on one line each', () => {
+  it('count an invalid byte beside them as one byte', () => {
     const other = Buffer.from('caf\xe9\xe9\xe9\n', 'latin1');
     const { records, reading } = readBytes(Buffer.concat([other, Buffer.from(syslog(login('a')))]));
     assert.deepEqual([records.length, reading.foreignBytes], [1, other.length]);
   });
 
   for (const name of names) {
-    it(`keep the user ${name}, and a log with its line ends stays one`, () => {
+    it(`preserve the user ${name}, and are not detected in a multi-line log`, () => {
       const event = login(name);
       const log = `${event}\n${event}\n`;
       assert.equal(readBytes(log).container, 'raw');
@@ -50,7 +50,7 @@ describe('events on a line each', () => {
     });
   }
 
-  it('have any line ends and blanks', () => {
+  it('accept carriage returns and non-breaking spaces', () => {
     const event = login('alice');
     for (const write of [once, (text: string) => once(once(text)), syslog]) {
       const line = write(event);
@@ -63,7 +63,7 @@ describe('events on a line each', () => {
     }
   });
 
-  it('let no user name begin another event in a string of JSON', () => {
+  it('do not let a user name start another event in a JSON string', () => {
     const event = login(`x\\n${once(login('y'))}`);
     for (const line of [once(event), once(once(event))]) assert.deepEqual(messages(line), [event]);
   });
@@ -73,7 +73,7 @@ describe('events on a line each', () => {
     assert.deepEqual(messages(JSON.stringify({ log: `${once(event)}\n` })), [event]);
   });
 
-  it('let no user name begin another event in syslog', () => {
+  it('do not let a user name start another event in syslog', () => {
     const time = 'Time: 03/12/26 03:12:08.140812, usecs:1773285128140812#012Sequence No : 0x2';
     for (const before of ['', '#012', ' ', '#011', 'hsm-abcdefghijk ', '2026-03-12T03:12:07Z ']) {
       const lines = syslog(login(`x#012${before}${time}`));
@@ -86,13 +86,13 @@ describe('events on a line each', () => {
     assert.deepEqual(messages(`${once(a)}\n${once(b)}\r${once(c)}\n`), [a, b, c]);
   });
 
-  it('are no form of a log whose first event has its line ends', () => {
+  it('are not detected if the log’s first event has real line ends', () => {
     const event = login('a');
     const content = `${event}\n\n${once(event)}\n`;
     assert.equal(readBytes(content).container, 'raw');
   });
 
-  it('stand between other lines of syslog, which are told', () => {
+  it('are read between other syslog lines, which are reported', () => {
     const event = login('a');
     const other = 'Mar 12 03:12:07 collector sshd[7]: closed';
     const { records, notes } = readBytes(`${other}\n${syslog(event)}\r\n${other}\n`);

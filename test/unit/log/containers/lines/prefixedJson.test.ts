@@ -18,7 +18,7 @@ const prefixes: Readonly<Record<string, (line: number) => string>> = {
   'a sign by a mail': () => '> ',
 };
 
-describe('JSON with something before each line', () => {
+describe('JSON with a prefix on each line', () => {
   for (const [what, prefix] of Object.entries(prefixes)) {
     it(`is read in any form, and says where each event stands: ${what}`, () => {
       for (const { title, write, reread } of recordForms) {
@@ -44,7 +44,7 @@ describe('JSON with something before each line', () => {
     });
   }
 
-  it('is of the HSM that its record names, else of the one before its line', () => {
+  it('takes its HSM from the record, or else from the prefix', () => {
     const [message] = stored;
     const text = [
       `hsm-aaaaaaaaaaa.jsonl:${JSON.stringify({ timestamp: 1, message })}`,
@@ -57,7 +57,7 @@ describe('JSON with something before each line', () => {
     );
   });
 
-  it('is none where a user has such a name', () => {
+  it('is not detected because of JSON in a user name', () => {
     const name = JSON.stringify({ timestamp: 1, message: stored[0] });
     const text = stored.filter((message) => message.includes('User Name')).join('\n\n');
     const { container } = readBytes(text.replace(/(?<=User Name\s*: ).+/, name));

@@ -7,7 +7,7 @@ describe('output of the AWS command line', () => {
   const [{ message, timestamp }] = sampleEvents(1, 1) as [StoredEvent];
   const row = `EVENTS\t${timestamp}\t${message}\t${timestamp}\n`;
 
-  it('is text with its line ends, tabs in values and text of no event', () => {
+  it('keeps line ends and tabs in values, and reports text that is not an event', () => {
     const name = message.replace(/(?=\n|$)/, '\nUser Name : a\t1513717277540');
     const rows = row.replace(message, name) + 'EVENTS\t1513717277590\thello\t1513717277540\nlast\n';
     const { records, reading } = readBytes(rows.replaceAll('\n', '\r\n'));
@@ -39,7 +39,7 @@ describe('output of the AWS command line', () => {
     }
   });
 
-  it('says the stream where a query has put it before the message', () => {
+  it('takes the stream from a column before the message', () => {
     const { records } = readBytes(`hsm-abcdefghij2\t${timestamp}\t${message}\n`.repeat(2));
     assert.deepEqual(
       records.map(({ stream, message: own }) => [stream, own]),
@@ -47,7 +47,7 @@ describe('output of the AWS command line', () => {
     );
   });
 
-  it('knows the stream beside the ids and log groups that a query has put there', () => {
+  it('finds the stream among ids and log groups in the same row', () => {
     for (const before of [['37312345678901234567'], ['/aws/cloudhsm/cluster-likphkxygsn', '1']]) {
       const rows = [[...before, 'hsm-abcdefghij2', message]];
       const [record] = readBytes(JSON.stringify([...rows, ...rows])).records;
@@ -57,7 +57,7 @@ describe('output of the AWS command line', () => {
     assert.equal(readBytes(row).records[0]?.stream, 'hsm-abcdefghij2');
   });
 
-  it('says that it was cut behind a message', () => {
+  it('is reported as cut off if it ends just after a message', () => {
     const { records, reading } = readBytes(row + row.slice(0, -4));
     assert.deepEqual(
       records.map((record) => record.message),
@@ -85,7 +85,7 @@ describe('output of the AWS command line', () => {
     });
   }
 
-  it('is not seen in the tabs of a name: whoever tries to log in decides nothing', () => {
+  it('is not detected because of tabs in a user name', () => {
     for (const word of ['hsm-abcdefghij2', '1773285127140']) {
       const named = message.replace(
         /$/,
