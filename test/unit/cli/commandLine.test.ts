@@ -36,7 +36,7 @@ function mistake(...words: string[]): string {
 }
 
 describe('the command line', () => {
-  it('takes the files behind a command, in their order, and its options wherever they stand', () => {
+  it('takes the files after a command in order, and options in any position', () => {
     assert.deepEqual(asked('print', 'b.log', '--format', 'short', '-', '-f', 'a.log'), {
       values: { format: 'short', fast: true },
       words: ['b.log', '-', 'a.log'],
@@ -44,11 +44,11 @@ describe('the command line', () => {
     assert.deepEqual(asked('print', '--format=long', 'a').values, { format: 'long' });
   });
 
-  it('takes everything behind -- for a file', () => {
+  it('treats everything after -- as a file', () => {
     assert.deepEqual(asked('print', '--', '-x.log', '--help').words, ['-x.log', '--help']);
   });
 
-  it('explains itself when it is asked to, and when it is given nothing', () => {
+  it('prints help on request, and when given no arguments', () => {
     for (const words of [[], ['help'], ['-h'], ['--help']]) {
       assert.deepEqual(parsed(...words), { kind: 'help', text: usage([print]) });
     }
@@ -142,7 +142,7 @@ describe('the command line', () => {
     assert.deepEqual(overridden.values, { format: 'short' });
   });
 
-  it('shows what a terminal would obey in a word instead of passing it on', () => {
+  it('escapes terminal control characters in an argument', () => {
     assert.equal(mistake('\u001b[2J\u202ex'), String.raw`there is no command "\u001b[2J\u202ex"`);
     assert.equal(
       mistake('print', '-\u009b1m'),
@@ -150,7 +150,7 @@ describe('the command line', () => {
     );
   });
 
-  it('wants a file, and standard input once at most', () => {
+  it('requires a file, and accepts standard input only once', () => {
     assert.equal(mistake('print'), 'print: specify a file');
     assert.equal(mistake('print', '--'), 'print: specify a file');
     assert.equal(mistake('print', '-', 'a', '-'), 'print: standard input can be read only once');

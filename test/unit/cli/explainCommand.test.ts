@@ -210,7 +210,7 @@ describe('the explain command', () => {
     assert.match(output, /^HSM code 163/m);
   });
 
-  it('says where a text holds nothing that is known, or cannot be read', async () => {
+  it('reports text that contains nothing known, or cannot be read', async () => {
     const unknown = await explain(['hello', 'world']);
     assert.deepEqual([unknown.code, unknown.output], [1, '']);
     assert.match(

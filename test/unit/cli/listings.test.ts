@@ -138,13 +138,13 @@ describe('a list among the inputs', () => {
     }
   });
 
-  it('is no client log to the explorer if it is alone', async () => {
+  it('is not treated as a client log by the explorer if it is alone', async () => {
     const reading = new FileReading(new AbortController().signal);
     await reading.read([path.join(folder, 'keys.json')]);
     assert.deepEqual([reading.clients, reading.listings.length, reading.shownNotes], [[], 1, []]);
   });
 
-  it('is refused with its limit if it unpacks to more @slow', async () => {
+  it('is refused if it unpacks to more than the size limit @slow', async () => {
     const file = path.join(scratch.path, 'large.json.gz');
     writeFileSync(file, gzipSync(keys.padEnd(maxListingBytes + 1), { level: 1 }));
     for (const command of ['state', 'audit']) {
@@ -153,14 +153,14 @@ describe('a list among the inputs', () => {
     }
   });
 
-  it('gives no empty tables if it is other output and alone', async () => {
+  it('prints no empty tables if the only input is other CLI output', async () => {
     const file = write('alone/hsms.json', cliAnswer({ hsms: [{ 'serial-number': '1' }] }));
     const { output, complaints, code } = await runOnDisk(['state', file]);
     assert.deepEqual([output, code], ['', 1]);
     assert.match(complaints, /“cluster hsm-info”/);
   });
 
-  it('is told from other output, which is named', async () => {
+  it('is distinguished from other output, which is identified in the message', async () => {
     const hsms = cliAnswer({ hsms: [{ 'serial-number': '1' }] });
     for (const [text, code, words] of [
       ['{"Clusters": [{"Hsms": []}]}', 1, /describe-clusters”/],
@@ -180,7 +180,7 @@ describe('a list among the inputs', () => {
     }
   });
 
-  it('is no log to check', async () => {
+  it('is refused by check if it is alone', async () => {
     const { code, complaints } = await runOnDisk(['check', path.join(folder, 'keys.json')]);
     assert.equal(code, 1);
     assert.match(complaints, /pass it together with the audit logs/);

@@ -77,7 +77,7 @@ describe('the command as a process', () => {
     assert.match(output, /hsm-a[^]*0x5[^]*hsm-b[^]*0x3[^]*0x4/);
   });
 
-  it('reads a file once that it finds by several names, and says so @slow', async () => {
+  it('reads a file once if it is named twice, and says so @slow', async () => {
     const logs = path.join(folder.path, 'twice');
     await mkdir(logs);
     await writeFile(path.join(logs, 'hsm-aaaaaaaaaaa.log'), event(5, 'CN_LOGIN'));
@@ -87,7 +87,7 @@ describe('the command as a process', () => {
     assert.match(complaints, /^[^\n]*aaa\.log: this file is named twice; it is read once\.\n$/);
   });
 
-  it('reads pipes that have a name, once @slow', async function () {
+  it('reads a pipe that is given by its path @slow', async function () {
     skipOnWindows(this, 'shell');
     const file = path.join(folder.path, 'piped.log');
     await writeFile(file, event(1, 'CN_LOGIN') + event(2, 'CN_LOGIN'));
@@ -103,7 +103,7 @@ describe('the command as a process', () => {
     assert.match((await shell('summary /dev/stdin')).stdout, /^Events +2 /);
   });
 
-  it('says of a folder that may not be listed what to do, and reads the others', async function () {
+  it('explains a folder that it may not list, and reads the other inputs', async function () {
     skipOnWindows(this, 'permissions');
     if (process.getuid?.() === 0) skip(this, 'root may list any folder');
     const closed = path.join(folder.path, 'closed');
@@ -147,7 +147,7 @@ describe('the command as a process', () => {
     assert.match(output, /"code":"sequence-gap"[^\n]*"stream":"hsm-aaaaaaaaaa1"[^\n]*"line":9,/);
   });
 
-  it('says in a sentence what it could not do @slow', async () => {
+  it('reports a missing file and an empty folder in plain words @slow', async () => {
     const missing = path.join(folder.path, 'missing\u001b[2J.log');
     const empty = path.join(folder.path, 'empty');
     await mkdir(empty);
@@ -158,7 +158,7 @@ describe('the command as a process', () => {
     assert.doesNotMatch(complaints, /ENOENT|EISDIR|\bat /);
   });
 
-  it('ends with 1 when there are no audit events in what it reads, with 0 for its version and with 2 for a wrong word @slow', async () => {
+  it('exits with 1 without audit events, with 0 for --version and with 2 for an unknown command @slow', async () => {
     const nothing = await run('hello\n', 'summary', '-');
     assert.equal(nothing.code, 1);
     assert.match(nothing.complaints, /^cloudhsm-logs: standard input: there are no audit events/);

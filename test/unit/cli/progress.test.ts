@@ -17,13 +17,13 @@ describe('the progress of long work', () => {
     return lines;
   }
 
-  it('says how much, how fast and how long still', () => {
+  it('gives the count, the rate and the time left', () => {
     assert.deepEqual(tellings([100, 10, 0.1], [4000, 5000, 0.25]), [
       '5,000 events (25 %), 1,250 events/s, 12 s left',
     ]);
   });
 
-  it('leaves out what nobody knows', () => {
+  it('leaves out the percentage and the time left if they are unknown', () => {
     assert.deepEqual(
       tellings([1000, 5, 0.001], [2000, 500], [4000, 1000, NaN], [5000, 1000, 1.2]),
       [
@@ -72,7 +72,7 @@ describe('the progress of long work', () => {
     assert.deepEqual(lines, ['Replaying, 1 s', 'Replaying, 3 s', '']);
   });
 
-  it('is not told more often than a person can read', () => {
+  it('is not updated faster than a person can read', () => {
     assert.equal(tellings([3000, 1], [3010, 2], [3100, 3], [3300, 4]).length, 2);
   });
 });

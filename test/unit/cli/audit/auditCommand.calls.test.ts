@@ -132,14 +132,14 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     assert.ok(routine.includes('Recovery copies backups to eu-west-1'), routine.join());
   });
 
-  it('tell once of daily copies that begin later', async () => {
+  it('report daily copies once if they begin later in the log', async () => {
     for (const days of [3, 12]) {
       const { serious } = await judged(times(days, (day) => copy(day + 8, 'eu-west-1')));
       assert.match(serious.join('\n'), /^high: mallory copied backup-8 to eu-west-1 [^\n]*$/);
     }
   });
 
-  it('tell of many deletions at once, even by a job that deletes one a day', async () => {
+  it('report many deletions at once, even by a job that deletes one a day', async () => {
     const { findings } = await judged([
       ...times(20, (day) => deletedBackup(day + 1, `backup-${day}`)),
       ...times(9, (at) => deletedBackup(15.5 + at / 1e4, `backup-x${at}`)),
@@ -222,7 +222,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     assert.match(output, /\| hsm-bbbbbbbbbbb \|.*\| Ended \|/);
   });
 
-  it('are not tested without them, in one line that fails no gate', async () => {
+  it('are listed as not tested in one line if none are given, which fails no gate', async () => {
     const { code, output } = await audit(undefined, ['--fail-on', 'high']);
     const lines = output.split('\n').filter((line) => /backup-shared|log-deleted/.test(line));
     assert.equal(code, 0);
@@ -383,7 +383,7 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
     }
   });
 
-  it('are no fault if the file has none of them', async () => {
+  it('cause no error if the file contains none', async () => {
     const query = { queryString: 'filter opcode = "CN_LOGIN"', locked: 'true' };
     for (const trail of [
       [call(3, 'StartQuery', query, {}, { eventSource: 'logs.amazonaws.com', eventID: '1' })],

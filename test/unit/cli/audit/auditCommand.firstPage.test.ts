@@ -219,7 +219,7 @@ describe('the first page of a report on the sample', () => {
       assert.match(text, /The log shows .*, and there may be more/);
   });
 
-  it('gives missing events no day on which they happened', async () => {
+  it('does not date missing events', async () => {
     const [from, to] = [Date.parse('2026-03-21'), Date.parse('2026-03-22')];
     const holed = keeping((time) => time < from || time > to);
     assert.match(await page(holed, quietDays), /is open:\*\* \d+ events are missing from/);
@@ -286,7 +286,7 @@ describe('the first page of a report on the sample', () => {
     assert.ok((await listed('--until', '2027-07-01')) < (await listed()));
   });
 
-  it('gives a silence no day on which it happened', async () => {
+  it('does not date a silence', async () => {
     const silent = keeping((time, file) => file !== oldest || time < Date.parse('2026-04-08'));
     assert.match(await page(silent), /The first: hsm-a4tzqk7wnme has been silent for/);
   });

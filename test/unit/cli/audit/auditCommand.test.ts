@@ -147,7 +147,7 @@ describe('the report of an audit', () => {
     assert.match(texts.join('\n'), /CN_LOGIN[^]*admin[^]*CN_CREATE_CO[^]*maintenance/);
   });
 
-  it('tells a period, with what was before in mind', async () => {
+  it('covers a period, and takes earlier events into account', async () => {
     const made = (name: string): number =>
       Number(story.hsms[0]?.events.find(({ text }) => text.includes(name))?.usecs) / 1000;
     const [from, to] = [made('report_app') - 1000, made('maintenance') - 1000];
@@ -225,7 +225,7 @@ describe('the findings of an audit', () => {
     assert.match(text, /\nFindings: \d+ high, \d+ low\.\n/);
   });
 
-  it('end the command with 1 from a level on, but for known exceptions @slow', async () => {
+  it('make the command exit with 1 at or above --fail-on, except for known exceptions @slow', async () => {
     const run = async (level: string, rules?: object): Promise<number> => {
       const named = rules === undefined ? [] : ['--rules', 'rules.json'];
       const input = { ...files, 'rules.json': JSON.stringify(rules ?? {}) };
@@ -258,7 +258,7 @@ describe('the findings of an audit', () => {
     assert.match(complaints, /rules\.json:2:15: "none" is not allowed here/);
   });
 
-  it('are not looked for in a time of which no event is', async () => {
+  it('are not looked for in a period without events', async () => {
     const words = ['audit', '--since', '2030-01-01', ...Object.keys(files)];
     const { code, output, complaints } = await runCommand(words, files);
     assert.deepEqual([code, output], [1, '']);
@@ -422,7 +422,7 @@ describe('hostile names in the report of an audit', () => {
     }
   });
 
-  it('are formulas in no spreadsheet, and drive no terminal @slow', async () => {
+  it('become neither spreadsheet formulas nor terminal commands @slow', async () => {
     const rows = parse(await audit(['--format', 'csv'], hostile)) as readonly string[][];
     for (const cell of rows.flat()) assert.doesNotMatch(cell, /^[=+@\t\r]|^-(?!$|\d)/);
     const text = await audit([], hostile);
@@ -435,7 +435,7 @@ describe('hostile names in the report of an audit', () => {
   });
 });
 
-it('tells its times in UTC', async () => {
+it('gives its times in UTC', async () => {
   const { from } = await report();
   assert.equal(from, isoMicroseconds(story.hsms[0]?.events[0]?.usecs ?? 0n));
 });

@@ -224,7 +224,7 @@ describe('an audit with a baseline', () => {
     assert.match(output, /the baseline has already reported[^\n]*: \d+\.\n\nNo new incidents\./);
   });
 
-  it('refuses a file that is none, before it reads the logs', async () => {
+  it('refuses a file that is not a baseline, before it reads the logs', async () => {
     for (const last of ['', '{"runs":[]}', '{"runs":[{"tool":{"driver":{}},"results":[]}]}']) {
       const { code, complaints } = await audit({ last }, '--baseline', 'last');
       assert.equal(code, 2);

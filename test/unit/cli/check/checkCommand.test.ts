@@ -48,7 +48,7 @@ describe('the findings of a check as SARIF', () => {
     );
   });
 
-  it('fit it without any', async () => {
+  it('fit the schema if there are none', async () => {
     const log = await sarif({ 'a.log': event(0) + event(1) });
     assert.deepEqual(log.runs[0]?.results, []);
     assert.deepEqual(sarifFaults(log), []);
@@ -159,7 +159,7 @@ describe('the findings of a check as SARIF', () => {
     );
   });
 
-  it('do not fit it where they are wrong', () => {
+  it('would fail the schema check if they were malformed', () => {
     assert.notDeepEqual(sarifFaults({ version: '2.1.0', runs: [{ tool: {} }] }), []);
   });
 });
@@ -230,7 +230,7 @@ describe('the check of several files', () => {
     return findings.map(({ code, severity }) => `${severity} ${code}`);
   }
 
-  it('takes an event as text and as JSON lines for one that is there twice', async () => {
+  it('reports an event as a duplicate if it is given both as text and as JSON lines', async () => {
     const text = event(0) + event(1);
     const decoded = await runCommand(['decode', '--format', 'ndjson', 'x'], { x: event(1) });
     const files = { [`${one}.log`]: text, [`again-${one}.ndjson`]: decoded.output };
@@ -269,12 +269,12 @@ describe('the check of several files', () => {
     assert.deepEqual(await codesOf({ 'a.csv': commented }), []);
   });
 
-  it('joins what their names say is of one HSM, in whatever order they come', async () => {
+  it('joins files that are named after the same HSM, in any order', async () => {
     const files = { [`${one}-2.log`]: event(2) + event(3), [`${one}.log`]: event(0) + event(1) };
     assert.deepEqual(await codesOf(files), []);
   });
 
-  it('keeps apart what no id of an HSM joins', async () => {
+  it('keeps files apart if their names have no HSM id', async () => {
     const files = {
       'hsm-production-1.log': event(0),
       'hsm-production-2.log': event(0, 'CN_LOGOUT (0xe)'),
@@ -372,7 +372,7 @@ describe('the check of what was not all read', () => {
     assert.match(output, /1199 more findings of this kind follow in a row/);
   });
 
-  it('does so for each kind if two alternate', async () => {
+  it('collapses each kind of finding if two kinds alternate', async () => {
     const text = Array.from({ length: 1200 }, (_, at) =>
       event(at + 1).replace(/(?<=Reboot counter : 0x).*/, at.toString(16)),
     ).join('');

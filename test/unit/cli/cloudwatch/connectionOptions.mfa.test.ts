@@ -34,7 +34,7 @@ describe('a profile with MFA on the command line', () => {
     return runCommand(['clusters', ...place], {}, { ask });
   };
 
-  it('asks on the terminal, again where the answer is no code', async () => {
+  it('prompts on the terminal, and again if the answer is not a valid code', async () => {
     const asked: string[] = [];
     const answers = ['12345', '123 456'];
     const { code, output, complaints } = await clusters((question) => {
@@ -48,7 +48,7 @@ describe('a profile with MFA on the command line', () => {
     assert.deepEqual(services.asked, ['AssumeRole']);
   });
 
-  it('goes without where none is entered, and says so', async () => {
+  it('fails with a message if no code is entered', async () => {
     const { code, complaints } = await clusters(() => Promise.resolve(undefined));
     assert.equal(code, 1);
     assert.match(complaints, /asks for an MFA code, and none was entered/);

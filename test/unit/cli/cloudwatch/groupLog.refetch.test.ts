@@ -104,7 +104,7 @@ describe('--refetch @slow', () => {
     assert.match((await audit('--refetch', '3d')).output, /initialised-again/);
   });
 
-  it('refuses what is no duration', () => {
+  it('refuses a value that is not a duration', () => {
     for (const text of ['soon', '5', '-1h']) {
       const parsed = parseCommandLine(['audit', group, `--refetch=${text}`], [auditCommand]);
       assert.match(parsed.kind === 'mistake' ? parsed.message : text, /--refetch needs a duration/);

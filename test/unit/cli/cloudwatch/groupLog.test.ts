@@ -53,7 +53,7 @@ describe('the record of a cluster in CloudWatch', () => {
     hsms.map(({ name, events }) => [`${name}.log`, events.map(({ text }) => text).join('\n\n')]),
   );
 
-  it('is that of its files, by the id of the cluster and by its log group @slow', async () => {
+  it('equals that of its files, whether named by cluster id or by log group @slow', async () => {
     for (const words of [
       ['state', '--format', 'json'],
       ['life', '--format', 'json', '--user', everyUser[1]?.name ?? ''],
@@ -87,13 +87,13 @@ describe('the record of a cluster in CloudWatch', () => {
     }
   });
 
-  it('names the command that searches the sample', () => {
+  it('suggests decode --sample --where for search --sample', () => {
     const asked = parseCommandLine(['search', '--sample'], commands);
     assert.ok(asked.kind === 'mistake');
     assert.match(asked.message, /cloudhsm-logs decode --sample --where/);
   });
 
-  it('can be that of one HSM alone', async () => {
+  it('can be limited to one HSM', async () => {
     const [{ name } = { name: '' }] = hsms;
     const { output } = await run(['state', '--format', 'json', '--stream', name, cluster]);
     const found = JSON.parse(output) as { readonly hsms: readonly { readonly name: string }[] };
@@ -103,14 +103,14 @@ describe('the record of a cluster in CloudWatch', () => {
     );
   });
 
-  it('is read from a file where one has such a name', async () => {
+  it('is read from a file if one has the cluster’s name', async () => {
     const [text = ''] = Object.values(files);
     const { code, complaints } = await run(['state', cluster], { [cluster]: text });
     assert.deepEqual([code, complaints], [0, '']);
     assert.match((await run(['state', 'hsm-a'])).complaints, /there is no such file/);
   });
 
-  it('says which part of it could not be read', async () => {
+  it('exits with 2 and names a cluster that cannot be read', async () => {
     const { code, complaints } = await run(['state', 'cluster-none']);
     assert.equal(code, 2);
     assert.match(complaints, /^cloudhsm-logs: cluster-none: /);

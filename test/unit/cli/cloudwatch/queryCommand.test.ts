@@ -20,7 +20,7 @@ function login(user: string, response: string): string {
   return `Time: 03/12/26 03:00:00.000000, usecs:${start}000\nSequence No : 0x1\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : ${response}\nLog type : MGMT_USER_DETAILS_LOG (2)\nUser Name : ${user}\nUser Type : CN_CRYPTO_USER (1)`;
 }
 
-describe('the command that asks Logs Insights', () => {
+describe('the query command', () => {
   let files: AwsFiles;
   let endpoint: Endpoint;
 
@@ -56,7 +56,7 @@ describe('the command that asks Logs Insights', () => {
       around,
     );
 
-  it('says of which time nothing was found', async () => {
+  it('gives the time range if nothing was found', async () => {
     await serve();
     const { code, output, complaints } = await query([
       ...['cluster-a', '--query', 'last-event', '--since', '2026-01-01', '--until', '2026-01-02'],
@@ -68,7 +68,7 @@ describe('the command that asks Logs Insights', () => {
     );
   });
 
-  it('prints a query of the library over several clusters as a table, and what it cost', async () => {
+  it('prints a library query over several clusters as a table, with its cost', async () => {
     await serve();
     const { code, output, complaints } = await query([
       ...['cluster-a', groups[1], '--query', 'failed-logins', ...range],
@@ -97,14 +97,14 @@ describe('the command that asks Logs Insights', () => {
     assert.match(output, /^ +ann +2 [^]*bob\\u001b[^]*Not shown: lastResponse\./m);
   });
 
-  it('says that the cost is not known where the service does not say what was scanned', async () => {
+  it('says that the cost is unknown if the service returns no statistics', async () => {
     await serve({ insights: { hasStatistics: false } });
     const { code, complaints } = await query([...groups, '--query', 'failed-logins', ...range]);
     assert.equal(code, 0);
     assert.match(complaints, /^cloudhsm-logs: 2 rows\. Scan size and cost are unknown/m);
   });
 
-  it('prints JSON lines and CSV, with nothing in them that a terminal or a spreadsheet obeys @slow', async () => {
+  it('prints JSON lines and CSV with control characters escaped @slow', async () => {
     await serve();
     const text =
       'parse @message /User Name : (?<user>.*)/ | display user, @logStream | sort @timestamp';
@@ -130,7 +130,7 @@ describe('the command that asks Logs Insights', () => {
     assert.equal(output, 'events\n4\n');
   });
 
-  it('keeps what the header of a saved query says, and says which time that is @slow', async () => {
+  it('follows the header of a saved query, and prints its time range @slow', async () => {
     await serve();
     const saved = `# connection: prod\n# log groups: ${groups[0]},\n#   ${groups[1]}\n# range: 2026-03-12 03:00-03:02\n# limit: 2\nfields @timestamp`;
     const { output, complaints } = await query(['--query', '-', '--format', 'ndjson'], {
@@ -153,7 +153,7 @@ describe('the command that asks Logs Insights', () => {
     assert.equal(endpoint.queries.all.length, 0);
   });
 
-  it('says what a query scans at most, and runs none', async () => {
+  it('estimates the scan size without running the query', async () => {
     await serve();
     const { code, output } = await query([...groups, '--query', 'quorum', '--estimate', ...range]);
     assert.equal(code, 0);
@@ -163,7 +163,7 @@ describe('the command that asks Logs Insights', () => {
     assert.equal(endpoint.queries.all.length, 0);
   });
 
-  it('asks for the last day where nothing is said', async () => {
+  it('queries the last day by default', async () => {
     await serve();
     endpoint.store.seed(groups[0], 'hsm-new', [{ timestamp: Date.now() - 60_000, message: 'x' }]);
     const { output } = await query([...groups, '--query', 'stats count(*) as events']);
@@ -183,7 +183,7 @@ describe('the command that asks Logs Insights', () => {
     assert.equal(later.output, '');
   });
 
-  it('says where the service does not understand a query, in the lines that were written', async () => {
+  it('reports the line and column of a syntax error', async () => {
     await serve();
     const input = { '-': 'fields @message\n| filter @message = = 1' };
     const { code, output, complaints } = await query([groups[0], '--query', '-', ...range], input);
@@ -191,7 +191,7 @@ describe('the command that asks Logs Insights', () => {
     assert.match(complaints, /unexpected symbol found = \(line 2, column 21\)\n$/);
   });
 
-  it('ends with 1 and says what is missing', async () => {
+  it('exits with 1 and says what is missing', async () => {
     await serve();
     endpoint.faults.add({ kind: 'queryTimesOut' });
     const { code, complaints } = await query([
@@ -238,7 +238,7 @@ describe('the command that asks Logs Insights', () => {
     assert.equal(endpoint.queries.status(started, Date.now()), 'Cancelled');
   });
 
-  it('says in a sentence which permission is missing', async () => {
+  it('names the missing permission', async () => {
     await serve();
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'StartQuery' });
     const { code, complaints } = await query([groups[0], '--query', 'quorum', ...range]);
@@ -247,7 +247,7 @@ describe('the command that asks Logs Insights', () => {
   });
 });
 
-describe('the words of the command that asks Logs Insights', () => {
+describe('the arguments of the query command', () => {
   const mistake = (...words: string[]): string => {
     const asked = parseCommandLine(['query', ...words], commands);
     return asked.kind === 'mistake' ? asked.message : asked.kind;
@@ -269,7 +269,7 @@ describe('the words of the command that asks Logs Insights', () => {
     assert.equal(mistake('a', '--query', 'fields @message'), 'run');
   });
 
-  it('are explained, with every query of the library', () => {
+  it('are explained in the help, with every library query', () => {
     const help = parseCommandLine(['query', '--help'], commands);
     assert.ok(help.kind === 'help');
     for (const { id } of queryLibrary()) assert.ok(help.text.includes(` ${id},`), id);

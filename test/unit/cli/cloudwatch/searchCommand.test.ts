@@ -12,7 +12,7 @@ const group = '/aws/cloudhsm/cluster-a';
 const range = ['--since', '2026-01-01', '--until', '2026-12-01'];
 const said = 'cloudhsm-logs: Time: 2026-01-01T00:00:00.000Z to 2026-12-01T00:00:00.000Z.\n';
 
-describe('the command that searches', () => {
+describe('the search command', () => {
   useShortBackoff();
   let files: AwsFiles;
   let endpoint: Endpoint;
@@ -113,7 +113,7 @@ describe('the command that searches', () => {
     }
   });
 
-  it('ends with 1 and says what it did not search', async () => {
+  it('exits with 1 and says what it did not search', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'FilterLogEvents' });
     const { code, complaints } = await search('--failed', ...range);
     assert.equal(code, 1);
@@ -124,7 +124,7 @@ describe('the command that searches', () => {
     );
   });
 
-  it('says in an outage what it waits out, and then finds all @slow', async () => {
+  it('reports an outage while it retries, and then succeeds @slow', async () => {
     const tries = 3 * 4; // the SDK itself makes four attempts
     endpoint.faults.add({ kind: 'serviceUnavailable' }, { next: tries });
     const { code, complaints } = await search('--failed', ...range);
@@ -132,7 +132,7 @@ describe('the command that searches', () => {
     assert.match(complaints, /^cloudhsm-logs: Still trying: .* reported an internal error\./m);
   });
 
-  it('says which time it looked through where it found nothing', async () => {
+  it('gives the time range if nothing was found', async () => {
     const { code, complaints } = await search('--user', 'nobody', ...range);
     assert.equal(code, 0);
     assert.ok(complaints.startsWith(`${said}cloudhsm-logs: Nothing was found. --since searches`));
@@ -165,7 +165,7 @@ describe('the command that searches', () => {
     assert.doesNotMatch(complaints, new RegExp(`stream ${known}`));
   });
 
-  it('says of an unknown opcode that it is one and which name is nearest, and searches for it @slow', async () => {
+  it('suggests the nearest name for an unknown opcode @slow', async () => {
     for (const [name, nearest] of [
       ['CN_LOGN', 'CN_LOGIN'],
       ['delete_usr', 'CN_DELETE_USER'],
@@ -180,7 +180,7 @@ describe('the command that searches', () => {
     }
   });
 
-  it('says what is wrong with its words', () => {
+  it('explains invalid arguments', () => {
     const mistake = (...words: string[]): string => {
       const asked = parseCommandLine(['search', ...words], commands);
       return asked.kind === 'mistake' ? asked.message : asked.kind;

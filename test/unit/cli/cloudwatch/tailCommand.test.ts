@@ -8,7 +8,7 @@ import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 const group = '/aws/cloudhsm/cluster-a';
 const minute = 60_000;
 
-describe('the command that tails', () => {
+describe('the tail command', () => {
   let files: AwsFiles;
   let endpoint: Endpoint;
   let sequence: number;
@@ -72,7 +72,7 @@ describe('the command that tails', () => {
 
   const nothing = (): void => undefined;
 
-  it('marks in a table what came late, and says that a live tail is charged for', async () => {
+  it('marks late events in a table, and says that Live Tail is charged for', async () => {
     const { lines, complaints } = await tailed(
       ['--format', 'table'],
       { ann: () => write('bob', 20 * minute), bob: () => write('cid'), cid: nothing },
@@ -112,7 +112,7 @@ describe('the command that tails', () => {
     });
   }
 
-  it('leaves other formats as they are', async () => {
+  it('does not mark late events in other formats', async () => {
     const { lines } = await tailed(
       ['--format', 'raw'],
       { ann: () => write('bob', 20 * minute), bob: nothing },
@@ -125,12 +125,12 @@ describe('the command that tails', () => {
     assert.ok(!lines.join().includes('late'));
   });
 
-  it('says how far back it looks for what comes late where there is no live tail', async () => {
+  it('says how far back it polls for late events if Live Tail is unavailable', async () => {
     const { complaints } = await tailed([], { ann: nothing }, { liveTail: { isKnown: false } });
     assert.match(complaints, /Polling every two seconds, including for events up to an hour late/);
   });
 
-  it('of failures is sent nothing else, so that none is left out of more than CloudWatch sends', async () => {
+  it('filters failures at the service, so that sampling drops none', async () => {
     const wrong = '163:HSM Error: RET_USER_LOGIN_FAILURE';
     const { lines, complaints } = await tailed(
       ['--failed', '--since', '1h', '--format', 'csv'],

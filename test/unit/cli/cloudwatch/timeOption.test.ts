@@ -69,7 +69,7 @@ describe('a time on the command line', () => {
     });
   }
 
-  it('that is an end alone has as much before it as now would have', () => {
+  it('keeps the default length of a range if only its end is given', () => {
     const until = (text: string, since?: number) =>
       timeRangeOf({ values: { until: text }, words: [] }, now, since);
     const [march, day] = [Date.UTC(2026, 2, 1), 24 * hour];
@@ -77,7 +77,7 @@ describe('a time on the command line', () => {
     assert.deepEqual(until('2026-03-01'), { from: 0, to: march });
   });
 
-  it('that is none, or an end before its start, is a mistake', () => {
+  it('is refused if it is invalid, or the end is before the start', () => {
     const mistake = (values: Record<string, string>) => validateTimeRange({ values, words: [] });
 
     assert.match(mistake({ since: 'soon' }) ?? '', /--since "soon" is not a time\. Use 2h/);

@@ -61,7 +61,7 @@ describe('merging files on the command line', () => {
     assert.match(output, / hsm-a\.log +0x1\n.* hsm-b\.log +0x2\n$/);
   });
 
-  it('keeps an event without a time behind the one before it', async () => {
+  it('keeps an event without a time after the one before it', async () => {
     assert.deepEqual(
       await sequences({
         'a.log': at(undefined, 0x10) + at(3, 3) + at(undefined, 4) + at(undefined, 5) + at(8, 8),
@@ -71,7 +71,7 @@ describe('merging files on the command line', () => {
     );
   });
 
-  it('sorts a file that is in another order, whose newest event comes first for one', async () => {
+  it('sorts a file that is in another order, such as newest first', async () => {
     const newestFirst = at(9, 9) + at(5, 5) + at(undefined, 0x15) + at(1, 1);
     for (const name of ['a.log', '-']) {
       const files = { [name]: newestFirst, 'b.log': at(3, 3) + at(7, 7) };
@@ -89,7 +89,7 @@ describe('merging files on the command line', () => {
     assert.deepEqual(output.trim().split('\n').slice(1).map(Number), [...numbers, 41]);
   });
 
-  it('gives back what was dealt out to several files, in whatever order each has it @slow', async () => {
+  it('restores the order of events that are spread over several files @slow', async () => {
     await fc.assert(
       fc.asyncProperty(
         streamLogs,

@@ -38,7 +38,7 @@ describe('decoding files on the command line', () => {
     });
   }
 
-  it('prints a line an event under a header and ends with 0', async () => {
+  it('prints one line per event under a header, and exits with 0', async () => {
     const { code, output, complaints } = await decoded({ 'a.log': event });
     assert.equal(code, 0);
     assert.equal(output.split('\n').length, 3);
@@ -46,7 +46,7 @@ describe('decoding files on the command line', () => {
     assert.equal(complaints, '');
   });
 
-  it('ends with 2 where an event names no command, and says where and why', async () => {
+  it('exits with 2 if an event has no command, and says where and why', async () => {
     const time = event.split('\n')[0]!;
     const { code, output, complaints } = await decoded({
       'a.log': `${event}${time}\n--\n${event}`,
@@ -59,14 +59,14 @@ describe('decoding files on the command line', () => {
     );
   });
 
-  it('says that a part of a log begins within an event, which is no fault of it', async () => {
+  it('notes that a log begins in mid-event, without failing', async () => {
     const part = `Response : 0:HSM Return: SUCCESS\n${event}`;
     const { code, complaints } = await decoded({ 'a.log': part });
     assert.equal(code, 0);
     assert.match(complaints, /a\.log: the first event has lost its beginning/);
   });
 
-  it('shows the time that counts, and says the other one', async () => {
+  it('shows the time that it trusts, and mentions the conflicting one', async () => {
     const cut = event.replace('140812\n', '\n');
     const moved = event.replace('03:12:07', '04:12:07');
     const { code, output, complaints } = await decoded({ 'a.log': `${cut}${moved}` });
@@ -80,7 +80,7 @@ describe('decoding files on the command line', () => {
     assert.match(complaints, /the two times differ in 1 event \(from line 4 on\)/);
   });
 
-  it('reads an event once in which the same line stands twice, and says so', async () => {
+  it('reads an event with a duplicated line once, and reports it', async () => {
     const { code, output, complaints } = await decoded({
       'a.log': event.replace(/^Opcode.*\n/m, '$&$&'),
     });
@@ -89,7 +89,7 @@ describe('decoding files on the command line', () => {
     assert.match(complaints, /a line occurs twice in 1 event \(from line 1 on\)/);
   });
 
-  it('ends with 2 where text was appended in another encoding, also behind a blank line', async () => {
+  it('exits with 2 if text was appended in another encoding, even after a blank line', async () => {
     const wide = Buffer.from(event, 'utf16le');
     const narrow = Buffer.from(event);
     for (const [first, appended] of [
@@ -106,12 +106,12 @@ describe('decoding files on the command line', () => {
     }
   });
 
-  it('says where a name has other text in the place of its number', async () => {
+  it('reports a name that is followed by unexpected text', async () => {
     const { complaints } = await decoded({ 'a.log': `${event}User Type : CN_CRYPTO_USER (1),x\n` });
     assert.match(complaints, /a name in 1 event \(from line 1 on\) is followed by other text/);
   });
 
-  it('says which times a spreadsheet has spoilt', async () => {
+  it('reports times that a spreadsheet has damaged', async () => {
     const table = (time: string): string =>
       `time,opcode,responseCode,sessionHandle\r\n${time},CN_LOGIN,0,0x7\r\n`;
     const two = await decoded({ 'a.csv': table('12/03/2026 03:12') });
@@ -129,7 +129,7 @@ describe('decoding files on the command line', () => {
     assert.deepEqual(await decoded({ 'a.log': `\ufeff${escaped}` }), plain);
   });
 
-  it('says where the letters of user names are lost, in text and in tables', async () => {
+  it('reports lost characters in user names, in text and in tables', async () => {
     const named = `${event}${event}User Name : J\u00fcrgen\n`;
     const files = {
       'a.log': Buffer.from(named, 'latin1'),
@@ -152,7 +152,7 @@ describe('decoding files on the command line', () => {
     assert.doesNotMatch(complaints, /b\.log/);
   });
 
-  it('keeps the columns under each other', async () => {
+  it('keeps the columns aligned', async () => {
     const { output } = await decoded({ 'a.log': at(1, 1) + at(2, 0xabcdef012) });
     const [header = '', ...lines] = output.trimEnd().split('\n');
     for (const line of lines) assert.equal(line.indexOf('  0x') + 2, header.indexOf('Sequence'));
@@ -218,7 +218,7 @@ describe('decoding files on the command line', () => {
     );
   });
 
-  it('says the HSM of each event where only some have a prefix: files may have been joined', async () => {
+  it('names an event’s HSM only if it has a prefix, since files may have been joined', async () => {
     const tailed = `2026-03-12T03:12:08.000000+00:00 hsm-bbbbbbbbbbb ${event}`;
     const { output } = await decoded({ 'a.log': event + tailed + event }, '--format', 'ndjson');
     assert.deepEqual(
@@ -234,7 +234,7 @@ describe('decoding files on the command line', () => {
     }
   });
 
-  it('says where in the bytes of the file an event is, however the file is cut into pieces @slow', async () => {
+  it('gives each event’s byte offset, however the file is chunked @slow', async () => {
     await fc.assert(
       fc.asyncProperty(auditLogs, fc.integer({ min: 1, max: 400 }), async ({ text }, chunk) => {
         // Multi-byte characters after a byte order mark.
@@ -269,7 +269,7 @@ describe('decoding files on the command line', () => {
     );
   });
 
-  it('shows text of no event in the table, and speaks of it elsewhere', async () => {
+  it('shows text that is not an event in the table, and on standard error for other formats', async () => {
     const files = { 'a.log': `rubbish\u001b[2J\n${at(1, 1)}more\n\n${at(2, 2)}` };
     const table = await decoded(files);
     assert.match(table.output, /\n! line 1 is not an audit event: rubbish\\u001b\[2J\n2026/);
@@ -281,13 +281,13 @@ describe('decoding files on the command line', () => {
     assert.equal(code, 0);
   });
 
-  it('shows text within an event behind its meaning', async () => {
+  it('shows stray text within an event after its meaning', async () => {
     const { complaints, output } = await decoded({ 'a.log': `${event}hello\n\n${event}` });
     assert.match(output, /User login; also there: hello /);
     assert.equal(complaints, '');
   });
 
-  it('ends with 1 when a file has no audit events, and prints nothing of it @slow', async () => {
+  it('exits with 1 and prints nothing if a file has no audit events @slow', async () => {
     for (const command of ['summary', 'check']) {
       assert.equal((await runCommand([command, 'a'], { a: 'hello\n' })).code, 1);
     }
@@ -301,7 +301,7 @@ describe('decoding files on the command line', () => {
     }
   });
 
-  it('ends with 2 when a file cannot be read, and decodes the others', async () => {
+  it('exits with 2 if a file cannot be read, and decodes the others', async () => {
     const { code, output, complaints } = await decoded({
       'gone.log': systemError('ENOENT'),
       'empty.log': '',
@@ -320,13 +320,13 @@ describe('decoding files on the command line', () => {
     ['ELOOP', 'this link leads back to itself. Specify the target file instead.'],
     ['EIO', 'it could not be read (EIO). Copy it to a local disk and decode the copy.'],
   ] as const) {
-    it(`says what to do about ${errorCode} in words of its own`, async () => {
+    it(`explains ${errorCode} in plain words`, async () => {
       const { complaints } = await decoded({ 'a.log': systemError(errorCode) });
       assert.equal(complaints, `cloudhsm-logs: a.log: ${sentence}\n`);
     });
   }
 
-  it('says of what is no file what it may be', async () => {
+  it('suggests a download or a fetch if a missing file looks like a URL or a cluster id', async () => {
     for (const [name, sentence] of [
       ['s3://bucket/a.log', 'this is a URL, not a file. Download it and use the local copy.'],
       [
@@ -340,7 +340,7 @@ describe('decoding files on the command line', () => {
   });
 
   for (const format of ['table', 'ndjson', 'csv']) {
-    it(`lets no control character of a name or an event through as ${format}`, async () => {
+    it(`escapes control characters in file names and events as ${format}`, async () => {
       const { output, complaints } = await decoded(
         {
           'a\u001b[2J\n.log': systemError('ENOENT'),

@@ -61,7 +61,7 @@ describe('the table on a terminal', () => {
     );
   });
 
-  it('is whole in a pipe, and where columns are chosen', async () => {
+  it('is not truncated in a pipe, or if columns are chosen', async () => {
     const [header = '', , , long = ''] = await lines({});
     assert.deepEqual(header.split(/ {2,}/), titles);
     assert.ok(long.includes('x'.repeat(200)));
@@ -91,13 +91,13 @@ describe('the table on a terminal', () => {
     }
   });
 
-  it('ends after as many events as --limit says', async () => {
+  it('stops after --limit events', async () => {
     assert.equal((await lines({}, '--limit', '2')).length, 3);
     assert.equal((await lines({}, '--limit', '2', '--format', 'ndjson')).length, 2);
     assert.equal((await lines({}, '--limit', '2', 'a2')).length, 3);
   });
 
-  it('says which columns and numbers there are, and which options it cannot follow', () => {
+  it('explains invalid and conflicting options', () => {
     for (const [words, message] of [
       [['--columns', 'time,user'], /--columns has no column "user"\. .*: time, outcome, opcode,/],
       [['--limit', '0'], /--limit "0" is not a number of events, such as 100$/],

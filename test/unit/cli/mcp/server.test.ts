@@ -484,7 +484,7 @@ describe('the server for assistants', () => {
       assert.equal((await assistant.page('count')).covers?.isFullyRead, true);
     });
 
-    it('asks for patience rather than hang while AWS does not answer', async () => {
+    it('says that it is still reading instead of hanging while AWS does not answer', async () => {
       endpoint.faults.add({ kind: 'serviceUnavailable' });
       const clock = { ...systemClock, sleep: () => systemClock.sleep(50) };
       const assistant = await start(operands, { clock });

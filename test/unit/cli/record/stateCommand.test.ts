@@ -58,7 +58,7 @@ async function report(command: string, ...options: readonly string[]): Promise<R
 const iso = (usecs: number): string => isoMicroseconds(BigInt(usecs)) ?? '';
 
 describe('the state of a cluster', () => {
-  it('has what there was at any time, once for all HSMs @slow', async () => {
+  it('has the users, keys and logins of any time, merged across HSMs @slow', async () => {
     for (const { time, users, keys, logins } of story.states.filter((_, at) => at % 25 === 3)) {
       const state = await report('state', '--at', iso(time));
       assert.equal(state.at, iso(time));
@@ -94,7 +94,7 @@ describe('the state of a cluster', () => {
     );
   });
 
-  it('tells the HSMs, with restarts and which one came for which', async () => {
+  it('lists the HSMs, with their restarts and replacements', async () => {
     const { hsms, gaps } = await report('state');
     assert.deepEqual(
       hsms.map(({ name, restarts, ended, replaces }) => [name, restarts, ended !== null, replaces]),
@@ -108,7 +108,7 @@ describe('the state of a cluster', () => {
     assert.deepEqual(gaps, []);
   });
 
-  it('includes the moment itself, also where it is typed to the second', async () => {
+  it('includes the given moment, even if it is typed only to the second', async () => {
     const { users } = await report('state');
     const made = users.find(({ name }) => name === 'report_app')?.made ?? '';
     for (const time of [made, made.replace(/\d{3}Z$/, 'Z'), made.replace(/\.\d+Z$/, 'Z')]) {
@@ -126,13 +126,13 @@ describe('the state of a cluster', () => {
     assert.ok(!earlier.some(({ name }) => name === 'report_app'), before);
   });
 
-  it('takes a time of day for one of the day on which the log ends', async () => {
+  it('puts a time of day on the log’s last day', async () => {
     const { at } = await report('state', '--at', 'end');
     const { at: same } = await report('state', '--at', at.slice(11, 16));
     assert.equal(same, `${at.slice(0, 16)}:00.000000Z`);
   });
 
-  it('says what changed between two times, also what was undone again', async () => {
+  it('lists the changes between two times, including those that were undone', async () => {
     const { users, hsms } = await report('state', '--at', 'end', '--compare', 'start');
     const changes = users.filter(({ name }) => name === 'maintenance');
     assert.deepEqual(
@@ -199,7 +199,7 @@ describe('the state of a cluster', () => {
     });
   }
 
-  it('takes a record without a name for one of the only HSM of its file @slow', async () => {
+  it('assigns a record without a stream name to the only HSM in its file @slow', async () => {
     const { name, events } = story.hsms[0]!;
     const stateOf = async (unnamed: number): Promise<string> => {
       const records = events.map(({ text }, at) => ({
@@ -214,7 +214,7 @@ describe('the state of a cluster', () => {
     for (const unnamed of [0, 10]) assert.equal(await stateOf(unnamed), await stateOf(-1));
   });
 
-  it('takes a log that is cut within its first event for no restart', async () => {
+  it('does not mistake a cut within the first event for a restart', async () => {
     const text = auditLogText(30, 1);
     const cut = { 'a.log': text.slice(text.indexOf('Opcode')) };
     const { output } = await runCommand(['state', '--format', 'json', 'a.log'], cut);
@@ -257,7 +257,7 @@ describe('the state of a cluster', () => {
 });
 
 describe('the life of a user or a key', () => {
-  it('has each command once, whoever recorded it, with who sent it', async () => {
+  it('lists each command once with its sender, however many HSMs recorded it', async () => {
     const { lives, events } = await report('life', '--user', 'maintenance');
     assert.deepEqual(
       lives.map(({ madeBy, deletedBy, deletedApprovedBy }) => [
@@ -281,7 +281,7 @@ describe('the life of a user or a key', () => {
     assert.ok(events.some(({ opcode, by }) => opcode === 'CN_WRAP_KEY' && by === 'payments_app'));
   });
 
-  it('begins with the making of a key, which it takes in hexadecimal too', async () => {
+  it('begins with a key’s creation, and accepts a hexadecimal handle', async () => {
     const [{ handle } = { handle: 0 }] = story.everyKey;
     const { events } = await report('life', '--key', `0x${handle.toString(16)}`);
     assert.deepEqual(events, (await report('life', '--key', String(handle))).events);
@@ -294,7 +294,7 @@ describe('the life of a user or a key', () => {
     );
   });
 
-  it('says where nothing is on a key, and what it needs', async () => {
+  it('reports a key without events, and requires exactly one of --key and --user', async () => {
     const none = await runCommand(['life', '--key', '999', ...Object.keys(files)], files);
     assert.equal(none.code, 1);
     assert.match(none.complaints, /no event involves "999"/);

@@ -301,7 +301,7 @@ describe('logins whose names cannot be read @slow', () => {
     assert.match(output, /exported key/);
   });
 
-  it('are not the only values whose masking is said', async () => {
+  it('are not the only masked values that are reported: key handles are too', async () => {
     const { output } = await auditFiles(edited(/(Key Handle\s*: )[1-9]\d*/g, '$1******'));
     assert.match(output, /values are masked/);
   });

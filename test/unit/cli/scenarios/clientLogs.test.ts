@@ -111,14 +111,14 @@ describe('logs of the client', () => {
     }
   });
 
-  it('have their counts written alike', async () => {
+  it('have their counts formatted consistently', async () => {
     const summary = async (a: string) => (await runCommand(['summary', 'a'], { a })).output;
     assert.match(await summary(clientRecord()), /in 1 line /);
     const many = await summary(`${connecting('10.0.1.10')}\n`.repeat(1000));
     assert.match(many, /1,000 lines.*1,000 attempts.*1,000 times/s);
   });
 
-  it('are headed by state only with a time that was asked for', async () => {
+  it('get a time in the heading of state only if one was asked for', async () => {
     assert.match((await runCommand(['state', 'client.log'], files)).output, /^Failures of/);
     const { output } = await runCommand(['state', '--at=2026-03-13', 'client.log'], files);
     assert.match(output, /^At 2026-03-13/);
@@ -190,7 +190,7 @@ describe('logs of the client', () => {
     }
   });
 
-  it('have what no column is for in “other” of CSV', async () => {
+  it('put fields without a column into the CSV column “other”', async () => {
     const { output } = await runCommand(['decode', '--format', 'csv', 'client.log'], files);
     assert.match(
       output,
@@ -338,7 +338,7 @@ describe('logs of the client', () => {
     assert.equal(withAudit.code, 1);
   });
 
-  it('are to be saved to a file if they begin late in a pipe', async () => {
+  it('get advice to save them to a file if they begin late in a pipe', async () => {
     const late = 'a line of the application\n'.repeat(10_000) + files['client.log'];
     const { complaints } = await runCommand(['summary', '-'], { '-': late });
     assert.match(complaints, /If it is a client log, save it to a file/);

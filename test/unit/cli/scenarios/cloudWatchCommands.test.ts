@@ -71,7 +71,7 @@ describe('the CloudWatch commands', () => {
     );
   });
 
-  it('say that the clock is wrong by which a time was read that goes back from now @slow', async () => {
+  it('warn of a wrong local clock only for a range relative to now @slow', async () => {
     await serve();
     endpoint.faults.add({ kind: 'clockSkew', milliseconds: -7_200_000 });
     const ahead = /^cloudhsm-logs: This machine's clock is 1[12]\d minutes ahead of CloudWatch/m;
@@ -102,7 +102,7 @@ describe('the CloudWatch commands', () => {
     );
   });
 
-  it('end after as many events as --limit says, also while more may come', async () => {
+  it('stop after --limit events, even while more may come', async () => {
     await serve();
     const now = Date.now();
     const messages = ['one', 'two', 'three'].map((message, index) => ({
@@ -173,7 +173,7 @@ describe('the CloudWatch commands', () => {
     assert.deepEqual(lines.slice(1), ['hsm-old\t2020-09-13T12:26:40.000Z', 'hsm-empty\t-', '']);
   });
 
-  it('say why a list is empty, and of which time there are no events', async () => {
+  it('explain an empty list, and give the time range if it has no events', async () => {
     await serve();
     assert.deepEqual(await run('clusters'), {
       code: 0,
@@ -193,7 +193,7 @@ describe('the CloudWatch commands', () => {
     assert.match((await run('streams', group)).complaints, /The log group has no streams yet/);
   });
 
-  it('take a log group by its name, its ARN and the id of its cluster, and nothing else for one', async () => {
+  it('accept a log group’s name, its ARN or a cluster id, but not a stream’s ARN', async () => {
     await serve();
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: 'x' }]);
     const arn = `arn:aws:logs:eu-central-1:123456789012:log-group:${group}`;
@@ -210,7 +210,7 @@ describe('the CloudWatch commands', () => {
     }
   });
 
-  it('say where there is no room for what is fetched', async () => {
+  it('report a temporary folder that cannot be used', async () => {
     await serve();
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: start, message: 'x' }]);
     files.setEnvironment({ TMPDIR: '/nowhere', TEMP: '/nowhere', TMP: '/nowhere' });
@@ -311,7 +311,7 @@ describe('the CloudWatch commands', () => {
     for (const message of messages) assert.ok(output.includes(message));
   });
 
-  it('end with 1 and a sentence that says what is missing, and print what there is @slow', async () => {
+  it('print what they could read, say what is missing and exit with 1 @slow', async () => {
     await serve({ pageLimits: { events: 10 } });
     const events = Array.from({ length: 200 }, (_, index) => ({
       timestamp: start + index,
@@ -363,7 +363,7 @@ describe('the CloudWatch commands', () => {
     });
   }
 
-  it('name the option that leads nowhere', async () => {
+  it('name the option to correct if a connection fails', async () => {
     await serve();
     const unused = await startEndpoint();
     await unused.stop();
@@ -437,7 +437,7 @@ describe('the CloudWatch commands', () => {
       );
     });
 
-    it('end when their reader has gone, though nothing more comes', async function () {
+    it('exit when their output is closed, even if no more events arrive', async function () {
       skipOnWindows(this, 'shell');
       await serve();
       endpoint.store.seed(group, 'hsm-a', [{ timestamp: Date.now() - 5000, message: 'only' }]);
@@ -493,7 +493,7 @@ describe('the CloudWatch commands', () => {
 });
 
 describe('a complaint of a CloudWatch command', () => {
-  it('has the reason that the editor would write into its log', () => {
+  it('includes the cause that the editor would write to its log', () => {
     const said: string[] = [];
     const cause = new Error("Cannot find module './aws-logs.js'\nRequire stack:\n- cli.js");
     complain(

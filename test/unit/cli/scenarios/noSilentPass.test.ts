@@ -138,7 +138,7 @@ describe('an answer on files', () => {
     const same = [['audit'], ['state'], ['count', '--by', 'who,opcode']];
 
     for (const words of same) {
-      it(`is that of ${words[0]} on one export`, async () => {
+      it(`is the same for ${words[0]} as from one export`, async () => {
         for (const { name, events } of hsms) {
           write(`both/monday/${name}.log`, joined(events.slice(0, -5)));
           write(`both/tuesday/${name}.log`, joined(events.slice(5)));
@@ -150,7 +150,7 @@ describe('an answer on files', () => {
       });
     }
 
-    it('is that of life on one export if only one of them names its streams @slow', async () => {
+    it('is the same for life as from one export, even if only one names its streams @slow', async () => {
       const words = ['life', '--user', 'admin'];
       for (const { name, events } of sampleEvents().own) {
         write(`both/${name}.log`, joined(events));

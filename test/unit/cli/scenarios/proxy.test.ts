@@ -46,7 +46,7 @@ describe('the CloudWatch commands behind a proxy', () => {
 
   const run = (...words: string[]) => runCommand(words, {});
 
-  it('read all by way of it @slow', async () => {
+  it('send every request through it @slow', async () => {
     files.setEnvironment({ HTTP_PROXY: proxy.url });
     assert.deepEqual(await run('clusters', ...far), {
       code: 0,
@@ -59,13 +59,13 @@ describe('the CloudWatch commands behind a proxy', () => {
     assert.deepEqual([...new Set(proxy.asked)], ['POST http://logs.test/']);
   });
 
-  it('give it the name and password of its address', async () => {
+  it('authenticate with the name and password in its URL', async () => {
     files.setEnvironment({ HTTP_PROXY: proxy.url.replace('//', '//person:secret@') });
     assert.equal((await run('clusters', ...far)).code, 0);
     assert.equal(proxy.authorization(), `Basic ${Buffer.from('person:secret').toString('base64')}`);
   });
 
-  it('ask it for a tunnel to AWS, and say what answers in its place', async () => {
+  it('open a tunnel to AWS through it, and report if it answers instead', async () => {
     files.setEnvironment({ HTTPS_PROXY: proxy.url });
     const { code, complaints } = await run('clusters', ...region);
     assert.equal(code, 1);
@@ -76,14 +76,14 @@ describe('the CloudWatch commands behind a proxy', () => {
     );
   });
 
-  it('pass it by for this computer and for what NO_PROXY names', async () => {
+  it('bypass it for localhost and for hosts in NO_PROXY', async () => {
     files.setEnvironment({ HTTP_PROXY: proxy.url, NO_PROXY: 'logs.test' });
     assert.equal((await run('clusters', ...region, '--endpoint', endpoint.url)).code, 0);
     assert.equal((await run('clusters', ...far)).code, 1);
     assert.deepEqual(proxy.asked, []);
   });
 
-  it('sign in to SSO by way of it too', async () => {
+  it('send SSO requests through it too', async () => {
     const home = await temporaryFolder('cloudhsm-home');
     try {
       const start = 'https://sign-in.test/proxied';
@@ -113,14 +113,14 @@ describe('the CloudWatch commands behind a proxy', () => {
     }
   });
 
-  it('say that an address is no proxy’s', async () => {
+  it('reject an unsupported proxy URL', async () => {
     files.setEnvironment({ HTTP_PROXY: 'socks5://127.0.0.1:1080' });
     const { code, complaints } = await run('clusters', ...far);
     assert.equal(code, 1);
     assert.match(complaints, /The proxy address must begin with .* Correct HTTPS_PROXY/);
   });
 
-  it('end when they are interrupted, though it never answers @slow', async function () {
+  it('exit when interrupted, even if it never answers @slow', async function () {
     skipOnWindows(this, 'signals');
     const asked = new EventEmitter();
     const silent = createServer((socket) => {
@@ -145,7 +145,7 @@ describe('the CloudWatch commands behind a proxy', () => {
     }
   });
 
-  it('say that nothing answers at it', async () => {
+  it('report that it refuses the connection', async () => {
     files.setEnvironment({ HTTP_PROXY: 'http://127.0.0.1:1' });
     const { code, complaints } = await run('clusters', ...far);
     assert.equal(code, 1);

@@ -103,7 +103,7 @@ describe('a log group whose events expire @slow', () => {
       });
     }
 
-    it('does not put down to an earlier period what is gone after older events', async () => {
+    it('does not blame an earlier retention for missing events if older ones remain', async () => {
       const saved = aged(await first(days(60, 40), 30), 40);
       holds([...days(60, 50), ...days(45)], 365);
       assert.equal((await verify(saved)).code, 1);

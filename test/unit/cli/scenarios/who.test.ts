@@ -61,7 +61,7 @@ describe('who did it, on the command line', () => {
     assert.ok(inferred > known.length / 10);
   });
 
-  it('names the event of another HSM that a copy is of', async () => {
+  it('names the original event on another HSM for a copy', async () => {
     const all = await lines(files);
     const logins = all.filter(({ opcode }) => opcode.name === 'CN_LOGIN');
     const copies = logins.filter(({ copyOf }) => copyOf !== null);
@@ -80,7 +80,7 @@ describe('who did it, on the command line', () => {
     for (const line of output.trimEnd().split('\n')) assert.deepEqual(schema.faults(line), []);
   });
 
-  it('leaves the other formats as they are where nobody asks @slow', async () => {
+  it('changes nothing else in JSON lines or CSV @slow', async () => {
     for (const given of [files, Object.fromEntries(Object.entries(files).slice(0, 1))]) {
       const plain = await decoded(given, '--format', 'ndjson');
       const all = await decoded(given, '--format', 'ndjson', '--who');
@@ -95,7 +95,7 @@ describe('who did it, on the command line', () => {
     }
   });
 
-  it('has the same in CSV, behind the other columns @slow', async () => {
+  it('has the same values in CSV, after the other columns @slow', async () => {
     const cells = parse<Record<string, string>>(await decoded(files, '--who', '--format', 'csv'), {
       columns: true,
       record_delimiter: '\r\n',
@@ -132,7 +132,7 @@ describe('who did it, on the command line', () => {
     assert.match(output, / Delete user +security_officer\? /);
   });
 
-  it('is told of what comes through a pipe by what came before @slow', async () => {
+  it('gives the same names for a pipe as for a file @slow', async () => {
     const [text = ''] = Object.values(files);
     const piped = await lines({ '-': text });
     const read = await lines({ [`${hsmNames.first}.log`]: text });
@@ -140,7 +140,7 @@ describe('who did it, on the command line', () => {
     assert.deepEqual(names(piped), names(read));
   });
 
-  it('says nothing of a login that another log has in another cluster', async () => {
+  it('does not pair logins across clusters', async () => {
     const [one = '', other = ''] = Object.values(files);
     const apart = { 'cluster-aaaaaaaaaaa/hsm-a.log': one, 'cluster-bbbbbbbbbbb/hsm-b.log': other };
     assert.ok((await lines(apart)).every(({ copyOf }) => copyOf === null));

@@ -125,7 +125,7 @@ describe('the summary of logs', () => {
     );
   });
 
-  it('says that events follow in another form', async () => {
+  it('reports a change of format within a file', async () => {
     const events = sampleEvents(1, 12).slice(0, 6);
     const text = events.map(({ message }) => `${message}\n\n`).join('');
     const records = events.map((event) => `${JSON.stringify(event)}\n`).join('');
@@ -138,7 +138,7 @@ describe('the summary of logs', () => {
     }
   });
 
-  it('counts a message once that a record has twice, and twice where two records have it', async () => {
+  it('counts a message once per record, even if a record repeats it', async () => {
     const message = login(1, 'alice');
     const record = { message, event: { original: message } };
     for (const twice of [
@@ -151,7 +151,7 @@ describe('the summary of logs', () => {
     }
   });
 
-  it('gives no failure to the command that grep found behind it, and doubts the one before', async () => {
+  it('does not attribute a failure to the next command in grep output, and warns about the previous one', async () => {
     const lines = ['Response : 163:HSM Error: Login failure\n', 'Opcode : CN_LOGOUT (0xe)\n'];
     const { opcodes } = await summaryOf({ 'a.log': lines.join('') });
     assert.equal(opcodes.find(({ name }) => name === 'CN_LOGOUT')?.failures, 0);
@@ -159,13 +159,13 @@ describe('the summary of logs', () => {
     assert.match(complaints, /a response may belong to another command/);
   });
 
-  it('says that failures are not counted where the label of responses was changed', async () => {
+  it('warns that failures are not counted if the Response label was changed', async () => {
     const text = login(1, 'alice', true).replace('Response', 'Antwort');
     const { complaints } = await runCommand(['summary', '-'], { '-': text });
     assert.match(complaints, /none is a response\. Failures among them are not counted/);
   });
 
-  it('lists more users than a call takes arguments @slow', () => {
+  it('lists more users than a function call can take as arguments @slow', () => {
     const summary = new LogSummary();
     for (let user = 0; user < 150_000; user++)
       summary.users.set(`u${user}`, { events: 1, failures: 0 });
@@ -175,19 +175,19 @@ describe('the summary of logs', () => {
     );
   });
 
-  it('tells of the rest of a record before the first whole one', async () => {
+  it('reports a partial record before the first whole one', async () => {
     const record = JSON.stringify({ timestamp: 1, message: login(1, 'alice', true) });
     const { events, files } = await summaryOf({ 'a.log': record.slice(40) + record });
     assert.deepEqual([events, files[0]?.placesInNoEvent], [1, 1]);
   });
 
-  it('names its own table for people as such', async () => {
+  it('recognises its own decoded table as input', async () => {
     const { output } = await runCommand(['decode', '-'], { '-': login(1, 'alice') });
     const { complaints } = await runCommand(['summary', '-'], { '-': output });
     assert.match(complaints, /this is a table of decoded events/);
   });
 
-  it('reads a line behind a mark, as people put before what matters', async () => {
+  it('reads a line that someone has marked with a prefix', async () => {
     const text = sampleEvents()
       .map(({ message }) => `${message}\n\n`)
       .join('');
@@ -217,7 +217,7 @@ describe('the summary of logs', () => {
     assert.deepEqual(unnamed.streams, [{ name: null, events: 1, failures: 0 }]);
   });
 
-  it('agrees with the decoder on every event, and every byte is an event or is not @slow', async () => {
+  it('agrees with the decoder on every event, and accounts for every byte @slow', async () => {
     await fc.assert(
       fc.asyncProperty(auditLogs, fc.integer({ min: 1, max: 400 }), async ({ text }, chunk) => {
         const bytes = Buffer.from(`# \u00e9\u4e16\n${text}end`);
@@ -300,7 +300,7 @@ describe('the summary of what is in a container', () => {
   const plain = events.map(({ message }) => `${message}\n\n`).join('');
 
   for (const { title, write, says } of [...textForms, ...recordForms]) {
-    it(`is that of the log, from ${title}, packed or not`, async () => {
+    it(`equals that of the plain log for ${title}, compressed or not`, async () => {
       const raw = await summaryOf({ '-': plain });
       const content = write(events);
       for (const bytes of [content, gzipSync(content)]) {
@@ -319,7 +319,7 @@ describe('the summary of what is in a container', () => {
     });
   }
 
-  it('is that of the log where carriage returns alone end the lines', async () => {
+  it('counts every event if lines end with carriage returns alone', async () => {
     const count = async (content: string): Promise<number> => {
       const { summary } = await summaryOnDisk('returns.log', content);
       return sum(summary.streams);
@@ -328,7 +328,7 @@ describe('the summary of what is in a container', () => {
     assert.deepEqual([await count(bare), await count(`${bare}\n`)], [events.length, events.length]);
   });
 
-  it('counts the same bytes, blanks too, whether a log is packed or not', async () => {
+  it('counts the same bytes, including whitespace, whether or not a log is compressed', async () => {
     const text = `\n${plain}some text\n\n${plain}`;
     const counts = async (name: string, bytes: string | Uint8Array) => {
       const { summary } = await summaryOnDisk(name, bytes);
@@ -347,7 +347,7 @@ describe('the summary of what is in a container', () => {
   const answer = (messages: readonly string[]): string =>
     JSON.stringify({ events: messages.map((message) => ({ timestamp: 1, message })) });
 
-  it('counts text of no event in as many places as there are', async () => {
+  it('counts every place with text that is not an event', async () => {
     const junk = Array.from({ length: 250 }, (_, index) => `junk ${index}`);
     const { summary, code } = await summaryOnDisk('a.json', answer([login(1, 'x'), ...junk]));
     const { placesInNoEvent, bytesInNoEvent } = summary.files[0]!;
@@ -359,7 +359,7 @@ describe('the summary of what is in a container', () => {
     );
   });
 
-  it('counts records that say that they hold no events, and tells of them', async () => {
+  it('counts and reports control records', async () => {
     const control = JSON.stringify({ messageType: 'CONTROL_MESSAGE', logEvents: [] });
     const data = JSON.stringify({
       messageType: 'DATA_MESSAGE',

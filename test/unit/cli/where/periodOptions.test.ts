@@ -96,7 +96,7 @@ describe('--since and --until', () => {
     assert.match(cut.slice(whole.length), /^\nFrom 2026-04-16T23:44:40Z to .* changes?\.\n/);
   });
 
-  it('are refused if they are no times, or say what another option says', () => {
+  it('are refused if they are not times, or conflict with another option', () => {
     const mistakeIn = (line: string): string => {
       const asked = parseCommandLine([...line.split(' '), 'a'], commands);
       return asked.kind === 'mistake' ? asked.message : '';

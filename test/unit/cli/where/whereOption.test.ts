@@ -91,7 +91,7 @@ describe('--where', () => {
     assert.equal(output.trimEnd().split('\n').length - 1, named.length);
   });
 
-  it('counts only them in a summary', async () => {
+  it('counts only the matching events in a summary', async () => {
     const words = ['summary', '--format', 'json', '--where', 'failed', 'a.log'];
     const { output } = await runCommand(words, { 'a.log': first });
     const { events, failures } = JSON.parse(output) as { events: number; failures: number };
@@ -108,7 +108,7 @@ describe('--where', () => {
     });
   }
 
-  it('says what was meant where nothing matches, and whether other times have it', async () => {
+  it('suggests a correction if nothing matches, and mentions matches at other times', async () => {
     const { user } = JSON.parse(
       (await lines({ 'a.log': first }, '--where', 'opcode:login'))[0] ?? '{}',
     ) as Row;
@@ -123,7 +123,7 @@ describe('--where', () => {
     );
   });
 
-  it('takes times from the end of the log, and says how', async () => {
+  it('resolves relative times from the end of the log, and prints the range', async () => {
     const all = await lines({ 'a.log': first });
     const last = Date.parse((JSON.parse(all.at(-1) ?? '{}') as Row).time);
     const found = await lines({ 'a.log': first }, '--where', 'since:1h');
@@ -135,7 +135,7 @@ describe('--where', () => {
     assert.match(complaints, /^cloudhsm-logs: Time: \d{4}-.* to the end\.\n$/);
   });
 
-  it('selects what state, check and audit report, who read everything all the same @slow', async () => {
+  it('narrows what state, check and audit report @slow', async () => {
     const run = async (command: string, search?: string): Promise<string> => {
       const words = [command, ...(search === undefined ? [] : ['--where', search])];
       return (await runCommand([...words, ...Object.keys(merged)], merged)).output;
