@@ -62,7 +62,8 @@ describe('the grammars', () => {
   }
 
   for (const name of fixtures) {
-    it(`colour every line of ${name} as it says`, () => assertFixture(name, readFixture(name)));
+    it(`colour every line of ${name} as its assertions say`, () =>
+      assertFixture(name, readFixture(name)));
 
     it(`colour ${name} alike with a carriage return at the end of every line`, () => {
       const fixture = readFixture(name);
@@ -126,7 +127,7 @@ describe('the engine of the editor', () => {
     grammars = [audit, decoded, ...others];
   });
 
-  it('carries nothing from any line into the next', () => {
+  it('carries no state from one line into the next', () => {
     fc.assert(
       fc.property(hostileLine, (line) => {
         for (const grammar of grammars) {
@@ -137,7 +138,7 @@ describe('the engine of the editor', () => {
     );
   });
 
-  it('reads a long line of any kind once, and not again from each of its places', () => {
+  it('tokenises a long line of any kind in linear time', () => {
     const starts = [
       '',
       '/',

@@ -249,7 +249,7 @@ describe('the cause of a refusal', () => {
       );
   });
 
-  it('is no guess if it is a wrong role', () => {
+  it('is not password guessing if the role was wrong', () => {
     const [finding, ...more] = beforeLogin((cluster) => wrongRole(cluster, 6));
     assert.deepEqual([finding?.level, finding?.rule.id, more], ['medium', 'refused-logins', []]);
     assert.match(
@@ -263,7 +263,7 @@ describe('the cause of a refusal', () => {
     );
   });
 
-  it('is no old password if a wrong role follows a change of password', () => {
+  it('is not an old password if a wrong role follows a password change', () => {
     const happens: Scenario = (cluster) => {
       reset(cluster);
       wrongRole(cluster, 6);
