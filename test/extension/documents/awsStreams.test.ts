@@ -228,7 +228,7 @@ describe('a stream of CloudWatch Logs', () => {
       assert.deepEqual(shownEvents(document), messages(events.slice(0, here)));
     });
 
-    it('shows them in its decoded view, too, and says when there are none', async () => {
+    it('shows newer events in its decoded view too', async () => {
       await vscode.window.showTextDocument(streamUri(address));
       await vscode.commands.executeCommand('cloudhsm.openAsText');
       const { document } = activeEditor();

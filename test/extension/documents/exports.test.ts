@@ -139,7 +139,7 @@ describe('exported events', () => {
     assert.doesNotMatch(exported('ndjson', of), /bob/);
   });
 
-  it('replace a file whole, and leave nothing behind when that fails', async () => {
+  it('replace a file atomically, and leave no temporary file after a failure', async () => {
     const uri = await file('export/whole.csv', 'old');
     await writeFileAtomically(uri, new TextEncoder().encode('new'));
     assert.equal(await readFile(uri.fsPath, 'utf8'), 'new');
@@ -152,7 +152,7 @@ describe('exported events', () => {
     );
   });
 
-  it('leave no folder behind that was cancelled half-way', async () => {
+  it('leave no folder behind if the export is cancelled', async () => {
     const abort = new AbortController();
     const base = await file('export/cancelled.txt', '');
     const target = vscode.Uri.joinPath(base, '../evidence-cancelled');

@@ -105,7 +105,7 @@ describe('the cursor stays at its event, raw and decoded, while older events com
   });
 
   for (const [index, at] of [60, 199].entries()) {
-    it(`in a merged view, where they come in between as well: line ${at}${dataMark(index)}`, async () => {
+    it(`in a merged view, where older events are also inserted in between: line ${at}${dataMark(index)}`, async () => {
       const sources = await newest('hsm-quiet', 'hsm-busy');
       await staysAtItsEvent(viewUri({ sources, search: '' }), at);
     });

@@ -21,7 +21,7 @@ describe('long lists in the tree', () => {
   const source = (): CloudWatchSource =>
     new CloudWatchSource({ name: 'prod', region: 'us-east-1', endpoint: endpoint.url });
 
-  it('are narrowed by name at the service, where 500 streams are not all loaded', async () => {
+  it('are filtered by name at the service if not all 500 streams are loaded', async () => {
     const { tree, row, rows } = treeOf({ prod: source() });
     const cluster = await row('cluster-a', await row('prod'));
     await tree.filter(cluster.node as ClusterNode, 'hsm-00');

@@ -122,7 +122,7 @@ describe('a connection that is added or moved to another region', () => {
     });
   }
 
-  it('says that reading was not tested where there is no stream', async () => {
+  it('says that reading was not tested if there is no stream', async () => {
     await add('eu-west-2');
     assert.match(said[0]?.[0] ?? '', /Reading was not tested: cluster-new has no log stream yet/);
   });

@@ -83,7 +83,7 @@ describe('the endpoint', () => {
     );
   });
 
-  it('knows the access keys that it is told, and no other', async () => {
+  it('accepts only the configured access keys', async () => {
     const { endpoint, client, stop } = await startEndpointClient({ accessKeyIds: ['AKIDOTHER'] });
     const other = clientOf(endpoint, {
       credentials: { accessKeyId: 'AKIDOTHER', secretAccessKey: 'secret' },
@@ -157,7 +157,7 @@ describe('the endpoint', () => {
     await once(socket, 'close');
   });
 
-  it('stops by itself when nobody has asked anything for a while', async () => {
+  it('stops by itself after being idle', async () => {
     const waits: { resolve: () => void; signal: AbortSignal }[] = [];
     const endpoint = await startEndpoint({
       idleMs: 1000,

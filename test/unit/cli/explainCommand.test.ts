@@ -118,7 +118,7 @@ describe('the explain command', () => {
     assert.match(complaints, /is a file\. .*explain - < FILE/);
   });
 
-  it('takes pasted text that begins with dashes for text, not for an option', async () => {
+  it('treats pasted text that begins with dashes as text, not as an option', async () => {
     const { code, output } = await explain([
       '--- FAIL: TestSign: pkcs11: 0xB3: CKR_SESSION_HANDLE_INVALID',
     ]);

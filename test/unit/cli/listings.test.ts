@@ -130,7 +130,7 @@ describe('a list among the inputs', () => {
     }
   });
 
-  it('is said to be missing from JSON and CSV if it is alone', async () => {
+  it('gets a note that JSON and CSV do not show it, if it is alone', async () => {
     for (const command of ['summary --format json', 'state --format json', 'state --format csv']) {
       const run = await runOnDisk([...command.split(' '), path.join(folder, 'keys.json')]);
       assert.match(run.complaints, /only --format text shows the listed/, command);

@@ -118,7 +118,7 @@ describe('the command as a process', () => {
     assert.match(output, /CN_LOGIN/);
   });
 
-  it('reads events behind the prefixes of other tools, each with its own stream @slow', async () => {
+  it('reads events after the prefixes of other tools, each with its own stream @slow', async () => {
     const tailed = [1, 2, 3].map(
       (sequence) =>
         `2026-03-12T03:12:0${sequence}.000000+00:00 hsm-aaaaaaaaaa${sequence % 2} ${event(sequence, 'CN_LOGIN')}`,

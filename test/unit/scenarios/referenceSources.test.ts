@@ -100,7 +100,7 @@ for (const [name, rows] of Object.entries(tables)) {
       }
     });
 
-    it('should say of an inferred meaning that it is one', () => {
+    it('should say “probably” in every inferred meaning', () => {
       for (const { meaning, confidence } of rows) {
         if (confidence === 'inferred') assert.match(meaning, /\bprobably\b/i);
       }

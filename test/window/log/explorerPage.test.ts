@@ -413,7 +413,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.ok((await page.locator('.table .grid').boundingBox())!.height > 300);
   });
 
-  it('has the filters behind a button where there is little room', async () => {
+  it('puts the filters behind a button in a narrow tab', async () => {
     await open({ size: { width: 600, height: 700 } });
     await show();
     const facet = page.getByRole('button', { name: 'signing_app 6' });

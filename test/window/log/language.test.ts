@@ -289,7 +289,7 @@ describe('reading an audit log with the tools of the editor', () => {
   });
 
   for (const theme of themes) {
-    it(`has readable hints behind values in ${theme}, and none when they are off`, async () => {
+    it(`has readable hints after values in ${theme}, and none when they are off`, async () => {
       const colours = { 'workbench.colorTheme': themeSetting(theme) };
       await changeSettings(window(), { ...colours, 'cloudhsm.inlayHints': 'on' });
       await window().openFile('way.hsmaudit');

@@ -27,7 +27,7 @@ describe('the clock of the explorer', () => {
     assert.equal(span('2026-03-08T14:00:54Z'), '7 March – 8 March');
   });
 
-  it('tells local time, with days that follow the changes of the clocks', () => {
+  it('shows local time, with days that follow daylight saving changes', () => {
     const days = [
       ['Europe/Berlin', '2026-03-28T23:00Z', '2026-03-29T22:00Z'],
       ['Europe/Berlin', '2026-10-24T22:00Z', '2026-10-25T23:00Z'],

@@ -60,7 +60,7 @@ describe('a log taken out of its container', () => {
       return new ClusterRecord([{ table, name: 'file' }]).hsms.map(({ name }) => name);
     };
 
-    it('has them told apart by their session handles if it names none', () => {
+    it('tells them apart by their session handles if it names none', () => {
       const hsms = hsmsWith(() => false);
       assert.equal(hsms.filter((name) => name.startsWith('hsm-0x')).length, streams.length);
     });

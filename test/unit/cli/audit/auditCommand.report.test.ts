@@ -148,7 +148,7 @@ describe('the body of a report', () => {
     assert.deepEqual(schemaFaults('audit', json), []);
   });
 
-  it('tells bulk work in one row, so that it buries nothing', async () => {
+  it('summarises bulk work in one row', async () => {
     const { hsms } = play((cluster) => {
       makeKeys(cluster, 50);
     });

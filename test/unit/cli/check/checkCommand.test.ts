@@ -128,7 +128,7 @@ describe('the findings of a check as SARIF', () => {
     );
   });
 
-  it('say what is no event, and what could not be read', async () => {
+  it('report text that is not an event, and files that could not be read', async () => {
     const { output } = await runCommand(['check', '--format', 'sarif', 'a.log', 'b.log'], {
       'a.log': `${event(0)}Timx: \u001b[2J\n\n${event(1)}`,
       'b.log': systemError('EACCES'),
@@ -381,7 +381,7 @@ describe('the check of what was not all read', () => {
     assert.equal(output.match(/119\d more findings/g)?.length, 2);
   });
 
-  it('ends with 1 where text is no event, and says so in the verdict', async () => {
+  it('exits with 1 if some text is not an event, and says so in the verdict', async () => {
     const text = `${event(0)}Timx: lost\n\n${event(1)}`;
     const { output, code } = await runCommand(['check', 'a.log'], { 'a.log': text });
     assert.match(output, /no notes\.\nText in 1 place is not an event\.\n$/);

@@ -55,7 +55,7 @@ describe('a profile with MFA on the command line', () => {
     assert.deepEqual(services.asked, []);
   });
 
-  it('says what to do where there is no terminal', async () => {
+  it('says what to do if there is no terminal', async () => {
     const { code, complaints } = await clusters();
     assert.equal(code, 1);
     assert.match(complaints, /there is no terminal to ask for it\. Run this in a terminal, or /);

@@ -102,7 +102,7 @@ describe('counting events', () => {
     });
   }
 
-  it('takes a name in any case for one user', async () => {
+  it('counts a name as one user whatever its letter case', async () => {
     const rows = await rowsOf(logins, '--by', 'user');
     assert.deepEqual(
       rows.map(({ user, events }) => `${user} ${events}`),

@@ -122,7 +122,7 @@ describe('decoding files on the command line', () => {
     assert.match(short.complaints, /the time of 1 event \(from line 2 on\) has no seconds/);
   });
 
-  it('knows the form of a file behind a byte order mark', async () => {
+  it('detects a file’s format after a byte order mark', async () => {
     const escaped = `${JSON.stringify(event).slice(1, -1)}\n`;
     const plain = await decoded({ 'a.log': escaped });
     assert.match(plain.output, /CN_LOGIN/);
@@ -227,7 +227,7 @@ describe('decoding files on the command line', () => {
     );
   });
 
-  it('reads UTF-8 and UTF-16, with a byte order mark that is no text', async () => {
+  it('reads UTF-8 and UTF-16, and skips the byte order mark', async () => {
     const { output } = await decoded({ 'a.log': event });
     for (const bytes of [Buffer.from(`\ufeff${event}`), utf16(event, false), utf16(event, true)]) {
       assert.deepEqual(await decoded({ 'a.log': bytes }), { code: 0, output, complaints: '' });

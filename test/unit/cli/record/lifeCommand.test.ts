@@ -70,7 +70,7 @@ describe('the story of a key or user @slow', () => {
     assert.match(story, /10:26:03 .* Exported key 262152 .*\[high \w+\]$/m);
   });
 
-  it('tells a failure that comes back every day once', async () => {
+  it('lists a daily failure only once', async () => {
     const refusal = (day: number): string =>
       `Time: 03/1${day}/26 03:00:00.000000, usecs:${1773111600 + day * 86_400}000000\nSequence No : 0x${day}\nReboot counter : 0x1\nOpcode : CN_LOGIN (0xd)\nSession Handle : 0x1014006\nResponse : 163:HSM Error: RET_USER_LOGIN_FAILURE\nUser Name : bob\nUser Type : CN_CRYPTO_USER (1)\n\n`;
     const a = [0, 1, 2, 3].map(refusal).join('');

@@ -276,7 +276,7 @@ describe('the life of a user or a key', () => {
     );
   });
 
-  it('has what a user did, also where no event prints the name', async () => {
+  it('includes what a user did even if the event does not print the name', async () => {
     const { events } = await report('life', '--user', 'payments_app');
     assert.ok(events.some(({ opcode, by }) => opcode === 'CN_WRAP_KEY' && by === 'payments_app'));
   });

@@ -249,7 +249,7 @@ describe('an event that is dated a year ahead @slow', () => {
 });
 
 describe('a search that matches no event', () => {
-  it('is not said to have no open incidents', async () => {
+  it('is not reported as “No open incidents”', async () => {
     const files = filesOf(moved(busy(0.1), () => 0));
     const { output } = await auditFiles(files, ['--where', 'routine-stopped']);
     assert.match(output, /^No event matches the search/m);

@@ -161,7 +161,7 @@ describe('an answer on files', () => {
       assert.equal(output, (await runOnDisk([...words, '--sample'])).output);
     });
 
-    it('takes a file without a name for the HSM with which it shares events', async () => {
+    it('assigns an unnamed file to the HSM with which it shares events', async () => {
       const before = await runOnDisk(['state', logs]);
       write('logs/again.log', joined(hsms[0]!.events.slice(3)));
       assert.equal((await runOnDisk(['state', logs])).output, before.output);
@@ -209,7 +209,7 @@ describe('an answer on files', () => {
     assert.match(output, /30 sequence numbers are missing/);
   });
 
-  it('takes rotated files without a name for one HSM', async () => {
+  it('treats unnamed rotated files as one HSM', async () => {
     const { events } = hsms[0]!;
     write('rotated/audit.log.1', joined(events.slice(0, 12)));
     write('rotated/audit.log', joined(events.slice(12)));
@@ -239,7 +239,7 @@ describe('an answer on files', () => {
       hsms.map(({ name, events }) => record(group, name, events)).join('');
     const lambda = record('/aws/lambda/orders', 'a', ['START RequestId: 1']);
 
-    it('counts control records and other log groups, and takes them for no fault', async () => {
+    it('counts control records and other log groups, and does not fail on them', async () => {
       write('s3/1', gzipSync(lambda + own('/centralized/111122223333/audit') + lambda));
       write('s3/2', gzipSync(record('', '', ['CWL CONTROL MESSAGE'], 'CONTROL_MESSAGE')));
       write('s3/3', gzipSync(lambda));
@@ -361,7 +361,7 @@ describe('an answer on files', () => {
   });
 
   for (const format of ['text', 'html']) {
-    it(`keeps to --fail-on when nobody reads its ${format} @slow`, async () => {
+    it(`still honours --fail-on if the pipe for its ${format} is closed @slow`, async () => {
       const child = spawn(process.execPath, [
         program,
         'audit',

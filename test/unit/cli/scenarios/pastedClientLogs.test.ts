@@ -270,7 +270,7 @@ describe('what people paste', () => {
     }
   });
 
-  it('is no client log if it has nothing to do with an HSM', () => {
+  it('is not a client log if it has nothing to do with an HSM', () => {
     for (const text of [
       '{"ok":false,"error_code":400,"description":"Bad Request"}',
       'AuthenticationException: USER_NOT_FOUND, Response Code: 401',

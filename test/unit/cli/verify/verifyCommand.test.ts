@@ -170,7 +170,7 @@ describe('verify', () => {
     assert.equal((await verdicts(rawFiles(renamed), unnamed))[0], 1);
   });
 
-  it('does not take an unnamed file of a new HSM for one that is there', async () => {
+  it('does not mistake an unnamed file of a new HSM for a known HSM', async () => {
     const ofB = events.filter(({ stream }) => stream === hsmB);
     assert.equal((await verdicts({ ...rawFiles(ofA), 'new.log': text(ofB) }, ofA))[0], 0);
   });

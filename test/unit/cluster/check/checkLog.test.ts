@@ -161,7 +161,7 @@ describe('the check of a log', () => {
     assert.deepEqual(alarms(joined(texts)), []);
   });
 
-  it('finds an event that was cut anywhere behind its first line, and only that', () => {
+  it('finds an event that was cut anywhere after its first line, and only that', () => {
     fc.assert(
       fc.property(logWithPlace, fc.double({ min: 0, max: 1, noNaN: true }), ({ log, at }, part) => {
         const texts = log.events.map(log.write);

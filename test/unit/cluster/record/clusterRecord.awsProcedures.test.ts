@@ -109,7 +109,7 @@ describe('the sender of a command', () => {
     return stateAt(record, record.last).logins.length;
   };
 
-  it('is no user for a backup or a restore, whatever its connection', () => {
+  it('is not a user for a backup or a restore, whatever its connection', () => {
     const commands = ['BACKUP_BEGIN', 'BACKUP_END', 'RESTORE_BEGIN', 'RESTORE_END', 'WRAP_KEY 7'];
     const record = scriptedRecord(
       ...onOne('1.2 LOGIN app', ...commands.map((one) => `1.2 ${one}`)),

@@ -26,7 +26,7 @@ function named(
 }
 
 describe('the record of a cluster', () => {
-  it('says of each event who sent the command', () => {
+  it('names the sender of each event', () => {
     for (const seed of seeds) {
       for (const { event, name } of named(clusterStory(seed))) {
         assert.equal(name, event.by, `${event.opcode} ${event.hsm} ${event.sequence}`);

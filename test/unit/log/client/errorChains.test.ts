@@ -158,7 +158,7 @@ describe('an error that no table has', () => {
     assert.ok(!looksLikeClientLog(logged('ERROR', 'Invalid token')));
   });
 
-  it('is quoted by explain even if it names nothing, and is no explanation', async () => {
+  it('is quoted by explain even if it names nothing, but does not count as explained', async () => {
     const { descriptions, isExplained } = await explainWords(['Cannot stamp the invoice']);
     assert.deepEqual([descriptions[0]?.title, isExplained], ['Cannot stamp the invoice', false]);
   });
@@ -249,7 +249,7 @@ describe('the output of a tool', () => {
     assert.match(only(missing, ...traceback, 'PyKCS11.PyKCS11Error: Load (a.so)'), /^libcloudhsm/);
   });
 
-  it('takes a wrong password of NSS for a login only if the token is not its database', () => {
+  it('treats a wrong NSS password as a failed login only if the token is not NSS’s own database', () => {
     const line = (token: string) =>
       `certutil: could not authenticate to token ${token}.: SEC_ERROR_BAD_PASSWORD: The password is incorrect.`;
     assert.match(only(line('hsm1')), /PASSWORD: The password[^]*user:password/);
@@ -522,7 +522,7 @@ describe('a row of Logs Insights with the stream before the message', () => {
     assert.match(only(`2026-03-12 03:12:07.140,ecs/red/7,"${line}"`), /has failed$/m);
   });
 
-  it('is read whatever other columns it has, and its header is no line of the log', () => {
+  it('is read whatever other columns it has, and its header is skipped', () => {
     const row = `2026-03-12 03:12:07.140,1:/ecs/shop,ecs/red/7,"${logged('ERROR', 'no ""HSM""')}",7`;
     const lines = ['@timestamp,@log,@logStream,@message,@ptr', row];
     assert.match(only(...lines), /^ERROR .* no "HSM"$/m);
@@ -538,7 +538,7 @@ describe('the output of a tool that names PKCS #11 only above its last error', (
     assert.match(output, /\(1\)\s+Error: cannot sign a\.xml/);
   });
 
-  it('is no client log without that name, or if it goes on', () => {
+  it('is not a client log without that name, or if more output follows', () => {
     assert.equal(looksLikeClientLog(lines.slice(1).join('\n')), false);
     assert.equal(looksLikeClientLog([...lines, 'Done'].join('\n')), false);
   });

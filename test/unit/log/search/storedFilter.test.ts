@@ -29,7 +29,7 @@ describe('a filter that the first release stored', () => {
     );
   });
 
-  it('is no search when it is broken', () => {
+  it('yields no search if it is malformed', () => {
     assert.equal(searchOfStoredFilter(''), '');
     for (const query of [
       'users',

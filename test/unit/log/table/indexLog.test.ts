@@ -71,7 +71,7 @@ describe('the index', () => {
     );
   });
 
-  it('agrees with the decoder on events behind the time of an export, and indented', () => {
+  it('agrees with the decoder on events that are indented or follow an export’s timestamp', () => {
     const before = fc.constantFrom(
       '2026-03-12T03:12:07.140Z ',
       '2026-03-12T03:12:07.140Z\t',

@@ -132,12 +132,12 @@ describe('segments', () => {
     }
   });
 
-  it('take a Time line without a date for a line of the event', () => {
+  it('keep a Time line without a date in the current event', () => {
     const odd = `${login}\nTime : 5 s`;
     assert.deepEqual(events(odd), [odd]);
   });
 
-  it('take a Time line that is cut in its date for a new event', () => {
+  it('start a new event at a Time line that is cut within its date', () => {
     for (const cut of ['Time:', 'Time: 0', 'Time: 03/', 'Time: 03/12/2']) {
       assert.deepEqual(events(`${login}\n${cut}`), [login, cut]);
     }

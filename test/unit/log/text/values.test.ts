@@ -21,7 +21,7 @@ describe('the date of an event', () => {
     }
   });
 
-  it('is none for a day that does not exist', () => {
+  it('is undefined for a day that does not exist', () => {
     for (const [year, month, day] of [
       [2023, 2, 29],
       [2024, 2, 30],

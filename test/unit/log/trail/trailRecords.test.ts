@@ -170,7 +170,7 @@ describe('a decoded event of CloudTrail', () => {
     assert.match(ended({ eventType: 'AwsServiceEvent' }) ?? '', /by itself/);
   });
 
-  it('tells a call of the API from what the service did itself, though the name is the same', () => {
+  it('distinguishes an API call from a service event of the same name', () => {
     const call = trailEvent(record({ eventName: 'DeleteBackup' }));
     const service = trailEvent(record({ eventName: 'DeleteBackup', eventType: 'AwsServiceEvent' }));
     assert.match(describeTrail(call, 'event').title, /^API call DeleteBackup$/);

@@ -182,7 +182,7 @@ describe('connections', () => {
     assert.deepEqual(settings.value, [production, staging]);
   });
 
-  it('do not overwrite settings that are no list', async () => {
+  it('do not overwrite a setting that is not a list', async () => {
     const { settings, connections } = connect({ production });
     await assert.rejects(connections.add(staging), HumanError);
     assert.deepEqual(settings.value, { production });

@@ -153,7 +153,7 @@ describe('opening a log', () => {
     );
   });
 
-  it('takes a carriage return in a log with line feeds for text', async () => {
+  it('keeps a carriage return as text in a log with line feeds', async () => {
     const forged = `${stored[0]}\nUser Name : x\rResponse : 0:HSM Return: SUCCESS`;
     assert.deepEqual(messages(await piped([Buffer.from(`${forged}\n`)])), [forged]);
   });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { tableRows } from '../../../../src/sources/insights/insightsTable';
 
 describe('a table of Logs Insights', () => {
-  it('has the columns in the order of the query, also where rows leave some out', () => {
+  it('has the columns in the query’s order, even if rows leave some out', () => {
     const row = (...names: readonly string[]) => ({
       fields: names.map((name) => [name, `${name}!`] as const),
       pointer: undefined,

@@ -256,7 +256,7 @@ describe('the library of queries', () => {
     assert.deepEqual(objects(ofOne), shownKeys(events));
   });
 
-  it('tells the last event of each HSM', async () => {
+  it('gives the last event of each HSM', async () => {
     const byStream = grouped(audit, ({ stream }) => stream);
     assert.deepEqual(
       objects(await library('last-event')),

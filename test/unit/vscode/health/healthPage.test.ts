@@ -54,7 +54,7 @@ describe('the page of a health view', () => {
     );
   });
 
-  it('does not say that there are no points where they could not be read', () => {
+  it('does not say “no data points” if the points could not be read', () => {
     const range = { from: 0, to: 20 * minute };
     const unread = [{ metric: 'HsmSessionCount' as const, hsm: 'hsm-a' }];
     const metrics = { range, periodMs: minute, series: [], unread, notes: [] };

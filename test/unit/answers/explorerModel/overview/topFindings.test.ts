@@ -170,7 +170,7 @@ describe('what matters in the explorer', () => {
     assert.equal(chosen('failed'), undefined);
   });
 
-  it('tells the life of a key, with a line for each HSM that had it', () => {
+  it('shows the life of a key, with a lane for each HSM that had it', () => {
     const cluster = smallCluster();
     const client = cluster.connect().logIn('payments_app');
     const wrapping = client.makeTokenKey();

@@ -33,7 +33,7 @@ describe('a line of a client log', () => {
     );
   });
 
-  it('is read behind whatever a runtime, a journal or a terminal puts before it', () => {
+  it('is read after any prefix from a runtime, a journal or a terminal', () => {
     const record = clientRecord();
     const message = 'C_OpenSession failed, returning 0x00000006';
     for (const line of [
