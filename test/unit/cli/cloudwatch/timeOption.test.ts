@@ -63,7 +63,7 @@ describe('a time on the command line', () => {
     ['3h', '+1h', '2026-03-12T07:00:00.000Z 2026-03-12T08:00:00.000Z'],
     ['3h', '1h', '2026-03-12T07:00:00.000Z 2026-03-12T09:00:00.000Z'],
   ] as const) {
-    it(`from ${since} until ${until} resolves the end relative to the start`, () => {
+    it(`from ${since} until ${until} gives the right start and end`, () => {
       const { from, to } = timeRangeOf({ values: { since, until }, words: [] }, now);
       assert.equal([from, to].map((time) => new Date(time).toISOString()).join(' '), expected);
     });
