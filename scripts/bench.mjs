@@ -1,7 +1,7 @@
 // npm run bench: every bench, or those that are named, as Markdown tables.
 //
-//   npm run bench                            everything
-//   npm run bench -- hover decode            these benches
+//   npm run bench                            everything, in about half an hour
+//   npm run bench -- tasks explorer fetch    these benches, which docs/performance.md reports
 //   npm run bench -- decode --profile FOLDER also write a CPU profile of each into the folder
 //   npm run bench -- --trial                 smoke test: run each once on small input, without
 //                                            figures, using the existing build
@@ -25,7 +25,11 @@ import { root, setup } from './setup.mjs';
 
 /** @type {readonly Bench[]} */
 const benches = [
-  { name: 'cluster', what: 'the command line on 1 GB of a busy cluster with tabs', bundles: true },
+  {
+    name: 'tasks',
+    what: 'the command line on 1 GB of a busy cluster, beside ripgrep and DuckDB',
+    bundles: true,
+  },
   {
     name: 'forms',
     what: 'that cluster with tabs, CRLF and both layouts beside spaces',

@@ -20,7 +20,7 @@ import {
   timeWords,
   type Figure,
 } from './report';
-import { runProcess } from './wholeProcess';
+import { cliFile, runProcess } from './wholeProcess';
 
 const rounds = 5;
 const formats = ['text', 'html', 'md', 'sarif'] as const;
@@ -32,14 +32,8 @@ const growth = 4;
 const listedKeys = amount(16_666, 50);
 const maxListingMs = 500;
 
-const bundles = process.argv[2];
-const cli =
-  bundles === undefined
-    ? path.join(__dirname, '../../src/cli/main.js')
-    : path.join(bundles, 'cli.js');
-
 function run(...words: readonly string[]): () => number {
-  return () => runProcess(process.execPath, [cli, ...words])?.ms ?? NaN;
+  return () => runProcess(process.execPath, [cliFile, ...words])?.ms ?? NaN;
 }
 
 /** Writes the logs of a user who is refused `count` times, logs in, and exports as often. */

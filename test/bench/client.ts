@@ -4,29 +4,21 @@ import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { clientLogLines, containerLines } from '../fixtures/clientLines';
 import { printComparisons, type Comparison } from './comparisons';
+import { takeLines, writeLargeClientLog, type Lines } from './fixtures/clientLog';
 import { amount } from './measure';
 import { countWords, runBench } from './report';
 import { runProcess } from './wholeProcess';
 
 const size = amount(50_000_000, 50_000);
-/** A large log repeats twice that size ten times, too few for a unique line to be learned. */
-const copies = 10;
+const largeTimes = 20;
 const smallFiles = amount(5000, 10);
 const smallLines = 20;
 const formats = ['ndjson', 'csv', 'table'];
 
-type Lines = Iterator<string, never>;
-
-function take(log: Lines): string[] {
-  const lines = [];
-  for (let bytes = 0; bytes < size; bytes += lines.at(-1)!.length)
-    lines.push(`${log.next().value}\n`);
-  return lines;
-}
+const take = (log: Lines): string[] => takeLines(log, size);
 
 function largeLog(file: string, log: Lines): Comparison[] {
-  const part = Buffer.from(take(log).join('') + take(log).join(''));
-  for (let copy = 0; copy < copies; copy++) appendFileSync(file, part);
+  writeLargeClientLog(file, log, largeTimes * size);
   const theirs = `wc -l ${file}`;
   return [
     { ours: `summary ${file}`, theirs },
@@ -106,7 +98,7 @@ runBench(() => {
     const large = path.join(folder, 'large-debug.log');
     printComparisons(
       'Client logs',
-      `debug.log: ${countWords(size)} bytes; large-*: ${2 * copies} times as much; small: ${countWords(smallFiles)} files of ${smallLines} lines`,
+      `debug.log: ${countWords(size)} bytes; large-*: ${largeTimes} times as much; small: ${countWords(smallFiles)} files of ${smallLines} lines`,
       [
         ...largeLog(large, clientLogLines(1)),
         ...largeLog(path.join(folder, 'large-container.log'), containerLines(1)),

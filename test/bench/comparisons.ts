@@ -1,8 +1,7 @@
 import { statSync } from 'node:fs';
-import * as path from 'node:path';
 import { mediansInTurn } from './measure';
 import { countWords, printReport, timeWords, type Figure } from './report';
-import { runProcess } from './wholeProcess';
+import { cliFile, runProcess } from './wholeProcess';
 
 /** Shell commands to compare. */
 export interface Comparison {
@@ -10,6 +9,17 @@ export interface Comparison {
   readonly theirs?: string;
   /** The file to state a rate for. */
   readonly rate?: { readonly of: string };
+}
+
+/** Runs a shell script in which `cloudhsm-logs` is the build under test. @returns its time in ms */
+export function timeScript(script: string, nodeOptions: readonly string[] = []): number {
+  const cli = [process.execPath, ...nodeOptions, cliFile].map((word) => `'${word}'`).join(' ');
+  // `check` exits with 1 if it has findings.
+  const whole = `{ ${script.replace('cloudhsm-logs', cli)}; } > /dev/null || [ $? = 1 ]`;
+  const run = runProcess('sh', ['-c', whole]);
+  if (run === undefined)
+    throw new Error('This bench needs sh, grep and awk. On Windows, run it in Git Bash or WSL.');
+  return run.ms;
 }
 
 /** Times whole processes in turn, and prints each beside its alternative. */
@@ -20,22 +30,9 @@ export function printComparisons(
   folder: string,
   rounds = 5,
 ): void {
-  if (runProcess('sh', ['-c', ':']) === undefined)
-    throw new Error('This bench needs sh, grep and awk. On Windows, run it in Git Bash or WSL.');
-  const program = process.argv[2];
-  const cli =
-    program === undefined
-      ? path.join(__dirname, '../../src/cli/main.js')
-      : path.join(program, 'cli.js');
-  // `check` exits with 1 if it has findings.
-  const run = (script: string): number =>
-    runProcess('sh', [
-      '-c',
-      `{ ${script.replace('cloudhsm-logs', `'${process.execPath}' '${cli}'`)}; } > /dev/null || [ $? = 1 ]`,
-    ])!.ms;
   const scripts = compared.flatMap(({ ours, theirs = [] }) => [`cloudhsm-logs ${ours}`, theirs]);
   const ms = mediansInTurn<string>(
-    Object.fromEntries(scripts.flat().map((script) => [script, () => run(script)])),
+    Object.fromEntries(scripts.flat().map((script) => [script, () => timeScript(script)])),
     rounds,
   );
   const shown = (script: string): string =>

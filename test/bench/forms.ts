@@ -17,7 +17,7 @@ import { loadWithFakeVscode } from './fakeVscode';
 import { writeBusyCluster } from './fixtures/busyYear';
 import { amount, isTrial, mediansInTurn } from './measure';
 import { countWords, printTable, runBench, timeWords } from './report';
-import { runProcess } from './wholeProcess';
+import { cliFile, runProcess } from './wholeProcess';
 
 const bytes = amount(100e6, 1e5);
 /** Open as Text and the exports decode every event. */
@@ -47,11 +47,9 @@ const commands = [
 ];
 
 const sources = path.join(__dirname, '../../src');
-const [bundles, ...asked] = process.argv.slice(2);
+const asked = process.argv.slice(3);
 /** A trial leaves out most commands, because each starts five processes. */
 const chosen = isTrial && asked.length === 0 ? ['verify', 'Open', 'Export as CSV'] : asked;
-const cli =
-  bundles === undefined ? path.join(sources, 'cli/main.js') : path.join(bundles, 'cli.js');
 
 /** Works on a folder of logs and returns the processor time, in ms. */
 type TimedTask = (folder: string) => number;
@@ -60,7 +58,7 @@ function command(words: readonly string[]): TimedTask {
   // `check` and `audit` exit with 1 if they have findings.
   const script = '{ "$@" > /dev/null || [ $? = 1 ]; } && times';
   return (folder) => {
-    const line = [process.execPath, cli, ...words, folder];
+    const line = [process.execPath, cliFile, ...words, folder];
     const ofChildren = runProcess('sh', ['-c', script, 'sh', ...line])!.output.split('\n')[1]!;
     return [...ofChildren.matchAll(/(\d+)m([\d.]+)s/g)].reduce(
       (ms, [, minutes, seconds]) => ms + 60_000 * Number(minutes) + 1000 * Number(seconds),
@@ -72,7 +70,7 @@ function command(words: readonly string[]): TimedTask {
 function verify(folder: string): number {
   const saved = `${folder}.json`;
   if (!existsSync(saved)) {
-    writeFileSync(saved, runProcess(process.execPath, [cli, 'checkpoint', folder])!.output);
+    writeFileSync(saved, runProcess(process.execPath, [cliFile, 'checkpoint', folder])!.output);
   }
   return command(['verify', '--against', saved])(folder);
 }

@@ -12,7 +12,7 @@ import { writeLog } from './fixtures/writeLog';
 import { amount, mediansInTurn } from './measure';
 import { PeakMemory } from './peakMemory';
 import { countWords, printReport, ratio, runBench, sizeWords, timeWords } from './report';
-import { runProcess } from './wholeProcess';
+import { cliFile, runProcess } from './wholeProcess';
 
 const rounds = 3;
 const maxBesideState = 1.3;
@@ -20,12 +20,6 @@ const maxBesideWc = 50;
 const maxBytes = 900e6;
 const exceptions = amount(2000, 5);
 const growth = 10;
-
-const bundles = process.argv[2];
-const cli =
-  bundles === undefined
-    ? path.join(__dirname, '../../src/cli/main.js')
-    : path.join(bundles, 'cli.js');
 
 /**
  * Writes a log of exports, each an incident of its own, and rules with an exception for every other key.
@@ -60,7 +54,11 @@ function verdictBench(folder: string): void {
   const run =
     (name: string, ...words: readonly string[]) =>
     (): number => {
-      const done = runProcess(process.execPath, [...memory.nodeOptions, cli, ...words], 'ignore');
+      const done = runProcess(
+        process.execPath,
+        [...memory.nodeOptions, cliFile, ...words],
+        'ignore',
+      );
       memory.note(name);
       return done?.ms ?? NaN;
     };

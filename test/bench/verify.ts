@@ -11,23 +11,17 @@ import { busyHsm, writeBusyYear } from './fixtures/busyYear';
 import { amount, mediansInTurn } from './measure';
 import { PeakMemory } from './peakMemory';
 import { type Figure, printReport, ratio, runBench, sizeWords, timeWords } from './report';
-import { runProcess } from './wholeProcess';
+import { cliFile, runProcess } from './wholeProcess';
 
 const rounds = 3;
 const maxRatio = 3;
-
-const bundles = process.argv[2];
-const cli =
-  bundles === undefined
-    ? path.join(__dirname, '../../src/cli/main.js')
-    : path.join(bundles, 'cli.js');
 
 function verifyBench(folder: string): void {
   const log = path.join(folder, `${busyHsm}.log`);
   const saved = path.join(folder, 'checkpoint.json');
   writeBusyYear(log, amount(1e9, 2e6));
   const memory = new PeakMemory(folder);
-  const hooked = [...memory.nodeOptions, cli];
+  const hooked = [...memory.nodeOptions, cliFile];
   const run =
     (command: string, ...words: readonly string[]) =>
     (): number => {

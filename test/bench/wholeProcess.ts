@@ -1,4 +1,11 @@
 import { spawnSync } from 'node:child_process';
+import * as path from 'node:path';
+
+/** The command line in the bundle folder that a bench is given, or else in the compiled sources. */
+export const cliFile =
+  process.argv[2] === undefined
+    ? path.join(__dirname, '../../src/cli/main.js')
+    : path.resolve(process.argv[2], 'cli.js');
 
 const maxOutput = 1 << 20;
 /** Loading these certificates triples Node's startup time. */
