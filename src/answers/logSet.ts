@@ -33,6 +33,7 @@ export class LogSet {
   private overlap: Overlap | undefined;
   private replayed: ClusterRecord | undefined;
   private timed: ClusterRecord | undefined;
+  private noted: readonly Note[] | undefined;
   private attributed: ClusterRecords | undefined;
   /** The records of an earlier set, until they are continued. */
   private before: { replayed?: ClusterRecord | undefined; attributed?: ClusterRecords | undefined };
@@ -173,6 +174,10 @@ export class LogSet {
 
   /** What an answer from the record lacks, and how the listings fit it. */
   *recordNotes(): Steps<readonly Note[]> {
+    return (this.noted ??= yield* this.findRecordNotes());
+  }
+
+  private *findRecordNotes(): Steps<readonly Note[]> {
     const record = yield* this.record();
     const open = l10n.t('it has a page token or an unfinished query, and no file continues it.');
     const lacksPage = (file?: string): Note => ({ code: 'next-page', file, sentence: open });

@@ -331,10 +331,14 @@ export class InputNotes {
     this.addNote({ code, file, sentence });
   }
 
-  /** @param isOfSet whether it is from `LogSet.recordNotes`, whose faults an audit finds by itself */
-  addNote(note: Note, isOfSet = false): void {
+  private addNote(note: Note): void {
     const fault = faultOf(note);
-    if (fault !== undefined && !isOfSet) this.faults.push(fault);
+    if (fault !== undefined) this.faults.push(fault);
+    this.show(note);
+  }
+
+  /** Reports a note without making it a fault of the input. An audit gets a set's faults from the set. */
+  show(note: Note): void {
     this.all.push(note);
     this.onNote?.(note);
   }

@@ -132,7 +132,7 @@ export async function readCluster(
     return undefined;
   }
   const record = watched(set.record(), l10n.t('Replaying the events'), io);
-  for (const note of atOnce(set.recordNotes())) complaints.addNote(note, true);
+  for (const note of atOnce(set.recordNotes())) complaints.show(note);
   const hasEvents = set.logs.some(({ log }) => log.table.length > 0);
   if (hasEvents && !Number.isFinite(record.first)) tell(io, whyNoRecord(set.logs));
   return { set, record };
