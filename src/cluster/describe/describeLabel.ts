@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { nameInPath } from '../../log/containers/streamNames';
 import type { AuditField, CertificateField } from '../../log/event/auditEvent';
 import { inferredLabel, kmsKeyId, labelledHandle } from '../../log/listings/keyLabel';
 import type { Description } from '../../log/reference/description';
@@ -29,7 +30,7 @@ export function describeLabel(
     [l10n.t('Type'), key.type],
     [l10n.t('Owner'), key.owner],
   ] as const;
-  const file = key.listing.file.split(/[/\\]/).at(-1) ?? '';
+  const file = nameInPath(key.listing.file);
   return [
     {
       title: labelledHandle(key.handle, key.isLabelInferred ? inferredLabel(key.label) : key.label),

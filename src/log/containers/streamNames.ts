@@ -6,6 +6,13 @@ export function clusterIn(name: string | undefined): string | undefined {
   return name === undefined ? undefined : clusterId.exec(name)?.[0];
 }
 
+/** The last part of a path of any system. An HSM that is known only by its file is named so. */
+export function nameInPath(path: string): string {
+  // A stream name in an export can be of any length.
+  const parts = path.slice(-1024).split(/[/\\]/);
+  return parts.findLast((part) => part !== '') ?? '';
+}
+
 /** A folder name must be exactly a cluster id: `cluster-staging` is not one. */
 const clusterFolder = /^cluster-[0-9a-zA-Z]{11,20}$/;
 

@@ -1,3 +1,4 @@
+import { nameInPath } from '../containers/streamNames';
 import type { ExactNumber } from '../text/exactNumber';
 import type { KeyStoreCall } from '../trail/keyStoreCall';
 import type { TrailEvent } from '../trail/trailEvent';
@@ -153,9 +154,8 @@ const usecsPerDay = 86_400_000_000;
 
 /** The UTC day of a date in a file's own name: `keys-2026-04-17.json`, `keys_20260417.txt`. */
 export function dayInName(file: string): ListingTime | undefined {
-  const name = file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
   const dates = /(?<!\d)(20\d\d)([-_.]?)(\d\d)\2(\d\d)(?:\d{4}|\d{6})?(?!\d)/g;
-  for (const [, year, , month, day] of name.matchAll(dates)) {
+  for (const [, year, , month, day] of nameInPath(file).matchAll(dates)) {
     const date = `${year ?? ''}-${month ?? ''}-${day ?? ''}`;
     const ms = Date.parse(date);
     if (Number.isNaN(ms) || !new Date(ms).toISOString().startsWith(date)) continue;

@@ -1,5 +1,6 @@
 /** Turns the faults in the data into findings: one for each kind and HSM. */
 import * as l10n from '@vscode/l10n';
+import { nameInPath } from '../../../log/containers/streamNames';
 import { hsmIdIn, isGuessedName } from '../../../log/event/hsmId';
 import { groupedBy } from '../../../log/maps';
 import type { AuditContext } from '../activity/auditContext';
@@ -9,7 +10,7 @@ import { gradeOf } from '../rules/levels';
 import type { Exception } from '../rules/rule';
 import type { ColumnOf } from '../rules/tableSchemas';
 import { byTime, dayOf, distinct } from '../series';
-import { describeFaults, nameInPath } from './faultWords';
+import { describeFaults } from './faultWords';
 import type { Finding } from './finding';
 
 type FaultRow = FactRow<ColumnOf<'faults'>> & { readonly fault: Fault };

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { nameInPath } from '../../../log/containers/streamNames';
 import { hsmIdIn } from '../../../log/event/hsmId';
 import { printable } from '../../../log/text/printable';
 import { eventCount } from '../../../log/text/quantities';
@@ -66,10 +67,6 @@ const words: Readonly<Record<FaultKind, Words>> = {
     'Save the list again, in several files if it is large.',
   ],
 };
-
-export function nameInPath(path: string): string {
-  return /[^/\\]*(?=[/\\]*$)/.exec(path.slice(-1024))?.[0] ?? path;
-}
 
 /** The cause of the first fault as a clause, and whether there are other kinds. */
 export function formatFaults(faults: readonly Fault[]): string {

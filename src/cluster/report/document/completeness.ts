@@ -1,5 +1,6 @@
 /** The first page's timeline of the HSMs' logs. */
 import * as l10n from '@vscode/l10n';
+import { nameInPath } from '../../../log/containers/streamNames';
 import { printable } from '../../../log/text/printable';
 import { counted, eventCount, formatInteger } from '../../../log/text/quantities';
 import { differs } from '../../checkpoints/checkpointTest';
@@ -10,7 +11,7 @@ import { type Hsm, missingEvents } from '../../record/tables/hsms';
 import { hsmsOf } from '../periodFacts';
 import type { Section, Stretch, Text, Timeline } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { column, hsmName, note } from './wording';
+import { column, note } from './wording';
 
 /** So many fit on the page beside all else. */
 const maxHsms = 5;
@@ -82,7 +83,7 @@ function timeline(hsms: readonly Hsm[], known: DocumentFacts): Timeline {
       .reduce((sum, range) => sum + range.events, 0);
     return [
       group.length === 1
-        ? printable(hsmName(group.join()), 24)
+        ? printable(nameInPath(group.join()), 24)
         : l10n.t('{0} more HSMs', group.length),
       first <= last ? calendar.days(first, last) : '–',
       formatInteger(group.reduce((sum, name) => sum + (eventCounts.get(name) ?? 0), 0)),

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { nameInPath } from '../../../log/containers/streamNames';
 import { shortHsm } from '../../../log/event/hsmId';
 import { printable } from '../../../log/text/printable';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
@@ -9,7 +10,7 @@ import type { Place } from '../../record/recordLog';
 import type { Access } from '../periodFacts';
 import type { ReportRequest } from '../report';
 import type { Inline, Text } from './document';
-import { type Calendar, hsmName, muted } from './wording';
+import { type Calendar, muted } from './wording';
 
 /** The input shared by all sections. */
 export interface DocumentFacts extends ReportRequest {
@@ -68,7 +69,7 @@ export function sentenceOf(
 /** The HSMs that logged some events, by the start of their ids. */
 export function hsmsNamed(events: readonly Place[], facts: RecordFacts): Inline {
   const names = distinct(events.map((event) => facts.hsmOf(event))).map((name) =>
-    printable(shortHsm(hsmName(name)), 16),
+    printable(shortHsm(nameInPath(name)), 16),
   );
   return muted(names.length > 2 ? l10n.t('{0} HSMs', names.length) : names.join(', '));
 }

@@ -1,5 +1,6 @@
 /** Who added and deleted each HSM, according to CloudTrail. */
 import * as l10n from '@vscode/l10n';
+import { nameInPath } from '../../../log/containers/streamNames';
 import { printable } from '../../../log/text/printable';
 import { formatCaller } from '../../findings/detect/calls/callWords';
 import { formatSome } from '../../findings/phrases';
@@ -7,7 +8,7 @@ import type { ClusterCall } from '../../names/clusterCalls';
 import { hsmsOf } from '../periodFacts';
 import type { Block } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { column, heading, hsmName, note, tableOf } from './wording';
+import { column, heading, note, tableOf } from './wording';
 
 export function hsmCallBlocks({ facts, calendar }: DocumentFacts): readonly Block[] {
   const { calls } = facts.record.names;
@@ -18,7 +19,7 @@ export function hsmCallBlocks({ facts, calendar }: DocumentFacts): readonly Bloc
     return hasHappened ? l10n.t('Not in the events that were read') : '–';
   };
   const sources = calls.sources.map(({ file, sha256 }) =>
-    sha256 === undefined ? printable(file) : `${printable(hsmName(file))} (SHA-256 ${sha256})`,
+    sha256 === undefined ? printable(file) : `${printable(nameInPath(file))} (SHA-256 ${sha256})`,
   );
   return [
     heading(l10n.t('Who added and deleted the HSMs')),
@@ -26,7 +27,7 @@ export function hsmCallBlocks({ facts, calendar }: DocumentFacts): readonly Bloc
       [column(l10n.t('HSM')), column(l10n.t('Added by')), column(l10n.t('Deleted by'))],
       hsmsOf(facts),
       (hsm) => [
-        hsmName(hsm.name),
+        nameInPath(hsm.name),
         cell(calls.on(hsm, 'CreateHsm'), true),
         cell(calls.on(hsm, 'DeleteHsm'), facts.endOf(hsm) <= facts.end),
       ],

@@ -1,5 +1,6 @@
 /** The sentences of the first page that say how far the log can be trusted. */
 import * as l10n from '@vscode/l10n';
+import { nameInPath } from '../../../log/containers/streamNames';
 import { counted, eventCount } from '../../../log/text/quantities';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
@@ -12,7 +13,6 @@ import { day, distinct } from '../../findings/series';
 import { missingEvents } from '../../record/tables/hsms';
 import type { Text } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { hsmName } from './wording';
 
 /** The lead of a sentence, and the rest without its full stop. A fault unless it is marked sound. */
 type Claim = readonly [lead: string, clause: string, isSound?: boolean];
@@ -40,7 +40,7 @@ function lackedByCheckpoint(
   const whose =
     hsms.length > 2
       ? l10n.t('{0} HSMs', hsms.length)
-      : formatList(hsms.map((hsm) => printable(hsmName(hsm), 24)));
+      : formatList(hsms.map((hsm) => printable(nameInPath(hsm), 24)));
   return l10n.t(
     'The checkpoint lacks {0} ({1})',
     hsms.length === 0 ? count : l10n.t('{0} of {1}', count, whose),
@@ -149,7 +149,7 @@ function lackingLogs(known: DocumentFacts): Claim | undefined {
   }
   const late = facts.gapsBetween(begin + day, facts.end).findLast(({ isBeginning }) => isBeginning);
   if (late === undefined) return undefined;
-  const hsm = printable(hsmName(late.hsm), 24);
+  const hsm = printable(nameInPath(late.hsm), 24);
   return [doubt, l10n.t('it lacks the events of {0} before {1}', hsm, calendar.day(late.to))];
 }
 

@@ -53,11 +53,6 @@ function partsOf(time: number): { day: number; month: string; year: number } {
   return { day: date.getUTCDate(), month, year: date.getUTCFullYear() };
 }
 
-/** An HSM that is known only by its file is named after that, without the folders. */
-export function hsmName(name: string): string {
-  return name.slice(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
-}
-
 export function levelOf(level: Level): Inline {
   return { kind: 'level', level, text: capitalised(formatLevel(level)) };
 }
