@@ -1,4 +1,7 @@
-/** Times the command line on random events, its worst case, against alternative tools. */
+/**
+ * Times the command line on random events against alternative tools. They are the worst case for the
+ * index, which is fastest when it can predict the next line.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';

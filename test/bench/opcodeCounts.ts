@@ -11,8 +11,9 @@ const rivals = [
   {
     name: 'ripgrep with awk',
     program: 'rg',
-    // A literal is faster than `^Opcode`, and awk is faster than `sort | uniq -c`.
-    script: `rg --no-config --mmap -INF Opcode *.log | LC_ALL=C awk '{n[$0]++} END {for (line in n) print n[line], line}'`,
+    // A literal is faster than `^Opcode`, and awk is faster than `sort | uniq -c`. With one thread,
+    // ripgrep streams its lines to awk instead of holding them back until a file ends.
+    script: `rg --no-config --mmap -j1 -INF Opcode *.log | LC_ALL=C awk '{n[$0]++} END {for (line in n) print n[line], line}'`,
   },
   {
     name: 'DuckDB',

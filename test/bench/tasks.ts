@@ -16,14 +16,12 @@ import { PeakMemory } from './peakMemory';
 import { countWords, printTable, runBench, timeWords } from './report';
 
 const bytes = amount(1e9, 5e5);
-const rounds = 5;
+const rounds = 3;
 const commands = [
   'summary cluster',
   'check cluster',
   'decode --format ndjson cluster',
-  'decode --format csv cluster',
   'decode cluster',
-  'state cluster',
   'audit cluster',
   'summary client.log',
   'decode client.log',
