@@ -8,16 +8,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatTimes, joinSentences } from '../../phrases';
-import {
-  day,
-  daysOf,
-  distinct,
-  eachInSteps,
-  hour,
-  longestPause,
-  shortestSpan,
-  week,
-} from '../../series';
+import { day, daysOf, distinct, eachInSteps, hour, longestPause, shortestSpan } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
 import { refusalSeries } from '../events/refusals';
@@ -38,7 +29,7 @@ const unusualAbsence = { length: hour, factor: 5 };
 /** This soon after an HSM has joined, a login may only replace a connection whose end was not logged. */
 const rejoinTime = hour;
 /** Only this much of a silence is compared, since work repeats weekly. */
-const comparedLength = week;
+const comparedLength = 7 * day;
 
 /** A pause that may be a silence. */
 interface Pause extends Stretch {

@@ -16,7 +16,7 @@ import { day, daysOf, hour, once, week } from '../../series';
 import { extractionTimes, isNear } from '../assumptions/measures';
 import type { Detection, Detector } from '../detector';
 
-/** Handles are given out again, so a key that is inserted later than this need not be the deleted one. */
+/** A key that is inserted this soon after its handle was deleted may be the same key. */
 const repairWindow = week;
 /** An HSM that has been quiet for less than this may merely have had nothing to log. */
 const idleTime = hour;
@@ -89,7 +89,7 @@ export const insertedKeys: Detector<ActionRow> = {
       for (const found of occasionsOf('key-inserted', foreign, context)) {
         const { rows, lowered = [] } = found;
         const isCopy = rows.every(({ time }) => explained.has(time));
-        // Another user's key need not be the same either.
+        // Handles are given out again, so another user's key need not be the same.
         const isRepair = rows.every(
           ({ keyDeletion, time, by }) =>
             keyDeletion !== undefined &&
