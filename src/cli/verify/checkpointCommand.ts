@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { checkpointOf, type NewCheckpoint } from '../../answers/questions/checkpoint';
 import { readCheckpoint } from '../../answers/questions/references';
-import { eventsByVerdict, startOfDay } from '../../answers/questions/verify';
+import { eventsByVerdict } from '../../answers/questions/verify';
 import { checkpointText } from '../../cluster/checkpoints/checkpointFile';
 import { formatInteger } from '../../log/text/quantities';
-import { formatIsoRange } from '../../sources/fetch/fetchMessages';
+import { isoTime } from '../../log/time/moments';
 import { untilOption } from '../cloudwatch/timeOption';
 import { type Command, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
@@ -22,7 +22,9 @@ export const checkpoint: Command = {
       about: () => l10n.t('the last checkpoint, whose hashes are carried forward'),
       selects: true,
     },
-    since: momentOption(() => l10n.t('with --previous or --until, start on this day (UTC): 7d')),
+    since: momentOption(() =>
+      l10n.t('start on this day (UTC): 7d. Use --previous to keep the earlier days'),
+    ),
     until: untilOption,
     ...comparedOptions,
   },
@@ -39,11 +41,7 @@ export const checkpoint: Command = {
     ),
     l10n.t('it was not written: input could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) =>
-    validateInputs(words, 'previous') ??
-    (words.values.since !== undefined && (words.values.previous ?? words.values.until) === undefined
-      ? l10n.t('--since needs --previous, which has the hashes of the earlier days, or --until')
-      : undefined),
+  validate: (words) => validateInputs(words, 'previous'),
   async run(words, io) {
     const complaints = new InputProblems(io);
     try {
@@ -60,8 +58,12 @@ export const checkpoint: Command = {
         run: watching(io),
       }).finally(() => complaints.end(false));
       await io.write(checkpointText(made.checkpoint));
-      const added = until && formatIsoRange({ from: startOfDay(since ?? 0), to: until });
-      if (added) tell(io, l10n.t('Only events from {0} were added.', added));
+      if (since !== undefined && previous === undefined) {
+        const sentence = 'Days before {0} are left out. To keep their hashes, use --previous.';
+        tell(io, l10n.t(sentence, isoTime(since).slice(0, 10)));
+      }
+      if (until !== undefined)
+        tell(io, l10n.t('Events from {0} on were not added.', isoTime(until)));
       if (reportFaults(made, io)) complaints.raise(exitCodes.found);
       return Math.min(complaints.exitCode, exitCodes.found);
     } catch (error) {

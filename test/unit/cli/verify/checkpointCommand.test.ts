@@ -61,7 +61,7 @@ describe('checkpoint', () => {
     it('hashes the events before then, also within a day, and verifies the whole log', async () => {
       const { code, output, complaints } = await made(own, ['--until', `${before(13)}`]);
       assert.deepEqual(bootsIn(output), bootsIn(await checkpointOf(rawFiles(upTo(before(13))))));
-      assert.match(complaints, /Only events from the start to 2026-03-02T\S+ were added/);
+      assert.match(complaints, /Events from 2026-03-02T\S+ on were not added/);
       const [verified, ...ranges] = await verdicts(rawFiles(own), output);
       assert.deepEqual([code, verified], [0, 0]);
       assert.ok(ranges.length > 0 && ranges.every((range) => `${range}`.startsWith('added')));
@@ -84,11 +84,11 @@ describe('checkpoint', () => {
       assert.deepEqual([code, bootsIn(output)], [1, bootsIn(previous)]);
     });
 
-    it('takes --since without a previous checkpoint', async () => {
-      const { output } = await made(own, ['--since', '2026-03-03', '--until', '+1d']);
+    it('says which days are left out if there is no previous checkpoint', async () => {
+      const { output, complaints } = await made(own, ['--since', '2026-03-03']);
       const days = bootsIn(output).flatMap(({ blocks }) => blocks.map(({ day }) => day));
-      assert.deepEqual(days, ['2026-03-03']);
-      await assert.rejects(made(own, ['--since', '2026-03-03']), /mistake/);
+      assert.equal(days[0], '2026-03-03');
+      assert.match(complaints, /Days before 2026-03-03 are left out/);
     });
 
     it('writes nothing if no event is that early', async () => {
