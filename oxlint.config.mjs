@@ -93,7 +93,7 @@ export const layerRules = [
       ...restrictionsOf('cluster'),
       {
         regex: `^(\\.\\./)+((${[...stages.slice(at + 1), 'findings'].join('|')})/|(verdict|findings|incidentGroups)$)`,
-        message: `${stage}/ may import only earlier stages (ARCHITECTURE.md, From a record to a verdict).`,
+        message: `${stage}/ may import only earlier stages (ARCHITECTURE.md, From an event to a headline).`,
       },
     ]),
   ),
