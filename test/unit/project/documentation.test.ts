@@ -63,6 +63,13 @@ describe('the documentation', () => {
     assert.equal(latest, version);
   });
 
+  it('has at most a dozen changes for each release, before its upgrade steps', () => {
+    for (const release of read('CHANGELOG.md').split(/^## /m).slice(1)) {
+      const [changes = ''] = release.split('### Upgrading');
+      assert.ok(changes.match(/^- /gm)!.length <= 12, release.split('\n', 1)[0]);
+    }
+  });
+
   it('names every setting', () => {
     for (const setting of Object.keys(contributes.configuration.properties)) {
       assert.ok(read('README.md').includes(`\`${setting}\``), setting);

@@ -103,13 +103,21 @@ function updated(shown: string, output: string): string {
   return `${linesOf(shown).map(replace).join('\n')}\n`;
 }
 
+/** The borders of tables do not count. */
+function wordsIn(page: string): number {
+  return (read(page).match(/\S+/g) ?? []).filter((word) => !/^(?:\||:?-{3,}:?)$/.test(word)).length;
+}
+
 describe('the manual', () => {
-  it('has fewer than 23,000 words, apart from the borders of tables', () => {
-    const words = readdirSync('docs')
-      .filter((page) => page.endsWith('.md'))
-      .flatMap((page) => read(`docs/${page}`).match(/\S+/g) ?? [])
-      .filter((word) => !/^(?:\||:?-{3,}:?)$/.test(word));
-    assert.ok(words.length < 23_000, `docs/ has ${words.length} words`);
+  it('has at most 19,000 words', () => {
+    const all = readdirSync('docs').filter((page) => page.endsWith('.md'));
+    const words = all.reduce((sum, page) => sum + wordsIn(`docs/${page}`), 0);
+    assert.ok(words <= 19_000, `docs/ has ${words} words`);
+  });
+
+  it('explains the findings in at most 2,800 words', () => {
+    const words = wordsIn('docs/findings.md');
+    assert.ok(words <= 2800, `docs/findings.md has ${words} words`);
   });
 
   for (const page of pages) {
