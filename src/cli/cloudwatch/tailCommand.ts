@@ -2,9 +2,11 @@ import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import { liveCost, liveForOneSession } from '../../sources/tail/livePolicy';
 import { tail as tailEvents, type TailState } from '../../sources/tail/tail';
-import type { Command } from '../command';
+import type { TimeRange } from '../../sources/timeRange';
+import { type Command, type CommandArgs, stringValue } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
 import { tell, type Io } from '../io';
+import { parseWhere } from '../where/whereOption';
 import { resolveEventRequest, streamsOption, untilInterrupted } from './eventRequest';
 import { connectionOptions } from './connectionOptions';
 import { validateGroups } from './groupOperands';
@@ -14,6 +16,7 @@ import { printRange, sinceOption, validateTimeRange, timeRangeOf, untilOption } 
 
 /** The default lookback, in ms. */
 const defaultBack = 600_000;
+const defaultSince = `${defaultBack / 60_000}m`;
 
 export const tail: Command = {
   name: 'tail',
@@ -21,8 +24,8 @@ export const tail: Command = {
   options: {
     ...filterOptions,
     stream: streamsOption,
-    since: sinceOption(() => '10m'),
-    until: untilOption,
+    since: sinceOption(() => defaultSince),
+    until: { ...untilOption, about: () => l10n.t('the end time, exclusive: 17:00, +30m') },
     ...fetchedOptions,
     ...connectionOptions,
   },
@@ -46,23 +49,17 @@ export const tail: Command = {
     untilInterrupted(words, io, async (stopping) => {
       tell(io, ...searchWarnings(words));
       const start = systemClock.now();
-      const asked = await resolveEventRequest(
-        words,
-        io,
-        start,
-        stopping.signal,
-        start - defaultBack,
-      );
+      const asked = await resolveEventRequest(words, io, start, stopping.signal);
       const { cluster, streams, printer, source } = asked;
-      printRange(words, io, asked.range);
+      printRange(words, io, tailedRange(words, start));
       let told: TailState | undefined;
       const events = tailEvents({
         source,
         cluster,
         streams,
         query: searchQuery(words),
-        since: (now) => timeRangeOf(words, now, now - defaultBack).from,
-        until: (now) => timeRangeOf(words, now).to,
+        since: (now) => tailedRange(words, now).from,
+        until: (now) => tailedRange(words, now).to,
         ordersBacklog: true,
         clock: systemClock,
         signal: stopping.signal,
@@ -82,6 +79,18 @@ export const tail: Command = {
       return { isWhole: true, hasMatch: printer.count > 0 };
     }),
 };
+
+/** Without a start, an end such as `17:00` is the next one. For other commands it is the most recent. */
+function tailedRange(words: CommandArgs, now: number): TimeRange {
+  const range = timeRangeOf(words, now, now - defaultBack);
+  if (timeRangeOf(words, now).from > 0) return range;
+  const where = `since:${defaultSince} ${stringValue(words, 'where') ?? ''}`;
+  const started = { ...words, values: { ...words.values, since: defaultSince, where } };
+  // The term `until:` is a fault if it is before that start.
+  if (parseWhere(started, now)?.faults.length !== 0) return range;
+  const ahead = timeRangeOf(started, now);
+  return ahead.to > range.to ? ahead : range;
+}
 
 /** Reports changes of the tail's state on standard error. */
 function reportChange(io: Io, told: TailState | undefined, state: TailState): void {

@@ -89,6 +89,27 @@ describe('the tail command', () => {
     assert.match(complaints, /^cloudhsm-logs: Live Tail: .* AWS charges for each minute/m);
   });
 
+  for (const [option, term] of [
+    ['--until', ''],
+    ['--where', 'until:'],
+  ] as const) {
+    it(`waits for the next time of day given with ${option}`, async () => {
+      const end = new Date(Date.now() + 60 * minute).toISOString().slice(0, 16);
+      const { lines, complaints } = await tailed(
+        [option, term + end.slice(11), '--format', 'raw'],
+        { ann: () => write('bob'), bob: nothing },
+        { liveTail: { updateMs: 10 } },
+      );
+      assert.ok(lines.includes('User Name : bob'));
+      assert.ok(complaints.includes(` to ${end}:00`), complaints);
+    });
+
+    it(`starts ten minutes before an end in the past given with ${option}`, async () => {
+      const { complaints } = await tailed([option, `${term}2026-03-12T03:12Z`], { never: nothing });
+      assert.match(complaints, /Time: 2026-03-12T03:02:00\S* to 2026-03-12T03:12:00/);
+    });
+  }
+
   for (const end of [
     ['--until', '1m'],
     ['--where', 'until:1m'],
