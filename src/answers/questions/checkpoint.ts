@@ -80,8 +80,13 @@ export async function checkpointOfFiled(
     expiry: isSequel ? first + 1 : group?.expiry && group.expiry.before * 1000,
   });
   const { boots, ...recorded } = await run(steps, l10n.t('Hashing the events'));
-  if (boots.length === 0 && before === undefined)
-    throw new HumanError(l10n.t('No checkpoint was written, because there are no events.'));
+  if (boots.length === 0 && before === undefined) {
+    throw new HumanError(
+      since === undefined && until === Infinity
+        ? l10n.t('No checkpoint was written, because there are no events.')
+        : l10n.t('No checkpoint was written, because there are no events in this period.'),
+    );
+  }
   const cluster = logs.cluster ?? before?.cluster;
   const expiry = group?.expiry ?? before?.expiry;
   return {

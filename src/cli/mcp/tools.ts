@@ -216,12 +216,14 @@ export const tools: Readonly<Record<string, Tool>> = {
       ask(logs, input.where, ({ set, period: { to } = allTimes, search }) => {
         assertTimed(set);
         const record = atOnce(set.record());
+        if (to <= record.first)
+          throw new HumanError(l10n.t('There are no events in the period of --since and --until.'));
         const end = to === Infinity ? record.last : to - 1;
         const at = input.at === undefined ? end : parseMoment(input.at, Date.now(), record);
-        if (at === undefined || !(at >= record.first))
-          throw new HumanError(
-            l10n.t('Specify a time within the log, such as {0}.', formatMoment(record.last)),
-          );
+        if (at === undefined || !(at >= record.first)) {
+          const example = formatMoment(Math.min(record.last, end));
+          throw new HumanError(l10n.t('Specify a time within the log, such as {0}.', example));
+        }
         if (at >= to)
           throw new HumanError(l10n.t('Specify a time before {0} (--until).', formatMoment(to)));
         const { state, tables } = atOnce(stateOf(set, { at, where: search }));

@@ -152,6 +152,13 @@ describe('the server for assistants', () => {
     assert.equal((await assistant.page('events')).totals.events, 0);
   });
 
+  it('suggests only a time for the state that is before --until @slow', async () => {
+    const early = await start(['--sample', '--until', '2026-01-01']);
+    assert.match(await early.error('state'), /no events in the period/);
+    const within = await start(['--sample', '--until', '2026-03-21']);
+    assert.match(await within.error('state', { at: '2026-01-01' }), /such as 2026-03-20T/);
+  });
+
   it('lists only the client failures of the period', async () => {
     const line = (day: string): string =>
       `2026-03-${day}T10:00:00.000Z ERROR [1] ThreadId(1) [cloudhsm_pkcs11::login] C_Login failed, returning 0x000000a0\n`;

@@ -92,8 +92,9 @@ describe('checkpoint', () => {
     });
 
     it('writes nothing if no event is that early', async () => {
-      const { code, output } = await made(own, ['--until', '2026-03-02']);
+      const { code, output, complaints } = await made(own, ['--until', '2026-03-02']);
       assert.deepEqual([code, output], [2, '']);
+      assert.match(complaints, /there are no events in this period/);
     });
   });
 
