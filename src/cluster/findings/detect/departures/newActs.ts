@@ -22,8 +22,8 @@ import { formatRarity } from './rarity';
 const runPause = week;
 /** Work on this many keys is done in bulk, by a migration or an application. */
 const bulkKeys = 10;
-/** Copies of new keys are counted together across a pause this long, such as a weekend. */
-const copyPause = 3 * day;
+/** Copies of new keys are counted together for `length`, across a `pause` such as a weekend. */
+const copyRun = { length: week, pause: 3 * day };
 
 type NewAct = Detection<ActionRow>;
 
@@ -188,7 +188,7 @@ function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {
   // An application gets its persistent keys on its first day.
   const born = Math.min(...making.map((one) => one.first));
   const from = copies.indexAt(born + day);
-  const [first] = copies.runs(copyPause, { from, to: copies.count }, thresholds.routineSpan);
+  const [first] = copies.runs(copyRun.pause, { from, to: copies.count }, copyRun.length);
   if (first === undefined || first.to - first.from < bulkKeys) return undefined;
   const rows = copies.rows(first);
   const time = startOf(rows);

@@ -155,6 +155,18 @@ describe('an account that switches from session keys to persistent keys', () => 
     ],
   );
   cases(
+    'counts the keys of several days together, even if routines are tuned',
+    (cluster, days) => {
+      useSessionKeys(cluster, 16);
+      daily(cluster, days, () => makeKeys(cluster, 5));
+    },
+    [
+      [1, ''],
+      [2, unusual],
+    ],
+    { rules: { thresholds: { routineSpan: '1h' } } },
+  );
+  cases(
     'is not found if it only copies older keys',
     (cluster, count) => {
       useSessionKeys(cluster);
