@@ -132,6 +132,7 @@ export class Copies {
   ): Action | undefined {
     let recent = this.commands.get(command);
     if (recent === undefined) {
+      // A failure's copy may seem later by as much as the estimate of the clocks is wrong.
       const delay = hasFailed ? Math.min(failureDelay + this.clockError, copyDelay) : copyDelay;
       this.commands.set(command, (recent = new Recent(delay)));
     }
