@@ -8,8 +8,8 @@ import { manualPage } from './extensionPage.mjs';
 import { root, setup } from './setup.mjs';
 
 // npm runs `prepare` when packing (which includes installing from git) and after every `npm
-// install` in a checkout. Only packing needs the bundles, and `npm run package` has built them.
-const needsBundles = process.env.npm_package_resolved && !process.env.CLOUDHSM_BUILT;
+// install` in a checkout. Only packing needs the bundles.
+const needsBundles = process.env.npm_package_resolved;
 if (process.env.npm_lifecycle_event === 'prepare' && !needsBundles) process.exit();
 
 const mode = process.argv.includes('--development') ? 'development' : 'production';

@@ -11,6 +11,7 @@ import { npmCommand, root, setup } from './setup.mjs';
 const maxBytes = 2_500_000;
 const stage = 'out/vsix';
 const page = 'extensionPage.md';
+const readme = 'README.md';
 const changelog = 'CHANGELOG.md';
 const checksums = 'SHA256SUMS';
 
@@ -26,7 +27,8 @@ const sha256 = (file) => createHash('sha256').update(readFileSync(file)).digest(
 
 setup();
 process.chdir(root);
-const { name, version, files: shipped } = JSON.parse(readFileSync('package.json', 'utf8'));
+const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
+const { name, version, files: shipped } = manifest;
 const [vsix, tarball] = [`${name}.vsix`, `${name}.tgz`];
 const files = [vsix, tarball];
 for (const file of [...files, checksums]) rmSync(file, { force: true });
@@ -35,10 +37,17 @@ if (!process.argv.includes('--built')) run({ args: ['scripts/build.mjs'] });
 // vsce matches every file of its folder against every pattern. In the checkout, with its downloads of
 // VS Code, that takes most of a minute.
 rmSync(stage, { recursive: true, force: true });
-for (const pattern of ['package.json', ...shipped]) {
+for (const pattern of [readme, ...shipped]) {
   const beforeWildcard = pattern.replace(/\/[^/]*[*{].*/, '');
   cpSync(beforeWildcard, path.join(stage, beforeWildcard), { recursive: true });
 }
+// The packages are built already, and npm warns of any script that it would run on installing one.
+delete manifest.scripts;
+writeFileSync(path.join(stage, 'package.json'), `${JSON.stringify(manifest, undefined, 2)}\n`);
+run({ ...npmCommand(['pack', '--loglevel=error', '--pack-destination', '..']), cwd: stage });
+renameSync(path.join(stage, '..', `${name}-${version}.tgz`), tarball);
+
+rmSync(path.join(stage, readme));
 writeFileSync(path.join(stage, page), extensionPage());
 writeFileSync(path.join(stage, changelog), extensionPage(readFileSync(changelog, 'utf8')));
 // Dependencies are bundled, and the page's links need no repository.
@@ -55,11 +64,6 @@ run({
   ],
 });
 rmSync(stage, { recursive: true });
-
-// npm 10 runs `prepare` even with --ignore-scripts.
-process.env.CLOUDHSM_BUILT = '1';
-run(npmCommand(['pack', '--ignore-scripts', '--loglevel=error', '--pack-destination', 'out']));
-renameSync(`out/${name}-${version}.tgz`, tarball);
 
 for (const file of files) {
   const { size } = statSync(file);

@@ -93,6 +93,11 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     assert.deepEqual(await readdir(job), ['nightly.sh']);
   });
 
+  it('has no script in that package for npm to warn about', async () => {
+    const file = path.join(scratch.path, 'packed/node_modules/cloudhsm-log-explorer/package.json');
+    assert.ok(!('scripts' in (JSON.parse(await readFile(file, 'utf8')) as object)));
+  });
+
   it('has no dead link or anchor in any page of that package', () =>
     assertLinksLead(path.join(scratch.path, 'packed/node_modules/cloudhsm-log-explorer')));
 
