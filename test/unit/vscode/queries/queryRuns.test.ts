@@ -61,13 +61,16 @@ describe('running queries', () => {
     await Promise.all(ended);
   });
 
-  it('do not block stop() after they have failed', async () => {
+  it('are forgotten once they have failed', async () => {
     const runs = new QueryRuns();
-    await assert.rejects(
-      runs.run(never, () => Promise.reject(new Error('failed'))),
-      /failed/,
-    );
+    let given: AbortSignal | undefined;
+    const failing = (signal: AbortSignal) => {
+      given = signal;
+      return Promise.reject(new Error('failed'));
+    };
+    await assert.rejects(runs.run(never, failing), /failed/);
     await runs.stop();
+    assert.equal(given?.aborted, false);
   });
 
   it('return a partial result when cancelled', async () => {
