@@ -57,7 +57,8 @@ export function* sortedRuns(batches: readonly Batch[]): Generator<readonly Event
   const firsts = batches.map((batch) => (length += batch.length) - batch.length);
   const placeOf = (event: number): { readonly batch: Batch; readonly from: number } => {
     const index = lastAtOrBefore(firsts, event);
-    const [batch, from] = [batches[index], event - (firsts[index] ?? 0)];
+    const batch = batches[index];
+    const from = event - (firsts[index] ?? 0);
     if (batch === undefined) throw new RangeError(`no event ${event} of ${length}`);
     return { batch, from };
   };

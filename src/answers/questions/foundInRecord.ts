@@ -77,7 +77,9 @@ export class FoundInRecord {
 
   private involved(): Readonly<Record<'users' | 'keys' | 'hsms', ReadonlySet<unknown>>> {
     const { record, found } = this;
-    const [users, keys, hsms] = [new Set(), new Set(), new Set()];
+    const users = new Set();
+    const keys = new Set();
+    const hsms = new Set();
     for (const [index, log] of record.logs.entries()) {
       const { table } = log;
       for (let row = 0; row < table.length; row++) {

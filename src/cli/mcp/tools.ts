@@ -93,7 +93,9 @@ export const tools: Readonly<Record<string, Tool>> = {
         if (set.refusal !== undefined || !Number.isFinite(set.times.last))
           return { lists: failures };
         const whole = await verdict();
-        const [{ notTested }, open, notes] = [whole, openIncidents(whole), verdictNotes(whole)];
+        const { notTested } = whole;
+        const open = openIncidents(whole);
+        const notes = verdictNotes(whole);
         const headlines = lazyList(open, ({ id, group, level, headline }) => ({
           id,
           group,

@@ -50,7 +50,8 @@ export const verify: Command = {
       ? l10n.t('specify a checkpoint or a copy with --against')
       : undefined),
   async run(words, io) {
-    const [complaints, ofCopy] = [new InputProblems(io), new InputProblems(io)];
+    const complaints = new InputProblems(io);
+    const ofCopy = new InputProblems(io);
     const name = stringValue(words, 'against') ?? '';
     const { since, until } = limitsOf(words);
     try {

@@ -8,7 +8,10 @@ import { labels } from '../../log/text/labels';
 /** An incremental SHA-256, such as that of `node:crypto`. */
 export type NewHash = () => { update(bytes: Uint8Array): unknown; digest(encoding: 'hex'): string };
 
-const [tab, lineFeed, carriageReturn, space] = [0x09, 0x0a, 0x0d, 0x20];
+const tab = 0x09;
+const lineFeed = 0x0a;
+const carriageReturn = 0x0d;
+const space = 0x20;
 
 function isBlank(code: number | undefined): boolean {
   return code === space || code === tab || code === carriageReturn;
@@ -55,7 +58,8 @@ const encoder = new TextEncoder();
 
 /** Orders texts by their UTF-8 bytes. */
 export function byBytes(one: string, other: string): number {
-  const [left, right] = [encoder.encode(one), encoder.encode(other)];
+  const left = encoder.encode(one);
+  const right = encoder.encode(other);
   const at = left.findIndex((byte, index) => byte !== right[index]);
   return at < 0 ? left.length - right.length : (left[at] ?? 0) - (right[at] ?? -1);
 }

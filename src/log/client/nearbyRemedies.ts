@@ -38,7 +38,9 @@ export class NearbyRemedies {
     addRowsOfKinds(rows, kinds, isFailure, from);
     const found = new Map<number, string>();
     for (const row of rows) {
-      const [line, time, thread] = [piece.sample(row), times[row] ?? NaN, threads[row] ?? 0];
+      const line = piece.sample(row);
+      const time = times[row] ?? NaN;
+      const thread = threads[row] ?? 0;
       while (row - (recent[0]?.row ?? row) > reach.connection) recent.shift();
       const own = isReturn(line) ? this.errorInThread(threads, row) : undefined;
       if (guesses[kinds[row] ?? 0] === true) {

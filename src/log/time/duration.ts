@@ -42,7 +42,8 @@ export function addDuration(usecs: number, length: Duration, sign: 1 | -1): numb
   const to = Math.round(usecs + sign * length.usecs);
   if (length.months === 0) return to;
   const date = new Date(to / 1000);
-  const [year, month] = [date.getUTCFullYear(), date.getUTCMonth() + sign * length.months];
+  const year = date.getUTCFullYear();
+  const month = date.getUTCMonth() + sign * length.months;
   const lastDay = new Date(Date.UTC(year, month + 1, 0)).getUTCDate();
   const there = Date.UTC(year, month, Math.min(date.getUTCDate(), lastDay));
   const here = Date.UTC(year, date.getUTCMonth(), date.getUTCDate());

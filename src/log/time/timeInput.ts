@@ -180,7 +180,9 @@ function timeOf(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
     month === undefined
       ? [here.getUTCFullYear(), here.getUTCMonth(), here.getUTCDate() - daysBack]
       : [date.year ?? nearestYear(month, day ?? 1, context), month - 1, day ?? 1];
-  const [h, min, s] = [hour ?? 0, minute ?? 0, second ?? 0];
+  const h = hour ?? 0;
+  const min = minute ?? 0;
+  const s = second ?? 0;
   const from = at(y, m, d, h, min, s) + micros;
   if (month !== undefined && day === undefined) {
     return { from, to: at(y, m + 1, 1, 0, 0, 0) - 1, isDay: true };

@@ -154,7 +154,9 @@ function dateOf(parts: ReadonlyMap<string, string>): TypedDate | undefined {
   const isDated = month !== undefined && (day ?? year) !== undefined;
   const isTimeAlone = hour !== undefined && (month ?? day ?? year) === undefined;
   if (!isDated && (!isTimeAlone || parts.has('weekday'))) return undefined;
-  const [h, m, s] = [hour ?? 0, minute ?? 0, second ?? 0];
+  const h = hour ?? 0;
+  const m = minute ?? 0;
+  const s = second ?? 0;
   // 24:00 is the end of a day.
   const isOnClock = m <= 59 && s <= 59 && (h <= 23 || (h === 24 && m + s === 0));
   if (!isOnClock || Math.abs(offset ?? 0) > maxAhead) return undefined;
@@ -181,7 +183,8 @@ export function minutesOf(offset = '+00'): number {
 }
 
 /** The range of two-digit years. CloudHSM has no older logs; later years imply another calendar. */
-const [firstYear, lastYear] = [2017, 2049];
+const firstYear = 2017;
+const lastYear = 2049;
 
 /**
  * All ISO dates that a date such as `12/03/2026` could mean: day first, month first or, with a

@@ -73,7 +73,8 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
     }
     const ids = message.type === 'review' ? message.incidents : [message.incident];
     const incidents = model.facts.verdict?.incidents.filter(({ id }) => ids.includes(id)) ?? [];
-    const [{ verdict }, [first]] = [model.facts, incidents];
+    const { verdict } = model.facts;
+    const [first] = incidents;
     if (verdict === undefined || first === undefined) return;
     const subject = message.type === 'review' ? incidents : this.offer(first, verdict);
     vscode.commands.executeCommand('cloudhsm.addException', subject).then(undefined, report);

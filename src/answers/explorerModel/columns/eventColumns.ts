@@ -174,7 +174,9 @@ export class EventColumns {
       for (const { piece, rows } of explored.table.parts()) {
         const part = { explored, log, piece, first };
         const read = (row: number, end: number): void => {
-          const [at, last, place] = [row - first, end - first, start + row - from];
+          const at = row - first;
+          const last = end - first;
+          const place = start + row - from;
           sorted.push(readTimes(part, at, last, added, place, row === from));
           this.kinds.read(part, at, last, added.kinds, place);
           this.readKeys(part, at, last, added.keys, place);

@@ -19,7 +19,8 @@ const leastDays = 5;
  * @param times ascending, Unix µs
  */
 export function formatRate(times: Float64Array): string {
-  const [first, last] = [dayOf(times[0] ?? 0), dayOf(times.at(-1) ?? 0)];
+  const first = dayOf(times[0] ?? 0);
+  const last = dayOf(times.at(-1) ?? 0);
   const days = daysOf(times);
   if (days < 2) return l10n.t('{0} so far', formatTimes(times.length));
   const interval = (last - first) / (days - 1);
@@ -51,7 +52,8 @@ export function formatRate(times: Float64Array): string {
 
 /** Adds the commands that the rate of a routine leaves out, unless they vanish in its rounding. */
 export function formatRoutineRate({ times, count }: Activity, total: number): string {
-  const [rate, apart] = [formatRate(times), total - count];
+  const rate = formatRate(times);
+  const apart = total - count;
   if (apart <= (daysOf(times, leastDays) < leastDays ? 0 : count / 20)) return rate;
   return l10n.t('{0}, plus {1} in incidents', rate, formatInteger(apart));
 }

@@ -56,7 +56,8 @@ function rowOf(fault: Fault, { first, end }: AuditContext['facts']): FaultRow {
   const { kind, opcode, label, event, time = end } = fault;
   const hsm = hsmOf(fault);
   const values = { kind, opcode, label, hsm, file: fault.file && fileOf(fault) };
-  const [events, involved] = [distinct([event]), { hsms: distinct([hsm]) }];
+  const events = distinct([event]);
+  const involved = { hsms: distinct([hsm]) };
   const row = { fault, time, event, events, involved, sure: 'recorded' } as const;
   // Once all that a review has seen has expired, its count covers nothing else.
   return { ...row, since: Math.min(fault.time ?? 0, first), value: (name) => values[name] };

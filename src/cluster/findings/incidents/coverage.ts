@@ -139,7 +139,8 @@ export function newsSince(
   findings: readonly Finding[],
   context: AuditContext,
 ): readonly string[] {
-  const [before, after] = [noMarks(), noMarks()];
+  const before = noMarks();
+  const after = noMarks();
   const sums = { refusals: 0, missing: 0 };
   const seenSums = { ...sums };
   const lockouts: (string | undefined)[] = [];
@@ -149,7 +150,8 @@ export function newsSince(
     const isSeen = ({ event, since = -Infinity, time }: FactRow): boolean =>
       (event === undefined ? since : time) < through;
     const { rule } = finding;
-    const [allRows, laterRows] = [allRowsOf(finding), laterRowsOf(finding)];
+    const allRows = allRowsOf(finding);
+    const laterRows = laterRowsOf(finding);
     const count = (row: FactRow, name: keyof typeof sums, isKnown: boolean): void => {
       const amount = amountsOf(finding, row)[name] ?? 0;
       sums[name] += amount;
@@ -188,7 +190,8 @@ export function newsSince(
     name: (values: readonly string[]) => string,
     count: (more: string) => string,
   ): string | false => {
-    const [values, more] = [further(kind), (now?.[kind] ?? 0) - (covers?.[kind] ?? 0)];
+    const values = further(kind);
+    const more = (now?.[kind] ?? 0) - (covers?.[kind] ?? 0);
     return values.length > 0 ? name(values) : more > 0 && count(formatInteger(more));
   };
   const nameKeys = (values: readonly string[]): string => {
@@ -209,7 +212,8 @@ export function newsSince(
   // Take the smaller count, so that gaps that have expired cannot hide new ones.
   const missing =
     sums.missing - Math.min(seenSums.missing, covers ? (covers.missing ?? 0) : Infinity);
-  const [days = Infinity, daysBefore = 0] = [now?.retentionDays, covers?.retentionDays];
+  const days = now?.retentionDays ?? Infinity;
+  const daysBefore = covers?.retentionDays ?? 0;
   return [
     phrase('keys', nameKeys, (more) => l10n.t('further keys ({0})', more)),
     further('wrappingKeys').length > 0 &&

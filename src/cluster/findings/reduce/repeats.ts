@@ -60,7 +60,8 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
         .slice(at)
         .flatMap((one) => (alikeFactor * sizeOf(one) >= sizeOf(finding) ? startOf(one.rows) : [])),
     );
-  const [kept, repeats] = [[] as Finding[], [] as Finding[]];
+  const kept: Finding[] = [];
+  const repeats: Finding[] = [];
   let peak = sizeOf(first);
   for (const [at, finding] of later.entries()) {
     const isLarger = sizeOf(finding) >= largerFactor * peak && !isUsualLater(finding, at);

@@ -144,7 +144,8 @@ function formatUnit(width: number): string {
 }
 
 function formatRange(counts: readonly number[]): string {
-  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  const least = Math.min(...counts);
+  const most = Math.max(...counts);
   return least === most
     ? formatInteger(most)
     : l10n.t('{0} to {1}', formatInteger(least), formatInteger(most));

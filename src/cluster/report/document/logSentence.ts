@@ -203,7 +203,8 @@ function difference(ranges: readonly Range[], checkpoint: string): string {
 /** A checkpoint counts whole days, so there is no number if the period cuts one. */
 function eventsOf(same: readonly Range[], { facts, calendar }: DocumentFacts): string {
   const starts = same.map((one) => one.day * day).sort((one, other) => one - other);
-  const [first = 0, last = 0] = [starts[0], starts.at(-1)];
+  const first = starts[0] ?? 0;
+  const last = starts.at(-1) ?? 0;
   const { from, to, record } = facts;
   const isCut = from > Math.max(first, record.first) || to <= Math.min(last + day - 1, record.last);
   const events = isCut ? l10n.t('its events') : eventCount(countOf(same, 'same'));

@@ -29,7 +29,8 @@ export class Calendar {
 
   /** `4–10 April`, `2 March – 17 April` */
   days(from: number, to: number, hasYear = false): string {
-    const [first, last] = [partsOf(from), partsOf(to)];
+    const first = partsOf(from);
+    const last = partsOf(to);
     const end = this.day(to, hasYear);
     if (first.year !== last.year) return `${this.day(from, true)} – ${this.day(to, true)}`;
     if (first.month !== last.month) return `${first.day} ${first.month} – ${end}`;

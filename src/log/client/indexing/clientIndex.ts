@@ -61,11 +61,9 @@ export class ClientIndex {
     if (piece.length === 0) return;
     const { patterns, firstLine, form, columns } = piece;
     // Copies, because the columns share a buffer and only some are kept.
-    const [times, kinds, lines] = [
-      columns.times.slice(),
-      piece.kinds.slice(),
-      columns.lines.slice(),
-    ];
+    const times = columns.times.slice();
+    const kinds = piece.kinds.slice();
+    const lines = columns.lines.slice();
     if (this.toLead.length < this.length + piece.length) {
       const longer = new Int32Array(2 * (this.length + piece.length));
       longer.set(this.toLead);
@@ -130,7 +128,8 @@ function setMicroseconds(target: Float64Array, ms: Float64Array): void {
 
 /** The result does not refer to the piece, so that it can be freed. */
 function textsOf({ form, columns, contexts }: ClientPiece, bytes: PieceBytes): Part['texts'] {
-  const [starts, lengths] = [columns.starts.slice(), columns.lengths.slice()];
+  const starts = columns.starts.slice();
+  const lengths = columns.lengths.slice();
   return () => new RowTexts({ starts, lengths }, form, bytes, contexts);
 }
 

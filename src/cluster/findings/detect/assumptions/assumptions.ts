@@ -170,7 +170,9 @@ const untestable = 12;
 /** What the log says about all assumptions. */
 export function formatAssumptions(all: readonly Assumption[]): string {
   const of = (result: Assumption['result']) => all.filter((one) => one.result === result);
-  const [holding, failing, unseen] = [of('holds'), of('fails'), of('not-seen')];
+  const holding = of('holds');
+  const failing = of('fails');
+  const unseen = of('not-seen');
   const claims = failing.map(({ claim }) => l10n.t('that {0}', claim)).join(', ');
   return joinSentences(
     l10n.t(

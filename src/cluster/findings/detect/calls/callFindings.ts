@@ -21,7 +21,8 @@ const manyCallsFactor = 3;
 export function observedCalls(facts: RecordFacts): readonly Observed[] {
   const { calls } = facts.record.names;
   if (calls === undefined) return [];
-  const [unread, uncounted] = [unreadReason(facts, calls), uncountedHsms(facts)];
+  const unread = unreadReason(facts, calls);
+  const uncounted = uncountedHsms(facts);
   const isCounted = !calls.all.some(({ name }) => name === 'DeleteHsm');
   const elsewhere = unreadRegions(facts, calls);
   const notTested = callRules.map((rule) => {

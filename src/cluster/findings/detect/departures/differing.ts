@@ -108,7 +108,8 @@ function* refusedBySome(
   for (const own of runs) {
     const { activity, index = 0 } = own.at(-1) ?? {};
     const isOngoing = isStillGoing(own, index + 1 !== activity?.count, context);
-    const [user, time] = [activity?.user ?? '', startOf(own)];
+    const user = activity?.user ?? '';
+    const time = startOf(own);
     const { passwords = [], made } = context.facts.userAt(user, time) ?? {};
     const change = passwords.findLast((one) => one.time < time) ?? made;
     // The last change to the user is to blame only if no login has worked on all HSMs since.

@@ -79,7 +79,8 @@ export const failing: Detector<ActionRow> = {
 };
 
 function formatFailingDays(activity: Activity, context: AuditContext): string {
-  const [length, days] = [formatLength(context.length), daysOf(activity.times)];
+  const length = formatLength(context.length);
+  const days = daysOf(activity.times);
   return days === 1
     ? l10n.t('In {0}, this failure occurred on no other day.', length)
     : l10n.t('In {0}, this failure occurred on {1} days.', length, days);

@@ -40,7 +40,8 @@ export const longLogins: Detector<LoginRow> = {
         const days =
           measured >= limit && ended >= longLoginCount ? daysOf(times.subarray(0, at)) : 0;
         const login = days >= pastDays ? logins.loginAt(at) : undefined;
-        const [earlier, usual] = [ended, longest];
+        const earlier = ended;
+        const usual = longest;
         if (login !== undefined)
           found.push({
             rule: 'long-login',

@@ -73,7 +73,8 @@ export const firstOccasions: Detector<ActionRow> = {
 
 function startOfRoutine(found: NewAct, activity: Activity, context: AuditContext): NewAct {
   const { occasionPause } = context.thresholds;
-  const [isOld, end] = [context.isEarly(activity.first), endOf(found.rows)];
+  const isOld = context.isEarly(activity.first);
+  const end = endOf(found.rows);
   const occasions = (): number => [...activity.runs(occasionPause, undefined, day)].length;
   const later = (): readonly ActionRow[] => {
     const usual = context.usualOf(activity);

@@ -47,7 +47,8 @@ export function* newValuesOf(
   const uses = new Map<number, Use>();
   const starts: { use: Use; time: number; indexes: number[]; pause: number | undefined }[] = [];
   yield* eachInSteps(times.length, (at) => {
-    const [value = -1, time = 0] = [values[at], times[at]];
+    const value = values[at] ?? -1;
+    const time = times[at] ?? 0;
     if (value < 0) return;
     let use = uses.get(value);
     const pause = time - (use?.last ?? time);

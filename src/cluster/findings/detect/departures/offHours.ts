@@ -95,7 +95,8 @@ function* unusualOccasions(
     if (context.isSetUp(time)) return;
     const isUnusual = usual.days >= hourDays && usual.isUnusual(time);
     if (isUnusual && isReconnection(logins, at, context)) return;
-    const [open, count = 0] = [found.at(-1), counts[hourOf(time)]];
+    const open = found.at(-1);
+    const count = counts[hourOf(time)] ?? 0;
     if (isUnusual && open?.to === at && time - (times[at - 1] ?? 0) <= occasionPause) open.to++;
     else if (!isUnusual || count > habitOccasions) usual.add(time);
     else {

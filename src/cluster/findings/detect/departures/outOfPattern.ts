@@ -62,7 +62,8 @@ function usesOf(activity: Activity, { indexes, pause, days }: NewValue): Odd {
 /** How long after an export its wrapping key may be logged, in µs. */
 const wrapDelay = 2e6;
 /** Stand-in values for a wrapping key that the log does not name, and for one that was just generated. */
-const [unnamed, generated] = [2 ** 31 - 1, 2 ** 31 - 2];
+const unnamed = 2 ** 31 - 1;
+const generated = 2 ** 31 - 2;
 
 /** The wrapping key of an export, as its index among the record's keys. */
 function wrappingValueOf(event: Place, time: number, facts: RecordFacts): number {
@@ -177,7 +178,8 @@ function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
   let days = 0;
   let today = NaN;
   yield* eachInSteps(keys.length, (at) => {
-    const [number = none, time = 0] = [keys[at], times[at]];
+    const number = keys[at] ?? none;
+    const time = times[at] ?? 0;
     const key = number === none ? undefined : facts.record.keys.at(number);
     const age = key === undefined ? 0 : facts.ageOf(key, time);
     const isKnown =

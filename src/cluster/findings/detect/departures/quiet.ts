@@ -31,7 +31,8 @@ export function* quietOf(
   const waiting = overdue.filter(({ subject }) => !subjects.has(subject));
   if (waiting.length === 0) return undefined;
   const since = waiting.reduce((most, { last }) => Math.max(most, last), 0);
-  const [length, who] = [formatLength(now - since), distinct(waiting.map(formatSubject))];
+  const length = formatLength(now - since);
+  const who = distinct(waiting.map(formatSubject));
   const fact =
     latest < since + sameStop
       ? l10n.t('The cluster has been quiet for {0}', length)
@@ -54,7 +55,8 @@ function pausedWork(work: readonly Activity[], context: AuditContext): Activity[
       (most, one) => Math.max(most, one.times[one.indexAt(time) - 1] ?? 0),
       facts.first,
     );
-  const [pause, step] = [pauseAt(now), length < pastDays * day ? length / 24 : day];
+  const pause = pauseAt(now);
+  const step = length < pastDays * day ? length / 24 : day;
   const earlier = Array.from({ length: 28 }, (_, at) => now - (Math.ceil(pause / step) + at) * step)
     .filter((time) => time > facts.first)
     .map(pauseAt);

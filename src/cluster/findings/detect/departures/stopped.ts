@@ -69,7 +69,8 @@ function describeSilence(
   context: AuditContext,
 ): Wording {
   const { from } = pause;
-  const [isOpen, length] = [pause.to >= context.horizon, formatLength(lengthOf(pause, context))];
+  const isOpen = pause.to >= context.horizon;
+  const length = formatLength(lengthOf(pause, context));
   const what = formatActivity(activity, 'gerund', commandIn(activity));
   const wording = describeClause(
     doerOf(activity),
@@ -90,7 +91,8 @@ function describeSilence(
 }
 
 function describeAbsence(logins: Activity, pause: Pause, context: AuditContext): Wording {
-  const [isOpen, length] = [pause.to >= context.horizon, formatLength(lengthOf(pause, context))];
+  const isOpen = pause.to >= context.horizon;
+  const length = formatLength(lengthOf(pause, context));
   const wording = describeClause(
     doerOf(logins),
     isOpen

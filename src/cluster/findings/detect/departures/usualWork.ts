@@ -47,9 +47,11 @@ export function usualWork(
   { grain, least, needed, isEarly, excluded }: Comparison,
   { comparedDays, pastDays, restDays, usualPercent }: Thresholds,
 ): UsualWork | undefined {
-  const [first = 0, last = 0] = [times[0], times.at(-1)];
+  const first = times[0] ?? 0;
+  const last = times.at(-1) ?? 0;
   const sampleAt = (back: number): Sample | [] => {
-    const [start, end] = [from - back * day, to - back * day];
+    const start = from - back * day;
+    const end = to - back * day;
     if (start < first - day / 2 || end > last || (start < to && end > from)) return [];
     if (excluded.some((one) => start < one.to && end > one.from)) return [];
     const index = firstAtLeast(times, start);

@@ -82,7 +82,8 @@ export const hsmTurns: Detector<TurnRow> = {
 };
 
 function describeTurns(hsm: string, did: string, rows: readonly TurnRow[]): Wording {
-  const [count, length] = [formatTimes(rows.length), formatLength(lengthOf(rows))];
+  const count = formatTimes(rows.length);
+  const length = formatLength(lengthOf(rows));
   return describeClause(
     hsm,
     rows.length === 1 ? did : l10n.t('{0} {1} in {2}', did, count, length),
@@ -152,7 +153,8 @@ function describeShortage(
       ? l10n.t('has {0} left', amount)
       : l10n.t('had {0} for {1}', amount, formatLength(length)),
   );
-  const [name, deletion] = [formatName(hsm.name), record.names.calls?.on(hsm, 'DeleteHsm')];
+  const name = formatName(hsm.name);
+  const deletion = record.names.calls?.on(hsm, 'DeleteHsm');
   const sentence =
     deletion === undefined
       ? l10n.t('{0}, after {1} ended.', wording.headline, name)

@@ -95,7 +95,8 @@ function failingOf(
 
 function formatShare({ length: count }: readonly Refusal[], context: AuditContext): string {
   const { total } = context.facts.refusedLogins;
-  const [own, length] = [formatInteger(count), formatLength(context.length)];
+  const own = formatInteger(count);
+  const length = formatLength(context.length);
   return count === total
     ? l10n.t('These {0} are the only refused logins in {1}.', own, length)
     : l10n.t('These are {0} of the {1} refused logins in {2}.', own, formatInteger(total), length);

@@ -29,7 +29,8 @@ function describeSilence(
   isOpen: boolean,
   successor: Hsm | undefined,
 ): Wording {
-  const [name, length] = [formatName(hsm), formatLength(lengthOf(rows))];
+  const name = formatName(hsm);
+  const length = formatLength(lengthOf(rows));
   const headline = isOpen
     ? l10n.t('{0} has been silent for {1}', name, length)
     : l10n.t('{0} was silent for {1}', name, length);
@@ -71,7 +72,8 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
     const { name: hsm, ended, restarts, pauses } = member;
     const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
-      const [time, last] = [before.time, after?.time ?? end];
+      const time = before.time;
+      const last = after?.time ?? end;
       const from = firstAtLeast(loginTimes, time + copyDelay);
       const to =
         after === undefined ? loginTimes.length : firstAtLeast(loginTimes, last - copyDelay);
