@@ -128,7 +128,10 @@ export const parts = [
     run: ['out/test/host/prepare.js', newest],
     after: ['types'],
   },
-  mochaPart('unit', 'unit tests, including the slow ones', testsIn('unit')),
+  mochaPart('unit-main', 'unit tests of all but src/log, including the slow ones', [
+    ...testsIn('unit'),
+    ...['--ignore', ...testsIn('unit/log')],
+  ]),
   // One for each of two cores.
   ...['1', '2'].map((half) => ({
     name: `quick-${half}`,
@@ -145,6 +148,8 @@ export const parts = [
   extensionPart('extension-behaviour', 'extension tests that are not marked @data', {
     CLOUDHSM_TEST_UNMARKED: '@data',
   }),
+  // These fill the time in which one core would wait for the other unit tests.
+  mochaPart('unit-log', 'unit tests of src/log, including the slow ones', testsIn('unit/log')),
   mochaPart('grammar', 'grammar tests', testsIn('grammar')),
   inRelease(
     windowPart('window-others', 'the other window tests', { CLOUDHSM_TEST_UNMARKED: '@journey' }),
@@ -243,6 +248,6 @@ export function withPrerequisites(wanted) {
 
 /** A whole run builds the bundles anyway, so its unit tests can start the faster command line. */
 function withBundle(part) {
-  if (part.name !== 'unit') return part;
+  if (!part.name.startsWith('unit-')) return part;
   return { ...part, needs: ['build'], env: { ...part.env, CLOUDHSM_TEST_BUNDLED: 'yes' } };
 }
