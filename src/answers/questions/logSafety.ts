@@ -9,7 +9,7 @@ import {
 } from '../../cluster/findings/detect/observations';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { printable } from '../../log/text/printable';
-import { formatUtc, isoTime } from '../../log/time/moments';
+import { formatUtc, formatUtcDay } from '../../log/time/moments';
 import { retentionDaysOf, retentionPolicyOf } from '../../log/trail/retentionCall';
 import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
 import type { GroupSettings } from '../../sources/logGroup';
@@ -38,7 +38,7 @@ export function observedSafety(
     Math.max(from, record.first) < safety.historyFrom * 1000
       ? l10n.t(
           'CloudTrail’s event history has only the last 90 days. Calls before {0} were not read.',
-          isoTime(safety.historyFrom).slice(0, 10),
+          formatUtcDay(safety.historyFrom * 1000),
         )
       : undefined;
   const reasons = {

@@ -17,7 +17,7 @@ import { jsonString } from '../../log/export/jsonText';
 import { formatHex } from '../../log/text/exactNumber';
 import { printable } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
-import { isoMicroseconds, isoTime } from '../../log/time/moments';
+import { isoMicroseconds, formatUtcDay, isoTime } from '../../log/time/moments';
 
 const bootColumn = 2;
 
@@ -155,8 +155,7 @@ function conclusion(verification: Verification): readonly string[] {
     saved !== undefined &&
       events.changed > 0 &&
       l10n.t('A hash shows that a range has changed, not which of its events. A copy shows that.'),
-    since !== undefined &&
-      l10n.t('Days before {0} were not compared.', isoTime(since).slice(0, 10)),
+    since !== undefined && l10n.t('Days before {0} were not compared.', formatUtcDay(since * 1000)),
     ...laterDays(until),
     expiry !== undefined &&
       events.expired > 0 &&
@@ -182,7 +181,7 @@ function conclusion(verification: Verification): readonly string[] {
 
 function laterDays(until: number | undefined): readonly string[] {
   const sentence = 'Days from {0} on were not compared. Changes to them would not be noticed.';
-  return until === undefined ? [] : [l10n.t(sentence, isoTime(until).slice(0, 10))];
+  return until === undefined ? [] : [l10n.t(sentence, formatUtcDay(until * 1000))];
 }
 
 function lacksOnlyOldest(ranges: readonly Range[]): boolean {
@@ -203,7 +202,7 @@ export function resultSentence({ result, saved, until }: Verification, name: str
     unchanged:
       until === undefined
         ? l10n.t('Verified against {0}. Keep it where log admins cannot edit it.', reference)
-        : l10n.t('Verified only before {0}, against {1}.', isoTime(until).slice(0, 10), reference),
+        : l10n.t('Verified only before {0}, against {1}.', formatUtcDay(until * 1000), reference),
     changed: l10n.t('Changed: the log differs from {0}.', reference),
     incomplete: l10n.t('Not verified: the log could not be fully compared with {0}.', reference),
   }[result];

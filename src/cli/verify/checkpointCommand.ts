@@ -4,7 +4,7 @@ import { readCheckpoint } from '../../answers/questions/references';
 import { eventsByVerdict } from '../../answers/questions/verify';
 import { checkpointText } from '../../cluster/checkpoints/checkpointFile';
 import { formatInteger } from '../../log/text/quantities';
-import { isoTime } from '../../log/time/moments';
+import { formatUtcDay, isoTime } from '../../log/time/moments';
 import { untilOption } from '../cloudwatch/timeOption';
 import { type Command, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
@@ -60,7 +60,7 @@ export const checkpoint: Command = {
       await io.write(checkpointText(made.checkpoint));
       if (since !== undefined && previous === undefined) {
         const sentence = 'Days before {0} are left out. To keep their hashes, use --previous.';
-        tell(io, l10n.t(sentence, isoTime(since).slice(0, 10)));
+        tell(io, l10n.t(sentence, formatUtcDay(since * 1000)));
       }
       if (until !== undefined)
         tell(io, l10n.t('Events from {0} on were not added.', isoTime(until)));

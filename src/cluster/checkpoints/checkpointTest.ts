@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatHex } from '../../log/text/exactNumber';
 import { formatInteger } from '../../log/text/quantities';
-import { isoTime } from '../../log/time/moments';
+import { formatUtcDay } from '../../log/time/moments';
 import { formatLength, formatName } from '../findings/phrases';
 import { groupOfOne, type Observation, type Observed } from '../findings/detect/observations';
 import type { NewHash } from './canonicalForm';
@@ -108,7 +108,7 @@ function span(from = '', to = ''): string {
 }
 
 function checkpointName({ made }: CheckpointTest): string {
-  return l10n.t('the checkpoint of {0}', isoTime(made).slice(0, 10));
+  return l10n.t('the checkpoint of {0}', formatUtcDay(made * 1000));
 }
 
 /** A checkpoint that was made for this very audit only compares the log with itself. */
@@ -117,7 +117,7 @@ export function isTooNew({ age }: Pick<CheckpointTest, 'age'>): boolean {
 }
 
 /** `the checkpoint of 2 April (91 days old)` */
-export function agedName(test: CheckpointTest, day = isoTime(test.made).slice(0, 10)): string {
+export function agedName(test: CheckpointTest, day = formatUtcDay(test.made * 1000)): string {
   const age = isTooNew(test) ? l10n.t('less than an hour') : formatLength(test.age * 1000);
   return l10n.t('the checkpoint of {0} ({1} old)', day, age);
 }
