@@ -50,7 +50,7 @@ export interface Disk {
   /** Reads a regular file that lists keys or users; undefined for any other. */
   readListing?(file: string): Listing | undefined;
   /** Opens a file or standard input, in any container. */
-  open(file: string, onBytes?: OpenLogOptions['onBytes']): Promise<OpenedLog>;
+  open(file: string, options?: Pick<OpenLogOptions, 'onBytes' | 'isMixed'>): Promise<OpenedLog>;
   /** The size in bytes; undefined for a pipe or a compressed file. */
   sizeOf?(file: string): Promise<number | undefined>;
 }
@@ -71,7 +71,8 @@ export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): Dis
     openRaw: (file) => openRawFile(file, { series, ...abortable }),
     openClient: openClientFile,
     readListing: readListingFile,
-    open: (file, onBytes) => openLog(file, { isOtherLog: beginsClientLog, onBytes, ...abortable }),
+    open: (file, options) =>
+      openLog(file, { isOtherLog: beginsClientLog, ...options, ...abortable }),
     sizeOf,
   };
 }

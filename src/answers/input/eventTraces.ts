@@ -7,6 +7,7 @@ import { callCell } from '../../log/listings/otherOutput';
 import type { StrayText } from '../../log/table/logPart';
 import { otherPlaces } from '../../log/table/otherText';
 import type { LogText } from '../../log/text/logText';
+import type { Disk } from './disk';
 import type { EventBatch } from './eventBatch';
 
 /** Parts of an event, in any syntax. */
@@ -67,6 +68,38 @@ export function mayHideEvents(text: LogText, from = 0, to = text.length): boolea
       return true;
   }
   return false;
+}
+
+/** The header of a binary format has padding between its fields. Packed bytes have none. */
+const padding = /[^\0]\0{16}/;
+
+/** gzip, zip, xz, zstd or encryption within another format, such as a mail or a disk image. */
+const packedParts = ['\x1f\x8b\b\0', '\x1f\x8b\b\b', 'PK\x03\x04', '\xfd7zXZ', '(\xb5/\xfd'];
+const encrypted = /^(?:LUKS|encrcdsa)|EncryptedPackage/;
+
+/** Binary files hold file names in UTF-16, and a name may have an opcode and a Unix time. */
+const wideNumber = /(?:\0\d){13}/g;
+
+/** Whether a whole file is binary, is not packed, and has no trace of an event in UTF-8 or UTF-16. */
+export async function isOtherBinary(file: string, disk: Pick<Disk, 'open'>): Promise<boolean> {
+  const opened = await disk.open(file, { isMixed: true });
+  try {
+    const head = Buffer.from(opened.head).toString('latin1', 0, 1024);
+    const isKnown = otherFormats.test(head);
+    if (opened.container !== 'raw' || !(isKnown || padding.test(head))) return false;
+    let bytes = '';
+    for await (const chunk of opened.text()) {
+      bytes = bytes.slice(-2048) + Buffer.from(chunk).toString('latin1');
+      const text = bytes.replace(wideNumber, '').replaceAll('\0', '');
+      if (hasTraces(text) || standIn.test(text) || callCell.test(text)) return false;
+      if (isKnown) continue;
+      if (packedParts.some((start) => bytes.includes(start))) return false;
+      if (encodedEvents.test(text) || encrypted.test(text)) return false;
+    }
+    return opened.reading.damages.size === 0;
+  } finally {
+    await opened.close();
+  }
 }
 
 /** Whether a part of a file without events could be a log all the same. */

@@ -5,6 +5,7 @@ import type { Damage } from '../../log/containers/notes/describeDamage';
 import { Has } from '../../log/scan/shape';
 import { tallyOf } from '../../log/table/pieceTally';
 import type { LogText } from '../../log/text/logText';
+import { ChangedEncoding } from '../../sources/files/textEncoding';
 import type { Batch } from './eventBatch';
 import { hasClientText } from './eventlessFiles';
 import { mayBeLog } from './eventTraces';
@@ -73,12 +74,15 @@ const closedFormats: readonly Damage[] = ['archive', 'tar', 'parquet', 'workbook
 /**
  * Passes on the batches of a file that has at least one whole event, or is a client log.
  * @param read reads the file from its start
+ * @param isHarmless takes a second look at a file that is suspect as text
  * @throws SkippedFile for any other file that can be read
  */
 export async function* unlessEventless(
   read: () => AsyncIterable<Batch> | Iterable<Batch>,
+  isHarmless: () => Promise<boolean>,
 ): AsyncGenerator<Batch, void, undefined> {
   const records = { skipped: 0, ofOtherGroups: 0 };
+  const noEvent = l10n.t('there is no complete audit event in it.');
   let isFirst = true;
   let isLog = false;
   let isClient = false;
@@ -100,6 +104,8 @@ export async function* unlessEventless(
       }
     }
   } catch (error) {
+    if (!isLog && error instanceof ChangedEncoding && (await isHarmless()))
+      throw new SkippedFile(noEvent);
     if (isLog || !(error instanceof DamagedFile) || isOfLog(error)) throw error;
     isSuspect ||= error.kinds.some((kind) => closedFormats.includes(kind));
     throw new SkippedFile(error.notes.join(' '), isSuspect && !error.kinds.includes('table'));
@@ -108,8 +114,8 @@ export async function* unlessEventless(
   if (isLog) return;
   const reason = isClient
     ? l10n.t('it is a client log. “cloudhsm-logs summary” lists its failures.')
-    : l10n.t('there is no complete audit event in it.');
-  throw new SkippedFile(reason, isSuspect && !isClient, records);
+    : noEvent;
+  throw new SkippedFile(reason, isSuspect && !isClient && !(await isHarmless()), records);
 }
 
 function isOwnOutput(text: LogText): boolean {

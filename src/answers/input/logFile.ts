@@ -15,10 +15,11 @@ import { isPlainList, type Listing } from '../../log/listings/listing';
 import type { OpenedLog } from '../../sources/files/openLog';
 import type { Disk, RawInput, FileIdentity } from './disk';
 import { assertMemory } from './memory';
-import { changedEncoding, utf16Start } from '../../sources/files/textEncoding';
+import { ChangedEncoding, utf16Start } from '../../sources/files/textEncoding';
 import { irregularEvents } from '../../log/event/irregularity';
 import { type Batch, EventBatch } from './eventBatch';
 import type { LogPart } from '../../log/table/logPart';
+import { isOtherBinary } from './eventTraces';
 import { FileVersion } from './fileVersion';
 import { skipCheckpoint, skipReport, unlessEventless } from './folderFiles';
 import { hsmIdIn } from '../../log/event/hsmId';
@@ -193,7 +194,7 @@ function logFile(
       other ??= otherEncodingIn(part);
     }
     version.wasRead(raw.bytes.size);
-    if (other !== undefined) throw new DamagedFile([changedEncoding(other).message]);
+    if (other !== undefined) throw new DamagedFile([new ChangedEncoding(other).message]);
     // A small file is one part, which would keep its text in memory too.
     if (batches.length > 1 && events <= maxKept) kept = { bytes: raw.bytes, batches };
   }
@@ -208,7 +209,7 @@ function logFile(
   }
 
   async function* streamed(): AsyncIterable<Batch> {
-    const opened = await unlessListing(await disk.open(file, onBytes));
+    const opened = await unlessListing(await disk.open(file, { onBytes }));
     try {
       skipCheckpoint(opened.head);
       if (mayBeReport) skipReport(opened.head);
@@ -244,7 +245,8 @@ function logFile(
     // What an earlier pass has learned must apply to this one.
     if (wasOpened) version.assertSameFile();
     wasOpened = true;
-    return maySkip ? unlessEventless(() => fromDisk(maxKept)) : fromDisk(maxKept);
+    const isHarmless = () => isOtherBinary(file, disk);
+    return maySkip ? unlessEventless(() => fromDisk(maxKept), isHarmless) : fromDisk(maxKept);
   }
 
   function beginChecksum(): () => Checksum {

@@ -14,7 +14,7 @@ import { FileIndexer, type IndexingOptions } from './fileIndexer';
 import { isGzip } from './gunzip';
 import { unsupportedFormat } from '../../log/containers/refusedFiles';
 import type { OpenedLog } from './openLog';
-import { changedEncoding, textEncoding, utf16Start } from './textEncoding';
+import { ChangedEncoding, textEncoding, utf16Start } from './textEncoding';
 import { VerifiedFile } from './verifiedFile';
 
 /** About 10 ms if no line is like another. */
@@ -131,7 +131,7 @@ async function* afterHead(
         ? utf16Start(Buffer.from(chunk).toString('latin1'))
         : undefined;
       yield* piecesOf(chunk.subarray(0, wide), reader);
-      if (wide !== undefined) throw changedEncoding(bytes.offset + wide);
+      if (wide !== undefined) throw new ChangedEncoding(bytes.offset + wide);
     }
   }
 }

@@ -64,6 +64,8 @@ export interface OpenLogOptions {
   readonly isOtherLog?: (head: string) => boolean;
   /** Receives the bytes as they are read, before they are unpacked. */
   readonly onBytes?: ((bytes: Uint8Array) => void) | undefined;
+  /** Reads on where UTF-8 turns into UTF-16, which is otherwise an error. */
+  readonly isMixed?: boolean;
   /** What `-` reads. */
   readonly standardInput?: AsyncIterable<Uint8Array>;
 }
@@ -88,7 +90,7 @@ export async function openLog(path: string, options: OpenLogOptions = {}): Promi
   const source = options.onBytes === undefined ? bytes : observed(bytes, options.onBytes);
   const { queue, isCompressed } = await unpacked(new ByteQueue(source), reading, options, again);
   await Promise.race([queue.peek(headLength), sleep(headMs, undefined, { ref: false })]);
-  const utf8 = await Utf8.of(queue);
+  const utf8 = await Utf8.of(queue, options.isMixed);
   const { chunks, isOriginal, mark } = utf8;
   const { head, container } = await recognise(chunks, reading, options);
   const hasPlaces = isOriginal && !isCompressed;

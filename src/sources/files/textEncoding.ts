@@ -20,17 +20,16 @@ export class Utf8 {
     this.chunks = this.upToFault(chunks);
   }
 
-  /** Detects the encoding from the first bytes. */
-  static async of(bytes: ByteQueue): Promise<Utf8> {
+  /**
+   * Detects the encoding from the first bytes.
+   * @param isMixed passes on any UTF-16 within UTF-8 as it is
+   */
+  static async of(bytes: ByteQueue, isMixed = false): Promise<Utf8> {
     const { name, mark } = textEncoding(await bytes.peek(encodingSample));
     bytes.take(mark);
-    const isOriginal = name === 'utf-8';
     const chunks = bytes.all();
-    return new Utf8(
-      isOriginal ? ofOneEncoding(chunks, mark) : encoded(chunks, name),
-      isOriginal,
-      mark,
-    );
+    if (name !== 'utf-8') return new Utf8(encoded(chunks, name), false, mark);
+    return new Utf8(isMixed ? chunks : ofOneEncoding(chunks, mark), true, mark);
   }
 
   private async *upToFault(
@@ -63,14 +62,16 @@ export function utf16Start(text: string): number | undefined {
   return at < 0 ? undefined : at;
 }
 
-/** @param offset the byte offset at which UTF-16 starts */
-export function changedEncoding(offset: number): HumanError {
-  return new HumanError(
-    l10n.t(
-      'from byte {0} on it is written in UTF-16, as PowerShell appends it. Save all of it as UTF-8, and read it again.',
-      offset,
-    ),
-  );
+export class ChangedEncoding extends HumanError {
+  /** @param offset the byte offset at which UTF-16 starts */
+  constructor(offset: number) {
+    super(
+      l10n.t(
+        'from byte {0} on it is written in UTF-16, as PowerShell appends it. Save all of it as UTF-8, and read it again.',
+        offset,
+      ),
+    );
+  }
 }
 
 /** Passes UTF-8 through, and throws if the file switches to UTF-16. */
@@ -83,7 +84,7 @@ async function* ofOneEncoding(
     const at = chunk.includes(0) ? utf16Start(Buffer.from(chunk).toString('latin1')) : undefined;
     if (at !== undefined) {
       yield chunk.subarray(0, at);
-      throw changedEncoding(offset + at);
+      throw new ChangedEncoding(offset + at);
     }
     offset += chunk.length;
     yield chunk;

@@ -60,10 +60,10 @@ export async function runCommand(
   try {
     const io: Omit<Io, 'write' | 'complain'> = {
       read,
-      async open(file, onBytes) {
+      async open(file, options) {
         const opened =
           file === '-'
-            ? openLog('-', { standardInput: read('-'), onBytes })
+            ? openLog('-', { standardInput: read('-'), ...options })
             : openLog(written(file));
         return { ...(await opened), path: file };
       },

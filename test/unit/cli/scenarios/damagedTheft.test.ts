@@ -5,6 +5,7 @@ import { mkdir, mkdtemp, symlink, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { deflateRawSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
+import { finderFile } from '../../../fixtures/binaryFiles';
 import { logFiles, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 import type { Sarif } from '../../../fixtures/sarif';
@@ -187,7 +188,7 @@ describe('an audit of a folder @slow', () => {
       { SHA256SUMS: `${noise.toString('hex', 0, 32)}  ${hsm}.log\n`.repeat(40) },
       { 'checkpoint.sig': noise.subarray(0, 512) },
       { 'screen.png': Buffer.concat([Buffer.from('\x89PNG\r\n', 'latin1'), noise]) },
-      { '.DS_Store': Buffer.concat([Buffer.from('\0\0\0\x01Bud1'), noise]) },
+      { '.DS_Store': finderFile([`${hsm}.log`]) },
       { [`._${hsm}.log`]: Buffer.concat([Buffer.from('\0\x05\x16\x07\0\x02\0\0Mac OS X'), noise]) },
       { '.gitkeep': '', '.git/HEAD': 'ref', '.git/objects/a': noise, '.git/refs/a': '' },
       { '.cache/a/stream.json': '{}', '.cache/a/used': '', '.cache/a/1.text': noise },

@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict';
+import { mkdtemp, writeFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { FileReading } from '../../../../src/answers/reading/fileReading';
+import { remark } from '../../../../src/answers/reading/readableLogs';
+import { compoundFile, finderFile, noiseOf } from '../../../fixtures/binaryFiles';
+import { logFiles, smallCluster } from '../../../fixtures/cluster/clusterStory';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { runOnDisk } from '../../cli/fakeIo';
+
+describe('a binary file beside the logs', () => {
+  const { hsms } = smallCluster(1, false);
+  const logs = logFiles(hsms);
+  const event = hsms[0]!.events[0]!.text;
+  const wide = (text: string): Buffer => Buffer.from(text, 'utf16le');
+  const finder = finderFile([...Object.keys(logs), 'CN_WRAP_KEY-1772438400000.json']);
+  const thumbnail = '256_5f3a9c0e7b21d648';
+  let scratch: TemporaryFolder;
+  before(async () => (scratch = await temporaryFolder('binary')));
+  after(() => scratch.remove());
+
+  async function folderWith(parts: readonly Buffer[]): Promise<string> {
+    const folder = await mkdtemp(path.join(scratch.path, 'logs-'));
+    for (const [name, content] of Object.entries({ ...logs, other: Buffer.concat(parts) }))
+      await writeFile(path.join(folder, name), content);
+    return folder;
+  }
+
+  const harmless = {
+    'a .DS_Store': [finder],
+    'a gzipped .DS_Store': [gzipSync(finder)],
+    'a Thumbs.db': [compoundFile(thumbnail, noiseOf(9000))],
+    'a Thumbs.db with short names': [compoundFile('1', noiseOf(9000))],
+    'a PDF with a title in UTF-16': [
+      Buffer.from('%PDF-1.4\n1 0 obj\n<< /Title ('),
+      wide('\ufeffThe key ceremony').swap16(),
+    ],
+  };
+  for (const [name, parts] of Object.entries(harmless)) {
+    it(`is skipped if it is ${name}`, async () => {
+      const folder = await folderWith(parts);
+      for (const command of ['checkpoint', 'decode']) {
+        const { code, complaints } = await runOnDisk([command, folder]);
+        assert.equal(code, 0, complaints);
+      }
+      const explored = new FileReading(new AbortController().signal);
+      await explored.read([folder]);
+      assert.deepEqual(explored.shownNotes, [
+        remark('other: skipped: there is no complete audit event in it.'),
+      ]);
+    });
+  }
+
+  const suspect = {
+    'an event after its first UTF-16': [finder, Buffer.from(event)],
+    'an event in UTF-16, far from its start': [finder, Buffer.alloc(200_000), wide(event)],
+    'events in UTF-16 after a note': [Buffer.from('A note. '.repeat(9)), wide(event)],
+    'a gzipped attachment': [compoundFile(thumbnail, gzipSync(event))],
+    'an encrypted document': [compoundFile('EncryptedPackage', noiseOf(9000))],
+    'the header of an archive': [Buffer.from('PK\x03\x04'), finder],
+    'only noise and a name': [noiseOf(2000), wide(thumbnail)],
+  };
+  for (const [name, parts] of Object.entries(suspect)) {
+    it(`is a fault if it has ${name}`, async () => {
+      const { code, complaints } = await runOnDisk(['summary', await folderWith(parts)]);
+      assert.notEqual(code, 0);
+      assert.match(complaints, /other: (?!skipped)/);
+    });
+  }
+});
