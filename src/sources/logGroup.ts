@@ -1,8 +1,12 @@
 /** A cluster as CloudWatch Logs stores it: a log group, its streams and their events. */
+import { accountOf, groupName, parseLogGroupArn } from './cloudwatch/arn';
 
 /** A cluster, identified by its log group. */
 export interface Cluster {
-  /** The full name: `/aws/cloudhsm/cluster-likphkxygsn`. */
+  /**
+   * The full name, `/aws/cloudhsm/cluster-likphkxygsn`, or the ARN if several linked accounts have
+   * that name. Addresses and stored keys carry either.
+   */
   readonly logGroup: string;
   /** Display name: the log group without the connection's prefix. */
   readonly name: string;
@@ -14,6 +18,23 @@ export interface Cluster {
   readonly retentionPolicy?: string;
   /** Compressed size, if known. */
   readonly storedBytes?: number;
+}
+
+/** The cluster of an address, without listing the log groups. */
+export function clusterAt(logGroup: string): Cluster {
+  const name = groupName(logGroup).split('/').pop() ?? '';
+  return { logGroup, name, arn: parseLogGroupArn(logGroup)?.arn };
+}
+
+/** Whether a name or an ARN can mean this cluster. */
+export function isClusterAt(cluster: Cluster, logGroup: string): boolean {
+  return logGroup === cluster.arn || logGroup === groupName(cluster.logGroup);
+}
+
+/** The display name, with the account if several have that log group. */
+export function clusterLabel({ name, logGroup }: Cluster): string {
+  const account = accountOf(logGroup);
+  return account === undefined ? name : `${name} ${account}`;
 }
 
 /** How a log group keeps its events. */

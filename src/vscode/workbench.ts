@@ -98,6 +98,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     renewals: () => renewals,
     mfa: new MfaSessions(askForMfaCode),
     proxy: editorProxy,
+    onSharedName: warnOfSharedName,
     rates: new RequestRates(systemClock),
   };
   const connections = new Connections(new ConfigValue<unknown>('connections', []), {
@@ -316,6 +317,13 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
 const commandTable = lazy(
   () => import(/* webpackChunkName: "commands" */ './commands/commandTable.js'),
 );
+
+/** A tab, link or query can be older than the second log group of its name. */
+function warnOfSharedName(logGroup: string, account: string): void {
+  const sentence =
+    'Reading {0} in account {1}. Another account has a log group of that name: open it from the list of clusters.';
+  void vscode.window.showWarningMessage(vscode.l10n.t(sentence, logGroup, account));
+}
 
 function sampleSource(): LazySource {
   return new LazySource(

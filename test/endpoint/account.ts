@@ -30,9 +30,10 @@ export function identifiedLogGroup(
   { account, store }: { readonly account: Account; readonly store: LogStore },
   identifier: string,
 ): LogGroup {
-  const name = identifier.replace(/^arn:.*?:log-group:/, '');
-  const group = store.group(name);
-  const isOwn = name === identifier && group.accountId === undefined;
-  if (!isOwn && logGroupArn(ownerOf(account, group), name) !== identifier) throw logGroupMissing();
+  const arn = identifier.startsWith('arn:') ? identifier : logGroupArn(account, identifier);
+  const group = [...store.groups].find(
+    (one) => logGroupArn(ownerOf(account, one), one.name) === arn,
+  );
+  if (group === undefined) throw logGroupMissing();
   return group;
 }

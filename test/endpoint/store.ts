@@ -67,9 +67,13 @@ export class LogStore {
     return stream;
   }
 
-  /** Throws `ResourceAlreadyExistsException`. */
-  createGroup(name: string, logGroupClass = 'STANDARD', creationTime = this.now()): LogGroup {
-    if (this.byName.has(name)) throw alreadyExists('log group');
+  /**
+   * Throws `ResourceAlreadyExistsException`.
+   * @param key the name, or `ACCOUNT:NAME` for a linked account, which may repeat a name
+   */
+  createGroup(key: string, logGroupClass = 'STANDARD', creationTime = this.now()): LogGroup {
+    if (this.byName.has(key)) throw alreadyExists('log group');
+    const [name = key, accountId] = key.split(':').reverse();
     const group: LogGroup = {
       name,
       creationTime,
@@ -77,9 +81,9 @@ export class LogStore {
       streams: new Map(),
       storedBytes: 0,
       retentionInDays: undefined,
-      accountId: undefined,
+      accountId,
     };
-    this.byName.set(name, group);
+    this.byName.set(key, group);
     return group;
   }
 

@@ -6,6 +6,7 @@ import type { Command } from '../command';
 import { connectionOf, connectionOptions } from './connectionOptions';
 import { formatOption } from '../inputOptions';
 import { listExits, printListing } from './listing';
+import { groupName } from '../../sources/cloudwatch/arn';
 
 export const clusters: Command = {
   name: 'clusters',
@@ -13,7 +14,9 @@ export const clusters: Command = {
   example: '--region us-east-1',
   summary: () => l10n.t('list the log groups of your clusters'),
   about: () =>
-    l10n.t('Prints the log group of each cluster in the account and region, one per line.'),
+    l10n.t(
+      'Prints the log group of each cluster in the account and region, one per line. If linked accounts share a name, it prints their ARNs.',
+    ),
   exits: listExits,
   validate: ({ words: [word] }) =>
     word === undefined ? undefined : l10n.t('unexpected argument {0}', quoted(word)),
@@ -23,7 +26,7 @@ export const clusters: Command = {
       pages: (source) => source.clusters(),
       line: ({ logGroup }) => printable(logGroup),
       json: ({ logGroup, name, arn, retentionDays, storedBytes }) =>
-        jsonString({ name, logGroup, arn, retentionDays, storedBytes }),
+        jsonString({ name, logGroup: groupName(logGroup), arn, retentionDays, storedBytes }),
       async none() {
         const { region } = await connectionOf(words);
         return l10n.t(

@@ -20,6 +20,7 @@ import { tell, type Io } from '../io';
 import { explainMissingChunk } from '../missingChunk';
 import { awsCliChoice } from './awsCliOrder';
 import { arnsAmong } from './groupOperands';
+import { getOrAdd } from '../../log/maps';
 
 export const connectionOptions: Readonly<Record<string, Option>> = {
   profile: {
@@ -122,8 +123,14 @@ async function impliedRegion(
   );
 }
 
-/** The runs that have said how they differ from the AWS CLI. A run connects once for each group. */
-const warned = new WeakSet<object>();
+/** What each run has said about its connection. A run connects once for each group. */
+const said = new WeakMap<object, Set<string>>();
+
+function tellOnce(io: Pick<Io, 'complain'>, message: string): void {
+  const messages = getOrAdd(said, io, () => new Set<string>());
+  if (!messages.has(message)) tell(io, message);
+  messages.add(message);
+}
 
 /**
  * Connects to CloudWatch. Prompts on the terminal if the profile needs an MFA code.
@@ -138,15 +145,19 @@ export async function sourceOf(
   const connection = await connectionOf(words);
   const arns = arnsAmong(words.words);
   const theirs = awsCliChoice(connection, arns.length > 0 || words.values.region !== undefined);
-  if (theirs !== undefined && !warned.has(io)) {
-    warned.add(io);
+  if (theirs !== undefined) {
     const used = [(await profileInUse(connection.profile)).name, connection.region];
-    tell(io, l10n.t('Using profile "{0}" in {1}. The AWS CLI would use {2}.', ...used, theirs));
+    tellOnce(io, l10n.t('Using profile "{0}" in {1}. The AWS CLI would use {2}.', ...used, theirs));
   }
   // Silences the SDK's warning about future Node.js support.
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = 'true';
   return new CloudWatchSource(connection, {
     arns,
+    onSharedName: (name, account, others) => {
+      const sentence =
+        'Reading {0} in account {1}. For another account’s log group of that name, use its ARN: {2}';
+      tellOnce(io, l10n.t(sentence, name, account, printable(others.join(' '), Infinity)));
+    },
     ...(io.rates && { rates: io.rates }),
     mfa: new MfaSessions((name, device) => askForMfaCode(io, name, device, signal)),
     proxy: () => {

@@ -22,6 +22,11 @@ export function parseLogGroupArn(text: string): LogGroupArn | undefined {
     : { arn: withoutWildcard(text), region, account, logGroup };
 }
 
+/** @param logGroup a name or an ARN */
+export function groupName(logGroup: string): string {
+  return parseLogGroupArn(logGroup)?.logGroup ?? logGroup;
+}
+
 export function logStreamArn(logGroupArn: string, stream: string): string {
   return `${withoutWildcard(logGroupArn)}:log-stream:${stream}`;
 }

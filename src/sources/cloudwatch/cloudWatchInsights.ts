@@ -89,9 +89,11 @@ export class CloudWatchInsights implements InsightsSource {
     const { logRecord = {} } = await this.client
       .call({ operation: 'GetLogRecord' }, { logRecordPointer: pointer }, signal)
       .catch(ifGone(gone));
+    // `123456789012:/aws/cloudhsm/cluster-…`
+    const [, account, logGroup] = /^(?:(\d+):)?(.+)$/.exec(logRecord['@log'] ?? '') ?? [];
     return {
-      // `123456789012:/aws/cloudhsm/cluster-…`
-      logGroup: logRecord['@log']?.replace(/^\d+:/, ''),
+      logGroup,
+      ...(account !== undefined && { account }),
       stream: logRecord['@logStream'] ?? '',
       event: {
         timestamp: Number(logRecord['@timestamp'] ?? 0),

@@ -15,11 +15,11 @@ import {
 import type { ListPage } from '../listPage';
 import type { Cluster, GroupSettings, LogStream, StreamName } from '../logGroup';
 import { endOfTime } from '../timeRange';
-import { accountOf, type LogGroupArn } from './arn';
+import { accountOf } from './arn';
 import type { HealthSource } from '../clusterHealth/healthSource';
 import type { InsightsSource } from '../insights/insightsSource';
 import { endpointOverrides } from './calls/serviceConnection';
-import { LogLists } from './logLists';
+import { type GroupChoice, LogLists } from './logLists';
 import { type LogsApi, type LogsApiListener, openLogsApi } from './logsApi';
 import { CloudWatchInsights } from './cloudWatchInsights';
 import { awsCauseOf, awsErrorKind } from './errors/awsErrorKind';
@@ -42,13 +42,11 @@ const maxStreamNames = 100;
  */
 const minSkewMs = 60_000;
 
-export interface CloudWatchOptions extends ServiceClientOptions {
+export interface CloudWatchOptions extends ServiceClientOptions, GroupChoice {
   /** Defaults to the AWS SDK. */
   readonly open?: typeof openLogsApi;
   /** Rate limiters, shared by all sources in the process. */
   readonly rates?: RequestRates;
-  /** The log groups that were named by ARN, and so with their account. */
-  readonly arns?: readonly LogGroupArn[];
 }
 
 /** Reads the clusters of one account and region from CloudWatch Logs, on demand. */
@@ -84,7 +82,7 @@ export class CloudWatchSource implements LogSource {
       const account = accountOf(arn);
       if (account !== undefined) this.rates.learnAccount(account);
     };
-    this.lists = new LogLists(connection, this.client, onArn, options.arns);
+    this.lists = new LogLists(connection, this.client, onArn, options);
     this.insights = new CloudWatchInsights(this.client, this.lists, () => this.clockAhead);
   }
 

@@ -4,12 +4,20 @@ import { printable } from '../../log/text/printable';
 import { clusterId } from '../clusterHealth/healthSource';
 import { type AwsConnection, defaultLogGroupPrefix } from '../connections/connection';
 import { HumanError } from '../humanError';
-import type { ListPage } from '../listPage';
+import { type ListPage, allItems } from '../listPage';
 import type { Cluster, LogStream } from '../logGroup';
-import { accountOf, type LogGroupArn, logStreamArn, withoutWildcard } from './arn';
+import {
+  accountOf,
+  type LogGroupArn,
+  logStreamArn,
+  withoutWildcard,
+  groupName,
+  parseLogGroupArn,
+} from './arn';
 import type { ServiceClient } from './calls/serviceClient';
 import { awsCauseOf, awsErrorKind } from './errors/awsErrorKind';
 import type { LogsApi } from './logsApi';
+import { groupedBy } from '../../log/maps';
 
 /** The service's maximum. */
 const listPageSize = 50;
@@ -20,54 +28,59 @@ const insightsOnlyClassNames: ReadonlyMap<string | undefined, string> = new Map(
   ['ESSENTIALS', 'Essentials'],
 ]);
 
+export interface GroupChoice {
+  /** The log groups that were named by ARN. No other group of such a name is read. */
+  readonly arns?: readonly LogGroupArn[];
+  /** Called when a name that several linked accounts have is taken to mean the first. */
+  readonly onSharedName?: (logGroup: string, account: string, otherArns: readonly string[]) => void;
+}
+
 /** Lists the log groups (clusters) and log streams of one account and region. */
 export class LogLists {
   private readonly prefix: string;
   private readonly isLinked: boolean;
-  /** Cache of log group ARNs, by name. */
+  /** The ARN that each name stands for. */
   private readonly arns = new Map<string, string>();
   /** Class names of the log groups known to support only Logs Insights, by log group. */
   private readonly insightsOnlyClasses = new Map<string, string>();
 
-  /**
-   * @param onArn called with each ARN received
-   * @param pinned the log groups that were named by ARN. No other group of such a name is read.
-   */
+  /** @param onArn called with each ARN received */
   constructor(
     private readonly connection: AwsConnection,
     private readonly client: ServiceClient<LogsApi>,
     private readonly onArn: (arn: string) => void,
-    private readonly pinned: readonly LogGroupArn[] = [],
+    private readonly choice: GroupChoice,
   ) {
     const { logGroupPrefix = defaultLogGroupPrefix, linkedAccounts } = connection;
     this.prefix = logGroupPrefix;
     this.isLinked = linkedAccounts === true;
   }
 
-  clusters(signal?: AbortSignal, start = ''): AsyncIterable<ListPage<Cluster>> {
+  async *clusters(signal?: AbortSignal, start = ''): AsyncIterable<ListPage<Cluster>> {
     const { prefix } = this;
+    const typed = groupName(start);
     // A pasted full name already has the prefix.
-    const request = this.groupRequest(start.startsWith(prefix) ? start : `${prefix}${start}`);
-    return this.client.pages(
-      { operation: 'DescribeLogGroups' },
-      request,
-      signal,
-      ({ logGroups = [] }) =>
-        logGroups.flatMap((group): Cluster | [] => {
-          const { logGroupName, retentionInDays, retentionPolicyName, storedBytes } = group;
-          if (logGroupName === undefined) return [];
-          this.learnClass(group);
-          const arn = this.arnIn(group);
-          return {
-            logGroup: logGroupName,
-            name: clusterName(logGroupName, prefix),
-            arn,
-            ...(retentionInDays !== undefined && { retentionDays: retentionInDays }),
-            ...(retentionPolicyName && { retentionPolicy: retentionPolicyName }),
-            ...(storedBytes !== undefined && { storedBytes }),
-          };
-        }),
-    );
+    const pages = this.groups(typed.startsWith(prefix) ? typed : `${prefix}${typed}`, signal);
+    for await (const { items: groups, hasMore } of pages) {
+      const byName = groupedBy(groups, ({ logGroupName }) => logGroupName);
+      const items = groups.flatMap((group): Cluster | [] => {
+        const { logGroupName, retentionInDays, retentionPolicyName, storedBytes } = group;
+        if (logGroupName === undefined) return [];
+        const arn = arnOfGroup(group);
+        const isShared = byName.get(logGroupName)?.some((one) => arnOfGroup(one) !== arn);
+        const logGroup = isShared && arn !== undefined ? arn : logGroupName;
+        this.remember(logGroup, group);
+        return {
+          logGroup,
+          name: clusterName(logGroupName, prefix),
+          arn,
+          ...(retentionInDays !== undefined && { retentionDays: retentionInDays }),
+          ...(retentionPolicyName && { retentionPolicy: retentionPolicyName }),
+          ...(storedBytes !== undefined && { storedBytes }),
+        };
+      });
+      yield { items, hasMore };
+    }
   }
 
   async *streams(
@@ -130,18 +143,26 @@ export class LogLists {
   }
 
   /**
-   * One page is enough: an exact match sorts first.
-   * @throws HumanError if the group was named by an ARN that the connection does not see
+   * @param logGroup a name or an ARN
+   * @throws HumanError if the group is one of `choice.arns`, and the connection does not see it
    */
   async group(logGroup: string, signal?: AbortSignal): Promise<LogGroup | undefined> {
-    const request = this.groupRequest(logGroup);
-    const what = { operation: 'DescribeLogGroups', logGroup } as const;
-    const { logGroups = [] } = await this.client.call(what, request, signal);
-    const named = logGroups.filter(({ logGroupName }) => logGroupName === logGroup);
+    const name = groupName(logGroup);
+    let named: readonly LogGroup[] = [];
+    for await (const { items } of this.groups(name, signal, { logGroup })) {
+      named = items.filter(({ logGroupName }) => logGroupName === name);
+      break; // an exact match sorts first
+    }
     const pin = this.pinOf(logGroup);
-    const group = named.find((one) => !pin || [pin.arn, undefined].includes(arnOfGroup(one)));
+    // A name keeps its account for as long as that has the log group.
+    const earlier = named.map(arnOfGroup).find((arn) => arn === this.arns.get(name));
+    const wanted = (pin ?? parseLogGroupArn(logGroup))?.arn ?? earlier;
+    const group = named.find((one) => !wanted || [wanted, undefined].includes(arnOfGroup(one)));
     if (pin !== undefined && group === undefined) throw this.notSeen(pin, named);
-    if (group !== undefined) this.learnClass(group);
+    if (group !== undefined) this.remember(logGroup, group);
+    const [first = '', ...others] = new Set(named.flatMap((one) => arnOfGroup(one) ?? []));
+    if (wanted === undefined && others.length > 0)
+      this.choice.onSharedName?.(name, accountOf(first) ?? '', others);
     return group;
   }
 
@@ -150,11 +171,12 @@ export class LogLists {
    * @param listed its ARN from an earlier list
    */
   async identifier(logGroup: string, signal?: AbortSignal, listed?: string): Promise<string> {
+    if (parseLogGroupArn(logGroup) !== undefined) return withoutWildcard(logGroup);
     const pin = this.pinOf(logGroup);
     const known = (pin === undefined ? listed : undefined) ?? this.arns.get(logGroup);
     if (known !== undefined) return known;
     if (pin === undefined)
-      return this.arnIn((await this.group(logGroup, signal)) ?? {}) ?? logGroup;
+      return arnOfGroup((await this.group(logGroup, signal)) ?? {}) ?? logGroup;
     try {
       await this.group(logGroup, signal);
     } catch (error) {
@@ -166,16 +188,25 @@ export class LogLists {
   }
 
   private needsArn(logGroup: string): boolean {
-    return this.isLinked || this.pinOf(logGroup) !== undefined;
+    return this.isLinked || (this.pinOf(logGroup) ?? parseLogGroupArn(logGroup)) !== undefined;
   }
 
-  private groupRequest(logGroupNamePrefix: string) {
+  /** The groups of linked accounts come as one page: any later one could repeat a name. */
+  private async *groups(
+    logGroupNamePrefix: string,
+    signal: AbortSignal | undefined,
+    target?: { readonly logGroup: string },
+  ): AsyncIterable<ListPage<LogGroup>> {
     const linked = this.isLinked && { includeLinkedAccounts: true };
-    return { logGroupNamePrefix, limit: listPageSize, ...linked };
+    const request = { logGroupNamePrefix, limit: listPageSize, ...linked };
+    const what = { operation: 'DescribeLogGroups', ...target } as const;
+    const pages = this.client.pages(what, request, signal, ({ logGroups = [] }) => logGroups);
+    if (this.isLinked) yield { items: await allItems(pages), hasMore: false };
+    else yield* pages;
   }
 
   private pinOf(name: string): LogGroupArn | undefined {
-    return this.pinned.find(({ logGroup }) => logGroup === name);
+    return this.choice.arns?.find(({ logGroup }) => logGroup === name);
   }
 
   /** @param named the groups of that name that the connection sees */
@@ -203,17 +234,14 @@ export class LogLists {
     if (!this.isLinked) this.onArn(arn);
   }
 
-  private learnClass({ logGroupName = '', logGroupClass }: LogGroup): void {
-    const name = insightsOnlyClassNames.get(logGroupClass);
-    if (name !== undefined) this.insightsOnlyClasses.set(logGroupName, name);
-  }
-
-  private arnIn(group: LogGroup): string | undefined {
+  /** @param logGroup the name or ARN by which callers ask for the group */
+  private remember(logGroup: string, group: LogGroup): void {
+    const className = insightsOnlyClassNames.get(group.logGroupClass);
+    if (className !== undefined) this.insightsOnlyClasses.set(logGroup, className);
     const arn = arnOfGroup(group);
-    if (arn === undefined || group.logGroupName === undefined) return undefined;
+    if (arn === undefined) return;
     this.learn(arn);
-    if (this.pinOf(group.logGroupName) === undefined) this.arns.set(group.logGroupName, arn);
-    return arn;
+    if (this.pinOf(logGroup) === undefined) this.arns.set(logGroup, arn);
   }
 }
 

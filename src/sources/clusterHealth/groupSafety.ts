@@ -10,6 +10,7 @@ import { HumanError } from '../humanError';
 import { type LogSource, streamsSince } from '../logSource';
 import type { Cluster, GroupSettings, LogStream } from '../logGroup';
 import { clusterId, type HealthSource, trailDays } from './healthSource';
+import { groupName } from '../cloudwatch/arn';
 
 /** An answer, or as much of it as there is. */
 interface Asked<Value> {
@@ -55,7 +56,7 @@ export async function readGroupSafety(
 ): Promise<GroupSafety | undefined> {
   const health = await source.health?.();
   if (source.settings === undefined || health === undefined) return undefined;
-  const { logGroup } = cluster;
+  const logGroup = groupName(cluster.logGroup);
   const linked =
     source.hasLinkedAccounts === true
       ? l10n.t(
@@ -104,7 +105,7 @@ async function callsOn(
   signal: AbortSignal | undefined,
   whyNot: string | undefined,
 ): Promise<Pick<GroupSafety, 'deletions' | 'retentionChanges' | 'keyStore' | 'clusterCalls'>> {
-  const { logGroup } = cluster;
+  const logGroup = groupName(cluster.logGroup);
   const isOwn = (call: TrailEvent): boolean =>
     call.keyStore?.cluster === clusterId({ logGroup }) ||
     logOf(call)?.group === logGroup ||

@@ -1,6 +1,6 @@
 import type { MetricName, PublishedMetric } from '../../log/reference/metrics';
 import type { ListPage } from '../listPage';
-import type { Cluster } from '../logGroup';
+import { type Cluster, clusterAt } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 
 /**
@@ -162,5 +162,5 @@ export const trailDays = 90;
 
 /** The cluster ID is the last segment of the log group name. */
 export function clusterId({ logGroup }: Pick<Cluster, 'logGroup'>): string {
-  return logGroup.slice(logGroup.lastIndexOf('/') + 1);
+  return clusterAt(logGroup).name;
 }

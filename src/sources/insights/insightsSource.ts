@@ -48,6 +48,7 @@ export type StoredLogs = Pick<Cluster, 'storedBytes' | 'retentionDays'>;
 export interface InsightsRecord {
   /** Undefined if the service omits it. */
   readonly logGroup: string | undefined;
+  readonly account?: string;
   readonly stream: string;
   readonly event: StoredEvent;
 }

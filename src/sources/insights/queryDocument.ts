@@ -3,6 +3,7 @@ import { printable } from '../../log/text/printable';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
 import { typedRange, type ReferenceTimes } from '../rangeChoice';
 import { type InsightsQuery, maxRows, maxLogGroups } from './insightsSource';
+import { groupName } from '../cloudwatch/arn';
 
 /**
  * A query document: header comments that give the connection, log groups and range, then the query.
@@ -94,8 +95,9 @@ export function readQueryDocument(document: string): QueryDocument {
  */
 function moreGroups(comment: string, list = ''): string | undefined {
   const [, names = ''] = /^#+\s*(?:[-*]\s+)?(.*)$/.exec(comment) ?? [];
-  const isNames = /^[\w./#-]+(?:\s*,\s*[\w./#-]*)*$/.test(names);
-  const isMarked = names.startsWith('/') || /^#+(?:\s{2}|\s*[-*]\s)/.test(comment);
+  const bare = namesOf(names).map(groupName).join();
+  const isNames = /^[\w./#,-]+$/.test(bare);
+  const isMarked = bare.startsWith('/') || /^#+(?:\s{2}|\s*[-*]\s)/.test(comment);
   const goesOn = /(?:^|,)\s*$/.test(list) || names.startsWith(',') || (isNames && isMarked);
   return names !== '' && goesOn ? names : undefined;
 }
@@ -158,7 +160,7 @@ function logGroupMistake(names: readonly string[]): string | undefined {
     );
   }
   // Source: CloudWatch Logs API Reference, the pattern of a log group's name.
-  const odd = names.find((name) => !/^[\w./#-]{1,512}$/.test(name));
+  const odd = names.find((name) => !/^[\w./#-]{1,512}$/.test(groupName(name)));
   if (odd === undefined) return undefined;
   return l10n.t(
     '“{0}” is not a valid log group name. Use only letters, digits and . - _ / #, and separate names with commas.',

@@ -7,7 +7,7 @@ import { HumanError } from '../humanError';
 import { loggedRecently } from '../clusterHealth/healthSource';
 import { type LogSource, firstPage, healthOf } from '../logSource';
 import { firstItem } from '../listPage';
-import type { Cluster, LogStream } from '../logGroup';
+import { type Cluster, type LogStream, isClusterAt } from '../logGroup';
 
 /** Diagnoses missing logs, step by step from the cluster to its newest event. */
 
@@ -49,7 +49,7 @@ export async function checkLogs(
   const [facts, role, group, streams] = await Promise.all([
     attempt(async () => (await healthOf(source)).facts(cluster, signal)),
     attempt(async () => (await healthOf(source)).serviceRole(signal)),
-    attempt(() => firstItem(source.clusters(signal), (one) => one.logGroup === cluster.logGroup)),
+    attempt(() => firstItem(source.clusters(signal), (one) => isClusterAt(one, cluster.logGroup))),
     attempt(() => streamsOf(source, cluster, signal)),
   ]);
   const hasGroup = 'error' in group ? undefined : group.value !== undefined;

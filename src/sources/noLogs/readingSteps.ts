@@ -5,6 +5,7 @@ import type { HumanError } from '../humanError';
 import type { Cluster, LogStream, StreamName } from '../logGroup';
 import { blockedStep, type Attempt, type StepResult, type Command } from './checkStep';
 import { formatUtc } from '../../log/time/moments';
+import { accountOf } from '../cloudwatch/arn';
 
 /** Checks that a cluster's events exist and can be read. */
 
@@ -30,6 +31,8 @@ export function retentionStep(
     return { outcome: 'passed', finding: l10n.t('Events never expire.') };
   }
   const finding = l10n.t('Events expire after {0} days: older ones are gone.', days);
+  // The commands below would act on the caller's own account.
+  if (accountOf(logGroup) !== undefined) return { outcome: 'passed', finding };
   const policy = group.value?.retentionPolicy;
   if (policy !== undefined) {
     return {

@@ -7,6 +7,7 @@ import {
 } from '../clusterHealth/healthSource';
 import type { Cluster, LogStream } from '../logGroup';
 import { blockedStep, type Attempt, type StepResult, type Command } from './checkStep';
+import { groupName } from '../cloudwatch/arn';
 
 /**
  * Checks that a cluster writes logs. Source: AWS CloudHSM User Guide, "Viewing audit logs",
@@ -110,7 +111,7 @@ export function groupStep(
     remedy: l10n.t(
       'CloudHSM creates it with the first audit event of the cluster. Check the region, then the service-linked role below; a cluster that is minutes old may have to wait.',
     ),
-    command: aws('logs', 'describe-log-groups', '--log-group-name-prefix', logGroup),
+    command: aws('logs', 'describe-log-groups', '--log-group-name-prefix', groupName(logGroup)),
   };
 }
 

@@ -8,6 +8,7 @@ import { connectionOf } from '../sidebar/nodes';
 import type { CommandFactory, Context } from './context';
 import { askForLogs, type Chosen } from './views/explorerTarget';
 import { confirm, pickItem } from '../prompts';
+import { clusterLabel } from '../../sources/logGroup';
 
 export const shareWithAssistants: CommandFactory = (context) => async (chosen?: Chosen) => {
   if (!vscode.workspace.isTrusted) {
@@ -57,7 +58,11 @@ function sharedLogs(chosen: readonly Chosen[]): SharedLogs | undefined {
     const { cluster } = first.kind === 'cluster' ? first : first.parent;
     // The command line takes any other log group only by its ARN.
     const logGroup = cluster.arn ?? cluster.logGroup;
-    return { label: labelOf(cluster.name), connection: connectionOf(first).name, logGroup };
+    return {
+      label: labelOf(clusterLabel(cluster)),
+      connection: connectionOf(first).name,
+      logGroup,
+    };
   }
   const files = chosen.filter((one) => one instanceof vscode.Uri);
   if (files.some(({ scheme }) => scheme !== 'file'))

@@ -8,7 +8,7 @@ import {
   type StreamNode,
   listOf,
 } from '../sidebar/nodes';
-import { consoleLink } from '../../sources/cloudwatch/arn';
+import { consoleLink, groupName } from '../../sources/cloudwatch/arn';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory, Context } from './context';
 import { pickAmong, pickListRow, pickLogRow } from './pickers/rowPick';
@@ -108,7 +108,7 @@ export const removeFavourite: CommandFactory =
 export const copyName = onLog(
   () => vscode.l10n.t('Copy the name of which log?'),
   async (node) => {
-    const name = node.kind === 'cluster' ? node.cluster.logGroup : node.stream.name;
+    const name = node.kind === 'cluster' ? groupName(node.cluster.logGroup) : node.stream.name;
     await vscode.env.clipboard.writeText(name);
   },
 );

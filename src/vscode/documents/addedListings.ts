@@ -11,6 +11,7 @@ import { readListingFile } from '../../sources/files/listingFile';
 import { watchFile } from './asText/sourceWatch';
 import { clusterUri, explorerAddress } from './explorerAddress';
 import { streamAddress } from './streams/streamAddress';
+import { groupName } from '../../sources/cloudwatch/arn';
 
 const storageKey = 'listings';
 /** A file is written in many steps. In ms. */
@@ -108,20 +109,21 @@ export class AddedListings implements vscode.Disposable {
 }
 
 /** Client logs beside a cluster do not count, and a stream stands for its cluster. */
-function placesOf(logs: vscode.Uri): readonly string[] {
+function placesOf(logs: vscode.Uri, spell = (logGroup: string) => logGroup): readonly string[] {
   const address = explorerAddress(logs);
   if (address === undefined) return [];
   if (address.kind === 'cluster')
-    return [clusterUri(address.connection, address.logGroup).toString()];
+    return [clusterUri(address.connection, spell(address.logGroup)).toString()];
   return address.sources.map((source) => {
     const stream = streamAddress(source);
-    return (stream ? clusterUri(stream.connection, stream.logGroup) : source).toString();
+    return (stream ? clusterUri(stream.connection, spell(stream.logGroup)) : source).toString();
   });
 }
 
 /** A folder's listings apply to every log in it. */
 function appliesTo(logs: readonly vscode.Uri[]): (stored: StoredListing) => boolean {
-  const places = logs.flatMap(placesOf);
+  // A list may have been added before a second account had the log group's name.
+  const places = logs.flatMap((log) => [...placesOf(log), ...placesOf(log, groupName)]);
   return (stored) =>
     stored.logs.some((own) => places.some((place) => `${place}/`.startsWith(`${own}/`)));
 }

@@ -3,7 +3,14 @@ import { anyOf } from '../../log/search/searchText';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { mergedName } from './files/tabName';
 import { explorerScheme } from './schemes';
-import { streamAddress, decodeSegments, encodeSegment } from './streams/streamAddress';
+import {
+  streamAddress,
+  decodeSegments,
+  encodeSegment,
+  ownerSegments,
+  splitOwner,
+} from './streams/streamAddress';
+import { groupName } from '../../sources/cloudwatch/arn';
 
 /** Marks an address whose fragment lists files, folders or documents. */
 const logsAuthority = 'logs';
@@ -21,13 +28,14 @@ export type ExplorerAddress =
 
 /** The address of a cluster: `cloudhsm:/sample/cluster-sampledemo2`. */
 export function clusterUri(connection: string, logGroup: string, search = ''): vscode.Uri {
-  const isUsual = logGroup.startsWith(defaultLogGroupPrefix);
-  const name = isUsual ? logGroup.slice(defaultLogGroupPrefix.length) : logGroup;
+  const group = groupName(logGroup);
+  const isUsual = group.startsWith(defaultLogGroupPrefix);
+  const name = isUsual ? group.slice(defaultLogGroupPrefix.length) : group;
   // A custom log group is marked with `~` and given in full. The tab shows only the last segment.
-  const segments = isUsual && !name.includes('/') ? [name] : ['~', ...logGroup.split('/')];
+  const segments = isUsual && !name.includes('/') ? [name] : ['~', ...group.split('/')];
   return vscode.Uri.from({
     scheme: explorerScheme,
-    path: `/${[connection, ...segments].map(encodeSegment).join('/')}`,
+    path: `/${[connection, ...ownerSegments(logGroup), ...segments].map(encodeSegment).join('/')}`,
     query: search,
   });
 }
@@ -82,10 +90,11 @@ export function explorerAddress(uri: vscode.Uri): ExplorerAddress | undefined {
       : { ...cluster, clients: sources.filter(({ scheme }) => scheme !== explorerScheme) };
   }
   const end = uri.fragment === titledFragment ? uri.path.lastIndexOf('/') : undefined;
-  const [connection, first, ...others] = decodeSegments(uri.path.slice(1, end)) ?? [];
+  const [connection, ...inside] = decodeSegments(uri.path.slice(1, end)) ?? [];
+  const [arnStart, first, ...others] = splitOwner(inside);
   if (connection === undefined || first === undefined) return undefined;
-  const logGroup = first === '~' ? others.join('/') : `${defaultLogGroupPrefix}${first}`;
-  return { kind: 'cluster', connection, logGroup };
+  const name = first === '~' ? others.join('/') : `${defaultLogGroupPrefix}${first}`;
+  return { kind: 'cluster', connection, logGroup: arnStart + name };
 }
 
 /** Whether an explorer includes the events of a file or stream. */

@@ -30,6 +30,7 @@ import { type ReadableLogs, type ReadLog, ReadAction } from '../../answers/readi
 import { WatchedSafety } from './watchedSafety';
 import type { FileInput } from '../../answers/reading/fileReading';
 import { openDocument } from '../openTexts';
+import { clusterAt } from '../../sources/logGroup';
 
 /** The logs opened for an explorer address. */
 export interface ExplorerSource {
@@ -79,12 +80,12 @@ async function exploredCluster(
     connection === sampleConnectionName ? await sourceOf(connection).health?.() : undefined;
   const now = (): number => (sample ?? systemClock).now();
   const key = `cluster ${fullyEncoded(clusterUri(connection, logGroup).path)}`;
-  const cluster = baseName({ path: logGroup });
+  const listed = clusterAt(logGroup);
+  const cluster = listed.name;
   const remembered = (): ClusterMemory => globalState.get(key, {});
   const remember = (memory: ClusterMemory): void =>
     void globalState.update(key, memory).then(undefined, report);
   let first: LogSource | undefined;
-  const listed = { logGroup, name: cluster, arn: undefined };
   const logs = new ClusterLogs({
     cluster: listed,
     listings: sample && (await sourceOf(connection).listings?.()),

@@ -24,7 +24,7 @@ import {
   type EventSources,
 } from './timelineEvents';
 import { showPage } from '../panelPage';
-import type { Cluster } from '../../sources/logGroup';
+import { type Cluster, clusterLabel } from '../../sources/logGroup';
 import type { TimeRange } from '../../sources/timeRange';
 
 /** The cluster that a view shows. */
@@ -70,7 +70,7 @@ export class HealthView implements vscode.Disposable {
   ) {
     this.panel = vscode.window.createWebviewPanel(
       'cloudhsm.health',
-      vscode.l10n.t('Health of {0}', printable(of.cluster.name)),
+      vscode.l10n.t('Health of {0}', printable(clusterLabel(of.cluster))),
       vscode.ViewColumn.Active,
       { retainContextWhenHidden: true },
     );

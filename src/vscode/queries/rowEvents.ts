@@ -4,6 +4,7 @@ import { streamUri } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
 import { rangeAround } from '../../sources/timeRange';
 import type { ResultRow } from './resultDocuments';
+import { accountOf, groupName } from '../../sources/cloudwatch/arn';
 
 export interface RowSources {
   readonly sourceOf: FindSource;
@@ -23,10 +24,13 @@ export async function eventOfRow(
   const pointer = table.pointers[index];
   const insights = sourceOf(query.connection).insights;
   if (pointer === undefined || insights === undefined) return undefined;
-  const { logGroup, stream, event } = await insights.record(pointer, signal);
+  const { logGroup, account, stream, event } = await insights.record(pointer, signal);
+  const arn = query.logGroups.find(
+    (one) => accountOf(one) === account && groupName(one) === logGroup,
+  );
   const uri = streamUri({
     connection: query.connection,
-    logGroup: logGroup ?? query.logGroups[0] ?? '',
+    logGroup: arn ?? logGroup ?? query.logGroups[0] ?? '',
     stream,
     range: rangeAround(event.timestamp),
   });

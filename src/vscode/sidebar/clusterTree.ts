@@ -3,9 +3,8 @@ import * as vscode from 'vscode';
 import { sampleConnectionName } from '../../sources/connections/connection';
 import type { Connections } from '../../sources/connections/connections';
 import { HumanError } from '../../sources/humanError';
-import { clusterId } from '../../sources/clusterHealth/healthSource';
 import type { LogSource } from '../../sources/logSource';
-import type { Cluster } from '../../sources/logGroup';
+import { type Cluster, clusterAt } from '../../sources/logGroup';
 import { BranchRows } from './branchRows';
 import type { Favourites } from './favourites';
 import {
@@ -104,7 +103,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
       .places()
       .flatMap(({ connection, logGroup, stream: name }): (ClusterNode | StreamNode)[] => {
         if (!shown.has(connection)) return [];
-        const cluster = { logGroup, name: clusterId({ logGroup }), arn: undefined };
+        const cluster = clusterAt(logGroup);
         const parent = this.clusterNode(connection, cluster);
         if (name === undefined) return [parent];
         const stream = {

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
-import type { ClusterNode, StreamNode } from './nodes';
+import type { ClusterNode, ConnectionNode, StreamNode } from './nodes';
 import { nodeId } from './treeItems';
+import { groupName } from '../../sources/cloudwatch/arn';
 
 const stateKey = 'cloudhsm.favourites';
 
@@ -18,13 +19,12 @@ export class Favourites {
   constructor(private readonly state: vscode.Memento) {}
 
   has(node: ClusterNode | StreamNode): boolean {
-    return this.ids().includes(nodeId(node));
+    return idsOf(node).some((id) => this.ids().includes(id));
   }
 
   async set(node: ClusterNode | StreamNode, isFavourite: boolean): Promise<void> {
-    const id = nodeId(node);
-    const others = this.ids().filter((one) => one !== id);
-    await this.state.update(stateKey, isFavourite ? [...others, id] : others);
+    const others = this.ids().filter((one) => !idsOf(node).includes(one));
+    await this.state.update(stateKey, isFavourite ? [...others, nodeId(node)] : others);
   }
 
   places(): readonly FavouritePlace[] {
@@ -53,15 +53,28 @@ export class Favourites {
     return item;
   }
 
-  /** The names of the favourites directly under the node with this id. */
-  under(id: string): readonly string[] {
-    return this.ids().flatMap((one) => {
+  /** The names of the favourites directly under a node, as its list has them. */
+  under(node: ConnectionNode | ClusterNode): readonly string[] {
+    const parents = node.kind === 'cluster' ? idsOf(node) : [nodeId(node)];
+    const stored = this.ids().flatMap((one) => {
       const parts = JSON.parse(one) as readonly string[];
-      return JSON.stringify(parts.slice(0, -1)) === id ? parts.slice(-1) : [];
+      return parents.includes(JSON.stringify(parts.slice(0, -1))) ? parts.slice(-1) : [];
     });
+    if (node.kind === 'cluster') return stored;
+    const loaded = node.clusters.loaded.filter((one) => this.has(one));
+    return [...stored, ...loaded.map(({ cluster }) => cluster.logGroup)];
   }
 
   private ids(): readonly string[] {
     return this.state.get<readonly string[]>(stateKey, []);
   }
+}
+
+/** A row goes by its name or its ARN, as other accounts gain and lose log groups of that name. */
+function idsOf(node: ClusterNode | StreamNode): readonly string[] {
+  const { connection, cluster } = node.kind === 'cluster' ? node : node.parent;
+  const stream = node.kind === 'stream' ? [node.stream.name] : [];
+  return [groupName(cluster.logGroup), cluster.arn ?? cluster.logGroup].map((logGroup) =>
+    JSON.stringify([connection.name, logGroup, ...stream]),
+  );
 }

@@ -13,6 +13,7 @@ import {
   type NoLogsNode,
   type StreamNode,
 } from './nodes';
+import { groupName } from '../../sources/cloudwatch/arn';
 
 /**
  * `unknown`: CloudHSM has not answered or lists no clusters, or the log group is not named after a
@@ -79,7 +80,7 @@ export function unloggedAmong(
   listed: readonly string[],
   prefix = defaultLogGroupPrefix,
 ): readonly ClusterFacts[] {
-  const logGroups = new Set(listed);
+  const logGroups = new Set(listed.map(groupName));
   return facts.filter(({ id, state }) => {
     const logGroup = cloudHsmLogGroup(id);
     return state !== 'DELETED' && logGroup.startsWith(prefix) && !logGroups.has(logGroup);

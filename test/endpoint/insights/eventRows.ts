@@ -70,6 +70,7 @@ function* membersOf(name: string, value: unknown): Generator<readonly [string, V
 
 function pointerTo({ group, stream, event }: PlacedEvent): string {
   const parts = [group.name, stream.name, formatKey(eventKey(event))];
+  if (group.accountId !== undefined) parts.push(group.accountId);
   return Buffer.from(JSON.stringify(parts)).toString('base64url');
 }
 
@@ -81,8 +82,10 @@ export function eventAt(pointer: string, store: LogStore): PlacedEvent | undefin
   } catch {
     return undefined;
   }
-  const [groupName, streamName, keyText] = Array.isArray(parts) ? (parts as unknown[]) : [];
-  const group = [...store.groups].find(({ name }) => name === groupName);
+  const [groupName, streamName, keyText, owner] = Array.isArray(parts) ? (parts as unknown[]) : [];
+  const group = [...store.groups].find(
+    ({ name, accountId }) => name === groupName && accountId === owner,
+  );
   const stream = group?.streams.get(String(streamName));
   if (group === undefined || stream === undefined || !/^\d+$/.test(String(keyText))) {
     return undefined;

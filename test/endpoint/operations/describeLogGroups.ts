@@ -24,7 +24,7 @@ export const describeLogGroups: Operation = (input, context): DescribeLogGroupsR
     ),
     {
       operation: 'DescribeLogGroups',
-      place: ({ name }) => ({ time: 0, name }),
+      place: ({ name, accountId }) => ({ time: Number(accountId ?? 0), name }),
       descending: false,
     },
     {

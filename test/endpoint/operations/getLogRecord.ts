@@ -3,6 +3,7 @@ import { RECORD_POINTER } from '../constraints';
 import { eventAt } from '../insights/eventRows';
 import { ServiceError } from '../serviceError';
 import type { Operation } from './operation';
+import { ownerOf } from '../account';
 
 export const getLogRecord: Operation = (input, { account, store }): GetLogRecordResponse => {
   const placed = eventAt(input.requiredText('logRecordPointer', RECORD_POINTER), store);
@@ -16,7 +17,7 @@ export const getLogRecord: Operation = (input, { account, store }): GetLogRecord
       '@timestamp': String(event.timestamp),
       '@ingestionTime': String(event.ingestionTime),
       '@logStream': stream.name,
-      '@log': `${account.accountId}:${group.name}`,
+      '@log': `${ownerOf(account, group).accountId}:${group.name}`,
     },
   };
 };

@@ -13,6 +13,7 @@ import {
 import type { AlarmChange } from '../../clusterHealth/alarms';
 import type { ClusterAlarm } from '../../clusterHealth/healthSource';
 import { dimensionValue } from './metricQueries';
+import { groupName, withoutWildcard } from '../arn';
 
 /** Returns the alarm's metric, or the inputs of its expression. */
 function metricsOf(
@@ -130,8 +131,8 @@ export function alarmChange({
 export function logAlarmOf(alarm: LogAlarm, logGroup: string): ClusterAlarm | [] {
   const { LogGroupIdentifiers = [], AggregationExpression } =
     alarm.ScheduledQueryConfiguration ?? {};
-  const names = LogGroupIdentifiers.map((one) => one.replace(/^arn:.*?:log-group:|:\*$/g, ''));
-  if (!names.includes(logGroup)) return [];
+  const names = LogGroupIdentifiers.flatMap((one) => [withoutWildcard(one), groupName(one)]);
+  if (!names.includes(logGroup) && !LogGroupIdentifiers.includes(groupName(logGroup))) return [];
   return {
     ...common(alarm),
     type: 'LogAlarm',

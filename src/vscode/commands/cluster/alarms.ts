@@ -8,11 +8,11 @@ import { clockOfNow } from '../../../log/search/searchTimes';
 import { searchAddress } from '../../documents/asText/legacyAddresses';
 import { explorerAddress } from '../../documents/explorerAddress';
 import { type ClusterNode, connectionOf, type HealthNode } from '../../sidebar/nodes';
-import { accountOf } from '../../../sources/cloudwatch/arn';
+import { accountOf, groupName } from '../../../sources/cloudwatch/arn';
 import { clusterId } from '../../../sources/clusterHealth/healthSource';
 import type { AwsConnection } from '../../../sources/connections/connection';
 import { HumanError } from '../../../sources/humanError';
-import type { Cluster } from '../../../sources/logGroup';
+import { type Cluster, clusterAt } from '../../../sources/logGroup';
 import type { CommandFactory, Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import { pickClusterRow } from '../pickers/rowPick';
@@ -34,7 +34,7 @@ export const writeAlarms: CommandFactory =
     await openAlarms(
       recommendedAlarms({
         id: clusterId(cluster),
-        logGroup: cluster.logGroup,
+        logGroup: groupName(cluster.logGroup),
         place: alarmPlace(connectionOf(node)?.aws, cluster),
         ...known,
       }),
@@ -72,8 +72,8 @@ export const writeSearchAlarm: CommandFactory = (context) => async () => {
     );
   }
   const { connection, logGroup, searched, query } = search;
-  const place = alarmPlace(context.connections.byName(connection), { arn: undefined });
-  const plan = searchAlarm({ logGroup, place, stream: searched, query });
+  const place = alarmPlace(context.connections.byName(connection), clusterAt(logGroup));
+  const plan = searchAlarm({ logGroup: groupName(logGroup), place, stream: searched, query });
   if (typeof plan === 'string') throw new HumanError(plan);
   await openAlarms(plan);
 };

@@ -15,6 +15,7 @@ import { HumanError } from '../../../sources/humanError';
 import { endOfTime, type TimeRange } from '../../../sources/timeRange';
 import type { Context } from '../context';
 import { getOrAdd } from '../../../log/maps';
+import { groupName } from '../../../sources/cloudwatch/arn';
 
 type Sources = Pick<Context, 'arnOf'> & {
   readonly streams: Pick<Context['streams'], 'open'>;
@@ -91,7 +92,7 @@ async function rawStream(
     uri,
     bytes: new TextEncoder().encode(text),
     stream,
-    logGroup,
+    logGroup: groupName(logGroup),
     whole: missing === undefined && !hasOlder && isToItsEnd,
     complete: missing === undefined && (range !== undefined || !hasOlder),
     ...(range && { range: sourceRange(range) }),
@@ -113,7 +114,7 @@ async function rawFound(
     uri,
     bytes,
     stream,
-    logGroup,
+    logGroup: groupName(logGroup),
     whole: false,
     complete: missing === undefined,
     excerpt: `search: ${formatSearchQuery(query)}`,

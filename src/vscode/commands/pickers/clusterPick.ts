@@ -4,7 +4,7 @@ import { unloggedAmong, unloggedCluster } from '../../sidebar/resourceState';
 import { sampleConnectionName } from '../../../sources/connections/connection';
 import { asHumanError, HumanError } from '../../../sources/humanError';
 import { allItems } from '../../../sources/listPage';
-import type { Cluster } from '../../../sources/logGroup';
+import { type Cluster, clusterLabel } from '../../../sources/logGroup';
 import type { Context } from '../context';
 import { createPick } from '../../prompts';
 
@@ -99,7 +99,7 @@ export async function pickCluster(
 
 function clusterItem(answer: PickedCluster): Item {
   const { connection, cluster } = answer;
-  return { label: plainLabel(cluster.name), description: plainLabel(connection), answer };
+  return { label: plainLabel(clusterLabel(cluster)), description: plainLabel(connection), answer };
 }
 
 function unloggedItem(answer: PickedCluster): Item {

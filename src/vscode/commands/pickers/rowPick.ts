@@ -7,6 +7,7 @@ import type { Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import { clustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';
 import { pickItem } from '../../prompts';
+import { clusterLabel } from '../../../sources/logGroup';
 
 /*
  * Pickers for tree commands run from the Command Palette, which passes no row. All return undefined
@@ -99,6 +100,7 @@ export async function pickAmong<One extends Row>(
   if (rows.length === 1) return rows[0];
   return pickOne(context, title, rows, (row) => {
     const parent = parentOf(row);
+    if (parent?.kind === 'cluster') return plainLabel(clusterLabel(parent.cluster));
     return parent === undefined ? '' : plainText(context.tree.getTreeItem(parent).label);
   });
 }
@@ -130,7 +132,8 @@ async function pickOne<One extends Row>(
   const items = rows.map((row, at) => {
     const item = tree.getTreeItem(row);
     const description = describe?.(row, at) ?? plainText(item.description);
-    return { label: plainText(item.label), description, row };
+    const label = row.kind === 'cluster' ? clusterLabel(row.cluster) : item.label;
+    return { label: plainText(label), description, row };
   });
   return (await pickItem(items, { title, matchOnDescription: true }))?.row;
 }

@@ -3,9 +3,9 @@ import type { LogSet } from '../../../answers/logSet';
 import { hasKeyStore } from '../../../answers/questions/audit';
 import { hostSlicing, inSlices } from '../../../log/slices';
 import { type GroupSafety, readGroupSafety } from '../../../sources/clusterHealth/groupSafety';
-import { baseName } from '../../documents/files/tabName';
 import { streamAddress } from '../../documents/streams/streamAddress';
 import type { Context } from '../context';
+import { clusterAt } from '../../../sources/logGroup';
 
 /** Asks about the log group that logs were fetched from; undefined for files. */
 export async function shownSafety(
@@ -17,7 +17,7 @@ export async function shownSafety(
   const [stream] = sources.flatMap((source) => streamAddress(source) ?? []);
   if (stream === undefined) return undefined;
   const { connection, logGroup } = stream;
-  const cluster = { logGroup, name: baseName({ path: logGroup }), arn: undefined };
+  const cluster = clusterAt(logGroup);
   const isKeyStore = await inSlices(hasKeyStore(set), hostSlicing, signal);
   return readGroupSafety(sourceOf(connection), cluster, isKeyStore, signal);
 }

@@ -13,10 +13,10 @@ import {
 } from '../../../answers/questions/references';
 import { hostSlicing, inSlices, type StepRunner } from '../../../log/slices';
 import { HumanError } from '../../../sources/humanError';
-import { baseName } from '../../documents/files/tabName';
 import type { Context } from '../context';
 import { withCancellableProgress } from '../progress';
 import type { VerifiedLogs } from './verifiedLogs';
+import { clusterAt } from '../../../sources/logGroup';
 
 interface Comparison<Reference, Result> {
   open(disk: Disk, notes: InputNotes): Promise<Reference>;
@@ -47,7 +47,7 @@ export async function compareStored<Reference extends SavedCheckpoint | Copy, Re
     const paths = files.map(({ fsPath }) => fsPath);
     const logs = [
       ...clusters.map(({ connection, logGroup }) => {
-        const cluster = { logGroup, name: baseName({ path: logGroup }), arn: undefined };
+        const cluster = clusterAt(logGroup);
         return uncachedGroup(sourceOf(connection), cluster, signal, tell);
       }),
       ...(await namedLogs(paths, disk, undefined, notes)),

@@ -3,7 +3,7 @@ import { HumanError } from '../../../sources/humanError';
 import { decodedAddress } from '../../documents/asText/decodedAddress';
 import { rangeAddress, searchAddress } from '../../documents/asText/legacyAddresses';
 import { type ClusterAddress, explorerAddress, explorerUri } from '../../documents/explorerAddress';
-import { baseName, mergedName } from '../../documents/files/tabName';
+import { mergedName } from '../../documents/files/tabName';
 import { explorerScheme } from '../../documents/schemes';
 import { streamAddress } from '../../documents/streams/streamAddress';
 import { isAudit } from '../../editor/languages';
@@ -11,6 +11,7 @@ import { openDocument } from '../../openTexts';
 import type { ClusterNode } from '../../sidebar/nodes';
 import type { Context } from '../context';
 import { pickCluster } from '../pickers/clusterPick';
+import { clusterAt } from '../../../sources/logGroup';
 
 /** Where logs are stored. What a tab shows of them may come from a cache, and is never verified. */
 export interface VerifiedLogs {
@@ -73,7 +74,7 @@ export function memoryKey({ clusters, files }: VerifiedLogs, name: string): stri
 }
 
 function ofCluster(cluster: ClusterAddress): VerifiedLogs {
-  return { name: baseName({ path: cluster.logGroup }), files: [], clusters: [cluster] };
+  return { name: clusterAt(cluster.logGroup).name, files: [], clusters: [cluster] };
 }
 
 /** Undefined if the active tab shows no audit log. */

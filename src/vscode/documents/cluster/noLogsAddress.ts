@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { tabName } from '../files/tabName';
 import { noLogsScheme } from '../schemes';
+import { clusterAt, clusterLabel } from '../../../sources/logGroup';
 
 const extension = '.md';
 
@@ -12,7 +13,7 @@ export interface NoLogsAddress {
 
 /** The query holds the whole address, so the tab survives a reload. */
 export function noLogsUri({ connection, logGroup }: NoLogsAddress): vscode.Uri {
-  const name = logGroup.slice(logGroup.lastIndexOf('/') + 1);
+  const name = clusterLabel(clusterAt(logGroup));
   return vscode.Uri.from({
     scheme: noLogsScheme,
     path: `/${tabName(connection)}/${tabName(name)} logs${extension}`,

@@ -10,6 +10,7 @@ import type { FileContent } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
 import { LoadedDocuments } from './loadedDocuments';
 import { formatUtc } from '../../../log/time/moments';
+import { clusterAt, clusterLabel } from '../../../sources/logGroup';
 
 export type NoLogsDocuments = LoadedDocuments<NoLogsAddress, FileContent>;
 
@@ -24,13 +25,13 @@ export function noLogsDocuments(
   clock: () => number,
 ): NoLogsDocuments {
   return new LoadedDocuments(noLogsAddress, async ({ connection, logGroup }, signal) => {
-    const name = logGroup.slice(logGroup.lastIndexOf('/') + 1);
+    const cluster = clusterAt(logGroup);
     const aws = findConnection(connection);
     const now = clock();
     const source = findSource(connection);
     const steps = await checkLogs(
       {
-        cluster: { logGroup, name, arn: undefined },
+        cluster,
         source,
         region: aws?.region,
         profile: aws?.profile,
@@ -38,7 +39,7 @@ export function noLogsDocuments(
       },
       signal,
     );
-    return { text: reportText(name, connection, now, steps), changed: now };
+    return { text: reportText(clusterLabel(cluster), connection, now, steps), changed: now };
   });
 }
 

@@ -15,6 +15,7 @@ import { searchAddress } from '../asText/legacyAddresses';
 import { streamAddress } from '../streams/streamAddress';
 import type * as vscode from 'vscode';
 import { LogSet } from '../../../answers/logSet';
+import { clusterAt } from '../../../sources/logGroup';
 
 /** `ndjson-who` is version 2 of JSON lines, which adds who sent each command. */
 export type ExportFormat = 'raw' | 'ndjson' | 'ndjson-who' | 'csv';
@@ -121,7 +122,7 @@ export function originOf(
     line: table.line(row) + 1,
   };
   return {
-    cluster: address?.logGroup.split('/').pop() ?? cluster ?? named.cluster,
+    cluster: (address && clusterAt(address.logGroup).name) ?? cluster ?? named.cluster,
     stream: streamOfRow(named, row),
     source: {
       file: fileOf(source),

@@ -5,6 +5,8 @@ import { endOfTime, type TimeRange } from '../../../sources/timeRange';
 import type { LogSource } from '../../../sources/logSource';
 import { firstItem } from '../../../sources/listPage';
 import { streamScheme } from '../schemes';
+import { groupName } from '../../../sources/cloudwatch/arn';
+import { clusterAt } from '../../../sources/logGroup';
 
 const extension = '.hsmaudit';
 
@@ -12,7 +14,7 @@ const extension = '.hsmaudit';
 export interface StreamAddress {
   /** The connection's name. */
   readonly connection: string;
-  /** The full log group name. */
+  /** The log group's full name, or its ARN. */
   readonly logGroup: string;
   /** The CloudWatch stream name; any character but `:` and `*`. */
   readonly stream: string;
@@ -29,14 +31,29 @@ const noBreakSpace = '\u00a0';
  * The path reads connection › log group › stream. Names are encoded, so even `a/b%2F` round-trips.
  */
 export function streamUri({ connection, logGroup, stream, range }: StreamAddress): vscode.Uri {
-  const group = logGroup.startsWith('/') ? logGroup.slice(1) : `${noSlash}/${logGroup}`;
+  const named = groupName(logGroup);
+  const group = named.startsWith('/') ? named.slice(1) : `${noSlash}/${named}`;
   const name = encodeSegment(stream).replaceAll(' ', noBreakSpace);
-  const segments = [...[connection, ...group.split('/')].map(encodeSegment), name];
+  const folders = [connection, ...ownerSegments(logGroup), ...group.split('/')];
+  const segments = [...folders.map(encodeSegment), name];
   return vscode.Uri.from({
     scheme: streamScheme,
     path: `/${segments.join('/')}${range === undefined ? '' : ` ${rangeName(range)}`}${extension}`,
     ...(range !== undefined && { query: `from=${range.from}&to=${range.to}` }),
   });
+}
+
+/** An ARN's partition, region and account. VS Code adds what differs to tabs of the same title. */
+export function ownerSegments(logGroup: string): readonly string[] {
+  const [, partition, , region = '', account] = logGroup.split(':');
+  return account === undefined ? [] : [`@${partition}`, region, account];
+}
+
+/** Reverses `ownerSegments`. @returns the ARN up to the group's name, or '', and the other segments */
+export function splitOwner(segments: readonly string[]): [arnStart: string, ...rest: string[]] {
+  const [partition = '', region, account, ...rest] = segments;
+  if (!partition.startsWith('@') || rest.length === 0) return ['', ...segments];
+  return [`arn:${partition.slice(1)}:logs:${region}:${account}:log-group:`, ...rest];
 }
 
 /**
@@ -65,10 +82,11 @@ export function streamAddress(uri: vscode.Uri): StreamAddress | undefined {
     (space < 0 ? path : path.slice(0, space)).replaceAll(noBreakSpace, ' '),
   );
   if (segments === undefined || segments.length < 3) return undefined;
-  const [connection = '', ...rest] = segments;
+  const [connection = '', ...inside] = segments;
+  const [arnStart, ...rest] = splitOwner(inside);
   const stream = rest.pop() ?? '';
-  const logGroup = rest[0] === noSlash ? rest.slice(1).join('/') : `/${rest.join('/')}`;
-  return { connection, logGroup, stream, ...(range !== undefined && { range }) };
+  const name = rest[0] === noSlash ? rest.slice(1).join('/') : `/${rest.join('/')}`;
+  return { connection, logGroup: arnStart + name, stream, ...(range !== undefined && { range }) };
 }
 
 /** Tabs show the path, so letters, spaces and harmless signs stay as they are. */
@@ -111,8 +129,8 @@ export async function streamArn(
   signal?: AbortSignal,
 ): Promise<string | undefined> {
   try {
-    const cluster = await firstItem(source.clusters(signal), (one) => one.logGroup === logGroup);
-    if (cluster === undefined) return undefined;
+    const listed = await firstItem(source.clusters(signal), (one) => one.logGroup === logGroup);
+    const cluster = listed ?? clusterAt(logGroup);
     return (await firstItem(source.streams(cluster, signal), ({ name }) => name === stream))?.arn;
   } catch (error) {
     if (signal?.aborted === true) throw error;

@@ -126,6 +126,25 @@ describe('a log group that is named by its ARN', () => {
     assert.equal((await run('fetch', linked, '--linked-accounts')).output, 'linked\n');
   });
 
+  it('is offered once if a name alone fits two accounts', async () => {
+    const name = `${group}3`;
+    const linked = arnOf('eu-west-1', other, name);
+    const options = ['--linked-accounts', '--region', 'eu-west-1'];
+    endpoint.store.seed(name, 'hsm-a', [{ timestamp: 1, message: 'own' }]);
+    endpoint.store.seed(`${other}:${name}`, 'hsm-a', [{ timestamp: 1, message: 'linked' }]);
+    const note = `in account ${own}. For another account’s log group of that name, use its ARN: ${linked}\n`;
+    for (const [command = '', ...words] of commands.filter(([one]) => one !== 'tail')) {
+      const { complaints } = await run(command, name, ...words, ...options);
+      assert.equal(complaints.split(note).length, 2, `${command}: ${complaints}`);
+    }
+    assert.equal((await run('fetch', name, ...options)).output, 'own\n');
+    const { output, complaints } = await run('fetch', linked, ...options);
+    assert.deepEqual([output, complaints], ['linked\n', '']);
+    assert.ok((await run('clusters', ...options)).output.endsWith(`${group}2\n${linked}\n`));
+    const json = (await run('clusters', '--format', 'json', ...options)).output;
+    assert.ok(json.includes(`"logGroup":"${name}","arn":"${linked}"`));
+  });
+
   it('is not queried together with log groups of another region or a namesake', async () => {
     for (const [second, sentence] of [
       [arnOf('eu-west-2', own), /two regions, eu-west-1 and eu-west-2/],

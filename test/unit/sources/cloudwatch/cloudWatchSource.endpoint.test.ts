@@ -11,7 +11,7 @@ import { accountOf } from '../../../../src/sources/cloudwatch/arn';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import type { AwsConnection } from '../../../../src/sources/connections/connection';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { Cluster, LogStream } from '../../../../src/sources/logGroup';
+import { type Cluster, type LogStream, clusterAt } from '../../../../src/sources/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../../../endpoint/sampleData';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';
@@ -146,6 +146,34 @@ describe('CloudWatch source at an endpoint', () => {
     const logGroups = clusters.map(({ logGroup }) => logGroup);
     assert.ok(await source.insights.start({ logGroups, text: 'fields @message', range }));
     assert.deepEqual(endpoint.queries.all.at(-1)?.logGroups, logGroups);
+  });
+
+  it('keeps apart the log groups of one name in two accounts, pages apart in the list', async () => {
+    await start();
+    const name = '/aws/cloudhsm/cluster-a';
+    const accounts = ['111122223333', '444455556666'];
+    for (const [at, account] of accounts.entries()) {
+      endpoint.store.seed(`${account}:${name}`, 'hsm-a', [{ timestamp: 1, message: account }]);
+      endpoint.store.group(`${account}:${name}`).retentionInDays = at + 1;
+    }
+    for (let n = 0; n < 60; n++) endpoint.store.createGroup(`${accounts[0]}:${name}${n}`);
+    const listed = await listedItems(sourceAt(endpoint.url, { linkedAccounts: true }).clusters());
+    const rows = listed.filter(({ logGroup, arn }) => logGroup === arn);
+    assert.equal(rows.length, 2);
+    // A restored tab has only its address, and has listed nothing.
+    const source = sourceAt(endpoint.url, { linkedAccounts: true });
+    const range = { from: 0, to: 1000 };
+    for (const [at, account] of accounts.entries()) {
+      const cluster = clusterAt(rows[at]!.logGroup);
+      const [stream] = await listedItems(source.streams(cluster));
+      const [page] = await all(source.read(stream!, { direction: 'older' }));
+      const [found] = await listedItems(source.search(cluster, { pattern: '', range }));
+      assert.deepEqual(
+        [accountOf(stream?.arn ?? ''), page?.events[0]?.message, found?.message],
+        [account, account, account],
+      );
+      assert.equal((await source.settings(cluster))?.retentionDays, at + 1);
+    }
   });
 
   describe('with a log group of the Infrequent Access class', () => {
