@@ -56,6 +56,8 @@ export interface LogFile {
   readonly hasNextPage?: () => boolean;
   /** For a log group that was read: what is wrong with it, other than its events. */
   readonly notes?: () => readonly Note[];
+  /** For a log group: whether only the days around a period are fetched. */
+  readonly isPartial?: boolean;
   /** For a log group: when its reading begins, Unix ms. */
   readonly readAt?: number;
   /** For a log group that was read through a cache: what expired before it was fetched. */

@@ -5,7 +5,7 @@ import { type CheckpointTest, uncomparedReason } from '../../cluster/checkpoints
 import { isOpen } from '../../cluster/findings/detect/finding';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { HumanError } from '../../sources/humanError';
-import { isGroup } from '../cloudwatch/groupLog';
+import { isGroup } from '../operands';
 import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
 import { type Io, tell } from '../io';
 
@@ -19,8 +19,6 @@ export const checkpointOption: Option = {
 interface CheckpointRequest {
   /** Undefined without `--checkpoint`. */
   readonly tester: CheckpointTester | undefined;
-  /** The arguments with which to read the logs. */
-  readonly words: CommandArgs;
 }
 
 /** Reads `--checkpoint`. Returns undefined after printing an error. */
@@ -29,8 +27,8 @@ export async function readCheckpointOption(
   io: Io,
 ): Promise<CheckpointRequest | undefined> {
   const name = stringValue(words, 'checkpoint');
-  if (name === undefined) return { tester: undefined, words };
-  const hasGroup = words.words.some((word) => isGroup(word, io));
+  if (name === undefined) return { tester: undefined };
+  const hasGroup = words.words.some((word) => isGroup(word, words, io));
   if (hasGroup && words.values.stream !== undefined) {
     tell(io, l10n.t('--checkpoint needs all streams of the log group. Leave out --stream.'));
     return undefined;
@@ -39,7 +37,7 @@ export async function readCheckpointOption(
     const tester = new CheckpointTester(name, await readCheckpoint(name, io), words.words);
     if (hasGroup && words.values.cache !== undefined)
       tell(io, l10n.t('--checkpoint verifies the log group itself, so the cache is not used.'));
-    return { tester, words: { ...words, values: { ...words.values, cache: undefined } } };
+    return { tester };
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
     tell(io, error.message);

@@ -38,7 +38,7 @@ export async function auditCluster(
 ) {
   const verifying = await readCheckpointOption(words, io);
   if (verifying === undefined) return exitCodes.failed;
-  const cluster = await readCluster(verifying.words, io, complaints, {
+  const cluster = await readCluster(words, io, complaints, {
     onBatch: (file, batch) => verifying.tester?.add(file, batch),
   });
   if (cluster === undefined) return exitCodes.failed;

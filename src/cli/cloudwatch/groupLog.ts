@@ -6,7 +6,7 @@ import { CachedStreams } from '../../sources/fetch/cachedStreams';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import { type LogSource, streamsSince } from '../../sources/logSource';
-import { allTime } from '../../sources/timeRange';
+import { allTime, type TimeRange } from '../../sources/timeRange';
 import { ClientBatch } from '../../answers/input/clientBatch';
 import type { ExpiringLog } from '../../answers/questions/filedLogs';
 import { groupRetention } from '../../answers/input/groupLog';
@@ -23,32 +23,28 @@ import {
 import { clusterOf, validateGroups } from './groupOperands';
 import { fetchedBatch } from '../../answers/input/fetchedBatch';
 import { FetchedClients } from './fetchedClients';
+import { FetchedPeriod } from './fetchedPeriod';
 import { FetchedRange } from '../../sources/fetch/fetchedRange';
 
-const groupName =
-  /^(?:cluster-[\w-]+|\/(?:aws|ecs)\/.+|arn:.+|[\w/][\w/-]*\/aws\/cloudhsm\/cluster-\w+)$/;
-
-/**
- * Whether an operand names a log group: a cluster id, an ARN, `/aws/…`, `/ecs/…` or a centralised
- * `…/aws/cloudhsm/cluster-…`, unless a file of that name exists.
- * Any other path is more likely a mistyped file.
- */
-export function isGroup(word: string, { identify }: Pick<Io, 'identify'>): boolean {
-  return groupName.test(word) && identify !== undefined && identify(word) === undefined;
+interface GroupOptions {
+  /** Whether to read client logs; otherwise their lines are stray text. */
+  readonly hasClients?: boolean;
+  /** Leaves out events with an earlier timestamp, unless there is a cache. Unix ms. */
+  readonly since?: number | undefined;
+  /** The printed times that are needed, if not all are. */
+  readonly period?: TimeRange | undefined;
+  readonly onFetched?: ((events: number) => void) | undefined;
 }
 
 /**
- * Presents a whole log group, in time order, as a file that can be read once.
+ * Presents a log group, in time order, as a file that can be read once.
  * @param words supplies the connection options, `--stream`, `--cache`, `--refetch` and `--no-cloudtrail`
- * @param hasClients whether to read client logs; otherwise their lines are stray text
- * @param since leaves out earlier events, unless there is a cache. Unix ms.
  */
 export function groupLog(
   name: string,
   words: CommandArgs,
   io: Io,
-  hasClients: boolean,
-  since = allTime.from,
+  options: GroupOptions,
 ): ExpiringLog {
   let source: LogSource | undefined;
   let cache: CachedStreams | undefined;
@@ -57,6 +53,7 @@ export function groupLog(
   return {
     name,
     isOnce: true,
+    isPartial: options.period !== undefined,
     get readAt() {
       return begun + (source?.clockAhead ?? 0);
     },
@@ -80,20 +77,31 @@ export function groupLog(
       const stopping = new AbortController();
       const { signal } = stopping;
       const ends = io.onInterrupt(() => stopping.abort());
+      let mayBePath =
+        !/^(?:arn:|\/aws\/cloudhsm\/)/.test(name) && io.identify?.(name) === undefined;
       try {
         const own = { ...words, words: [name] };
         const mistake = validateGroups(own);
         if (mistake !== undefined) throw new HumanError(`${mistake}.`);
         source = await sourceOf(own, io, signal);
-        const fetched = await wholeGroup(source, own, io, signal, since);
+        const fetched = await wholeGroup(source, own, io, signal, options);
+        // Named streams are not listed, so the log group may not exist.
+        mayBePath &&= namedStreams(own) !== undefined;
         if (fetched instanceof CachedStreams) cache = fetched;
-        const clients = hasClients ? new FetchedClients() : undefined;
+        const clients = options.hasClients ? new FetchedClients() : undefined;
         for await (const events of fetched.events()) {
+          mayBePath = false;
+          options.onFetched?.(events.length);
           for (const run of clients?.split(events) ?? [events])
             yield run instanceof ClientBatch ? run : fetchedBatch(run);
         }
         if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
       } catch (error) {
+        if (mayBePath && !signal.aborted)
+          tell(
+            io,
+            l10n.t('{0}: there is no such file or folder, so it was taken for a log group.', name),
+          );
         if (!signal.aborted || error instanceof HumanError || error instanceof UnfetchedParts) {
           throw error;
         }
@@ -112,21 +120,18 @@ async function wholeGroup(
   words: CommandArgs,
   io: Io,
   signal: AbortSignal,
-  since: number,
-): Promise<FetchedRange | CachedStreams> {
+  { since = allTime.from, period }: GroupOptions,
+): Promise<FetchedRange | FetchedPeriod | CachedStreams> {
   const cluster = clusterOf(words.words[0] ?? '');
   const folder = stringValue(words, 'cache');
   const refetch = stringValue(words, 'refetch');
   if (folder === undefined) {
     if (refetch !== undefined) tell(io, l10n.t('--refetch has no effect without --cache.'));
     const streams = await requestedStreams(words, source, cluster, allTime.from, signal);
-    return new FetchedRange({
-      source,
-      streams,
-      range: { ...allTime, from: since },
-      signal,
-      onTrouble: retryReporter(io),
-    });
+    const request = { source, streams, signal, onTrouble: retryReporter(io) };
+    return period === undefined
+      ? new FetchedRange({ ...request, range: { ...allTime, from: since } })
+      : new FetchedPeriod({ ...request, range: period });
   }
   // Only the list says whose a stream is and when it last changed.
   const listed = await streamsSince(source, cluster, allTime.from, signal);

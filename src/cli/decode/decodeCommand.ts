@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import { ClientClocks } from '../client/clientClocks';
-import { stringValue, type Command, exitCodes } from '../command';
+import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
 import { formatOption, exitCodeOption, matchExitCode } from '../inputOptions';
 import type { EventRun } from '../../answers/input/timeOrder';
@@ -10,8 +10,10 @@ import type { LogFile } from '../../answers/input/logFile';
 import { mergedEvents } from '../../answers/input/mergedEvents';
 import type { Io } from '../io';
 import { whoFiles } from '../../answers/input/whoLogs';
+import { asksForNames } from '../../answers/input/searchedNames';
+import { needsLabels, noSearch } from '../../log/search/search';
 import { SearchedFiles } from '../where/searchedFiles';
-import { whereOption } from '../where/whereOption';
+import { parseWhere, whereOption } from '../where/whereOption';
 import { formatEventProgress, Progress, readingProgress, watching } from '../progress';
 import type { Format } from './format';
 import { FormattedOutput } from './formattedOutput';
@@ -50,7 +52,11 @@ export const decode: Command = {
   validate: (words) => validatePrintOptions(words) ?? validateReading(words),
   async run(words, io) {
     const complaints = new InputProblems(io);
-    const given = await clusterLogs(words, io, complaints, true, true);
+    const given = await clusterLogs(words, io, complaints, {
+      hasClients: true,
+      isStreamed: true,
+      needsHistory: needsHistory(words, io),
+    });
     const format = eventFormat(stringValue(words, 'format'), words, io, given.length > 1);
     const ahead = await namesAhead(given, words, io, complaints, format.showsLabels);
     const { files: named, names } = ahead;
@@ -76,6 +82,16 @@ export const decode: Command = {
     return matchExitCode(where?.hasFound ?? complaints.events > 0, code < exitCodes.failed);
   },
 };
+
+/** A sender follows from an earlier login, and a label from the life of its key. */
+function needsHistory(words: CommandArgs, io: Io): boolean {
+  const { needsWho, showsLabels = false } = eventFormat(stringValue(words, 'format'), words, io);
+  const search = parseWhere(words, Date.now()) ?? noSearch;
+  const mayHaveKeyList = words.words.length > 1;
+  return (
+    needsWho || asksForNames(search) || (mayHaveKeyList && (showsLabels || needsLabels(search)))
+  );
+}
 
 async function print(
   files: readonly LogFile[],

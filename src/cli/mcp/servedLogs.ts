@@ -10,7 +10,7 @@ import type { Clock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
 import { readRulesFile } from '../audit/rulesOption';
 import { ClientReport } from '../client/clientReport';
-import { isGroup } from '../cloudwatch/groupLog';
+import { isGroup } from '../operands';
 import { type CommandArgs, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import type { Io } from '../io';
@@ -88,7 +88,7 @@ export class ServedLogs {
     const { words, io, last } = this;
     const time = this.clock.now();
     const version = await this.fileVersions();
-    const hasGroup = words.words.some((word) => isGroup(word, io));
+    const hasGroup = words.words.some((word) => isGroup(word, words, io));
     const isRecent = time <= this.ended + groupAgeMs;
     if (last?.version === version && (isRecent || !hasGroup)) return last;
     // Whoever was told to ask again would otherwise never get an answer from a growing log.

@@ -10,7 +10,7 @@ import { jsonString } from '../../log/export/jsonText';
 import { type Clock, systemClock } from '../../sources/clock';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { HumanError } from '../../sources/humanError';
-import { isGroup } from '../cloudwatch/groupLog';
+import { isGroup } from '../operands';
 import type { CommandArgs } from '../command';
 import { type Io, tell } from '../io';
 import { version } from '../version';
@@ -28,7 +28,8 @@ export async function serve(
 ): Promise<void> {
   const { signal } = stopping;
   // With a cache, reading a log group again fetches only its new events.
-  const needsCache = !('cache' in words.values) && words.words.some((word) => isGroup(word, io));
+  const needsCache =
+    !('cache' in words.values) && words.words.some((word) => isGroup(word, words, io));
   const cache = needsCache ? await mkdtemp(join(tmpdir(), 'cloudhsm-logs-')) : undefined;
   const tidy = (): void => {
     if (cache !== undefined) rmSync(cache, { recursive: true, force: true, maxRetries: 3 });

@@ -9,9 +9,12 @@ import { tell, type Io } from '../io';
 import { localOption, validateLocal } from '../localClock';
 import { readingProgress, watched } from '../progress';
 import { cacheOption, connectionOptions, refetchOption } from '../cloudwatch/connectionOptions';
-import { groupLog, isGroup } from '../cloudwatch/groupLog';
+import { groupLog } from '../cloudwatch/groupLog';
+import { clusterOf } from '../cloudwatch/groupOperands';
+import { groupsAndFiles } from '../operands';
+import { allTime } from '../../sources/timeRange';
 import { formatOption, sampleOption, validateFiles } from '../inputOptions';
-import { validateTimeRange } from '../cloudwatch/timeOption';
+import { timeRangeOf, validateTimeRange } from '../cloudwatch/timeOption';
 import type { LogSet } from '../../answers/logSet';
 import { listedAtOption, listedSet } from '../listings';
 import type { NamedLog } from '../../answers/namedLog';
@@ -38,27 +41,65 @@ export const clusterOptions: Readonly<Record<string, Option>> = {
   ...connectionOptions,
 };
 
-/**
- * Resolves operands to a cluster's logs. A log group is read from its first event.
- * @param hasClients whether to read client logs too
- * @param isStreamed whether a pipe's lines are printed as they arrive
- */
+interface ReadingOptions {
+  /** Whether client logs are read too. */
+  readonly hasClients?: boolean | undefined;
+  /** Whether a pipe's lines are printed as they arrive. */
+  readonly isStreamed?: boolean;
+  /** Whether events outside the period can affect the output. By default they can. */
+  readonly needsHistory?: boolean;
+}
+
+/** Resolves operands to a cluster's logs. */
 export async function clusterLogs(
   words: CommandArgs,
   io: Io,
   complaints: InputProblems,
-  hasClients = false,
-  isStreamed = false,
+  { hasClients = false, isStreamed = false, needsHistory = true }: ReadingOptions = {},
 ): Promise<readonly LogFile[]> {
-  const groups = [...new Set(words.words.filter((word) => isGroup(word, io)))];
-  const files = words.words.filter((word) => !isGroup(word, io));
+  const { groups, files } = await groupsAndFiles(words, io, complaints);
+  const { cache, checkpoint } = words.values;
+  // A cache would vouch for events that are no longer in the log group.
+  const own =
+    checkpoint === undefined ? words : { ...words, values: { ...words.values, cache: undefined } };
+  const couldCache = cache === undefined && checkpoint === undefined;
+  const range = timeRangeOf(words, io.now?.() ?? Date.now());
+  const hasPeriod = range.from > allTime.from || range.to < allTime.to;
+  const onFetched = couldCache ? cacheHint(io, hasPeriod ? 1 : manyEvents) : undefined;
+  const logOf = (group: string): LogFile => {
+    // The lines of a client log are numbered from the start of their stream.
+    const isOfHsms = clusterOf(group).name.startsWith('cluster-');
+    const isPartial = hasPeriod && isOfHsms && cache === undefined && !needsHistory;
+    return groupLog(
+      group,
+      own,
+      io,
+      isPartial ? { hasClients, period: range } : { hasClients, onFetched },
+    );
+  };
   return [
-    ...groups.map((group) => groupLog(group, words, io, hasClients)),
+    ...groups.map(logOf),
     ...(await namedLogs(files, io, stringValue(words, 'stream'), complaints, hasClients, {
       hasOthers: groups.length > 0,
       isStreamed,
     })),
   ];
+}
+
+/** About 10 MB. */
+const manyEvents = 25_000;
+
+/** Suggests `--cache` once, when at least so many events have been fetched. */
+function cacheHint(io: Io, least: number): (events: number) => void {
+  let left = least;
+  return (events) => {
+    if (left > 0 && events >= left)
+      tell(
+        io,
+        l10n.t('This output needs the whole log group. Add --cache DIR to fetch less next time.'),
+      );
+    left -= events;
+  };
 }
 
 /** Validates what all commands that read events share: the times, `--local` and the inputs. */
@@ -74,11 +115,9 @@ export const recordOptions: Readonly<Record<string, Option>> = {
   ...clusterOptions,
 };
 
-interface LogSetOptions {
+interface LogSetOptions extends Pick<ReadingOptions, 'hasClients'> {
   /** Receives every batch. */
   readonly onBatch?: (file: LogFile, batch: Batch) => void;
-  /** Whether client logs are read too. */
-  readonly hasClients?: boolean;
 }
 
 /** Reads the operands into a log set. */
@@ -89,7 +128,7 @@ export async function readLogSet(
   { onBatch, hasClients }: LogSetOptions = {},
 ): Promise<LogSet> {
   const operands = words.values.sample === true ? [...words.words, trailFile] : words.words;
-  const files = await clusterLogs({ ...words, words: operands }, io, complaints, hasClients);
+  const files = await clusterLogs({ ...words, words: operands }, io, complaints, { hasClients });
   const progress = await readingProgress(io, files);
   const spill = new TextSpill();
   const logs: NamedLog[] = [];

@@ -46,7 +46,7 @@ export const summary: Command = {
   validate: validateReading,
   async run(words, io) {
     const complaints = new InputProblems(io);
-    const files = await clusterLogs(words, io, complaints, true);
+    const files = await clusterLogs(words, io, complaints, { hasClients: true });
     const named = await namesAhead(files, words, io, complaints);
     const where = await SearchedFiles.of(words, named, io);
     const logs = (where ?? named).files;

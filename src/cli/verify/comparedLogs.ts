@@ -4,12 +4,14 @@ import type { ExpiringLog } from '../../answers/questions/filedLogs';
 import { startOfDay } from '../../answers/questions/verify';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { complain, connectionOptions } from '../cloudwatch/connectionOptions';
-import { groupLog, isGroup } from '../cloudwatch/groupLog';
+import { marginMs } from '../cloudwatch/fetchedPeriod';
+import { groupLog } from '../cloudwatch/groupLog';
 import { timeRangeOf, validateTimeRange } from '../cloudwatch/timeOption';
 import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
 import { fileStreamOption, sampleOption, validateFiles } from '../inputOptions';
 import type { InputProblems } from '../inputProblems';
 import type { Io } from '../io';
+import { groupsAndFiles } from '../operands';
 
 /** There is no `--cache`: it would vouch for events that are no longer in the log group. */
 export const comparedOptions: Readonly<Record<string, Option>> = {
@@ -34,9 +36,6 @@ export function limitsOf(words: CommandArgs): Record<'since' | 'until', number |
   return { since: since ? from : undefined, until: until ? to : undefined };
 }
 
-/** CloudWatch's timestamp of an event is not the HSM's own, so fetching starts this much earlier. */
-const marginMs = 86_400_000;
-
 /**
  * Resolves operands to logs. A log group is read with all its streams.
  * @param since a time in the first UTC day that is needed of a log group, in Unix ms
@@ -48,12 +47,11 @@ export async function comparedLogs(
   complaints: InputProblems,
   since?: number,
 ): Promise<readonly ExpiringLog[]> {
-  const groups = new Set(operands.filter((word) => isGroup(word, io)));
-  const files = operands.filter((word) => !groups.has(word));
+  const { groups, files } = await groupsAndFiles({ ...words, words: operands }, io, complaints);
   const from = since === undefined ? undefined : Math.max(0, startOfDay(since) - marginMs);
   const allStreams = { ...words, values: { ...words.values, stream: undefined } };
   return [
-    ...Array.from(groups, (group) => groupLog(group, allStreams, io, false, from)),
+    ...groups.map((group) => groupLog(group, allStreams, io, { since: from })),
     ...(await namedLogs(files, io, stringValue(words, 'stream'), complaints)),
   ];
 }

@@ -3,7 +3,7 @@ import { printRange, sinceOption, timeRangeOf, untilOption } from '../cloudwatch
 import type { CommandArgs, Option } from '../command';
 import type { Io } from '../io';
 
-/** They choose what is shown. All events are still read, since earlier ones explain later ones. */
+/** They choose what is shown. Earlier events are still read if they can explain later ones. */
 export const periodOptions: Readonly<Record<string, Option>> = {
   since: sinceOption(),
   until: untilOption,

@@ -98,7 +98,10 @@ export class SearchedFiles {
   end(): void {
     const { nothing, hasFound, io } = this;
     if (hasFound) return;
-    if (nothing.events > 0) tell(io, nothing.message);
+    // Matches at other times cannot be counted in a part of the log.
+    const isPartial = this.files.some((file) => file.isPartial) && nothing.correction === undefined;
+    if (nothing.events > 0)
+      tell(io, isPartial ? l10n.t('No event in that time range matches.') : nothing.message);
     if (this.clientLines === 0) return;
     const count = this.clientLines.toLocaleString('en-US');
     tell(io, l10n.t('No client line matches. {0} were searched.', count));

@@ -14,6 +14,9 @@ const stores = [
   ['stream.json', 'used'],
 ];
 
+/** What `--cache` creates. While a stream is being fetched, its entries do not show that yet. */
+const cacheFolder = 'cloudhsm-logs-cache';
+
 /** The top-level members of schemas/rules-1.schema.json. */
 const rulesMembers: ReadonlySet<unknown> = new Set([
   '$schema',
@@ -56,6 +59,7 @@ async function* filesOf(given: string, seen: Set<string>): AsyncGenerator<string
   const real = await realpath(given).catch(() => given);
   const names = entries.map(({ name }) => name);
   if (seen.has(real) || stores.some((store) => store.every((name) => names.includes(name)))) return;
+  if (path.basename(given) === cacheFolder) return;
   seen.add(real);
   entries.sort((one, other) => (one.name < other.name ? -1 : 1));
   const besides = (await isEvidence(given, entries)) ? besidesEvidence : [];

@@ -1,4 +1,5 @@
 import { lstatSync } from 'node:fs';
+import { extname } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { parseLogGroupArn } from '../cloudwatch/arn';
@@ -85,6 +86,9 @@ function missing(file: string, platform: NodeJS.Platform): string {
   }
   // A centralised copy of a log group can have any name.
   if (/^\/[\w/-]+$/.test(file))
-    return l10n.t('there is no such file. Check its path. If it is a log group, use its ARN.');
+    return l10n.t(
+      'there is no such file or folder. Check its path. If it is a log group, use its ARN.',
+    );
+  if (extname(file) === '') return l10n.t('there is no such file or folder. Check its path.');
   return l10n.t('there is no such file. Check its path.');
 }

@@ -106,7 +106,8 @@ describe('the record of a cluster in CloudWatch', () => {
   it('is read from a file if one has the cluster’s name', async () => {
     const [text = ''] = Object.values(files);
     const { code, complaints } = await run(['state', cluster], { [cluster]: text });
-    assert.deepEqual([code, complaints], [0, '']);
+    assert.equal(code, 0);
+    assert.match(complaints, /not CloudWatch/);
     assert.match((await run(['state', 'hsm-a'])).complaints, /there is no such file/);
   });
 
