@@ -45,6 +45,14 @@ describe('a query document', () => {
     });
   });
 
+  it('names the log groups of linked accounts by their ARNs', () => {
+    const arns = ['111122223333', '444455556666'].map(
+      (one) => `arn:aws:logs:us-east-1:${one}:log-group:/a`,
+    );
+    const document = `# connection: prod\n# log groups: ${arns.join('\n# ')}\n# range: 1h\nfields a`;
+    assert.deepEqual(query(document).logGroups, arns);
+  });
+
   it('names log groups over as many comment lines as it takes', () => {
     for (const list of [
       '# log groups: /a/b,\n#   /c\n',
