@@ -1,10 +1,17 @@
 import * as l10n from '@vscode/l10n';
 import { shellQuote } from '../../log/text/printable';
 import type { Attempt, CheckStep, StepResult } from './checkStep';
-import { newestStep, readStep, retentionStep, searchStep } from './readingSteps';
+import {
+  newestStep,
+  readStep,
+  retentionStep,
+  searchStep,
+  livingStreams,
+  type NewestEvents,
+} from './readingSteps';
 import { clusterStep, groupStep, roleStep, streamStep } from './writingSteps';
 import { HumanError } from '../humanError';
-import { loggedRecently } from '../clusterHealth/healthSource';
+import { loggedRecently, type ClusterFacts } from '../clusterHealth/healthSource';
 import { type LogSource, firstPage, healthOf } from '../logSource';
 import { firstItem } from '../listPage';
 import { type Cluster, type LogStream, isClusterAt } from '../logGroup';
@@ -22,6 +29,8 @@ export interface CheckedCluster {
 
 /** Streams to inspect. The most recently active are listed first. */
 const maxStreams = 200;
+/** Streams to ask for their newest event: as many as a cluster can have HSMs. */
+const maxAsked = 28;
 
 /** Search window on each side of the newest event. */
 const searchedMs = 60_000;
@@ -46,15 +55,21 @@ export async function checkLogs(
       throw error;
     }
   };
+  const askedFacts = attempt(async () => (await healthOf(source)).facts(cluster, signal));
   const [facts, role, group, streams] = await Promise.all([
-    attempt(async () => (await healthOf(source)).facts(cluster, signal)),
+    askedFacts,
     attempt(async () => (await healthOf(source)).serviceRole(signal)),
     attempt(() => firstItem(source.clusters(signal), (one) => isClusterAt(one, cluster.logGroup))),
-    attempt(() => streamsOf(source, cluster, signal)),
+    attempt(() => streamsOf(source, cluster, askedFacts, signal)),
   ]);
   const hasGroup = 'error' in group ? undefined : group.value !== undefined;
   const newest = 'error' in streams ? undefined : streams.value[0];
-  const lives = loggedRecently(newest?.lastEventTime, now);
+  const living =
+    'error' in streams
+      ? streams
+      : await attempt(() => newestEvents(source, livingStreams(facts, streams.value), signal));
+  const times = 'error' in living ? [] : living.value.asked.map(({ newestTime }) => newestTime);
+  const lives = [newest?.lastEventTime, ...times].some((time) => loggedRecently(time, now));
   const read = newest && (await attempt(() => firstPage(source, newest, signal)));
   const steps: [title: string, StepResult][] = [
     [
@@ -65,7 +80,7 @@ export async function checkLogs(
     [l10n.t('CloudHSM may write logs (service-linked role)'), roleStep(role, hasGroup, aws)],
     [l10n.t('Each HSM has a log stream'), streamStep(facts, streams, hasGroup)],
     [l10n.t('Events are kept'), retentionStep(cluster, group, hasGroup, aws)],
-    [l10n.t('There are events'), newestStep(facts, streams, group, now)],
+    [l10n.t('There are events'), newestStep(facts, living, group, now)],
     [l10n.t('You may read the events'), readStep(newest, read)],
   ];
   // Without filter patterns, searching needs only read access.
@@ -89,6 +104,7 @@ export function verdict(steps: readonly CheckStep[]): string {
 async function streamsOf(
   source: LogSource,
   cluster: Cluster,
+  askedFacts: Promise<Attempt<ClusterFacts | undefined>>,
   signal: AbortSignal | undefined,
 ): Promise<readonly LogStream[]> {
   const streams: LogStream[] = [];
@@ -96,7 +112,31 @@ async function streamsOf(
     streams.push(...items);
     if (streams.length >= maxStreams) break;
   }
+  const facts = await askedFacts;
+  if (streams.length < maxStreams || 'error' in facts) return streams;
+  // The order of the list can lag, so a current HSM may come after all of these.
+  for (const { id } of facts.value?.hsms ?? []) {
+    if (streams.some(({ name }) => name === id)) continue;
+    const found = await firstItem(source.streams(cluster, signal, id), ({ name }) => name === id);
+    if (found !== undefined) streams.push(found);
+  }
   return streams;
+}
+
+/** Asks the streams themselves, because the times in their list can lag. */
+async function newestEvents(
+  source: LogSource,
+  streams: readonly LogStream[],
+  signal: AbortSignal | undefined,
+): Promise<NewestEvents> {
+  const asked = streams.slice(0, maxAsked).map(async (stream) => {
+    const pages = source.read(stream, { direction: 'older', pageEvents: 1, signal });
+    for await (const { events } of pages) {
+      if (events.length > 0) return { ...stream, newestTime: events.at(-1)?.timestamp };
+    }
+    return { ...stream, newestTime: undefined };
+  });
+  return { asked: await Promise.all(asked), isAll: streams.length <= maxAsked };
 }
 
 /** Searches around the newest event to keep the scan small. */

@@ -54,7 +54,7 @@ export function retentionStep(
 }
 
 /** Returns the streams of HSMs that are, or may be, in service. */
-function livingStreams(
+export function livingStreams(
   facts: Attempt<ClusterFacts | undefined>,
   streams: readonly LogStream[],
 ): readonly LogStream[] {
@@ -65,15 +65,35 @@ function livingStreams(
   );
 }
 
+export interface NewestEvents {
+  /** `newestTime` is that of an event that was read, in Unix ms; undefined if there is none. */
+  readonly asked: readonly (LogStream & { readonly newestTime: number | undefined })[];
+  /** Whether every stream that may be in use was asked. */
+  readonly isAll: boolean;
+}
+
 export function newestStep(
   facts: Attempt<ClusterFacts | undefined>,
-  streams: Attempt<readonly LogStream[]>,
+  streams: Attempt<NewestEvents>,
   group: Attempt<Cluster | undefined>,
   now: number,
 ): StepResult {
   if ('error' in streams) return blockedStep(streams.error);
-  const living = livingStreams(facts, streams.value);
-  const times = living.flatMap(({ lastEventTime }) => lastEventTime ?? []);
+  const { asked: living, isAll } = streams.value;
+  const times = living.flatMap(({ newestTime }) => newestTime ?? []);
+  const quiet = living.filter(
+    ({ newestTime }) => now - (newestTime ?? -Infinity) > (quietDays + 1) * dayMs,
+  );
+  if (!isAll) {
+    const sentence = 'Only {0} of the streams were asked. Those with recent events: {1}.';
+    const active = living.length - quiet.length;
+    const finding = l10n.t(sentence, living.length, active);
+    if (active > 0) return { outcome: 'passed', finding };
+    return { outcome: 'unknown', finding, remedy: l10n.t('Open the cluster to read them all.') };
+  }
+  const remedy = l10n.t('Keep events longer. Those that have expired cannot be brought back.');
+  if (times.length === 0 && living.some(({ lastEventTime }) => lastEventTime !== undefined))
+    return { outcome: 'failed', finding: l10n.t('All events of the HSMs have expired.'), remedy };
   if (times.length === 0) {
     return {
       outcome: 'failed',
@@ -91,13 +111,10 @@ export function newestStep(
     return {
       outcome: 'failed',
       finding: l10n.t('The newest event was at {0} UTC, {1}, and has expired.', time, ago(days)),
-      remedy: l10n.t('Keep events longer. Those that have expired cannot be brought back.'),
+      remedy,
     };
   }
   const finding = l10n.t('The newest event is from {0} UTC, {1}.', time, ago(days));
-  const quiet = living.filter(
-    ({ lastEventTime }) => now - (lastEventTime ?? -Infinity) > (quietDays + 1) * dayMs,
-  );
   // Without an HSM list, a quiet HSM among active ones was most likely deleted.
   const isKnown = !('error' in facts) && facts.value !== undefined;
   if (quiet.length === 0 || (!isKnown && quiet.length < living.length)) {

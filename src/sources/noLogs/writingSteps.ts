@@ -50,7 +50,7 @@ export function clusterStep(
       outcome: 'failed',
       finding: l10n.t('CloudHSM has no cluster {0} in {1}.', id, place),
       remedy: l10n.t(
-        'Look for it in the other regions and accounts that you use, and correct the connection. The logs of a deleted cluster stay until their retention ends.',
+        'Look for it in the other regions and accounts that you use, and correct the connection. If its log group is here, the cluster may have been deleted, or the log group may be a copy.',
       ),
       command: aws('cloudhsmv2', 'describe-clusters'),
     };

@@ -42,6 +42,8 @@ interface Account {
   readonly role: string | undefined;
   readonly groups: readonly Cluster[];
   readonly streams: readonly LogStream[];
+  /** The times of the newest events, where they are not those of the list. */
+  readonly newest?: (stream: string) => number | undefined;
   /** Denied IAM actions. */
   readonly denied: readonly string[];
 }
@@ -75,14 +77,21 @@ function sourceOf(account: Account): LogSource {
       may('logs:DescribeLogGroups');
       yield { items: account.groups, hasMore: false };
     },
-    async *streams() {
+    async *streams(_cluster, _signal, start = '') {
       may('logs:DescribeLogStreams');
       if (account.groups.length === 0) throw new HumanError('There is no such log group.');
-      yield { items: account.streams, hasMore: false };
+      const left = account.streams.filter(({ name }) => name.startsWith(start));
+      do yield { items: left.splice(0, 50), hasMore: left.length > 0 };
+      while (left.length > 0);
     },
-    async *read() {
+    async *read({ name }) {
       may('logs:GetLogEvents');
-      yield { events: [{ timestamp: now, message: 'x' }], next: undefined };
+      const listed = account.streams.find((one) => one.name === name)?.lastEventTime;
+      const timestamp = account.newest ? account.newest(name) : listed;
+      yield {
+        events: timestamp === undefined ? [] : [{ timestamp, message: 'x' }],
+        next: undefined,
+      };
     },
   };
 }
@@ -194,7 +203,7 @@ describe('the check of why there are no logs', () => {
       'iam:GetRole': 'ppupppp',
       'logs:DescribeLogGroups': 'puppupp',
       'logs:DescribeLogStreams': 'pppupuu',
-      'logs:GetLogEvents': 'ppppppf',
+      'logs:GetLogEvents': 'pppppuf',
     };
     for (const [action, outcome] of Object.entries(expected)) {
       const steps = await check({ denied: [action] });
@@ -237,6 +246,30 @@ describe('the check of why there are no logs', () => {
       streams: [stream('hsm-a', now), stream('hsm-b', now - 90 * day)],
     });
     assert.equal(unsure[5]!.outcome, 'passed', 'the silent one is most likely gone');
+  });
+
+  it('believes the events, not the times in the list of streams', async () => {
+    const streams = [stream('hsm-a', now - 40 * 86_400_000), stream('hsm-b', undefined)];
+    const lagging = { streams, groups: [{ ...cluster, retentionDays: 30 }], newest: () => now };
+    assert.equal(outcomes(await check(lagging)), 'ppppppp');
+    assert.match((await check({ ...lagging, facts: undefined }))[0]!.finding, /it exists\.$/);
+    const expired = await check({ ...lagging, newest: () => undefined });
+    assert.equal(expired[5]!.finding, 'All events of the HSMs have expired.');
+  });
+
+  it('finds the current HSMs behind hundreds of streams, and asks only a few', async () => {
+    const ended = Array.from({ length: 400 }, (_, n) => stream(`hsm-${n}`, 2));
+    const streams = [...ended, stream('hsm-a', 1), stream('hsm-b', 1)];
+    let reads = 0;
+    const newest = (name: string): number => {
+      reads++;
+      return /\d/.test(name) ? 2 : now;
+    };
+    assert.equal(outcomes(await check({ streams, newest })), 'ppppppp');
+    assert.equal(reads, 3);
+    const step = (await check({ streams, newest, denied: ['cloudhsm:DescribeClusters'] }))[5]!;
+    assert.deepEqual([step.outcome, reads], ['unknown', 3 + 29]);
+    assert.match(step.finding, /^Only 28 of the streams were asked/);
   });
 
   it('checks only the streams of existing HSMs', async () => {
