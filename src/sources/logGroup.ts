@@ -51,7 +51,7 @@ export interface LogStream {
   readonly name: string;
   readonly kind: 'hsm' | 'certificates' | 'other';
   readonly arn: string | undefined;
-  /** Unix ms. Can lag by up to an hour. Undefined for an empty stream. */
+  /** Unix ms. Only a hint: it can lag by over an hour, and be missing although there are events. */
   readonly lastEventTime: number | undefined;
   /** Unix ms. Tells a stream from a deleted one of the same name. */
   readonly creationTime?: number;

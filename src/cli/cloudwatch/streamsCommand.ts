@@ -20,7 +20,7 @@ export const streams: Command = {
   summary: () => l10n.t('list a cluster’s log streams, one per HSM'),
   about: () =>
     l10n.t(
-      'Lists the streams of a log group, most recent first. Each line has the name, a tab and the time of the last event, which can lag by an hour. GROUP is a log group or a cluster id.',
+      'Lists the streams of a log group, most recent first. Each line has the name, a tab and the time of the last event, or “-”. That time can lag by an hour or more: use fetch to see whether there are newer events. GROUP is a log group or a cluster id.',
     ),
   exits: listExits,
   validate: (words) => validateGroups(words) ?? validateLocal(words),

@@ -191,8 +191,9 @@ async function whyNotOwn(
   const listed = await asked(health.facts(cluster, signal), undefined);
   if (listed.value !== undefined) return undefined;
   const unread = l10n.t(
-    'Nothing shows that the cluster is in this account and region, so the log group may be a copy. {0}',
-    listed.unread ?? l10n.t('Use a connection to the cluster’s own account and region.'),
+    'Nothing shows that the cluster is in this account and region. It may have been deleted, or the log group may be a copy. {0}',
+    listed.unread ??
+      l10n.t('For a copy, use a connection to the cluster’s own account and region.'),
   );
   return listed.isOutage ? { unread, isOutage: true } : { unread, mayBeCopy: true };
 }

@@ -4,7 +4,7 @@ import { nextTurn } from '../lazy';
 import { groupedBy } from '../../log/maps';
 import { connectionLabel } from '../../sources/connections/connection';
 import { asHumanError } from '../../sources/humanError';
-import { clusterState, unloggedClusters, noLogsReasons, hsmsWithoutStreams } from './resourceState';
+import { unloggedClusters, noLogsReasons, hsmsWithoutStreams } from './resourceState';
 import type { Favourites } from './favourites';
 import type { NodeList } from './nodeList';
 import {
@@ -112,8 +112,7 @@ export class BranchRows {
   }
 
   private async streamNodes(node: ClusterNode): Promise<Node[]> {
-    const { now, changed } = this.options;
-    const state = clusterState(node, now());
+    const { now } = this.options;
     const streams = node.hasLogGroup
       ? await this.list(node, node.streams)
       : noLogsReasons(node, now()).map((reason): NoLogsNode => ({
@@ -122,8 +121,6 @@ export class BranchRows {
           reason,
         }));
     if (node.streams.isStopped) return streams;
-    // Recent events can prove that a cluster exists. Redraw once these rows are sent.
-    if (clusterState(node, now()) !== state) void nextTurn().then(() => changed(node));
     const health = node.health === undefined ? [] : [node.health];
     const accepted = hsmsWithoutStreams(node).filter(({ id }) => node.streams.accepts(id));
     const hsms = accepted.map((hsm): HsmNode => ({ kind: 'hsm', parent: node, hsm }));

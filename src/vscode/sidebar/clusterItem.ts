@@ -19,7 +19,7 @@ export function clusterItem(
   openLog: vscode.Command,
   now: number,
 ): vscode.TreeItem {
-  const isGone = clusterState(node, now) === 'gone';
+  const isGone = clusterState(node) === 'gone';
   const { cluster, connection } = node;
   // The sample needs no request, so it starts expanded.
   const item = new vscode.TreeItem(
@@ -37,9 +37,9 @@ export function clusterItem(
   const usualColour = isGone ? 'disabledForeground' : undefined;
   const colour = isWarning ? 'problemsWarningIcon.foreground' : usualColour;
   item.iconPath = icon('server-environment', colour);
-  const short = descriptionParts(node, facts, isGone);
+  const short = descriptionParts(node, facts);
   if (short.length > 0) item.description = short.join(' · ');
-  item.tooltip = tooltip(node, facts, { isGone, now }).join('\n');
+  item.tooltip = tooltip(node, facts, now).join('\n');
   item.accessibilityInformation = { label: [printable(cluster.name), ...short].join(', ') };
   return item;
 }
@@ -96,17 +96,13 @@ export function hsmTooltipLines({
 }
 
 /** The parts of the row's description, most important first. */
-function descriptionParts(
-  node: ClusterNode,
-  facts: ClusterFacts | undefined,
-  isGone: boolean,
-): readonly string[] {
+function descriptionParts(node: ClusterNode, facts: ClusterFacts | undefined): readonly string[] {
   const { cluster, hasLogGroup } = node;
   const words: string[] = [];
   const account = accountOf(cluster.arn ?? '');
   if (node.connection.aws?.linkedAccounts === true && account !== undefined) words.push(account);
   if (!hasLogGroup) words.push(vscode.l10n.t('no logs'));
-  if (isGone) words.push(vscode.l10n.t('cluster deleted'));
+  if (clusterState(node) === 'unlisted') words.push(vscode.l10n.t('copy or deleted'));
   // An active cluster is the usual case, and the side bar is narrow.
   if (facts?.state !== undefined && facts.state !== 'ACTIVE') words.push(printable(facts.state));
   if (cluster.retentionDays !== undefined) words.push(expiry(cluster.retentionDays));
@@ -118,7 +114,7 @@ function descriptionParts(
 function tooltip(
   node: ClusterNode,
   facts: ClusterFacts | undefined,
-  { isGone, now }: { readonly isGone: boolean; readonly now: number },
+  now: number,
 ): readonly string[] {
   const { cluster, connection, hasLogGroup } = node;
   const lines: string[] = [];
@@ -150,10 +146,10 @@ function tooltip(
       const parts = [id, zone, address, addressV6, hsmState].filter((part) => part !== undefined);
       lines.push(parts.map((part) => printable(part)).join(' · '));
     }
-  } else if (isGone) {
+  } else if (clusterState(node) === 'unlisted') {
     lines.push(
       vscode.l10n.t(
-        'This cluster no longer exists in this account and region. Its logs stay until they expire.',
+        'CloudHSM does not list the cluster in this account and region. It may have been deleted, or the log group may be a copy.',
       ),
     );
   } else if (connection.facts.error !== undefined) {

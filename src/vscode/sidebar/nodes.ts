@@ -149,16 +149,6 @@ export function connectionOf(node: Node): ConnectionNode | undefined {
   return parent && connectionOf(parent);
 }
 
-/** The last event time of a stream, or of a cluster's loaded streams, in Unix ms. */
-export function newestEventTime(node: ClusterNode | StreamNode): number | undefined {
-  const streams = node.kind === 'stream' ? [node] : node.streams.loaded;
-  return streams.reduce<number | undefined>(
-    (newest, { stream: { lastEventTime } }) =>
-      lastEventTime === undefined || (newest ?? 0) > lastEventTime ? newest : lastEventTime,
-    undefined,
-  );
-}
-
 /** The nearest node that owns a list, which is reloaded when `node` is refreshed. */
 export function listOwner(
   node: Node | undefined,

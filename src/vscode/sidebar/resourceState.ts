@@ -6,34 +6,23 @@ import {
 } from '../../sources/clusterHealth/healthSource';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import type { Cluster } from '../../sources/logGroup';
-import {
-  type ClusterNode,
-  type ConnectionNode,
-  newestEventTime,
-  type NoLogsNode,
-  type StreamNode,
-} from './nodes';
+import { type ClusterNode, type ConnectionNode, type NoLogsNode, type StreamNode } from './nodes';
 import { groupName } from '../../sources/cloudwatch/arn';
 
 /**
- * `unknown`: CloudHSM has not answered or lists no clusters, or the log group is not named after a
- * cluster.
+ * `unlisted`: the cluster was deleted, or the log group is a copy from another account or region.
+ * `unknown`: CloudHSM has not answered, or the log group is not named after a cluster.
  */
-type ResourceState = 'exists' | 'gone' | 'unknown';
+type ResourceState = 'exists' | 'gone' | 'unlisted' | 'unknown';
 
-/**
- * Whether a log group's cluster still exists.
- * @param now Unix ms
- */
-export function clusterState(node: ClusterNode, now: number): ResourceState {
-  const { cluster, connection } = node;
-  const { all = [] } = connection.facts;
+/** Whether a log group's cluster still exists. */
+export function clusterState({ cluster, connection }: ClusterNode): ResourceState {
   const found = connection.facts.of(cluster);
   if (found !== undefined) return found.state === 'DELETED' ? 'gone' : 'exists';
-  if (loggedRecently(newestEventTime(node), now)) return 'exists';
   // CloudHSM does not list clusters in linked accounts.
   if (connection.aws?.linkedAccounts === true) return 'unknown';
-  return all.length > 0 && /^cluster-[\da-z]+$/.test(clusterId(cluster)) ? 'gone' : 'unknown';
+  if (connection.facts.all === undefined) return 'unknown';
+  return /^cluster-[\da-z]+$/.test(clusterId(cluster)) ? 'unlisted' : 'unknown';
 }
 
 /**
@@ -43,7 +32,7 @@ export function clusterState(node: ClusterNode, now: number): ResourceState {
 export function streamState({ stream, parent }: StreamNode, now: number): ResourceState {
   if (stream.kind !== 'hsm') return 'unknown';
   if (loggedRecently(stream.lastEventTime, now)) return 'exists';
-  const state = clusterState(parent, now);
+  const state = clusterState(parent);
   const facts = parent.connection.facts.of(parent.cluster);
   if (state !== 'exists' || facts === undefined) return state;
   return facts.hsms.some(({ id }) => id === stream.name) ? 'exists' : 'gone';

@@ -153,8 +153,11 @@ function streamItem(
   const isEnded = streamState(node, time.now()) === 'gone';
   item.iconPath = icon(streamKinds[stream.kind].icon, isEnded ? 'disabledForeground' : undefined);
   const { lastEventTime } = stream;
-  const none = vscode.l10n.t('no events');
-  const last = lastEventTime === undefined ? none : time.long(lastEventTime);
+  const none = vscode.l10n.t('no events listed');
+  const last =
+    lastEventTime === undefined
+      ? vscode.l10n.t('unknown')
+      : vscode.l10n.t('{0} or later', time.long(lastEventTime));
   const kind = vscode.l10n.t(streamKinds[stream.kind].name);
   // Fits beside an HSM id in a sidebar of default width.
   const short = lastEventTime === undefined ? none : time.short(lastEventTime);
@@ -168,6 +171,7 @@ function streamItem(
     printable(stream.name, 520),
     kind,
     vscode.l10n.t('Last event: {0}', last),
+    vscode.l10n.t('This time can lag. Open the stream to see its newest events.'),
     ...(hsm === undefined ? [] : hsmTooltipLines(hsm)),
     ...(isEnded ? [vscode.l10n.t('Ended: this HSM no longer exists. Its events stay.')] : []),
   ].join('\n');

@@ -106,6 +106,7 @@ describe('what CloudHSM says of the clusters in the tree', () => {
     endpoint.store.seed(logGroup, 'hsm-a', []);
     const [group] = endpoint.store.groups;
     group!.retentionInDays = 30;
+    seedCluster([]);
     const { prod, row } = await opened();
     const { item } = await row(id, prod);
     assert.match(item.description as string, /^expires after 30 days/);
@@ -138,34 +139,17 @@ describe('what CloudHSM says of the clusters in the tree', () => {
     assert.equal(labels(shown).at(-1), 'hsm-a');
   });
 
-  it('says that a cluster is deleted whose logs are still there', async () => {
+  it('says that an unlisted cluster was deleted or copied, and does not end its HSMs', async () => {
     endpoint.store.seed(logGroup, 'hsm-a', []);
     seedCluster([], { ClusterId: 'cluster-zzzzzzzzzz2', State: 'DELETED' });
     const { prod, row, rows, known } = await opened();
     await known;
     assert.deepEqual(labels(await rows(prod)), [id], 'a deleted cluster without logs is no row');
     const cluster = await row(id, prod);
-    assert.match(cluster.item.description as string, /^cluster deleted/);
+    assert.match(cluster.item.description as string, /^copy or deleted/);
+    assert.match(cluster.item.tooltip as string, /deleted, or the log group may be a copy/);
     const [, stream] = await rows(cluster);
-    assert.equal(stream!.item.description, 'ended · no events');
-  });
-
-  it('does not call a cluster deleted if it has a recent event, whatever CloudHSM lists', async () => {
-    const lately = Date.UTC(2026, 5, 1) - 1000;
-    endpoint.store.seed(logGroup, 'hsm-a', [{ timestamp: lately, message: 'Time: ' }]);
-    seedCluster([], { ClusterId: 'cluster-zzzzzzzzzz2' });
-    const { prod, row, rows, known } = await opened();
-    await known;
-    const [, stream] = await rows(await row(id, prod));
-    assert.equal(stream!.item.description, 'May 31, 23:59');
-    assert.doesNotMatch((await row(id, prod)).item.description as string, /deleted/);
-  });
-
-  it('does not call a cluster deleted because CloudHSM lists none', async () => {
-    endpoint.store.seed(logGroup, 'hsm-a', []);
-    const { prod, row, known } = await opened();
-    await known;
-    assert.doesNotMatch((await row(id, prod)).item.description as string, /deleted/);
+    assert.equal(stream!.item.description, 'no events listed');
   });
 
   for (const kind of ['accessDenied', 'throttling', 'internalFailure'] as const) {
@@ -179,7 +163,7 @@ describe('what CloudHSM says of the clusters in the tree', () => {
       const cluster = await row(id, prod);
       assert.match(cluster.item.tooltip as string, /\nState and HSMs are not known: .+\.$/);
       const [, stream] = await rows(cluster);
-      assert.equal(stream!.item.description, 'no events');
+      assert.equal(stream!.item.description, 'no events listed');
       assert.equal(reported.length, 1, 'the log has it');
       assert.equal(said, false, 'it is no failure of the tree');
     });

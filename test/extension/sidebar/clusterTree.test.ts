@@ -32,7 +32,10 @@ describe('the tree of clusters', () => {
       assert.equal(item.contextValue, 'stream');
       assert.equal(item.collapsibleState, vscode.TreeItemCollapsibleState.None);
       assert.equal(item.command?.command, 'cloudhsm.openStream');
-      assert.match(item.tooltip as string, /\nLast event: \d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC$/m);
+      assert.match(
+        item.tooltip as string,
+        /\nLast event: \d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC or later$/m,
+      );
     }
   });
 
@@ -81,9 +84,12 @@ describe('the tree of clusters', () => {
     const [hsm, certificates, other] = shown as [Row, Row, Row];
     assert.deepEqual(
       shown.map(({ item }) => item.description),
-      ['Mar 12, 03:12', 'certificates', 'other stream', 'Apr 17, 2024', 'no events'],
+      ['Mar 12, 03:12', 'certificates', 'other stream', 'Apr 17, 2024', 'no events listed'],
     );
-    assert.match(hsm.item.tooltip as string, /\nLast event: 2026-03-12 03:12:00 UTC$/);
+    assert.match(
+      hsm.item.tooltip as string,
+      /\nLast event: 2026-03-12 03:12:00 UTC or later\nThis time can lag/,
+    );
     assert.equal(new Set([hsm, certificates, other].map(icon)).size, 3);
     assert.match(
       hsm.item.accessibilityInformation?.label ?? '',

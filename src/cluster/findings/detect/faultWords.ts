@@ -48,8 +48,8 @@ const words: Readonly<Record<FaultKind, Words>> = {
     'A planned clean-up of old log streams.',
   ],
   'copied-group': [
-    'it may be a copy, whose cluster is not in this CloudTrail history',
-    'Use a connection to the cluster’s own account and region that allows cloudhsm:DescribeClusters, or add --no-cloudtrail.',
+    'the cluster may have been deleted, or the log group may be a copy',
+    'If the cluster was deleted, mark this as reviewed. Otherwise use a connection to its own account and region that allows cloudhsm:DescribeClusters, or add --no-cloudtrail.',
     'A centralised copy of the log group, or a cluster that was deleted long ago.',
   ],
   'damaged-file': ['part of the file cannot be read', 'Fetch or copy the file again.'],

@@ -27,7 +27,7 @@ describe('a copy of a log group in another account @slow', () => {
   it('is a finding if the cluster is not listed, unless CloudTrail is not asked for', async () => {
     endpoint.surroundings.clusters.length = 0;
     const { output } = await audit();
-    assert.match(output, /^high: .* it may be a copy.*\[not-audited\]/m);
+    assert.match(output, /^high: .* deleted, or the log group may be a copy.*\[not-audited\]/m);
     assert.match(output, doubt);
     assert.match(output, /backup-shared.*: Nothing shows/);
     assert.doesNotMatch((await audit('--no-cloudtrail')).output, /may be a copy/);

@@ -23,34 +23,31 @@ function streamOf(
   const lastEventTime = now - ageMs;
   const stream = { cluster, name: 'hsm-a', kind: 'hsm', arn: undefined, lastEventTime } as const;
   const facts = { all, of: () => all.find(({ id }) => id === cluster.name) };
-  const loaded: StreamNode[] = [];
-  const parent = { cluster, connection: { aws, facts }, streams: { loaded } };
-  const node: StreamNode = { kind: 'stream', parent: parent as unknown as ClusterNode, stream };
-  loaded.push(node);
-  return node;
+  const parent = { cluster, connection: { aws, facts } };
+  return { kind: 'stream', parent: parent as unknown as ClusterNode, stream };
 }
 
 describe('whether a cluster and its HSMs exist', () => {
   const standings = (...given: Parameters<typeof streamOf>): readonly string[] => {
     const node = streamOf(...given);
-    return [clusterState(node.parent, now), streamState(node, now)];
+    return [clusterState(node.parent), streamState(node, now)];
   };
 
-  it('is decided by CloudHSM’s list if that is not empty', () => {
-    assert.deepEqual(standings(day, [other]), ['gone', 'gone']);
+  it('is decided by CloudHSM’s list', () => {
+    assert.deepEqual(standings(day, [other]), ['unlisted', 'unlisted']);
+    assert.deepEqual(standings(day, []), ['unlisted', 'unlisted']);
     const here = { ...other, id: cluster.name };
     assert.deepEqual(standings(day, [here]), ['exists', 'gone']);
     assert.deepEqual(standings(day, [{ ...here, hsms: [{ id: 'hsm-a' }] }]), ['exists', 'exists']);
   });
 
-  it('is unknown if CloudHSM lists nothing, or the connection includes linked accounts', () => {
-    assert.deepEqual(standings(day, []), ['unknown', 'unknown']);
+  it('is unknown if the connection includes linked accounts', () => {
     const monitoring = { name: 'all', region: 'us-east-1', linkedAccounts: true } as const;
     assert.deepEqual(standings(day, [other], monitoring), ['unknown', 'unknown']);
   });
 
-  it('is certain after a recent event, whatever CloudHSM lists', () => {
-    assert.deepEqual(standings(1000, [other]), ['exists', 'exists']);
-    assert.deepEqual(standings(1000, []), ['exists', 'exists']);
+  it('is certain for an HSM after a recent event, whatever CloudHSM lists', () => {
+    assert.deepEqual(standings(1000, [other]), ['unlisted', 'exists']);
+    assert.deepEqual(standings(1000, [{ ...other, id: cluster.name }]), ['exists', 'exists']);
   });
 });
