@@ -1,6 +1,8 @@
 import type { Fault } from '../cluster/findings/activity/faults';
 import type { RecordLog } from '../cluster/record/recordLog';
+import { hsmOf } from '../cluster/record/replay/startEvents';
 import type { NamedListing } from '../log/listings/listing';
+import type { SearchedLog } from '../log/search/termPredicates';
 import type { AuditLog } from '../log/table/auditLog';
 import type { EventPlace } from '../log/table/logPart';
 import type { GroupSafety } from '../sources/clusterHealth/groupSafety';
@@ -105,9 +107,27 @@ export function clusterLog(log: NamedLog, number: number): RecordLog {
   return {
     table: log.log.table,
     name: logName(log) ?? `#${number}`,
+    isFetched: log.name !== undefined && log.arn !== undefined,
     cluster,
     now: (Math.max(Date.now(), log.readAt ?? 0) + 86_400_000) * 1000,
     ...(log.expired && { expired: log.expired }),
+  };
+}
+
+/**
+ * Adapts a log for a search.
+ * @param replayed the same log in a record, where its HSMs may have other names
+ */
+export function searchedLog(log: NamedLog, number: number, replayed?: RecordLog): SearchedLog {
+  const { table, name, isFetched } = clusterLog(log, number);
+  const mayDiffer =
+    isFetched === true || replayed?.streamOf !== undefined || replayed?.name !== name;
+  return {
+    table: replayed?.table ?? table,
+    name,
+    streamOf: isFetched ? () => name : undefined,
+    hsmOf: replayed && mayDiffer ? (row) => hsmOf(replayed, row) : undefined,
+    textOf: (row) => log.log.eventText(row),
   };
 }
 

@@ -53,7 +53,8 @@ export function* overlapOf(logs: readonly NamedLog[]): Steps<Overlap> {
   const distinct = new DistinctEvents((...pair) => pairs.push(pair));
   for (const [number, named] of logs.entries()) {
     const { log } = named;
-    const writer = writerOf(clusterLog(named, number).name);
+    const { name, isFetched } = clusterLog(named, number);
+    const writer = writerOf(name, isFetched);
     yield* inBatches(0, log.length, (from, to) => {
       const rows = distinct.add(log, writer, from, to);
       for (const [at, [later, earlier]] of pairs.splice(0).entries()) {
@@ -66,8 +67,8 @@ export function* overlapOf(logs: readonly NamedLog[]): Steps<Overlap> {
   return { repeats: distinct.repeats, shared: [...shared.values()] };
 }
 
-export function isUnnamed({ table, name }: RecordLog): boolean {
-  return !writerOf(name).isStream && streamsOf(table).has(undefined);
+export function isUnnamed({ table, name, isFetched }: RecordLog): boolean {
+  return !writerOf(name, isFetched).isStream && streamsOf(table).has(undefined);
 }
 
 /** Gives one name to the exports, rotated files or archived objects of one HSM. */

@@ -4,7 +4,7 @@ import { matchingRowsInSteps } from '../log/search/matchingRows';
 import type { Search } from '../log/search/search';
 import type { Steps } from '../log/slices';
 import type { ClusterRecords } from '../cluster/record/clusterRecords';
-import { clusterLog, type NamedLog } from './namedLog';
+import { clusterLog, type NamedLog, searchedLog } from './namedLog';
 
 /** Events in display order. An index into these parallel arrays is called an entry. */
 export interface EventOrder {
@@ -36,15 +36,14 @@ export function* foundRows(
   for (const [number, named] of logs.entries()) {
     const { log } = named;
     const own = clusterLog(named, number);
-    const repeated = distinct?.add(log, writerOf(own.name)) ?? [];
+    const repeated = distinct?.add(log, writerOf(own.name, own.isFetched)) ?? [];
     yield;
     if (search === undefined) {
       found.push(rowsWithout(log.length, repeated));
       continue;
     }
     const rows = yield* matchingRowsInSteps(search, {
-      ...own,
-      textOf: (row) => log.eventText(row),
+      ...searchedLog(named, number, senders?.logAt(number)),
       by: senders && ((row) => senders.by(number, row).name),
     });
     const dropped = new Set(repeated);

@@ -113,11 +113,11 @@ describe('what version 0.1.0 stored', () => {
   it('leads from each tab to the explorer with the same filter and time', async () => {
     const [cluster, log] = ['cluster-abcdefghij2', `${place.stream}.hsmaudit`];
     for (const [name, explored, search] of [
-      ['stream', place.stream, `hsm:${place.stream}`],
+      ['stream', place.stream, `hsm:"${place.stream}"`],
       [
         'fetched',
         place.stream,
-        `hsm:${place.stream} since:2026-03-12T03:12:07.14Z until:2026-03-12T03:14:37.14Z`,
+        `hsm:"${place.stream}" since:2026-03-12T03:12:07.14Z until:2026-03-12T03:14:37.14Z`,
       ],
       [
         'searchDecoded',

@@ -7,6 +7,7 @@ import { hsmOf } from '../../cluster/record/replay/startEvents';
 import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
 import { asksForNames } from '../input/searchedNames';
 import type { LogSet } from '../logSet';
+import { searchedLog } from '../namedLog';
 import type { LabelledKey } from '../../log/listings/keyLabel';
 import { labelledTest } from '../../log/search/valueMatching';
 import { exactOf } from '../../log/text/exactNumber';
@@ -28,12 +29,11 @@ export class FoundInRecord {
       wanted.kind === 'key' && !isNot && wanted.numbers.length === 0 ? (wanted.labelled ?? []) : [],
     );
     const asksWho = asksForNames(search);
-    this.found = record.logs.map((log, index) => {
+    this.found = logs.map((named, index) => {
+      const log = searchedLog(named, index, record.logs[index]);
       const found = new Uint8Array(log.table.length);
       const by = (row: number): string | undefined => record.by(index, row, false).name;
-      const textOf = (row: number): string => logs[index]?.log.eventText(row) ?? '';
-      for (const row of matchingRows(search, { ...log, textOf, ...(asksWho && { by }) }))
-        found[row] = 1;
+      for (const row of matchingRows(search, { ...log, ...(asksWho && { by }) })) found[row] = 1;
       return found;
     });
   }

@@ -5,6 +5,8 @@ export interface RecordLog {
   readonly table: EventTable;
   /** The default HSM name: the stream that the file is named after, or else the file name. */
   readonly name: string;
+  /** Whether it was fetched as the stream of that name, so that no other log holds its events. */
+  readonly isFetched?: boolean;
   readonly cluster?: string | undefined;
   /** An event's HSM, if the table lacks it. The replay sets it where it can tell: see `UnnamedHsms`. */
   readonly streamOf?: ((row: number) => string | undefined) | undefined;

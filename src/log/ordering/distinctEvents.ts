@@ -214,9 +214,9 @@ function opcodeMark({ facts: { has, opcode = '' } }: Shape): number {
   return mark | 1;
 }
 
-/** The writer of a log's unnamed events. Only an HSM's id rules out that it holds another's. */
-export function writerOf(name: string): Writer {
-  return { name, isStream: hsmIdIn(name) === name };
+/** The writer of a log's unnamed events. A file may hold any HSM's, unless it is named after one. */
+export function writerOf(name: string, isFetched = false): Writer {
+  return { name, isStream: isFetched || hsmIdIn(name) === name };
 }
 
 /** The rows from 0 to `length` without `dropped`, which is ascending. */

@@ -16,8 +16,8 @@ export type TermState = 'only' | 'not' | 'none';
 
 /** A value that needs no quotes. */
 const plainValue = /^[^\s,*"“”]+$/;
-/** Whether a name is a full HSM id, which cannot be the prefix of another. */
-export function isWholeHsm(name: string): boolean {
+/** Whether a name is a full HSM id. */
+function isWholeHsm(name: string): boolean {
   return /^hsm-[0-9a-z]{11}$/.test(name);
 }
 

@@ -4,6 +4,7 @@ import { allOf, type Search, withoutTime } from './search';
 import type { SearchField } from './searchFields';
 import { termOf } from './searchTerms';
 import type { SearchedTime } from './searchTimes';
+import { quotedValueOf } from './searchTokens';
 
 /** The values of `is:`. */
 export const outcomeWords: Readonly<Record<Outcome, string>> = {
@@ -41,7 +42,10 @@ export function timeTerm(field: 'since' | 'until', usecs: bigint): string | unde
 /** The term that matches any of the values exactly; '' if there are none. */
 export function anyOf(field: SearchField, values: readonly string[]): string {
   if (values.length === 0) return '';
-  const terms = values.map((value) => termOf(field, value).slice(field.length + 1));
+  // Without quotes, an id would also match a stream that begins with it, such as its copy.
+  const terms = values.map((value) =>
+    field === 'hsm' ? quotedValueOf(value) : termOf(field, value).slice(field.length + 1),
+  );
   return `${field}:${terms.join(',')}`;
 }
 

@@ -27,8 +27,10 @@ export interface SearchedLog {
   readonly table: EventTable;
   /** The HSM for events that name none. */
   readonly name?: string | undefined;
-  /** The log stream from an event's container, if the table does not have it. */
+  /** The log stream that an event came in, whatever its text says. */
   readonly streamOf?: ((row: number) => string | undefined) | undefined;
+  /** The HSM that a replay found, which may be a guess. Either name selects the event. */
+  readonly hsmOf?: ((row: number) => string | undefined) | undefined;
   /** Only called for quoted-text terms. */
   readonly textOf?: ((row: number) => string) | undefined;
   /** Who sent a command, if known. Defaults to what the event prints. */
@@ -72,15 +74,16 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
     case 'user': {
       const isOne = userTest(wanted.values);
       const names = nameTest(vocabulary, isOne);
-      const actor = byTest(by, isOne);
+      const actor = lookupTest(by, isOne);
       return (shape) => either([names(shape), actor]);
     }
     case 'by': {
-      const actor = byTest(by ?? ((row) => printedActor(table, row)), userTest(wanted.values));
+      const actor = lookupTest(by ?? ((row) => printedActor(table, row)), userTest(wanted.values));
       return () => actor;
     }
     case 'hsm': {
-      const test = streamTest(log, vocabulary, hsmTest(wanted.values));
+      const isOne = hsmTest(wanted.values);
+      const test = either([streamTest(log, vocabulary, isOne), lookupTest(log.hsmOf, isOne)]);
       return () => test;
     }
     case 'start': {
@@ -160,7 +163,11 @@ function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermT
   const containsWord = fragmentTest(wordValue(word));
   const isDescribed = (facts: ShapeFacts): boolean => shapeWords(facts).some(containsWord);
   const names = nameTest(vocabulary, containsWord);
-  const places = [streamTest(log, vocabulary, containsWord), byTest(log.by, containsWord)];
+  const places = [
+    streamTest(log, vocabulary, containsWord),
+    lookupTest(log.hsmOf, containsWord),
+    lookupTest(log.by, containsWord),
+  ];
   const number = numberIn(typed);
   if (number === undefined) {
     return (shape) => isDescribed(shape.facts) || either([names(shape), ...places]);
@@ -219,10 +226,10 @@ function answersOf(
   return answers;
 }
 
-function byTest(by: SearchedLog['by'], isOne: (name: string) => boolean): false | RowTest {
-  if (by === undefined) return false;
+function lookupTest(nameOf: SearchedLog['by'], isOne: (name: string) => boolean): false | RowTest {
+  if (nameOf === undefined) return false;
   const asked = memoized((text: string | undefined) => text !== undefined && isOne(text));
-  return (_piece, _at, row) => asked(by(row));
+  return (_piece, _at, row) => asked(nameOf(row));
 }
 
 function streamTest(
@@ -238,10 +245,10 @@ function streamTest(
   if (streamOf === undefined && answers === undefined && !isOther) return false;
   const asked = memoized((text: string | undefined) => text !== undefined && isOne(text));
   return ({ reboots }, at, row) => {
-    const number = reboots[at] ?? 0;
-    if (vocabulary.start(number)?.stream !== undefined) return answers?.[number] === 1;
     const stream = streamOf?.(row);
-    return stream === undefined ? isOther : asked(stream);
+    if (stream !== undefined) return asked(stream);
+    const number = reboots[at] ?? 0;
+    return vocabulary.start(number)?.stream === undefined ? isOther : answers?.[number] === 1;
   };
 }
 

@@ -277,7 +277,7 @@ describe('the explorer of a cluster', () => {
     await (await window().treeRow('hsm-c2pmvg5lsoa')).click();
     await window().page.locator('.tab.active', { hasText: 'hsm-c2pmvg5lsoa' }).waitFor();
     await explorer.page.locator('.facets .only', { hasText: 'c2pm' }).waitFor();
-    assert.equal(await explorer.search.inputValue(), 'hsm:hsm-c2pmvg5lsoa');
+    assert.equal(await explorer.search.inputValue(), 'hsm:"hsm-c2pmvg5lsoa"');
     assert.deepEqual(await window().tabs(), ['cluster-sampledemo2', 'hsm-c2pmvg5lsoa']);
   });
 

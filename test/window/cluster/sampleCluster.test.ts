@@ -93,7 +93,7 @@ describe('the sample cluster in the window', () => {
     await window().page.keyboard.press('Control+Alt+R');
     const explorer = new ExplorerPage(window);
     await explorer.page.locator('.details', { hasText: decoded.slice(11, 17) }).waitFor();
-    assert.equal(await explorer.search.inputValue(), `hsm:${hsm}`);
+    assert.equal(await explorer.search.inputValue(), `hsm:"${hsm}"`);
 
     await window().runCommand('View: Keep Editor');
     await rowMenu(window(), hsm, 'Open Stream as Raw Text');

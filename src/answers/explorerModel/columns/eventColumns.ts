@@ -233,7 +233,7 @@ export class EventColumns {
   private *withoutRepeats(all: readonly NewRows[], added: Columns): Steps<Columns> {
     const repeated: number[] = [];
     for (const { explored, from, to, start } of all) {
-      const writer = writerOf(explored.name);
+      const writer = writerOf(explored.name, explored.isFetched);
       yield* inBatches(from, to, (first, end) => {
         for (const row of this.distinct.add(explored.log, writer, first, end))
           repeated.push(start + row - from);

@@ -7,6 +7,11 @@ import { hsmOf } from '../../../cluster/record/replay/startEvents';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { TablePiece } from '../../../log/scan/tablePiece';
 import type { Vocabulary } from '../../../log/scan/vocabulary';
+import { termOf } from '../../../log/search/searchTerms';
+import { anyOf } from '../../../log/search/searchText';
+import type { TypedValue } from '../../../log/search/searchTokens';
+import { hsmTest } from '../../../log/search/valueMatching';
+import type { TextTest } from '../../../log/text/wildcard';
 import { Combinations } from './combinations';
 import type { ExploredLog } from '../exploredLog';
 import { KindSamples } from './kindSamples';
@@ -20,6 +25,9 @@ export interface EventKind {
   readonly log: number;
   readonly facts: ShapeFacts;
   readonly command: Command;
+  /** The stream that it came in, if known. */
+  readonly stream: string | undefined;
+  /** Its stream or file, unless the replay finds or guesses another. */
   readonly hsm: string;
   /** As printed. Untrusted. */
   readonly user: string | undefined;
@@ -50,8 +58,24 @@ export class EventKinds {
   private readonly alike = new Map<string, number>();
   /** By kind and actor: the variants that `explained` has derived. */
   private readonly withWho: (Map<string | undefined, number[]> | undefined)[] = [];
+  private readonly streams = new Set<string>();
   private lastSource = 0;
   private readonly sources = new Map<Vocabulary, Map<number, number>>();
+
+  /** Tests whether the values of `hsm:` name an HSM, or a stream that has its events. */
+  hsmTest(values: readonly TypedValue[]): TextTest {
+    const isNamed = hsmTest(values);
+    const inStreams = new Set(
+      this.all.flatMap(({ hsm, stream = hsm }) => (isNamed(stream) ? hsm : [])),
+    );
+    return (hsm) => inStreams.has(hsm) || isNamed(hsm);
+  }
+
+  /** The term for exactly one HSM. Even a whole id may begin the name of another stream. */
+  hsmTerm(name: string): string {
+    const isPrefix = [...this.streams].some((other) => other !== name && other.startsWith(name));
+    return isPrefix ? anyOf('hsm', [name]) : termOf('hsm', name);
+  }
 
   /** An even id for a log and vocabulary. The next odd number is for events without a time. */
   private source(log: number, vocabulary: Vocabulary): number {
@@ -91,8 +115,10 @@ export class EventKinds {
     const isInferred = false;
     const [user, target] = [table.user(row), table.targetUser(row)];
     const hsm = hsmOf(explored, row);
+    const stream = explored.isFetched ? explored.name : (table.stream(row) ?? explored.stream);
+    this.streams.add(stream ?? hsm);
     const command = facts.isCertificate ? 'other' : commandOf(facts);
-    const kind = { log, facts, command, hsm, user, target, who, isInferred, isTimed };
+    const kind = { log, facts, command, stream, hsm, user, target, who, isInferred, isTimed };
     const { length } = this.all;
     const number = this.numberOf(kind);
     if (number === length) this.samples.add(number, piece, at, shape);
@@ -119,7 +145,7 @@ export class EventKinds {
   }
 
   private numberOf(kind: Omit<EventKind, 'alike'>): number {
-    const { log, facts, hsm, user, target, who, isInferred, isTimed } = kind;
+    const { log, facts, stream, hsm, user, target, who, isInferred, isTimed } = kind;
     const { opcode, commandType, userType, responseCode, responseText } = facts;
     const common = JSON.stringify([
       facts.isCertificate,
@@ -130,7 +156,7 @@ export class EventKinds {
       String(facts.opcodeCode),
       facts.ended,
     ]);
-    const own = JSON.stringify([log, isInferred, isTimed, hsm, facts.logType ?? null]);
+    const own = JSON.stringify([log, isInferred, isTimed, stream, hsm, facts.logType ?? null]);
     return getOrAdd(this.byText, `${own} ${common}`, () => {
       const alike = getOrAdd(this.alike, common, () => this.alike.size);
       return this.all.push({ ...kind, alike }) - 1;

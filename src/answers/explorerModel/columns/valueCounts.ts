@@ -91,7 +91,7 @@ function addUpAt({ kinds, keys }: KindsAndKeys, columns: KindsAndKeys, places: U
 }
 
 function valuesIn(
-  { facts, who, user, target, hsm }: EventKind,
+  { facts, who, user, target, stream, hsm }: EventKind,
   field: Exclude<CountedField, 'key'>,
 ): Iterable<string | undefined> {
   switch (field) {
@@ -104,7 +104,7 @@ function valuesIn(
     case 'what':
       return [facts.opcode === undefined ? undefined : categoryOf(facts.opcode)];
     case 'hsm':
-      return [hsm];
+      return new Set([stream, hsm]);
     case 'opcode':
       return [facts.opcode];
   }

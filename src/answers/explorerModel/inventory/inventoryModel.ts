@@ -81,7 +81,8 @@ export class InventoryModel {
   get isBuilt(): boolean {
     const { found, search } = this.source.selection;
     return (
-      this.built.isFor(this.inputs) && (!asksForEvents(search) || this.ofEvents.isFor([found]))
+      this.built.isFor(this.inputs) &&
+      (!asksForEvents(search, this.source.facts) || this.ofEvents.isFor([found]))
     );
   }
 
@@ -147,7 +148,7 @@ export class InventoryModel {
       const hasListing = state.listings.some((listing) => listing[kind] > 0);
       return { inventory, ...listings, notes: limitNotes(kind, known, explored, hasListing) };
     });
-    if (asksForEvents(selection.search))
+    if (asksForEvents(selection.search, explored))
       yield* this.ofEvents.of([selection.found], () => eventTest(explored, selection.found, kind));
   }
 
@@ -159,8 +160,8 @@ export class InventoryModel {
     const reason = whyNoState(facts, source.logSet);
     const built = reason === undefined ? this.built.value : undefined;
     const { items = [], columns = [], groups = [] } = built?.inventory ?? {};
-    const isNamed = nameTest(search);
-    const isInEvents = asksForEvents(search) ? this.ofEvents.value : undefined;
+    const isNamed = nameTest(search, facts);
+    const isInEvents = asksForEvents(search, facts) ? this.ofEvents.value : undefined;
     const test: ItemTest = (item) => isNamed(item) && isInEvents?.(item) !== false;
     const found = built === undefined ? [] : this.inOrder(built, sorting).filter(test);
     const shownGroups = groups.flatMap((group) => shownGroup(group, test, facts));

@@ -4,7 +4,6 @@ import type { Search, TermCondition } from '../../../log/search/search';
 import {
   exactNumberOf,
   fragmentTest,
-  hsmTest,
   userTest,
   wordValue,
 } from '../../../log/search/valueMatching';
@@ -16,20 +15,20 @@ import type { Searchable } from './inventory';
 export type ItemTest = (item: Searchable) => boolean;
 
 /** Tests the terms that name something. They also find what is in no event. */
-export function nameTest({ terms }: Search): ItemTest {
+export function nameTest({ terms }: Search, explored: Explored): ItemTest {
   const tests = terms.flatMap(({ isNot, wanted }) => {
-    const test = conditionTest(wanted);
+    const test = conditionTest(wanted, explored);
     return test === undefined ? [] : (item: Searchable) => test(item) !== isNot;
   });
   return (item) => tests.every((test) => test(item));
 }
 
 /** Whether a search has terms that only events can match, such as `is:failed`. */
-export function asksForEvents({ terms }: Search): boolean {
-  return terms.some(({ wanted }) => conditionTest(wanted) === undefined);
+export function asksForEvents({ terms }: Search, explored: Explored): boolean {
+  return terms.some(({ wanted }) => conditionTest(wanted, explored) === undefined);
 }
 
-function conditionTest(wanted: TermCondition): ItemTest | undefined {
+function conditionTest(wanted: TermCondition, { events }: Explored): ItemTest | undefined {
   switch (wanted.kind) {
     case 'word': {
       const test = fragmentTest(wordValue(wanted.word));
@@ -47,7 +46,7 @@ function conditionTest(wanted: TermCondition): ItemTest | undefined {
       return ({ users }) => users.some(test);
     }
     case 'hsm': {
-      const test = hsmTest(wanted.values);
+      const test = events.kinds.hsmTest(wanted.values);
       return ({ hsms }) => hsms.some(test);
     }
     case 'key': {

@@ -54,7 +54,7 @@ export function facetOf(
     values: [...chosen, ...others].slice(0, maxValues).map(({ value, count, term, state }) => ({
       label: field === 'key' ? keyText(value, explored) : labelOf(field, value),
       count: explored.clock.count(count),
-      term,
+      term: field === 'hsm' ? explored.events.kinds.hsmTerm(value) : term,
       state,
       ...(field === 'is' && value === 'failed' && { isFailed: true }),
     })),

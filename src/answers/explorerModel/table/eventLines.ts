@@ -107,7 +107,10 @@ function eventLine(
     hsms: hsms.map((name) => ({ name: shortHsm(name), title: printable(name) })),
     ...(cells && { cells }),
     isFailed: kind.facts.ended === OutcomeCode.failure,
-    terms: [termOf('hsm', kind.hsm), ...(opcode === undefined ? [] : [termOf('opcode', opcode)])],
+    terms: [
+      folds.events.kinds.hsmTerm(kind.hsm),
+      ...(opcode === undefined ? [] : [termOf('opcode', opcode)]),
+    ],
     around: searchAround(time),
     ...(gaps.length > 0 && { missing: gaps }),
     label: [...words, ...(cells ?? [])].filter((one) => one !== undefined && one !== '').join(', '),
