@@ -29,6 +29,8 @@ export interface LoadProgress {
 /** State that the tab supplies. */
 export interface ExplorerState extends LoadProgress {
   readonly live: Overview['live'];
+  /** The ids of the HSMs that CloudHSM lists for the cluster, once it has answered. */
+  readonly currentHsms?: readonly string[] | undefined;
   /** Extra columns after the built-in ones. */
   readonly columns?: readonly EventColumn[];
 }

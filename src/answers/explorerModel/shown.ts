@@ -99,6 +99,8 @@ export interface Chart {
     readonly title: string;
     /** Whether the lane shows a key or user instead of the HSM's coverage. */
     readonly isLife?: boolean;
+    /** Whether it stands for several HSMs, so that a break between spans is no gap. */
+    readonly isShared?: boolean;
     /** True if no event shows it arriving on this HSM. */
     readonly isInferred?: boolean;
     /** Captions at either end: `from a backup`, `HSM deleted`. */

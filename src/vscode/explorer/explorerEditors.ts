@@ -156,13 +156,28 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     this.requests.delete(uri.toString());
     this.tabs.set(panel, tab);
     const followed = this.host.knownListings.follow(uri, document.explored.reading);
+    const closed = new AbortController();
+    this.listHsms(tab, closed.signal).catch((error: unknown) => {
+      if (!closed.signal.aborted && !(error instanceof HumanError)) this.host.report(error);
+    });
     panel.onDidDispose(() => {
+      closed.abort();
       followed.dispose();
       this.tabs.delete(panel);
       for (const [text, origin] of this.origins) if (origin === tab) this.origins.delete(text);
       tab.dispose();
     });
     showPage(panel, this.host.extensionUri, 'explorer.js');
+  }
+
+  /** Asks CloudHSM which HSMs still exist, as the sidebar does. The tab works without an answer. */
+  private async listHsms(tab: ExplorerTab, signal: AbortSignal): Promise<void> {
+    const { address } = tab.document;
+    if (address.kind !== 'cluster') return;
+    const { connection, logGroup } = address;
+    const health = await this.host.sourceOf(connection).health?.();
+    const facts = await health?.facts({ logGroup, name: logGroup, arn: undefined }, signal);
+    tab.setCurrentHsms(facts?.hsms.map(({ id }) => id) ?? []);
   }
 
   /** Finds a tab by URI, preferring the given column. */

@@ -61,6 +61,7 @@ export class ExplorerTab implements vscode.Disposable {
   /** VS Code queues messages while the page loads for the first time. */
   private isLoading = true;
   private focus: PageCommand | undefined;
+  private currentHsms: readonly string[] | undefined;
   private covering = new AbortController();
   private debounce: NodeJS.Timeout | undefined;
 
@@ -78,6 +79,7 @@ export class ExplorerTab implements vscode.Disposable {
       readTo: live.logs.readTo,
       unread: live.logs.unread ?? [],
       live: live.state,
+      currentHsms: this.currentHsms,
       columns: addedColumns(host.columns.value),
     });
     this.reading = reading;
@@ -218,6 +220,12 @@ export class ExplorerTab implements vscode.Disposable {
       clients.findIndex(({ origin }) => isIt(origin)),
       line,
     );
+  }
+
+  /** Ends the lanes of all other HSMs at their last events. */
+  setCurrentHsms(ids: readonly string[]): void {
+    this.currentHsms = ids;
+    this.work.search(this.text);
   }
 
   /** Runs the item that the user chose in a row's context menu. */

@@ -4,10 +4,8 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/event/who';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { printable } from '../../../log/text/printable';
-import type { Clock } from '../clock';
-import type { MissingEvents } from '../missingEvents';
-import type { SearchedTime } from '../../../log/search/searchTimes';
-import { type Chart, textOf } from '../shown';
+import type { HsmLane } from './laneLimit';
+import { textOf } from '../shown';
 import type { Command } from '../../../log/reference/opcode';
 import type { Hsm } from '../../../cluster/record/tables/hsms';
 import { isOn, type Life } from '../../../cluster/record/tables/presence';
@@ -23,32 +21,29 @@ import { type SearchSubject, isExport, subjectOf } from './subjectFinding';
 import type { InsertedLine } from '../table/tableLines';
 import { livesOfKey } from '../columns/keyLabels';
 
-type Lane = Chart['lanes'][number];
-
 /** A chart lane per HSM, with its restarts, its end, and breaks for missing or unread events. */
 export function hsmLanes(
   record: ClusterRecord,
-  missing: readonly MissingEvents[],
-  unread: readonly SearchedTime[],
   span: { readonly from: number; readonly to: number },
-  clock: Clock,
-): readonly Lane[] {
+  { missing, state: { unread = [], currentHsms }, clock }: Explored,
+): readonly HsmLane[] {
+  // A silent HSM has no gap, so its lane goes on, unless it is gone or only guessed.
+  const endOf = ({ name, ended, last }: Hsm): number =>
+    ended ?? (record.isGuessed(name) || currentHsms?.includes(name) === false ? last : Infinity);
   const inSpan = (usecs: number): number => Math.min(Math.max(usecs / 1000, span.from), span.to);
   const isIn = (usecs: number): boolean => usecs / 1000 >= span.from && usecs / 1000 < span.to;
   return record.hsms
-    .filter(({ first, ended = Infinity }) => ended / 1000 >= span.from && first / 1000 <= span.to)
+    .filter((hsm) => endOf(hsm) / 1000 >= span.from && hsm.first / 1000 <= span.to)
     .map((hsm) => {
       const spans: [number, number][] = [];
       let from = hsm.first;
       const breaks = [...missing.filter((gap) => gap.hsm === hsm.name), ...unread];
       for (const gap of breaks.sort((one, other) => one.from - other.from)) {
-        if (gap.from > (hsm.ended ?? Infinity)) break;
+        if (gap.from > endOf(hsm)) break;
         if (gap.from >= from) spans.push([inSpan(from), inSpan(gap.from)]);
         from = Math.max(from, gap.to);
       }
-      // A silent HSM has no gap, so the lane continues until the HSM ends, unless it is only guessed.
-      const last = hsm.ended ?? (record.isGuessed(hsm.name) ? hsm.last : Infinity);
-      spans.push([inSpan(from), inSpan(last)]);
+      spans.push([inSpan(from), inSpan(endOf(hsm))]);
       const restarts = hsm.restarts.filter(isIn).map((time) => ({
         time: time / 1000,
         title: l10n.t('Restarted at {0}', clock.moment(time)),
@@ -60,6 +55,7 @@ export function hsmLanes(
           ? []
           : [{ time: end / 1000, title: l10n.t('Its log ended'), isWarning: false }];
       return {
+        hsm: hsm.name,
         name: shortHsm(hsm.name),
         title: printable(hsm.name),
         spans: spans.filter(([start, end_], index) => end_ > start || index === 0),
@@ -104,13 +100,13 @@ export function* lifeLanes(
   { folds: { events }, found, counts }: Selection,
   span: { readonly from: number; readonly to: number },
   { clock, names }: Explored,
-): Generator<undefined, readonly Lane[], undefined> {
+): Generator<undefined, readonly HsmLane[], undefined> {
   const lives: readonly Life[] =
     subject.key === undefined
       ? record.users.filter(({ name }) => isSameUser(name, subject.user))
       : livesOfKey({ events }, subject.key, subject.only);
   const { columns, kinds } = events;
-  const marks = new Map<string, Lane['marks'][number][]>();
+  const marks = new Map<string, HsmLane['marks'][number][]>();
   const isMarked = Uint8Array.from(kinds.all, ({ facts, user, target }, kind) => {
     if (counts.kinds[kind] === 0) return 0;
     const category = categoryOf(facts.opcode ?? '');
@@ -142,6 +138,7 @@ export function* lifeLanes(
     const isRestored = hsm.restores.some(({ at }) => at / 1000 === spans[0]?.[0]);
     const hasEnded = hsm.ended !== undefined && hsm.ended / 1000 === spans.at(-1)?.[1];
     return {
+      hsm: hsm.name,
       name: shortHsm(hsm.name),
       title: printable(hsm.name),
       isLife: true,

@@ -7,6 +7,7 @@ import { coverageOf } from './coverage';
 import { emptyState } from './emptyState';
 import type { Explored } from '../explored';
 import { withValues } from './facets';
+import { limitLanes } from './laneLimit';
 import { hsmLanes, lifeLanes } from './lanes';
 import { allTimes, type SearchedTime } from '../../../log/search/searchTimes';
 import type { KnownValue } from '../../../log/search/suggestions';
@@ -71,7 +72,7 @@ export function loadingOverview(
 }
 
 function* chartOf(explored: Explored, selection: Selection): Steps<Chart | undefined> {
-  const { record, missing, state, clock } = explored;
+  const { record, state } = explored;
   const { search, foundEver, found, clientRows } = selection;
   const { time } = search;
   const subject = subjectOf(search);
@@ -83,6 +84,11 @@ function* chartOf(explored: Explored, selection: Selection): Steps<Chart | undef
     found !== foundEver && own.to - own.from >= (whole.to - whole.from) / maxTimesLonger;
   const span = isChosen ? whole : own;
   const rows = isChosen ? clientRows.foundEver : clientRows.found;
+  const lanes =
+    record &&
+    (subject === undefined
+      ? hsmLanes(record, span, explored)
+      : yield* lifeLanes(record, subject, selection, span, explored));
   return {
     ...(yield* barsOf(explored, isChosen ? foundEver : found, rows, span)),
     ...(isChosen && { chosen: [time.from / 1000, time.to / 1000] }),
@@ -94,12 +100,7 @@ function* chartOf(explored: Explored, selection: Selection): Steps<Chart | undef
       record !== undefined &&
       subject?.key !== undefined &&
       livesOfKey(explored, subject.key, subject.only).length === 1,
-    lanes:
-      record === undefined
-        ? []
-        : subject === undefined
-          ? hsmLanes(record, missing, state.unread ?? [], span, clock)
-          : yield* lifeLanes(record, subject, selection, span, explored),
+    lanes: limitLanes(lanes ?? [], search, explored),
   };
 }
 

@@ -8,6 +8,7 @@ type Scale = (time: number) => number;
 /** In CSS pixels. */
 const letterWidth = 6;
 const labelHeight = 13;
+const minSpanWidth = 4;
 
 const maxNameLength = 20;
 
@@ -82,7 +83,7 @@ function laneLabels(lane: Lane, x: Scale, y: number): readonly SVGElement[] {
 }
 
 function spanParts(
-  { spans, isLife = false, isInferred = false }: Lane,
+  { spans, isLife = false, isInferred = false, isShared = false }: Lane,
   x: Scale,
   y: number,
 ): readonly SVGElement[] {
@@ -90,7 +91,7 @@ function spanParts(
     svgElement('rect', {
       x: x(from),
       y: y - height / 2,
-      width: Math.max(height / 2, x(to) - x(from)),
+      width: Math.max(minSpanWidth, x(to) - x(from)),
       height,
       class: look,
     });
@@ -98,7 +99,7 @@ function spanParts(
     if (isLife) return band(from, to, 7, isInferred && at === 0 ? 'life restored' : 'life');
     const before = spans[at - 1]?.[1];
     return [
-      ...(before === undefined ? [] : [band(before, from, 6, 'hole')]),
+      ...(before === undefined || isShared ? [] : [band(before, from, 6, 'hole')]),
       band(from, to, 2, 'span'),
     ];
   });

@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict';
+import { atOnce } from '../../../../../src/log/slices';
+import { AuditLog } from '../../../../../src/log/table/auditLog';
+import { labEntries, labHsm } from '../../../../fixtures/labStreams';
+import { listedExplorer } from '../../../../fixtures/shownInventory';
+
+const dayOf = (number: number): number => Date.UTC(2026, 0, 1 + number);
+
+/** Each of 20 HSMs logs on one day. Number 5 has a gap, and only number 18 still exists. */
+function chartOf(search: string) {
+  const model = listedExplorer(
+    Array.from({ length: 20 }, (_, number) => {
+      const entries = labEntries(dayOf(number)).toSpliced(2, number === 5 ? 2 : 0);
+      return {
+        name: labHsm(number),
+        log: AuditLog.of(entries.map(({ message }) => message).join('\n')),
+      };
+    }),
+  );
+  model.setState({ ...model.facts.state, currentHsms: [labHsm(18)] });
+  return atOnce(model.search(search)).chart!;
+}
+
+describe('the lanes of many HSMs', () => {
+  it('are those of the searched HSM, of gaps and of the latest, and one for the rest', () => {
+    const { lanes } = chartOf(`hsm:${labHsm(2)}`);
+    assert.deepEqual(
+      lanes.map(({ name }) => name),
+      ['0002', '0005', '0015', '0016', '0017', '0018', '0019', '13 more'],
+    );
+    assert.equal(lanes.at(-1)?.spans.length, 13);
+  });
+
+  it('are as few in the history of a user', () => {
+    assert.equal(chartOf('user:app').lanes.length, 8);
+  });
+
+  it('end at the last event, unless the HSM still exists', () => {
+    const { lanes, to } = chartOf('');
+    const spansOf = (number: number) => lanes.find(({ title }) => title === labHsm(number))?.spans;
+    assert.deepEqual(spansOf(17), [[dayOf(17), dayOf(17) + 5000]]);
+    assert.deepEqual(spansOf(18), [[dayOf(18), to]]);
+  });
+});
