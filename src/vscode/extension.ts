@@ -79,6 +79,9 @@ export async function activate({
     await import(/* webpackChunkName: "log" */ '../log/table/auditLog.js');
     await nextTurn();
     const { openWorkbench } = await import(/* webpackChunkName: "workbench" */ './workbench.js');
+    const { overrideSaveAs } = await import(
+      /* webpackChunkName: "workbench" */ './saveAsOverride.js'
+    );
     await nextTurn();
     const opened = openWorkbench({
       log,
@@ -94,7 +97,10 @@ export async function activate({
       },
       onSharingChanged: () => sharing.fire(),
     });
-    subscriptions.push(opened);
+    subscriptions.push(
+      opened,
+      overrideSaveAs((uri) => opened.run('saveAs', [uri]), report),
+    );
     onDeactivate = () => opened.shutDown();
     return opened;
   });

@@ -37,6 +37,7 @@ import {
 import { exportEvents } from './export/exportEvents';
 import { exportResult } from './export/exportResult';
 import { exportEvidence } from './export/exportEvidence';
+import { saveAs } from './export/saveAs';
 import { writeAuditReport } from './export/writeAuditReport';
 import * as filterByCursor from './views/filterByCursor';
 import { goToRawEvent } from './goTo/goToRawEvent';
@@ -98,6 +99,7 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   openTimeRange,
   reloadStream: orInExplorer(ReadAction.reload, reloadStream),
   retry: tree.refreshRow,
+  saveAs,
   searchAgain,
   searchEvents,
   showFindings: showView('findings'),

@@ -18,6 +18,9 @@ export const noLogsScheme = 'cloudhsm-no-logs';
 /** Logs Insights results. */
 export const resultScheme = 'cloudhsm-result';
 
+/** Begins the name of a scratch text's temporary folder. */
+export const scratchPrefix = 'cloudhsm-scratch-text-';
+
 // Kept only to restore tabs from version 0.1.0: tails, time ranges of files and search results.
 export const tailScheme = 'cloudhsm-tail';
 export const rangeScheme = 'cloudhsm-range';

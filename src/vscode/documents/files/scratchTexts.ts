@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { safeFileName } from '../../../log/text/printable';
 import { allTabs, sameUri } from '../../openTexts';
+import { scratchPrefix } from '../schemes';
 
 /**
  * Writes a private temporary file that is deleted when its last tab closes. Unlike an untitled
@@ -15,7 +16,7 @@ export async function scratchText(
   text: string,
   report: (error: Error) => void,
 ): Promise<vscode.Uri> {
-  const folder = await mkdtemp(join(tmpdir(), 'cloudhsm-')); // only this user can read it
+  const folder = await mkdtemp(join(tmpdir(), scratchPrefix)); // only this user can read it
   const uri = vscode.Uri.file(join(folder, safeFileName(name)));
   await writeFile(uri.fsPath, text);
   const shows = (tab: vscode.Tab): boolean => urisOf(tab).some((one) => sameUri(one, uri));

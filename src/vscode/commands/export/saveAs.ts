@@ -1,0 +1,30 @@
+import * as vscode from 'vscode';
+import { writeFileAtomically } from '../../documents/files/atomicFiles';
+import { baseName } from '../../documents/files/tabName';
+import { openDocument } from '../../openTexts';
+import type { CommandFactory } from '../context';
+import { exportEvents } from './exportEvents';
+import { askForTarget, folderOf, offerToOpen } from './exportTarget';
+
+/** Saves a virtual tab: the events of an explorer, or a copy of a text. */
+export const saveAs: CommandFactory = (context) => async (uri: vscode.Uri) => {
+  if (context.activeExplorer() !== undefined) return exportEvents(context)();
+  // The folder of a scratch text is deleted with its tab.
+  const folder = folderOf(uri.scheme === 'file' ? undefined : uri);
+  const target = await askForTarget(vscode.l10n.t('Save a copy'), folder, baseName(uri));
+  if (target === undefined) return undefined;
+  // A text over 50 MB has no document.
+  const text = openDocument(uri)?.getText();
+  const bytes = text === undefined ? await vscode.workspace.fs.readFile(uri) : Buffer.from(text);
+  await writeFileAtomically(target, bytes);
+  const name = baseName(target);
+  return offerToOpen(
+    target,
+    context.streams.get(uri)?.hasOlder === true
+      ? vscode.l10n.t(
+          '{0} has only the loaded events. Export the whole stream from the explorer.',
+          name,
+        )
+      : vscode.l10n.t('A copy is in {0}.', name),
+  );
+};
