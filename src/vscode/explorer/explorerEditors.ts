@@ -10,6 +10,7 @@ import { mergedName } from '../documents/files/tabName';
 import type { KnownListings } from '../documents/knownListings';
 import { explorerScheme } from '../documents/schemes';
 import { HumanError } from '../../sources/humanError';
+import { clusterAt } from '../../sources/logGroup';
 import {
   openExplorerSource,
   type ExplorerSource,
@@ -176,7 +177,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     if (address.kind !== 'cluster') return;
     const { connection, logGroup } = address;
     const health = await this.host.sourceOf(connection).health?.();
-    const facts = await health?.facts({ logGroup, name: logGroup, arn: undefined }, signal);
+    const facts = await health?.facts(clusterAt(logGroup), signal);
     tab.setCurrentHsms(facts?.hsms.map(({ id }) => id) ?? []);
   }
 

@@ -99,7 +99,7 @@ export function* lifeLanes(
   subject: SearchSubject,
   { folds: { events }, found, counts }: Selection,
   span: { readonly from: number; readonly to: number },
-  { clock, names }: Explored,
+  { clock, names, state }: Explored,
 ): Generator<undefined, readonly HsmLane[], undefined> {
   const lives: readonly Life[] =
     subject.key === undefined
@@ -132,7 +132,9 @@ export function* lifeLanes(
     marks.set(kind.hsm, [...(marks.get(kind.hsm) ?? []), mark]);
   }
   return record.hsms.flatMap((hsm) => {
-    const spans = lives.flatMap((life) => spansOf(life, hsm, span));
+    const isGone = state.currentHsms?.includes(hsm.name) === false;
+    const to = isGone ? Math.min(span.to, hsm.last / 1000) : span.to;
+    const spans = lives.flatMap((life) => spansOf(life, hsm, { ...span, to }));
     const own = marks.get(hsm.name) ?? [];
     if (spans.length === 0 && own.length === 0) return [];
     const isRestored = hsm.restores.some(({ at }) => at / 1000 === spans[0]?.[0]);

@@ -36,9 +36,12 @@ describe('the lanes of many HSMs', () => {
   });
 
   it('end at the last event, unless the HSM still exists', () => {
-    const { lanes, to } = chartOf('');
-    const spansOf = (number: number) => lanes.find(({ title }) => title === labHsm(number))?.spans;
-    assert.deepEqual(spansOf(17), [[dayOf(17), dayOf(17) + 5000]]);
-    assert.deepEqual(spansOf(18), [[dayOf(18), to]]);
+    for (const search of ['', 'user:app']) {
+      const { lanes, to } = chartOf(search);
+      const spansOf = (number: number) =>
+        lanes.find(({ title }) => title === labHsm(number))?.spans;
+      assert.deepEqual(spansOf(17), [[dayOf(17), dayOf(17) + 5000]]);
+      assert.deepEqual(spansOf(18), [[dayOf(18), to]]);
+    }
   });
 });
