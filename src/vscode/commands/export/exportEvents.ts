@@ -30,7 +30,9 @@ export const exportEvents: CommandFactory = (context) => async () => {
   const format = await askForFormat();
   if (format === undefined) return;
   const [source, second] = chosen.address.sources;
-  const stem = `${source ? bareName(source) : 'events'}${second ? '-merged' : ''}`;
+  // The tab of a stream reads its whole cluster, but has the stream's name.
+  const named = tab?.document.address.kind === 'cluster' ? tab.document.uri : source;
+  const stem = `${named ? bareName(named) : 'events'}${second ? '-merged' : ''}`;
   const file = `${stem}-events${format.description}`;
   const target = await askForTarget(vscode.l10n.t('Export events'), folderOf(source), file);
   if (target === undefined) return;
