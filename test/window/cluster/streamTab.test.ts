@@ -1,0 +1,150 @@
+import * as assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { labEntries, labHsm } from '../../fixtures/labStreams';
+import { documentedPage } from '../../fixtures/printedForms';
+import { until } from '../../host/until';
+import { ExplorerPage } from '../explorerPage';
+import { picture } from '../pictures';
+import { editorAction, menuItem, rowMenu } from '../treeActions';
+import { useWindow } from '../useWindow';
+
+type Entries = ReturnType<typeof labEntries>;
+
+const cluster = 'cluster-abcdefghij2';
+const daysAgo = (days: number): number => Date.now() - days * 86_400_000;
+
+describe('the tab of a stream', () => {
+  let endpoint: Endpoint;
+  beforeEach(async () => {
+    endpoint = await startEndpoint();
+  });
+  afterEach(() => endpoint.stop());
+
+  const window = useWindow(() => ({
+    files: { 'notes.txt': 'Notes\n' },
+    size: { width: 1280, height: 800 },
+    settings: {
+      'cloudhsm.showSample': false,
+      'cloudhsm.connections': [{ name: 'prod', region: 'us-east-1', endpoint: endpoint.url }],
+    },
+  }));
+  const explorer = new ExplorerPage(window);
+
+  function seed(stream: string, entries: Entries): Entries {
+    endpoint.store.seed(`/aws/cloudhsm/${cluster}`, stream, entries);
+    return entries;
+  }
+
+  function listHsms(...ids: readonly string[]): void {
+    const Hsms = ids.map((HsmId) => ({ HsmId, State: 'ACTIVE' }));
+    endpoint.surroundings.clusters.push({ ClusterId: cluster, State: 'ACTIVE', Hsms });
+  }
+
+  async function open(stream: string, count: string): Promise<void> {
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('prod');
+    await window().expandTreeRow(cluster);
+    await explorer.open(stream);
+    await explorer.covered(new RegExp(`^${count} events`));
+    await explorer.covered(/None missing|May be an excerpt/);
+    await explorer.row('Logged').waitFor();
+  }
+
+  /** Accepts the file that the dialog proposes, and reads it. */
+  async function saved(extension: string): Promise<string> {
+    const input = window().page.locator('.quick-input-widget input[type="text"]');
+    await until('a file is proposed', async () => (await input.inputValue()).endsWith(extension));
+    const file = await input.inputValue();
+    assert.equal(path.dirname(file), window().folder);
+    await window().saveAs(extension, file);
+    await window().notification(path.basename(file));
+    return readFile(file, 'utf8');
+  }
+
+  function assertHolds(text: string, entries: Entries): void {
+    assert.deepEqual(
+      text.trim().split(/\s+(?=Time:)/),
+      entries.map(({ message }) => message.trim()),
+    );
+  }
+
+  async function assertExports(entries: Entries, stream = ''): Promise<void> {
+    await window().pick('Raw text');
+    assertHolds(await saved(`${stream}-events.log`), entries);
+  }
+
+  it('shows events like those that AWS documents, and saves them from the palette', async () => {
+    const entries = documentedPage().map((message) => ({
+      message,
+      timestamp: Number(/usecs:(\d{13})/.exec(message)?.[1]),
+    }));
+    seed(labHsm(1), entries);
+    await open(labHsm(1), '29');
+    await picture(window(), 'stream-documented');
+    await window().runCommand('File: Save As...');
+    await assertExports(entries, labHsm(1));
+  });
+
+  it('shows a retired HSM of a busy cluster, and saves it by keys', async () => {
+    const entries = seed(labHsm(1), labEntries(daysAgo(200)));
+    for (const number of [2, 3]) seed(labHsm(number), labEntries(daysAgo(1) + number, 30_000));
+    listHsms(labHsm(2), labHsm(3));
+    await open(labHsm(1), '6 of 60,006');
+    await explorer.search.press('ControlOrMeta+Shift+S');
+    await assertExports(entries);
+  });
+
+  it('shows one of 400 streams in a lane of its own, and saves it', async () => {
+    const streams = Array.from({ length: 400 }, (_, age) =>
+      seed(labHsm(age), labEntries(daysAgo(age + 1))),
+    );
+    listHsms(labHsm(0));
+    await open(labHsm(15), '6 of 2,400');
+    const lanes = explorer.page.locator('.chart g:has(.span)');
+    assert.equal(await lanes.count(), 8);
+    assert.equal(
+      await lanes
+        .filter({ hasText: labHsm(15) })
+        .locator('.span')
+        .getAttribute('width'),
+      '4',
+    );
+    await picture(window(), 'stream-of-many');
+    await window().runCommand('File: Save As...');
+    await assertExports(streams[15]!);
+  });
+
+  it('saves a stream with an odd name in each form, and leaves other tabs to VS Code', async () => {
+    const name = 'lab/a "b", c';
+    const entries = seed(name, labEntries(daysAgo(3)));
+    seed(`${name} copy`, entries);
+    await open(name, '6 of 12');
+    const item = (label: RegExp) => window().page.getByRole('menuitem', { name: label });
+    await until('the menu has caught up with the active tab', async () => {
+      await window().closeQuestions();
+      await window().page.locator('.tab.active').click();
+      await item(/^Application Menu/).click();
+      await item(/^File$/).hover();
+      return item(/^Save As/).isEnabled();
+    });
+    await menuItem(window(), /^Save As/);
+    await assertExports(entries);
+
+    await editorAction(window(), 'Open as Text');
+    await window().line('CN_LOGOUT');
+    await window().page.keyboard.press('ControlOrMeta+Shift+S');
+    assert.equal((await saved('.hsmdecoded')).match(/CN_LOG/g)?.length, 6);
+
+    await rowMenu(window(), name, 'Open Stream as Raw Text');
+    await window().line('Sequence No');
+    await window().runCommand('File: Save As...');
+    assertHolds(await saved('.hsmaudit'), entries);
+
+    await window().openFile('notes.txt');
+    await window().runCommand('File: Save As...');
+    await window().saveAs('notes.txt', path.join(window().folder!, 'other.txt'));
+    await window().editorShown('other.txt');
+  });
+});
