@@ -38,8 +38,14 @@ describe('the tab of a stream', () => {
   }
 
   function listHsms(...ids: readonly string[]): void {
-    const Hsms = ids.map((HsmId) => ({ HsmId, State: 'ACTIVE' }));
-    endpoint.surroundings.clusters.push({ ClusterId: cluster, State: 'ACTIVE', Hsms });
+    const Hsms = ids.map((HsmId) => ({ HsmId, State: 'ACTIVE', AvailabilityZone: 'us-east-1a' }));
+    endpoint.surroundings.clusters.push({
+      ClusterId: cluster,
+      State: 'ACTIVE',
+      HsmType: 'hsm2m.medium',
+      CreateTimestamp: new Date(0),
+      Hsms,
+    });
   }
 
   async function open(stream: string, count: string): Promise<void> {

@@ -26,7 +26,7 @@ export interface EventKind {
   readonly facts: ShapeFacts;
   readonly command: Command;
   /** The stream that it came in, if known. */
-  readonly stream: string | undefined;
+  readonly stream?: string | undefined;
   /** Its stream or file, unless the replay finds or guesses another. */
   readonly hsm: string;
   /** As printed. Untrusted. */
