@@ -3,6 +3,7 @@ import type { RecordLog } from '../cluster/record/recordLog';
 import { hsmOf } from '../cluster/record/replay/startEvents';
 import type { NamedListing } from '../log/listings/listing';
 import type { SearchedLog } from '../log/search/termPredicates';
+import type { SearchedTime } from '../log/search/searchTimes';
 import type { AuditLog } from '../log/table/auditLog';
 import type { EventPlace } from '../log/table/logPart';
 import type { GroupSafety } from '../sources/clusterHealth/groupSafety';
@@ -27,6 +28,8 @@ export interface NamedLog {
   readonly isPart?: boolean;
   /** For a log that was fetched from AWS up to the present: when, Unix ms. */
   readonly readAt?: number | undefined;
+  /** For a stream that is fetched in parts: the times that it lacks. */
+  readonly unread?: readonly SearchedTime[];
   readonly expired?: RecordLog['expired'];
   /** For a log stream without events: when each day with entries begins, Unix µs. */
   readonly days?: readonly number[] | undefined;
@@ -107,7 +110,7 @@ export function clusterLog(log: NamedLog, number: number): RecordLog {
   return {
     table: log.log.table,
     name: logName(log) ?? `#${number}`,
-    isFetched: log.name !== undefined && log.arn !== undefined,
+    isFetched: log.name !== undefined && (log.arn ?? log.unread) !== undefined,
     cluster,
     now: (Math.max(Date.now(), log.readAt ?? 0) + 86_400_000) * 1000,
     ...(log.expired && { expired: log.expired }),

@@ -46,6 +46,11 @@ export function inOrder<Event extends StoredEvent>(events: readonly Event[]): re
   return sorted ? events : [...events].sort(compareEvents);
 }
 
+/** The total length of the messages. */
+export function charactersOf(events: readonly StoredEvent[]): number {
+  return events.reduce((sum, { message }) => sum + message.length, 0);
+}
+
 /** Joins events with blank lines. */
 export function eventTexts(events: readonly StoredEvent[]): string {
   return events

@@ -55,12 +55,15 @@ export interface LogStream {
   readonly lastEventTime: number | undefined;
   /** Unix ms. Tells a stream from a deleted one of the same name. */
   readonly creationTime?: number;
-  /** When the service last received an event, in Unix ms. Can lag by up to an hour. */
+  /** When the service last received an event, in Unix ms. Lags likewise. */
   readonly lastIngestionTime?: number;
 }
 
 /** Identifies a stream. */
 export type StreamName = Pick<LogStream, 'cluster' | 'name'>;
+
+/** A stream with what the list says about it, if it was listed. */
+export type KnownStream = StreamName & Partial<LogStream>;
 
 /** An event with its unmodified text. */
 export interface StoredEvent {

@@ -2,9 +2,9 @@
 import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../log/listings/listing';
 import type { HealthSource } from './clusterHealth/healthSource';
-import type { EndpointOverride } from './connections/connection';
+import type { AwsConnection, EndpointOverride } from './connections/connection';
 import type { InsightsSource } from './insights/insightsSource';
-import type { TimeRange } from './timeRange';
+import { allTime, type TimeRange } from './timeRange';
 import { HumanError } from './humanError';
 import type { Cluster, GroupSettings, LogStream, StreamName, StoredEvent } from './logGroup';
 import { type ListPage, allItems } from './listPage';
@@ -72,12 +72,17 @@ export interface FoundPage {
  */
 export const newestFirstSince = Date.UTC(2024, 0, 1);
 
+/** Stream names per request. Source: the service model, InputLogStreamNames. */
+export const maxStreamNames = 100;
+
 export interface SearchOptions {
   /** A CloudWatch Logs filter pattern. Matches every event if empty. */
   readonly pattern: string;
   readonly range: TimeRange;
   /** Defaults to all streams in the cluster. */
   readonly streams?: readonly string[] | undefined;
+  /** Keeps events of one millisecond in the order in which `read` gives them. */
+  readonly isOldestFirst?: boolean;
   /** The `next` of an earlier page of the same search. */
   readonly from?: string | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -106,6 +111,8 @@ export interface LogSource {
    * Lists endpoints set by the environment or a profile. Omitted if the source does not call AWS.
    */
   endpoints?(): Promise<readonly EndpointOverride[]>;
+  /** Where CloudWatch Logs is reached. Omitted if the source does not call AWS. */
+  service?(): Promise<Pick<AwsConnection, 'region' | 'endpoint'>>;
   /**
    * Lists clusters in the service's order.
    * @param start a name prefix, which small sources may ignore
@@ -141,27 +148,30 @@ export interface LogSource {
    * any order. Omitted if the source does not support filter patterns.
    */
   search?(cluster: Cluster, options: SearchOptions): AsyncIterable<FoundPage>;
+  /** Whether the last `search` lacked its permission. */
+  readonly isSearchDenied?: boolean;
   /** Omitted if the source does not support Logs Insights. */
   readonly insights?: InsightsSource;
 }
 
-/** Margin for a stale last event time, in ms. Far more than the documented lag. */
-const lateness = 86_400_000;
-
-/** Lists the streams that may have events since a time (Unix ms), sorted by name. */
-export async function streamsSince(
+/** Lists all streams, sorted by name. */
+export async function allStreams(
   source: LogSource,
   cluster: Cluster,
-  since: number,
   signal?: AbortSignal,
 ): Promise<readonly LogStream[]> {
-  return (await allItems(source.streams(cluster, signal)))
-    .filter((stream) => mayHaveEventsSince(stream, since))
-    .sort((one, other) => (one.name < other.name ? -1 : 1));
+  const streams = await allItems(source.streams(cluster, signal));
+  return streams.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-/** @param since Unix ms */
-export function mayHaveEventsSince(
+/** Margin for a stale last event time, in ms. Far more than the usual lag. */
+const lateness = 86_400_000;
+
+/**
+ * Whether the list suggests that a stream has events since a time (Unix ms). One that was idle may
+ * have some all the same, so only a request for events can rule them out.
+ */
+export function seemsActiveSince(
   { lastEventTime }: Pick<LogStream, 'lastEventTime'>,
   since: number,
 ): boolean {
@@ -173,9 +183,20 @@ export async function healthOf(source: LogSource): Promise<HealthSource> {
   throw new HumanError(l10n.t('This connection provides only logs. Choose another one.'));
 }
 
-/** Reads a stream's newest page, which proves the permission. */
-export async function firstPage(source: LogSource, stream: StreamName, signal?: AbortSignal) {
-  for await (const page of source.read(stream, { direction: 'older', signal })) {
-    if (page.events.length > 0) return;
-  }
+/**
+ * The size of the first page: a few screens. Transferring and decoding more takes as long as
+ * another round trip.
+ */
+export const firstEvents = 250;
+
+/** Reads a stream's newest events. */
+export async function firstPage(
+  source: LogSource,
+  stream: StreamName,
+  signal?: AbortSignal,
+  { range = allTime, pageEvents = firstEvents } = {},
+): Promise<readonly StoredEvent[]> {
+  const options = { direction: 'older', range, pageEvents, signal } as const;
+  for await (const { events } of source.read(stream, options)) if (events.length > 0) return events;
+  return [];
 }

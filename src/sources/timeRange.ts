@@ -71,6 +71,12 @@ export function joined(ranges: readonly TimeRange[]): readonly TimeRange[] {
   return parts;
 }
 
+/** The shortest range that contains them all. */
+export function spanOf(ranges: readonly TimeRange[]): TimeRange {
+  const parts = joined(ranges);
+  return { from: parts[0]?.from ?? 0, to: parts.at(-1)?.to ?? 0 };
+}
+
 /** Splits a range into about `count` equal parts of at least 1 ms, oldest first. */
 export function evenParts({ from, to }: TimeRange, count: number): TimeRange[] {
   const step = Math.max(1, Math.ceil((to - from) / count));

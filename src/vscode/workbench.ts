@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { ReadingTurns } from '../answers/reading/readingTurns';
 import { chosenColumns } from '../log/export/decodedColumns';
 import { Locale } from '../log/time/moments';
 import { Assistants } from './assistants';
@@ -16,7 +17,7 @@ import { mergedName } from './documents/files/tabName';
 import { exploreSelected, explorerScheme } from './documents/schemes';
 import { storageKeyOf, streamArn } from './documents/streams/streamAddress';
 import { StreamDocuments, type FindSource } from './documents/streams/streamDocuments';
-import { type ReadRange, ShownStreams } from './documents/streams/streamStore';
+import { ShownStreams } from './documents/streams/streamStore';
 import { noLogsDocuments } from './documents/cluster/noLogsDocuments';
 import { trailDocuments } from './documents/cluster/trailDocuments';
 import { AuditDocuments } from './editor/reading/auditDocuments';
@@ -119,12 +120,11 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     cluster.logGroup,
     stream,
   ];
-  const readRange: ReadRange = async (name, options) =>
-    (await spool()).ranges.read({ ...options, key: keyOf(name, options.stream) });
   const streams = new StreamDocuments(
     sourceOf,
     {
-      read: readRange,
+      read: async (name, options) =>
+        (await spool()).ranges.read({ ...options, key: keyOf(name, options.stream) }),
       keep: (name, page) => {
         const key = keyOf(name, page.stream);
         spool()
@@ -220,7 +220,9 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     return (openExplorers = new ExplorerEditors({
       extensionUri,
       sourceOf,
-      readRange,
+      readGroup: async (name, options) =>
+        (await spool()).ranges.group({ ...options, alias: (stream) => keyOf(name, stream) }),
+      turns: new ReadingTurns(),
       documents: logs,
       streams,
       globalState,

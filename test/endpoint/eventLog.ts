@@ -1,6 +1,7 @@
 import {
   eventKey,
   keyAfter,
+  keyAtTime,
   keyBefore,
   LOWEST_KEY,
   type EventKey,
@@ -31,6 +32,23 @@ export class EventLog {
       this.events.push(event);
     }
     if (!sorted) this.events.sort(compare);
+  }
+
+  /** Removes the events before a time, as the retention period does. */
+  expire(before: number): void {
+    this.events.splice(0, this.indexOf(keyAtTime(before)));
+  }
+
+  /** The times of the events that had arrived by a time; undefined if none had. */
+  asOf(time: number): { first: number; last: number; ingested: number } | undefined {
+    let times;
+    for (const { timestamp, ingestionTime } of this.events) {
+      if (ingestionTime > time) continue;
+      times ??= { first: timestamp, last: timestamp, ingested: ingestionTime };
+      times.last = timestamp;
+      times.ingested = Math.max(times.ingested, ingestionTime);
+    }
+    return times;
   }
 
   at(index: number): LogEvent | undefined {

@@ -34,6 +34,8 @@ export interface EndpointOptions extends Partial<Account> {
   readonly random?: Random;
   /** Smaller pages, to test paging with few events. */
   readonly pageLimits?: Partial<PageLimits>;
+  /** How long it takes until an event counts in the list of streams. Default: an hour. */
+  readonly listLagMs?: number;
   /** Other keys get `UnrecognizedClientException`. Default: accept any key. */
   readonly accessKeyIds?: readonly string[];
   /** Rate limits. Default: none. */
@@ -114,6 +116,7 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
       live,
       queries,
       now,
+      listLagMs: options.listLagMs ?? 3_600_000,
       pageLimits,
       searchesByStream: dialect.streamsInTurn ?? false,
       emptyPage,

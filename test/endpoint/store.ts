@@ -7,8 +7,6 @@ export interface LogStream {
   /** Unix ms. */
   readonly creationTime: number;
   readonly events: EventLog;
-  /** Unix ms; undefined for a stream without events. */
-  lastIngestionTime: number | undefined;
 }
 
 export interface LogGroup {
@@ -91,7 +89,7 @@ export class LogStore {
   createStream(group: LogGroup, name: string, creationTime = this.now()): LogStream {
     if (group.streams.has(name)) throw alreadyExists('log stream');
     const events = new EventLog();
-    const stream: LogStream = { name, creationTime, events, lastIngestionTime: undefined };
+    const stream: LogStream = { name, creationTime, events };
     group.streams.set(name, stream);
     return stream;
   }
@@ -122,7 +120,6 @@ export class LogStore {
     stream.events.add(added);
     for (const event of added) {
       group.storedBytes += Buffer.byteLength(event.message);
-      stream.lastIngestionTime = Math.max(stream.lastIngestionTime ?? 0, event.ingestionTime);
     }
     for (const listener of this.listeners) listener(group, stream, added);
   }

@@ -13,6 +13,7 @@ import type { Overview } from './shown';
 import type { KindCounts } from './columns/valueCounts';
 import { isDate } from './zoneDays';
 import type { ClusterNames } from '../../cluster/names/clusterNames';
+import { type Search, searchedStreams } from '../../log/search/search';
 import type { SearchedTime } from '../../log/search/searchTimes';
 
 /** Loading progress, supplied by the code that reads the logs. */
@@ -62,4 +63,16 @@ export function timeEnds({ events, clients }: Explored): readonly [number, numbe
     })
     .filter(isDate);
   return ends.length === 0 ? undefined : [Math.min(...ends), Math.max(...ends)];
+}
+
+/** The times that were not read of an HSM. A chosen stream is read further than the others. */
+export function unreadOf({ logs, state }: Explored, hsm: string): readonly SearchedTime[] {
+  return logs.find(({ stream }) => stream === hsm)?.unread ?? state.unread ?? [];
+}
+
+/** The times that were not read of the streams that a search shows. */
+export function unreadFor(explored: Explored, search: Search): readonly SearchedTime[] {
+  const [only, other] = searchedStreams(search);
+  const isOneStream = only !== undefined && other === undefined;
+  return isOneStream ? unreadOf(explored, only) : (explored.state.unread ?? []);
 }

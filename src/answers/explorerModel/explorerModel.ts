@@ -11,7 +11,7 @@ import { ClientTimeline, type ClientRow } from './client/clientTimeline';
 import { Clock, type ClockOptions } from './clock';
 import { EventActions } from './columns/eventActions';
 import { EventColumns } from './columns/eventColumns';
-import { type Explored, type ExplorerState, timeEnds } from './explored';
+import { type Explored, type ExplorerState, timeEnds, unreadOf } from './explored';
 import { type ExploredLog, spanSeveralClusters } from './exploredLog';
 import { ExplorerTable } from './table/explorerTable';
 import { fingerprintOf } from './columns/foundEvents';
@@ -217,7 +217,7 @@ export class ExplorerModel {
       record,
       names: this.set.listings.length > 0 ? record.names : undefined,
       clients,
-      missing: missingIn(record, this.explored.state.unread),
+      missing: missingIn(record, (hsm) => unreadOf(this.explored, hsm)),
     });
   }
 

@@ -24,14 +24,14 @@ export interface MissingEvents extends Pick<Gap, 'hsm' | 'first' | 'last'> {
  */
 export function missingIn(
   { gaps, hsms }: ClusterRecord,
-  unread: readonly SearchedTime[] = [],
+  unreadOf: (hsm: string) => readonly SearchedTime[] = () => [],
 ): readonly MissingEvents[] {
   const began = new Map(hsms.map(({ name, first }) => [name, first]));
   const certain = gaps.filter(({ isGuessed }) => isGuessed !== true);
   const missing = certain.flatMap(({ hsm, first, last, from, to }): MissingEvents[] => {
     // If the first events after a reboot are missing, the gap may start at any earlier event.
     const since = Number.isFinite(from) ? from : (began.get(hsm) ?? to);
-    return since < to && !unread.some((time) => time.from <= to && time.to > since)
+    return since < to && !unreadOf(hsm).some((time) => time.from <= to && time.to > since)
       ? [{ hsm, first, last, count: Number(last - first) + 1, from: since, to }]
       : [];
   });

@@ -3,7 +3,7 @@ import type { Retention } from '../../cluster/checkpoints/retention';
 import { FetchedRange } from '../../sources/fetch/fetchedRange';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
-import { type LogSource, streamsSince } from '../../sources/logSource';
+import { type LogSource, allStreams } from '../../sources/logSource';
 import type { Cluster } from '../../sources/logGroup';
 import { allTime } from '../../sources/timeRange';
 import type { ExpiringLog } from '../questions/filedLogs';
@@ -25,7 +25,7 @@ export function uncachedGroup(
     isOnce: true,
     retention: () => groupRetention(source, cluster, tell),
     async *batches() {
-      const streams = await streamsSince(source, cluster, allTime.from, signal);
+      const streams = await allStreams(source, cluster, signal);
       const fetched = new FetchedRange({ source, streams, range: allTime, signal });
       for await (const events of fetched.events()) yield fetchedBatch(events);
       if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));

@@ -56,7 +56,7 @@ export interface LogFile {
   readonly hasNextPage?: () => boolean;
   /** For a log group that was read: what is wrong with it, other than its events. */
   readonly notes?: () => readonly Note[];
-  /** For a log group: whether only the days around a period are fetched. */
+  /** For a log group: whether little more than a period is fetched. */
   readonly isPartial?: boolean;
   /** For a log group: when its reading begins, Unix ms. */
   readonly readAt?: number;

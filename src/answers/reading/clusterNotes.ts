@@ -1,11 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import type { Note } from '../explorerModel/shown';
+import type { Action, Note } from '../explorerModel/shown';
 import { printable } from '../../log/text/printable';
 import { formatUtc } from '../../log/time/moments';
 import { maxFound } from '../../sources/search/logSearch';
 import { liveCost } from '../../sources/tail/livePolicy';
 import type { TailState } from '../../sources/tail/tail';
 import { type TimeRange, endOfTime } from '../../sources/timeRange';
+import type { ClusterStreams } from './clusterStreams';
 import { type Audience, warning, ReadAction, remark } from './readableLogs';
 
 /** The status of a running tail. */
@@ -33,8 +34,17 @@ export function tailNotes({ audience, state, late }: TailStatus): readonly Note[
     const resume = audience.isAsked()
       ? undefined
       : { id: ReadAction.live, label: l10n.t('Resume') };
-    notes.push(remark(l10n.t('Polling. {0}', printable(state.reason ?? '', 400)), resume));
+    notes.push(
+      remark(
+        l10n.t(
+          'Polling. {0} For events that are over an hour late, run Reload Events.',
+          printable(state.reason ?? '', 400),
+        ),
+        resume,
+      ),
+    );
   } else if (state?.way === 'live') notes.push(remark(liveCost()));
+  if (state?.unasked !== undefined) notes.push(warning(state.unasked));
   if (state?.isSampled === true) {
     notes.push(
       warning(
@@ -66,7 +76,7 @@ export type Searched = 'no terms' | 'not yet' | 'capped' | 'all';
 /** Lists the unread ranges of a search and offers to read them. */
 export function unreadNotes(unread: readonly TimeRange[], searched: Searched): readonly Note[] {
   if (unread.length === 0) return [];
-  const more = { id: ReadAction.more, label: l10n.t('Read more') };
+  const more = readMore();
   const notRead = warning(unreadSentence(unread), more);
   switch (searched) {
     case 'no terms':
@@ -88,6 +98,28 @@ export function unreadNotes(unread: readonly TimeRange[], searched: Searched): r
         remark(l10n.t('Searched by event text only, not fully read: {0}.', timesIn(unread)), more),
       ];
   }
+}
+
+/** For a tab that has all of its streams. The others only add senders and findings. */
+export function contextNotes(unread: readonly TimeRange[]): readonly Note[] {
+  if (unread.length === 0) return [];
+  return [remark(l10n.t('Not read in the other streams: {0}.', timesIn(unread)), readMore())];
+}
+
+/** Says how the cached events differ from those in CloudWatch. */
+export function cacheNotes({ deleted, hasExpired }: ClusterStreams): readonly Note[] {
+  const notes = deleted.slice(0, 1).map(({ sentence }) => warning(sentence));
+  if (deleted.length > 1)
+    notes.push(warning(l10n.t('Other deleted streams in the cache: {0}.', deleted.length - 1)));
+  if (hasExpired)
+    notes.push(
+      remark(l10n.t('The oldest events have expired in CloudWatch. They come from the cache.')),
+    );
+  return notes;
+}
+
+function readMore(): Action {
+  return { id: ReadAction.more, label: l10n.t('Read more') };
 }
 
 export function unreadSentence(unread: readonly TimeRange[]): string {

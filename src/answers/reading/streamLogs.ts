@@ -1,11 +1,18 @@
 import * as l10n from '@vscode/l10n';
 import { day, dayOf, distinct } from '../../cluster/findings/series';
+import { addTo } from '../../log/maps';
 import { partitionPoint } from '../../log/ordering/binarySearch';
 import { inSlices, hostSlicing } from '../../log/slices';
 import { AuditLog } from '../../log/table/auditLog';
 import { clientLogOf } from '../../log/client/indexing/clientIndex';
 import type { ClientLog } from '../../log/client/clientLog';
-import { eventTexts, lineTimestamps, compareEvents, inOrder } from '../../sources/eventOrder';
+import {
+  charactersOf,
+  eventTexts,
+  lineTimestamps,
+  compareEvents,
+  inOrder,
+} from '../../sources/eventOrder';
 import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
 import { HumanError } from '../../sources/humanError';
 import { withoutKnown } from '../../sources/knownEvents';
@@ -26,7 +33,7 @@ export class StreamLogs {
   private readonly streams = new Map<string, Stream>();
   private readonly clients = new WeakMap<AuditLog, ClientLog>();
   private edition = 0;
-  private indexing = Promise.resolve();
+  private indexing = Promise.resolve(false);
   /** That of any of the streams, for its account and region. */
   arn: string | undefined;
   /** As of the last `index`. */
@@ -64,23 +71,40 @@ export class StreamLogs {
     return fresh;
   }
 
-  textIn(name: string, { from, to }: TimeRange): string {
-    const events = this.streams.get(name)?.events ?? [];
-    return eventTexts(events.filter(({ timestamp }) => timestamp >= from && timestamp < to));
+  /** Adds events of any streams, and returns the new ones. */
+  addMixed(events: readonly (readonly [stream: string, StoredEvent])[]): readonly StoredEvent[] {
+    const byStream = new Map<string, StoredEvent[]>();
+    for (const [name, event] of events) addTo(byStream, name, event);
+    return [...byStream].flatMap(([name, own]) => this.add(name, own));
   }
 
-  charactersIn({ from, to }: TimeRange): number {
-    let sum = 0;
-    for (const { events } of this.streams.values()) {
-      for (const { timestamp, message } of events) {
-        if (timestamp >= from && timestamp < to) sum += message.length;
-      }
-    }
-    return sum;
+  get names(): Iterable<string> {
+    return this.streams.keys();
   }
 
-  /** Brings `indexed` up to date, in slices. */
-  index(): Promise<void> {
+  /** The stream and time (Unix ms) of the oldest event. */
+  get oldest(): { readonly name: string; readonly time: number } | undefined {
+    return Array.from(this.streams, ([name, { events }]) => ({
+      name,
+      time: events[0]?.timestamp ?? 0,
+    })).sort((one, other) => one.time - other.time)[0];
+  }
+
+  remove(name: string): void {
+    this.streams.delete(name);
+    this.edition++;
+  }
+
+  textIn(name: string, range: TimeRange): string {
+    return eventTexts(eventsIn(this.streams.get(name)?.events ?? [], range));
+  }
+
+  charactersIn(name: string, range: TimeRange): number {
+    return charactersOf(eventsIn(this.streams.get(name)?.events ?? [], range));
+  }
+
+  /** Brings `indexed` up to date, in slices. Returns whether it has changed. */
+  index(): Promise<boolean> {
     return (this.indexing = this.indexing.then(async () => {
       const { edition, indexed } = this;
       const texts = Array.from(this.streams, ([name, { text }]) => ({ name, text }));
@@ -92,8 +116,9 @@ export class StreamLogs {
         const days = entries && distinct(entries.map((one) => dayOf(one.timestamp * 1000) * day));
         logs.push({ origin: name, name, arn: this.arn, log, days });
       }
-      if (logs.some(({ log }, at) => log !== indexed.logs[at]?.log))
+      if (edition !== indexed.edition || logs.some(({ log }, at) => log !== indexed.logs[at]?.log))
         this.indexed = { logs, edition, clients: await this.clientLogs(logs) };
+      return this.indexed !== indexed;
     }));
   }
 
@@ -122,7 +147,11 @@ function unknownEvents(
 ): readonly StoredEvent[] {
   const from = events[0]?.timestamp ?? Infinity;
   const to = events.at(-1)?.timestamp ?? 0;
-  const start = partitionPoint(known.length, (at) => (known[at]?.timestamp ?? 0) < from);
-  const end = partitionPoint(known.length, (at) => (known[at]?.timestamp ?? 0) <= to);
-  return withoutKnown(known.slice(start, end))(events);
+  return withoutKnown(eventsIn(known, { from, to: to + 1 }))(events);
+}
+
+function eventsIn(sorted: readonly StoredEvent[], { from, to }: TimeRange): readonly StoredEvent[] {
+  const firstAt = (time: number): number =>
+    partitionPoint(sorted.length, (at) => (sorted[at]?.timestamp ?? 0) < time);
+  return sorted.slice(firstAt(from), firstAt(to));
 }

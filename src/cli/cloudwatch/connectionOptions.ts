@@ -13,7 +13,7 @@ import {
 import { isEndpoint, isRegion } from '../../sources/connections/connectionCheck';
 import type { AwsConnection } from '../../sources/connections/connection';
 import { HumanError } from '../../sources/humanError';
-import { type LogSource, streamsSince } from '../../sources/logSource';
+import { type LogSource, allStreams } from '../../sources/logSource';
 import type { Cluster, StreamName } from '../../sources/logGroup';
 import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
 import { tell, type Io } from '../io';
@@ -216,17 +216,16 @@ export function namedStreams(words: CommandArgs): readonly string[] | undefined 
   return names.length === 0 ? undefined : [...new Set(names)];
 }
 
-/** The `--stream` values, or else the streams that may have events after `since` (Unix ms). */
+/** The `--stream` values, or else all streams. */
 export async function requestedStreams(
   words: CommandArgs,
   source: LogSource,
   cluster: Cluster,
-  since: number,
   signal: AbortSignal,
 ): Promise<readonly StreamName[]> {
   const named = namedStreams(words);
   if (named !== undefined) return named.map((name) => ({ cluster, name }));
-  return streamsSince(source, cluster, since, signal);
+  return allStreams(source, cluster, signal);
 }
 
 /** Prints each distinct error that is being retried, since an outage can last a minute or more. */

@@ -67,9 +67,7 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
   );
   printRange(words, io, range);
   const progress = new Progress(io, systemClock, formatEventProgress);
-  const streams = await progress.during(() =>
-    requestedStreams(words, source, cluster, range.from, signal),
-  );
+  const streams = await progress.during(() => requestedStreams(words, source, cluster, signal));
   const fetched = new FetchedRange({
     source,
     streams,

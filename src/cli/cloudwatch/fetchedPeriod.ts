@@ -2,11 +2,15 @@ import { fetchedBatch } from '../../answers/input/fetchedBatch';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
 import { FetchedRange, type RangeRequest } from '../../sources/fetch/fetchedRange';
 import type { Unread } from '../../sources/fetch/rangeFetch';
-import type { LogStream, StreamName } from '../../sources/logGroup';
+import { fewStreams } from '../../sources/fetch/fetchPlan';
+import type { StreamName } from '../../sources/logGroup';
+import { firstPage } from '../../sources/logSource';
 import { endOfTime, type TimeRange } from '../../sources/timeRange';
 
 /** CloudWatch's timestamp of an event is not the HSM's own, so this much more is fetched. */
 export const marginMs = 86_400_000;
+/** The margin before a period. Only a clock that is ahead prints a time after the timestamp. */
+const driftMs = 15 * 60_000;
 
 /** Fetches the events whose printed times are in a range, and some around them. */
 export class FetchedPeriod {
@@ -18,17 +22,32 @@ export class FetchedPeriod {
 
   async *events(): AsyncIterable<readonly StreamEvent[]> {
     const { streams, range } = this.asked;
-    const from = Math.max(0, range.from - marginMs);
+    const newest = streams
+      .toSorted((one, other) => (other.lastEventTime ?? 0) - (one.lastEventTime ?? 0))
+      .slice(0, fewStreams);
+    const leads = await Promise.all(newest.map((stream) => this.leadOf(stream)));
+    const from = Math.max(0, range.from - driftMs - Math.max(0, ...leads));
     const to = Math.min(endOfTime, range.to + marginMs);
     yield* this.fetch(streams, { from, to });
     // Events that were delayed or imported can have any later timestamp.
     const behind = streams.filter(({ name }) => !this.isPast(name));
     yield* this.fetch(behind, { from: to, to: endOfTime });
     // An idle cluster must not pass for an empty log group. The list hints where to find an event.
-    const times = streams.map(({ lastEventTime = 0 }: Partial<LogStream>) => lastEventTime);
-    const hint = Math.min(from, Math.max(0, ...times));
+    const hint = Math.min(from, newest[0]?.lastEventTime ?? 0);
     if (this.seemsEmpty) yield* this.fetch(streams, { from: hint, to: from });
     if (this.seemsEmpty) yield* this.fetch(streams, { from: 0, to: hint });
+  }
+
+  /** How far the printed time of a stream's newest event is ahead of its timestamp, in ms. */
+  private async leadOf(stream: StreamName): Promise<number> {
+    const { source, signal } = this.asked;
+    // The fetch reports a failure that lasts.
+    const page = await firstPage(source, stream, signal, { pageEvents: 1 }).catch(() => undefined);
+    const event = page?.at(-1);
+    if (event === undefined) return page === undefined ? marginMs : 0;
+    const batch = fetchedBatch([{ stream, event }]);
+    const lead = batch.length > 0 ? Math.ceil(batch.time(0) / 1000) - event.timestamp : NaN;
+    return Number.isFinite(lead) ? lead : marginMs;
   }
 
   private get seemsEmpty(): boolean {

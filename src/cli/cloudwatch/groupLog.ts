@@ -5,7 +5,7 @@ import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { CachedStreams } from '../../sources/fetch/cachedStreams';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
-import { type LogSource, streamsSince } from '../../sources/logSource';
+import { type LogSource, allStreams } from '../../sources/logSource';
 import { allTime, type TimeRange } from '../../sources/timeRange';
 import { ClientBatch } from '../../answers/input/clientBatch';
 import type { ExpiringLog } from '../../answers/questions/filedLogs';
@@ -127,17 +127,16 @@ async function wholeGroup(
   const refetch = stringValue(words, 'refetch');
   if (folder === undefined) {
     if (refetch !== undefined) tell(io, l10n.t('--refetch has no effect without --cache.'));
-    const streams = await requestedStreams(words, source, cluster, allTime.from, signal);
+    const streams = await requestedStreams(words, source, cluster, signal);
     const request = { source, streams, signal, onTrouble: retryReporter(io) };
     return period === undefined
       ? new FetchedRange({ ...request, range: { ...allTime, from: since } })
       : new FetchedPeriod({ ...request, range: period });
   }
   // Only the list says whose a stream is and when it last changed.
-  const listed = await streamsSince(source, cluster, allTime.from, signal);
-  const unlisted = { cluster, kind: 'other', arn: undefined, lastEventTime: undefined } as const;
+  const listed = await allStreams(source, cluster, signal);
   const streams = namedStreams(words)?.map(
-    (name) => listed.find((stream) => stream.name === name) ?? { ...unlisted, name },
+    (name) => listed.find((stream) => stream.name === name) ?? { cluster, name },
   );
   const { region, endpoint = '' } = await connectionOf(words);
   const redirected = (await source.endpoints?.()) ?? [];

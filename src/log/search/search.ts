@@ -100,6 +100,14 @@ export function asksFor({ terms }: Search, ...fields: readonly SearchField[]): b
   return terms.some(({ wanted }) => (fields as readonly string[]).includes(wanted.kind));
 }
 
+/** The streams that a search names exactly; none unless those are all that it can show. */
+export function searchedStreams({ terms }: Search): readonly string[] {
+  const values = terms.flatMap(({ isNot, wanted }) =>
+    wanted.kind === 'hsm' && !isNot ? wanted.values : [],
+  );
+  return values.every(({ isQuoted }) => isQuoted) ? values.map(({ text }) => text) : [];
+}
+
 /** The text of a search without `since:` and `until:`. */
 export function withoutTime({ terms, text }: Search): string {
   return terms.map(({ from, to }) => text.slice(from, to)).join(' ');

@@ -6,13 +6,14 @@ import {
   type LiveOptions,
   type LiveUpdate,
   type LogSource,
+  maxStreamNames,
   newestFirstSince,
   type ReadingPace,
   type ReadOptions,
   type SearchOptions,
-  mayHaveEventsSince,
+  seemsActiveSince,
 } from '../logSource';
-import type { ListPage } from '../listPage';
+import { allItems, type ListPage } from '../listPage';
 import type { Cluster, GroupSettings, LogStream, StreamName } from '../logGroup';
 import { endOfTime } from '../timeRange';
 import { accountOf } from './arn';
@@ -35,8 +36,6 @@ import {
   type ServiceClientOptions,
 } from './calls/serviceClient';
 
-/** Stream names per request. Source: the service model, InputLogStreamNames. */
-const maxStreamNames = 100;
 /**
  * Smaller clock skew (ms) is ignored: the Date header has whole seconds and arrives with a delay.
  */
@@ -58,6 +57,7 @@ export class CloudWatchSource implements LogSource {
   private healthSource: Promise<HealthSource> | undefined;
   readonly insights: InsightsSource;
   readonly hasLinkedAccounts: boolean;
+  isSearchDenied = false;
 
   constructor(
     private readonly connection: AwsConnection,
@@ -93,6 +93,10 @@ export class CloudWatchSource implements LogSource {
 
   endpoints(): Promise<readonly EndpointOverride[]> {
     return endpointOverrides(this.connection);
+  }
+
+  service(): Promise<AwsConnection> {
+    return this.client.connection();
   }
 
   get clockAhead(): number {
@@ -204,7 +208,7 @@ export class CloudWatchSource implements LogSource {
   /** Yields the service's pages, including the empty ones it returns while scanning. */
   async *search(
     cluster: Cluster,
-    { pattern, range, streams, from, signal }: SearchOptions,
+    { pattern, range, streams, isOldestFirst, from, signal }: SearchOptions,
   ): AsyncIterable<FoundPage> {
     const { logGroup } = cluster;
     // With more streams than the limit, the caller filters.
@@ -214,7 +218,7 @@ export class CloudWatchSource implements LogSource {
       // The service's range is inclusive at both ends.
       startTime: range.from,
       ...(range.to < endOfTime && { endTime: range.to - 1 }),
-      ...(range.from >= newestFirstSince && { startFromHead: false }),
+      ...(range.from >= newestFirstSince && !isOldestFirst && { startFromHead: false }),
       ...(pattern !== '' && { filterPattern: pattern }),
       ...(named !== undefined && { logStreamNames: [...named] }),
     };
@@ -228,9 +232,13 @@ export class CloudWatchSource implements LogSource {
       const place = nextToken === undefined ? {} : { nextToken };
       const answer = await this.page(what, { ...request, ...place }, signal).catch(
         async (error: unknown) => {
+          const kind = awsErrorKind(awsCauseOf(error), this.connection);
+          this.isSearchDenied = kind === 'accessDenied';
+          if (kind !== 'logStreamGone') throw error;
           throw await this.missingStream(error, cluster, named, signal);
         },
       );
+      this.isSearchDenied = false;
       const items = (answer.events ?? []).map(
         ({ logStreamName = '', timestamp = 0, message = '', eventId }) => ({
           stream: logStreamName,
@@ -253,17 +261,9 @@ export class CloudWatchSource implements LogSource {
     names: readonly string[] = [],
     signal?: AbortSignal,
   ): Promise<unknown> {
-    const isGone = awsErrorKind(awsCauseOf(error), this.connection) === 'logStreamGone';
-    if (names.length < 2 || !isGone) return error;
-    const missing: string[] = [];
-    for (const name of names) {
-      let isThere = false;
-      for await (const { items } of this.streams(cluster, signal, name)) {
-        isThere = items.some((stream) => stream.name === name);
-        break; // an exact match sorts first
-      }
-      if (!isThere) missing.push(name);
-    }
+    if (names.length < 2) return error;
+    const listed = await allItems(this.streams(cluster, signal));
+    const missing = names.filter((name) => !listed.some((stream) => stream.name === name));
     if (missing.length === 0) return error;
     const what = {
       operation: 'FilterLogEvents',
@@ -287,7 +287,7 @@ export class CloudWatchSource implements LogSource {
 
   /**
    * Lists the HSMs that have logged since a time. Reads only the first page, which has the most
-   * recently active streams.
+   * recently active streams. An HSM that the list is late for has current metrics, which name it.
    */
   private async hsms(
     cluster: Cluster,
@@ -296,7 +296,7 @@ export class CloudWatchSource implements LogSource {
   ): Promise<readonly string[]> {
     for await (const { items } of this.streams(cluster, signal)) {
       return items
-        .filter((stream) => stream.kind === 'hsm' && mayHaveEventsSince(stream, since))
+        .filter((stream) => stream.kind === 'hsm' && seemsActiveSince(stream, since))
         .map(({ name }) => name);
     }
     return [];

@@ -7,7 +7,7 @@ import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
 import { trailRecords } from '../../log/trail/trailRecords';
 import { awsCauseOf } from '../cloudwatch/errors/awsErrorKind';
 import { HumanError } from '../humanError';
-import { type LogSource, streamsSince } from '../logSource';
+import { type LogSource, allStreams } from '../logSource';
 import type { Cluster, GroupSettings, LogStream } from '../logGroup';
 import { clusterId, type HealthSource, trailDays } from './healthSource';
 import { groupName } from '../cloudwatch/arn';
@@ -66,7 +66,7 @@ export async function readGroupSafety(
   const whyNot = asksTrail ? linked : l10n.t('CloudTrail was not asked.');
   const [settings, streams, calls] = await Promise.all([
     asked(source.settings(cluster, signal), undefined),
-    asked(streamsSince(source, cluster, 0, signal), []),
+    asked(allStreams(source, cluster, signal), []),
     callsOn(cluster, hasKeyStore, health, signal, whyNot),
   ]);
   signal?.throwIfAborted();

@@ -1,36 +1,31 @@
-import { randomUUID } from 'node:crypto';
-import { mkdir, readdir } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { isoTime } from '../../log/time/moments';
-import { accountOf } from '../cloudwatch/arn';
 import { sequenceOf } from '../eventOrder';
 import { HumanError } from '../humanError';
-import type { Cluster, LogStream, StoredEvent } from '../logGroup';
-import { diskSpool, folderName } from '../spool/spool';
-import { nodeSpoolFiles } from '../spool/spoolFiles';
-import { StreamSpool } from '../spool/streamSpool';
-import { allTime, type TimeRange } from '../timeRange';
+import type { Cluster, KnownStream, LogStream, StoredEvent } from '../logGroup';
+import { diskSpool } from '../spool/spool';
+import { cacheFolder } from '../spool/spoolFiles';
+import type { StreamSpool } from '../spool/streamSpool';
+import { allTime, endOfTime, type TimeRange } from '../timeRange';
 import { mergedEvents, type StreamEvent } from './eventMerge';
 import type { FetchTarget } from './lanePlan';
 import { lateParts, maxLateMs } from './lateParts';
 import { type FetchOptions, RangeFetch, type Unread } from './rangeFetch';
-import { readLabel, writeLabel } from './streamLabel';
-
-/** The spool removes leftover files, so it gets a folder that holds nothing of the user's. */
-const ownFolder = 'cloudhsm-logs-cache';
+import { type DeletedStream, identityOf, StreamFolders } from './streamFolders';
 
 export interface CacheOptions extends Pick<
   FetchOptions,
   'source' | 'clock' | 'random' | 'signal' | 'onTrouble'
 > {
   readonly folder: string;
-  /** Identifies the service that is asked. A stream's ARN identifies its account and region. */
+  /** The region and every endpoint that is set, which begin each stream's `alias` in the cache. */
   readonly key: readonly string[];
   readonly cluster: Cluster;
   /** The streams to read, and all that the log group has. */
-  readonly streams: readonly LogStream[];
+  readonly streams: readonly KnownStream[];
   readonly listed: readonly LogStream[];
   /** How far back cached events are fetched again; by default as far as events can be late. */
   readonly refetchMs?: number | undefined;
@@ -39,7 +34,6 @@ export interface CacheOptions extends Pick<
 }
 
 interface CachedStream extends FetchTarget {
-  readonly stream: LogStream;
   /** The last event that was cached before this run, if it has expired. */
   expired?: StoredEvent;
 }
@@ -49,20 +43,12 @@ export interface Lapse extends TimeRange {
   readonly stream: string;
 }
 
-/** A stream that the cache has, and the log group no longer does. */
-export interface DeletedStream {
-  readonly stream: string;
-  readonly sentence: string;
-  /** Whether the retention period shows that it had no events left. */
-  readonly hasExpired: boolean;
-}
-
 /** Reads whole streams through a spool that stays on disk, and fetches only what it lacks. */
 export class CachedStreams {
   /** What could not be read. Valid once `events` has finished. */
   unread: readonly Unread[] = [];
   readonly lapses: Lapse[] = [];
-  readonly deleted: DeletedStream[] = [];
+  deleted: readonly DeletedStream[] = [];
 
   constructor(private readonly options: CacheOptions) {}
 
@@ -73,7 +59,7 @@ export class CachedStreams {
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
     const { folder } = this.options;
     try {
-      yield* this.read(path.resolve(folder, ownFolder));
+      yield* this.read(path.resolve(folder, cacheFolder));
     } catch (cause) {
       const { code, syscall } = Object(cause) as NodeJS.ErrnoException;
       if (syscall === undefined) throw cause;
@@ -90,12 +76,29 @@ export class CachedStreams {
   }
 
   private async *read(folder: string): AsyncGenerator<readonly StreamEvent[], void, undefined> {
-    const { streams, tell, refetchMs = maxLateMs } = this.options;
+    const {
+      source,
+      cluster,
+      clock,
+      key,
+      streams,
+      listed,
+      tell,
+      refetchMs = maxLateMs,
+    } = this.options;
     // A shorter time leaves the unlikely places to a later, full reading.
     const isFull = refetchMs >= maxLateMs;
     // Logs name users, and a client's may hold a password.
     await mkdir(folder, { recursive: true, mode: 0o700 });
     const disk = diskSpool(folder, () => Infinity);
+    const alias = (stream: KnownStream) => [...key, cluster.logGroup, ...identityOf(stream)];
+    const folders = await StreamFolders.of(disk, { source, cluster, alias });
+    if (streams.some((stream) => folders.isElsewhere(stream)))
+      tell(
+        l10n.t(
+          'This log group was cached through another endpoint of CloudWatch Logs, so it is fetched again. To read its expired events, use that endpoint.',
+        ),
+      );
     const fetch = async (targets: readonly FetchTarget[]): Promise<void> => {
       const fetching = new RangeFetch({
         ...this.options,
@@ -111,58 +114,50 @@ export class CachedStreams {
     };
 
     const cached: CachedStream[] = [];
-    const asked: CachedStream[] = [];
     const grown = new Map<CachedStream, number>();
     let damaged = 0;
     for (const stream of streams) {
       const { lastIngestionTime = 0 } = stream;
-      const spool = await disk.open(this.keyOf(stream));
+      const spool = await disk.openFolder(await folders.folderOf(stream));
       damaged += await spool.removeDamaged();
-      const { topUps, last, isFinished } = await lateParts(stream, spool, refetchMs);
+      const late = await lateParts(stream, spool, allTime, { refetchMs, isThorough: true });
+      const { topUps } = late;
+      const last = await spool.lastTime(endOfTime);
       const onExpired = (event: StoredEvent): void => {
         if (event.timestamp === last) one.expired = event;
       };
-      const one: CachedStream = { stream, spool, topUps, ...(topUps && { onExpired }) };
+      const one: CachedStream = { stream, spool, ...late, onExpired };
       cached.push(one);
-      if (isFull || isFinished !== true) asked.push(one);
       if (isFull && topUps !== undefined && lastIngestionTime > spool.readAt(endOf(allTime))) {
         grown.set(one, await count(spool, topUps));
       }
     }
     if (damaged > 0) tell(l10n.t('Part of the cache is damaged, so it is fetched again.'));
-    await fetch(asked);
+    await fetch(cached);
 
     // A stream got events that are in none of the likely places.
     const unexplained: FetchTarget[] = [];
     for (const [one, before] of grown) {
       if ((await count(one.spool, one.topUps ?? [])) > before) continue;
-      unexplained.push({ ...one, topUps: [{ ...allTime, eventBefore: 0 }] });
+      unexplained.push({ ...one, finalBefore: 0, topUps: [{ ...allTime, eventBefore: 0 }] });
     }
     if (unexplained.length > 0 && this.unread.length === 0) await fetch(unexplained);
 
-    for (const one of cached) await this.label(one);
-    await this.findDeleted(folder);
+    for (const one of cached) await this.label(one, folders);
+    this.deleted = await folders.deleted(listed, clock.now());
     yield* mergedEvents(cached, allTime);
     // Cleanup can fail on a full disk or beside another run, but the result is already out.
     for (const { spool } of cached) await disk.sweep(spool).catch(() => undefined);
   }
 
-  private keyOf({ cluster, name, arn = '', creationTime = 0 }: LogStream): readonly string[] {
-    return [...this.options.key, cluster.logGroup, name, arn, String(creationTime)];
-  }
-
-  private get group(): string {
-    return JSON.stringify([...this.options.key, this.options.cluster.logGroup]);
-  }
-
-  private async label({ stream, spool, expired }: CachedStream): Promise<void> {
-    const { name, arn = '' } = stream;
-    const saved = await readLabel(spool.folder);
+  private async label(
+    { stream, spool, expired }: CachedStream,
+    folders: StreamFolders,
+  ): Promise<void> {
+    const { name } = stream;
     const lapse =
       expired && this.unread.length === 0 ? await lapseAfter(expired, spool) : undefined;
-    const lapses = [...(saved?.lapses ?? []), ...(lapse ? [lapse] : [])];
-    if (lapse !== undefined || (saved === undefined && stream.creationTime !== undefined))
-      await writeLabel(spool.folder, { group: this.group, name, arn, lapses });
+    const lapses = await folders.label(path.basename(spool.folder), stream, lapse);
     for (const { from, to } of lapses) {
       this.lapses.push({ stream: name, from, to });
       this.options.tell(
@@ -174,39 +169,6 @@ export class CachedStreams {
         ),
       );
     }
-  }
-
-  /** A stream that was created again has a new folder, so its old one is found too. */
-  private async findDeleted(folder: string): Promise<void> {
-    const { listed } = this.options;
-    const current = new Set(listed.map((stream) => folderName(this.keyOf(stream))));
-    const accounts = new Set(listed.map(({ arn = '' }) => accountOf(arn)));
-    for (const name of await readdir(folder)) {
-      const label = current.has(name) ? undefined : await readLabel(path.join(folder, name));
-      if (label?.group !== this.group) continue;
-      if (accounts.size > 0 && !accounts.has(accountOf(label.arn))) continue;
-      const own = path.join(folder, name);
-      const sentence = l10n.t(
-        'The log stream {0} was deleted after it was cached, and its old events are left out. They are still in {1}: keep that folder as evidence elsewhere, or delete it.',
-        printable(label.name, 64),
-        printable(own, 1024),
-      );
-      this.deleted.push({ stream: label.name, sentence, hasExpired: await this.hasExpired(own) });
-    }
-  }
-
-  /** Whether all events in the folder of a stream are older than the retention period. False if that is unknown. */
-  private async hasExpired(folder: string): Promise<boolean> {
-    const { source, cluster, clock } = this.options;
-    const settings = await source.settings?.(cluster).catch((error: unknown) => {
-      if (!(error instanceof HumanError)) throw error;
-    });
-    const kept = (settings?.retentionDays ?? Infinity) * 86_400_000;
-    const from = Math.max(0, clock.now() + (source.clockAhead ?? 0) - kept);
-    const spool = new StreamSpool(nodeSpoolFiles, folder, randomUUID, () => clock.now());
-    await spool.refresh();
-    // A damaged cache cannot show it, and is not repaired, because it is evidence.
-    return (await count(spool, [{ ...allTime, from }]).catch(() => NaN)) === 0;
   }
 }
 

@@ -1,3 +1,4 @@
+import { charactersOf } from '../eventOrder';
 import type { StoredEvent } from '../logGroup';
 
 /**
@@ -46,5 +47,5 @@ function isFull(page: readonly StoredEvent[]): boolean {
   if (page.length >= fullEvents) return true;
   const beside = eventOverheadBytes * page.length;
   // Characters approximate bytes: they are cheaper to count, and HSM logs are almost all ASCII.
-  return page.reduce((sum, { message }) => sum + message.length, beside) >= fullBytes;
+  return charactersOf(page) + beside >= fullBytes;
 }

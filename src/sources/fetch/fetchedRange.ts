@@ -2,7 +2,7 @@ import { systemClock } from '../clock';
 import { type StreamEvent, orderedFetch } from './eventMerge';
 import { RangeFetch, type FetchProgress, type Unread } from './rangeFetch';
 import type { LogSource } from '../logSource';
-import type { StreamName } from '../logGroup';
+import type { KnownStream } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 import { rmSync } from 'node:fs';
 import { mkdtemp } from 'node:fs/promises';
@@ -15,7 +15,7 @@ import type { OnTrouble } from './retries';
 
 export interface RangeRequest {
   readonly source: LogSource;
-  readonly streams: readonly StreamName[];
+  readonly streams: readonly KnownStream[];
   readonly range: TimeRange;
   readonly signal: AbortSignal;
   readonly onTrouble?: OnTrouble;

@@ -1,10 +1,12 @@
 import type { Clock } from '../clock';
+import { charactersOf } from '../eventOrder';
 import type { HumanError } from '../humanError';
 import type { EventPage } from '../logSource';
-import type { StoredEvent, StreamName } from '../logGroup';
+import type { KnownStream, StoredEvent } from '../logGroup';
 import type { SegmentWriter } from '../spool/segmentWriter';
 import type { StreamSpool } from '../spool/streamSpool';
 import type { TimeRange } from '../timeRange';
+import { fewStreams } from './fetchPlan';
 import {
   splitGap,
   type Gap,
@@ -20,21 +22,31 @@ import {
 
 /** Smaller gaps are not worth splitting. */
 const minPagesToSplit = 3;
+/** A small stream takes a page for its events, and another that shows its end. */
+const pagesOfSmall = 2;
 
 /** A stream and where its events go. */
 export interface FetchTarget {
-  readonly stream: StreamName;
+  readonly stream: KnownStream;
   readonly spool: StreamSpool;
-  /** What to read, instead of what the spool wants. */
+  /**
+   * What to read, instead of what the spool wants. Cached events that the service no longer has are
+   * kept there, and passed to `onExpired`.
+   */
   readonly topUps?: readonly TopUp[] | undefined;
-  /** If given, cached events that the service no longer has are kept, and passed to it. */
   readonly onExpired?: (event: StoredEvent) => void;
+  /** When the stream was cached, AWS no longer accepted events from before this time (Unix ms). */
+  readonly finalBefore?: number;
+  /** An earlier failure, after which the stream is not asked again. */
+  readonly failure?: HumanError | undefined;
 }
 
 /** A stream being fetched. */
 export interface StreamFetch extends FetchTarget {
   readonly gaps: Gap[];
   failure: HumanError | undefined;
+  /** Pages received. */
+  pages: number;
 }
 
 /** A reader at one end of a gap, with one request in flight. */
@@ -50,15 +62,20 @@ export interface Lane {
 /** Tracks the gaps of all streams and assigns lanes to them. Does no I/O. */
 export class LanePlan {
   private readonly lanes = new Set<Lane>();
-  private readonly fetches: StreamFetch[] = [];
+  readonly fetches: StreamFetch[] = [];
   /** The largest page so far, in characters. Used to estimate later pages. */
   private pageSize = 1;
 
-  constructor(private readonly clock: Clock) {}
+  /** @param newest ends a stream's fetch after its newest page, of at most so many events */
+  constructor(
+    private readonly clock: Clock,
+    private readonly newest?: number,
+  ) {}
 
-  add(into: FetchTarget, parts: readonly TimeRange[]): void {
-    const gaps = into.topUps?.map(gapOfTopUp) ?? parts.map(gapOf);
-    this.fetches.push({ ...into, gaps, failure: undefined });
+  add(into: FetchTarget, range: TimeRange): void {
+    const all = into.topUps?.map(gapOfTopUp) ?? into.spool.wanted(range).map(gapOf);
+    const gaps = all.filter(({ to }) => this.newest === undefined || to === range.to);
+    this.fetches.push({ ...into, gaps, failure: into.failure, pages: 0 });
   }
 
   fetchInto(spool: StreamSpool): StreamFetch | undefined {
@@ -94,24 +111,29 @@ export class LanePlan {
         const other = side === 'high' ? gap.low : gap.high;
         if (other.active && (isMoment(gap) || this.isNearlyRead(gap))) continue;
         if (other.active && !other.hasRead && fetch.topUps !== undefined) continue;
+        if (other.active && this.mayBeSmall(fetch)) continue;
         return this.laneAt(fetch, gap, side);
       }
     }
     return this.splitLargest(open);
   }
 
-  /** Whether the request in flight at the other end is likely to close the gap. */
-  otherWillClose({ gap, side }: Lane): boolean {
+  /** Whether no more is wanted, or the request at the other end is likely to close the gap. */
+  isDone({ fetch, gap, side }: Lane): boolean {
     const other = side === 'low' ? gap.high : gap.low;
-    return other.active && this.isNearlyRead(gap);
+    return !fetch.gaps.includes(gap) || (other.active && this.isNearlyRead(gap));
   }
 
   /** Records a lane's page and returns what it covers. */
   take({ fetch, gap, side }: Lane, page: EventPage): CoveredRange {
-    const characters = page.events.reduce((sum, { message }) => sum + message.length, 0);
+    const characters = charactersOf(page.events);
     this.pageSize = Math.max(this.pageSize, characters);
     const taken = takePage(gap, side, page);
-    if (isClosed(gap)) fetch.gaps.splice(fetch.gaps.indexOf(gap), 1);
+    fetch.pages++;
+    const { newest } = this;
+    const isEnough =
+      newest !== undefined && (page.events.length >= newest || fetch.pages >= pagesOfSmall);
+    if (isClosed(gap) || isEnough) fetch.gaps.splice(fetch.gaps.indexOf(gap), 1);
     if (taken.range.from < taken.range.to && page.events.length > 0) {
       const density = expectedDensity(gap[side].density, densityOf(page, characters));
       Object.assign(gap[side], { density, hasRead: true });
@@ -158,6 +180,11 @@ export class LanePlan {
       if (lane.gap === gap && lane.side === 'high') lane.gap = newer;
     }
     return this.laneAt(fetch, gap, 'high');
+  }
+
+  /** Among many streams most are small, and a second lane would double their requests. */
+  private mayBeSmall({ pages }: StreamFetch): boolean {
+    return pages < pagesOfSmall && (this.newest !== undefined || this.fetches.length > fewStreams);
   }
 
   /** Whether one more page is likely to close the gap. */

@@ -1,90 +1,96 @@
+/** The one rule for what a cache may lack, in the window and with `--cache`. */
 import { sequenceOf } from '../eventOrder';
 import type { LogStream } from '../logGroup';
 import { settleMs, type StreamSpool } from '../spool/streamSpool';
-import { allTime, endOfTime, type TimeRange } from '../timeRange';
+import { endOfTime, joined, overlap, type TimeRange, uncovered } from '../timeRange';
 import type { TopUp } from './gap';
+import type { FetchTarget } from './lanePlan';
 
 /** The service refuses older events. Source: CloudWatch Logs API Reference, PutLogEvents. */
 export const maxLateMs = 14 * 86_400_000;
 /** Parts with fewer events between them are read as one: a page holds about this many. */
-const pageEvents = 2000;
-const endMarker = /^Opcode\s*:\s*END_MARKER_OPCODE/m;
+export const pageEvents = 2000;
 
-/** A part, and the number of cached events before its end. */
-interface Part extends TopUp {
-  readonly position: number;
-}
-
-export interface LateParts {
-  /** Undefined if nothing is cached. */
-  readonly topUps: readonly TopUp[] | undefined;
-  /** The time of the last cached event, or 0. */
-  readonly last: number;
-  /** Whether the HSM was deleted, and the cache has all that its stream received. */
-  readonly isFinished?: boolean;
+export interface LateOptions {
+  /** How far back cached events are fetched again; by default as far as events can be late. */
+  readonly refetchMs?: number | undefined;
+  /** Also looks for events that fill no gap, which no HSM writes, however much that fetches. */
+  readonly isThorough?: boolean | undefined;
+  /** IDs of the segments that this reading has written, which need no second look. */
+  readonly written?: ReadonlySet<string>;
+  /** A part to fetch in any case. */
+  readonly again?: TimeRange | undefined;
 }
 
 /**
- * The parts of a cached stream that may have events which the cache lacks. If the service has
- * received anything since, that is the last `refetchMs` of the stream. It is slow to say so,
- * so the last hour, the end and the places where sequence numbers are missing are read in any case.
+ * The parts of a range that may have events which the cache lacks.
+ *
+ * Whatever the list of streams says, these are read: the last hour, as much of `refetchMs` as fits in
+ * one page, and wherever the sequence numbers leave room. All of `refetchMs` is read if events have
+ * no numbers, or by a thorough reading once the list says that the stream has received anything.
  */
 export async function lateParts(
-  { lastIngestionTime = Infinity }: Pick<LogStream, 'lastIngestionTime'>,
+  { lastIngestionTime = 0 }: Pick<LogStream, 'lastIngestionTime'>,
   spool: StreamSpool,
-  refetchMs: number,
-): Promise<LateParts> {
-  const parts: Part[] = [];
-  const wanted = [...spool.wanted(allTime)];
-  let position = 0;
-  /** The time of the last event, and the last time before that. */
-  let last = 0;
-  let earlier = 0;
-  let sequence: bigint | undefined;
-  let lastMessage = '';
+  range: TimeRange,
+  { refetchMs = maxLateMs, isThorough = false, written = new Set(), again }: LateOptions,
+): Promise<Pick<FetchTarget, 'topUps' | 'finalBefore'>> {
+  if (spool.readAt(range) === 0) return {};
+  const current = spool.rangesOf(written);
+  if (again === undefined && uncovered(range, current).length === 0) return { topUps: [] };
+  const hasReceived = (readAt: number): boolean => lastIngestionTime >= readAt;
+  const { places, isNumbered } = await openPlaces(spool, range, (gap) => {
+    const readAt = spool.readAt(gap);
+    return hasReceived(readAt) || gap.to > readAt - maxLateMs;
+  });
+  const lastPage = (await spool.lastTime(endOfTime, pageEvents)) ?? 0;
+  const recent = spool.wanted(range, (readAt) => {
+    const back = (isThorough && hasReceived(readAt)) || !isNumbered ? Infinity : readAt - lastPage;
+    return Math.max(settleMs, Math.min(back, settleMs + refetchMs));
+  });
+  const parts = [...places, ...recent].flatMap((part) => uncovered(part, current));
+  const topUps: TopUp[] = [];
+  for (const part of joined(
+    parts.concat(again ?? []).flatMap((one) => overlap(one, range) ?? []),
+  )) {
+    const before = (await spool.lastTime(part.from)) ?? 0;
+    const unknown = uncovered({ from: before, to: part.from }, spool.rangesOf());
+    topUps.push({ ...part, eventBefore: unknown.length === 0 ? before : part.from });
+  }
+  if (hasReceived(spool.readAt(topUps.at(-1) ?? range))) return { topUps };
+  return { topUps, finalBefore: spool.wanted(range, () => maxLateMs)[0]?.from ?? range.to };
+}
 
+/** Where the sequence numbers in and around a range leave room for events: gaps, and the end. */
+async function openPlaces(
+  spool: StreamSpool,
+  range: TimeRange,
+  mayFill: (gap: TimeRange) => boolean,
+): Promise<{ readonly places: readonly TimeRange[]; readonly isNumbered: boolean }> {
+  const places: TimeRange[] = [];
+  let eventsSincePlace = Infinity;
   const add = ({ from, to }: TimeRange): void => {
-    const before = parts.at(-1);
-    if (before && (from <= before.to || position - before.position < pageEvents)) {
-      parts[parts.length - 1] = { ...before, to: Math.max(before.to, to), position };
-    } else {
-      parts.push({ from, to, position, eventBefore: last < from ? last : earlier });
-    }
+    const near = eventsSincePlace < pageEvents ? places.pop() : undefined;
+    places.push({ from: near?.from ?? from, to });
+    eventsSincePlace = 0;
   };
-  const mayHaveChanged = (range: TimeRange): boolean => {
-    const readAt = spool.readAt(range);
-    return lastIngestionTime >= readAt || range.to > readAt - maxLateMs;
-  };
-
-  for await (const events of spool.events(allTime)) {
+  let last = 0;
+  let sequence = -1n;
+  let isNumbered = true;
+  const from = (await spool.lastTime(range.from)) ?? 0;
+  for await (const events of spool.events({ from, to: endOfTime })) {
     for (const event of events) {
-      const { timestamp } = event;
       const next = sequenceOf(event);
-      const isGap = next !== undefined && next !== (sequence ?? -1n) + 1n;
-      const between = { from: last, to: timestamp + 1 };
-      if (isGap && mayHaveChanged(between)) add(between);
-      for (let [one] = wanted; one !== undefined && one.from <= timestamp; [one] = wanted) {
-        add(one);
-        wanted.shift();
-      }
-      if (timestamp > last) [earlier, last] = [last, timestamp];
+      const gap = { from: last, to: event.timestamp + 1 };
+      if (next === undefined) isNumbered = false;
+      else if (next !== sequence + 1n && gap.to > range.from && mayFill(gap)) add(gap);
+      if (event.timestamp >= range.to) return { places, isNumbered };
+      last = event.timestamp;
       sequence = next ?? sequence;
-      lastMessage = event.message;
-      position++;
+      eventsSincePlace++;
     }
   }
-  if (spool.readAt(allTime) === 0) return { topUps: undefined, last };
-  add({ from: last, to: endOfTime });
-  const newest = Math.min(last, spool.readAt({ from: last, to: endOfTime }));
-  const open = { from: Math.max(0, newest - refetchMs - settleMs), to: endOfTime };
-  if (lastIngestionTime < spool.readAt(open)) {
-    const isSettled = spool.wanted({ from: 0, to: Math.max(last, lastIngestionTime) }).length === 0;
-    return { topUps: parts, last, isFinished: isSettled && endMarker.test(lastMessage) };
-  }
-  const from = Math.min(open.from, parts.find(({ to }) => to >= open.from)?.from ?? Infinity);
-  const older = parts.filter(({ to }) => to < open.from);
-  let eventBefore = 0;
-  for await (const events of spool.events({ from: from - maxLateMs, to: from }))
-    eventBefore = events.at(-1)?.timestamp ?? eventBefore;
-  return { topUps: [...older, { from, to: endOfTime, eventBefore }], last };
+  const end = { from: last, to: range.to };
+  if (mayFill(end)) add(end);
+  return { places, isNumbered };
 }

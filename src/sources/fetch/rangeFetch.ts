@@ -1,30 +1,34 @@
 import { setMaxListeners } from 'node:events';
 import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
-import { inOrder } from '../eventOrder';
+import { charactersOf, inOrder } from '../eventOrder';
 import { asHumanError, HumanError } from '../humanError';
 import type { EventPage, LogSource } from '../logSource';
 import type { StreamName } from '../logGroup';
 import type { Spool } from '../spool/spool';
-import { isDiskFull } from '../spool/spoolFiles';
+import { isDiskFull, isFileGone, mapFiles } from '../spool/spoolFiles';
 import type { StreamSpool } from '../spool/streamSpool';
-import { type TimeRange, uncovered } from '../timeRange';
-import { type CoveredRange, isClosed, inside } from './gap';
-import { type FetchTarget, type Lane, LanePlan, laneRange } from './lanePlan';
+import { endOfTime, overlap, spanOf, type TimeRange, uncovered } from '../timeRange';
+import { fewStreams } from './fetchPlan';
+import { type CoveredRange, gapOf, isClosed, inside } from './gap';
+import { type FetchTarget, type Lane, LanePlan, laneRange, type StreamFetch } from './lanePlan';
 import { type OnTrouble, Retries } from './retries';
+import { smallStreams } from './smallStreams';
 
 export interface FetchOptions {
   readonly source: LogSource;
   readonly streams: readonly FetchTarget[];
   readonly range: TimeRange;
-  /** A part to refetch even if cached, to pick up late events. */
-  readonly again?: TimeRange | undefined;
+  /** Fetches only each stream's newest page, of at most so many events. */
+  readonly newest?: number | undefined;
+  /** IDs of the segments that are up to date. The fetch adds its own. */
+  readonly written?: Set<string>;
   readonly spool: Pick<Spool, 'makeRoom' | 'freeAll'>;
   readonly clock: Clock;
   /** In [0, 1). */
   readonly random: () => number;
   /** Aborts requests immediately. Fetched events are kept. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
   /** Concurrent requests. The default saturates a high quota on a slow network. */
   readonly lanes?: number;
   readonly onTrouble?: OnTrouble;
@@ -58,7 +62,7 @@ const segmentBytes = 4 << 20;
 /**
  * Fetches the uncached parts of a time range into the streams' spools.
  *
- * Each gap is read from both ends at once, newest end first. While lanes are free, dense gaps are
+ * Many small streams are read together. Every other gap is read from both ends at once, newest end first. While lanes are free, dense gaps are
  * split and read outwards from the split. Where lanes meet, no event is duplicated or lost. Only
  * pages in flight are held in memory.
  */
@@ -74,13 +78,13 @@ export class RangeFetch {
   private events = 0;
   private characters = 0;
   private pages = 0;
-  /** IDs of the segments that this fetch wrote. */
-  private readonly written = new Set<string>();
+  private readonly written: Set<string>;
   /** Bytes written since the last `makeRoom`. */
   private uncounted = 0;
 
   constructor(private readonly options: FetchOptions) {
-    this.plan = new LanePlan(options.clock);
+    this.plan = new LanePlan(options.clock, options.newest);
+    this.written = options.written ?? new Set();
     this.signal = AbortSignal.any([this.abort.signal, ...(options.signal ? [options.signal] : [])]);
     setMaxListeners(0, this.signal); // one listener per lane
   }
@@ -110,6 +114,10 @@ export class RangeFetch {
     return { events, characters, pages, pagesLeft: this.plan.pagesLeft };
   }
 
+  get targets(): readonly FetchTarget[] {
+    return this.plan.fetches;
+  }
+
   /** Undefined after success or cancellation. */
   get failure(): HumanError | undefined {
     return this.fatal ?? this.plan.failure;
@@ -136,17 +144,34 @@ export class RangeFetch {
   }
 
   private async begin(): Promise<void> {
-    const { again, streams, range, spool } = this.options;
+    const { streams, range, spool } = this.options;
+    for (const into of streams) this.plan.add(into, range);
+    const open = this.plan.fetches.filter(({ gaps, failure }) => gaps.length > 0 && !failure);
+    if (open.length === 0) return;
     try {
       await spool.makeRoom();
+      if (open.length > fewStreams) await this.readTogether(open);
     } catch (error) {
-      this.fatal = asHumanError(error);
-      return;
+      if (!this.signal.aborted) this.fatal = asHumanError(error);
     }
-    for (const into of streams) {
-      const wanted = into.spool.wanted(range);
-      const parts = again === undefined ? wanted : [...wanted, again];
-      this.plan.add(into, uncovered(range, uncovered(range, parts)));
+  }
+
+  /** Closes the gaps of small and idle streams, which then need no lanes. */
+  private async readTogether(fetches: readonly StreamFetch[]): Promise<void> {
+    const all = fetches.flatMap((fetch) => {
+      const { stream, gaps, finalBefore = 0 } = fetch;
+      const range = overlap(spanOf(gaps), { from: finalBefore, to: endOfTime });
+      if (range === undefined) gaps.length = 0;
+      return range === undefined ? [] : { fetch, stream, range, isCached: finalBefore > 0 };
+    });
+    for await (const batch of smallStreams(all, { ...this.options, signal: this.signal })) {
+      this.pages++;
+      await mapFiles(batch, async ({ wanted: { fetch, range }, events, askedAt }) => {
+        const lane: Lane = { fetch, gap: gapOf(range), side: 'low', writer: undefined, askedAt };
+        fetch.gaps.length = 0;
+        await this.keep(lane, { events, range });
+        await this.writing(() => this.commit(lane));
+      });
     }
   }
 
@@ -187,7 +212,7 @@ export class RangeFetch {
   }
 
   private async readPages(lane: Lane): Promise<void> {
-    const { source, clock, random, onTrouble } = this.options;
+    const { source, clock, random, onTrouble, newest } = this.options;
     const { signal } = this;
     const retries = new Retries(clock, random, onTrouble);
     let from: string | undefined;
@@ -196,14 +221,15 @@ export class RangeFetch {
       try {
         const direction = lane.side === 'low' ? 'newer' : 'older';
         lane.askedAt = clock.now();
-        const pages = source.read(lane.fetch.stream, { direction, range, signal, from });
+        const size = newest === undefined ? {} : { pageEvents: newest };
+        const pages = source.read(lane.fetch.stream, { direction, range, signal, from, ...size });
         await eachPage(pages, async (page) => {
           retries.succeeded();
           from = page.next;
           await this.accept(lane, page);
           lane.askedAt = clock.now();
           if (from === undefined || this.isOver() || isClosed(lane.gap)) return false;
-          return !this.plan.otherWillClose(lane);
+          return !this.plan.isDone(lane);
         });
         return;
       } catch (error) {
@@ -222,11 +248,15 @@ export class RangeFetch {
     if (isClosed(lane.gap)) return;
     const taken = this.plan.take(lane, page);
     this.fill();
-    if (lane.fetch.onExpired === undefined) await this.write(lane, taken);
+    await this.keep(lane, taken);
+    this.changes.notify();
+  }
+
+  private async keep(lane: Lane, taken: CoveredRange): Promise<void> {
+    if (lane.fetch.topUps === undefined) await this.write(lane, taken);
     else for await (const part of withExpired(lane, taken)) await this.write(lane, part);
     this.events += taken.events.length;
-    this.characters += taken.events.reduce((sum, { message }) => sum + message.length, 0);
-    this.changes.notify();
+    this.characters += charactersOf(taken.events);
   }
 
   private async write(lane: Lane, { events, range }: CoveredRange): Promise<void> {
@@ -280,11 +310,16 @@ async function* withExpired(
   const parts = spool.cut(page.range);
   for (const range of side === 'low' ? parts : parts.toReversed()) {
     const events = inside(page.events, range.from, range.to);
-    for await (const cached of spool.events(range)) {
-      for (const event of cached.filter(({ timestamp }) => !times.has(timestamp))) {
-        events.push(event);
-        onExpired?.(event);
+    try {
+      for await (const cached of spool.events(range)) {
+        for (const event of cached.filter(({ timestamp }) => !times.has(timestamp))) {
+          events.push(event);
+          onExpired?.(event);
+        }
       }
+    } catch (error) {
+      // Another window has evicted them.
+      if (!isFileGone(error)) throw error;
     }
     yield { events, range };
   }

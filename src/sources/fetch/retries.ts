@@ -27,6 +27,19 @@ export class Retries {
     private readonly onTrouble?: OnTrouble,
   ) {}
 
+  /** Repeats a request until it succeeds, or a retry cannot help. */
+  async run<Answer>(request: () => Promise<Answer>, signal?: AbortSignal): Promise<Answer> {
+    for (;;) {
+      try {
+        const answer = await request();
+        this.succeeded();
+        return answer;
+      } catch (error) {
+        await this.failed(error, signal);
+      }
+    }
+  }
+
   succeeded(): void {
     this.failures = 0;
     this.signIns = 0;

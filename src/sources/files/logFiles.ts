@@ -2,6 +2,7 @@ import { type Dirent, existsSync } from 'node:fs';
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import * as path from 'node:path';
 import { parseTree, type ParseError } from 'jsonc-parser';
+import { cacheFolder } from '../spool/spoolFiles';
 
 /** Files that every evidence export has besides the logs. Reading them would duplicate events. */
 const alwaysBeside = ['events.ndjson', 'manifest.json', 'README.txt', 'SHA256SUMS'];
@@ -13,9 +14,6 @@ const stores = [
   ['HEAD', 'objects', 'refs'],
   ['stream.json', 'used'],
 ];
-
-/** What `--cache` creates. While a stream is being fetched, its entries do not show that yet. */
-const cacheFolder = 'cloudhsm-logs-cache';
 
 /** The top-level members of schemas/rules-1.schema.json. */
 const rulesMembers: ReadonlySet<unknown> = new Set([

@@ -130,11 +130,8 @@ async function newestEvents(
   signal: AbortSignal | undefined,
 ): Promise<NewestEvents> {
   const asked = streams.slice(0, maxAsked).map(async (stream) => {
-    const pages = source.read(stream, { direction: 'older', pageEvents: 1, signal });
-    for await (const { events } of pages) {
-      if (events.length > 0) return { ...stream, newestTime: events.at(-1)?.timestamp };
-    }
-    return { ...stream, newestTime: undefined };
+    const events = await firstPage(source, stream, signal, { pageEvents: 1 });
+    return { ...stream, newestTime: events.at(-1)?.timestamp };
   });
   return { asked: await Promise.all(asked), isAll: streams.length <= maxAsked };
 }

@@ -150,7 +150,7 @@ const untriedActions = [
 /** Both arguments are undefined if there is no stream to test. */
 export function readStep(
   newest: StreamName | undefined,
-  read: Attempt<void> | undefined,
+  read: Attempt<unknown> | undefined,
 ): StepResult {
   if (newest === undefined || read === undefined) return untried();
   if ('error' in read) return denied(read.error);

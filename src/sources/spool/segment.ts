@@ -86,7 +86,14 @@ export async function isIntact(
   return checksumOf(text, name, index.subarray(0, length)).equals(index.subarray(length));
 }
 
-function decodeIndex(bytes: Uint8Array, events: number): SegmentIndex {
+export async function readIndex(
+  files: SpoolFiles,
+  folder: string,
+  name: SegmentName,
+): Promise<SegmentIndex> {
+  const { events } = name;
+  const file = path.join(folder, indexFileName(name));
+  const bytes = await files.read(file, 0, events * indexBytesPerEvent);
   // Copy to get 8-byte alignment.
   const { buffer } = Uint8Array.from(bytes);
   return {
@@ -110,11 +117,7 @@ export async function* segmentEvents(
   range: TimeRange,
 ): AsyncGenerator<readonly StoredEvent[]> {
   if (name.events === 0) return;
-  const file = path.join(folder, indexFileName(name));
-  const index = decodeIndex(
-    await files.read(file, 0, name.events * indexBytesPerEvent),
-    name.events,
-  );
+  const index = await readIndex(files, folder, name);
   const end = firstAtLeast(index.timestamps, range.to);
   let row = firstAtLeast(index.timestamps, range.from);
   while (row < end) {

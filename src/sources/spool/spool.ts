@@ -5,7 +5,8 @@ import { getOrAdd } from '../../log/maps';
 import { type Clock, systemClock } from '../clock';
 import { HumanError } from '../humanError';
 import { parseIndexFileName, sizeOf } from './segment';
-import { nodeSpoolFiles, type SpoolFiles } from './spoolFiles';
+import { readLabel, type StreamLabel, writeLabel } from './streamLabel';
+import { mapFiles, nodeSpoolFiles, type SpoolFiles } from './spoolFiles';
 import { allTime, type TimeRange } from '../timeRange';
 import { StreamSpool, usedFile } from './streamSpool';
 
@@ -65,17 +66,36 @@ export class Spool {
    * @param key identifies the account and stream
    * @param range the part to protect from eviction
    */
-  async open(key: readonly string[], range: TimeRange = allTime): Promise<StreamSpool> {
-    const { folder, files, clock, newId } = this.options;
-    const name = folderName(key);
-    const entry = getOrAdd(this.streams, name, () => ({
-      spool: new StreamSpool(files, path.join(folder, name), newId, () => clock.now()),
-      ranges: [],
-    }));
+  open(key: readonly string[], range: TimeRange = allTime): Promise<StreamSpool> {
+    return this.openFolder(folderName(key), range);
+  }
+
+  /** Like `open`, by the name of the stream's folder. */
+  async openFolder(name: string, range: TimeRange = allTime): Promise<StreamSpool> {
+    const entry = getOrAdd(this.streams, name, () => ({ spool: this.spoolIn(name), ranges: [] }));
     entry.ranges.push(range);
     await entry.spool.refresh();
     if (entry.spool.bytes > 0) await entry.spool.touch();
     return entry.spool;
+  }
+
+  /** Looks into a folder without pinning or changing it. */
+  async peek(name: string): Promise<StreamSpool> {
+    const spool = this.spoolIn(name);
+    await spool.refresh();
+    return spool;
+  }
+
+  /** The name of every folder, with its label if it has one. */
+  async labels(): Promise<Map<string, StreamLabel | undefined>> {
+    const { folder, files } = this.options;
+    const names = await files.list(folder);
+    const labels = await mapFiles(names, (name) => readLabel(files, path.join(folder, name)));
+    return new Map(names.map((name, at) => [name, labels[at]]));
+  }
+
+  writeLabel(name: string, label: StreamLabel): Promise<void> {
+    return writeLabel(this.options.files, path.join(this.options.folder, name), label);
   }
 
   /** Keeps a stream open while `work` runs. */
@@ -133,6 +153,11 @@ export class Spool {
     return this.freeing;
   }
 
+  private spoolIn(name: string): StreamSpool {
+    const { folder, files, clock, newId } = this.options;
+    return new StreamSpool(files, path.join(folder, name), newId, () => clock.now());
+  }
+
   private async free(): Promise<void> {
     for (const { bytes, remove } of this.removable(await this.measure())) {
       if (bytes > 0) await remove();
@@ -169,8 +194,7 @@ export class Spool {
 
   private async measure(): Promise<readonly MeasuredStream[]> {
     const { folder, files } = this.options;
-    const streams = [];
-    for (const name of await files.list(folder)) {
+    return mapFiles(await files.list(folder), async (name) => {
       const inside = path.join(folder, name);
       const names = await files.list(inside);
       const written = await this.sweepLeftovers(inside, names);
@@ -179,9 +203,8 @@ export class Spool {
         .flatMap((file) => parseIndexFileName(file) ?? [])
         .reduce((sum, segment) => sum + sizeOf(segment), 0);
       const used = await files.touched(path.join(inside, usedFile));
-      streams.push({ name, bytes, used, isWritten });
-    }
-    return streams;
+      return { name, bytes, used, isWritten };
+    });
   }
 
   /**

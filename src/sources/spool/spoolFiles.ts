@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { constants } from 'node:fs';
 import {
   access,
@@ -12,6 +13,10 @@ import {
   utimes,
   writeFile,
 } from 'node:fs/promises';
+import * as path from 'node:path';
+
+/** What `--cache` creates. The spool removes leftover files, so it holds nothing of the user's. */
+export const cacheFolder = 'cloudhsm-logs-cache';
 
 /**
  * The spool's file system, replaceable so that tests can simulate a full disk. Paths are absolute.
@@ -44,7 +49,7 @@ export const nodeSpoolFiles: SpoolFiles = {
   append: (file, bytes) => appendFile(file, bytes),
   truncate: (file, length) => truncate(file, length),
   write: async (file, bytes) => {
-    const beside = `${file}.part`;
+    const beside = path.join(path.dirname(file), `${randomUUID()}.part`);
     await writeFile(beside, bytes);
     await rename(beside, file);
   },
@@ -69,8 +74,21 @@ export const nodeSpoolFiles: SpoolFiles = {
     await access(file).catch(() => writeFile(file, ''));
     await utimes(file, seconds, seconds);
   },
-  remove: (path) => rm(path, { recursive: true, force: true }),
+  remove: (file) => rm(file, { recursive: true, force: true }),
 };
+
+const maxOpenFiles = 32;
+
+/** Works on several files at once, but on too few to run out of file handles. */
+export async function mapFiles<Item, Result>(
+  items: readonly Item[],
+  work: (item: Item) => Promise<Result>,
+): Promise<Result[]> {
+  const results: Result[] = [];
+  for (let start = 0; start < items.length; start += maxOpenFiles)
+    results.push(...(await Promise.all(items.slice(start, start + maxOpenFiles).map(work))));
+  return results;
+}
 
 function ifMissing<Value>(value: Value): (error: NodeJS.ErrnoException) => Value {
   return (error) => {

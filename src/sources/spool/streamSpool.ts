@@ -1,10 +1,12 @@
 import * as path from 'node:path';
+import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { StoredEvent } from '../logGroup';
 import { allTime, overlap, type TimeRange, uncovered } from '../timeRange';
 import {
   indexFileName,
   isIntact,
   parseIndexFileName,
+  readIndex,
   textFileName,
   type SegmentName,
   sizeOf,
@@ -99,12 +101,47 @@ export class StreamSpool {
     return uncovered(range, uncovered(range, parts));
   }
 
-  /** Returns the parts of a range to fetch: uncached, or read too soon to include late events. */
-  wanted(range: TimeRange): readonly TimeRange[] {
+  /**
+   * Returns the parts of a range to fetch: uncached, or read too soon to include late events.
+   * @param lateness returns how late events may be for a segment that was read at a time, in ms
+   */
+  wanted(
+    range: TimeRange,
+    lateness: (readAt: number) => number = () => settleMs,
+  ): readonly TimeRange[] {
     return uncovered(
       range,
-      this.until(({ readAt }) => readAt - settleMs),
+      this.until(({ readAt }) => readAt - lateness(readAt)),
     );
+  }
+
+  /** The ranges of these segments, or of all. */
+  rangesOf(ids?: ReadonlySet<string>): readonly TimeRange[] {
+    return this.segments.filter(({ id }) => ids?.has(id) ?? true);
+  }
+
+  /** The time of the last, or `nth` last, cached event before a time. Both are Unix ms. */
+  async lastTime(before: number, nth = 1): Promise<number | undefined> {
+    let left = nth;
+    for (const { segment, from, to } of this.pieces({ from: 0, to: before }).toReversed()) {
+      if (segment.events === 0) continue;
+      try {
+        const { timestamps } = await readIndex(this.files, this.folder, segment);
+        const own = timestamps.subarray(
+          firstAtLeast(timestamps, from),
+          firstAtLeast(timestamps, to),
+        );
+        if (own.length >= left) return own.at(-left);
+        left -= own.length;
+      } catch (error) {
+        if (!isFileGone(error)) throw error;
+        // Another process has replaced it.
+        this.removed.add(segment.id);
+        await this.refresh();
+        return this.lastTime(before, nth);
+      }
+    }
+    return undefined;
   }
 
   /** When the least recently read part of a range was read, in Unix ms; 0 if none is cached. */

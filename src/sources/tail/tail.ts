@@ -1,32 +1,16 @@
 import * as l10n from '@vscode/l10n';
-import { getOrAdd } from '../../log/maps';
 import { matching, queryPattern, type SearchQuery } from '../../log/cloudwatchSearch/searchQuery';
-import type { Clock } from '../clock';
 import { compareEvents } from '../eventOrder';
 import type { StreamEvent } from '../fetch/eventMerge';
 import { HumanError } from '../humanError';
-import { type LiveUpdate, type LogSource, streamsSince, mayHaveEventsSince } from '../logSource';
-import type { Cluster } from '../logGroup';
-import { endOfTime } from '../timeRange';
+import type { LiveUpdate } from '../logSource';
 import { LiveSession } from './liveSession';
-import { type StreamReading, type TailedEvent, TailedStream } from './tailedStream';
+import type { StreamReading, TailedEvent } from './tailedStream';
+import { TailedStreams, type TailScope } from './tailedStreams';
 
-export interface TailOptions {
-  readonly source: LogSource;
-  readonly cluster: Cluster;
-  /** Defaults to all streams, including new ones. */
-  readonly streams?: readonly string[] | undefined;
+export interface TailOptions extends TailScope {
   /** Filters events. Also sent to the service, so that a busy log is less likely to be sampled. */
   readonly query?: Omit<SearchQuery, 'pattern'>;
-  /**
-   * Returns the start time in Unix ms.
-   * @param now when the tail started, by the service's clock
-   */
-  readonly since: (now: number) => number;
-  /** Likewise the end time, exclusive. By default there is none. */
-  readonly until?: (now: number) => number;
-  readonly clock: Clock;
-  readonly signal: AbortSignal;
   /** Whether to sort the backlog across streams, which means waiting for a page of each. */
   readonly ordersBacklog?: boolean;
   /** Returns the polling interval in ms. Rechecked while waiting. */
@@ -47,11 +31,15 @@ export interface TailState {
   readonly trouble: HumanError | undefined;
   /** Whether the service recently sampled events (over 500 per second). Pages fill in the rest. */
   readonly isSampled: boolean;
+  /** Says which streams are not asked for events, if any. */
+  readonly unasked?: string | undefined;
 }
 
 interface TailReadOptions extends StreamReading {
   /** `unconfirmed`: only streams for which the session may have missed events. */
   readonly which?: 'all' | 'unconfirmed';
+  /** Looks for new and woken streams even if that is not due. */
+  readonly isThorough?: boolean;
   /** The session to drain between pages. */
   readonly session?: LiveSession;
 }
@@ -61,8 +49,8 @@ const defaultInterval = 2000;
 const confirmEvery = 20_000;
 /** In ms. */
 const maxPause = 30_000;
-/** How long after the end time its last events may take to arrive, in ms. */
-const deliveryMs = 10_000;
+/** A client log is recognised by its first batch, so that must not be just a line or two. */
+const minBacklogBatch = 1000;
 /** Failed session starts, while reads succeed, before switching to polling permanently. */
 const maxSessionFailures = 3;
 
@@ -82,7 +70,8 @@ export function tail(options: TailOptions): AsyncGenerator<readonly TailedEvent[
 class Tail {
   private readonly streams: TailedStreams;
   private hasWorked = false;
-  private hasRead = false;
+  /** Events that wait for older ones of other streams. Undefined once the backlog is out. */
+  private backlog: TailedEvent[] | undefined;
   private failures = 0;
   private sessionFailures = 0;
   /** Whether the session has sampled since the streams were last read. */
@@ -94,6 +83,7 @@ class Tail {
 
   constructor(private readonly options: TailOptions) {
     this.streams = new TailedStreams(options);
+    if (options.ordersBacklog === true) this.backlog = [];
     this.state = { way: 'starting', reason: undefined, trouble: undefined, isSampled: false };
     if (options.source.liveTail === undefined) this.refusal = l10n.t('There is no Live Tail here.');
   }
@@ -103,16 +93,19 @@ class Tail {
     while (!signal.aborted) {
       try {
         if (this.streams.hasEnded()) {
-          await this.streams.list(0);
-          yield* this.read({ lookBack: true });
+          yield* this.read({ lookBack: true, isThorough: true });
           // The first response may show that the service's clock is behind.
-          if (this.streams.hasEnded() && !this.streams.all.some((one) => one.isUnconfirmed)) return;
+          if (this.streams.hasEnded() && this.streams.unconfirmed.length === 0) return;
         } else if (this.whyNotLive === undefined) yield* this.live();
         const reason = this.whyNotLive;
         if (reason !== undefined) yield* this.poll(reason);
         await this.pause();
       } catch (error) {
         if (isAborted(signal)) return;
+        if (!this.canPass(error)) {
+          yield* this.released(Infinity);
+          throw error;
+        }
         await this.backOff(error);
       }
     }
@@ -179,7 +172,8 @@ class Tail {
     // and gets them from its pages, in order. The second pass picks up what arrived after its last
     // page.
     for (const which of ['all', 'unconfirmed'] as const) {
-      yield* this.read({ which, lookBack: true, isFirst: which === 'all', session });
+      const isFirst = which === 'all';
+      yield* this.read({ which, lookBack: true, isFirst, isThorough: isFirst, session });
     }
     let confirmedAt = clock.now();
     for (let next = await session.next(); next !== undefined; next = await session.next()) {
@@ -198,8 +192,7 @@ class Tail {
   /** Yields the new events in live updates. */
   private *taken(updates: readonly LiveUpdate[]): Generator<readonly TailedEvent[]> {
     for (const update of updates) {
-      const fresh = this.freshLive(update);
-      if (fresh.length > 0) yield fresh;
+      yield* this.unlessHeld(this.freshLive(update));
       if (!update.isSampled) continue;
       this.wasSampled = true;
       if (!this.state.isSampled) this.change({ isSampled: true });
@@ -255,43 +248,54 @@ class Tail {
 
   /**
    * Reads new events round-robin, a page per stream, so that a busy stream cannot block the others.
-   * Drains the session after each page. With `ordersBacklog`, each round of the first read is one
-   * sorted batch.
+   * Drains the session after each page. For an ordered backlog, the stream that is furthest behind
+   * goes next.
    */
-  private async *read({ which = 'all', session, ...how }: TailReadOptions = {}): AsyncGenerator<
-    readonly TailedEvent[]
-  > {
-    const { ordersBacklog = false, source, signal } = this.options;
-    if (which === 'all') await this.streams.list();
-    let open = this.streams.all
-      .filter(({ isUnconfirmed }) => which === 'all' || isUnconfirmed)
-      .map((stream) => stream.read(source, signal, { ...how, to: this.streams.end }));
-    const isOneBatch = ordersBacklog && !this.hasRead;
-    this.hasRead = true;
-    let turn: TailedEvent[] = [];
+  private async *read(options: TailReadOptions = {}): AsyncGenerator<readonly TailedEvent[]> {
+    const { which = 'all', isThorough = false, session, ...how } = options;
+    const { source, signal } = this.options;
+    const due = which === 'all' ? await this.streams.due(isThorough) : this.streams.unconfirmed;
+    const { unasked, end: to } = this.streams;
+    if (unasked !== this.state.unasked) this.change({ unasked });
+    const isBacklog = this.backlog !== undefined;
+    const open = due.map((stream) => ({
+      stream,
+      pages: stream.read(source, signal, { ...how, isBacklog, to }),
+    }));
     try {
-      while (open.length > 0) {
-        const unfinished: typeof open = [];
-        for (const pages of open) {
-          const page = await pages.next();
-          this.worked();
-          const come = page.done === true ? [] : [this.wanted(page.value)];
-          if (page.done !== true) unfinished.push(pages);
-          if (session !== undefined) come.push(...this.taken(session.arrived()));
-          if (isOneBatch) turn.push(...come.flat());
-          else yield* come.filter(({ length }) => length > 0);
+      for (let next = open.shift(); next !== undefined; next = open.shift()) {
+        const { stream, pages } = next;
+        const page = await pages.next().catch(async (error: unknown) => {
+          if (this.canPass(error) || !(await this.streams.forgetDeleted(stream))) throw error;
+          return pages.return(undefined);
+        });
+        this.worked();
+        if (page.done !== true) {
+          open.push(next);
+          yield* this.unlessHeld(this.wanted(page.value));
         }
-        open = unfinished;
-        if (turn.length > 0) yield turn.sort(compareStreamEvents);
-        turn = [];
+        if (session !== undefined) yield* this.taken(session.arrived());
+        if (isBacklog) open.sort((one, other) => one.stream.last - other.stream.last);
+        yield* this.released(open[0]?.stream.last ?? 0);
       }
-    } catch (error) {
-      // These events are already marked as seen.
-      if (turn.length > 0) yield turn.sort(compareStreamEvents);
-      throw error;
+      yield* this.released(Infinity);
+      this.backlog = undefined;
     } finally {
-      for (const pages of open) await pages.return(undefined);
+      for (const { pages } of open) await pages.return(undefined);
     }
+  }
+
+  private *unlessHeld(events: readonly TailedEvent[]): Generator<readonly TailedEvent[]> {
+    if (this.backlog !== undefined) this.backlog.push(...events);
+    else if (events.length > 0) yield events;
+  }
+
+  /** Yields the backlog before a time (Unix ms) that every stream has reached. */
+  private *released(before: number): Generator<readonly TailedEvent[]> {
+    const ready = this.backlog?.filter(({ event }) => event.timestamp < before) ?? [];
+    if (ready.length < (before === Infinity ? 1 : minBacklogBatch)) return;
+    this.backlog = this.backlog?.filter(({ event }) => event.timestamp >= before);
+    yield ready.sort(compareStreamEvents);
   }
 
   private worked(): void {
@@ -303,13 +307,14 @@ class Tail {
     this.change({ way: 'polling', reason, isSampled: false });
   }
 
-  /** Backs off, or rethrows if a retry cannot help. */
-  private async backOff(error: unknown): Promise<void> {
-    const { clock, signal } = this.options;
+  private canPass(error: unknown): error is HumanError {
     const nature = error instanceof HumanError ? error.nature : undefined;
     // The user can sign in again, and the next attempt reloads credentials.
-    const canPass = nature === 'passing' || (nature === 'signIn' && this.hasWorked);
-    if (!canPass || !(error instanceof HumanError)) throw error;
+    return nature === 'passing' || (nature === 'signIn' && this.hasWorked);
+  }
+
+  private async backOff(error: HumanError): Promise<void> {
+    const { clock, signal } = this.options;
     this.failures++;
     this.change({ trouble: error });
     const pause = Math.min(maxPause, defaultInterval * 2 ** Math.min(this.failures, 5));
@@ -329,73 +334,4 @@ function compareStreamEvents(one: StreamEvent, other: StreamEvent): number {
 /** Avoids TypeScript's narrowing of `aborted` across an await. */
 function isAborted(signal: AbortSignal): boolean {
   return signal.aborted;
-}
-
-/** How often to look for new streams, in ms. */
-const listEvery = 60_000;
-
-/**
- * A tail's streams: the named ones, or all that may have events since its start, including new
- * ones.
- */
-class TailedStreams {
-  private readonly streams = new Map<string, TailedStream>();
-  private listedAt = -Infinity;
-  /** Unix ms, by this machine's clock. */
-  private readonly begun: number;
-
-  constructor(private readonly options: TailOptions) {
-    this.begun = options.clock.now();
-  }
-
-  get all(): readonly TailedStream[] {
-    return [...this.streams.values()];
-  }
-
-  /** Unix ms. */
-  get end(): number {
-    const { until, source } = this.options;
-    return until?.(this.begun + (source.clockAhead ?? 0)) ?? endOfTime;
-  }
-
-  hasEnded(): boolean {
-    const { clock, source } = this.options;
-    return clock.now() + (source.clockAhead ?? 0) >= this.end + deliveryMs;
-  }
-
-  /** Refreshes the list. After a transient failure, continues with the known streams. */
-  async list(maxAge = listEvery): Promise<void> {
-    const { cluster, clock, signal, source, streams } = this.options;
-    if (clock.now() - this.listedAt < maxAge) return;
-    try {
-      const names =
-        streams ??
-        // Filter afterwards: `begin` depends on the clock skew from this response.
-        (await streamsSince(source, cluster, 0, signal))
-          .filter((stream) => mayHaveEventsSince(stream, this.begin))
-          .map(({ name }) => name);
-      for (const name of names) this.named(name);
-      this.listedAt = clock.now();
-    } catch (error) {
-      const passes = error instanceof HumanError && error.nature === 'passing';
-      if (!passes || this.streams.size === 0) throw error;
-    }
-  }
-
-  /** Gets or creates a stream. */
-  named(name: string): TailedStream {
-    const { cluster, clock } = this.options;
-    return getOrAdd(
-      this.streams,
-      name,
-      () => new TailedStream({ cluster, name }, () => this.begin, clock),
-    );
-  }
-
-  /** Unix ms. Capped at the service's current time, as a future start would show nothing. */
-  private get begin(): number {
-    const { since, source } = this.options;
-    const now = this.begun + (source.clockAhead ?? 0);
-    return Math.min(since(now), now);
-  }
 }

@@ -2,9 +2,10 @@ import type { Clock } from '../clock';
 import { inOrder } from '../eventOrder';
 import { CatchingUp } from '../fetch/catchingUp';
 import type { StreamEvent } from '../fetch/eventMerge';
-import type { LogSource } from '../logSource';
+import { inside } from '../fetch/gap';
+import type { EventPage, LogSource, ReadOptions } from '../logSource';
 import type { StoredEvent, StreamName } from '../logGroup';
-import { endOfTime } from '../timeRange';
+import { endOfTime, type TimeRange } from '../timeRange';
 import { maxDelay, SeenEvents } from './seenEvents';
 
 export interface TailedEvent extends StreamEvent {
@@ -26,9 +27,16 @@ export interface StreamReading {
   readonly lookBack?: boolean;
   /** Ignores live events ahead of the read position, as the pages will include them. */
   readonly isFirst?: boolean;
+  /** Reads up to the present even if that blocks other streams. */
+  readonly isBacklog?: boolean;
   /** The end time, exclusive, in Unix ms. */
   readonly to?: number;
 }
+
+type PagesOf = (
+  direction: ReadOptions['direction'],
+  range: TimeRange,
+) => AsyncIterable<EventPage> | Iterable<EventPage>;
 
 /** One stream of a tail. Emits each event once, whether it arrives live or in a page. */
 export class TailedStream {
@@ -45,10 +53,14 @@ export class TailedStream {
    */
   isUnconfirmed = false;
   private isBehind = false;
+  /** All events from `maxDelay` before the start, if they are at hand. The next read takes them. */
+  preloaded: readonly StoredEvent[] | undefined;
+  /** The time of the newest event in any page, in Unix ms. */
+  last = 0;
 
   /** @param begin returns the start time in Unix ms, corrected for any known clock skew */
   constructor(
-    private readonly stream: StreamName,
+    readonly stream: StreamName,
     private readonly begin: () => number,
     private readonly clock: Clock,
   ) {
@@ -64,19 +76,24 @@ export class TailedStream {
   read(
     source: LogSource,
     signal: AbortSignal,
-    { lookBack = false, isFirst = false, to = endOfTime }: StreamReading,
+    how: StreamReading,
   ): AsyncGenerator<readonly TailedEvent[]> {
-    this.isBehind = isFirst;
-    return this.pages(source, signal, lookBack, to);
+    this.isBehind = how.isFirst === true;
+    return this.pages(source, signal, how);
   }
 
   private async *pages(
     source: LogSource,
     signal: AbortSignal,
-    looksBack: boolean,
-    to: number,
+    how: StreamReading,
   ): AsyncGenerator<readonly TailedEvent[]> {
-    const { clock, seen, stream } = this;
+    const { lookBack: looksBack = false, isBacklog = false, to = endOfTime } = how;
+    const { clock, seen, preloaded, stream } = this;
+    this.preloaded = undefined;
+    const pagesOf: PagesOf = (direction, range) =>
+      preloaded === undefined
+        ? source.read(stream, { direction, range, signal })
+        : [{ events: inside(preloaded, range.from, range.to), next: undefined }];
     const begun = clock.now();
     // A session does not send late events that were ingested before it started.
     const isAll = this.isBehind || begun >= this.next.all;
@@ -89,12 +106,14 @@ export class TailedStream {
     let isWhole = false;
     let count = 0;
     try {
-      for await (const { events } of source.read(stream, { direction: 'newer', range, signal })) {
+      for await (const { events } of pagesOf('newer', range)) {
         isTooLate = this.beganTooLate();
         if (isTooLate) break;
         count++;
+        this.last = Math.max(this.last, events.at(-1)?.timestamp ?? 0);
         const fresh = inOrder(seen.ofPage(events, clock.now() + (source.clockAhead ?? 0)));
         isWhole = catchingUp.isDone(events, fresh.length, source.clockAhead);
+        if (isBacklog && this.last < begun + (source.clockAhead ?? 0)) isWhole = false;
         yield fresh.map((event) => this.came(event, this.readUntil));
         if (!isWhole) continue;
         // Leave any remainder for the next round, so that other streams are not blocked.
@@ -111,18 +130,17 @@ export class TailedStream {
         if (isMinute) this.next = { ...this.next, minute: begun + lookBackEvery };
       } else this.isUnconfirmed = true;
     }
-    if (isTooLate) yield* this.pages(source, signal, looksBack, to);
-    else if (!this.hasLearned) await this.learn(source, signal);
+    if (isTooLate) yield* this.pages(source, signal, how);
+    else if (!this.hasLearned) await this.learn(pagesOf);
   }
 
   /** Records the events that predate the tail. Any found in that period afterwards are late. */
-  private async learn(source: LogSource, signal: AbortSignal): Promise<void> {
-    const { seen, stream } = this;
+  private async learn(pagesOf: PagesOf): Promise<void> {
+    const { seen } = this;
     const range = { from: Math.min(seen.start, seen.place - maxDelay), to: seen.start };
     seen.beginReading();
     if (range.from < range.to) {
-      const pages = source.read(stream, { direction: 'older', range, signal });
-      for await (const { events, next } of pages) {
+      for await (const { events, next } of pagesOf('older', range)) {
         // The next page may have more events from the oldest millisecond.
         const start = next === undefined ? range.from : (events[0]?.timestamp ?? range.to) + 1;
         if (!seen.learn(events, start)) break;
@@ -150,6 +168,7 @@ export class TailedStream {
    */
   live(event: StoredEvent, now: number): TailedEvent | undefined {
     this.isUnconfirmed = true;
+    this.preloaded = undefined;
     if (this.isBehind && event.timestamp > this.seen.place) return undefined;
     return this.seen.isNewLive(event) ? this.came(event, now) : undefined;
   }

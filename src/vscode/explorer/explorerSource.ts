@@ -12,7 +12,9 @@ import { type ExplorerAddress, clusterUri } from '../documents/explorerAddress';
 import { baseName } from '../documents/files/tabName';
 import { fullyEncoded, streamUri } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
-import type { ReadRange } from '../documents/streams/streamStore';
+import type { ReadingTurns } from '../../answers/reading/readingTurns';
+import type { GroupReader } from '../../sources/fetch/groupReader';
+import type { FolderOptions } from '../../sources/fetch/streamFolders';
 import { systemClock } from '../../sources/clock';
 import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { sampleConnectionName } from '../../sources/connections/connection';
@@ -52,8 +54,12 @@ export interface ExplorerDocument extends vscode.CustomDocument {
 
 export interface ExplorerSourceHost {
   readonly sourceOf: FindSource;
-  /** Reads ranges of streams through the disk cache. */
-  readonly readRange: ReadRange;
+  /** Begins a reading of a log group through the disk cache. */
+  readonly readGroup: (
+    connection: string,
+    group: Omit<FolderOptions, 'alias'>,
+  ) => Promise<GroupReader>;
+  readonly turns: ReadingTurns;
   readonly documents: Pick<SourceLogs, 'open'>;
   readonly streams: Pick<StreamDocuments, 'get'>;
   readonly globalState: vscode.Memento;
@@ -75,7 +81,7 @@ async function exploredCluster(
   { connection, logGroup, clients = [] }: Extract<ExplorerAddress, { kind: 'cluster' }>,
   host: ExplorerSourceHost,
 ): Promise<ExplorerSource> {
-  const { sourceOf, readRange, globalState, report } = host;
+  const { sourceOf, readGroup, globalState, report } = host;
   const sample =
     connection === sampleConnectionName ? await sourceOf(connection).health?.() : undefined;
   const now = (): number => (sample ?? systemClock).now();
@@ -86,17 +92,18 @@ async function exploredCluster(
   const remember = (memory: ClusterMemory): void =>
     void globalState.update(key, memory).then(undefined, report);
   let first: LogSource | undefined;
+  const source = (): LogSource => {
+    // Events of two accounts must not mix.
+    if ((first ??= sourceOf(connection)) === sourceOf(connection)) return first;
+    throw new HumanError(
+      vscode.l10n.t('The connection has changed. Close this tab and open the cluster again.'),
+    );
+  };
   const logs = new ClusterLogs({
     cluster: listed,
     listings: sample && (await sourceOf(connection).listings?.()),
-    source: () => {
-      // Events of two accounts must not mix.
-      if ((first ??= sourceOf(connection)) === sourceOf(connection)) return first;
-      throw new HumanError(
-        vscode.l10n.t('The connection has changed. Close this tab and open the cluster again.'),
-      );
-    },
-    read: (options) => readRange(connection, options),
+    source,
+    reader: () => readGroup(connection, { source: source(), cluster: listed }),
     memory: { get: remembered, update: (change) => remember({ ...remembered(), ...change }) },
     clock: { ...systemClock, now },
     isActive: () => vscode.window.state.active,
@@ -119,10 +126,10 @@ async function exploredCluster(
     reading,
     safety,
     now,
-    sourceLog: (log, { time }) => {
+    sourceLog: (log, search) => {
       const isPatchy = logs.unread().length > 0;
-      const range = isPatchy ? searchedRange(time) : allTime;
-      const unread = logs.unread(range);
+      const range = isPatchy ? searchedRange(search.time) : allTime;
+      const unread = logs.unread(range, search);
       const missing = unread.length === 0 ? undefined : unreadSentence(unread);
       const of = (part: TimeRange): SourceLog => {
         const source = streamUri({ connection, logGroup, stream: log.origin, range: part });
@@ -135,7 +142,7 @@ async function exploredCluster(
         throw new HumanError(
           vscode.l10n.t(
             '{0} This needs every event in the time range. In the explorer, choose a shorter range or click Read more.',
-            missing ?? '',
+            unreadSentence(logs.unread(range)),
           ),
         );
       };
@@ -164,10 +171,10 @@ function exploredLogs(sources: readonly vscode.Uri[], host: ExplorerSourceHost):
 function watchedReading(
   logs: ReadableLogs,
   { files, listed }: Readonly<Record<'files' | 'listed', readonly vscode.Uri[]>>,
-  { listings, report }: ExplorerSourceHost,
+  { listings, report, turns }: ExplorerSourceHost,
 ): { readonly reading: LogReading; readonly watch: vscode.Disposable } {
   const withListings = new ListedLogs(logs, listings.of(...listed));
-  const reading = new LogReading(withListings, report);
+  const reading = new LogReading(withListings, report, logs.canFetch ? turns : undefined);
   const watch = vscode.Disposable.from(
     reloadOnChange(files, reading),
     listings.onDidChange(() => withListings.setListings(listings.of(...listed))),

@@ -64,6 +64,9 @@ export class ExplorerTab implements vscode.Disposable {
   private currentHsms: readonly string[] | undefined;
   private covering = new AbortController();
   private debounce: NodeJS.Timeout | undefined;
+  private isClosed = false;
+  /** A panel throws once it is disposed. */
+  private readonly isShown = (): boolean => !this.isClosed && this.panel.visible;
 
   constructor(
     private readonly panel: vscode.WebviewPanel,
@@ -135,6 +138,7 @@ export class ExplorerTab implements vscode.Disposable {
       }),
       panel.onDidChangeViewState(() => {
         this.isReady &&= panel.visible;
+        reading.turns.update();
         this.live.showState();
         if (!panel.visible) this.views.update();
       }),
@@ -146,6 +150,7 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   dispose(): void {
+    this.isClosed = true;
     clearTimeout(this.debounce);
     this.covering.abort();
     this.subscriptions.dispose();
@@ -247,7 +252,11 @@ export class ExplorerTab implements vscode.Disposable {
     this.cover();
     if (isLinked === true && event !== undefined) {
       this.notes.linked = event;
-      void this.reading.cover(this.model.parse(searchAround(timeOfId(event))));
+      void this.reading.cover(
+        this.model.parse(searchAround(timeOfId(event))),
+        undefined,
+        this.isShown,
+      );
     }
     this.work.update();
   }
@@ -343,7 +352,7 @@ export class ExplorerTab implements vscode.Disposable {
     clearTimeout(this.debounce);
     this.covering.abort();
     this.covering = new AbortController();
-    void this.reading.cover(this.search, this.covering.signal);
+    void this.reading.cover(this.search, this.covering.signal, this.isShown);
   }
 
   private show(): void {

@@ -8,6 +8,7 @@ import {
   type ReadListener,
   ReadAction,
 } from '../../answers/reading/readableLogs';
+import { ReadingTurns } from '../../answers/reading/readingTurns';
 
 /** The logs of one address, read once for all tabs and text views that show them. */
 export class LogReading implements vscode.Disposable {
@@ -24,10 +25,14 @@ export class LogReading implements vscode.Disposable {
   private following: AbortController | undefined;
   private readonly audiences = new Set<Audience>();
 
-  /** @param report logs an error */
+  /**
+   * @param report logs an error
+   * @param turns shared by all that fetch from AWS
+   */
   constructor(
     readonly source: ReadableLogs,
     private readonly report: (error: unknown) => void,
+    readonly turns = new ReadingTurns(),
   ) {}
 
   get isReading(): boolean {
@@ -41,20 +46,22 @@ export class LogReading implements vscode.Disposable {
   /**
    * Queues a read of what a search needs. Never rejects: see `error`.
    * @param outdated aborts fetches that only this search needs
+   * @param isShown whether the user can see the search's tab
    */
-  cover(search: Search, outdated?: AbortSignal): Promise<void> {
-    const { source, lifetime } = this;
-    if (!source.needs(search)) return this.queue;
-    const signal =
-      outdated !== undefined && source.canFetch
-        ? AbortSignal.any([outdated, lifetime.signal])
+  cover(search: Search, outdated?: AbortSignal, isShown = () => true): Promise<void> {
+    const { source, lifetime, turns } = this;
+    // A cluster's last turn may be a hidden tab's, which can wait for long.
+    if (!source.needs(search)) return source.canFetch ? Promise.resolve() : this.queue;
+    const read = async (interrupted: AbortSignal): Promise<void> => {
+      const signal = source.canFetch
+        ? AbortSignal.any([interrupted, lifetime.signal].concat(outdated ?? []))
         : lifetime.signal;
+      if (signal.aborted || !source.needs(search)) return;
+      this.error = undefined;
+      await this.settle(source.read(search, this.onRead, signal), signal);
+    };
     this.waiting++;
-    this.queue = this.queue.then(async () => {
-      if (!signal.aborted && source.needs(search)) {
-        this.error = undefined;
-        await this.settle(source.read(search, this.onRead, signal), signal);
-      }
+    this.queue = turns.take({ logs: this, isShown, read }).then(() => {
       this.waiting--;
       this.changes.fire();
     });

@@ -8,8 +8,10 @@ import {
   readTrail,
   type TrailReading,
 } from '../../sources/clusterHealth/trailReading';
-import { asHumanError } from '../../sources/humanError';
-import { type LogSource, mayHaveEventsSince } from '../../sources/logSource';
+import { asHumanError, HumanError } from '../../sources/humanError';
+import { systemClock } from '../../sources/clock';
+import { activeStreams } from '../../sources/fetch/activeStreams';
+import type { LogSource } from '../../sources/logSource';
 import { allItems } from '../../sources/listPage';
 import type { Cluster } from '../../sources/logGroup';
 import type { TimeRange } from '../../sources/timeRange';
@@ -106,10 +108,13 @@ async function streamLogs(
   signal: AbortSignal,
 ): Promise<StreamLogs> {
   const listed = await allItems(source.streams(cluster, signal));
-  const wanted = listed.filter((one) => one.kind === 'hsm' && mayHaveEventsSince(one, range.from));
+  const hsms = listed.filter(({ kind }) => kind === 'hsm');
+  const options = { source, clock: systemClock, signal };
+  const { active, unknown, unasked } = await activeStreams(hsms, range, options);
+  const wanted = [...active, ...unknown];
   const streams = wanted.slice(0, maxStreams);
   const logs: StreamLog[] = [];
-  const causes: unknown[] = [];
+  const causes: unknown[] = unasked === undefined ? [] : [new HumanError(unasked)];
   let isCut = streams.length < wanted.length;
   let left = maxEvents;
   for (const [index, stream] of streams.entries()) {
@@ -135,6 +140,7 @@ async function streamLogs(
       cutAt = oldest;
     }
     signal.throwIfAborted();
+    if (texts.length === 0 && cutAt === undefined && unknown.includes(stream)) continue;
     logs.push({ stream: stream.name, log: AuditLog.of(texts.join('')), cutAt });
   }
   // Streams over the limit count as unread.

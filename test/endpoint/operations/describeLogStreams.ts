@@ -18,13 +18,19 @@ export const describeLogStreams: Operation = (input, context): DescribeLogStream
     throw invalidParameter('Cannot order by LastEventTime with a logStreamNamePrefix.');
   }
   const group = askedLogGroup(input, context);
+  const owner = ownerOf(context.account, group);
+  const { now, listLagMs } = context;
   const page = listPage(
-    [...group.streams.values()].filter(({ name }) => name.startsWith(prefix ?? '')),
+    [...group.streams.values()]
+      .filter(({ name }) => name.startsWith(prefix ?? ''))
+      .map((stream) =>
+        describe(owner, group.name, stream, listLagMs === 0 ? Infinity : now - listLagMs),
+      ),
     {
       operation: 'DescribeLogStreams',
-      place: ({ name, events }) => ({
+      place: ({ logStreamName: name = '', lastEventTimestamp = 0 }) => ({
         // A stream without events counts as the oldest.
-        time: byTime === 'LastEventTime' ? (events.last?.timestamp ?? 0) : 0,
+        time: byTime === 'LastEventTime' ? lastEventTimestamp : 0,
         name,
       }),
       descending: input.flag('descending') ?? false,
@@ -35,20 +41,22 @@ export const describeLogStreams: Operation = (input, context): DescribeLogStream
       empty: context.emptyPage,
     },
   );
-  const owner = ownerOf(context.account, group);
-  return {
-    logStreams: page.items.map((stream) => describe(owner, group.name, stream)),
-    nextToken: page.nextToken,
-  };
+  return { logStreams: [...page.items], nextToken: page.nextToken };
 };
 
-function describe(account: Account, groupName: string, stream: StoredStream): LogStream {
+function describe(
+  account: Account,
+  groupName: string,
+  stream: StoredStream,
+  asOf: number,
+): LogStream {
+  const times = stream.events.asOf(asOf);
   return {
     logStreamName: stream.name,
     creationTime: stream.creationTime,
-    firstEventTimestamp: stream.events.first?.timestamp,
-    lastEventTimestamp: stream.events.last?.timestamp,
-    lastIngestionTime: stream.lastIngestionTime,
+    firstEventTimestamp: times?.first,
+    lastEventTimestamp: times?.last,
+    lastIngestionTime: times?.ingested,
     uploadSequenceToken: sequenceToken(stream),
     arn: logStreamArn(account, groupName, stream.name),
     ...NO_STORED_BYTES,

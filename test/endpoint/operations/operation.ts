@@ -14,6 +14,7 @@ export interface OperationContext {
   readonly queries: Queries;
   /** Unix ms. */
   readonly now: number;
+  readonly listLagMs: number;
   readonly pageLimits: PageLimits;
   /** FilterLogEvents returns one stream after another. */
   readonly searchesByStream: boolean;

@@ -42,9 +42,12 @@ describe('a stream of CloudWatch Logs', () => {
     const document = await vscode.workspace.openTextDocument(uri);
     assert.equal(document.languageId, 'cloudhsm-audit');
     assert.deepEqual(shownEvents(document), messages(stored.events.slice(-page)));
+    const [first, ...later] = endpoint.requests.map(({ operation }) => operation);
+    assert.equal(first, 'GetLogEvents');
+    // The cache asks in the background which stream of that name it is.
     assert.deepEqual(
-      endpoint.requests.map(({ operation }) => operation),
-      ['GetLogEvents'],
+      later.filter((one) => one !== 'DescribeLogStreams'),
+      [],
     );
   });
 

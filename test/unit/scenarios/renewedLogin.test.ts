@@ -72,6 +72,7 @@ describe('when a login expires and is renewed', () => {
       );
       await stream.load();
       assert.equal(stream.eventCount, 100);
+      await kept.written();
       expire();
       await assert.rejects(stream.loadOlder(), (error) => asHumanError(error).nature === 'signIn');
       assert.equal(stream.eventCount, 100);

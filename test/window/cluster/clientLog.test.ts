@@ -73,6 +73,8 @@ describe('a client log in the explorer', () => {
   it('is shown beside its cluster, with the HSM of an address and the user of a login, and leads back to its line @journey', async () => {
     await exploreBesideCluster();
     await explorer.row(/is connecting.*c2pm/).waitFor();
+    // The rows move when this banner appears.
+    await explorer.page.getByText('was refused 68 times').first().waitFor();
     await explorer.row('Incorrect authentication').locator('.time').click();
     await explorer.page.getByText('A refused login of payments_app').waitFor();
     await picture(window(), 'client-cluster');

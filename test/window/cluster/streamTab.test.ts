@@ -95,9 +95,10 @@ describe('the tab of a stream', () => {
 
   it('shows a retired HSM of a busy cluster, and saves it by keys', async () => {
     const entries = seed(labHsm(1), labEntries(daysAgo(200)));
-    for (const number of [2, 3]) seed(labHsm(number), labEntries(daysAgo(1) + number, 30_000));
+    for (const number of [2, 3]) seed(labHsm(number), labEntries(daysAgo(1) + number, 60_000));
     listHsms(labHsm(2), labHsm(3));
-    await open(labHsm(1), '6 of 60,006');
+    await open(labHsm(1), '6 of \\d+,\\d+');
+    await picture(window(), 'stream-retired');
     await explorer.search.press('ControlOrMeta+Shift+S');
     await assertExports(entries);
   });

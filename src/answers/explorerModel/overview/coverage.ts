@@ -9,7 +9,7 @@ import { spanSeveralClusters } from '../exploredLog';
 import { fetchAgain, type MissingEvents, missingWithin, showGap } from '../missingEvents';
 import type { SearchedTime } from '../../../log/search/searchTimes';
 import type { Coverage, Note } from '../shown';
-import type { Explored } from '../explored';
+import { type Explored, unreadFor } from '../explored';
 import type { Selection } from '../selection';
 
 /** A date or a time of day that names no zone. */
@@ -33,7 +33,10 @@ export function coverageOf(
   if (all > 0 && !reading.isReading) {
     if (record === undefined) addBrief(l10n.t('Looking for missing events…'));
     else if (!record.isMixed)
-      notes.push({ ...missingNote(missingWithin(missing, search), explored), isBrief: true });
+      notes.push({
+        ...missingNote(missingWithin(missing, search), unreadFor(explored, search), explored),
+        isBrief: true,
+      });
     const isJudging = record !== undefined && verdict === undefined && !spanSeveralClusters(logs);
     if (isJudging) addBrief(l10n.t('Checking the rules…'));
   }
@@ -136,7 +139,8 @@ const maxFetched = 200;
 
 function missingNote(
   missing: readonly MissingEvents[],
-  { events, logs, record, verdict, state: { canFetch, unread = [] }, clock }: Explored,
+  unread: readonly SearchedTime[],
+  { events, logs, record, verdict, state: { canFetch }, clock }: Explored,
 ): Note {
   const count = missing.reduce((sum, one) => sum + one.count, 0);
   if (count === 0) {

@@ -14,7 +14,7 @@ import type { Search } from '../../../log/search/search';
 import type { Selection } from '../selection';
 import type { EventKind } from '../columns/eventKinds';
 import { EventMarks } from '../columns/eventMarks';
-import type { Explored } from '../explored';
+import { type Explored, unreadOf } from '../explored';
 import { spanSeveralClusters } from '../exploredLog';
 import { keyWords, whatHappened } from '../table/sentences';
 import { type SearchSubject, isExport, subjectOf } from './subjectFinding';
@@ -25,8 +25,10 @@ import { livesOfKey } from '../columns/keyLabels';
 export function hsmLanes(
   record: ClusterRecord,
   span: { readonly from: number; readonly to: number },
-  { missing, state: { unread = [], currentHsms }, clock }: Explored,
+  explored: Explored,
 ): readonly HsmLane[] {
+  const { missing, state, clock } = explored;
+  const { currentHsms } = state;
   // A silent HSM has no gap, so its lane goes on, unless it is gone or only guessed.
   const endOf = ({ name, ended, last }: Hsm): number =>
     ended ?? (record.isGuessed(name) || currentHsms?.includes(name) === false ? last : Infinity);
@@ -37,7 +39,10 @@ export function hsmLanes(
     .map((hsm) => {
       const spans: [number, number][] = [];
       let from = hsm.first;
-      const breaks = [...missing.filter((gap) => gap.hsm === hsm.name), ...unread];
+      const breaks = [
+        ...missing.filter((gap) => gap.hsm === hsm.name),
+        ...unreadOf(explored, hsm.name),
+      ];
       for (const gap of breaks.sort((one, other) => one.from - other.from)) {
         if (gap.from > endOf(hsm)) break;
         if (gap.from >= from) spans.push([inSpan(from), inSpan(gap.from)]);

@@ -5,7 +5,7 @@ import { barsOf, chartSpan } from './chart';
 import { clientValues } from '../client/clientSelection';
 import { coverageOf } from './coverage';
 import { emptyState } from './emptyState';
-import type { Explored } from '../explored';
+import { type Explored, unreadFor } from '../explored';
 import { withValues } from './facets';
 import { limitLanes } from './laneLimit';
 import { hsmLanes, lifeLanes } from './lanes';
@@ -72,7 +72,7 @@ export function loadingOverview(
 }
 
 function* chartOf(explored: Explored, selection: Selection): Steps<Chart | undefined> {
-  const { record, state } = explored;
+  const { record } = explored;
   const { search, foundEver, found, clientRows } = selection;
   const { time } = search;
   const subject = subjectOf(search);
@@ -92,7 +92,7 @@ function* chartOf(explored: Explored, selection: Selection): Steps<Chart | undef
   return {
     ...(yield* barsOf(explored, isChosen ? foundEver : found, rows, span)),
     ...(isChosen && { chosen: [time.from / 1000, time.to / 1000] }),
-    unread: (state.unread ?? []).map(({ from, to }) => [
+    unread: unreadFor(explored, selection.search).map(({ from, to }) => [
       Math.max(from / 1000, span.from),
       Math.min(to / 1000, span.to),
     ]),

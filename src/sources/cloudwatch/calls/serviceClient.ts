@@ -94,12 +94,8 @@ export class ServiceClient<Api> {
     do {
       const place = token === undefined ? {} : { [name]: token };
       const ask = (): Promise<AnswerOf<Api[Name]>> =>
-        this.call(what, { ...request, ...place }, signal).catch((error: unknown) => {
-          if (retries === undefined) throw error;
-          return retries.failed(error, signal).then(ask);
-        });
-      const answer = await ask();
-      retries?.succeeded();
+        this.call(what, { ...request, ...place }, signal);
+      const answer = await (retries?.run(ask, signal) ?? ask());
       token = nextPageToken((answer as Partial<Record<typeof name, string>>)[name], token);
       const items = itemsOf(answer);
       if (items.length > 0 || token === undefined) yield { items, hasMore: token !== undefined };

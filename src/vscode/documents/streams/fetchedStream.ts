@@ -5,16 +5,10 @@ import type { RangeRead } from '../../../sources/fetch/rangeReader';
 import { unreadMessages } from '../../../sources/fetch/fetchMessages';
 import { HumanError } from '../../../sources/humanError';
 import { withoutKnown } from '../../../sources/knownEvents';
-import type { EventPage, ReadOptions } from '../../../sources/logSource';
+import { type EventPage, firstEvents, type ReadOptions } from '../../../sources/logSource';
 import { allTime, endOfTime, type TimeRange } from '../../../sources/timeRange';
 import { FetchedLog } from './fetchedLog';
 import { StreamText } from './streamText';
-
-/**
- * The size of the first page: a few screens. Transferring and decoding more takes as long as
- * another round trip.
- */
-export const firstEvents = 250;
 
 /**
  * A stream that opens at its newest events and loads older and newer ones on demand. Pages are
@@ -155,7 +149,7 @@ export class FetchedStream extends FetchedLog {
   private keep(gap: Gap, side: GapSide, page: EventPage, readAt: number): void {
     const taken = takePage(gap, side, page);
     const kept = { stream: this.stream, ...taken, readAt: this.serviceTime(readAt) };
-    this.store.keep(this.address.connection, kept);
+    this.store.keep(this.address.connection, { ...kept, source: this.origin ?? this.source() });
   }
 
   /** @param time local clock, Unix ms */

@@ -2,15 +2,10 @@ import type { KeptPage, RangeRead, RangeReadOptions } from '../../../sources/fet
 import type * as vscode from 'vscode';
 import type { StreamAddress } from './streamAddress';
 
-/** Reads a time range of a stream, fetching only what is not spooled. */
-export type ReadRange = (
-  connection: string,
-  options: Omit<RangeReadOptions, 'key'>,
-) => Promise<RangeRead>;
-
 /** Stream storage that outlives the window. */
 export interface StreamStore {
-  readonly read: ReadRange;
+  /** Reads a time range of a stream, fetching only what the cache may lack. */
+  readonly read: (connection: string, options: Omit<RangeReadOptions, 'key'>) => Promise<RangeRead>;
   /**
    * Spools a page in the background. A failure is not shown to the user: the page is just fetched
    * again.

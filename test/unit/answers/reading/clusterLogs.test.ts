@@ -73,12 +73,18 @@ describe('the logs of a cluster in the explorer', () => {
       .map(({ words, action }) => `${textOf(words)} [${action?.label ?? ''}]`)
       .join(' ');
 
+  const readerOf = (source: LogSource) =>
+    new RangeReader(scratch.spool, systemClock, () => 0.5).group({
+      source,
+      cluster: stream.cluster,
+      alias: ({ name }) => [name],
+    });
+
   function logsOf(source: LogSource, more: Partial<ClusterLogsHost> = {}): ClusterLogs {
-    const reader = new RangeReader(scratch.spool, systemClock, () => 0.5);
     return new ClusterLogs({
       cluster: stream.cluster,
       source: () => source,
-      read: (asked) => reader.read({ ...asked, key: [asked.stream.name] }),
+      reader: () => readerOf(source),
       memory: { get: () => memory, update: (change) => (memory = { ...memory, ...change }) },
       clock: systemClock,
       isActive: () => true,
@@ -174,7 +180,10 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(said(logs, search), '');
     const record = atOnce(ClusterRecord.inSteps(now.logs.map(exploredLog)));
     assert.notDeepEqual(missingIn(record), []);
-    assert.deepEqual(missingIn(record, now.unread), []);
+    assert.deepEqual(
+      missingIn(record, () => now.logs[0]!.unread!),
+      [],
+    );
   });
 
   for (const [text, isOffered] of [
@@ -203,17 +212,18 @@ describe('the logs of a cluster in the explorer', () => {
   }
 
   it('are read in shorter steps if one step has too many events', async () => {
-    const logs = logsOf(new OneHsm(stored), {
-      read: ({ range: { from, to } }) => {
-        const events = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
-        return Promise.resolve({
-          events: events.slice(0, 40),
-          isTooLong: events.length > 40,
-          unread: [],
-          failure: undefined,
-        });
-      },
-    });
+    const source = new OneHsm(stored);
+    const reader = await readerOf(source);
+    reader.read = ({ range: { from, to } }) => {
+      const events = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
+      return Promise.resolve({
+        events: new Map([[stream.name, events.slice(0, 40)]]),
+        isTooLong: events.length > 40,
+        unread: [],
+        failure: undefined,
+      });
+    };
+    const logs = logsOf(source, { reader: () => Promise.resolve(reader) });
     assert.equal(storedText(await read(logs)), eventTexts(stored));
   });
 

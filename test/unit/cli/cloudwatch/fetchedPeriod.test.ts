@@ -34,7 +34,8 @@ describe('a period of a log group @slow', () => {
   function wasFetched(number: number): boolean {
     const time = first + number * dayMs;
     return endpoint.requests.some(({ operation, input }) => {
-      const { startTime = 0, endTime = Infinity } = input as Partial<Record<string, number>>;
+      const { startTime = 0, endTime = Infinity, limit } = input as Partial<Record<string, number>>;
+      if (limit === 1) return false; // only the newest event, to compare the clocks
       return operation.endsWith('LogEvents') && startTime <= time && time < endTime;
     });
   }

@@ -34,7 +34,12 @@ describe('--cache @slow', () => {
   after(() => awsFiles.remove());
   beforeEach(async () => {
     onRequest = () => undefined;
-    endpoint = await startEndpoint({ pageLimits: { events: 100 }, onRequest: () => onRequest() });
+    // The story is months old. Only the list can tell of events that are later than AWS allows.
+    endpoint = await startEndpoint({
+      listLagMs: 0,
+      pageLimits: { events: 100 },
+      onRequest: () => onRequest(),
+    });
     folder = await temporaryFolder('cloudhsm-cache');
     for (const { name, events } of others) endpoint.store.seed(group, name, events);
   });

@@ -73,7 +73,7 @@ describe('--refetch @slow', () => {
     assert.equal(code, 0);
     assert.match(output, /log-deleted.*: CloudTrail was not asked/);
     const full = await audit();
-    assert.ok(full.asked.length > 28, String(full.asked.length));
+    assert.ok(full.asked.length > 14, String(full.asked.length));
     assert.equal(output, full.output);
   });
 

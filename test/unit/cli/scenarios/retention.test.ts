@@ -42,6 +42,8 @@ describe('a log group whose events expire @slow', () => {
 
   const served = useGroupEndpoint(group, (started) => (endpoint = started), {
     pageLimits: { events: 10 },
+    // Only the list can tell of an event that is later than AWS allows.
+    listLagMs: 0,
   });
   beforeEach(async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { FetchedStream } from '../../../../../src/vscode/documents/streams/fetchedStream';
+import { maxLateMs } from '../../../../../src/sources/fetch/lateParts';
 import { HumanError } from '../../../../../src/sources/humanError';
 import type { LogSource } from '../../../../../src/sources/logSource';
 import { nodeSpoolFiles } from '../../../../../src/sources/spool/spoolFiles';
@@ -142,9 +143,9 @@ describe('a stream that is open', () => {
   });
 
   describe('after a reload of its window', () => {
-    // Events over an hour old are spooled for good. Only the last of these are newer.
+    // Events over 14 days and an hour old are spooled for good. Only the last of these are newer.
     beforeEach(() => {
-      clock.time = start + 97_500 + settleMs;
+      clock.time = start + 97_500 + settleMs + maxLateMs;
     });
 
     it('shows the same events as before, and requests only new ones', async () => {

@@ -1,0 +1,182 @@
+import type { Clock } from '../../sources/clock';
+import { inOrder } from '../../sources/eventOrder';
+import { unreadMessages } from '../../sources/fetch/fetchMessages';
+import type { GroupRead, GroupReader, GroupRequest } from '../../sources/fetch/groupReader';
+import { maxLateMs } from '../../sources/fetch/lateParts';
+import { Retries } from '../../sources/fetch/retries';
+import { type DeletedStream, identityOf } from '../../sources/fetch/streamFolders';
+import { HumanError } from '../../sources/humanError';
+import type { Cluster, LogStream } from '../../sources/logGroup';
+import { allStreams, firstPage, type LogSource } from '../../sources/logSource';
+import { settleMs } from '../../sources/spool/streamSpool';
+import {
+  allTime,
+  endOfTime,
+  joined,
+  overlap,
+  type TimeRange,
+  uncovered,
+} from '../../sources/timeRange';
+import { type Part, type StreamProgress, unreadIn } from './readingPlan';
+import { StreamLogs } from './streamLogs';
+
+export interface ClusterAccess {
+  readonly cluster: Cluster;
+  readonly source: () => LogSource;
+  readonly clock: Clock;
+}
+
+/** What one reading of a cluster passes to each fetch. */
+export interface Fetching extends Required<
+  Pick<GroupRequest, 'signal' | 'onProgress' | 'isThorough'>
+> {
+  readonly reader: GroupReader;
+}
+
+/** The streams of a cluster: their events so far, and which times those cover. */
+export class ClusterStreams {
+  readonly logs = new StreamLogs();
+  /** Cached streams that are left out, although their events have not expired. */
+  deleted: readonly DeletedStream[] = [];
+  /** Whether CloudWatch no longer has the oldest event. */
+  hasExpired = false;
+  /** Whether the events are from the cache alone, because the streams could not be listed. */
+  isFromCache = false;
+  private listed: Map<string, StreamProgress> | undefined;
+
+  constructor(private readonly access: ClusterAccess) {}
+
+  get isListed(): boolean {
+    return this.listed !== undefined;
+  }
+
+  get all(): readonly StreamProgress[] {
+    return [...(this.listed?.values() ?? [])];
+  }
+
+  /** The parts of a range that any of the streams lacks. */
+  unread(range = allTime, streams = this.all): readonly TimeRange[] {
+    return this.isListed ? unreadIn(streams, range) : [range];
+  }
+
+  /** The times that a stream lacks. */
+  unreadOf(name: string): readonly TimeRange[] {
+    const one = this.listed?.get(name);
+    return this.unread(allTime, one && [one]);
+  }
+
+  /** Whether the newest events of every stream are up to date. */
+  get hasEnds(): boolean {
+    const hasEnd = (ranges: readonly TimeRange[]): boolean => ranges.at(-1)?.to === endOfTime;
+    return this.all.every(({ read, outdated }) => hasEnd(read) && !hasEnd(outdated));
+  }
+
+  /** Lists the streams, and forgets the events of those that were deleted or replaced. */
+  async list(signal: AbortSignal): Promise<readonly LogStream[]> {
+    // A tail may add a stream that is newer than the list.
+    const doubtful = new Set(this.logs.names);
+    const streams = await allStreams(this.access.source(), this.access.cluster, signal);
+    const listed = new Map<string, StreamProgress>();
+    for (const stream of streams) {
+      const known = this.listed?.get(stream.name);
+      const isSame = known && String(identityOf(known.stream)) === String(identityOf(stream));
+      listed.set(stream.name, isSame ? { ...known, stream } : { stream, read: [], outdated: [] });
+      if (isSame) doubtful.delete(stream.name);
+    }
+    for (const name of doubtful) this.logs.remove(name);
+    this.logs.arn = streams[0]?.arn;
+    this.listed = listed;
+    this.isFromCache = false;
+    return streams;
+  }
+
+  /**
+   * Has the streams checked for what they have received since a time. In a busy stream that must
+   * be quick, and an event that is over an hour late shows as a gap.
+   */
+  outdate(since: number): void {
+    const recent = { from: since - settleMs, to: endOfTime };
+    for (const one of this.all) {
+      const isBusy = this.logs.charactersIn(one.stream.name, recent) > 0;
+      const range = isBusy ? recent : { ...recent, from: since - maxLateMs };
+      const parts = one.read.flatMap((part) => overlap(part, range) ?? []);
+      this.listed?.set(one.stream.name, { ...one, outdated: joined([...one.outdated, ...parts]) });
+    }
+  }
+
+  /**
+   * Takes a stream's newest page of a range, which needs neither the list nor the cache.
+   * @returns whether it had new events
+   */
+  async preview(name: string, range: TimeRange, signal: AbortSignal): Promise<boolean> {
+    const { source, cluster } = this.access;
+    if (this.logs.charactersIn(name, range) > 0) return false;
+    // A failure is reported when the stream itself is read.
+    const events = await firstPage(source(), { cluster, name }, signal, { range }).catch(() => []);
+    return this.logs.add(name, inOrder(events)).length > 0;
+  }
+
+  /** Takes what the cache has, without a request. */
+  async readCached(names: readonly string[], range: TimeRange, reader: GroupReader): Promise<void> {
+    for (const name of names) {
+      const streams = [{ cluster: this.access.cluster, name }];
+      const cached = await reader.read({ streams, range, signal: AbortSignal.abort() });
+      if (this.take(cached)) this.isFromCache = true;
+    }
+  }
+
+  /** @returns false if the part is too large for one step */
+  async read(part: Part, fetching: Fetching): Promise<boolean> {
+    const result = await fetching.reader.read({ ...fetching, ...part });
+    fetching.signal.throwIfAborted();
+    if (result.isTooLong) return false;
+    this.take(result);
+    const { failure, unread } = result;
+    for (const stream of part.streams) {
+      const { read = [], outdated = [] } = this.listed?.get(stream.name) ?? {};
+      const missing = unread.flatMap((one) => (one.stream === stream ? one.range : []));
+      const got = uncovered(part.range, missing);
+      this.listed?.set(stream.name, {
+        stream,
+        read: joined([...read, ...got]),
+        // After a failure the events may be those of the cache.
+        outdated: failure
+          ? joined([...outdated, ...got])
+          : outdated.flatMap((one) => uncovered(one, got)),
+      });
+    }
+    if (failure !== undefined) throw failure;
+    if (unread.length > 0) throw new HumanError(unreadMessages(unread).join(' '), 'retry');
+    return true;
+  }
+
+  /** @returns whether the gap has new events */
+  async readGap(name: string, range: TimeRange, fetching: Fetching): Promise<boolean> {
+    const streams = this.all.flatMap(({ stream }) => (stream.name === name ? stream : []));
+    const result = await fetching.reader.read({ ...fetching, streams, range, again: range });
+    fetching.signal.throwIfAborted();
+    const hasNew = this.take(result);
+    if (result.failure !== undefined) throw result.failure;
+    return hasNew;
+  }
+
+  /** Finds out how the cache differs from the log group. */
+  async compare({ reader, signal }: Fetching): Promise<void> {
+    const { source, cluster, clock } = this.access;
+    const streams = this.all.map(({ stream }) => stream);
+    const deleted = await reader.folders.deleted(streams, clock.now());
+    this.deleted = deleted.filter(({ hasExpired }) => !hasExpired);
+    this.hasExpired = false;
+    const { oldest } = this.logs;
+    if (oldest === undefined) return;
+    // The retention period cannot show it, because it may have been raised since.
+    const range = { from: oldest.time, to: oldest.time + 1 };
+    const ask = () => firstPage(source(), { cluster, name: oldest.name }, signal, { range });
+    this.hasExpired = (await new Retries(clock, Math.random).run(ask, signal)).length === 0;
+  }
+
+  /** @returns whether there were new events */
+  private take({ events }: GroupRead): boolean {
+    return [...events].filter(([name, own]) => this.logs.add(name, own).length > 0).length > 0;
+  }
+}

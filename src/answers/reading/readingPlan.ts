@@ -1,0 +1,138 @@
+/** Decides what a tab reads next: the chosen streams, then the rest of the cluster. Does no I/O. */
+import type { Search } from '../../log/search/search';
+import { mayFindIn } from '../../log/search/termPredicates';
+import { maxLateMs } from '../../sources/fetch/lateParts';
+import type { LogStream } from '../../sources/logGroup';
+import { allTime, joined, searchedRange, type TimeRange, uncovered } from '../../sources/timeRange';
+
+/** Characters of a searched time range that are read without asking: about 90,000 events. */
+export const defaultAllowance = 32_000_000;
+/**
+ * The first step back from the newest event, in ms. It is short so that the first rows appear
+ * quickly.
+ */
+const firstStep = 15 * 60_000;
+/** The largest factor by which a step grows. */
+const growth = 32;
+
+/** How much of a stream a tab has. Ranges are joined and oldest first. */
+export interface StreamProgress {
+  readonly stream: LogStream;
+  readonly read: readonly TimeRange[];
+  /** The parts of `read` that must be checked for new events. */
+  readonly outdated: readonly TimeRange[];
+}
+
+/** The same range of several streams. */
+export interface Part {
+  readonly streams: readonly LogStream[];
+  readonly range: TimeRange;
+}
+
+export interface ReadingState {
+  readonly streams: readonly StreamProgress[];
+  /** In characters. */
+  readonly allowance: number;
+  readonly charactersIn: (part: Part) => number;
+}
+
+/**
+ * The next part to read, from its end. What a search shows comes first, and then its context, which
+ * tells who was logged in. Each of those has the whole allowance.
+ */
+export function nextPart(state: ReadingState, search: Search): Part | undefined {
+  const time = searchedRange(search.time);
+  const scopes = [
+    [chosenBy(search, state.streams), time],
+    [state.streams, time],
+    [state.streams, allTime],
+  ] as const;
+  for (const [streams, range] of scopes) {
+    const outdated = newestPart(streams, (one) => one.outdated);
+    if (outdated !== undefined) return outdated;
+    const unread = newestPart(streams, ({ read }) => uncovered(range, read));
+    if (unread && charactersRead({ ...state, streams }, range) < state.allowance) return unread;
+  }
+  return undefined;
+}
+
+/** The streams that a search's `hsm:` terms name. All, if they name none, as for a guessed HSM. */
+export function chosenBy(
+  search: Search,
+  streams: readonly StreamProgress[],
+): readonly StreamProgress[] {
+  const chosen = streams.filter(({ stream }) => mayFindIn(search, stream.name));
+  return chosen.length === 0 ? streams : chosen;
+}
+
+/** The parts of a range that any of the streams lacks. */
+export function unreadIn(
+  streams: readonly StreamProgress[],
+  range: TimeRange,
+): readonly TimeRange[] {
+  return joined(streams.flatMap(({ read }) => uncovered(range, read)));
+}
+
+/** The characters in those parts of a range that all the streams have. */
+export function charactersRead(state: ReadingState, within: TimeRange): number {
+  const streams = state.streams.map(({ stream }) => stream);
+  const read = uncovered(within, unreadIn(state.streams, within));
+  return read.reduce((sum, range) => sum + state.charactersIn({ streams, range }), 0);
+}
+
+/** The newest range that any stream wants, back to where other streams want it too. */
+function newestPart(
+  all: readonly StreamProgress[],
+  wantedBy: (one: StreamProgress) => readonly TimeRange[],
+): Part | undefined {
+  const newest = all.flatMap((one) => {
+    const range = wantedBy(one).at(-1);
+    return range === undefined ? [] : { stream: one.stream, ...range };
+  });
+  if (newest.length === 0) return undefined;
+  const to = newest.reduce((last, one) => Math.max(last, one.to), 0);
+  const from = newest.reduce((last, one) => Math.max(last, one.to === to ? one.from : one.to), 0);
+  const streams = newest.filter((one) => one.to === to).map(({ stream }) => stream);
+  return { streams, range: { from, to } };
+}
+
+/** Cuts parts into slices of time that adapt to the density of the log. */
+export class Slices {
+  private step = firstStep;
+  private last: TimeRange | undefined;
+  /** Whether a slice was too large, which the list of streams may be to blame for. */
+  private distrustsList = false;
+
+  /** @param now by the service's clock, Unix ms */
+  constructor(private readonly now: number) {}
+
+  /** The newest slice of a part. */
+  next({ streams, range }: Part): Part {
+    // Another time, or other streams, can be far denser.
+    if (this.last !== undefined && this.last.from !== range.to) this.step = firstStep;
+    let newest = this.distrustsList ? this.now : 0;
+    let oldest = this.distrustsList ? 0 : Infinity;
+    for (const { lastEventTime = this.now, creationTime = 0 } of streams) {
+      newest = Math.max(newest, lastEventTime);
+      oldest = Math.min(oldest, Math.min(creationTime, lastEventTime) - maxLateMs);
+    }
+    const from = Math.min(range.to, newest) - this.step;
+    this.last = { from: Math.max(range.from, from < oldest ? 0 : from), to: range.to };
+    return { streams, range: this.last };
+  }
+
+  /** The last slice was read, and the cluster has so many characters in its time. */
+  grow(characters: number, allowance: number): void {
+    const wanted = Math.min(allowance, defaultAllowance) / 2;
+    this.step = Math.ceil(this.step * Math.min(growth, wanted / characters));
+  }
+
+  /** The last slice was too large. Returns false if none can be shorter. */
+  shrink(): boolean {
+    if (this.step === 1) return false;
+    this.step = Math.ceil(this.step / 8);
+    this.last = undefined;
+    this.distrustsList = true;
+    return true;
+  }
+}

@@ -1,0 +1,94 @@
+import { queryPattern } from '../../log/cloudwatchSearch/searchQuery';
+import { asksFor, type Search, searchedIncident, withoutTime } from '../../log/search/search';
+import { allTimes } from '../../log/search/searchTimes';
+import { mayFindIn } from '../../log/search/termPredicates';
+import { searchableRange, type SearchProgress, searchLogs } from '../../sources/search/logSearch';
+import { allTime, searchedRange, type TimeRange, uncovered } from '../../sources/timeRange';
+import type { Searched } from './clusterNotes';
+import type { ClusterAccess, ClusterStreams } from './clusterStreams';
+import { chosenBy } from './readingPlan';
+
+/** Has CloudWatch search the times that a tab has not read. */
+export class UnreadSearches {
+  /** The ranges that were searched, by search terms. An empty entry is a pending request. */
+  private readonly searched = new Map<string, readonly TimeRange[]>();
+  /** Searches that hit the result limit. */
+  private readonly capped = new Set<string>();
+
+  /** @param asked the terms of searches that the user has asked for */
+  constructor(
+    private readonly access: ClusterAccess,
+    private readonly streams: ClusterStreams,
+    asked: readonly string[],
+  ) {
+    for (const terms of asked) this.searched.set(terms, []);
+  }
+
+  get asked(): readonly string[] {
+    return [...this.searched.keys()];
+  }
+
+  ask(search: Search): void {
+    this.searched.set(withoutTime(search), this.searchedFor(search));
+  }
+
+  /** Has each search run again when it is next shown. */
+  outdate(): void {
+    for (const terms of this.asked) this.searched.set(terms, []);
+  }
+
+  stateOf(search: Search): Searched {
+    // CloudWatch is only asked for audit events.
+    if (search.terms.length === 0 || this.streams.logs.indexed.clients?.length) return 'no terms';
+    if (searchedIncident(search) !== undefined) return 'no terms';
+    if (this.capped.has(search.text)) return 'capped';
+    return this.unsearched(search).length === 0 ? 'all' : 'not yet';
+  }
+
+  /** Without a filter pattern CloudWatch returns every event, so the user must ask for that. */
+  needs(search: Search): boolean {
+    const isWanted =
+      this.searched.has(withoutTime(search)) || queryPattern({ where: search }) !== '';
+    return isWanted && this.stateOf(search) === 'not yet';
+  }
+
+  async run(
+    search: Search,
+    onProgress: (progress: SearchProgress) => void,
+    signal: AbortSignal,
+  ): Promise<void> {
+    if (!this.needs(search)) return;
+    const { cluster, source, clock } = this.access;
+    const parts = this.unsearched(search);
+    const listed = this.streams.all.map(({ stream }) => stream.name);
+    const names = listed.filter((name) => mayFindIn(search, name));
+    const { events, unread, failure, isCapped } = await searchLogs(
+      source(),
+      {
+        cluster,
+        query: { where: { ...search, time: allTimes } },
+        streams: asksFor(search, 'hsm') ? names : undefined,
+        range: allTime,
+        parts: names.length === 0 ? [] : parts,
+      },
+      { clock, random: Math.random, signal, onProgress },
+    );
+    signal.throwIfAborted();
+    this.streams.logs.addMixed(events.map((event) => [event.stream, event]));
+    const done = parts.flatMap((part) => uncovered(part, unread));
+    this.searched.set(withoutTime(search), [...this.searchedFor(search), ...done]);
+    if (isCapped) this.capped.add(search.text);
+    if (failure !== undefined) throw failure;
+  }
+
+  private searchedFor(search: Search): readonly TimeRange[] {
+    return this.searched.get(withoutTime(search)) ?? [];
+  }
+
+  private unsearched(search: Search): readonly TimeRange[] {
+    const { streams } = this;
+    return streams
+      .unread(searchableRange(searchedRange(search.time)), chosenBy(search, streams.all))
+      .flatMap((part) => uncovered(part, this.searchedFor(search)));
+  }
+}

@@ -1,0 +1,55 @@
+import * as l10n from '@vscode/l10n';
+import type { LogStream } from '../logGroup';
+import { seemsActiveSince } from '../logSource';
+import type { TimeRange } from '../timeRange';
+import { fewStreams } from './fetchPlan';
+import { smallStreams, type SmallStreamsOptions } from './smallStreams';
+
+/** If the log group cannot be searched, so many idle streams are asked one by one. */
+const maxUnknown = 20;
+
+export interface ActiveStreams {
+  /** They have events in the range, or are likely to get some. */
+  readonly active: readonly LogStream[];
+  /** They seem idle, but only a request of their own can show it. */
+  readonly unknown: readonly LogStream[];
+  /** Says so if there are more of those than should be asked. */
+  readonly unasked: string | undefined;
+}
+
+/** Finds the streams that are worth reading in a range, without a request for each that has ended. */
+export async function activeStreams(
+  listed: readonly LogStream[],
+  range: TimeRange,
+  options: SmallStreamsOptions,
+): Promise<ActiveStreams> {
+  const lastOf = (one: LogStream): number => one.lastEventTime ?? one.creationTime ?? 0;
+  const newestFirst = listed.toSorted((one, other) => lastOf(other) - lastOf(one));
+  const active: LogStream[] = [];
+  const idle = new Set<LogStream>();
+  for (const stream of newestFirst) {
+    const isLikely = active.length < fewStreams && seemsActiveSince(stream, range.from);
+    if (isLikely || lastOf(stream) >= range.from) active.push(stream);
+    else idle.add(stream);
+  }
+  const wanted = Array.from(idle, (stream) => ({ stream, range }));
+  for await (const batch of smallStreams(wanted, options, wanted.length)) {
+    for (const { wanted: one, events } of batch) {
+      idle.delete(one.stream);
+      if (events.length > 0) active.push(one.stream);
+    }
+  }
+  const rest = [...idle];
+  const next = rest[maxUnknown];
+  const unasked =
+    next &&
+    l10n.t(
+      'Streams that have been idle since {0} or longer are not asked for new events: {1}. {2}',
+      new Date(lastOf(next)).toISOString().slice(0, 10),
+      rest.length - maxUnknown,
+      options.source.isSearchDenied === true
+        ? l10n.t('Allow logs:FilterLogEvents to include them.')
+        : l10n.t('The search of the log group did not finish.'),
+    );
+  return { active, unknown: rest.slice(0, maxUnknown), unasked };
+}

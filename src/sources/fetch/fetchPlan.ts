@@ -1,0 +1,44 @@
+/**
+ * Decides how the streams of a log group are asked for events. Does no I/O.
+ *
+ * The times in the list of streams can lag without a limit (CloudWatch Logs API Reference,
+ * LogStream). So they choose the kind of request, and never whether there is one.
+ */
+import { groupedBy } from '../../log/maps';
+import type { KnownStream } from '../logGroup';
+import { maxStreamNames } from '../logSource';
+import { spanOf, type TimeRange } from '../timeRange';
+
+/** So many streams are asked one by one, which takes about two requests each. */
+export const fewStreams = 4;
+
+/** A range of a stream that has to be asked for. */
+export interface WantedRange {
+  readonly stream: KnownStream;
+  readonly range: TimeRange;
+  /** Whether it is cached and probably unchanged. A longer range would fetch its events again. */
+  readonly isCached?: boolean;
+}
+
+/**
+ * Groups the streams that probably have little to give, to be asked with one request. The quietest
+ * come first. A stream that is in no batch is asked by itself.
+ */
+export function planBatches<Wanted extends WantedRange>(
+  wanted: readonly Wanted[],
+): readonly (readonly Wanted[])[] {
+  const lastOf = ({ stream }: Wanted): number => stream.lastEventTime ?? 0;
+  const sorted = wanted.toSorted((one, other) => lastOf(one) - lastOf(other));
+  return [...groupedBy(sorted, ({ isCached }) => isCached).values()].flatMap((alike) => {
+    const { from } = spanOf(alike.map(({ range }) => range));
+    const quiet = alike.filter((one) => lastOf(one) < from);
+    const others = alike.slice(quiet.length);
+    return [quiet, others].filter(({ length }) => length > fewStreams).flatMap(inBatches);
+  });
+}
+
+function inBatches<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
+  return Array.from({ length: Math.ceil(items.length / maxStreamNames) }, (_, batch) =>
+    items.slice(batch * maxStreamNames, (batch + 1) * maxStreamNames),
+  );
+}

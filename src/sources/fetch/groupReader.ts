@@ -1,0 +1,199 @@
+import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../log/maps';
+import { inOrder } from '../eventOrder';
+import { HumanError } from '../humanError';
+import type { KnownStream, StoredEvent } from '../logGroup';
+import type { Spool } from '../spool/spool';
+import { isFileGone, mapFiles } from '../spool/spoolFiles';
+import type { TimeRange } from '../timeRange';
+import type { ReadSoFar } from './fetchMessages';
+import type { CoveredRange } from './gap';
+import type { FetchTarget } from './lanePlan';
+import { type LateOptions, lateParts, pageEvents } from './lateParts';
+import { type FetchOptions, RangeFetch, type Unread } from './rangeFetch';
+import type { StreamFolders } from './streamFolders';
+
+/** VS Code does not expose documents over 50 MB to extensions. */
+const maxCharacters = 48_000_000;
+/** `prefetch` shares so many events among its streams, and skips those with more cached bytes. */
+const prefetchedEvents = 100_000;
+const prefetchedBytes = 1 << 20;
+
+export interface GroupRequest extends Pick<LateOptions, 'again' | 'isThorough'> {
+  readonly streams: readonly KnownStream[];
+  readonly range: TimeRange;
+  /** Aborts requests immediately. Fetched events are kept. */
+  readonly signal?: AbortSignal;
+  /** Receives the sums of the whole reading. */
+  readonly onProgress?: (progress: ReadSoFar) => void;
+}
+
+export interface GroupRead {
+  /** By the name of their stream, oldest first. */
+  readonly events: ReadonlyMap<string, readonly StoredEvent[]>;
+  readonly unread: readonly Unread[];
+  /** Why the fetch failed, even if cached events cover the range. */
+  readonly failure: HumanError | undefined;
+  /** Whether the range was too large for a document. `unread` lists what is missing. */
+  readonly isTooLong: boolean;
+}
+
+/**
+ * One reading of a log group through the window's cache, in which nothing is asked for twice.
+ * Throws only spool errors.
+ */
+export class GroupReader {
+  private readonly written = new Set<string>();
+  private readonly failures = new Map<string, HumanError>();
+  private readonly found = new Map<KnownStream, Promise<string>>();
+  private sum: ReadSoFar = { events: 0, pages: 0 };
+
+  constructor(
+    readonly folders: StreamFolders,
+    private readonly options: Pick<FetchOptions, 'source' | 'clock' | 'random'> & {
+      readonly spool: Spool;
+    },
+  ) {}
+
+  /**
+   * Caches each stream's newest page of a range. That is all of a small stream, which then needs no
+   * request for each slice of time. `read` reports any failure.
+   */
+  prefetch(request: GroupRequest): Promise<void> {
+    const { streams, range } = request;
+    return this.using(streams, { from: range.to, to: range.to }, async (all) => {
+      const small = all.filter(({ spool }) => spool.bytes < prefetchedBytes);
+      const newest = Math.min(pageEvents, Math.ceil(prefetchedEvents / small.length));
+      const fetching = await this.fetchOf(small, request, newest);
+      await this.run(fetching, request);
+      for (const { stream, failure } of fetching.targets)
+        if (failure !== undefined) this.failures.set(stream.name, failure);
+    });
+  }
+
+  read(request: GroupRequest): Promise<GroupRead> {
+    const { streams, range } = request;
+    return this.using(streams, range, async (targets) => {
+      const fetching = await this.fetchOf(targets, request);
+      const isStopped = await this.run(fetching, request);
+      // Events and gaps are taken together, as others may be writing to the streams.
+      const { missing, events, cut } = await despiteEviction(targets, async () => ({
+        missing: fetching.unread,
+        ...(await fitting(targets, range)),
+      }));
+      const { failure } = fetching;
+      const isTooLong = isStopped || cut.length > 0;
+      if (!isTooLong) return { events, unread: missing, failure, isTooLong };
+      // The range was read at several points at once, so report each gap.
+      const isCut = (part: Unread): boolean =>
+        cut.some(
+          ({ stream, range: { from } }) => stream === part.stream && from <= part.range.from,
+        );
+      const unread = [...missing.filter((part) => !isCut(part)), ...cut].map((part) => ({
+        ...part,
+        reason: part.reason ?? tooLong(),
+      }));
+      return { events, unread, failure, isTooLong };
+    });
+  }
+
+  /** @param readAt request time by the service's clock, in Unix ms */
+  keep(stream: KnownStream, { events, range }: CoveredRange, readAt: number): Promise<void> {
+    return this.using([stream], range, async ([target]) => {
+      await target?.spool.add(inOrder(events), range, readAt);
+      await this.options.spool.makeRoom();
+    });
+  }
+
+  private async fetchOf(
+    targets: readonly FetchTarget[],
+    { range, again, isThorough, signal }: GroupRequest,
+    newest?: number,
+  ): Promise<RangeFetch> {
+    const { written, failures, options } = this;
+    const streams = await despiteEviction(targets, () =>
+      mapFiles(targets, async ({ stream, spool }) => ({
+        stream,
+        spool,
+        failure: failures.get(stream.name),
+        ...(await lateParts(stream, spool, range, { written, again, isThorough })),
+      })),
+    );
+    return new RangeFetch({ ...options, streams, range, written, newest, signal });
+  }
+
+  /** @returns whether it was stopped for its size */
+  private async run(fetching: RangeFetch, { onProgress }: GroupRequest): Promise<boolean> {
+    const before = this.sum;
+    for await (const { events, pages, characters } of fetching.run()) {
+      this.sum = { events: before.events + events, pages: before.pages + pages };
+      if (pages > 0) onProgress?.(this.sum);
+      if (characters > maxCharacters) return true;
+    }
+    return false;
+  }
+
+  /** Protects a range of the streams from eviction while `work` runs. */
+  private async using<Result>(
+    streams: readonly KnownStream[],
+    range: TimeRange,
+    work: (targets: readonly FetchTarget[]) => Promise<Result>,
+  ): Promise<Result> {
+    const { spool: disk } = this.options;
+    const targets = await mapFiles(streams, async (stream) => {
+      const folder = await getOrAdd(this.found, stream, () => this.folders.folderOf(stream));
+      // On a full disk, what is cached must stay readable. Writing events reports the cause.
+      await this.folders.label(folder, stream).catch(() => undefined);
+      return { stream, spool: await disk.openFolder(folder, range) };
+    });
+    try {
+      return await work(targets);
+    } finally {
+      // Cleanup writes too and can fail on a full disk, but we already have the result.
+      await mapFiles(targets, ({ spool }) => disk.sweep(spool).catch(() => undefined));
+      for (const { spool } of targets) disk.release(spool, range);
+    }
+  }
+}
+
+/** Reads a second time if another window has evicted a segment meanwhile. */
+async function despiteEviction<Result>(
+  targets: readonly FetchTarget[],
+  read: () => Promise<Result>,
+): Promise<Result> {
+  try {
+    return await read();
+  } catch (error) {
+    if (!isFileGone(error)) throw error;
+    await mapFiles(targets, ({ spool }) => spool.refresh());
+    return read();
+  }
+}
+
+/** As many events as a document can show, and the parts that were cut off. */
+async function fitting(
+  targets: readonly FetchTarget[],
+  range: TimeRange,
+): Promise<Pick<GroupRead, 'events'> & { readonly cut: readonly Unread[] }> {
+  const events = new Map<string, StoredEvent[]>();
+  let characters = 0;
+  const cut = await mapFiles(targets, async ({ stream, spool }): Promise<Unread | []> => {
+    const own = getOrAdd(events, stream.name, () => []);
+    for await (const batch of spool.events(range)) {
+      for (const event of batch) {
+        characters += event.message.length;
+        if (characters > maxCharacters)
+          return { stream, range: { ...range, from: event.timestamp }, reason: undefined };
+        own.push(event);
+      }
+    }
+    return [];
+  });
+  return { events, cut: cut.flat() };
+}
+
+function tooLong(): HumanError {
+  return new HumanError(
+    l10n.t('The range has more than the 48 MB that a document can show. Choose a shorter one.'),
+  );
+}

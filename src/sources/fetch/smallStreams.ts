@@ -1,0 +1,90 @@
+/** Reads many small or idle streams with a few requests to their log group. */
+import { addTo } from '../../log/maps';
+import type { Clock } from '../clock';
+import { charactersOf, inOrder } from '../eventOrder';
+import { HumanError } from '../humanError';
+import type { StoredEvent } from '../logGroup';
+import type { LogSource } from '../logSource';
+import { spanOf } from '../timeRange';
+import { planBatches, type WantedRange } from './fetchPlan';
+import { inside } from './gap';
+
+/** A stream with more characters is read faster by itself. This also bounds a batch's memory. */
+const maxCharacters = 200_000;
+/** What a failure costs in requests, with the SDK's retries. */
+const failedRequests = 4;
+
+export interface SmallStreamsOptions {
+  readonly source: LogSource;
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+}
+
+/** All events of a wanted range. */
+export interface SmallStream<Wanted> {
+  readonly wanted: Wanted;
+  readonly events: readonly StoredEvent[];
+  /** When the first request was sent, in Unix ms. */
+  readonly askedAt: number;
+}
+
+/**
+ * Yields the streams that could be read together, a batch at a time. The caller asks the others one
+ * by one: they are large, or the log group could not be searched.
+ * @param spareRequests how many requests may turn out to have been in vain
+ */
+export async function* smallStreams<Wanted extends WantedRange>(
+  all: readonly Wanted[],
+  options: SmallStreamsOptions,
+  spareRequests = 8,
+): AsyncGenerator<readonly SmallStream<Wanted>[]> {
+  const budget = { requests: spareRequests };
+  for (const batch of planBatches(all)) {
+    const read = await readBatch(batch, options, budget);
+    // Each of these streams would have taken a request of its own.
+    budget.requests += read.length;
+    yield read;
+  }
+}
+
+/** Only a search that has ended proves anything, because emulators do not sort their pages. */
+async function readBatch<Wanted extends WantedRange>(
+  batch: readonly Wanted[],
+  options: SmallStreamsOptions,
+  budget: { requests: number },
+): Promise<readonly SmallStream<Wanted>[]> {
+  const { source, clock, signal } = options;
+  const cluster = batch[0]?.stream.cluster;
+  if (cluster === undefined || source.search === undefined) return [];
+  if (source.isSearchDenied === true || budget.requests <= 0) return [];
+  const askedAt = clock.now();
+  const found = new Map<string, StoredEvent[]>();
+  const foundIn = ({ stream }: Wanted): readonly StoredEvent[] => found.get(stream.name) ?? [];
+  const pages = source.search(cluster, {
+    pattern: '',
+    range: spanOf(batch.map(({ range }) => range)),
+    streams: batch.map(({ stream }) => stream.name),
+    isOldestFirst: true,
+    signal,
+  });
+  try {
+    for await (const { items, next } of pages) {
+      budget.requests--;
+      for (const { stream, timestamp, message } of items)
+        addTo(found, stream, { timestamp, message });
+      if (next === undefined) break;
+      const small = batch.filter((one) => charactersOf(foundIn(one)) <= maxCharacters);
+      if (small.length < batch.length || budget.requests <= 0)
+        return await readBatch(small, options, budget);
+    }
+  } catch (error) {
+    // If the cause lasts, the streams' own requests report it.
+    if (!(error instanceof HumanError)) throw error;
+    budget.requests -= failedRequests;
+    return [];
+  }
+  return batch.map((wanted) => {
+    const events = inOrder(inside(foundIn(wanted), wanted.range.from, wanted.range.to));
+    return { wanted, events, askedAt };
+  });
+}

@@ -1,0 +1,166 @@
+import * as l10n from '@vscode/l10n';
+import { groupedBy } from '../../log/maps';
+import { printable } from '../../log/text/printable';
+import { accountOf, groupName } from '../cloudwatch/arn';
+import { HumanError } from '../humanError';
+import type { Cluster, KnownStream, LogStream } from '../logGroup';
+import type { LogSource } from '../logSource';
+import { folderName, type Spool } from '../spool/spool';
+import { groupKey, type StreamLabel } from '../spool/streamLabel';
+import { allTime, endOfTime, type TimeRange } from '../timeRange';
+
+export interface FolderOptions {
+  readonly source: LogSource;
+  readonly cluster: Cluster;
+  /**
+   * The user's settings that lead to a stream. They name its folder in caches up to 0.4.0, and if
+   * the stream cannot be listed.
+   */
+  readonly alias: (stream: KnownStream) => readonly string[];
+}
+
+/** A stream that the cache has, and the log group no longer does. */
+export interface DeletedStream {
+  readonly stream: string;
+  readonly sentence: string;
+  /** Whether the retention period shows that it had no events left. */
+  readonly hasExpired: boolean;
+}
+
+type LabelledFolder = readonly [folder: string, label: StreamLabel];
+
+/**
+ * Finds the cached streams of a log group, in the window and with `--cache`. A stream is known by
+ * its ARN, its creation time and the endpoint of CloudWatch Logs.
+ */
+export class StreamFolders {
+  private readonly byStream: ReadonlyMap<string, readonly LabelledFolder[]>;
+
+  /** @param labels has every folder of the cache */
+  private constructor(
+    private readonly disk: Spool,
+    private readonly options: FolderOptions,
+    private readonly group: readonly [region: string, endpoint: string, logGroup: string],
+    private readonly labels: Map<string, StreamLabel | undefined>,
+  ) {
+    const labelled = [...labels].filter(
+      (one): one is [string, StreamLabel] => one[1] !== undefined,
+    );
+    this.byStream = groupedBy(labelled, ([, { name }]) => name);
+  }
+
+  static async of(disk: Spool, options: FolderOptions): Promise<StreamFolders> {
+    const { source, cluster } = options;
+    const { region = '', endpoint = '' } = (await source.service?.()) ?? {};
+    const group = [region, endpoint, groupName(cluster.logGroup)] as const;
+    return new StreamFolders(disk, options, group, await disk.labels());
+  }
+
+  /** The name of a stream's folder, which need not exist yet. */
+  async folderOf(stream: KnownStream): Promise<string> {
+    const { name, creationTime } = stream;
+    const alias = folderName(this.options.alias(stream));
+    const named = (this.byStream.get(name) ?? []).filter(([, label]) => this.isOfGroup(label));
+    if (creationTime === undefined) {
+      const [newest] = named
+        .filter(([, { aliases }]) => aliases.includes(alias))
+        .sort(([, one], [, other]) => (other.creationTime ?? 0) - (one.creationTime ?? 0));
+      return newest?.[0] ?? alias;
+    }
+    const own = named.filter((one) => holds(one, stream)).map(([folder]) => folder);
+    if (own.includes(alias)) return alias;
+    // Without a label, only its age tells a folder from that of a predecessor.
+    const isUnlabelled = this.labels.has(alias) && this.labels.get(alias) === undefined;
+    if (isUnlabelled && (await this.disk.peek(alias)).readAt(allTime) >= creationTime) return alias;
+    return own[0] ?? folderOfIdentity(this.group, stream);
+  }
+
+  /** Records whose a folder is, and any new lapse. Returns all its lapses. */
+  async label(
+    folder: string,
+    stream: KnownStream,
+    lapse?: TimeRange,
+  ): Promise<readonly TimeRange[]> {
+    const { name, arn = '', creationTime } = stream;
+    const saved = this.labels.get(folder);
+    const aliases = [...new Set(saved?.aliases).add(folderName(this.options.alias(stream)))];
+    const lapses = (saved?.lapses ?? []).concat(lapse ?? []);
+    const isNew = creationTime !== undefined && aliases.length !== saved?.aliases.length;
+    if (isNew || lapse !== undefined) {
+      const label = { group: JSON.stringify(this.group), name, arn, creationTime, aliases, lapses };
+      await this.disk.writeLabel(folder, label);
+      this.labels.set(folder, label);
+    }
+    return lapses;
+  }
+
+  /** Whether the cache has a stream only as it was read through another endpoint. */
+  isElsewhere(stream: KnownStream): boolean {
+    const own = this.byStream.get(stream.name)?.filter((one) => holds(one, stream)) ?? [];
+    return own.length > 0 && !own.some(([, label]) => this.isOfGroup(label));
+  }
+
+  /**
+   * A stream that was created again has a new folder, so its old one is found too.
+   * @param now Unix ms
+   */
+  async deleted(listed: readonly LogStream[], now: number): Promise<readonly DeletedStream[]> {
+    const accounts = new Set(listed.map(({ arn = '' }) => accountOf(arn)));
+    const streams = new Map(listed.map((stream) => [stream.name, stream]));
+    const deleted: DeletedStream[] = [];
+    let keptSince: number | undefined;
+    for (const one of [...this.byStream.values()].flat()) {
+      const [folder, label] = one;
+      const stream = streams.get(label.name);
+      if (!this.isOfGroup(label) || (stream !== undefined && holds(one, stream))) continue;
+      if (accounts.size > 0 && !accounts.has(accountOf(label.arn))) continue;
+      // An old label with several endpoints does not say whether one was that of CloudWatch Logs.
+      const key = groupKey(label);
+      const alias = this.options.alias({ cluster: this.options.cluster, name: label.name });
+      const isUnclear = this.group[1] === '' && key.length > this.group.length;
+      if (isUnclear && key.some((part, at) => part !== alias[at])) continue;
+      const spool = await this.disk.peek(folder);
+      const sentence = l10n.t(
+        'The log stream {0} was deleted after it was cached, and its old events are left out. They are still in {1}: keep that folder as evidence elsewhere, or delete it.',
+        printable(label.name, 64),
+        printable(spool.folder, 1024),
+      );
+      // A damaged folder cannot show it, and is not repaired, because it is evidence.
+      const last = await spool.lastTime(endOfTime).catch(() => Infinity);
+      keptSince ??= await this.keptSince(now);
+      const hasExpired = last === undefined || last < keptSince;
+      deleted.push({ stream: label.name, sentence, hasExpired });
+    }
+    return deleted;
+  }
+
+  /** Where the retention period begins, in Unix ms. An unknown one counts as unlimited. */
+  private async keptSince(now: number): Promise<number> {
+    const { source, cluster } = this.options;
+    const settings = await source.settings?.(cluster).catch((error: unknown) => {
+      if (!(error instanceof HumanError)) throw error;
+    });
+    return now + (source.clockAhead ?? 0) - (settings?.retentionDays ?? Infinity) * 86_400_000;
+  }
+
+  private isOfGroup(label: StreamLabel): boolean {
+    const [region, endpoint, logGroup] = this.group;
+    const key = groupKey(label);
+    return key[0] === region && key.at(-1) === logGroup && key.includes(endpoint);
+  }
+}
+
+function holds([folder, label]: LabelledFolder, stream: KnownStream): boolean {
+  return label.creationTime === undefined
+    ? folder === folderOfIdentity(groupKey(label), stream)
+    : label.creationTime === stream.creationTime && label.arn === (stream.arn ?? '');
+}
+
+function folderOfIdentity(group: readonly string[], stream: KnownStream): string {
+  return folderName([...group, ...identityOf(stream)]);
+}
+
+/** What tells a stream from others that have, or had, its name. */
+export function identityOf({ name, arn = '', creationTime = 0 }: KnownStream): readonly string[] {
+  return [name, arn, String(creationTime)];
+}

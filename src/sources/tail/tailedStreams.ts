@@ -1,0 +1,149 @@
+import { getOrAdd } from '../../log/maps';
+import type { Clock } from '../clock';
+import { activeStreams } from '../fetch/activeStreams';
+import { fewStreams } from '../fetch/fetchPlan';
+import { smallStreams } from '../fetch/smallStreams';
+import { HumanError } from '../humanError';
+import type { Cluster, LogStream } from '../logGroup';
+import { allStreams, type LogSource } from '../logSource';
+import { endOfTime } from '../timeRange';
+import { maxDelay } from './seenEvents';
+import { TailedStream } from './tailedStream';
+
+/** What to tail. */
+export interface TailScope {
+  readonly source: LogSource;
+  readonly cluster: Cluster;
+  /** Defaults to all streams, including new ones. */
+  readonly streams?: readonly string[] | undefined;
+  /**
+   * Returns the start time in Unix ms.
+   * @param now when the tail started, by the service's clock
+   */
+  readonly since: (now: number) => number;
+  /** Likewise the end time, exclusive. By default there is none. */
+  readonly until?: (now: number) => number;
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+}
+
+/** How often to look for new streams, in ms. */
+const listEvery = 60_000;
+/** How often idle streams are asked whether they have woken up, if that takes few requests. */
+const checkEvery = 10_000;
+/** How long after the end time its last events may take to arrive, in ms. */
+const deliveryMs = 10_000;
+
+/** A tail's streams, and which of them are worth a request. */
+export class TailedStreams {
+  /** Says which streams are not asked, if any. */
+  unasked: string | undefined;
+  private readonly streams = new Map<string, TailedStream>();
+  private listed: readonly LogStream[] = [];
+  private active: readonly string[];
+  /** By this machine's clock, in Unix ms. */
+  private readonly begun: number;
+  private readonly next = { list: -Infinity, check: -Infinity };
+  /** Idle streams have no unread events before this time, by the service's clock. */
+  private idleUntil = 0;
+
+  constructor(private readonly scope: TailScope) {
+    this.begun = scope.clock.now();
+    this.active = scope.streams ?? [];
+  }
+
+  /** The streams that may have events which no page has brought yet. */
+  get unconfirmed(): readonly TailedStream[] {
+    return [...this.streams.values()].filter(({ isUnconfirmed }) => isUnconfirmed);
+  }
+
+  /** Unix ms. */
+  get end(): number {
+    return this.scope.until?.(this.byService(this.begun)) ?? endOfTime;
+  }
+
+  hasEnded(): boolean {
+    return this.byService(this.scope.clock.now()) >= this.end + deliveryMs;
+  }
+
+  /**
+   * The streams to read now. After a transient failure, continues with the known ones.
+   * @param isThorough looks for new and woken streams even if that is not due
+   */
+  async due(isThorough: boolean): Promise<readonly TailedStream[]> {
+    const { clock, streams } = this.scope;
+    try {
+      if (streams === undefined && (isThorough || clock.now() >= this.next.check))
+        await this.check(isThorough);
+    } catch (error) {
+      const passes = error instanceof HumanError && error.nature === 'passing';
+      if (!passes || isThorough || this.streams.size === 0) throw error;
+    }
+    return [...new Set([...this.active.map((name) => this.named(name)), ...this.unconfirmed])];
+  }
+
+  /** Forgets an idle stream if it was deleted, and returns whether it was. Labs clear those out. */
+  async forgetDeleted({ stream: { name } }: TailedStream): Promise<boolean> {
+    const { source, cluster, signal } = this.scope;
+    if (this.active.includes(name)) return false;
+    this.listed = await allStreams(source, cluster, signal);
+    return this.listed.every((one) => one.name !== name) && this.streams.delete(name);
+  }
+
+  /**
+   * Gets or creates a stream.
+   * @param earlier how long before the tail's start a new one begins, in ms
+   */
+  named(name: string, earlier = 0): TailedStream {
+    const { cluster, clock } = this.scope;
+    return getOrAdd(
+      this.streams,
+      name,
+      () => new TailedStream({ cluster, name }, () => Math.max(0, this.begin - earlier), clock),
+    );
+  }
+
+  private async check(mustList: boolean): Promise<void> {
+    const { cluster, clock, signal, source } = this.scope;
+    const now = clock.now();
+    if (mustList || now >= this.next.list) {
+      this.listed = await allStreams(source, cluster, signal);
+      this.next.list = now + listEvery;
+    }
+    // Not before the list: `begin` depends on the clock skew from its response.
+    const from = Math.min(Math.max(this.begin - maxDelay, this.idleUntil), this.end - 1);
+    const range = { from, to: this.end };
+    const { active, unknown, unasked } = await activeStreams(this.listed, range, this.scope);
+    const added = active.filter(({ name }) => !this.streams.has(name));
+    if (this.idleUntil === 0) await this.preload(added);
+    // They had nothing at the last check, so even an event from before the start has just arrived.
+    else for (const { name } of added) this.named(name, maxDelay);
+    for (const { name } of [...active, ...unknown]) this.named(name).isUnconfirmed = true;
+    const recent = this.byService(now) - maxDelay;
+    if (unasked === undefined) this.idleUntil = recent;
+    const awake = [...active, ...unknown].filter(
+      ({ name, lastEventTime = 0 }) => Math.max(lastEventTime, this.named(name).last) >= recent,
+    );
+    this.active = [...active.slice(0, fewStreams), ...awake].map(({ name }) => name).sort();
+    this.unasked = unasked;
+    this.next.check = now + (unknown.length > fewStreams ? listEvery : checkEvery);
+  }
+
+  /** Fetches the backlogs of many small streams together. */
+  private async preload(streams: readonly LogStream[]): Promise<void> {
+    const range = { from: Math.max(0, this.begin - maxDelay), to: this.end };
+    const all = streams.map((stream) => ({ stream, range }));
+    for await (const batch of smallStreams(all, this.scope))
+      for (const { wanted, events } of batch) this.named(wanted.stream.name).preloaded = events;
+  }
+
+  /** Unix ms. Capped at the service's current time, as a future start would show nothing. */
+  private get begin(): number {
+    const now = this.byService(this.begun);
+    return Math.min(this.scope.since(now), now);
+  }
+
+  private byService(time: number): number {
+    return time + (this.scope.source.clockAhead ?? 0);
+  }
+}

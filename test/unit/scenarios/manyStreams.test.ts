@@ -1,0 +1,191 @@
+import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
+import { exploredLog } from '../../../src/answers/explorerModel/exploredLog';
+import { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
+import type { ClusterMemory } from '../../../src/answers/reading/clusterLogs';
+import { atOnce } from '../../../src/log/slices';
+import { systemClock } from '../../../src/sources/clock';
+import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
+import type { StoredEvent } from '../../../src/sources/logGroup';
+import { allStreams } from '../../../src/sources/logSource';
+import { tail, type TailOptions } from '../../../src/sources/tail/tail';
+import type { Endpoint } from '../../endpoint/server';
+import { ClusterTab, numberedEvent, numberedEvents } from '../../fixtures/clusterTab';
+import { EagerClock } from '../../fixtures/eagerClock';
+import { eagerRates } from '../../fixtures/eagerRates';
+import { labHsm } from '../../fixtures/labStreams';
+import { useGroupEndpoint } from '../cli/cloudwatch/groupEndpoint';
+import { type ScratchSpool, scratchSpool, stream } from '../sources/fetch/scratchSpool';
+
+const { cluster } = stream;
+const minute = 60_000;
+const day = 86_400_000;
+
+describe('a log group with several streams @slow', () => {
+  let endpoint: Endpoint;
+  let source: CloudWatchSource;
+  let scratch: ScratchSpool;
+  let now: number;
+  const served = useGroupEndpoint(cluster.logGroup, (started) => (endpoint = started));
+  beforeEach(async () => {
+    const connection = { name: 'test', region: 'us-east-1', endpoint: endpoint.url };
+    source = new CloudWatchSource(connection, { rates: eagerRates() });
+    scratch = await scratchSpool(systemClock);
+    now = Date.now();
+  });
+  afterEach(() => scratch.remove());
+
+  const seed = (hsm: number, events: readonly StoredEvent[]): void =>
+    endpoint.store.seed(cluster.logGroup, labHsm(hsm), events);
+  const tabOf = (search = '', memory: ClusterMemory = {}): ClusterTab =>
+    new ClusterTab({ source, cluster, spool: scratch.other(), clock: systemClock, memory }, search);
+  const denySearch = () =>
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'FilterLogEvents' });
+  const timesIn = (output: string): string[] => output.match(/usecs:\d+|"time":"[^"]+/g) ?? [];
+
+  /** The number of events that a minute of polling brings. */
+  async function polled(options: Pick<TailOptions, 'since' | 'onCurrent'>): Promise<number> {
+    const batches = tail({
+      ...options,
+      source,
+      cluster,
+      until: () => now + minute,
+      whyNotLive: () => 'It costs money.',
+      clock: new EagerClock(now),
+      signal: new AbortController().signal,
+    });
+    let events = 0;
+    for await (const { length } of batches) events += length;
+    return events;
+  }
+
+  /** Delivers an event of an ended stream at its first call. */
+  function waking(time: number): () => void {
+    const events = [numberedEvent(time, 3)];
+    return () => seed(100, events.splice(0));
+  }
+
+  /** Counts from the previous call. */
+  function assertRequests(most: number): void {
+    const { length } = endpoint.requests.splice(0);
+    assert.ok(length <= most, `${length} requests`);
+  }
+
+  describe('of which two are busy', () => {
+    const retired = `hsm:"${labHsm(0)}"`;
+    beforeEach(() => {
+      seed(0, numberedEvents(7, now - 200 * day, minute).toSpliced(3, 1));
+      seed(1, numberedEvents(8000, now - 2 * minute, minute));
+      seed(2, numberedEvents(4000, now - 2 * minute, 3 * minute));
+    });
+
+    it('shows a retired HSM with the first request, and no unread time while it loads', async () => {
+      const tab = tabOf(retired);
+      const seen: { count: number; notes: string }[] = [];
+      tab.onChange = () => seen.push({ count: tab.count(), notes: tab.notes });
+      await tab.read();
+      const first = endpoint.requests.find(({ operation }) => operation.endsWith('LogEvents'));
+      assert.ok(JSON.stringify(first?.input).includes(labHsm(0)));
+      assert.deepEqual([seen[0]?.count, tab.count()], [6, 12_006]);
+      assert.equal(seen.map(({ notes }) => notes).join(''), '');
+    });
+
+    it('shows the gap of a retired HSM, although the others are not read that far back', async () => {
+      const tab = await tabOf(retired, { allowance: 100_000 }).read();
+      assert.match(tab.notes, /^Not read in the other streams: before [\d :-]+\.$/);
+      const model = new ExplorerModel({ now: () => now, locale: 'en', zone: undefined });
+      atOnce(model.setLogs(tab.shown.logs.map(exploredLog), true, tab.shown));
+      model.setState({ ...model.facts.state, isReading: false, unread: tab.shown.unread ?? [] });
+      atOnce(model.explain());
+      atOnce(model.search(retired));
+      assert.match(JSON.stringify(model.overview.coverage.notes), /"1 missing"/);
+    });
+
+    it('opens from the cache after a delivery, and reloads an event that fills no gap', async () => {
+      await tabOf().read();
+      seed(1, [numberedEvent(now - 5 * day + 1, 9000), numberedEvent(now, 8000)]);
+      const listed = await allStreams(source, cluster);
+      const items = listed.map((one) => ({ ...one, lastIngestionTime: Date.now() }));
+      source.streams = () => Readable.from([{ items, hasMore: false }]);
+      const tab = await tabOf().read();
+      assert.equal(tab.count(), 12_007);
+      assert.equal((await tab.reload()).count(), 12_008);
+    });
+
+    it('is still tailed after the retired one is deleted', async () => {
+      const onCurrent = (): void =>
+        void endpoint.store.group(cluster.logGroup).streams.delete(labHsm(0));
+      assert.equal(await polled({ since: () => now - 2 * minute, onCurrent }), 2);
+    });
+
+    it('is tailed in time order, over several pages', async () => {
+      const times = timesIn((await served.run(['tail', '--since', '1y', '--until', '1m'])).output);
+      assert.equal(times.length, 12_006);
+      assert.deepEqual(times, times.toSorted());
+    });
+
+    it('reads the small ones among them together', async () => {
+      for (let hsm = 3; hsm < 60; hsm++) seed(hsm, numberedEvents(2, now - hsm * day, minute));
+      assert.equal(timesIn((await served.run(['fetch'])).output).length, 12_006 + 2 * 57);
+      assertRequests(25);
+    });
+  });
+
+  describe('that have all ended', () => {
+    const count = 120;
+    beforeEach(() => {
+      for (let hsm = 0; hsm < count; hsm++)
+        seed(hsm, numberedEvents(3, now - (hsm + 3) * day, hsm * day));
+    });
+
+    for (const [how, most] of [
+      ['a few requests', 20],
+      ['two requests each if it may not be searched', 2 * count + 20],
+    ] as const) {
+      it(`is read with ${how}, also again from a cache`, async () => {
+        if (most > 20) denySearch();
+        for (const search of [
+          `until:${new Date(now - 30 * day).toISOString()}`,
+          `hsm:"${labHsm(50)}"`,
+        ]) {
+          assert.equal((await tabOf(search).read()).count(), 3 * count);
+          assertRequests(most);
+        }
+        const cached = ['decode', '--format', 'ndjson', '--cache', scratch.folder];
+        for (const words of [['fetch'], cached, cached]) {
+          assert.equal(timesIn((await served.run(words)).output).length, 3 * count);
+          assertRequests(most);
+        }
+      });
+    }
+
+    it('has the new event of one that woke up, before the list shows it', async () => {
+      const tab = await tabOf().read();
+      seed(100, [numberedEvent(now - 5 * minute, 3)]);
+      assertRequests(20);
+      assert.equal((await tab.reload()).count(labHsm(100)), 4);
+      assertRequests(20);
+      for (const command of ['fetch', 'tail']) {
+        const { output } = await served.run([command, '--since', '1h', '--until', '1m']);
+        assert.equal(timesIn(output).length, 1, command);
+        assertRequests(20);
+      }
+    });
+
+    it('is polled for a minute without a request for each stream in each round', async () => {
+      assert.equal(await polled({ since: () => 0, onCurrent: waking(now) }), 3 * count + 1);
+      assertRequests(count + 60);
+    });
+
+    it('is polled for a late event from before the start, despite empty pages', async () => {
+      endpoint.faults.add({ kind: 'emptyPage' }, { operation: 'FilterLogEvents', next: 12 });
+      assert.equal(await polled({ since: () => now, onCurrent: waking(now - 20 * minute) }), 1);
+    });
+
+    it('says which streams a tail does not ask if it may not be searched', async () => {
+      denySearch();
+      const { complaints } = await served.run(['tail', '--since', '1h', '--until', '1m']);
+      assert.match(complaints, /not asked for new events: 100\..*logs:FilterLogEvents/);
+    });
+  });
+});
