@@ -17,6 +17,8 @@ export const testEnvironment = {
   seed: 'CLOUDHSM_TEST_SEED',
   /** How many innocent clusters the property test of the findings composes. */
   clusters: 'CLOUDHSM_TEST_CLUSTERS',
+  /** How many stories of a changing log group the property test of fetching plays. */
+  stories: 'CLOUDHSM_TEST_STORIES',
   /** If set, dist/ is up to date, and unit tests start its command line, which loads faster. */
   bundled: 'CLOUDHSM_TEST_BUNDLED',
   /** Comma-separated path prefixes to run in test/extension/ or test/window/. */

@@ -1,0 +1,225 @@
+/**
+ * Random steps of CloudWatch Logs and of a user. After each of the user's, what is shown equals what
+ * the service holds, or the difference is said.
+ */
+import assert from 'node:assert/strict';
+import * as path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import fc from 'fast-check';
+import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
+import { CachedStreams } from '../../../src/sources/fetch/cachedStreams';
+import { HumanError } from '../../../src/sources/humanError';
+import { allStreams } from '../../../src/sources/logSource';
+import { type Endpoint, startEndpoint } from '../../endpoint/server';
+import { appendStep, ChangingGroup, serviceStep, streamNames } from '../../fixtures/changingGroup';
+import { ClusterTab, type TabOptions } from '../../fixtures/clusterTab';
+import { EagerClock } from '../../fixtures/eagerClock';
+import { eagerRates } from '../../fixtures/eagerRates';
+import { useShortBackoff } from '../../fixtures/shortBackoff';
+import { testEnvironment } from '../../host/testEnvironment';
+import { until } from '../../host/until';
+import { runCommand } from '../cli/fakeIo';
+import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
+import { type ScratchSpool, scratchSpool, stream } from '../sources/fetch/scratchSpool';
+
+const { cluster } = stream;
+const region = 'us-east-1';
+const hour = 3_600_000;
+
+const userStep = fc.oneof(
+  fc.record({
+    user: fc.constant('open'),
+    search: fc.constantFrom('', 'hsm:"hsm-a"', 'hsm:"hsm-g"'),
+    /** The user switches tabs after so many requests, and comes back. */
+    leavesAfter: fc.option(fc.nat(8), { freq: 2 }),
+  }),
+  fc.record({ user: fc.constantFrom('reload', '--cache') }),
+  fc.record({ user: fc.constant('fetch'), back: fc.constantFrom(hour, 72 * hour, 9000 * hour) }),
+  fc.record({ user: fc.constant('live'), isPushed: fc.boolean(), meanwhile: appendStep }),
+);
+type UserStep = typeof userStep extends fc.Arbitrary<infer Step> ? Step : never;
+
+const story = fc.record({
+  streams: fc.constantFrom(1, 3, streamNames.length),
+  pageEvents: fc.constantFrom(3, 1000),
+  listLagMs: fc.constantFrom(0, hour, Infinity),
+  isSearchDenied: fc.boolean(),
+  rounds: fc.array(fc.tuple(fc.array(serviceStep, { maxLength: 5 }), userStep), {
+    minLength: 2,
+    maxLength: 8,
+  }),
+});
+
+/** Pauses take no time, except the one that guards against a silent Live Tail session. */
+class StoryClock extends EagerClock {
+  override sleep(ms: number, signal?: AbortSignal): Promise<void> {
+    return ms === 15_000 ? delay(ms, undefined, { signal }) : super.sleep(Math.ceil(ms), signal);
+  }
+}
+
+class User {
+  onRequest: () => void = () => undefined;
+  private tab: ClusterTab;
+
+  constructor(
+    private readonly endpoint: Endpoint,
+    private readonly group: ChangingGroup,
+    private readonly scratch: ScratchSpool,
+    private readonly options: TabOptions,
+  ) {
+    this.tab = new ClusterTab(options);
+  }
+
+  /** An error is a statement too. The user tries again, and that must not lose anything. */
+  async act(step: UserStep): Promise<void> {
+    try {
+      await this.attempt(step);
+    } catch (error) {
+      if (!(error instanceof HumanError) || error.nature !== 'passing') throw error;
+      await this.act(step.user === 'open' ? { user: 'reload' } : step);
+    }
+  }
+
+  private async attempt(step: UserStep): Promise<void> {
+    switch (step.user) {
+      case 'fetch':
+        return this.fetch(this.options.clock.now() - step.back);
+      case '--cache':
+        return this.cached();
+      case 'open':
+        await this.open(step.search, step.leavesAfter ?? Infinity);
+        break;
+      case 'reload':
+        await this.tab.reload();
+        break;
+      case 'live':
+        await this.live(step);
+    }
+    assert.deepEqual(this.unexpired(this.shown), this.group.holds());
+    assert.deepEqual(this.tab.shown.unread, []);
+    if (this.shown.length > this.group.holds().length) assert.match(this.tab.notes, /expired/);
+  }
+
+  private get shown(): string[] {
+    return this.tab.shown.logs.flatMap(({ origin, log }) =>
+      eventsIn(log.text).map((message) => `${origin} ${message}`),
+    );
+  }
+
+  private unexpired(events: readonly string[]): string[] {
+    const { expired } = this.group;
+    return events.filter((event) => !expired.includes(event)).sort();
+  }
+
+  /** In a new window, with the cache of the earlier ones. */
+  private async open(search: string, leavesAfter: number): Promise<void> {
+    this.tab = new ClusterTab({ ...this.options, spool: this.scratch.other() }, search);
+    const leaving = new AbortController();
+    let left = leavesAfter;
+    this.onRequest = () => {
+      if (left-- === 0) leaving.abort();
+    };
+    await this.tab.read(leaving.signal).catch((error: unknown) => {
+      if (!leaving.signal.aborted) throw error;
+    });
+    if (leaving.signal.aborted) await this.tab.read();
+  }
+
+  private async live({ isPushed, meanwhile }: Extract<UserStep, { user: 'live' }>): Promise<void> {
+    const { tab, group } = this;
+    const off = new AbortController();
+    const audience = { isAsked: () => isPushed, isShown: () => true };
+    const following = tab.logs.follow(audience, tab.show, off.signal);
+    try {
+      await tab.read();
+      group.apply(meanwhile);
+      const hasAll = (): boolean => this.unexpired(this.shown).length >= group.holds().length;
+      await Promise.race([following, until('the new events', hasAll)]);
+    } finally {
+      off.abort();
+      await following;
+    }
+  }
+
+  private async fetch(since: number): Promise<void> {
+    const words = ['fetch', cluster.logGroup, '--since', new Date(since).toISOString()];
+    const connection = ['--region', region, '--endpoint', this.endpoint.url];
+    const { code, output, complaints } = await runCommand([...words, ...connection], {});
+    const expected = this.group.holds(since).map((event) => event.replace(/^\S+ /, ''));
+    if (code === 0) assert.deepEqual(eventsIn(output).sort(), expected.sort());
+    else assert.match(complaints, /throttl|limit|too many/i);
+  }
+
+  private async cached(): Promise<void> {
+    const listed = await allStreams(this.options.source, cluster);
+    const cache = new CachedStreams({
+      ...this.options,
+      folder: path.join(this.scratch.folder, 'own'),
+      key: [region, this.endpoint.url],
+      streams: listed,
+      listed,
+      random: () => 0.5,
+      tell: () => undefined,
+    });
+    const read: string[] = [];
+    for await (const events of cache.events())
+      read.push(...events.map(({ stream: { name }, event }) => `${name} ${event.message}`));
+    assert.deepEqual([this.unexpired(read), cache.unread], [this.group.holds(), []]);
+  }
+}
+
+function eventsIn(text: string): string[] {
+  return text.match(/Time: [^]*?MINIMAL_LOG_ENTRY \(0\)/g) ?? [];
+}
+
+describe('a log group that changes', () => {
+  let awsFiles: AwsFiles;
+  before(async () => {
+    awsFiles = await makeAwsFiles();
+    awsFiles.setEnvironment({ AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE', AWS_SECRET_ACCESS_KEY: 'secret' });
+  });
+  after(() => awsFiles.remove());
+  useShortBackoff();
+
+  const isShownWhole = fc.asyncProperty(story, async ({ rounds, ...service }) => {
+    const clock = new StoryClock(Date.UTC(2024, 5, 1));
+    const endpoint = await startEndpoint({
+      clock: {
+        now: () => clock.now(),
+        sleep: (ms, signal) => delay(2).then(() => clock.sleep(ms, signal)),
+      },
+      listLagMs: service.listLagMs,
+      pageLimits: { events: service.pageEvents },
+      onRequest: () => user.onRequest(),
+    });
+    if (service.isSearchDenied)
+      endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'FilterLogEvents' });
+    const scratch = await scratchSpool(clock);
+    const group = new ChangingGroup(endpoint, cluster.logGroup, clock);
+    const connection = { name: 'test', region, endpoint: endpoint.url };
+    const source = new CloudWatchSource(connection, { rates: eagerRates() });
+    const options = { source, cluster, clock, spool: scratch.spool, memory: {} };
+    const user: User = new User(endpoint, group, scratch, options);
+    try {
+      for (const name of streamNames.slice(0, service.streams))
+        group.apply({ kind: 'append', stream: name, count: 2, apart: 1000 });
+      for (const [changes, step] of rounds) {
+        for (const change of changes) group.apply(change);
+        await user.act(step);
+      }
+    } finally {
+      await Promise.all([endpoint.stop(), scratch.remove()]);
+    }
+  });
+
+  const numRuns = 20;
+  const { seed = 0 } = fc.readConfigureGlobal();
+  for (
+    let done = 0;
+    done < Number(process.env[testEnvironment.stories] ?? numRuns);
+    done += numRuns
+  ) {
+    it(`is shown whole in stories ${done + 1} to ${done + numRuns} @slow`, () =>
+      fc.assert(isShownWhole, { numRuns, seed: seed + done }));
+  }
+});
