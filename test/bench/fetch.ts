@@ -5,7 +5,7 @@ import { devNull } from 'node:os';
 import * as path from 'node:path';
 import { temporaryFolder } from '../host/temporaryFolder';
 import type { FetchRun } from './fetchStream';
-import { streamOfBench } from './fetchStream';
+import { labStreams, streamOfBench } from './fetchStream';
 import { amount, median } from './measure';
 import { countWords, printReport, runBench, timeWords, type Figure } from './report';
 
@@ -56,7 +56,15 @@ async function requestsOf({ child }: Served): Promise<number> {
   return requests;
 }
 
-type Reader = 'parallel' | 'serial' | 'first' | 'request';
+type Reader =
+  | 'parallel'
+  | 'serial'
+  | 'first'
+  | 'request'
+  | 'firstRows'
+  | 'sdkPage'
+  | 'lab'
+  | 'sdkLab';
 
 /** @param expected the event count; omit for single-page readers */
 function readOnce(kind: Reader, { url }: Served, expected?: number): FetchRun {
@@ -101,6 +109,37 @@ async function cacheFigure(served: Served): Promise<Figure> {
   } finally {
     await folder.remove();
   }
+}
+
+function firstRowsFigure(served: Served): Figure {
+  const runs = Array.from({ length: pageRounds }, () => ({
+    ours: readOnce('firstRows', served).ms,
+    page: readOnce('sdkPage', served).ms,
+  }));
+  const ms = median(runs.map(({ ours }) => ours));
+  const pageMs = median(runs.map(({ page }) => page));
+  return {
+    what: 'First rows of one stream of a busy cluster',
+    measured: timeWords(ms),
+    beside: { what: 'one page with the SDK', measured: timeWords(pageMs), ratio: ms / pageMs },
+    goal: { words: 'at most 1.5 times', met: ms / pageMs <= 1.5 },
+  };
+}
+
+async function labFigure(served: Served): Promise<Figure> {
+  const run = async (kind: Reader) => {
+    const before = await requestsOf(served);
+    const { ms } = readOnce(kind, served, 6 * labStreams);
+    return { ms, words: `${(await requestsOf(served)) - before} requests, ${timeWords(ms)}` };
+  };
+  const ours = await run('lab');
+  const loop = await run('sdkLab');
+  return {
+    what: `${labStreams} small streams in the explorer`,
+    measured: ours.words,
+    beside: { what: 'an SDK loop over them', measured: loop.words, ratio: ours.ms / loop.ms },
+    goal: { words: 'no slower', met: ours.ms <= loop.ms },
+  };
 }
 
 const place = ['--log-group-name', streamOfBench.cluster.logGroup];
@@ -256,6 +295,8 @@ async function fetchBench(): Promise<void> {
           goal: { words: `at most ${maxGrowth} times`, met: peak / small.peak <= maxGrowth },
         },
         await cacheFigure(served),
+        firstRowsFigure(fewer),
+        await labFigure(fewer),
       ],
     );
   } finally {

@@ -2,8 +2,9 @@
  * Runs the fetch benchmark's endpoint in its own process. Takes an event count and reports its URL.
  */
 import { startEndpoint } from '../endpoint/server';
+import { labEntries, labHsm } from '../fixtures/labStreams';
 import { auditEvents } from './fixtures/auditLog';
-import { streamOfBench } from './fetchStream';
+import { busyCluster, labCluster, labStreams, streamOfBench } from './fetchStream';
 
 const usecs = /usecs:\s*(\d+)/;
 
@@ -23,6 +24,14 @@ async function serve(count: number): Promise<void> {
     events.push({ timestamp: Math.floor(Number(usecs.exec(message)?.[1]) / 1000), message });
   }
   endpoint.store.seed(streamOfBench.cluster.logGroup, streamOfBench.name, events);
+  for (const hsm of [0, 1, 2]) {
+    const own = events.filter((_, at) => at % 3 === hsm);
+    endpoint.store.seed(busyCluster.logGroup, labHsm(hsm), own);
+  }
+  for (let hsm = 0; hsm < labStreams; hsm++) {
+    const begin = Date.now() - (hsm + 1) * 86_400_000;
+    endpoint.store.seed(labCluster.logGroup, labHsm(hsm), labEntries(begin));
+  }
   const bytes = events.reduce((sum, { message }) => sum + Buffer.byteLength(message) + 26, 0);
   process.on('message', () => process.send?.({ requests: endpoint.requests.length }));
   process.on('disconnect', () => process.exit());

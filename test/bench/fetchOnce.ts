@@ -17,6 +17,7 @@ import { Spool } from '../../src/sources/spool/spool';
 import { nodeSpoolFiles } from '../../src/sources/spool/spoolFiles';
 import { allTime } from '../../src/sources/timeRange';
 import { decodedText } from '../fixtures/decodedText';
+import { groupReaders } from './fetchGroups';
 import { type FetchRun, streamOfBench } from './fetchStream';
 
 /** The work from clicking a stream to having its decoded text. */
@@ -119,6 +120,8 @@ async function run(kind: string, endpoint: string): Promise<FetchRun> {
   const source = new CloudWatchSource(connection);
   // Preload the SDK, which costs both readers the same.
   await source.clusters()[Symbol.asyncIterator]().next();
+  const ofGroup = await groupReaders[kind]?.(source, endpoint);
+  if (ofGroup !== undefined) return { ...ofGroup, peak };
   const start = process.hrtime.bigint();
   const events = (await readers[kind]?.(source)) ?? 0;
   return { ms: took ?? since(start), events, peak };

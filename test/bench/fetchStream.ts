@@ -1,9 +1,14 @@
-import type { StreamName } from '../../src/sources/logGroup';
+import { clusterAt, type StreamName } from '../../src/sources/logGroup';
+import { amount } from './measure';
 
 export const streamOfBench: StreamName = {
   cluster: { logGroup: '/aws/cloudhsm/cluster-bench', name: 'cluster-bench', arn: undefined },
   name: 'hsm-bench',
 };
+
+export const busyCluster = clusterAt('/aws/cloudhsm/cluster-busy');
+export const labCluster = clusterAt('/aws/cloudhsm/cluster-lab');
+export const labStreams = amount(400, 6);
 
 export interface FetchRun {
   readonly ms: number;
