@@ -19,7 +19,7 @@ describe('the endpoint and the AWS command line @slow', () => {
     } catch {
       this.skip();
     }
-    endpoint = await startEndpoint();
+    endpoint = await startEndpoint({ listLagMs: 0 });
   });
   // Undefined where the tests were skipped.
   after(() => (endpoint as Endpoint | undefined)?.stop());
