@@ -37,7 +37,7 @@ export function tailNotes({ audience, state, late }: TailStatus): readonly Note[
     notes.push(
       remark(
         l10n.t(
-          'Polling. {0} For events that are over an hour late, run Reload Events.',
+          'Polling. {0} For events that are over an hour late, click Reload Events.',
           printable(state.reason ?? '', 400),
         ),
         resume,
@@ -108,9 +108,19 @@ export function contextNotes(unread: readonly TimeRange[]): readonly Note[] {
 
 /** Says how the cached events differ from those in CloudWatch. */
 export function cacheNotes({ deleted, hasExpired }: ClusterStreams): readonly Note[] {
-  const notes = deleted.slice(0, 1).map(({ sentence }) => warning(sentence));
-  if (deleted.length > 1)
-    notes.push(warning(l10n.t('Other deleted streams in the cache: {0}.', deleted.length - 1)));
+  const notes: Note[] = [];
+  const [first] = deleted;
+  if (first !== undefined) {
+    const text =
+      deleted.length === 1
+        ? l10n.t(
+            'The stream {0} was deleted. Its old events are left out.',
+            printable(first.stream, 64),
+          )
+        : l10n.t('{0} streams were deleted. Their old events are left out.', deleted.length);
+    const details = deleted.slice(0, maxNamed).map(({ sentence }) => sentence);
+    notes.push({ ...warning(text), title: details.join('\n') });
+  }
   if (hasExpired)
     notes.push(
       remark(l10n.t('The oldest events have expired in CloudWatch. They come from the cache.')),

@@ -112,6 +112,14 @@ describe('a log group with several streams @slow', () => {
       assert.equal((await tab.reload()).count(), 12_008);
     });
 
+    it('says that a stream was deleted, and shows only its successor', async () => {
+      const tab = await tabOf().read();
+      endpoint.store.deleteStream(cluster.logGroup, labHsm(0));
+      seed(0, [numberedEvent(now, 0)]);
+      assert.equal((await tab.reload()).count(labHsm(0)), 1);
+      assert.match(tab.notes, /^The stream hsm-0000\w+ was deleted/);
+    });
+
     it('is still tailed after the retired one is deleted', async () => {
       const onCurrent = (): void =>
         void endpoint.store.group(cluster.logGroup).streams.delete(labHsm(0));
@@ -162,6 +170,8 @@ describe('a log group with several streams @slow', () => {
     it('has the new event of one that woke up, before the list shows it', async () => {
       const tab = await tabOf().read();
       seed(100, [numberedEvent(now - 5 * minute, 3)]);
+      const listed = await allStreams(source, cluster);
+      assert.equal(listed[100]?.lastEventTime, now - 103 * day);
       assertRequests(20);
       assert.equal((await tab.reload()).count(labHsm(100)), 4);
       assertRequests(20);
