@@ -249,7 +249,6 @@ export class ExplorerTab implements vscode.Disposable {
     if (readAction !== undefined) this.reading.source.want(readAction, this.search);
     this.focus = focus ?? this.focus;
     if (readAction !== undefined) this.notes.clear();
-    this.cover();
     if (isLinked === true && event !== undefined) {
       this.notes.linked = event;
       void this.reading.cover(
@@ -258,6 +257,8 @@ export class ExplorerTab implements vscode.Disposable {
         this.isShown,
       );
     }
+    // The latest request goes first. Rows that came after a linked event would push it out of view.
+    this.cover();
     this.work.update();
   }
 
