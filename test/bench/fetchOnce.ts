@@ -17,7 +17,6 @@ import { Spool } from '../../src/sources/spool/spool';
 import { nodeSpoolFiles } from '../../src/sources/spool/spoolFiles';
 import { allTime } from '../../src/sources/timeRange';
 import { decodedText } from '../fixtures/decodedText';
-import { groupReaders } from './fetchGroups';
 import { type FetchRun, streamOfBench } from './fetchStream';
 
 /** The work from clicking a stream to having its decoded text. */
@@ -120,7 +119,9 @@ async function run(kind: string, endpoint: string): Promise<FetchRun> {
   const source = new CloudWatchSource(connection);
   // Preload the SDK, which costs both readers the same.
   await source.clusters()[Symbol.asyncIterator]().next();
-  const ofGroup = await groupReaders[kind]?.(source, endpoint);
+  // Loaded on demand, or the explorer's code would count as the memory of a fetch.
+  const groups = kind in readers ? undefined : await import('./fetchGroups.js');
+  const ofGroup = await groups?.groupReaders[kind]?.(source, endpoint);
   if (ofGroup !== undefined) return { ...ofGroup, peak };
   const start = process.hrtime.bigint();
   const events = (await readers[kind]?.(source)) ?? 0;
