@@ -64,6 +64,10 @@ describe('--refetch @slow', () => {
   }
 
   it('makes as many requests as the recipe says, and none to CloudTrail', async () => {
+    // A full run reads all 14 days once the list shows the delivery.
+    await endpoint.stop();
+    endpoint = await startEndpoint({ pageLimits: { events: 300 }, listLagMs: 0 });
+    awsFiles.setEnvironment({ AWS_ENDPOINT_URL: endpoint.url });
     await fill();
     for (const hsm of hsms) arrive(hsm, event(count));
     const { asked, code, output } = await quick();
@@ -73,7 +77,7 @@ describe('--refetch @slow', () => {
     assert.equal(code, 0);
     assert.match(output, /log-deleted.*: CloudTrail was not asked/);
     const full = await audit();
-    assert.ok(full.asked.length > 14, String(full.asked.length));
+    assert.ok(full.asked.length > 28, String(full.asked.length));
     assert.equal(output, full.output);
   });
 

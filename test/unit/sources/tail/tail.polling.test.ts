@@ -81,7 +81,7 @@ describe('a tail by polling', () => {
     })) {
       batches.push(events.map(({ event: { message } }) => message));
     }
-    assert.deepEqual(batches.flat(), ['0', '1', '2', '3', 'last']);
+    assert.deepEqual(batches, [['0', '1', '2', '3', 'last']]);
   });
 
   it('finds a late event within a minute', async () => {
