@@ -16,10 +16,6 @@ export class EventLog {
     return this.events.length;
   }
 
-  get first(): LogEvent | undefined {
-    return this.events[0];
-  }
-
   get last(): LogEvent | undefined {
     return this.events.at(-1);
   }

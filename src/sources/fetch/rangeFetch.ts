@@ -62,9 +62,9 @@ const segmentBytes = 4 << 20;
 /**
  * Fetches the uncached parts of a time range into the streams' spools.
  *
- * Many small streams are read together. Every other gap is read from both ends at once, newest end first. While lanes are free, dense gaps are
- * split and read outwards from the split. Where lanes meet, no event is duplicated or lost. Only
- * pages in flight are held in memory.
+ * Many small streams are read together. Every other gap is read from both ends at once, newest end
+ * first. While lanes are free, dense gaps are split and read outwards from the split. Where lanes
+ * meet, no event is duplicated or lost. Only pages in flight are held in memory.
  */
 export class RangeFetch {
   private readonly plan: LanePlan;
