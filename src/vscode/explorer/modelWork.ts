@@ -192,7 +192,9 @@ export class ModelWork {
         due.judge = true;
       };
     }
-    if (due.judge && !due.explain && !isReading) {
+    // A verdict on the earlier state would say for a moment that incidents may be missing.
+    const isOutdated = due.update && this.hasOtherUnread(input.logs());
+    if (due.judge && !due.explain && !isReading && !isOutdated) {
       return async () => {
         due.judge = false;
         await this.inBackground(
@@ -203,6 +205,10 @@ export class ModelWork {
     const isEarly =
       isReading && !canFetch && this.slicing.foreground.now() < this.takenAt + readingMs;
     return due.update && !isEarly ? () => this.take() : undefined;
+  }
+
+  private hasOtherUnread({ unread }: ReadLogs): boolean {
+    return JSON.stringify(unread) !== JSON.stringify(this.taken?.unread);
   }
 
   private async take(): Promise<void> {
@@ -220,7 +226,7 @@ export class ModelWork {
       due.explain = true;
     }
     // What counts as missing depends on what was read.
-    if (JSON.stringify(read.unread) !== JSON.stringify(taken?.unread)) due.explain = true;
+    if (this.hasOtherUnread(read)) due.explain = true;
     this.taken = read;
     this.wantedSearch ??= this.failedSearch;
     model.setState(state);

@@ -3,6 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { connecting, clientRecord } from '../../fixtures/clientLines';
+import { until } from '../../host/until';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
 import { useWindow } from '../useWindow';
@@ -73,10 +74,15 @@ describe('a client log in the explorer', () => {
   it('is shown beside its cluster, with the HSM of an address and the user of a login, and leads back to its line @journey', async () => {
     await exploreBesideCluster();
     await explorer.row(/is connecting.*c2pm/).waitFor();
-    // The rows move when this banner appears.
-    await explorer.page.getByText('was refused 68 times').first().waitFor();
-    await explorer.row('Incorrect authentication').locator('.time').click();
-    await explorer.page.getByText('A refused login of payments_app').waitFor();
+    // A click counts only for the table that it was made on, and each verdict replaces that.
+    await until('the details name the user', async () => {
+      await explorer.row('Incorrect authentication').locator('.time').click();
+      const details = explorer.page.getByText('A refused login of payments_app');
+      return details.waitFor({ timeout: 3000 }).then(
+        () => true,
+        () => false,
+      );
+    });
     await picture(window(), 'client-cluster');
 
     await explorer.page.getByRole('button', { name: 'Open in the log' }).click();
