@@ -1,3 +1,4 @@
+import type { Page } from '../containers/notes/pages';
 import type { LogBytes } from '../scan/logBytes';
 import { withSpaces } from '../text/blanks';
 import type { AuditLog } from './auditLog';
@@ -47,6 +48,8 @@ export interface NonEvents {
   readonly skipped: number;
   /** How many of them are from other log groups. */
   readonly ofOtherGroups?: number;
+  /** The answers of an API that end in this part; undefined if there is none. */
+  readonly pages?: readonly Page[] | undefined;
 }
 
 /** Text that belongs to no event. */
