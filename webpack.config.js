@@ -123,6 +123,8 @@ const node = ({ output, optimization, ...rest }, bench) => ({
     new webpack.DefinePlugin({
       'process.env.CLOUDHSM_LOGS_VERSION': JSON.stringify(version),
       'process.env.CLOUDHSM_SAMPLE_FOLDER': JSON.stringify('../sample'),
+      // zip.js finds its workers by it, which we do not use. It would be the path of the build.
+      'import.meta.url': 'undefined',
     }),
     // Lets the installed `cloudhsm-logs` run directly.
     new webpack.BannerPlugin({ banner: '#!/usr/bin/env node', raw: true, test: /^cli\.js$/ }),

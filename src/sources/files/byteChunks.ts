@@ -1,6 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
+import { setImmediate } from 'node:timers/promises';
 import * as l10n from '@vscode/l10n';
+import type { LogBytes } from '../../log/scan/logBytes';
 import { HumanError } from '../humanError';
 
 /** Large enough to read at disk speed, small enough not to matter in memory. */
@@ -62,5 +64,26 @@ export async function fileHead(path: string, bytes: number): Promise<string> {
     return new TextDecoder().decode(buffer.subarray(0, bytesRead));
   } finally {
     await handle.close();
+  }
+}
+
+export type SizedBytes = Pick<LogBytes, 'fill'> & { readonly size: number };
+
+/** Reads `length` bytes, or fewer at the end. */
+export function bytesAt(bytes: SizedBytes, offset: number, length: number): Buffer {
+  const part = Buffer.allocUnsafeSlow(Math.max(0, Math.min(length, bytes.size - offset)));
+  bytes.fill(part, offset);
+  return part;
+}
+
+/** Streams the bytes [from, to). */
+export async function* chunksAt(
+  bytes: SizedBytes,
+  from = 0,
+  to = bytes.size,
+): AsyncGenerator<Buffer, void, undefined> {
+  for (let at = from; at < Math.min(to, bytes.size); at += chunkBytes) {
+    if (at > from) await setImmediate();
+    yield bytesAt(bytes, at, Math.min(chunkBytes, to - at));
   }
 }

@@ -1,0 +1,32 @@
+import * as l10n from '@vscode/l10n';
+import { formatBytes, formatInteger } from '../../../log/text/quantities';
+import { defaultLimits } from '../gunzip';
+
+/** A simulated year of three HSMs is 1 GB. A file every five minutes makes 105,000 a year. */
+const archiveLimits = { members: 250_000, bytes: 32e9, depth: 3 };
+
+/** What an archive holds, together with the archives in it. */
+export type ArchiveSize = typeof archiveLimits;
+
+export class RefusedArchive extends Error {
+  constructor(reason: string) {
+    super(l10n.t('this archive is not read: {0}. If you trust it, unpack it first.', reason));
+  }
+}
+
+/**
+ * @param packed the archive's own size in bytes
+ * @throws RefusedArchive
+ */
+export function assertWithinLimits(size: Partial<ArchiveSize>, packed: number): void {
+  const { members, bytes, depth } = archiveLimits;
+  const { ratio, ratioFrom } = defaultLimits;
+  if ((size.members ?? 0) > members)
+    throw new RefusedArchive(l10n.t('it has more than {0} members', formatInteger(members)));
+  if ((size.depth ?? 0) > depth)
+    throw new RefusedArchive(l10n.t('it has more than {0} levels of archives', depth));
+  if ((size.bytes ?? 0) > bytes)
+    throw new RefusedArchive(l10n.t('it unpacks to more than {0}', formatBytes(bytes)));
+  if ((size.bytes ?? 0) > Math.max(ratioFrom, ratio * packed))
+    throw new RefusedArchive(l10n.t('it unpacks to more than {0} times its size', ratio));
+}
