@@ -39,6 +39,9 @@ const ownName = new RegExp(
   String.raw`kcs[ _#-]{0,2}11|(?<![a-z\d])p11(?!\d)|${ownWords.join('|')}|(?<!\/aws\/cloud)hsm(?!ith|-[a-z\d]{11}\b)`,
   'gi',
 );
+/** A desktop has PKCS #11 for its keyring, its trusted certificates and smart cards. */
+const desktopName =
+  /gnome(?:-|\\x2d)keyring|(?:keyring[\w-]{0,16}|p11-kit)\/pkcs11|p11-kit-(?:trust|server|client)|gsd-smartcard|p11_child|[+-]P11KIT/;
 /** These count only in an error of a client log. */
 const weakName = /\b(?:C_[A-Z][a-z]|CK[AKMO]_[A-Z]|[Tt]oken\b|SDK\b)|security\.ProviderException/;
 /** A line without any of these, in any case, has neither kind of name. */
@@ -165,6 +168,7 @@ export function hasOwnError(text: string): boolean {
     const before = text.slice(Math.max(0, index - 300), index);
     const [after = ''] = text.slice(index, index + 300).split(/[\r\n]/, 1);
     const line = before.slice(before.lastIndexOf('\n') + 1) + after;
+    if (desktopName.test(line) && !/hsm/i.test(line)) continue;
     const form = formOf(line) ?? 'indented';
     if (form === 'printed' ? toolWord.test(line) : form !== 'indented') return true;
     end = index + after.length;
