@@ -39,9 +39,9 @@ export function mayNameOrigin(name: string): boolean {
   return inAnyName.test(name);
 }
 
-/** Drops case and all punctuation except dots. */
+/** Drops case, all punctuation except dots, and the suffix of Grafana's own columns. */
 function plainPath(name: string): string {
-  return name.toLowerCase().replace(/[^a-z0-9.]/g, '');
+  return name.toLowerCase().replace(/grafana_internal|[^a-z0-9.]/g, '');
 }
 
 /**

@@ -38,8 +38,8 @@ const groupWord = '/[^ \\t\\r\\n:*()\\u001b]{1,512}';
 /** The start of an event, or the end of the line if the event is on the next one. */
 const eventAhead = '(?=Time[ \\t]*:|\\{|[ \\t]*(?:[\\r\\n]|$))';
 
-/** A stream after its group: not the `Time` label or the `[` of a JSON array. */
-const streamAfterGroup = `(?!Time[ \\t]|\\[)${streamWord}`;
+/** A stream after its group: not the `Time` label, an event id or the `[` of a JSON array. */
+const streamAfterGroup = `(?!Time[ \\t]|\\d{56}|\\[)${streamWord}`;
 
 /** Without a group, a stream must look like an id: any other word could be a truncated value. */
 const streamAlone = `(?=(?:hsm|cluster)-)${streamWord}`;
@@ -85,6 +85,16 @@ export const prefixForms: readonly [PrefixForm, ...PrefixForm[]] = [
     pattern: prefixPattern(
       `${colours}(?:(?<group>${groupWord})${blanks}(?:(?<stream>${streamAfterGroup})${blanks})?|(?<alone>${streamAlone})${blanks})` +
         `(?:${isoTime}${blanks})?(?:${isoTime}${blanks})?${eventAhead}`,
+    ),
+  },
+  // `group stream event-id time message`; options can omit any part. Without the id, it is as above.
+  // Source: knqyf263/utern, cloudwatch/cloudwatch.go.
+  {
+    name: 'utern',
+    isExclusive: true,
+    pattern: prefixPattern(
+      `${colours}(?:(?<group>${groupWord})${blanks})?(?:(?<stream>${streamAlone})${blanks})?` +
+        `\\d{56} (?:${isoTime} )?${eventAhead}`,
     ),
   },
   // `time - group - stream - event-id - message`; options can omit any part.

@@ -17,6 +17,11 @@ const records: Readonly<Record<string, object>> = {
   'the export of Datadog': {
     data: [{ type: 'log', attributes: { attributes: { logStream: stream, logGroup }, message } }],
   },
+  Grafana: {
+    __log__grafana_internal__: `1:${logGroup}`,
+    __logstream__grafana_internal__: stream,
+    message,
+  },
   Filebeat: { aws: { cloudwatch: { log_group: logGroup, log_stream: stream } }, message },
   'Filebeat on files of S3': { log: { file: { path } }, message },
   Elasticsearch: {
