@@ -7,6 +7,7 @@ import { csvTable } from './csv/csvTable';
 import { escapedLines } from './lines/escapedLines';
 import { json } from './json/jsonRecords';
 import { changedLines, minLines, quotedLines } from './lines/changedLines';
+import { copiedTable } from './text/copiedTable';
 import { packedText } from './text/packedText';
 import { prefixedJson } from './lines/prefixedJson';
 import { ByteText, joined } from './records/byteText';
@@ -24,10 +25,11 @@ const containers: readonly Container[] = [
   certificateText,
   quotedLines, // before JSON, which can also start with a quote
   json,
+  awsCliOutput,
+  copiedTable, // before CSV: the query above it looks like a header
   ...csvTable,
   prefixedJson,
   packedText,
-  awsCliOutput,
   escapedLines, // before text, which would see events with only a time
   changedLines, // before text: the first line may have a known prefix
   prefixedText,
@@ -65,7 +67,8 @@ export function wrappingContainer(text: string): Container | undefined {
 
 /** The fallback container: events may still appear anywhere in the text. */
 export function fallbackContainer(head: string): Container {
-  return new ContainerHead(head).isJson ? json : rawText;
+  const looked = new ContainerHead(head);
+  return looked.isJson ? json : rawText;
 }
 
 /** Creates an unwrapper that also handles nested containers. */
